@@ -1,9 +1,11 @@
 /** Plays the steps of schedules on a simulated cluster. */
+
 import type { Message } from '../../skeleton/contract/index.ts';
 import type { Cluster } from '../sim/cluster.ts';
 import { freezeJson } from '../sim/json.ts';
 import type { Machine } from '../sim/machine.ts';
 import type { Hold } from '../sim/network.ts';
+import { ADMINISTRATOR } from '../trace/administrator.ts';
 import type { Input } from '../trace/event.ts';
 import { canonical } from '../trace/json.ts';
 import { nameOf, namesOf } from '../trace/server-name.ts';
@@ -127,7 +129,11 @@ export class ScheduledCluster {
   }
 
   #changeSides({ index, id }: Machine): void {
-    const { network, machines } = this.#cluster;
+    const { network } = this.#cluster;
+    // The administrator reaches both sides.
+    const machines = this.#cluster.machines.filter(
+      (one) => one.id !== ADMINISTRATOR || !this.#cluster.isPuppet(one.index),
+    );
     for (const other of machines) {
       const isCut = !network.isCut(index, other.index);
       network.setCut(index, other.index, isCut);

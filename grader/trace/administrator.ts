@@ -1,5 +1,6 @@
 /** The administrator of labs 2F and 2G: a puppet outside the cluster, which asks for transfers and reconfigurations. */
-import type { ServerId } from '../../skeleton/contract/index.ts';
+import type { Named } from '../../skeleton/contract/extensions.ts';
+import type { Custom, Message, ServerId } from '../../skeleton/contract/index.ts';
 import type { RunInfo } from './event.ts';
 
 export const ADMINISTRATOR: ServerId = 'admin';
@@ -10,4 +11,23 @@ export const ADMINISTRATOR: ServerId = 'admin';
  */
 export function isExtended({ puppets }: Pick<RunInfo, 'puppets'>): boolean {
   return puppets.includes(ADMINISTRATOR);
+}
+
+/** A request of the administrator, without its envelope. */
+export type AdminRequest =
+  | Pick<Named<'TransferLeadership'>, 'name' | 'body'>
+  | Pick<Named<'Reconfigure'>, 'name' | 'body'>;
+
+export function requestTo(to: ServerId, { name, body }: AdminRequest): Custom {
+  return { type: 'Custom', from: ADMINISTRATOR, to, term: 0, name, body };
+}
+
+export function isAdminRequest(message: Message): message is Custom & AdminRequest {
+  if (message.type !== 'Custom' || message.from !== ADMINISTRATOR) return false;
+  return message.name === 'TransferLeadership' || message.name === 'Reconfigure';
+}
+
+export function withAdministrator<Run extends RunInfo>(run: Run): Run {
+  const { servers, puppets } = run;
+  return { ...run, servers: [...servers, ADMINISTRATOR], puppets: [...puppets, ADMINISTRATOR] };
 }

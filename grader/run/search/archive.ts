@@ -1,12 +1,12 @@
 /** Guidance by novelty: the shortest known way to each key, and the choice of the way from which to go on. */
 import type { Stream } from '../../sim/random.ts';
 import type { RunInfo } from '../../trace/event.ts';
-import type { SearchStep } from './search-run.ts';
+import type { ScheduleStep } from '../schedule.ts';
 
 /** The start of a run: the first `length` of its steps. */
 export interface Way {
   readonly info: RunInfo;
-  readonly steps: readonly SearchStep[];
+  readonly steps: readonly ScheduleStep[];
   readonly length: number;
 }
 

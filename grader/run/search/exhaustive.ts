@@ -5,9 +5,10 @@
  * duplication and reordering.
  */
 
-import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { Custom, ServerId } from '../../../skeleton/contract/index.ts';
 import { judge } from '../../checkers/judge.ts';
 import { handlerOf } from '../../sim/fault.ts';
+import { withAdministrator } from '../../trace/administrator.ts';
 import type { RunInfo } from '../../trace/event.ts';
 import { verdictOfError } from '../verdict-of-error.ts';
 import { isSubset, Numbered, pairOf, withMembers } from './numbered.ts';
@@ -23,6 +24,8 @@ export interface SmallWorld {
   readonly terms: number;
   readonly commands: number;
   readonly restarts: number;
+  /** The requests of an administrator, which are in the network from the start. By default, there is no administrator. */
+  readonly requests?: readonly Custom[];
 }
 
 export interface ExhaustiveOptions extends Judged {
@@ -85,11 +88,13 @@ export class ExhaustiveSearch {
     this.world = world;
     this.#options = options;
 
-    this.#run = { scenario: 'search', seed: 1, attempt: 1, servers, puppets: [], initial: servers };
+    const run = { scenario: 'search', seed: 1, attempt: 1, servers, puppets: [], initial: servers };
+    this.#run = world.requests === undefined ? run : withAdministrator(run);
     this.#space = new StateSpace(this.#run, options);
+    const requests = (world.requests ?? []).filter((request) => this.#space.canArrive(request));
     this.#next.push({
       servers: servers.map((id) => this.#space.blank(id)),
-      messages: [],
+      messages: requests.map((request) => this.#space.messages.numberOf(request)),
       facts: this.#factSets.numberOf([]),
       commands: 0,
       restarts: 0,
@@ -196,6 +201,7 @@ export class ExhaustiveSearch {
     if (at.restarts + last.restarts > this.world.restarts) return;
     const path = { last, before: at.path };
     this.#judge(at, path);
+    if (this.#isTooLate(last)) return;
     const messages = withMembers(at.messages, last.messages);
     const facts = this.#factsAfter(at, last);
     if (last.to === at.servers[place] && messages === at.messages && facts === at.facts) return;
@@ -210,6 +216,15 @@ export class ExhaustiveSearch {
     };
     if (!this.#options.isShortest && this.states > 0) this.#saturate(next, place, at.messages);
     if (this.#isNew(next)) this.#next.push(next);
+  }
+
+  /** True for an election after the last term. A transfer starts one without a timer. */
+  #isTooLate({ events }: Transition): boolean {
+    const { requests, terms } = this.world;
+    return (
+      requests !== undefined &&
+      events.some((one) => one.kind === 'step' && one.state.currentTerm > terms)
+    );
   }
 
   #factsAfter({ facts }: ClusterPoint, last: Transition): number {
@@ -278,7 +293,7 @@ export class ExhaustiveSearch {
   /** Plays the schedule that was found, to get its events and its verdict. */
   #fail(path: Path | null, last?: TriedAction): void {
     if (this.#failed !== null) return;
-    const schedule = { ...this.#run, steps: stepsOf(path, this.world.servers, last) };
+    const schedule = { ...this.#run, steps: stepsOf(path, this.world, last) };
     const { steps, events, ended } = playSchedule(schedule, this.#options);
     if (ended === null) this.isRepeatable = false;
     else this.#failed = { schedule: { ...schedule, steps }, events, ended };

@@ -1,9 +1,11 @@
 /** A schedule as a JSON file, described by schedule.schema.json. Each step is a line. */
+
 import type { ValidateFunction } from 'ajv';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { WrongShape } from '../../sim/field.ts';
 import { checkMessage } from '../../sim/shape.ts';
+import { ADMINISTRATOR, isExtended } from '../../trace/administrator.ts';
 import { complaint } from '../../trace/file.ts';
 import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
@@ -18,13 +20,22 @@ export class ScheduleError extends Error {
 }
 
 /** Writes the lowest version that can hold the schedule, so that earlier versions of the kit open it if they can. */
-export function scheduleText({ steps, healing, ...run }: Schedule): string {
-  const version = healing?.until === 'caught-up' || healing?.despite !== undefined ? 3 : 2;
-  const head = Object.entries(healing === undefined ? run : { version, ...run, healing }).map(
-    ([name, value]) => `  ${JSON.stringify(name)}: ${JSON.stringify(value)},`,
-  );
+export function scheduleText(schedule: Schedule): string {
+  const { steps, healing, ...run } = schedule;
+  const version = versionOf(schedule);
+  const head = Object.entries({
+    ...(version > 1 && { version }),
+    ...run,
+    ...(healing && { healing }),
+  }).map(([name, value]) => `  ${JSON.stringify(name)}: ${JSON.stringify(value)},`);
   const lines = steps.map((step) => `    ${JSON.stringify(step)}`).join(',\n');
   return ['{', ...head, `  "steps": [${lines === '' ? '' : `\n${lines}\n  `}]`, '}', ''].join('\n');
+}
+
+function versionOf({ healing, puppets }: Schedule): number {
+  if (isExtended({ puppets })) return 4;
+  if (healing === undefined) return 1;
+  return healing.until === 'caught-up' || healing.despite !== undefined ? 3 : 2;
 }
 
 /** @throws {@link ScheduleError} */
@@ -39,7 +50,7 @@ export function readSchedule(content: FileContent): Schedule {
 }
 
 type ScheduleFile = Omit<Schedule, 'initial'> &
-  Partial<Schedule> & { readonly version?: 1 | 2 | 3 };
+  Partial<Schedule> & { readonly version?: 1 | 2 | 3 | 4 };
 let compiled: ValidateFunction<ScheduleFile> | null = null;
 
 /** The schema, compiled when the first schedule is read, because this takes a moment. */
@@ -69,7 +80,7 @@ function checkReferences({ servers, puppets, initial, steps, healing }: Schedule
   requireKnown(puppets, '`puppets`');
   requireKnown(initial, '`initial`');
   requireKnown(healing?.servers ?? [], '`healing`');
-  if (healing !== undefined && puppets.length > 0) {
+  if (healing && puppets.some((one) => one !== ADMINISTRATOR || healing.servers.includes(one))) {
     throw new ScheduleError(
       '`healing` needs a cluster without `puppets`, because puppets do not act on their own',
     );

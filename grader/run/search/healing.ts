@@ -3,19 +3,22 @@
  *
  * Time passes as in a scenario, on a calm network. So a stall does not depend on any guess about the timers of a Raft.
  */
+
+import type { Configuration } from '../../../skeleton/contract/extensions.ts';
 import type {
   LogEntry,
   PersistentState,
   ServerId,
   TimerName,
 } from '../../../skeleton/contract/index.ts';
-import { majority } from '../../checkers/servers.ts';
 import type { Cluster } from '../../sim/cluster.ts';
 import type { Machine } from '../../sim/machine.ts';
-import type { TraceEvent } from '../../trace/event.ts';
+import { isExtended } from '../../trace/administrator.ts';
+import type { RunInfo, TraceEvent } from '../../trace/event.ts';
 import { lastIndex } from '../../trace/log.ts';
 import { namesOf } from '../../trace/server-name.ts';
 import { timerDelay } from '../../trace/timers.ts';
+import { unconvinced, votersOf } from '../../trace/voters.ts';
 import { controlOf } from '../network-control.ts';
 import type { Healing } from '../schedule.ts';
 import { RunEnded } from '../verdict.ts';
@@ -30,8 +33,7 @@ const ENTRY_MS = 500;
 const EVENTS_MAX = 50_000;
 
 export interface HealingOptions extends Healing {
-  /** The first configuration of the run. */
-  readonly initial: readonly ServerId[];
+  readonly run: RunInfo;
   /** The events of the run so far. */
   readonly events: readonly TraceEvent[];
   /** A shorter time limit in milliseconds, for a quick guess. */
@@ -45,26 +47,29 @@ export interface HealingOptions extends Healing {
  * @throws RunEnded if they stall.
  */
 export function heal(cluster: Cluster, options: HealingOptions): void {
-  const { servers, patienceMs } = options;
+  const { servers, patienceMs, run } = options;
   const group = cluster.machines.filter(({ id }) => servers.includes(id));
   const network = controlOf(cluster);
-  if (group.length === cluster.machines.length) network.heal();
+  if (group.length === run.servers.length - run.puppets.length) network.heal();
   else network.partition(servers);
   for (const machine of group) if (machine.booted === null) cluster.restart(machine);
   const longest = Math.max(...group.map(({ state }) => (state === null ? 0 : lastIndex(state))));
   const limitMs = patienceMs ?? LIMIT_MS + Math.min(longest, cluster.events) * ENTRY_MS;
-  const goal = new Goal(cluster, group, options);
+  const goal = new Goal(cluster, group, { ...options, initial: run.initial });
   const hindrances = new Hindrances(cluster, group, options);
   const lastEvent = cluster.events + EVENTS_MAX;
   const wait = (ms: number, isDone: () => boolean): void => {
     const until = cluster.now + ms * 1000;
     const missing = (): string => [goal.missing(), ...hindrances.sentences()].join('. ');
     while (!isDone()) {
-      if (cluster.events > lastEvent) {
+      const isFlooded = cluster.events > lastEvent;
+      if (!isFlooded && hindrances.advance(until)) continue;
+      // A leader may remember a request, and move on to voters outside the group.
+      if (isExtended(run) && !majorityTest(cluster.machines, run)(servers)) return;
+      if (isFlooded) {
         const flood = `after ${EVENTS_MAX.toLocaleString('en-US')} events between ${namesOf(servers)}`;
         throw new RunEnded('out of budget', `${flood}, ${missing()}`);
       }
-      if (hindrances.advance(until)) continue;
       const calm = `after ${ms / 1000} s of a calm network between ${namesOf(servers)}`;
       throw new RunEnded('no progress', `${calm}, ${missing()}`);
     }
@@ -102,24 +107,23 @@ function lastDelay(events: readonly TraceEvent[], server: ServerId, timer: Timer
 }
 
 /**
- * Returns a test for groups of servers: whether a group has a majority of every configuration by which a server may
+ * Returns a test for groups of servers: whether a group has a majority of every list of voters by which a server may
  * still count. Without that, even a right Raft may stall.
  */
 export function majorityTest(
   machines: readonly Machine[],
-  initial: readonly ServerId[],
+  run: RunInfo,
 ): (group: readonly ServerId[]) => boolean {
-  const configurations = new Set<readonly ServerId[]>();
-  for (const { booted, state, disk } of machines) {
+  const configurations = new Set<Configuration>();
+  for (const { id, booted, state, disk } of machines) {
+    if (run.puppets.includes(id)) continue;
     const held: PersistentState | null = booted === null ? disk : state;
-    configurations.add(held?.snapshot?.servers ?? initial);
+    configurations.add(held?.snapshot ?? { servers: run.initial });
     // The log of a wrong Raft can have holes.
     const log: readonly (LogEntry | undefined)[] = held?.log ?? [];
     for (const entry of log)
-      if (entry?.payload.kind === 'config') configurations.add(entry.payload.servers);
+      if (entry?.payload.kind === 'config') configurations.add(entry.payload);
   }
-  return (group) =>
-    [...configurations].every(
-      (all) => all.filter((one) => group.includes(one)).length >= majority(all),
-    );
+  const voters = [...configurations].flatMap((one) => votersOf(one, run));
+  return (group) => unconvinced(voters, group) === undefined;
 }

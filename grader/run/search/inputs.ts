@@ -1,10 +1,13 @@
 /** Random inputs other than messages: timeouts, restarts, commands, snapshots and changes of membership. */
+
 import type { Json, ServerId } from '../../../skeleton/contract/index.ts';
 import { configurationAt } from '../../checkers/servers.ts';
 import type { Machine } from '../../sim/machine.ts';
 import type { Stream } from '../../sim/random.ts';
+import { isExtended } from '../../trace/administrator.ts';
 import { lastIndex } from '../../trace/log.ts';
 import type { SentMessage } from '../in-flight.ts';
+import { type Asking, RandomAdministrator, throughPreVote } from './extensions.ts';
 import type { NextStep, SearchRun } from './search-run.ts';
 import type { WalkAction, WalkProfile } from './walk-profile.ts';
 
@@ -29,21 +32,25 @@ const ASTRAY = 0.05;
 const ODD_CHANGE = 0.1;
 /** The probability that an input becomes the burst of its walk. */
 const BURST = 0.2;
+/** The probability that nothing disturbs the pre-vote after an election timeout. */
+const QUICK_PRE_VOTE = 0.7;
 
 /** An input for a server. */
-export type NextInput = Exclude<NextStep, { readonly message: unknown }>;
+export type NextInput = Exclude<NextStep, { readonly message: unknown }> | Asking;
 
 export class RandomInputs {
   readonly #run: SearchRun;
   readonly #profile: WalkProfile;
   readonly #random: Stream;
   readonly #sum: number;
+  readonly #administrator: RandomAdministrator;
   #hasBurst = false;
 
   constructor(run: SearchRun, profile: WalkProfile, random: Stream) {
     this.#run = run;
     this.#profile = profile;
     this.#random = random;
+    this.#administrator = new RandomAdministrator(run, random);
     this.#sum = profile.actions.reduce((total, [, frequency]) => total + frequency, 0);
   }
 
@@ -72,6 +79,9 @@ export class RandomInputs {
    */
   give(input: NextInput): SentMessage[] {
     const run = this.#run;
+    if (input.does === 'ask') return this.#administrator.ask(input);
+    const hasPreVote = input.does === 'electionTimeout' && isExtended(run.info);
+    if (hasPreVote && this.#random.chance(QUICK_PRE_VOTE)) return throughPreVote(run, input);
     run.take(input);
     const { burst } = this.#profile;
     if (this.#hasBurst || input.does !== burst?.of || !this.#random.chance(BURST))
@@ -93,6 +103,8 @@ export class RandomInputs {
     const server = machine.id;
     if (does === 'clientRequest') return { does, server, command: this.#command() };
     if (does === 'changeServers') return { does, server, servers: this.#change(machine) };
+    if (does === 'TransferLeadership' || does === 'Reconfigure')
+      return { does: 'ask', server, request: this.#administrator.draw(does, machine) };
     return { does: 'heartbeatTimeout', server };
   }
 
@@ -117,12 +129,12 @@ export class RandomInputs {
 
   /** Draws a new configuration. It usually adds or removes one server. */
   #change({ state }: Machine): readonly ServerId[] {
-    const { servers, initial } = this.#run.info;
+    const { servers, info } = this.#run;
     const random = this.#random;
     const isOdd = state === null || random.chance(ODD_CHANGE);
     if (isOdd)
       return Array.from({ length: random.int(0, servers.length) }, () => random.pick(servers));
-    const now = configurationAt(state, lastIndex(state), initial).servers;
+    const now = configurationAt(state, lastIndex(state), info.initial).servers;
     const one = random.pick(servers);
     return now.includes(one) ? now.filter((server) => server !== one) : [...now, one];
   }

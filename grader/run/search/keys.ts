@@ -4,6 +4,7 @@
  * A key has the handler, the role, how the terms compare, where the indexes of the message lie in the log, and what
  * changed. It uses only fields of the contract, so it fits a Raft of any style.
  */
+
 import type {
   AppendEntriesResponse,
   Effect,
@@ -13,8 +14,10 @@ import type {
   ServerState,
 } from '../../../skeleton/contract/index.ts';
 import { configurationAt } from '../../checkers/servers.ts';
-import type { Input, StepEvent } from '../../trace/event.ts';
+import { isExtended } from '../../trace/administrator.ts';
+import type { Input, RunInfo, StepEvent } from '../../trace/event.ts';
 import { lastIndex, lastTerm, matches, snapshotIndex } from '../../trace/log.ts';
+import { votersOf } from '../../trace/voters.ts';
 
 /** A server before a step, with its newest configuration and the index of that entry. */
 interface Standing {
@@ -26,14 +29,25 @@ interface Standing {
 /** More entries than this are "many". */
 const FEW = 16;
 
-export function keyOfStep(event: StepEvent, initial: readonly ServerId[]): string {
+export function keyOfStep(event: StepEvent, run: RunInfo): string {
+  const { initial } = run;
   const { input, before, server } = event;
   const state = before ?? event.state;
   const { servers, at } = configurationAt(state, lastIndex(state), initial);
   const situation = { state, servers, at };
   const own = `${state.role} ${at > state.commitIndex} ${servers.includes(server)}`;
   const change = changeKey(situation, event.state, initial);
-  return `${inputKey(input, situation)} ${own} ${change} ${outcomeKey(state, event)}`;
+  const key = `${inputKey(input, situation)} ${own} ${change} ${outcomeKey(state, event)}`;
+  return isExtended(run) ? `${key} ${extensionKey(event, run)}` : key;
+}
+
+/** The name of a `Custom` message, and the lists of voters that the server is in. Those of a follower matter little. */
+function extensionKey({ input, state, server }: StepEvent, run: RunInfo): string {
+  const name =
+    input.type === 'deliver' && input.message.type === 'Custom' ? input.message.name : '';
+  if (input.type === 'deliver' && name === '' && state.role === 'follower') return '';
+  const voters = votersOf(configurationAt(state, lastIndex(state), run.initial), run);
+  return `${name} ${voters.map((list) => list.includes(server))}`;
 }
 
 function inputKey(input: Input, situation: Standing): string {

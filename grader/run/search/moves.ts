@@ -30,7 +30,7 @@ const HOP_MAX = 50;
 /** Continues a run with random moves. */
 export function makeMoves(run: SearchRun, profile: WalkProfile, random: Stream): void {
   const inputs = new RandomInputs(run, profile, random);
-  const { servers } = run.info;
+  const { servers } = run;
   const shares = SHARES.slice(Math.ceil((SHARES.length - 1) * profile.partition));
   // A walk that is in a hurry leaves many messages behind. Some moves begin with one of those.
   const late = profile.hurry / 2;

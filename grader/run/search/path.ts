@@ -1,5 +1,6 @@
 /** The path to a state in the exhaustive search, as a schedule. */
 
+import type { Message } from '../../../skeleton/contract/index.ts';
 import { canonical } from '../../trace/json.ts';
 import { withOrigins } from '../in-flight.ts';
 import type { MessageOrigin, ScheduleStep } from '../schedule.ts';
@@ -21,24 +22,31 @@ export function transitionsOf(path: Path | null): readonly Transition[] {
 /**
  * The steps of the schedule that takes this path.
  *
- * @param boots - The number of transitions before the first step: all servers boot.
+ * @param start - The number of servers, whose boots are the first transitions, and the requests of the administrator.
  * @param last - A last step that has no transition, because its handler failed.
  */
 export function stepsOf(
   path: Path | null,
-  boots: number,
+  start: { readonly servers: number; readonly requests?: readonly Message[] },
   last?: TriedAction,
 ): readonly ScheduleStep[] {
   const steps: ScheduleStep[] = [];
   const origins = new Map<string, MessageOrigin>();
-  transitionsOf(path).forEach(({ action, sent }, place) => {
-    const id = Math.max(0, place + 1 - boots);
-    if (id > 0) steps.push(stepOf(id, action, origins));
+  const note = (id: number, sent: readonly Message[]): void => {
     const messages = sent.map((message) => ({ message }));
     for (const { origin, message } of withOrigins(id, messages)) {
       const text = canonical(message);
       if (!origins.has(text)) origins.set(text, origin);
     }
+  };
+  for (const message of start.requests ?? []) {
+    steps.push({ id: steps.length + 1, does: 'say', message });
+    note(steps.length, [message]);
+  }
+  transitionsOf(path).forEach(({ action, sent }, place) => {
+    const id = place < start.servers ? 0 : steps.length + 1;
+    if (id > 0) steps.push(stepOf(id, action, origins));
+    note(id, sent);
   });
   return last === undefined ? steps : [...steps, stepOf(steps.length + 1, last, origins)];
 }

@@ -149,13 +149,13 @@ export class Player {
    */
   heal(healing: Healing, patienceMs?: number): void {
     const cluster = this.#cluster;
-    const { initial } = this.#run;
-    if (this.ended !== null || !majorityTest(this.machines, initial)(healing.servers)) return;
+    const run = this.#run;
+    if (this.ended !== null || !majorityTest(this.machines, run)(healing.servers)) return;
     const after = this.events.length;
     const ended = this.#try(NO_STEP, () => {
       startTimers(cluster, this.events);
       this.#isHealing = true;
-      heal(cluster, { ...healing, initial, events: this.events, patienceMs });
+      heal(cluster, { ...healing, run, events: this.events, patienceMs });
       this.#isHealing = false;
       // The messages that are under way still arrive.
       const until = cluster.now + CALM.delay[1] * 1000;

@@ -18,6 +18,8 @@ export interface ServerPast {
   readonly requests: readonly string[];
   /** The servers that voted for it in its current term since its last restart, or `ELECTED` once it has won. */
   readonly votes: readonly string[];
+  /** The servers that granted it a pre-vote in its current term, in labs 2F and 2G. */
+  readonly preVotes: readonly ServerId[];
   /** The highest index that each server acknowledged in its term. */
   readonly acks: Readonly<Record<ServerId, number>>;
   readonly confirmed: Readonly<Confirmed>;
@@ -31,6 +33,7 @@ export const noPast: ServerPast = {
   given: [],
   requests: [],
   votes: [],
+  preVotes: [],
   acks: {},
   confirmed: nothingConfirmed(),
   committed: 0,
@@ -38,16 +41,17 @@ export const noPast: ServerPast = {
 };
 
 /** The past of a server after one more step. */
-export function pastAfter(past: ServerPast, event: StepEvent): ServerPast {
+export function pastAfter(past: ServerPast, event: StepEvent, isExtended: boolean): ServerPast {
   const { before, state, effects, input } = event;
   const message = input.type === 'deliver' ? input.message : null;
   const isSameTerm = before !== null && before.currentTerm === state.currentTerm;
-  const { votes, acks } = isSameTerm ? past : noPast;
+  const { votes, preVotes, acks } = isSameTerm ? past : noPast;
   const current = message?.term === state.currentTerm ? message : null;
   return {
     given: withAll(past.given, effects.flatMap(votesIn)),
     requests: withAll(past.requests, message === null ? [] : requestsIn(message)),
     votes: votesAfter(votes, current, state),
+    preVotes: isExtended ? withAll(preVotes, preVotesIn(current)) : preVotes,
     acks: acksAfter(acks, current),
     confirmed: confirmedAfter(past.confirmed, message, state),
     committed: Math.max(past.committed, state.commitIndex),
@@ -90,6 +94,11 @@ function votesIn(effect: Effect): readonly string[] {
   if (message.type === 'RequestVoteRequest') return [`${message.term} ${message.from}`];
   const isVote = message.type === 'RequestVoteResponse' && message.voteGranted;
   return isVote ? [`${message.term} ${message.to}`] : [];
+}
+
+function preVotesIn(message: Message | null): readonly ServerId[] {
+  if (message?.type !== 'Custom' || message.name !== 'PreVoteResponse') return [];
+  return Object(message.body).granted === true ? [message.from] : [];
 }
 
 function requestsIn(message: Message): readonly string[] {

@@ -4,22 +4,22 @@ import { handlerOfMessage } from '../../sim/fault.ts';
 import type { Machine } from '../../sim/machine.ts';
 import type { RunInfo, StepEvent } from '../../trace/event.ts';
 import type { SentMessage } from '../in-flight.ts';
-import type { NetworkStep, ServerStep } from '../schedule.ts';
+import type { ScheduleStep } from '../schedule.ts';
 import { type Judged, Player } from './player.ts';
 
-/** A step of a search. There are no puppets. */
-export type SearchStep = NetworkStep | ServerStep;
-
-type WithoutId<Step> = Step extends SearchStep ? Omit<Step, 'id'> : never;
+type WithoutId<Step> = Step extends ScheduleStep ? Omit<Step, 'id'> : never;
 /** A step that has no number yet. */
-export type NextStep = WithoutId<SearchStep>;
+export type NextStep = WithoutId<ScheduleStep>;
 
 export class SearchRun {
   readonly info: RunInfo;
   readonly player: Player;
+  /** The servers and their machines, without the administrator. */
+  readonly servers: readonly ServerId[];
+  readonly machines: readonly Machine[];
   /** The steps that took place. The first one has the id 1. */
-  readonly steps: SearchStep[] = [];
-  /** The handler call of each step; `undefined` if the handler failed. */
+  readonly steps: ScheduleStep[] = [];
+  /** The handler call of each step; `undefined` if it failed, or if there was none. */
   readonly calls: (StepEvent | undefined)[] = [];
   /** The messages of all steps, oldest first. */
   readonly sent: SentMessage[] = [];
@@ -31,12 +31,10 @@ export class SearchRun {
   constructor(info: RunInfo, judged: Judged, avoided: ReadonlySet<string>) {
     this.info = info;
     this.player = new Player(info, judged);
+    this.machines = this.player.machines.filter(({ id }) => !info.puppets.includes(id));
+    this.servers = this.machines.map(({ id }) => id);
     this.#avoided = avoided;
     this.#collect();
-  }
-
-  get machines(): readonly Machine[] {
-    return this.player.machines;
   }
 
   get hasFailed(): boolean {
@@ -48,7 +46,7 @@ export class SearchRun {
     return this.#take({ id: this.steps.length + 1, ...next });
   }
 
-  #take(step: SearchStep): boolean {
+  #take(step: ScheduleStep): boolean {
     if (this.#avoided.has(step.does)) return false;
     const { events } = this.player;
     const before = events.length;
@@ -60,7 +58,7 @@ export class SearchRun {
   }
 
   /** Takes the steps of an earlier run again. Their messages are no longer fresh, except those of the last step. */
-  repeat(steps: readonly SearchStep[]): void {
+  repeat(steps: readonly ScheduleStep[]): void {
     for (const step of steps) {
       this.#seen = this.sent.length;
       this.#take(step);

@@ -5,6 +5,7 @@
  * them, they are gone for good.
  */
 
+import { isExtended } from '../../trace/administrator.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Recorded } from '../../trace/lines.ts';
 import { runOf, type Schedule } from '../schedule.ts';
@@ -80,6 +81,8 @@ class Shrinker {
     this.#leaveOutSteps();
     for (const server of this.#best.schedule.servers) {
       const smaller = withoutServer(this.#best.schedule, server);
+      // Without the administrator, another Raft would play.
+      if (isExtended(smaller) !== isExtended(this.#best.schedule)) continue;
       // Without a server to heal, no Raft makes progress.
       if ((smaller.healing ?? smaller).servers.length > 0) this.#try(smaller);
     }

@@ -1,5 +1,7 @@
 /** Simpler forms of a schedule. */
+
 import type { Json, LogEntry, ServerId } from '../../../skeleton/contract/index.ts';
+import { isAdminRequest, requestTo } from '../../trace/administrator.ts';
 import { canonical } from '../../trace/json.ts';
 import type { Hindrance, Schedule, ScheduleStep } from '../schedule.ts';
 
@@ -12,9 +14,7 @@ export function withoutLosses(schedule: Schedule): Schedule {
 export function withoutServer(schedule: Schedule, gone: ServerId): Schedule {
   const without = (servers: readonly ServerId[]) => servers.filter((server) => server !== gone);
   const steps = schedule.steps
-    .map((step) =>
-      step.does === 'changeServers' ? { ...step, servers: without(step.servers) } : step,
-    )
+    .flatMap((step) => withLists(step, without) ?? [])
     // The messages of puppets can name the server in a configuration as well.
     .filter((step) => !JSON.stringify(step).includes(JSON.stringify(gone)));
   const { servers, puppets, initial, healing } = schedule;
@@ -26,6 +26,19 @@ export function withoutServer(schedule: Schedule, gone: ServerId): Schedule {
     steps,
     ...(healing && { healing: { ...healing, servers: without(healing.servers) } }),
   };
+}
+
+/** Changes the lists of servers in a request for a configuration. Returns `null` if a `Reconfigure` loses all voters. */
+function withLists(
+  step: ScheduleStep,
+  change: (servers: readonly ServerId[]) => readonly ServerId[],
+): ScheduleStep | null {
+  if (step.does === 'changeServers') return { ...step, servers: change(step.servers) };
+  if (step.does !== 'say' || !isAdminRequest(step.message)) return step;
+  const { message } = step;
+  if (message.name !== 'Reconfigure') return step;
+  const body = { voters: change(message.body.voters), learners: change(message.body.learners) };
+  return body.voters.length === 0 ? null : { ...step, message: { ...message, body } };
 }
 
 /** Leaves out a hindrance of the healing, and the whole list if it is then empty. */
@@ -69,19 +82,24 @@ export function withShortCommands(schedule: Schedule): Schedule {
   return { ...schedule, steps };
 }
 
-/** Renames the servers to `s1`, `s2` and so on. The schedule must have no puppets. */
+/** Renames the servers to `s1`, `s2` and so on. The schedule must have no puppet but the administrator. */
 export function withPlainNames({ servers, initial, steps, healing, ...run }: Schedule): Schedule {
-  const names = new Map(servers.map((server, place) => [server, `s${place + 1}`]));
+  const real = servers.filter((server) => !run.puppets.includes(server));
+  const names = new Map(real.map((server, place) => [server, `s${place + 1}`]));
   const plain = (server: ServerId): ServerId => names.get(server) ?? server;
   return {
     ...run,
     servers: servers.map(plain),
     initial: initial.map(plain),
     ...(healing && { healing: { ...healing, servers: healing.servers.map(plain) } }),
-    steps: steps.map((step): ScheduleStep => {
-      if (step.does === 'say') return step;
-      if (step.does === 'changeServers') {
-        return { ...step, server: plain(step.server), servers: step.servers.map(plain) };
+    steps: steps.map((old): ScheduleStep => {
+      const step = withLists(old, (list) => list.map(plain)) ?? old;
+      if (step.does === 'say') {
+        const { message: said } = step;
+        if (!isAdminRequest(said)) return step;
+        const request =
+          said.name === 'Reconfigure' ? said : { ...said, body: { to: plain(said.body.to) } };
+        return { ...step, message: requestTo(plain(said.to), request) };
       }
       if ('server' in step) return { ...step, server: plain(step.server) };
       const { from, to } = step.message;

@@ -2,6 +2,7 @@
  * The transitions of individual servers. A handler is a pure function, so it is called only once for each state and
  * input of a server, even if many states of the cluster contain them.
  */
+
 import type {
   Effect,
   Environment,
@@ -14,6 +15,7 @@ import type {
 import { handlerOf } from '../../sim/fault.ts';
 import { freezeJson } from '../../sim/json.ts';
 import { Machine, type StepResult } from '../../sim/machine.ts';
+import { isExtended } from '../../trace/administrator.ts';
 import type { Input, RunInfo, StepEvent, TraceEvent } from '../../trace/event.ts';
 import { diskAfter } from '../../trace/log.ts';
 import { Numbered } from './numbered.ts';
@@ -62,16 +64,19 @@ export class StateSpace {
   readonly messages = new Numbered<Message>();
   readonly facts = new Numbered<unknown>();
   #count = 0;
+  readonly #isExtended: boolean;
   readonly #judged: Judged;
   readonly #machines: ReadonlyMap<ServerId, Machine>;
   readonly #environments: ReadonlyMap<ServerId, Environment>;
 
-  constructor({ servers, initial }: RunInfo, judged: Judged) {
+  constructor(run: RunInfo, judged: Judged) {
+    const { servers, puppets, initial } = run;
+    this.#isExtended = isExtended(run);
     this.#judged = judged;
     this.#machines = new Map(
       servers.map((id, place) => {
         const machine = new Machine(id, place);
-        machine.booted = judged.subject.boot(place);
+        if (!puppets.includes(id)) machine.booted = judged.subject.boot(place, this.#isExtended);
         return [id, machine];
       }),
     );
@@ -106,7 +111,7 @@ export class StateSpace {
   }
 
   /** Servers without a handler for `Custom` messages never get them. */
-  #canArrive({ to, type }: Message): boolean {
+  canArrive({ to, type }: Message): boolean {
     const booted = this.#machines.get(to)?.booted;
     return booted != null && (type !== 'Custom' || booted.raft.handleCustom !== undefined);
   }
@@ -138,10 +143,10 @@ export class StateSpace {
         state: crashed ? null : result.state,
         disk: diskAfter(point.disk, effects),
         timers: crashed ? [] : timersAfter(point.timers, input, effects),
-        past: pastAfter(point.past, event),
+        past: pastAfter(point.past, event, this.#isExtended),
       }),
       messages: sent
-        .filter((message) => this.#canArrive(message))
+        .filter((message) => this.canArrive(message))
         .map((message) => this.messages.numberOf(message)),
       facts: factsOf(event).map((fact) => this.facts.numberOf(fact)),
       crashes: [],

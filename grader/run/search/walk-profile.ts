@@ -6,12 +6,13 @@
  */
 
 import type { Stream } from '../../sim/random.ts';
+import type { AdminRequest } from '../../trace/administrator.ts';
 import type { RunInfo } from '../../trace/event.ts';
 import type { Feature } from '../lab.ts';
 import type { ServerStep } from '../schedule.ts';
 
 /** A step other than the arrival of a message. */
-export type WalkAction = Exclude<ServerStep['does'], 'crash' | 'partition'>;
+export type WalkAction = Exclude<ServerStep['does'], 'crash' | 'partition'> | AdminRequest['name'];
 
 /** All probabilities are for one step. */
 export interface WalkProfile {
@@ -77,6 +78,8 @@ export function walkProfileOf(features: readonly Feature[], random: Stream): Wal
       ['restart', sometimes('crashes', 2)],
       ['takeSnapshot', sometimes('snapshots', 5)],
       ['changeServers', sometimes('membership', 5)],
+      ['TransferLeadership', sometimes('steady', 2)],
+      ['Reconfigure', has('joint') ? often(12) : 0],
     ],
     hurry: random.pick([0.02, 0.1, 0.3]),
     loss: random.pick([0, 0.1, 0.3]),

@@ -2,7 +2,7 @@
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Stream } from '../../sim/random.ts';
 import type { SentMessage } from '../in-flight.ts';
-import { RandomInputs } from './inputs.ts';
+import { type NextInput, RandomInputs } from './inputs.ts';
 import type { NextStep, SearchRun } from './search-run.ts';
 import { EFFECTS_MAX, type WalkProfile } from './walk-profile.ts';
 
@@ -25,7 +25,7 @@ export function walk(run: SearchRun, profile: WalkProfile, random: Stream): void
 
   const areLinked = (one: ServerId, other: ServerId): boolean =>
     side.includes(one) === side.includes(other);
-  const withCrash = <Step extends NextStep>(step: Step): Step =>
+  const withCrash = <Step extends NextStep | NextInput>(step: Step): Step =>
     random.chance(profile.crash) ? { ...step, crashAfter: random.int(0, EFFECTS_MAX) } : step;
   const oneOfTheNewest = (messages: SentMessage[]): SentMessage | undefined => {
     const last = messages.length - 1;
@@ -45,7 +45,7 @@ export function walk(run: SearchRun, profile: WalkProfile, random: Stream): void
       return run.fresh();
     }
     if (random.chance(profile.partition)) {
-      side = random.chance(HEALED) ? [] : run.info.servers.filter(() => random.chance(0.5));
+      side = random.chance(HEALED) ? [] : run.servers.filter(() => random.chance(0.5));
     }
     return inputs.give(withCrash(inputs.draw(areLinked)));
   };

@@ -1,5 +1,6 @@
 /** Tries all schedules of small worlds, one world after another. */
 
+import { requestTo } from '../../trace/administrator.ts';
 import type { Feature } from '../lab.ts';
 import { counted } from '../report/words.ts';
 import { ExhaustiveSearch, type SmallWorld } from './exhaustive.ts';
@@ -16,6 +17,23 @@ const WORLDS: readonly SmallWorld[] = [
   { servers: 3, terms: 2, commands: 1, restarts: 0 },
   { servers: 3, terms: 2, commands: 1, restarts: 1 },
   { servers: 5, terms: 5, commands: 5, restarts: 5 },
+];
+
+const transfer = requestTo('s1', { name: 'TransferLeadership', body: { to: 's2' } });
+const demotion = requestTo('s1', {
+  name: 'Reconfigure',
+  body: { voters: ['s2'], learners: ['s1'] },
+});
+
+/** The worlds of labs 2F and 2G. They are smaller, because pre-votes and leases multiply the states. */
+const EXTENDED_WORLDS: readonly SmallWorld[] = [
+  { servers: 1, terms: 2, commands: 2, restarts: 1, requests: [transfer] },
+  { servers: 2, terms: 1, commands: 1, restarts: 1, requests: [demotion] },
+  { servers: 2, terms: 2, commands: 1, restarts: 0, requests: [transfer] },
+  { servers: 2, terms: 2, commands: 0, restarts: 0, requests: [demotion] },
+  { servers: 3, terms: 1, commands: 0, restarts: 0, requests: [] },
+  { servers: 3, terms: 1, commands: 0, restarts: 0, requests: [demotion] },
+  { servers: 3, terms: 2, commands: 1, restarts: 1, requests: [transfer] },
 ];
 
 /** The maximum number of states. A search with more states needs more memory than most machines have. */
@@ -93,6 +111,9 @@ export class WorldSearch implements Search {
 
 /** The worlds without the steps of other features. */
 function worldsOf(features: readonly Feature[]): SmallWorld[] {
+  if (features.includes('joint')) return [...EXTENDED_WORLDS];
+  if (features.includes('steady'))
+    return EXTENDED_WORLDS.filter(({ requests }) => !requests?.includes(demotion));
   const worlds = WORLDS.map((world) => ({
     ...world,
     commands: features.includes('replication') ? world.commands : 0,
@@ -102,7 +123,12 @@ function worldsOf(features: readonly Feature[]): SmallWorld[] {
 }
 
 /** `3 servers, 2 terms, 1 command and 0 restarts` */
-function limitsOf({ servers, terms, commands, restarts }: SmallWorld): string {
-  const others = [counted(servers, 'server'), counted(terms, 'term'), counted(commands, 'command')];
+function limitsOf({ servers, terms, commands, restarts, requests = [] }: SmallWorld): string {
+  const others = [
+    counted(servers, 'server'),
+    counted(terms, 'term'),
+    counted(commands, 'command'),
+    ...requests.map(({ name }) => `1 ${name}`),
+  ];
   return `${others.join(', ')} and ${counted(restarts, 'restart')}`;
 }

@@ -1,0 +1,101 @@
+/** The parts of a walk for labs 2F and 2G: the requests of the administrator, and a quick way through a pre-vote. */
+import type { Bodies } from '../../../skeleton/contract/extensions.ts';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { configurationAt } from '../../checkers/servers.ts';
+import type { Machine } from '../../sim/machine.ts';
+import type { Stream } from '../../sim/random.ts';
+import { ADMINISTRATOR, type AdminRequest, requestTo } from '../../trace/administrator.ts';
+import { emptyDisk, lastIndex } from '../../trace/log.ts';
+import type { SentMessage } from '../in-flight.ts';
+import type { NextStep, SearchRun } from './search-run.ts';
+
+/** The probability that the target of a transfer does not exist. */
+const UNKNOWN = 0.05;
+/** The probability that the administrator repeats its last `Reconfigure`. */
+const REPEAT = 0.5;
+/** The probability that it chooses only among the servers that get the log, so that none has to catch up first. */
+const PRESENT = 0.6;
+/** The shares of the servers that become voters, and of the others that become learners. */
+const SHARES = [0, 0.5, 0.5, 1];
+
+/** A request that reaches a server at once. Like any message, it can arrive again later. */
+export interface Asking {
+  readonly does: 'ask';
+  readonly server: ServerId;
+  readonly request: AdminRequest;
+  readonly crashAfter?: number;
+}
+
+export class RandomAdministrator {
+  readonly #run: SearchRun;
+  readonly #random: Stream;
+  #wanted: Bodies['Reconfigure'] | null = null;
+
+  constructor(run: SearchRun, random: Stream) {
+    this.#run = run;
+    this.#random = random;
+  }
+
+  /** Draws a request. The target of a transfer may be the receiver itself, a learner, or no member at all. */
+  draw(name: AdminRequest['name'], receiver: Machine): AdminRequest {
+    const random = this.#random;
+    if (name === 'TransferLeadership') {
+      const to = random.chance(UNKNOWN) ? 'unknown' : random.pick(this.#run.servers);
+      return { name, body: { to } };
+    }
+    if (this.#wanted === null || !random.chance(REPEAT)) this.#wanted = this.#cluster(receiver);
+    return { name, body: this.#wanted };
+  }
+
+  /** Returns the messages that the request caused. */
+  ask({ server, request, ...step }: Asking): SentMessage[] {
+    const run = this.#run;
+    run.take({ does: 'say', message: requestTo(server, request) });
+    const sent = run.fresh().find(({ origin }) => origin.from === ADMINISTRATOR);
+    if (sent !== undefined) run.take({ ...step, does: 'deliver', message: sent.origin });
+    return run.fresh();
+  }
+
+  #cluster({ id, state }: Machine): Bodies['Reconfigure'] {
+    const { servers, info } = this.#run;
+    const random = this.#random;
+    const log = state ?? emptyDisk;
+    const present = configurationAt(log, lastIndex(log), info.initial).servers;
+    const [first = id, ...others] = random.shuffle(random.chance(PRESENT) ? present : servers);
+    const some = (all: readonly ServerId[], share = random.pick(SHARES)): readonly ServerId[] =>
+      all.filter(() => random.chance(share));
+    const voters = [first, ...some(others)];
+    return { voters, learners: some(others.filter((server) => !voters.includes(server))) };
+  }
+}
+
+/**
+ * Takes an election timeout after the leases of the other followers have ended, and delivers its pre-votes. Random steps
+ * rarely do all that, so the first leader would stay for the whole walk.
+ *
+ * @returns The messages that have not arrived.
+ */
+export function throughPreVote(
+  run: SearchRun,
+  timeout: NextStep & { readonly server: ServerId },
+): SentMessage[] {
+  for (const { id: server, state } of run.machines) {
+    if (server === timeout.server || state?.role !== 'follower' || state.leaderId === null)
+      continue;
+    // A Raft may end a lease with either timer.
+    if (!run.take({ does: 'heartbeatTimeout', server }))
+      run.take({ does: 'electionTimeout', server });
+  }
+  run.fresh();
+  run.take(timeout);
+  const others: SentMessage[] = [];
+  for (const name of ['PreVoteRequest', 'PreVoteResponse']) {
+    for (const sent of run.fresh()) {
+      const { message, origin } = sent;
+      if (message.type === 'Custom' && message.name === name)
+        run.take({ does: 'deliver', message: origin });
+      else others.push(sent);
+    }
+  }
+  return [...others, ...run.fresh()];
+}
