@@ -34,9 +34,16 @@ export function search(id: string, features: readonly Feature[]): readonly Scena
         under steady load, with unequal clocks, and while old requests arrive. A long random run with timers follows,
         with up to seven servers, large terms and indexes, and bursts of commands. A member that hears nothing must
         start an election or send heartbeats. Whenever the faults end, the cluster must keep one leader. Then this
-        leader is partitioned, and a bare majority must continue.`,
+        leader is partitioned, and a bare majority must continue.${requestsOf(features)}`,
       search: searchOf({ features, steps }),
       play: (world) => playTimedRun(new TimedCluster(world, features)),
     },
   });
+}
+
+/** The sentence of the story about the administrator, if the lab has one. */
+function requestsOf(features: readonly Feature[]): string {
+  if (!features.includes('steady')) return '';
+  const more = features.includes('joint') ? ', and for any voters and learners' : '';
+  return ` During the faults, the administrator asks any server for transfers to any target${more}.`;
 }

@@ -1,6 +1,15 @@
 /** The cluster of the timed run, and the questions that its faults and goals ask about it. */
-import type { Feature, Random, Setup, StateMachine, World } from '../../grader/index.ts';
+
+import {
+  ADMINISTRATOR,
+  type Feature,
+  type Random,
+  type Setup,
+  type StateMachine,
+  type World,
+} from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
+import { newest } from '../admin.ts';
 import { latestConfig, leaderAmong } from '../changes.ts';
 import { anyCluster, cluster } from '../clusters.ts';
 
@@ -15,13 +24,17 @@ const register: StateMachine = {
 
 /**
  * Five to seven servers. The last one is a puppet, whose only task is to bring large terms and indexes. With `membership`,
- * there are seven real servers, and four of them wait to be added.
+ * there are seven real servers, and four of them wait to be added. With `steady`, there is an administrator too.
  */
 export function largeCluster(features: readonly Feature[], random: Random): Setup {
   const changes = features.includes('membership');
   const { servers } = (changes ? cluster(7) : anyCluster(5, 6, 7, 7))(random);
+  const administered = features.includes('steady') && {
+    servers: [...servers, ADMINISTRATOR],
+    puppets: [ADMINISTRATOR],
+  };
   const setup: Setup = changes
-    ? { servers, initial: servers.slice(0, FIRST_MEMBERS) }
+    ? { servers, initial: servers.slice(0, FIRST_MEMBERS), ...administered }
     : { servers, puppets: servers.slice(-1) };
   if (!features.includes('snapshots')) return setup;
   return { ...setup, service: { machine: register, snapshotEvery: random.pick([3, 6]) } };
@@ -40,7 +53,9 @@ export class TimedCluster {
     this.world = world;
     this.#features = features;
     this.puppet = this.has('membership') ? undefined : world.servers.at(-1);
-    this.real = world.servers.filter((server) => server !== this.puppet);
+    this.real = world.servers.filter(
+      (server) => server !== this.puppet && server !== ADMINISTRATOR,
+    );
   }
 
   has(feature: Feature): boolean {
@@ -60,9 +75,10 @@ export class TimedCluster {
     return latestConfig(world, server)?.servers ?? (first.includes(server) ? first : []);
   }
 
-  /** The real servers in the latest configuration of a server. */
-  membersOf(server: ServerId): readonly ServerId[] {
-    return this.configOf(server).filter((member) => member !== this.puppet);
+  /** The voters in that configuration. Those of a joint configuration are the old ones, then the new ones. */
+  votersOf(server: ServerId): readonly ServerId[] {
+    const lists = this.has('joint') ? newest(this.world, server)?.voters : undefined;
+    return lists?.flat() ?? this.configOf(server);
   }
 
   /** Proposes commands to the leader, one every 5 ms. They may be lost. */

@@ -15,7 +15,7 @@ const PAUSE_MS = 20;
 /** A leader of lab 2B may go back by one entry per request, and may wait this long before it sends a request again. */
 const MS_PER_ENTRY = 500;
 
-/** Goal: while all messages are lost, each member sends heartbeats or starts an election, whatever it did last. */
+/** Goal: while all messages are lost, each voter sends heartbeats or starts an election, whatever it did last. */
 export function mustActInSilence(cluster: TimedCluster): void {
   const { world } = cluster;
   const active = new Set<ServerId>();
@@ -26,7 +26,7 @@ export function mustActInSilence(cluster: TimedCluster): void {
   world.run(ALL_HEARD);
   active.clear(); // These were replies to the last messages.
   for (const server of cluster.real) {
-    if (!cluster.configOf(server).includes(server)) continue;
+    if (!cluster.votersOf(server).includes(server)) continue;
     const what = `${nameOf(server)}, which hears nothing, sends a heartbeat or starts an election`;
     world.phase(() => world.expect(what, () => active.has(server), DEADLINE));
   }
@@ -64,8 +64,7 @@ function mustServe(cluster: TimedCluster, group: readonly ServerId[]): readonly 
 }
 
 /** Goal: the cluster adds the servers that wait, one after the other. */
-export function mustGrow({ world }: TimedCluster): void {
-  const { servers } = world;
+export function mustGrow({ world, real: servers }: TimedCluster): void {
   for (let size = FIRST_MEMBERS; size < servers.length; size += 1) {
     mustChange(world, servers.slice(0, size), servers.slice(0, size + 1));
   }
@@ -85,13 +84,14 @@ export function mustCalmDown(cluster: TimedCluster): ServerId {
 }
 
 /**
- * Goal: a bare majority of the followers continues without the leader. With `replication`, only one of them has the
+ * Goal: a bare majority of the voters continues without the leader. With `replication`, only one of them has the
  * last entry. So this random follower must be able to win, whatever it has been through.
  */
 export function mustTakeOver(cluster: TimedCluster, leader: ServerId): void {
   const { world } = cluster;
-  const followers = cluster.membersOf(leader).filter((server) => server !== leader);
-  const size = Math.floor(cluster.configOf(leader).length / 2) + 1;
+  const voters = cluster.votersOf(leader);
+  const followers = voters.filter((server) => server !== leader && server !== cluster.puppet);
+  const size = Math.floor(voters.length / 2) + 1;
   const majority = world.random.shuffle(followers).slice(0, size);
   const heir = world.random.pick(majority);
   world.network.partition([leader, heir]);

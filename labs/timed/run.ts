@@ -2,7 +2,10 @@
  * A random run in virtual time. It covers what a search without time cannot: timers in every role and configuration,
  * clusters of up to seven servers, and terms, indexes and batches that cross powers of two.
  */
+
 import { nameOf } from '../../grader/index.ts';
+import type { Bodies } from '../../skeleton/contract/extensions.ts';
+import { ask, mustReach } from '../admin.ts';
 import { downServers, QUIET, without } from '../clusters.ts';
 import { ALL_HEARD, comes, expectWhileSending } from '../stage.ts';
 import type { TimedCluster } from './cluster.ts';
@@ -35,7 +38,11 @@ export function playTimedRun(cluster: TimedCluster): void {
       mustActInSilence(cluster);
     }
     network.weather({ loss: 0, duplicate: 0 });
-    world.phase(() => mustTakeOver(cluster, mustCalmDown(cluster)));
+    world.phase(() => {
+      // A change that is still under way could end the term of a healthy leader.
+      if (cluster.has('joint')) mustReach(world, anyConfiguration(cluster));
+      mustTakeOver(cluster, mustCalmDown(cluster));
+    });
     network.heal();
   }
 }
@@ -81,13 +88,14 @@ function playFault(cluster: TimedCluster, commands: number): void {
   comes(world, QUIET, () => cluster.leader() !== undefined, 10);
   cluster.propose(1);
   world.run(random.int(0, 100));
+  if (cluster.has('steady')) administer(cluster);
   oneFails(cluster);
   if (cluster.has('membership')) askForChange(cluster);
   cluster.propose(commands);
   world.run(random.int(0, 400));
   network.heal();
   for (const server of downServers(world)) {
-    if (server !== cluster.puppet) world.restart(server);
+    if (cluster.real.includes(server)) world.restart(server);
   }
   world.run(random.pick([0, 10, 30, 60, 120]));
 }
@@ -120,8 +128,33 @@ function askForChange(cluster: TimedCluster): void {
   const leader = cluster.leader();
   if (leader === undefined) return;
   const members = cluster.configOf(leader);
-  const outside = without(world, ...members);
+  const outside = cluster.real.filter((server) => !members.includes(server));
   const adds = outside.length > 0 && (members.length <= 3 || random.chance(0.6));
   const next = adds ? [...members, random.pick(outside)] : random.shuffle(members).slice(1);
   world.changeServers(leader, next);
+}
+
+/** Begins a reconfiguration or a transfer, or both. The next fault hits them at a random stage. */
+function administer(cluster: TimedCluster): void {
+  const { world, real } = cluster;
+  const { random } = world;
+  const receiver = (): string => cluster.leader() ?? random.pick(real);
+  if (cluster.has('joint')) {
+    const wanted = anyConfiguration(cluster);
+    for (let left = random.int(0, 3); left > 0; left -= 1) {
+      world.run(ALL_HEARD);
+      ask(world, receiver(), 'Reconfigure', wanted);
+    }
+  }
+  if (random.chance(0.4)) ask(world, receiver(), 'TransferLeadership', { to: random.pick(real) });
+  world.run(random.int(2, 20));
+}
+
+/** Three to five voters, and up to two learners. */
+function anyConfiguration({ world: { random }, real }: TimedCluster): Bodies['Reconfigure'] {
+  const others = [...random.shuffle(real)];
+  return {
+    voters: others.splice(0, random.int(3, 5)),
+    learners: others.slice(0, random.int(0, 2)),
+  };
 }

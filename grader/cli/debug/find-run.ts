@@ -1,7 +1,7 @@
 /** Finds the run of a Raft that `raft-lab debug` plays. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { labs } from '../../../labs/index.ts';
+import { allLabs } from '../../../labs/optional.ts';
 import type { Raft } from '../../../skeleton/contract/index.ts';
 import { judged, searchRules } from '../../formal/conformance/judged-scenario.ts';
 import { raftCalls } from '../../grade/debug/code-lines.ts';
@@ -9,18 +9,19 @@ import { isHandlerEvent } from '../../grade/debug/repeat-step.ts';
 import { suspectOf } from '../../grade/debug/suspect.ts';
 import { type LoadedSubmission, playScenario } from '../../grade/local/in-process.ts';
 import { quietly } from '../../grade/worker/console.ts';
-import type { Lab } from '../../run/lab.ts';
+import { firstLabWith, type Lab, raftLabs } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
 import { firstDivergence } from '../../run/replay.ts';
 import { describeUntimed } from '../../run/report/story.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { runOf, type Schedule } from '../../run/schedule.ts';
 import { readSchedule, ScheduleError } from '../../run/search/file.ts';
-import { newestLab } from '../../run/search/newest-lab.ts';
+import { labsOfSchedule, newestLab } from '../../run/search/newest-lab.ts';
 import { playSchedule } from '../../run/search/player.ts';
 import { shortestRun } from '../../run/search/shortest-run.ts';
 import { recordingOf } from '../../run/search/shrink.ts';
 import { endingOf } from '../../run/verdict.ts';
+import { isExtended } from '../../trace/administrator.ts';
 import { readTrace, TraceError } from '../../trace/file.ts';
 import { handlerOf } from '../../trace/handler.ts';
 import type { Recorded } from '../../trace/lines.ts';
@@ -28,6 +29,8 @@ import { refuseOn, UsageError } from '../command-line.ts';
 import { readTraceText } from '../common/trace-file.ts';
 import type { DebuggedRun } from './debugged-run.ts';
 import type { DebuggedSubmission } from './load-code.ts';
+
+const labs = raftLabs(allLabs);
 
 export interface FoundRun extends Recorded {
   readonly title: string;
@@ -122,8 +125,9 @@ function failingSeed(
 
 /** Judges a schedule by the rules of the lab that saved it. If it passes, the Raft's newest lab and the specification follow. */
 function runOfSchedule(schedule: Schedule, { subject, specification }: LoadedSubmission): Recorded {
-  const newest = newestLab(labs, { subject });
-  const own = labs.find(({ id }) => schedule.scenario.startsWith(id)) ?? newest;
+  const fitting = labsOfSchedule(labs, schedule);
+  const newest = isExtended(schedule) ? firstLabWith(fitting, []) : newestLab(fitting, { subject });
+  const own = fitting.find(({ id }) => schedule.scenario.startsWith(id)) ?? newest;
   const { properties, sampledRule } = searchRules(newest, specification);
   const { healing: _, ...steps } = schedule;
   const first = playSchedule(schedule, {

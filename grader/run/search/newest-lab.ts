@@ -1,7 +1,9 @@
-/** Finds the newest lab for which a student has written code. */
+/** Finds the newest lab for which a student has written code, and the labs that fit a schedule. */
+
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import { FEATURES, type Feature, firstLabWith, type Lab } from '../lab.ts';
-import type { ServerStep } from '../schedule.ts';
+import { isAdminRequest, isExtended } from '../../trace/administrator.ts';
+import { FEATURES, type Feature, firstLabWith, hasFeature, type Lab } from '../lab.ts';
+import type { Schedule, ServerStep } from '../schedule.ts';
 import { type Judged, Player } from './player.ts';
 
 const server: ServerId = 's1';
@@ -28,6 +30,18 @@ export function newestLab(labs: readonly Lab[], raft: Unjudged): Lab {
   };
   const newest = FEATURES.findLast((feature) => isBegun[feature]?.());
   return firstLabWith(labs, newest === undefined ? [] : [newest]);
+}
+
+/** The labs whose rules can judge a schedule. Those of labs 2F and 2G are for another Raft than the others. */
+export function labsOfSchedule(labs: readonly Lab[], schedule: Schedule): readonly Lab[] {
+  if (!isExtended(schedule)) return labs.filter((lab) => !hasFeature(lab, 'steady'));
+  const reconfigures = schedule.steps.some(
+    (step) =>
+      step.does === 'say' && isAdminRequest(step.message) && step.message.name === 'Reconfigure',
+  );
+  // In a scenario, a puppet can bring learners without any request.
+  const isJoint = reconfigures || schedule.scenario.startsWith('2G');
+  return labs.filter((lab) => hasFeature(lab, isJoint ? 'joint' : 'steady'));
 }
 
 /** True if a Raft has code for lab 2D. */

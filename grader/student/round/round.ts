@@ -31,6 +31,7 @@ import type { FailureDetails } from '../../run/report/failure-text.ts';
 import { type Failure, failuresOf } from '../../run/report/failures.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
 import type { Scenario } from '../../run/scenario.ts';
+import { labsOfSchedule } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
 import { type FlightTraces, PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
@@ -225,18 +226,14 @@ export class LabRound {
   }
 
   async #playSaved(runner: JobRunner, files?: SavedSchedules): Promise<void> {
-    // The properties of the last lab include those of the others.
-    const lab = labsFor('schedules', this.#results.labs).at(-1);
+    const labs = labsFor('schedules', this.#results.labs);
+    const lab = labs.at(-1);
     if (lab === undefined || files === undefined) return;
-    const jobs = [...files.schedules].map(
-      ([scenario, schedule]): RunJob => ({
-        kind: 'schedule',
-        scenario,
-        seed: 1,
-        lab: lab.id,
-        schedule,
-      }),
-    );
+    const jobs = [...files.schedules].flatMap(([scenario, schedule]): RunJob[] => {
+      // The properties of the last lab include those of the others.
+      const last = labsOfSchedule(labs, schedule).at(-1);
+      return last ? [{ kind: 'schedule', scenario, seed: 1, lab: last.id, schedule }] : [];
+    });
     const saved = await this.#do(runner, lab, jobs).then(
       (reports) => {
         const failed = reports.flatMap((report) => savedFailure(report) ?? []);

@@ -107,7 +107,7 @@ class LossSearch {
     for (const [at, event] of calls.entries()) {
       if (event === undefined || at + 1 < from) continue;
       const breach = breachKey(event, info, broken);
-      const key = breach ?? keyOfStep(event, info.initial);
+      const key = breach ?? keyOfStep(event, info);
       if (reached.has(key)) continue;
       reached.add(key);
       (breach === null ? this.#others : this.#breaches).visit(key, { info, steps, length: at + 1 });
@@ -120,7 +120,7 @@ function breachKey(event: StepEvent, info: RunInfo, broken: readonly Violation[]
   const { n, before, state } = event;
   const soFar = broken.filter((one) => one.event.n <= n);
   const head = `${soFar.map(({ property }) => property.id)} ${info.servers.length}`;
-  if (soFar.some((one) => one.event.n === n)) return `${head} ${keyOfStep(event, info.initial)}`;
+  if (soFar.some((one) => one.event.n === n)) return `${head} ${keyOfStep(event, info)}`;
   const commits = state.commitIndex > (before?.commitIndex ?? 0);
   const isElected = state.role === 'leader' && before?.role !== 'leader';
   if (soFar.length === 0 || !(commits || isElected)) return null;
