@@ -1,10 +1,14 @@
 /** The server for the playground. */
+
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import { allLabs } from '../../../labs/optional.ts';
 import { compile } from '../../grade/local/compile.ts';
 import { saveSchedule } from '../../grade/local/saved-schedules.ts';
 import { readSchedule, ScheduleError } from '../../run/search/file.ts';
+import { labsOfSchedule } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { HttpError } from '../../student/cluster/http-error.ts';
+import { isExtended } from '../../trace/administrator.ts';
 import { recordedStories } from '../../viewer/bundles/recorded-stories.ts';
 import { viewerFile } from '../../viewer/bundles/viewer-files.ts';
 import { watchSaves } from '../watch/saves.ts';
@@ -114,8 +118,10 @@ async function codeOf(folder: string | undefined): Promise<object | null> {
 /** Saves a schedule, and returns a sentence about it. */
 async function save(folder: string, text: string): Promise<string> {
   try {
-    const file = await saveSchedule(folder, 'played', readSchedule(text));
-    return `Saved as ${file}. \`raft-lab lab\` plays it first.`;
+    const schedule = readSchedule(text);
+    const file = await saveSchedule(folder, 'played', schedule);
+    const named = isExtended(schedule) ? ` ${labsOfSchedule(allLabs, schedule)[0]?.id}` : '';
+    return `Saved as ${file}. \`raft-lab lab${named}\` plays it first.`;
   } catch (error) {
     if (error instanceof ScheduleError) throw new HttpError(400, error.message);
     throw error;

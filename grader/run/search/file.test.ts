@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Message } from '../../../skeleton/contract/index.ts';
+import type { Json, Message } from '../../../skeleton/contract/index.ts';
+import { withAdministrator } from '../../trace/administrator.ts';
 import type { Schedule } from '../schedule.ts';
 import { readSchedule, ScheduleError, scheduleText } from './file.ts';
 
@@ -52,6 +53,39 @@ it('a schedule written by hand needs only servers and steps', () => {
   });
 });
 
+const VERSION_3 = `{
+  "version": 3,
+  "scenario": "search",
+  "seed": 1,
+  "attempt": 1,
+  "servers": ["s1","s2"],
+  "puppets": [],
+  "initial": ["s1","s2"],
+  "healing": {"servers":["s1","s2"],"until":"caught-up","despite":["old-requests"]},
+  "steps": [
+    {"id":1,"does":"electionTimeout","server":"s1"}
+  ]
+}
+`;
+
+it('a file of version 3 keeps every byte', () => {
+  expect(scheduleText(readSchedule(VERSION_3))).toBe(VERSION_3);
+});
+
+function asking(name: string, body: Json): Schedule {
+  const message = { type: 'Custom', from: 'admin', to: 's1', term: 0, name, body } as const;
+  return {
+    ...withAdministrator(readSchedule(VERSION_3)),
+    steps: [{ id: 1, does: 'say', message }],
+  };
+}
+
+it('a schedule with an administrator has version 4, and can end with a healing', () => {
+  const schedule = asking('Reconfigure', { voters: ['s2'], learners: [] });
+  expect(scheduleText(schedule)).toContain('"version": 4');
+  expect(readSchedule(scheduleText(schedule))).toEqual(schedule);
+});
+
 function voteOfTerm(term: number): Message {
   return { type: 'RequestVoteResponse', from: 's3', to: 's1', term, voteGranted: true };
 }
@@ -60,6 +94,15 @@ const timeout = { id: 1, does: 'electionTimeout', server: 's1' };
 
 const wrongFiles: Readonly<Record<string, readonly [unknown, string]>> = {
   'no JSON': ['{', 'not valid JSON: '],
+  'a transfer without a target': [asking('TransferLeadership', null), 'needs `to`'],
+  'a request without learners': [
+    asking('Reconfigure', { voters: ['s1'] }),
+    'needs `voters` and `learners`',
+  ],
+  'an unknown voter': [
+    asking('Reconfigure', { voters: ['s9'], learners: [] }),
+    '`steps[0]` names s9',
+  ],
   'no steps': [{ servers: ['s1'] }, 'the schedule has no field `steps`'],
   'an unknown step': [
     { servers: ['s1'], steps: [{ ...timeout, does: 'sleep' }] },

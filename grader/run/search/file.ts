@@ -5,7 +5,12 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { WrongShape } from '../../sim/field.ts';
 import { checkMessage } from '../../sim/shape.ts';
-import { ADMINISTRATOR, isExtended } from '../../trace/administrator.ts';
+import {
+  ADMINISTRATOR,
+  type AdminRequest,
+  isAdminRequest,
+  isExtended,
+} from '../../trace/administrator.ts';
 import { complaint } from '../../trace/file.ts';
 import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
@@ -101,6 +106,8 @@ function checkReferences({ servers, puppets, initial, steps, healing }: Schedule
     } else {
       requireKnown([step.message.from, step.message.to], where);
       if (step.does === 'say') checkSaid(step, puppets, where);
+      if (step.does === 'say' && isAdminRequest(step.message))
+        requireKnown(wantedBy(step.message, where), where);
     }
   }
 }
@@ -123,4 +130,19 @@ function checkSaid({ message }: PuppetStep, puppets: readonly ServerId[], where:
     if (error instanceof WrongShape) throw new ScheduleError(`${where}: ${error.message}`);
     throw error;
   }
+}
+
+/** The servers that a request wants in the cluster. A malformed request would make a right Raft crash. */
+function wantedBy({ name, body }: AdminRequest, where: string): readonly ServerId[] {
+  const { to, voters, learners }: Record<string, unknown> = Object(body);
+  if (name === 'TransferLeadership') {
+    if (typeof to === 'string') return [];
+    throw new ScheduleError(`${where}: the body of ${name} needs \`to\`, the name of a server`);
+  }
+  const all: unknown[] | null =
+    Array.isArray(voters) && Array.isArray(learners) ? [...voters, ...learners] : null;
+  if (all?.every((server) => typeof server === 'string')) return all;
+  throw new ScheduleError(
+    `${where}: the body of ${name} needs \`voters\` and \`learners\`, two lists of servers`,
+  );
 }

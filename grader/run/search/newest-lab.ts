@@ -1,7 +1,13 @@
 /** Finds the newest lab for which a student has written code, and the labs that fit a schedule. */
 
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import { isAdminRequest, isExtended } from '../../trace/administrator.ts';
+import {
+  ADMINISTRATOR,
+  isAdminRequest,
+  isExtended,
+  requestTo,
+  withAdministrator,
+} from '../../trace/administrator.ts';
 import { FEATURES, type Feature, firstLabWith, hasFeature, type Lab } from '../lab.ts';
 import type { Schedule, ServerStep } from '../schedule.ts';
 import { type Judged, Player } from './player.ts';
@@ -64,4 +70,35 @@ export function persists(raft: Unjudged): boolean {
   return player.events.some(
     (event) => event.kind === 'step' && event.effects.some(({ type }) => type === 'persist'),
   );
+}
+
+/** The features of labs 2F and 2G that a Raft shows: it asks for pre-votes, and it also adds a learner. */
+export function extensionsOf(raft: Unjudged): readonly Feature[] {
+  const servers = [server, 's2'];
+  const afterTimeout = (initial: readonly ServerId[]): Player => {
+    const player = new Player(withAdministrator({ ...run, servers, initial }), {
+      ...raft,
+      properties: [],
+    });
+    player.take(election);
+    return player;
+  };
+  const { sent } = afterTimeout(servers);
+  if (!sent.some(({ message }) => message.type === 'Custom' && message.name === 'PreVoteRequest'))
+    return [];
+
+  const alone = afterTimeout([server]);
+  const body = { voters: [server], learners: ['s2'] };
+  alone.take({ id: 2, does: 'say', message: requestTo(server, { name: 'Reconfigure', body }) });
+  // The first request may only make the leader commit an entry of its term.
+  for (const id of [3, 5]) {
+    alone.take({
+      id,
+      does: 'deliver',
+      message: { sentIn: 2, type: 'Custom', from: ADMINISTRATOR, to: server },
+    });
+    alone.take({ id: id + 1, does: 'heartbeatTimeout', server });
+  }
+  const hasLearner = alone.machines[0]?.state?.log.some(({ payload }) => 'voters' in payload);
+  return hasLearner ? ['steady', 'joint'] : ['steady'];
 }

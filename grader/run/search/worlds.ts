@@ -29,9 +29,10 @@ const demotion = requestTo('s1', {
 const EXTENDED_WORLDS: readonly SmallWorld[] = [
   { servers: 1, terms: 2, commands: 2, restarts: 1, requests: [transfer] },
   { servers: 2, terms: 1, commands: 1, restarts: 1, requests: [demotion] },
+  { servers: 2, terms: 2, commands: 0, restarts: 0, requests: [transfer] },
+  { servers: 3, terms: 1, commands: 0, restarts: 0, requests: [] },
   { servers: 2, terms: 2, commands: 1, restarts: 0, requests: [transfer] },
   { servers: 2, terms: 2, commands: 0, restarts: 0, requests: [demotion] },
-  { servers: 3, terms: 1, commands: 0, restarts: 0, requests: [] },
   { servers: 3, terms: 1, commands: 0, restarts: 0, requests: [demotion] },
   { servers: 3, terms: 2, commands: 1, restarts: 1, requests: [transfer] },
 ];

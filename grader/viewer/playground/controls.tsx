@@ -1,9 +1,11 @@
 /** The playground's controls for the whole cluster. The rarer ones are in a menu. */
+
 import type { ComponentChildren } from 'preact';
+import { isExtended } from '../../trace/administrator.ts';
 import { leaderOf } from '../drawing/picture.ts';
 import { MoreButton } from '../ring/more.tsx';
 import { pastEventOf, presentOf } from './play-actions.ts';
-import { type PlaygroundState, SERVERS, scheduleFor } from './playground-state.ts';
+import { type PlaygroundState, realServersOf, SERVERS, scheduleFor } from './playground-state.ts';
 
 interface ControlProps {
   readonly playground: PlaygroundState;
@@ -79,7 +81,9 @@ export function MoreMenu({
   playground,
   children,
 }: ControlProps & { readonly children: ComponentChildren }) {
-  const { length } = playground.schedule.value.servers;
+  const schedule = playground.schedule.value;
+  const { length } = realServersOf(schedule);
+  const isPlain = !isExtended(schedule);
   const isolated = [...playground.isolated.value];
   const heal = (): void => {
     for (const server of isolated) playground.take({ does: 'partition', server });
@@ -100,6 +104,11 @@ export function MoreMenu({
         New server
       </button>
       <ClusterSize playground={playground} />
+      {(!isPlain || playground.extensions.value.length > 0) && (
+        <button type="button" onClick={() => playground.open(scheduleFor(length, isPlain))}>
+          Start again with the {isPlain ? 'extended' : 'plain'} Raft
+        </button>
+      )}
       <button
         type="button"
         disabled={playground.isSearching.value}
@@ -113,12 +122,15 @@ export function MoreMenu({
 }
 
 function ClusterSize({ playground }: ControlProps) {
+  const schedule = playground.schedule.value;
   return (
     <label>
       Start again with{' '}
       <select
-        value={playground.schedule.value.servers.length}
-        onChange={({ currentTarget }) => playground.open(scheduleFor(Number(currentTarget.value)))}
+        value={realServersOf(schedule).length}
+        onChange={({ currentTarget }) =>
+          playground.open(scheduleFor(Number(currentTarget.value), isExtended(schedule)))
+        }
       >
         {SERVERS.map((server, at) => (
           <option key={server} value={at + 1}>

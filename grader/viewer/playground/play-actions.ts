@@ -1,6 +1,8 @@
 /** The actions of the playground on a server, a message and the client. */
+
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { keyOf } from '../../run/in-flight.ts';
+import { isExtended, requestTo } from '../../trace/administrator.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { leaderOf } from '../drawing/picture.ts';
 import {
@@ -65,12 +67,20 @@ function serverActions(
   { servers, members }: ClusterThen,
   server: ServerId,
 ): readonly RingAction[] {
+  const schedule = playground.schedule.value;
+  if (schedule.puppets.includes(server)) return [];
   const { state = null, armed = {} } = servers.find((one) => one.server === server) ?? {};
   const act = stepAction(playground);
   const leader = leaderOf(servers);
   const isMember = members.includes(server);
   const changed = isMember ? members.filter((one) => one !== server) : [...members, server];
   const isIsolated = playground.isolated.value.has(server);
+  const hasLease = isExtended(schedule) && state?.role === 'follower';
+  const message = requestTo(leader?.server ?? server, {
+    name: 'TransferLeadership',
+    body: { to: server },
+  });
+  const transfer = act('Make leader', { does: 'say', message }, message.to !== server);
   return [
     state === null
       ? act('Restart', { does: 'restart', server })
@@ -82,13 +92,18 @@ function serverActions(
       run: () => playground.propose(server),
     },
     act('Time out', { does: 'electionTimeout', server }, armed.election !== undefined),
-    act('Heartbeat', { does: 'heartbeatTimeout', server }, armed.heartbeat !== undefined),
+    act(
+      hasLease ? 'End lease' : 'Heartbeat',
+      { does: 'heartbeatTimeout', server },
+      armed.heartbeat !== undefined,
+    ),
     act('Snapshot', { does: 'takeSnapshot', server, behind: 0 }, (state?.lastApplied ?? 0) > 0),
     act(
       isMember ? 'Remove' : 'Add',
       { does: 'changeServers', server: leader?.server ?? server, servers: changed },
       leader !== null && changed.length > 0,
     ),
+    ...(isExtended(schedule) ? [transfer] : []),
   ];
 }
 
@@ -124,6 +139,7 @@ function clientActions(
 ): readonly RingAction[] {
   const leads = ({ state }: (typeof servers)[number]): number => Number(state?.role === 'leader');
   return servers
+    .filter(({ isPuppet }) => !isPuppet)
     .toSorted((one, other) => leads(other) - leads(one))
     .map(({ server, state }) => ({
       name: `Send a command to ${nameOf(server)}${state?.role === 'leader' ? ', a leader' : ''}`,

@@ -1,4 +1,5 @@
 /** The words above the playground: a broken rule, or else the state of the cluster and something to try. */
+import { isExtended } from '../../trace/administrator.ts';
 import { leaderOf } from '../drawing/picture.ts';
 import { Cited } from '../paper.tsx';
 import { type ClusterThen, clusterAt } from '../ring/cluster-at.ts';
@@ -64,12 +65,14 @@ function suggestion(playground: PlaygroundState, { servers }: ClusterThen): stri
   const leader = leaderOf(servers);
   if (steps.length === 0 && !playground.isRunning.value) return 'Let time run, or click a server.';
   if (leader === null) return '';
-  const down = servers.find(({ state }) => state === null);
+  const down = servers.find(({ state, isPuppet }) => state === null && !isPuppet);
   if (down !== undefined) {
     const sinceCrash = steps.slice(steps.findLastIndex(({ does }) => does === 'crash'));
     const hasSent = sinceCrash.some(({ does }) => does === 'clientRequest');
     return hasSent ? `Now restart ${down.server}.` : `Send a command, then restart ${down.server}.`;
   }
+  if (isExtended(playground.schedule.value) && !steps.some(({ does }) => does === 'say'))
+    return 'Click a follower and make it the leader.';
   if (!steps.some(({ does }) => does === 'crash')) return `Click ${leader.server} and crash it.`;
   if (!steps.some(({ does }) => does === 'partition')) return `Now partition ${leader.server}.`;
   return 'Click a server or a message.';

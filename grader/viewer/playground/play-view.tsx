@@ -1,4 +1,5 @@
 /** A cluster of the user's own Raft, driven by hand. */
+
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { everyFrame } from '../drawing/frames.ts';
@@ -10,6 +11,7 @@ import { PlayHeading } from './play-heading.tsx';
 import { PlayLanes, PlayRing } from './play-pictures.tsx';
 import type { PlaygroundState } from './playground-state.ts';
 import type { TimedSchedule } from './protocol.ts';
+import { ReconfigureButton } from './reconfigure.tsx';
 import { changeSpeed, Speed } from './speed.tsx';
 
 interface PlayViewProps {
@@ -54,6 +56,7 @@ export function PlayView(props: PlayViewProps) {
         <div class="play-buttons">
           <TimeButton playground={playground} />
           <CommandButton playground={playground} />
+          <ReconfigureButton playground={playground} />
           {!compact && <UndoButton playground={playground} />}
           <ViewSwitch view={view} />
           {!compact && <More {...props} onHelp={showHelp} />}

@@ -3,6 +3,7 @@ import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { keyOf } from '../../run/in-flight.ts';
 import type { MessageOrigin, ScheduleStep } from '../../run/schedule.ts';
 import { judgedReference } from '../../run/search/schedules.test-helper.ts';
+import { requestTo } from '../../trace/administrator.ts';
 import { actionsOf, presentOf, timetableOf } from './play-actions.ts';
 import { PlaygroundState, scheduleFor } from './playground-state.ts';
 import type { PlayRequest } from './protocol.ts';
@@ -209,4 +210,32 @@ it('proposes another command with each click, also before the worker has respond
     { steps: [{ command: 'x = 1' }] },
     { steps: [{ command: 'x = 2' }] },
   ]);
+});
+
+describe('the administrator', () => {
+  function asked(): PlaygroundState {
+    const playground = newPlayground();
+    playground.open(scheduleFor(1, true));
+    playground.addServer();
+    run(playground, 400);
+    const body = { voters: ['s1'], learners: ['s2'] };
+    playground.take({ does: 'say', message: requestTo('s1', { name: 'Reconfigure', body }) });
+    return playground;
+  }
+  const requestsOf = ({ schedule }: PlaygroundState): number =>
+    schedule.value.steps.filter(({ does }) => does === 'say').length;
+
+  it('repeats its request until the change is complete', () => {
+    const playground = asked();
+    run(playground, 600);
+    expect(presentOf(playground).members).toEqual(['s1', 's2']);
+    expect(requestsOf(playground)).toBe(2);
+  });
+
+  it('forgets a request that is undone', () => {
+    const playground = asked();
+    playground.undo();
+    run(playground, 300);
+    expect(requestsOf(playground)).toBe(0);
+  });
 });

@@ -4,11 +4,14 @@
  * The schedule determines the run. To undo a step, the playground removes it from the schedule and replays the others.
  * When the code changes, it replays the whole schedule.
  */
+
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { CompiledCode } from '../../grade/code.ts';
 import type { SentMessage } from '../../run/in-flight.ts';
+import type { Feature } from '../../run/lab.ts';
 import type { Schedule } from '../../run/schedule.ts';
+import { withAdministrator } from '../../trace/administrator.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { canonical } from '../../trace/json.ts';
 import { countWhile, type FailedMoment, pictureOf } from '../drawing/picture.ts';
@@ -92,6 +95,8 @@ export class PlaygroundState {
     }
     return isolated;
   });
+  /** The features of labs 2F and 2G that the code has. */
+  readonly extensions = signal<readonly Feature[]>([]);
   readonly isBuilding = signal(false);
   readonly isSearching = signal(false);
   /** The answer to the last command of the user. */
@@ -152,7 +157,7 @@ export class PlaygroundState {
   addServer(): void {
     const { value } = this.schedule;
     const added = SERVERS.filter((server) => !value.servers.includes(server)).slice(0, 1);
-    const schedule = { ...value, servers: [...value.servers, ...added] };
+    const schedule = { ...value, servers: [...realServersOf(value), ...added, ...value.puppets] };
     this.#change({ schedule, held: this.held.value }, value.steps.length);
   }
 
@@ -250,6 +255,7 @@ export class PlaygroundState {
       this.problem.value = response.problem;
       this.isSearching.value = false;
     }
+    if (response.does === 'loaded') this.extensions.value = response.extensions;
     if (response.does === 'played') this.#show(response);
     if (response.does !== 'searched') return;
     const { found, extent } = response;
@@ -331,7 +337,7 @@ export class PlaygroundState {
 }
 
 /** An empty schedule for servers s1, s2 and so on. */
-export function scheduleFor(count: number): Schedule {
+export function scheduleFor(count: number, isExtended = false): Schedule {
   const servers = SERVERS.slice(0, count);
   const run = {
     scenario: 'playground',
@@ -341,7 +347,11 @@ export function scheduleFor(count: number): Schedule {
     puppets: [],
     initial: servers,
   };
-  return { ...run, steps: [] };
+  return { ...(isExtended ? withAdministrator(run) : run), steps: [] };
+}
+
+export function realServersOf({ servers, puppets }: Schedule): readonly ServerId[] {
+  return servers.filter((server) => !puppets.includes(server));
 }
 
 function changesText(count: number): string {

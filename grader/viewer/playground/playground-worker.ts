@@ -1,11 +1,14 @@
 /** Runs a cluster of the submission for the playground. It is a worker, so that the page can terminate it. */
-import { durability, safetyProperties } from '../../checkers/index.ts';
-import { FEATURES } from '../../run/lab.ts';
-import { persists } from '../../run/search/newest-lab.ts';
+
+import { durability, type Property, safetyProperties } from '../../checkers/index.ts';
+import { jointProperties } from '../../checkers/joint.ts';
+import { FEATURES, type Feature } from '../../run/lab.ts';
+import { extensionsOf, persists } from '../../run/search/newest-lab.ts';
 import { RandomSearch } from '../../run/search/search.ts';
 import type { FailedSchedule } from '../../run/search/shrink.ts';
 import type { Subject } from '../../run/subject.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { isExtended } from '../../trace/administrator.ts';
 import type { PlayRequest, PlayResponse } from './protocol.ts';
 import { subjectOf } from './subject.ts';
 import { TimedPlayer } from './timed-player.ts';
@@ -16,7 +19,9 @@ const SEARCH_MAX = 6_000;
 let subject: Subject | null = null;
 /** False before lab 2C. Such a Raft need not keep its promises on a disk. */
 let hasDisk = true;
-let properties = safetyProperties;
+let extensions: readonly Feature[] = [];
+/** True while the cluster has an administrator. */
+let playsExtended = false;
 let player: TimedPlayer | null = null;
 
 addEventListener('message', ({ data }: MessageEvent<PlayRequest>) => {
@@ -34,11 +39,12 @@ function responseTo(request: PlayRequest): PlayResponse | null {
     case 'load':
       subject = subjectOf(request.bundle);
       hasDisk = persists({ subject });
-      properties = hasDisk ? [...safetyProperties, durability] : safetyProperties;
-      return null;
+      extensions = extensionsOf({ subject: loaded() });
+      return { does: 'loaded', extensions };
     case 'play': {
       const { steps, ...run } = request.schedule;
-      player = new TimedPlayer(run, { subject: loaded(), properties });
+      playsExtended = isExtended(run);
+      player = new TimedPlayer(run, { subject: loaded(), properties: properties() });
       for (const step of steps) player.take(step);
       return player.report();
     }
@@ -53,12 +59,24 @@ function responseTo(request: PlayRequest): PlayResponse | null {
   }
 }
 
+function properties(): readonly Property[] {
+  if (playsExtended)
+    return [
+      ...safetyProperties.filter(({ id }) => id !== 'one-server-at-a-time'),
+      ...jointProperties,
+      durability,
+    ];
+  return hasDisk ? [...safetyProperties, durability] : safetyProperties;
+}
+
 /** Plays random schedules until one fails or time runs out. */
 function searched(seed: number): PlayResponse {
   const search = new RandomSearch({
     subject: loaded(),
-    properties,
-    features: FEATURES.filter((feature) => hasDisk || feature !== 'crashes'),
+    properties: properties(),
+    features: [...FEATURES, ...(playsExtended ? extensions : [])].filter(
+      (feature) => hasDisk || feature !== 'crashes',
+    ),
     harmOnly: false,
     // The playground plays only steps, and cannot show a stall.
     hasProbes: false,

@@ -201,6 +201,31 @@ withBrowser('the playground', () => {
       expect(await brokenRulesInLightAndDark(page)).toEqual([]);
     });
 
+    it('transfers the leadership of the extended Raft, and changes its voters by keys', async () => {
+      await page.setViewportSize({ width: 390, height: 800 });
+      await page.reload();
+      await more('Start again with the extended Raft');
+      const runUntil = async (name: RegExp) => {
+        await click('Let time run');
+        await page.getByRole('button', { name }).waitFor();
+        await click('Stop time');
+      };
+      for (const key of '++++') await page.keyboard.press(key);
+      await runUntil(/^s3: leader/);
+      await page.getByRole('button', { name: /^s1:/ }).press('Enter');
+      await item('Make leader').press('Enter');
+      await runUntil(/^s1: leader/);
+      await click('Reconfigure');
+      const dialog = page.getByRole('dialog');
+      expect(await dialog.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+      expect(await brokenRulesInLightAndDark(page)).toEqual([]);
+      // Makes s1 a learner.
+      for (const key of ['ArrowRight', 'Enter']) await page.keyboard.press(key);
+      await runUntil(/^s[23]: leader/);
+      await more('Save as a test');
+      await page.getByText('`raft-lab lab 2G` plays it first').waitFor();
+    });
+
     it('names the function that is not written yet', async () => {
       const unwritten = await startPlayServer(
         fileURLToPath(new URL('../../../skeleton', import.meta.url)),

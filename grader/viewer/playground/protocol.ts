@@ -3,6 +3,7 @@
 import type { Rule } from '../../checkers/property.ts';
 import type { CompiledCode } from '../../grade/code.ts';
 import type { SentMessage } from '../../run/in-flight.ts';
+import type { Feature } from '../../run/lab.ts';
 import type { Schedule, ScheduleStep } from '../../run/schedule.ts';
 import type { Verdict } from '../../run/verdict.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -38,6 +39,8 @@ export type PlayRequest =
 
 export type PlayResponse =
   | PlayedSteps
+  /** The code has these features of labs 2F and 2G. */
+  | { readonly does: 'loaded'; readonly extensions: readonly Feature[] }
   /** The code cannot run. */
   | { readonly does: 'refused'; readonly problem: string }
   | {

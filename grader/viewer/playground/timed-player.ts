@@ -8,6 +8,7 @@ import { keyOf } from '../../run/in-flight.ts';
 import { type Judged, Player } from '../../run/search/player.ts';
 import { Stream } from '../../sim/random.ts';
 import type { RunInfo } from '../../trace/event.ts';
+import { RepeatingAdministrator } from './administrator.ts';
 import type { NewStep, PlayedSteps, TimedMessage, TimedStep } from './protocol.ts';
 
 /** The delay of messages in milliseconds: long enough to watch, and a round trip fits between two heartbeats. */
@@ -19,6 +20,7 @@ const ARRIVED_MAX = 50;
 
 export class TimedPlayer {
   readonly #player: Player;
+  readonly #administrator: RepeatingAdministrator;
   /** Virtual time in milliseconds. */
   #now = 0;
   #lastId = 0;
@@ -31,6 +33,7 @@ export class TimedPlayer {
 
   constructor(run: RunInfo, judged: Judged) {
     this.#player = new Player(run, judged);
+    this.#administrator = new RepeatingAdministrator(run, this.#player.machines);
     this.#expect();
   }
 
@@ -41,6 +44,7 @@ export class TimedPlayer {
     this.#lastId = id;
     this.#player.take(timed, at);
     this.#now = this.#player.now;
+    this.#administrator.see(timed, at);
     if ('message' in timed && timed.does !== 'say') this.#arrivals.delete(keyOf(timed.message));
     this.#expect();
     this.#taken.push({ step: timed, end: this.#player.events.length });
@@ -103,7 +107,7 @@ export class TimedPlayer {
 
   /** The next step that happens on its own, or `null` if there is none. */
   #next(held: ReadonlySet<string>): (NewStep & { readonly at: number }) | null {
-    let first: (NewStep & { readonly at: number }) | null = null;
+    let first = this.#administrator.next();
     const isFirst = (at: number): boolean => at < (first?.at ?? Number.POSITIVE_INFINITY);
     const isDown = new Set<string>();
     for (const { id: server, alarms, booted } of this.#player.machines) {

@@ -52,7 +52,7 @@ export class WorkerRunner implements ServerRunner {
     // There is no worker during the first build.
     if (this.#worker === null) return;
     this.#worker.postMessage(request);
-    if (request.does !== 'load') this.#unanswered += 1;
+    this.#unanswered += 1;
     this.#watch();
   }
 
