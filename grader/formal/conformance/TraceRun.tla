@@ -95,13 +95,13 @@ RunInit ==
     /\ committed = Nil
     /\ committedIn = Nil
 
-RunNext ==
-    \/ /\ at <= Len(Steps)
-       /\ Taken
-       /\ Fits(outcome', maySend')
-       /\ at' = at + 1
-       /\ query' = IF at < Len(Steps) THEN Steps[at + 1].query ELSE query
-       /\ UNCHANGED vars
-    \/ /\ at > Len(Steps)
-       /\ UNCHANGED <<vars, query, outcome, maySend, at>>
+Advance ==
+    /\ Fits(outcome', maySend')
+    /\ at' = at + 1
+    /\ query' = IF at < Len(Steps) THEN Steps[at + 1].query ELSE query
+    /\ UNCHANGED vars
+
+Done == at > Len(Steps) /\ UNCHANGED <<vars, query, outcome, maySend, at>>
+
+RunNext == (at <= Len(Steps) /\ Taken /\ Advance) \/ Done
 =============================================================================

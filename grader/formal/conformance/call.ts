@@ -194,8 +194,8 @@ function carryOut(
   });
   return {
     server: serverValue(state, sequence(applied), identity),
-    replications: sent.filter(replicates).map(messageValue),
-    messages: sent.filter((message) => !replicates(message)).map(messageValue),
+    replications: sent.filter(replicates).map((m) => messageValue(m)),
+    messages: sent.filter((message) => !replicates(message)).map((m) => messageValue(m)),
     fault,
   };
 }

@@ -2,13 +2,13 @@
 import { textOf } from '../tla/values/table.ts';
 import { Func, type Value } from '../tla/values/value.ts';
 import { codeText, handlerOfAction } from './code-text.ts';
-import { isTest, meaningOf } from './operators.ts';
+import { isTest, meaningOf, moduleOf } from './operators.ts';
 import { isPlaceholder } from './recorded-values.ts';
 import type { Override } from './spec-query.ts';
 import type { RecordedStep, SpecDifference } from './step-match.ts';
 import type { BeyondCount, ForbiddenStep, LastBeyond, TraceFindings } from './trace-check.ts';
 import { type BrokenRule, unspecified } from './unspecified.ts';
-import { field, items, nameOf, numberOf, set } from './values.ts';
+import { field, items, keysOf, nameOf, numberOf, set } from './values.ts';
 
 /**
  * Explains the forbidden step, or how the run goes beyond the specification.
@@ -132,7 +132,7 @@ function causeLines([first, ...others]: readonly Override[], { query }: Recorded
 
 /** A rule that a server does not follow, and its name in the specification. */
 function causeText({ name, holds }: Override, server: string): string {
-  const rule = `${meaningOf(name).text} (${name} in Raft.tla).`;
+  const rule = `${meaningOf(name).text} (${name} in ${moduleOf(name)}).`;
   if (!isTest(name)) return `${server} breaks this rule: ${rule}`;
   return `${server} treats this as ${holds}, but it is ${!holds}: ${rule}`;
 }
@@ -172,6 +172,8 @@ function valueLine(name: string, spec: Value | null, trace: Value | null): strin
   if (!isSnapshot(spec) || !isSnapshot(trace))
     return line(name, valueText(spec, null), valueText(trace, null));
   const key = SNAPSHOT_HEAD.find((each) => field(spec, each) !== field(trace, each));
+  if (key === undefined && votersText(spec) !== votersText(trace))
+    return line(`${name}.voters`, votersText(spec) ?? 'none', votersText(trace) ?? 'none');
   if (key === undefined)
     return `${name}.data: expected the data for index ${codeText(field(spec, 'lastIncludedIndex'))}, got other data`;
   return valueLine(`${name}.${key}`, field(spec, key), field(trace, key));
@@ -230,14 +232,19 @@ function entryText(entry: Value | undefined): string {
   if (kind === 'command' && isPlaceholder(term, nameOf(field(payload, 'command'))))
     return 'an entry from a snapshot';
   if (kind === 'command') return `${nameOf(field(payload, 'command'))} in term ${term}`;
-  return `${kind === 'config' ? codeText(field(payload, 'servers')) : kind} in term ${term}`;
+  if (kind !== 'config') return `${kind} in term ${term}`;
+  const voters = votersText(payload);
+  return `${codeText(field(payload, 'servers'))}${voters === null ? '' : ` with voters ${voters}`} in term ${term}`;
+}
+
+function votersText(configuration: Value): string | null {
+  return keysOf(configuration).includes('voters') ? codeText(field(configuration, 'voters')) : null;
 }
 
 const SNAPSHOT_HEAD = ['lastIncludedIndex', 'lastIncludedTerm', 'servers'];
-const SNAPSHOT = set([...SNAPSHOT_HEAD, 'data'].map((key) => textOf(key)));
 
 function isSnapshot(value: Value | null): value is Func {
-  return value instanceof Func && value.domain === SNAPSHOT;
+  return value instanceof Func && value.domain.elements.includes(textOf('lastIncludedIndex'));
 }
 
 const ENTRY = set([textOf('term'), textOf('payload')]);

@@ -5,6 +5,7 @@ import type { Override } from './spec-query.ts';
 const TESTS: Readonly<Record<string, readonly string[]>> = {
   ElectionTimeout: ['Leads', 'IsQuorum', 'Belongs'],
   HeartbeatTimeout: ['Leads'],
+  HandleCustom: ['Leads'],
   HandleRequestVoteRequest: ['VoteFree', 'LogUpToDate', 'OfThisTerm'],
   HandleRequestVoteResponse: ['VoteCounts', 'IsQuorum'],
   ClientRequest: ['Leads', 'OfOwnTerm', 'IsQuorum', 'Belongs'],
@@ -24,9 +25,26 @@ const TESTS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
+/** The tests that any action of labs 2F and 2G may use, because a leader may reconfigure in any step. */
+const JOINT_TESTS = [
+  'AllVote',
+  'MayReconfigure',
+  'MayFollow',
+  'CommittedInOwnTerm',
+  'HasQuorum',
+  'JointBelongs',
+];
+
 /** The operators that compute values in each action. Those that could explain almost any step come last. */
 const VALUES: Readonly<Record<string, readonly string[]>> = {
-  ElectionTimeout: ['OwnVote', 'EnterTerm', 'FirstMatchIndex', 'CommitTo', 'BecomeLeader'],
+  ElectionTimeout: [
+    'OwnVote',
+    'EnterTerm',
+    'FirstMatchIndex',
+    'CommitTo',
+    'BecomeLeader',
+    'BecomeFollower',
+  ],
   HandleRequestVoteRequest: ['UpdateTerm', 'EnterTerm', 'BecomeFollower'],
   HandleRequestVoteResponse: [
     'UpdateTerm',
@@ -36,6 +54,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
     'BecomeFollower',
   ],
   ClientRequest: ['CommitTo'],
+  HandleCustom: ['OwnVote', 'UpdateTerm', 'EnterTerm', 'Meet', 'CommitTo', 'BecomeFollower'],
   HandleAppendEntriesRequest: [
     'UpdateTerm',
     'StoreEntries',
@@ -46,7 +65,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   ],
   HandleAppendEntriesResponse: ['UpdateTerm', 'NewMatchIndex', 'CommitTo', 'BecomeFollower'],
   Restart: ['Disk', 'RestartIndexes'],
-  TakeSnapshot: ['SnapshotTerm', 'SnapshotServers', 'LogBehind'],
+  TakeSnapshot: ['SnapshotTerm', 'SnapshotServers', 'SnapshotVoters', 'LogBehind'],
   HandleInstallSnapshotRequest: ['UpdateTerm', 'InstalledSnapshot', 'BecomeFollower'],
   ChangeServers: ['Meet', 'CommitTo'],
   HandleInstallSnapshotResponse: [
@@ -171,11 +190,53 @@ const MEANINGS: Readonly<Record<string, OperatorMeaning>> = {
   LogBehind: meaning('all entries after a snapshot stay in the log', 'log'),
 };
 
-const TEST_NAMES: ReadonlySet<string> = new Set(Object.values(TESTS).flat());
+const STEADY: Readonly<Record<string, OperatorMeaning>> = {
+  StartElection: meaning(
+    'an election follows pre-votes from a majority, or a TimeoutNow, of the current term',
+    'currentTerm',
+  ),
+  MayAsk: meaning('only a voter that does not lead asks for pre-votes', 'role log'),
+  PreVoteRequest: meaning(
+    'a PreVoteRequest has the current term of its sender, and the index and term of its last entry',
+    'currentTerm log',
+  ),
+  PreVoteResponse: meaning('a PreVoteResponse has the current term of its sender', 'currentTerm'),
+  MissesLeader: meaning('a leader grants no pre-vote', 'role'),
+  WouldVote: meaning(
+    'a server grants a pre-vote only if it would vote for the sender in the term after that of the request',
+    'currentTerm log',
+  ),
+  SendTimeoutNow: meaning(
+    'only a leader sends TimeoutNow, with its current term',
+    'role currentTerm',
+  ),
+  IsVoter: meaning('TimeoutNow goes only to a voter', 'log'),
+  HasWholeLog: meaning(
+    'TimeoutNow goes only to a server that has acknowledged the whole log',
+    'matchIndex log',
+  ),
+};
+
+const JOINT: Readonly<Record<string, OperatorMeaning>> = {
+  JointBelongs: meaning(
+    'the server is a voter of the last committed configuration or of a later one',
+    'commitIndex log',
+  ),
+  HasQuorum: meaning('a majority of each list of voters agrees', 'votesGranted matchIndex log'),
+  MayReconfigure: meaning('the last configuration is committed', 'commitIndex log'),
+  MayFollow: meaning(
+    'the voters stay, change by one server, or go from [old] to [old, new] or from there to [new]',
+    'log',
+  ),
+  AllVote: meaning('the configuration has no learners and is not joint', 'log'),
+  SnapshotVoters: meaning('the voters of a snapshot are those at its last entry', 'log'),
+};
+
+const TEST_NAMES: ReadonlySet<string> = new Set([...Object.values(TESTS).flat(), ...JOINT_TESTS]);
 
 /** The tests of an action, each forced to true and to false. */
-export function testsOf(action: string): readonly Override[] {
-  const tests = TESTS[action] ?? [];
+export function testsOf(action: string, isExtended = false): readonly Override[] {
+  const tests = [...new Set([...(TESTS[action] ?? []), ...(isExtended ? JOINT_TESTS : [])])];
   return [true, false].flatMap((holds) => tests.map((name) => ({ name, holds })));
 }
 
@@ -196,5 +257,10 @@ export function isTest(name: string): boolean {
 }
 
 export function meaningOf(name: string): OperatorMeaning {
-  return MEANINGS[name] ?? meaning('');
+  return MEANINGS[name] ?? STEADY[name] ?? JOINT[name] ?? meaning('');
+}
+
+/** The file that defines an operator. */
+export function moduleOf(name: string): string {
+  return name in STEADY ? 'RaftSteady.tla' : name in JOINT ? 'RaftJoint.tla' : 'Raft.tla';
 }

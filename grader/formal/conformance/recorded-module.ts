@@ -4,6 +4,7 @@
  * Each compound value has one definition, because the logs of a run share most of their entries. Servers and commands
  * are strings, so they need no declaration.
  */
+import { isExtended } from '../../trace/administrator.ts';
 import { FiniteSet, Func, ModelValue, Text, type Value } from '../tla/values/value.ts';
 import { NIL } from './messages.ts';
 import { type RecordedRun, RunReader } from './run-reader.ts';
@@ -39,7 +40,7 @@ export function recordedModule(recorded: RecordedRun): RecordedModule {
   }
   const lines = [
     '---- MODULE RecordedSteps ----',
-    'EXTENDS Trace, TLC',
+    `EXTENDS ${isExtended(recorded.run) ? 'TraceExtended' : 'Trace'}, TLC`,
     ...writer.lines,
     `RunServers == ${servers}`,
     `Steps == <<${steps.join(', ')}>>`,
@@ -50,10 +51,10 @@ export function recordedModule(recorded: RecordedRun): RecordedModule {
 }
 
 /** Turns the configuration for single steps into one for a whole run. */
-export function runConfig(traceConfig: string): string {
+export function runConfig(traceConfig: string, run: 'Run' | 'ExtendedRun'): string {
   return traceConfig
-    .replace('INIT TraceInit', 'INIT RunInit')
-    .replace('NEXT TraceNext', 'NEXT RunNext')
+    .replace('INIT TraceInit', `INIT ${run}Init`)
+    .replace(/^NEXT \w+/m, `NEXT ${run}Next`)
     .replace('CHECK_DEADLOCK FALSE', 'CHECK_DEADLOCK TRUE')
     .replaceAll(/^( {4}(?:Server|InitialServers|Value)) <- \w+$/gm, '$1 <- RunServers');
 }

@@ -20,6 +20,7 @@ import {
   entriesValue,
   messageValue,
   NIL,
+  type Origin,
   serversValue,
   snapshotValue,
 } from './messages.ts';
@@ -30,6 +31,11 @@ import { field, record } from './values.ts';
 export class RecordedValues {
   readonly #known = new Map<string, readonly LogEntry[]>();
   readonly #named = new WeakMap<Snapshot, Snapshot>();
+  readonly #run: Origin;
+
+  constructor(run: Origin) {
+    this.#run = run;
+  }
 
   /** The placeholder entries for a snapshot's data. */
   entries(index: number, data: Json): readonly LogEntry[] {
@@ -61,17 +67,18 @@ export class RecordedValues {
   state(state: ServerState, applied: Value, identity: ServerIdentity): Func {
     const { snapshot } = state;
     const named = snapshot === null ? null : this.named(snapshot);
-    return serverValue({ ...state, snapshot: named }, applied, identity);
+    return serverValue({ ...state, snapshot: named }, applied, identity, this.#run);
   }
 
   disk({ currentTerm, votedFor, log, snapshot }: PersistentState, identity: ServerIdentity): Func {
     return record({
       currentTerm,
       votedFor: votedFor === null ? NIL : modelValueOf(votedFor),
-      log: entriesValue(log),
+      log: entriesValue(log, this.#run),
       snapshot: snapshotValue(
         snapshot === null ? null : this.named(snapshot),
         identity.firstServers,
+        this.#run,
       ),
     });
   }
@@ -79,9 +86,9 @@ export class RecordedValues {
   /** Converts a message. A custom message keeps only its header, because the specification does not model its body. */
   message(message: Message): Value {
     if (message.type === 'InstallSnapshotRequest') {
-      return messageValue({ ...message, snapshot: this.named(message.snapshot) });
+      return messageValue({ ...message, snapshot: this.named(message.snapshot) }, this.#run);
     }
-    if (message.type !== 'Custom') return messageValue(message);
+    if (message.type !== 'Custom') return messageValue(message, this.#run);
     const [from, to] = [modelValueOf(message.from), modelValueOf(message.to)];
     return record({ type: textOf('Custom'), from, to, term: message.term });
   }

@@ -2,6 +2,7 @@
 import type { LogEntry, Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
 import { noPastCommit, noteCommit, wasCommitted } from '../../checkers/past-commits.ts';
 import { perServer } from '../../checkers/servers.ts';
+import { isExtended } from '../../trace/administrator.ts';
 import type { RunInfo, StepEvent, TraceEvent } from '../../trace/event.ts';
 import { snapshotIndex } from '../../trace/log.ts';
 import { modelValueOf } from '../tla/values/table.ts';
@@ -10,6 +11,7 @@ import { Disks } from './disk.ts';
 import { entriesValue, serversValue } from './messages.ts';
 import { actionOf, changed, RecordedValues } from './recorded-values.ts';
 import { indexesValue, type ServerIdentity } from './server.ts';
+import { asksForPreVotes, extendedActionOf, Signals } from './signals.ts';
 import type { RecordedStep } from './step-match.ts';
 
 export interface RecordedRun {
@@ -53,7 +55,9 @@ const NOTHING: readonly LogEntry[] = Object.freeze([]);
 export class RunReader {
   readonly #run: RunInfo;
   readonly #all: readonly ServerId[];
-  readonly #values = new RecordedValues();
+  readonly #values: RecordedValues;
+  /** `null` outside labs 2F and 2G. */
+  readonly #signals: Signals | null;
   readonly #servers = new Map<ServerId, KnownServer>();
   readonly #messages = new Set<Value>();
   /** The messages of skipped steps that are not yet in `#messages`. */
@@ -67,6 +71,8 @@ export class RunReader {
 
   constructor({ run, events }: RecordedRun) {
     this.#run = run;
+    this.#values = new RecordedValues(run);
+    this.#signals = isExtended(run) ? new Signals() : null;
     this.#all = serversOf(run, events);
     this.#disks = new Disks(run);
   }
@@ -77,6 +83,7 @@ export class RunReader {
       this.skip(event);
       return null;
     }
+    this.#signals?.see(event);
     const known = this.#knownAfter(event);
     const step = this.#stepOf(event, known);
     known.value = step.query.after;
@@ -88,6 +95,7 @@ export class RunReader {
   skip(event: TraceEvent): void {
     if (event.kind === 'puppet') this.#note(event.message);
     if (event.kind !== 'step') return;
+    this.#signals?.see(event);
     this.#remember(event, this.#knownAfter(event));
     for (const effect of event.effects)
       if (effect.type === 'send') this.#skipped.push(effect.message);
@@ -99,9 +107,11 @@ export class RunReader {
     const applied = this.#values.applied(known?.applied ?? NOTHING, event);
     const isRestored = known === undefined || effects.some(({ type }) => type === 'restore');
     const isSameTerm = state.role === 'candidate' && state.currentTerm === before?.currentTerm;
+    const asks =
+      event.input.type === 'electionTimeout' || (this.#signals !== null && asksForPreVotes(event));
     return {
       state,
-      isAsking: isSameTerm && (event.input.type === 'electionTimeout' || known?.isAsking === true),
+      isAsking: isSameTerm && (asks || known?.isAsking === true),
       applied,
       committed: committed(isRestored ? applied : known.committed, state),
       value: null,
@@ -136,7 +146,7 @@ export class RunReader {
     next: KnownServer,
     identity: ServerIdentity,
   ): Func {
-    const applied = entriesValue(committed);
+    const applied = entriesValue(committed, this.#run);
     const server = changed(
       value ?? this.#values.state(state, applied, identity),
       'applied',
@@ -195,10 +205,10 @@ export class RunReader {
   #stepOf(event: StepEvent, next: KnownServer): RecordedStep {
     const identity = this.#identity(event.server);
     const known = event.before === null ? undefined : this.#servers.get(event.server);
-    const applied = entriesValue(next.applied);
+    const applied = entriesValue(next.applied, this.#run);
     const after = this.#values.state(event.state, applied, identity);
     return {
-      action: actionOf(event),
+      action: this.#signals === null ? actionOf(event) : extendedActionOf(event),
       identity,
       query: {
         me: modelValueOf(event.server),
@@ -210,6 +220,7 @@ export class RunReader {
         sent: this.#newMessages(event),
         acknowledged: this.#acknowledgedTo(event),
         reached: this.#reachedBy(event),
+        ...(this.#signals && { signals: this.#signals.of(event) }),
       },
       applied,
       lastApplied: event.state.lastApplied,

@@ -21,6 +21,7 @@ import {
   entriesOf,
   entriesValue,
   NIL,
+  type Origin,
   serversOf,
   serversValue,
   snapshotOf,
@@ -130,15 +131,20 @@ export function statesOf(server: Func, { id, all }: ServerIdentity): readonly Se
 }
 
 /** A state of the code and the entries of its state machine, in the common form. */
-export function serverValue(state: ServerState, applied: Value, identity: ServerIdentity): Func {
+export function serverValue(
+  state: ServerState,
+  applied: Value,
+  identity: ServerIdentity,
+  run?: Origin,
+): Func {
   const { currentTerm, votedFor, role, commitIndex, snapshot } = state;
   const next = lastIndex(state) + 1;
   return normalized(
     {
       currentTerm,
       votedFor: votedFor === null ? NIL : modelValueOf(votedFor),
-      log: entriesValue(state.log),
-      snapshot: snapshotValue(snapshot, identity.firstServers),
+      log: entriesValue(state.log, run),
+      snapshot: snapshotValue(snapshot, identity.firstServers, run),
       role: textOf(role),
       commitIndex,
       applied,

@@ -1,8 +1,10 @@
 /** Prepares a recorded run for TLC. */
 import { readFile } from 'node:fs/promises';
+import { isExtended } from '../../trace/administrator.ts';
 import type { Job } from '../tla/tlc/models.ts';
 import { recordedModule, runConfig } from './recorded-module.ts';
 import type { RecordedRun } from './run-reader.ts';
+import { traceConfig } from './spec-source.ts';
 
 export interface TraceJob {
   readonly job: Job;
@@ -12,13 +14,13 @@ export interface TraceJob {
 
 export async function traceJob(recorded: RecordedRun): Promise<TraceJob> {
   const { text, events } = recordedModule(recorded);
-  const modules = {
-    'RecordedSteps.tla': text,
-    'Trace.tla': await beside('Trace.tla'),
-    'TraceRun.tla': await beside('TraceRun.tla'),
-  };
-  const config = runConfig(await beside('Trace.cfg'));
-  return { job: { name: 'TraceRun', root: 'TraceRun', config, modules }, events };
+  const modules: Record<string, string> = { 'RecordedSteps.tla': text };
+  const extended = isExtended(recorded.run);
+  const names = ['Trace', 'TraceRun', ...(extended ? ['TraceExtended', 'TraceRunExtended'] : [])];
+  for (const name of names) modules[`${name}.tla`] = await beside(`${name}.tla`);
+  const config = runConfig(traceConfig(extended), extended ? 'ExtendedRun' : 'Run');
+  const root = extended ? 'TraceRunExtended' : 'TraceRun';
+  return { job: { name: 'TraceRun', root, config, modules }, events };
 }
 
 function beside(file: string): Promise<string> {
