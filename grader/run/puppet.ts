@@ -2,7 +2,7 @@
  * A server that the scenario controls.
  *
  * Only the submission knows the meaning of its `Custom` messages. So a puppet answers them with the submission's code,
- * as a fresh follower. Otherwise puppets would never elect a Raft with a pre-vote phase.
+ * as a fresh follower. Otherwise puppets would never elect a Raft with a pre-vote phase. The administrator answers nothing.
  */
 import type {
   Custom,
@@ -15,6 +15,7 @@ import type { Cluster } from '../sim/cluster.ts';
 import { freezeJson } from '../sim/json.ts';
 import { type Booted, Machine } from '../sim/machine.ts';
 import { checkMessage } from '../sim/shape.ts';
+import { ADMINISTRATOR } from '../trace/administrator.ts';
 import { emptyDisk } from '../trace/log.ts';
 import type { ScriptedServer, Unsent } from './scenario.ts';
 
@@ -55,6 +56,7 @@ export class PuppetServer implements ScriptedServer {
   }
 
   #answerCustom(message: Custom): void {
+    if (this.id === ADMINISTRATOR) return;
     const machine = new Machine(this.id, 0);
     machine.booted = this.#boot();
     if (machine.booted.raft.handleCustom === undefined) return;

@@ -10,12 +10,15 @@ import type {
   TimerName,
 } from '../../skeleton/contract/index.ts';
 import type { Rule } from '../checkers/property.ts';
+import { configurationAt } from '../checkers/servers.ts';
 import type { Cluster } from '../sim/cluster.ts';
 import type { Machine } from '../sim/machine.ts';
 import type { Stream } from '../sim/random.ts';
+import { isExtended } from '../trace/administrator.ts';
 import type { Input } from '../trace/event.ts';
 import { entryAt, lastIndex, lastTerm } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
+import { unconvinced, votersOf } from '../trace/voters.ts';
 import { follow } from './follow.ts';
 import type { Milestones } from './milestones.ts';
 import { controlOf } from './network-control.ts';
@@ -149,20 +152,22 @@ export class ClusterWorld implements World {
     for (const machine of this.#cluster.machines) {
       if (machine.booted === null || machine.paused || machine.state?.role !== 'leader') continue;
       if (best?.state && best.state.currentTerm >= machine.state.currentTerm) continue;
-      if (this.#hearsHalf(machine)) best = machine;
+      if (this.#reachesMajority(machine, machine.state)) best = machine;
     }
     return best?.id;
   }
 
-  /** True if a server can communicate with at least half of the others. Together they form a majority. */
-  #hearsHalf(machine: Machine): boolean {
-    const { network, machines } = this.#cluster;
-    let linked = 0;
-    for (const { index } of machines) {
-      if (index === machine.index) continue;
-      if (!network.isCut(machine.index, index) && !network.isCut(index, machine.index)) linked++;
+  /** With an administrator, the majority is one of the server's voters. In other runs, it is one of all servers. */
+  #reachesMajority({ index: own }: Machine, state: ServerState): boolean {
+    const { network, machines, run } = this.#cluster;
+    const linked: ServerId[] = [];
+    for (const { id, index } of machines) {
+      if (index === own || !(network.isCut(own, index) || network.isCut(index, own)))
+        linked.push(id);
     }
-    return linked >= (machines.length - 1) / 2;
+    if (!isExtended(run)) return 2 * linked.length > machines.length;
+    const voters = votersOf(configurationAt(state, lastIndex(state), run.initial), run);
+    return unconvinced(voters, linked) === undefined;
   }
 
   applied(server: ServerId): readonly LogEntry[] {

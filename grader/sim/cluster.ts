@@ -146,6 +146,10 @@ export class Cluster {
     return this.#step(machine, input);
   }
 
+  get run(): RunInfo {
+    return this.#options.run;
+  }
+
   restart(machine: Machine): void {
     machine.booted = this.#options.boot(machine.index, isExtended(this.#options.run));
     machine.boots += 1;

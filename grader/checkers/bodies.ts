@@ -1,0 +1,64 @@
+/** The bodies of the five messages in `contract/extensions.ts`. */
+import type { Bodies, Named } from '../../skeleton/contract/extensions.ts';
+import type { Custom, Message } from '../../skeleton/contract/index.ts';
+import { nameOf } from '../trace/server-name.ts';
+import { HARMLESS } from './harmless.ts';
+import type { Property } from './property.ts';
+
+const KINDS = {
+  'an integer ≥ 0': (value: unknown) => Number.isSafeInteger(value) && Number(value) >= 0,
+  'true or false': (value: unknown) => typeof value === 'boolean',
+  'a server name': (value: unknown) => typeof value === 'string',
+  'an array of server names': (value: unknown) =>
+    Array.isArray(value) && value.every((id) => typeof id === 'string'),
+};
+
+const FIELDS = new Map<string, Readonly<Record<string, keyof typeof KINDS>> | null>([
+  ['PreVoteRequest', { lastLogIndex: 'an integer ≥ 0', lastLogTerm: 'an integer ≥ 0' }],
+  ['PreVoteResponse', { granted: 'true or false' }],
+  ['TimeoutNow', null],
+  ['TransferLeadership', { to: 'a server name' }],
+  ['Reconfigure', { voters: 'an array of server names', learners: 'an array of server names' }],
+]);
+
+/** True for a well-formed message with this name. */
+export function hasName<N extends keyof Bodies>(message: Message, name: N): message is Named<N> {
+  return message.type === 'Custom' && message.name === name && problemOf(message) === null;
+}
+
+/** Judges the sender, so that no report blames the receiver. A body may have further fields. */
+export const wellFormedBodies: Property = {
+  id: 'well-formed-bodies',
+  sentence: 'A Custom message with a reserved name has the body that the contract gives it.',
+  paper: 'the handout of lab 2F',
+  ...HARMLESS.misleads,
+  watch: () => (event) => {
+    if (event.kind !== 'step') return null;
+    for (const effect of event.effects) {
+      if (effect.type !== 'send' || effect.message.type !== 'Custom') continue;
+      const problem = problemOf(effect.message);
+      if (problem !== null)
+        return `${nameOf(event.server)} sent an invalid ${effect.message.name}: ${problem}`;
+    }
+    return null;
+  },
+};
+
+function problemOf({ name, body }: Custom): string | null {
+  const fields = FIELDS.get(name);
+  if (fields === undefined) return null;
+  if (fields === null) return body === null ? null : mismatch('body', body, 'null');
+  if (typeof body !== 'object' || body === null) {
+    return mismatch('body', body, `an object with ${Object.keys(fields).join(' and ')}`);
+  }
+  for (const [field, kind] of Object.entries(fields)) {
+    const value: unknown = Reflect.get(body, field);
+    if (!KINDS[kind](value)) return mismatch(`body.${field}`, value, kind);
+  }
+  return null;
+}
+
+function mismatch(path: string, value: unknown, right: string): string {
+  const text = JSON.stringify(value) ?? 'missing';
+  return `${path} is ${text.length > 40 ? `${text.slice(0, 40)}…` : text}; it must be ${right}`;
+}

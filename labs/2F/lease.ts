@@ -1,0 +1,74 @@
+/** A server that hears from a leader grants no pre-vote. */
+import { hasName, type World } from '../../grader/index.ts';
+import { real, settled } from '../admin.ts';
+import { mustApply } from '../changes.ts';
+import { aLeader, QUIET } from '../clusters.ts';
+import { scenarios } from '../scenarios.ts';
+import { leaseEnds } from './rules.ts';
+import { breakLink, defaults, isGrant, keepsLeading } from './stage.ts';
+
+/** Two timers can fire at almost the same time, but not this often in a row. */
+const FAILOVERS = 20;
+
+/** Crashes the leader. Returns true if one follower grants the other's pre-vote before its own election timer fires. */
+function grantsBeforeItAsks(world: World): boolean {
+  const leader = aLeader(world);
+  const requests = world.network.hold((m) => m.to !== leader && hasName(m, 'PreVoteRequest'));
+  const grants = world.network.hold(isGrant);
+  world.crash(leader);
+  const request = world.expect('a follower asks for pre-votes', () => requests.messages[0]);
+  const isOver = (): boolean =>
+    grants.messages.length > 0 || requests.messages.some(({ from }) => from !== request.from);
+  for (const until = world.now + QUIET; !isOver() && world.now < until; world.run(10)) {
+    requests.deliver(request, true);
+  }
+  const hasGranted = grants.messages.length > 0;
+  requests.release();
+  grants.release();
+  aLeader(world);
+  world.restart(leader);
+  mustApply(world, real(world), 'again');
+  return hasGranted;
+}
+
+export const lease = scenarios(defaults, {
+  '2F.8': {
+    name: 'one-broken-link',
+    title: 'A follower that hears the leader denies pre-votes',
+    story: `Only the link between the leader and one follower breaks, as at Cloudflare in November 2020. That follower
+      has the whole log, and asks the third server for pre-votes. The leader must stay.`,
+    points: 5,
+    play(world) {
+      const [leader, b, c] = settled(world);
+      breakLink(world, leader, b);
+      keepsLeading(world, leader);
+      mustApply(world, [leader, c], 'second');
+    },
+  },
+  '2F.9': {
+    name: 'follower-misses-heartbeats',
+    title: 'A leader denies pre-votes',
+    story: `The network loses all AppendEntries requests to one follower, and nothing else. That follower has the whole
+      log, and asks the leader itself for pre-votes. The leader must stay.`,
+    play(world) {
+      const [leader, follower] = settled(world);
+      world.record(`the network loses all AppendEntries requests to ${follower}`);
+      world.network.lose((m) => m.to === follower && m.type === 'AppendEntriesRequest');
+      keepsLeading(world, leader);
+    },
+  },
+  '2F.10': {
+    name: 'failover-stays-quick',
+    title: 'A lease ends before the follower’s own election timer fires',
+    story: `The leader of three servers crashes. One follower asks first, and the network repeats its request until
+      the other follower asks too. In at least one of ${FAILOVERS} such failovers, the pre-vote must be granted before that.`,
+    play(world) {
+      settled(world);
+      for (let n = 0; n < FAILOVERS; n += 1) if (grantsBeforeItAsks(world)) return;
+      world.breach(
+        leaseEnds,
+        `in ${FAILOVERS} failovers, no follower granted a pre-vote before its own election timer fired`,
+      );
+    },
+  },
+});

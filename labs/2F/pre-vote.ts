@@ -1,0 +1,152 @@
+/** A server asks before it starts an election. These scenarios need no lease. */
+import { hasName } from '../../grader/index.ts';
+import { administered, real, settled } from '../admin.ts';
+import { mustApply } from '../changes.ts';
+import { accepts, aLeaderAmong, inTurns, QUIET } from '../clusters.ts';
+import { scenarios } from '../scenarios.ts';
+import {
+  defaults,
+  isGrant,
+  keepsLeading,
+  leads,
+  loseRequestsOf,
+  THREE_HEARTBEATS,
+  THREE_TIMEOUTS,
+} from './stage.ts';
+
+export const preVote = scenarios(defaults, {
+  '2F.1': {
+    name: 'pre-vote-first',
+    title: 'A cluster elects its leaders after a pre-vote',
+    story: `Two to five servers elect a leader. It restarts, and they elect one again. Each election must follow a
+      pre-vote that a majority has granted.`,
+    points: 4,
+    seeds: 4,
+    setup: (_, seed) => administered(inTurns([3, 5, 2, 4], seed))(),
+    play(world) {
+      const [leader] = settled(world);
+      world.restart(leader);
+      mustApply(world, real(world), 'second');
+    },
+  },
+  '2F.2': {
+    name: 'returning-server',
+    title: 'A server that returns from a partition does not depose the leader',
+    story: `A follower is partitioned for several election timeouts, and misses a command. When it returns, it must
+      follow the same leader in the same term.`,
+    points: 5,
+    play(world) {
+      const [leader, away] = settled(world);
+      world.network.isolate(away);
+      accepts(world, leader, 'missed');
+      keepsLeading(world, leader);
+      world.network.heal();
+      keepsLeading(world, leader, QUIET);
+      mustApply(world, real(world), 'together');
+    },
+  },
+  '2F.3': {
+    name: 'candidate-asks-again',
+    title: 'A candidate needs a new pre-vote for each election',
+    story: `A server wins a pre-vote, and is partitioned as its election starts. It must not raise its term again. When
+      it returns, the cluster must commit a command.`,
+    play(world) {
+      const [leader] = settled(world);
+      const votes = world.network.hold(({ type }) => type === 'RequestVoteRequest');
+      world.restart(leader);
+      const { from } = world.expect('a server starts an election', () => votes.messages[0]);
+      world.network.isolate(from);
+      votes.drop();
+      world.run(THREE_TIMEOUTS);
+      world.network.heal();
+      mustApply(world, real(world), 'together');
+    },
+  },
+  '2F.4': {
+    name: 'older-log-is-denied',
+    title: 'A server with an older log gets no pre-vote',
+    story: `Two servers are left without a leader. One has an older log: it is shorter, or it is longer and ends in an
+      older term. At first only that server's requests arrive, and the other must deny them. Then the other must win.`,
+    seeds: 4,
+    play(world) {
+      const [a, b, c] = settled(world);
+      const [behind, other] = world.seed % 2 === 0 ? [a, b] : [b, a];
+      world.network.isolate(behind);
+      for (let n = 0; n < 5; n += 1) accepts(world, a, n);
+      world.restart(behind);
+      mustApply(world, [other, c], 'missed');
+      const leader = aLeaderAmong(world, [other, c]);
+      const ahead = leader === c ? other : c;
+      world.crash(leader);
+      const stopLosing = loseRequestsOf(world, ahead);
+      world.run(THREE_HEARTBEATS);
+      world.network.heal();
+      world.run(THREE_TIMEOUTS);
+      stopLosing();
+      mustApply(world, [behind, ahead], 'together');
+    },
+  },
+  '2F.5': {
+    name: 'denial-tells-the-term',
+    title: 'A server learns a newer term from the response to its pre-vote',
+    story: `Two servers are left. One starts an election, and from then on all its requests are lost. The other asks
+      for pre-votes in the older term. It must learn the new term from the response, ask again, and win.`,
+    play(world) {
+      const [leader, ahead, behind] = settled(world);
+      const votes = world.network.hold(({ type }) => type === 'RequestVoteRequest');
+      const stopLosing = loseRequestsOf(world, behind);
+      world.crash(leader);
+      world.expect(`${ahead} starts an election`, () => votes.messages[0]);
+      loseRequestsOf(world, ahead);
+      votes.drop();
+      stopLosing();
+      world.record(`the requests of ${behind} arrive again`);
+      world.expect(`${behind} learns the newer term and becomes leader`, () =>
+        leads(world, behind),
+      );
+    },
+  },
+  '2F.6': {
+    name: 'minority-wins-no-pre-vote',
+    title: 'A server counts each pre-vote once, and needs a majority',
+    story: `Two followers of four or five servers are partitioned together, and the network duplicates messages. They
+      grant each other's pre-votes again and again, but neither may start an election.`,
+    setup: (_, seed) => administered(inTurns([5, 4], seed))(),
+    play(world) {
+      const [, b, c] = settled(world);
+      world.network.partition(
+        [b, c],
+        real(world).filter((one) => one !== b && one !== c),
+      );
+      world.network.linkWeather(b, c, { duplicate: 0.5 });
+      world.run(THREE_TIMEOUTS);
+      world.network.heal();
+      mustApply(world, real(world), 'together');
+    },
+  },
+  '2F.7': {
+    name: 'late-pre-votes',
+    title: 'A server that hears its leader again ignores late pre-votes',
+    story: `One of five servers does not hear the leader. Two others lose the leader for a while, one after the other,
+      and grant their pre-votes. These arrive only when all servers hear the leader again, and must start no election.`,
+    setup: administered(5),
+    play(world) {
+      const [leader, asker, c, d] = settled(world);
+      const late = world.network.hold((m) => m.to === asker && hasName(m, 'PreVoteResponse'));
+      loseRequestsOf(world, c, d);
+      world.network.cut(leader, asker);
+      for (const voter of [c, d]) {
+        world.network.cut(leader, voter);
+        world.expect(`${voter}, which hears no leader, grants a pre-vote to ${asker}`, () =>
+          late.messages.some((m) => m.from === voter && isGrant(m)),
+        );
+        world.network.mend(leader, voter);
+        keepsLeading(world, leader, THREE_HEARTBEATS);
+      }
+      world.network.heal();
+      keepsLeading(world, leader, THREE_HEARTBEATS);
+      late.release();
+      keepsLeading(world, leader, QUIET);
+    },
+  },
+});
