@@ -21,6 +21,8 @@ import { mutants2EChanges } from './wrong/2e-changes.ts';
 import { mutants2EMajorities } from './wrong/2e-majorities.ts';
 import { mutants2ESnapshots } from './wrong/2e-snapshots.ts';
 import { mutants2ETimers } from './wrong/2e-timers.ts';
+import { mutants2FLeaders } from './wrong/2f-leaders.ts';
+import { mutants2FPreVote } from './wrong/2f-pre-vote.ts';
 
 /** All mutants, in the order in which the kit examines and shows them. */
 export const mutants: readonly Mutant[] = [
@@ -45,4 +47,6 @@ export const mutants: readonly Mutant[] = [
   ...mutants2EMajorities,
   ...mutants2ESnapshots,
   ...mutants2ETimers,
+  ...mutants2FPreVote,
+  ...mutants2FLeaders,
 ];

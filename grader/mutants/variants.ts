@@ -5,6 +5,7 @@ import { elections } from './right/elections.ts';
 import { membership } from './right/membership.ts';
 import { production } from './right/production.ts';
 import { replication } from './right/replication.ts';
+import { steady } from './right/steady.ts';
 import { storage } from './right/storage.ts';
 
 const unchanged = variantsOf({
@@ -48,5 +49,6 @@ export const variants: readonly Variant[] = [
   membership,
   production,
   combined,
+  steady,
   fromScratch,
 ].flatMap((table) => Object.values<Variant>(table));

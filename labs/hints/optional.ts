@@ -2,5 +2,10 @@
 import type { Hint } from './hint.ts';
 import { serviceHints } from './service.ts';
 import { hints as specificationHints } from './specification.ts';
+import { steadyHints } from './steady.ts';
 
-export const optionalHints: readonly Hint[] = [...specificationHints, ...serviceHints];
+export const optionalHints: readonly Hint[] = [
+  ...steadyHints,
+  ...specificationHints,
+  ...serviceHints,
+];

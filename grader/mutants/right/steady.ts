@@ -1,0 +1,68 @@
+/** Variants of pre-vote, check-quorum and transfer. */
+import { change, editsOf, variantsOf } from '../mutant.ts';
+import { elections } from './elections.ts';
+import { replication } from './replication.ts';
+
+const preVote = editsOf('extensions/pre-vote.ts');
+const check = editsOf('extensions/check-quorum.ts');
+const transfer = editsOf('extensions/transfer.ts');
+
+export const steady = variantsOf({
+  'steady-and-slow': {
+    story:
+      'The slowest timers that the handouts allow. The lease, a round and a transfer grow with them.',
+    isExtended: true,
+    edits: [
+      change.timing('electionTimeoutMinMs = 150;', 'electionTimeoutMinMs = 800;'),
+      change.timing('electionTimeoutMaxMs = 300;', 'electionTimeoutMaxMs = 1_000;'),
+      change.timing('heartbeatIntervalMs = 50;', 'heartbeatIntervalMs = 100;'),
+    ],
+  },
+  'steady-and-hasty': {
+    story: 'Short timers. A round and a transfer last only for the shortest election timeout.',
+    isExtended: true,
+    edits: [
+      ...elections['busy-timers'].edits,
+      check("setTimer('election', electionTimeoutMaxMs)", "setTimer('election', 150)"),
+      transfer('>= electionTimeoutMaxMs', '>= 150'),
+    ],
+  },
+  'steady-and-quiet': {
+    story: `A server denies a pre-vote by silence, unless its term is newer. Its lease is one heartbeat longer. A leader
+      sends TimeoutNow only once in each transfer.`,
+    isExtended: true,
+    edits: [
+      preVote(' && logOk;', ' && logOk;\nif (!granted && m.term >= s.currentTerm) return only(s);'),
+      preVote("'heartbeat', electionTimeoutMinMs", "'heartbeat', electionTimeoutMinMs + 50"),
+      transfer(
+        'hasWholeLog ? only(s,',
+        'hasWholeLog && !s.transfer.isSent ? only({ ...s, transfer: { ...s.transfer, isSent: true } },',
+      ),
+    ],
+  },
+  'steady-like-etcd': {
+    story: `A leader begins with a no-op, and counts heartbeats to end a round. A follower forwards a request for a
+      transfer, and a request for another target replaces the transfer that is under way.`,
+    isExtended: true,
+    edits: [
+      ...replication['noop-at-start'].edits,
+      check(
+        '? listen(s, env) : only(s),',
+        `? listen(s, env)
+        : s.role !== 'leader' ? only(s)
+        : s.ticks >= 4 ? checkQuorum(s, env) : only({ ...s, ticks: s.ticks + 1 }),`,
+      ),
+      check(
+        "only({ ...s, silent }, setTimer('election', electionTimeoutMaxMs))",
+        'only({ ...s, silent, ticks: 0 })',
+      ),
+      transfer('!transferOf(s) &&', 'transferOf(s)?.to !== to &&'),
+      transfer(
+        'if (!mayBegin)',
+        `if (s.role === 'follower' && s.leaderId !== null)
+          return only(s, tell(s, { to: s.leaderId, name: 'TransferLeadership', body: { to } }, env));
+        if (!mayBegin)`,
+      ),
+    ],
+  },
+});

@@ -1,0 +1,104 @@
+/** Mutants of lab 2F: the pre-vote and its lease. */
+import { editsOf, mutantsOf } from '../mutant.ts';
+
+const edit = editsOf('extensions/pre-vote.ts');
+const source = 'dissertation §9.6';
+
+export const mutants2FPreVote = mutantsOf('2F', {
+  'no-pre-vote': {
+    story:
+      'A server starts elections without asking. When it returns from a partition, its term deposes the leader.',
+    source,
+    edits: edit('if (!mustAsk) return', 'return'),
+  },
+  'candidate-skips-the-pre-vote': {
+    story:
+      'Only a follower asks for pre-votes. A candidate that is partitioned raises its term for ever.',
+    source,
+    edits: edit("mustAsk = s.role !== 'leader'", "mustAsk = s.role === 'follower'"),
+  },
+  'asks-for-pre-votes-once': {
+    story:
+      'A server that asks does not arm its election timer. If it is denied, it never asks again.',
+    source,
+    edits: edit('armElectionTimer(env), ...requests', '...requests'),
+  },
+  'lone-server-waits-for-pre-votes': {
+    story:
+      'A server counts pre-votes only when a response arrives. A cluster of one server gets no leader.',
+    source,
+    edits: edit(' && !hasQuorum([env.id], s, env)', ''),
+  },
+  'leader-grants-pre-votes': {
+    story: 'Only followers have a lease. A healthy leader grants the pre-vote that deposes it.',
+    source: 'baidu/braft#366',
+    edits: edit('state.leaderId !== null', "state.leaderId !== null && state.role !== 'leader'"),
+  },
+  'pre-vote-without-lease': {
+    story: `A follower grants pre-votes while it hears the leader. A server that cannot reach the leader forces
+      elections through that follower.`,
+    source: 'Cloudflare, "A Byzantine failure in the real world", November 2020',
+    edits: edit('state.leaderId !== null', "state.role === 'leader'"),
+  },
+  'lease-until-own-timeout': {
+    story:
+      'A lease lasts until the election timer fires. A failover waits for the timers of a majority.',
+    source: 'dissertation §4.2.3',
+    edits: edit('return only({ ...s, leaderId: null });', 'return only(s);'),
+  },
+  'pre-vote-ignores-the-log': {
+    story:
+      'A server grants a pre-vote to an older log. The sender raises its term for an election that it cannot win.',
+    source,
+    edits: edit(' && logOk;', ';'),
+  },
+  'pre-vote-for-the-longer-log': {
+    story: 'A pre-vote compares only the lengths of the logs. The server that could win is denied.',
+    source,
+    edits: edit(' && logOk;', ' && m.body.lastLogIndex >= lastIndex(s);'),
+  },
+  'pre-vote-needs-a-free-vote': {
+    story:
+      'A server that has voted in this term denies pre-votes to others, although they ask about the next term.',
+    source,
+    edits: edit(' && logOk;', ' && logOk && (s.votedFor ?? m.from) === m.from;'),
+  },
+  'pre-vote-restarts-the-timer': {
+    story:
+      'A granted pre-vote restarts the election timer. A sender that never wins delays the servers that could.',
+    source,
+    edits: edit(
+      'body: { granted } }, env)',
+      'body: { granted } }, env), ...(granted ? [armElectionTimer(env)] : [])',
+    ),
+  },
+  'old-pre-vote-gets-no-answer': {
+    story:
+      'A server drops a pre-vote request of an older term. The sender does not learn the term that it needs.',
+    source,
+    edits: edit(
+      'const hasLeader =',
+      'if (m.term < state.currentTerm) return only(state);\nconst hasLeader =',
+    ),
+  },
+  'denied-pre-vote-counts': {
+    story: 'Every response counts as a pre-vote. A server that all others deny starts an election.',
+    source,
+    edits: edit('m.body.granted && ', ''),
+  },
+  'pre-vote-counts-twice': {
+    story:
+      'A server counts responses, not their senders. A duplicate lets a minority start an election.',
+    source,
+    edits: [
+      edit('[...new Set([...s.preVotes.from, m.from])]', '[...s.preVotes.from, m.from]'),
+      edit('hasQuorum(from, s, env)', '2 * from.length > peers(s, env).length + 1'),
+    ],
+  },
+  'late-pre-vote-counts': {
+    story:
+      'A server keeps counting after it has heard from the leader. Late pre-votes depose that leader.',
+    source,
+    edits: edit('s.preVotes ? { ...s, preVotes: null } : s', 's'),
+  },
+});

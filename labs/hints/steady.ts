@@ -1,0 +1,110 @@
+/** Hints for lab 2F. */
+import type { Hint } from './hint.ts';
+
+export const steadyHints: readonly Hint[] = [
+  {
+    about: ['2F.1', '2F.2', '2F.3', '2F.6', 'election-follows-pre-vote'],
+    read: 'dissertation §9.6, and step 1 in the handout of lab 2F',
+    lookAt: ['requestPreVotes', 'handlePreVoteResponse'],
+    mistakes: [
+      {
+        typescript:
+          'raft.ts does not export `extended`, or `extend` does not use the layer of the pre-vote yet.',
+        go: 'The election timer still starts an election directly.',
+      },
+      'A candidate starts its next election without asking, or uses the pre-votes of an earlier term.',
+      'The server counts denials, or counts a duplicate twice.',
+      'The request has the next term instead of the current one, or the sender arms no election timer.',
+    ],
+  },
+  {
+    about: ['well-formed-bodies'],
+    read: '"The messages" in the handout of lab 2F',
+    lookAt: ['requestPreVotes', 'handlePreVoteRequest', 'sendTimeoutNow'],
+    mistakes: [
+      {
+        typescript: 'A field has the name from a real vote, such as voteGranted.',
+        go: 'A field has no JSON tag, or its tag has omitempty, which drops 0 and false.',
+      },
+      'A pre-vote from an earlier lab uses a reserved name with another body.',
+    ],
+  },
+  {
+    about: ['2F.4', '2F.5', 'up-to-date-pre-votes', 'pre-vote-promises-nothing'],
+    read: 'dissertation §9.6',
+    lookAt: ['handlePreVoteRequest', 'handlePreVoteResponse'],
+    mistakes: [
+      'The code is a copy of the real vote: it reads or sets votedFor, or restarts the election timer.',
+      'The server does not compare the logs, or compares only their lengths.',
+      'A request of an older term gets no response, or the sender ignores the term of a denial.',
+    ],
+  },
+  {
+    about: ['2F.7', '2F.8', '2F.9', 'healthy-leader-stays'],
+    read: 'dissertation §9.6 and §4.2.3',
+    lookAt: ['handlePreVoteRequest', 'renewLease', 'checkQuorum'],
+    mistakes: [
+      'A follower grants a pre-vote while it hears the leader, or the leader itself grants one.',
+      'A server keeps counting pre-votes after it has heard from the leader.',
+      'If the leader stepped down in its own term, check-quorum missed a response or the leader itself.',
+    ],
+  },
+  {
+    about: ['2F.10', 'lease-ends'],
+    read: 'dissertation §4.2.3, and step 2 in the handout of lab 2F',
+    lookAt: ['renewLease', 'endLease'],
+    mistakes: [
+      'Only the election timer ends the lease, or the lease lasts for the longest election timeout.',
+      'A later effect of the same step cancels the timer of the lease.',
+    ],
+  },
+  {
+    about: ['2F.11', '2F.12', '2F.13', '2F.14', '2F.15', 'leader-checks-quorum'],
+    read: 'dissertation §6.2',
+    lookAt: ['checkQuorum', 'listen'],
+    mistakes: [
+      'A new leader starts no round, or a new round keeps the responses of the last one.',
+      'The leader always counts itself, or never. It counts only if it is in the configuration.',
+      'A leader that steps down arms no election timer, or keeps leaderId and so denies all pre-votes.',
+      'A server that is alone waits for a response to its pre-vote.',
+    ],
+  },
+  {
+    about: ['2F.16', '2F.17', '2F.18'],
+    read: 'dissertation §6.2, and step 3 in the handout of lab 2F',
+    lookAt: ['listen', 'hear'],
+    mistakes: [
+      'Only a successful AppendEntries response counts, or only one that raises matchIndex.',
+      'A server that was added during a round must answer before that round ends.',
+    ],
+  },
+  {
+    about: ['2F.19', '2F.24', 'target-wins'],
+    read: 'dissertation §3.10, and the end of §4.2.3',
+    lookAt: ['transferLeadership', 'handleTimeoutNow', 'handleRequestVoteRequest'],
+    mistakes: [
+      'The leader drops the request of the administrator, because its term is 0.',
+      'The target asks for pre-votes, or the voters ignore it because they hear the leader.',
+      'A transfer or a TimeoutNow still counts in a later term.',
+    ],
+  },
+  {
+    about: ['2F.20', '2F.21', 'target-has-whole-log', 'transfer-stops-appends'],
+    read: 'dissertation §3.10',
+    lookAt: ['sendTimeoutNow', 'clientRequest', 'changeServers'],
+    mistakes: [
+      'The leader uses nextIndex or commitIndex. The matchIndex of the target must be the last index of the log.',
+      'It looks at the target only when the request arrives, and not after each response.',
+      'It rejects commands but not configurations, or ends the transfer as soon as it has sent TimeoutNow.',
+    ],
+  },
+  {
+    about: ['2F.22', '2F.23', '2F.25', 'failed-transfer-ends'],
+    read: 'the end of dissertation §3.10',
+    lookAt: ['abortTransfer', 'transferLeadership'],
+    mistakes: [
+      'The leader never aborts, or each repeated request starts the time again.',
+      'It begins a transfer to itself, or to a server outside its configuration.',
+    ],
+  },
+];
