@@ -11,8 +11,9 @@ const STEPS: Readonly<Record<'elections' | Feature, number>> = {
   crashes: 10_000,
   snapshots: 10_000,
   membership: 20_000,
-  steady: 0,
-  joint: 0,
+  // A step through the layers costs more, and these searches must take no longer than that of lab 2E.
+  steady: -25_000,
+  joint: -5_000,
 };
 
 /** Returns a lab's `search` scenario. It uses only the lab's features. */
