@@ -16,6 +16,9 @@ const MARK = / +\/\/ lab (\w+)$/gm;
 const STUB = /contract\.NotWrittenYet\("\w+", "(\w+)"\)/;
 /** The files with functions of the labs. */
 const CHAPTER = /^(?!raft\.go$)[a-z]+\.go$/;
+/** All of lab 2F. A build constraint keeps it out of the earlier labs. */
+const STEADY = 'steady_leader.go';
+const SERVER = /^type Server struct .*?^}/ms;
 
 /** Returns the skeleton's files that change if these labs are solved. `labs/solutions/README.md` has the rules. */
 export function goChapters(
@@ -42,6 +45,13 @@ export function goChapters(
     const body = bodyOf(withChanges(given, changes), solved, slashComment);
     files.set(name, `${given.header}\n${importsFor(body)}${body}`);
   }
+  if (solved.includes('2E')) {
+    const [server = ''] = SERVER.exec(solution.get('raft.go') ?? '') ?? [];
+    files.set('raft.go', (skeleton.get('raft.go') ?? '').replace(SERVER, server));
+  }
+  if (solved.includes('2F')) {
+    files.set(STEADY, (solution.get(STEADY) ?? '').replace('//go:build ignore\n\n', ''));
+  }
   return files;
 }
 
@@ -63,6 +73,7 @@ function neededNames(
   const stubs = given.filter(({ code }) => solved.includes(STUB.exec(code)?.[1] ?? ''));
   const helpers = written.filter(({ name }) => !given.some((one) => one.name === name));
   const needed = new Set(stubs.map(({ name }) => name));
+  if (solved.includes('2E')) needed.add('configuration');
   for (const name of needed) {
     const words = wordsIn(written.find((one) => one.name === name)?.code ?? '');
     for (const helper of helpers) if (words.includes(helper.name)) needed.add(helper.name);
