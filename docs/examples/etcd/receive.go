@@ -3,7 +3,6 @@
 package main
 
 import (
-	"encoding/json"
 	"errors"
 
 	"go.etcd.io/raft/v3"
@@ -13,7 +12,9 @@ import (
 )
 
 func (s *Server) HandleRequestVoteRequest(m contract.RequestVoteRequest) {
-	s.step(m.Envelope, pb.MsgVote, &pb.Message{Index: u64(m.LastLogIndex), LogTerm: u64(m.LastLogTerm)})
+	s.step(m.Envelope, pb.MsgVote, &pb.Message{
+		Index: u64(m.LastLogIndex), LogTerm: u64(m.LastLogTerm), Context: s.voteContext(m.From),
+	})
 }
 
 func (s *Server) HandleRequestVoteResponse(m contract.RequestVoteResponse) {
@@ -59,14 +60,6 @@ func (s *Server) HandleInstallSnapshotRequest(m contract.InstallSnapshotRequest)
 
 func (s *Server) HandleInstallSnapshotResponse(m contract.InstallSnapshotResponse) {
 	s.step(m.Envelope, pb.MsgAppResp, &pb.Message{Index: u64(m.MatchIndex)})
-}
-
-func (s *Server) HandleCustom(m contract.Custom) {
-	var body preVote
-	must(json.Unmarshal([]byte(m.Body), &body))
-	m.Term = body.Term
-	kind := pb.MessageType(pb.MessageType_value[m.Name])
-	s.step(m.Envelope, kind, &pb.Message{Index: u64(body.Index), LogTerm: u64(body.LogTerm), Reject: &body.Reject})
 }
 
 // step completes a message, and gives it to the library.

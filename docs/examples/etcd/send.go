@@ -3,29 +3,15 @@
 package main
 
 import (
-	"encoding/json"
-
 	pb "go.etcd.io/raft/v3/raftpb"
 
 	"raft/contract"
 )
 
-// preVote is the body of a Custom message. Its term can be the next one, so the envelope cannot carry it.
-type preVote struct {
-	Term    int  `json:"term"`
-	Index   int  `json:"index,omitempty"`
-	LogTerm int  `json:"logTerm,omitempty"`
-	Reject  bool `json:"reject,omitempty"`
-}
-
 func (s *Server) messageFromEtcd(m, request *pb.Message) contract.Message {
 	envelope := contract.Envelope{From: s.env.ID, To: s.name(m.GetTo()), Term: int(m.GetTerm())}
 	index, logTerm, commit := int(m.GetIndex()), int(m.GetLogTerm()), int(m.GetCommit())
 	switch m.GetType() {
-	case pb.MsgPreVote, pb.MsgPreVoteResp:
-		body := get(json.Marshal(preVote{Term: envelope.Term, Index: index, LogTerm: logTerm, Reject: m.GetReject()}))
-		envelope.Term = s.CurrentTerm
-		return contract.Custom{Envelope: envelope, Name: m.GetType().String(), Body: contract.JSON(body)}
 	case pb.MsgVote:
 		return contract.RequestVoteRequest{Envelope: envelope, LastLogIndex: index, LastLogTerm: logTerm}
 	case pb.MsgVoteResp:
@@ -43,7 +29,7 @@ func (s *Server) messageFromEtcd(m, request *pb.Message) contract.Message {
 	case pb.MsgAppResp:
 		return response(envelope, m, request)
 	}
-	panic("the contract has no message for " + m.GetType().String())
+	return s.customFromEtcd(envelope, m)
 }
 
 // heartbeat returns a request without entries. The library's heartbeat has only a commit index that the follower is

@@ -2,6 +2,7 @@
 //
 // The library draws its election timeout from crypto/rand, so a run could not be replayed. Therefore only a leader gets
 // real ticks. Other servers set a timer whenever the library resets its election clock, and campaign when it fires.
+// A follower's heartbeat timer gives it the ticks of the shortest election timeout, all at once.
 
 package main
 
@@ -20,10 +21,7 @@ func (s *Server) ElectionTimeout() {
 	if s.Role == contract.Leader {
 		return
 	}
-	// The time that has passed ends the lease of the last leader.
-	for range electionTicks {
-		s.node.TickQuiesced()
-	}
+	s.passShortestTimeout()
 	must(s.node.Campaign())
 	s.setElectionTimer()
 	s.settle(nil)
@@ -31,6 +29,7 @@ func (s *Server) ElectionTimeout() {
 
 func (s *Server) HeartbeatTimeout() {
 	if s.Role != contract.Leader {
+		s.passShortestTimeout()
 		return
 	}
 	// The library pauses after a snapshot until the transport reports on it. It ignores a report without a snapshot.
@@ -40,6 +39,13 @@ func (s *Server) HeartbeatTimeout() {
 	s.node.Tick()
 	s.env.Do(contract.SetTimer{Timer: contract.Heartbeat, Ms: tickMs})
 	s.settle(nil)
+}
+
+// passShortestTimeout moves the library's election clock, by which it ends the lease of the last leader.
+func (s *Server) passShortestTimeout() {
+	for range electionTicks {
+		s.node.TickQuiesced()
+	}
 }
 
 // setTimers follows a change of the role, and a reset of the library's election clock.
@@ -54,6 +60,9 @@ func (s *Server) setTimers(wasLeader bool) {
 	}
 	if !isLeader && s.private("electionElapsed").Int() == 0 {
 		s.setElectionTimer()
+		if s.LeaderID != "" {
+			s.env.Do(contract.SetTimer{Timer: contract.Heartbeat, Ms: electionTicks * tickMs})
+		}
 		s.node.TickQuiesced() // Moves the clock to 1, so that the next reset shows.
 	}
 }
