@@ -13,7 +13,8 @@
  * If a scenario asks a puppet for something that Raft forbids at that moment, the set-up has failed, and the run is
  * tried again.
  */
-import type { ScriptedServer, World } from '../grader/index.ts';
+import { ADMINISTRATOR, type ScriptedServer, unconvinced, type World } from '../grader/index.ts';
+import type { Configuration } from '../skeleton/contract/extensions.ts';
 import type {
   AppendEntriesRequest,
   AppendEntriesResponse,
@@ -201,10 +202,10 @@ export class Puppet {
   }
 
   /** Becomes leader of a term by the votes of puppets alone. The real server hears nothing of the election. */
-  lead({ term, log, entries = 0, voters = this.#majority(term) }: Lead): this {
+  lead({ term, log, entries = 0, voters }: Lead): this {
     if (log !== undefined) this.adoptLog(log);
     this.becomeCandidate(term);
-    for (const voter of voters) voter.voteFor(this.id, term);
+    for (const voter of voters ?? this.#majority(term)) voter.voteFor(this.id, term);
     this.becomeLeader();
     this.addEntries(entries);
     return this;
@@ -215,10 +216,24 @@ export class Puppet {
     const others = this.#all.filter((peer) => peer !== this && peer.currentTerm < term);
     const idle = others.filter(({ role }) => role === 'follower');
     const busy = others.filter(({ role }) => role !== 'follower');
-    const needed = Math.floor((this.#all.length + 1) / 2);
-    const voters = [...idle, ...busy].slice(0, needed);
-    if (voters.length < needed) this.#world.notReached(`${this.id} has a majority in term ${term}`);
+    const { servers, voters: lists = [servers] } = this.#configurationAt(this.lastIndex) ?? {
+      servers: [this.#server, ...this.#all.map(({ id }) => id)],
+    };
+    const voters: Puppet[] = [];
+    const wins = (): boolean => !unconvinced(lists, [this.id, ...voters.map(({ id }) => id)]);
+    for (const peer of [...idle, ...busy]) if (!wins()) voters.push(peer);
+    if (!wins()) this.#world.notReached(`${this.id} has a majority in term ${term}`);
     return voters;
+  }
+
+  /** The latest configuration in its log up to an index. Only in a run with an administrator does a puppet read it. */
+  #configurationAt(index: number): Configuration | null {
+    if (!this.#world.servers.includes(ADMINISTRATOR)) return null;
+    const payloads = this.#log.slice(0, index).map(({ payload }) => payload);
+    const latest = payloads.findLast((payload) => payload.kind === 'config');
+    if (latest === undefined) return null;
+    const { kind: _, ...configuration } = latest;
+    return configuration;
   }
 
   /** As leader, adds entries of its term to its own log. Their commands are `index@term`. */
@@ -287,7 +302,8 @@ export class Puppet {
     return {
       lastIncludedIndex: index,
       lastIncludedTerm: this.termAt(index),
-      servers: [...this.#world.servers],
+      servers: this.#world.servers.filter((id) => id !== ADMINISTRATOR),
+      ...this.#configurationAt(index),
       data: commandsOf(this.#log.slice(0, index)),
     };
   }

@@ -4,14 +4,14 @@
  * Every step waits for an outcome, and assumes nothing about how the server gets there. So it also works with a Raft
  * that sends whole logs, one entry per message, entries only with its heartbeats, or everything twice.
  */
-import type { World } from '../grader/index.ts';
+import { ADMINISTRATOR, type World } from '../grader/index.ts';
 import type {
   AppendEntriesRequest,
   Message,
   ServerId,
   ServerState,
 } from '../skeleton/contract/index.ts';
-import { QUIET } from './clusters.ts';
+import { QUIET, without } from './clusters.ts';
 import { type Append, Puppet, type Replies, sameLog } from './puppet.ts';
 
 export {
@@ -57,7 +57,7 @@ export class RealServer {
   readonly world: World;
 
   constructor(world: World) {
-    const [id, ...others] = world.servers;
+    const [id, ...others] = without(world, ADMINISTRATOR);
     if (id === undefined) throw new Error('scenario: an empty cluster');
     const peers: Puppet[] = [];
     for (const other of others) peers.push(new Puppet(world, other, id, peers));
