@@ -5,17 +5,19 @@
  * as the two configurations differ by one server. Without that, two leaders can be elected in one term. These
  * properties find the change that would allow this.
  */
+import type { Configuration } from '../../skeleton/contract/extensions.ts';
+import { isExtended } from '../trace/administrator.ts';
 import type { RunInfo, StepEvent } from '../trace/event.ts';
 import { entryAt, lastIndex } from '../trace/log.ts';
 import { nameOf, namesOf } from '../trace/server-name.ts';
+import { votersOf } from '../trace/voters.ts';
 import { needs } from './event-mask.ts';
 import type { Property } from './property.ts';
 import { configurationAt, firstChange } from './servers.ts';
 
 /** A configuration that a leader appends, and the one that it replaces. */
-interface ConfigChange {
+interface ConfigChange extends Configuration {
   readonly old: ReturnType<typeof configurationAt>;
-  readonly servers: readonly string[];
 }
 
 export const oneServerAtATime: Property = {
@@ -45,10 +47,14 @@ export const oneChangeUnderWay: Property = {
   needs: needs.log,
   watch: (run) => (event) => {
     if (event.kind !== 'step') return null;
-    const { before, server } = event;
-    const committed = before?.commitIndex ?? 0;
+    const { before, state, server } = event;
+    // In lab 2G, the same step may commit the last configuration. `commit-rule` judges that commit by its voters.
+    const committed = (isExtended(run) ? state : before)?.commitIndex ?? 0;
     const early = changesOf(event, run).find(({ old }) => old.at > committed);
     if (early === undefined) return null;
+    if (votersOf(early.old, run).length > 1) {
+      return `${nameOf(server)} left the joint configuration at index ${early.old.at}, which is not committed`;
+    }
     return (
       `${nameOf(server)} changed the servers to ${namesOf(early.servers)}, but its last configuration, at index ` +
       `${early.old.at}, is not committed`
@@ -57,14 +63,16 @@ export const oneChangeUnderWay: Property = {
 };
 
 /** The configurations that a leader appended in a step. */
-function changesOf(event: StepEvent, { initial }: RunInfo): readonly ConfigChange[] {
+export function changesOf(event: StepEvent, run: RunInfo): readonly ConfigChange[] {
   const { before, state } = event;
-  if (before?.role !== 'leader' || before.currentTerm !== state.currentTerm) return [];
+  if (before === null) return [];
+  const hasLed = before.role === 'leader' && before.currentTerm === state.currentTerm;
+  if (!hasLed && !(state.role === 'leader' && isExtended(run))) return [];
   const changes: ConfigChange[] = [];
   for (let index = firstChange(event); index <= lastIndex(state); index += 1) {
     const payload = entryAt(state, index)?.payload;
     if (payload?.kind !== 'config') continue;
-    changes.push({ old: configurationAt(state, index - 1, initial), servers: payload.servers });
+    changes.push({ ...payload, old: configurationAt(state, index - 1, run.initial) });
   }
   return changes;
 }

@@ -23,6 +23,7 @@ import { mutants2ESnapshots } from './wrong/2e-snapshots.ts';
 import { mutants2ETimers } from './wrong/2e-timers.ts';
 import { mutants2FLeaders } from './wrong/2f-leaders.ts';
 import { mutants2FPreVote } from './wrong/2f-pre-vote.ts';
+import { mutants2GVoters } from './wrong/2g-voters.ts';
 
 /** All mutants, in the order in which the kit examines and shows them. */
 export const mutants: readonly Mutant[] = [
@@ -49,4 +50,5 @@ export const mutants: readonly Mutant[] = [
   ...mutants2ETimers,
   ...mutants2FPreVote,
   ...mutants2FLeaders,
+  ...mutants2GVoters,
 ];

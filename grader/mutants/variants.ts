@@ -2,6 +2,7 @@
 import { change, type Variant, variantsOf } from './mutant.ts';
 import { combined } from './right/combined.ts';
 import { elections } from './right/elections.ts';
+import { jointVariants } from './right/joint.ts';
 import { membership } from './right/membership.ts';
 import { production } from './right/production.ts';
 import { replication } from './right/replication.ts';
@@ -51,4 +52,5 @@ export const variants: readonly Variant[] = [
   combined,
   steady,
   fromScratch,
+  jointVariants,
 ].flatMap((table) => Object.values<Variant>(table));

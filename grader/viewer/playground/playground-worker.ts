@@ -1,7 +1,7 @@
 /** Runs a cluster of the submission for the playground. It is a worker, so that the page can terminate it. */
 
 import { durability, type Property, safetyProperties } from '../../checkers/index.ts';
-import { jointProperties } from '../../checkers/joint.ts';
+import { propertiesOf2G } from '../../checkers/joint.ts';
 import { FEATURES, type Feature } from '../../run/lab.ts';
 import { extensionsOf, persists } from '../../run/search/newest-lab.ts';
 import { RandomSearch } from '../../run/search/search.ts';
@@ -60,12 +60,7 @@ function responseTo(request: PlayRequest): PlayResponse | null {
 }
 
 function properties(): readonly Property[] {
-  if (playsExtended)
-    return [
-      ...safetyProperties.filter(({ id }) => id !== 'one-server-at-a-time'),
-      ...jointProperties,
-      durability,
-    ];
+  if (playsExtended) return propertiesOf2G;
   return hasDisk ? [...safetyProperties, durability] : safetyProperties;
 }
 

@@ -1,0 +1,179 @@
+/** A leader changes the voters (§6), once the new ones have caught up (dissertation §4.2.1). */
+import { hasName, type World } from '../../grader/index.ts';
+import type { ServerId } from '../../skeleton/contract/index.ts';
+import {
+  askForTransfer,
+  keepsLeading,
+  leads,
+  THREE_HEARTBEATS,
+  THREE_TIMEOUTS,
+} from '../2F/stage.ts';
+import { ask, mustReach, newest, settled } from '../admin.ts';
+import { scenarios } from '../scenarios.ts';
+import { learnerCatchesUp } from './rules.ts';
+import {
+  countsOn,
+  defaults,
+  isJoint,
+  loseAcks,
+  mustEnterJoint,
+  mustServe,
+  repeatUntil,
+  withLearners,
+} from './stage.ts';
+
+export const changes = scenarios(defaults, {
+  '2G.9': {
+    name: 'replace-everybody',
+    title: 'Two new servers replace all three voters',
+    story:
+      'The administrator repeats one request. Afterwards the old servers crash, and the new ones must continue.',
+    points: 5,
+    play(world) {
+      const [a, b, c, d, e] = settled(world);
+      mustReach(world, { voters: [d, e], learners: [] });
+      for (const server of [a, b, c]) world.crash(server);
+      mustServe(world, [d, e]);
+    },
+  },
+  '2G.10': {
+    name: 'one-voter-and-back',
+    title: 'A cluster shrinks to one voter, and grows to five',
+    story: `The leader ignores a request without voters. Then it becomes the only voter, restarts, and must elect
+      itself and send its log to a learner. At last, all five servers become voters.`,
+    play(world) {
+      const servers = settled(world);
+      const [a, b, c] = servers;
+      ask(world, a, 'Reconfigure', { voters: [], learners: [a, b, c] });
+      mustServe(world, [a, b, c]);
+      mustReach(world, { voters: [a], learners: [b] });
+      world.restart(a);
+      mustServe(world, [a, b]);
+      mustReach(world, { voters: servers, learners: [] });
+    },
+  },
+  '2G.11': {
+    name: 'leader-becomes-learner',
+    title: 'A leader leaves the joint configuration by itself, and steps down as a learner',
+    story: `The leader is not among the new voters. The administrator falls silent once the joint configuration is in
+      the log. The leader must append the new configuration, commit it, step down, and follow the next leader.`,
+    points: 4,
+    play(world) {
+      const [a, b, , d, e] = withLearners(world);
+      mustEnterJoint(world, a, [b, d, e]);
+      world.expect(
+        `${a} leaves the joint configuration without a request`,
+        () => !isJoint(newest(world, a)),
+      );
+      world.expect(`the learner ${a} steps down`, () => !leads(world, a));
+      mustServe(world, [a, b, d, e]);
+    },
+  },
+  '2G.12': {
+    name: 'one-move-at-a-time',
+    title: 'A leader appends no configuration while the last one is uncommitted',
+    story: `Acknowledgements are lost while the administrator asks the leader and a follower for different clusters. In
+      half of the runs, the uncommitted configuration is joint. The last request must succeed in the end.`,
+    kind: 'safety',
+    play(world) {
+      const [a, b, c, d, e] = withLearners(world);
+      if (world.seed % 2 === 0) mustEnterJoint(world, a, [a, d, e]);
+      const mend = loseAcks(world);
+      for (const voters of [
+        [a, b, c],
+        [a, d],
+        [b, c],
+      ]) {
+        for (const server of [a, b])
+          ask(world, server, 'Reconfigure', { voters, learners: voters.includes(d) ? [] : [d] });
+        world.run(50);
+      }
+      mend();
+      mustReach(world, { voters: [b, c], learners: [d] });
+    },
+  },
+  '2G.13': {
+    name: 'former-target',
+    title: 'A server that has become a learner ignores a late TimeoutNow',
+    story: `A TimeoutNow is delayed, and the transfer fails. Its target becomes a learner in the same term. When the
+      message arrives, the learner must not start an election.`,
+    play(world) {
+      const [a, b, c] = settled(world);
+      const held = world.network.hold((m) => hasName(m, 'TimeoutNow'));
+      askForTransfer(world, a, b);
+      mustReach(world, { voters: [a, c], learners: [b] });
+      mustServe(world, [a, b, c]);
+      const leader = world.expect('there is a leader', () => world.leader());
+      held.release();
+      keepsLeading(world, leader, THREE_HEARTBEATS);
+    },
+  },
+  '2G.14': {
+    name: 'dead-newcomer',
+    title: 'A new server that is down does not become a voter, and stops nothing',
+    story: `One of three voters is down, and so is the server that is to become the fourth. The cluster must keep
+      committing. When the new server starts, it must become a voter.`,
+    points: 4,
+    play(world) {
+      const [a, b, c, d] = settled(world);
+      for (const server of [c, d]) world.crash(server);
+      staysLearner(world, a, [a, b, c, d], d);
+      for (const server of [c, d]) world.restart(server);
+      mustReach(world, { voters: [a, b, c, d], learners: [] });
+    },
+  },
+  '2G.15': {
+    name: 'learner-falls-behind',
+    title: 'A leader waits for every new voter, also for one that had once caught up',
+    story: `One of two learners is partitioned, and misses commands. Three seconds later, the administrator asks for both
+      as voters. The leader must wait until the partition heals.`,
+    play(world) {
+      const servers = withLearners(world);
+      const [a, , , , e] = servers;
+      world.network.isolate(e);
+      for (let n = 0; n < 20; n += 1) world.propose(a, n);
+      mustServe(world, [a]);
+      world.run(THREE_TIMEOUTS);
+      staysLearner(world, a, servers, e);
+      world.network.heal();
+      mustReach(world, { voters: servers, learners: [] });
+    },
+  },
+  '2G.16': {
+    name: 'promotion-under-load',
+    title: 'A distant learner becomes a voter while commands arrive all the time',
+    story: `A command arrives every 10 ms, and a learner's responses take 30 ms. So the leader never sees it with the
+      whole log. It is less than an election timeout behind, and must become a voter.`,
+    play(world) {
+      const [a, b, c, d, e] = withLearners(world);
+      world.network.linkWeather(d, a, { delay: [30, 30] });
+      let commands = 0;
+      repeatUntil(world, `${a} makes ${d} a voter`, () => countsOn(world, a, d), {
+        everyMs: 10,
+        action() {
+          commands += 1;
+          world.propose(a, commands);
+          if (commands % 10 === 0)
+            ask(world, a, 'Reconfigure', { voters: [a, b, c, d], learners: [e] });
+        },
+      });
+    },
+  },
+});
+
+/** Rule: the leader does not promote this learner, although the administrator keeps asking. Goal: it keeps committing. */
+function staysLearner(
+  world: World,
+  leader: ServerId,
+  voters: readonly ServerId[],
+  learner: ServerId,
+): void {
+  const seen = `${leader} made ${learner} a voter, although ${learner} lacks committed entries and does not answer`;
+  for (let n = 0; n < 4; n += 1) {
+    ask(world, leader, 'Reconfigure', { voters, learners: [] });
+    world.watch(THREE_HEARTBEATS, learnerCatchesUp, () =>
+      countsOn(world, leader, learner) ? seen : null,
+    );
+    mustServe(world, [leader]);
+  }
+}

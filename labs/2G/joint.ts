@@ -1,0 +1,172 @@
+/** Partitions and crashes while the configuration is joint (§6). */
+import type { World } from '../../grader/index.ts';
+import type { ServerId } from '../../skeleton/contract/index.ts';
+import { leads, loseRequestsOf, mustStepDown, THREE_HEARTBEATS } from '../2F/stage.ts';
+import { mustReach, newest } from '../admin.ts';
+import { inTurns } from '../clusters.ts';
+import { scenarios } from '../scenarios.ts';
+import {
+  configurationsIn,
+  countsOn,
+  defaults,
+  haveJoint,
+  isJoint,
+  loseAcks,
+  mustEnterJoint,
+  mustServe,
+  onlyVotesOf,
+  TWO_TIMEOUTS,
+  withLearners,
+} from './stage.ts';
+
+export const joint = scenarios(
+  { ...defaults, kind: 'safety' },
+  {
+    '2G.17': {
+      name: 'old-voters-alone',
+      title: 'The old voters of a joint configuration decide nothing alone',
+      story: `The leader replaces both other voters, and is partitioned with the old ones. It must commit nothing, and step
+      down. Its side must win no pre-vote. Later only pre-votes cross the partition, and it must win no election.`,
+      points: 5,
+      play: (world) => playOneHalf(world, 'old'),
+    },
+    '2G.18': {
+      name: 'new-voters-alone',
+      title: 'The new voters of a joint configuration decide nothing alone',
+      story: `The leader replaces both other voters, and is partitioned with the new ones. It must commit nothing, and step
+      down. Its side must win no pre-vote. Later only pre-votes cross the partition, and it must win no election.`,
+      points: 5,
+      play: (world) => playOneHalf(world, 'new'),
+    },
+    '2G.19': {
+      name: 'promoted-learner-does-not-know',
+      title: 'A learner grants votes, because it may be a voter already',
+      story: `Only the old voters get the entry that promotes both learners. Then the leader crashes. The next leader needs
+      the vote of a server that still takes itself for a learner.`,
+      kind: 'liveness',
+      play(world) {
+        const [a, b, c, d, e] = withLearners(world);
+        mustEnterJoint(world, a, [a, b, c, d, e], [a, b, c]);
+        world.reach(`${b} and ${c} have the entry`, () =>
+          [b, c].every((one) => countsOn(world, one, d)),
+        );
+        world.crash(a);
+        world.network.heal();
+        mustServe(world, [b, c, d, e]);
+      },
+    },
+    '2G.20': {
+      name: 'restart-in-the-joint',
+      title: 'A new leader commits a joint configuration before it leaves it',
+      story: `All servers restart with an uncommitted joint configuration. The next leader gets no acknowledgements at
+      first, and must wait. Once a command is committed, the change must finish without the administrator.`,
+      points: 4,
+      play(world) {
+        const servers = withLearners(world);
+        const [a, , , d, e] = servers;
+        mustEnterJoint(world, a, [d, e]);
+        const mend = loseAcks(world);
+        haveJoint(world, servers);
+        for (const server of servers) world.restart(server);
+        world.expect('there is a leader', () => world.leader());
+        world.run(THREE_HEARTBEATS);
+        mend();
+        mustServe(world, [d, e]);
+        world.expect(
+          `${d} gets the new configuration without a request`,
+          () => !isJoint(newest(world, d)),
+        );
+      },
+    },
+    '2G.21': {
+      name: 'joint-is-replaced',
+      title: 'A joint configuration that is replaced in the log no longer counts',
+      story: `Only the new voters get the joint configuration, and the next leader replaces it. Then they crash. The first
+      leader must be able to win an election with the old voters alone.`,
+      kind: 'liveness',
+      play(world) {
+        const [a, b, c, d, e] = withLearners(world);
+        mustEnterJoint(world, a, [d, e], [a, d, e]);
+        mustServe(world, [b, c]);
+        world.network.heal();
+        mustServe(world, [a, b, c, d, e]);
+        world.reach(`${a} has the whole log`, () =>
+          [b, c].every((one) => world.lastIndex(one) === world.lastIndex(a)),
+        );
+        loseRequestsOf(world, b, c);
+        for (const server of [d, e]) world.crash(server);
+        for (const server of [b, c]) world.restart(server);
+        world.expect(`${a} becomes leader with the old voters`, () => leads(world, a));
+      },
+    },
+    '2G.22': {
+      name: 'joint-snapshot',
+      title: 'A server that restarts from a joint snapshot needs both majorities',
+      story: `A new voter gets the joint configuration only in a snapshot, and restarts. The leader crashes before anybody
+      has the next configuration. The server must not win without the other new voter, and must win with it.`,
+      play(world) {
+        const [a, b, c, d, e] = withLearners(world);
+        mustEnterJoint(world, a, [a, d, e], [a, b, c, d]);
+        const index = world.lastIndex(a);
+        const mend = world.network.lose(
+          (m) => configurationsIn(m).some((one) => !isJoint(one)) && isJoint(newest(world, m.to)),
+        );
+        world.expect(
+          `${a} applies the joint configuration`,
+          () => world.state(a).lastApplied >= index,
+        );
+        world.takeSnapshot(a, index);
+        loseRequestsOf(world, b, c, d);
+        world.network.heal();
+        world.reach(`${e} gets the snapshot`, () => world.lastIndex(e) >= index);
+        for (const server of [a, d]) world.crash(server);
+        world.restart(e);
+        world.run(TWO_TIMEOUTS);
+        mend();
+        world.restart(d);
+        if ([b, c, d].some((one) => world.lastIndex(one) > world.lastIndex(e))) {
+          world.notReached(`the log of ${e} is up-to-date`);
+        }
+        mustServe(world, [d, e]);
+      },
+    },
+    '2G.23': {
+      name: 'data-centre-fails',
+      title: 'A replacement survives the failure of any one data centre',
+      story: `Three voters are in three data centres, and one is replaced by a server in the same centre. One centre fails
+      while the configuration is joint. The other two must keep committing.`,
+      kind: 'liveness',
+      seeds: 3,
+      play(world) {
+        const [a, b, c, d] = withLearners(world);
+        mustEnterJoint(world, a, [a, b, d]);
+        const mend = loseAcks(world);
+        haveJoint(world, [b, c, d]);
+        for (const server of inTurns([[a], [b], [c, d]], world.seed)) world.crash(server);
+        mend();
+        mustServe(
+          world,
+          [a, b, d].filter((server) => world.isUp(server)),
+        );
+      },
+    },
+  },
+);
+
+/** The leader's side is three of five servers and all of one half, but only one of three in the other half. */
+function playOneHalf(world: World, half: 'old' | 'new'): void {
+  const servers = withLearners(world);
+  const [a, b, c, d, e] = servers;
+  const side: readonly ServerId[] = half === 'old' ? [a, b, c] : [a, d, e];
+  mustEnterJoint(world, a, [a, d, e], side);
+  const mendRequests = loseRequestsOf(world, ...servers.filter((server) => !side.includes(server)));
+  world.propose(a, 'with one half');
+  mustStepDown(world, a);
+  world.run(TWO_TIMEOUTS);
+  const mendVotes = onlyVotesOf(world, side);
+  world.network.heal();
+  world.run(TWO_TIMEOUTS);
+  mendVotes();
+  mendRequests();
+  mustReach(world, { voters: [a, d, e], learners: [] });
+}

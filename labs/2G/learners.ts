@@ -1,0 +1,126 @@
+/** Learners get the log, and decide nothing (dissertation §4.2.1). */
+import { askForTransfer, keepsLeading, loseRequestsOf, mustStepDown } from '../2F/stage.ts';
+import { mustReach, settled } from '../admin.ts';
+import { mustChange } from '../changes.ts';
+import { scenarios } from '../scenarios.ts';
+import { learnersStayLearners } from './rules.ts';
+import { defaults, mustServe, onlyVotesOf, TWO_TIMEOUTS, withLearners } from './stage.ts';
+
+export const learners = scenarios(defaults, {
+  '2G.1': {
+    name: 'learners-come-and-go',
+    title: 'A cluster adds two learners, which get the log, and drops them again',
+    story: `The administrator asks for two learners, then for one, then for none. The voters stay the same. All servers
+      of each configuration must apply a command.`,
+    points: 4,
+    play(world) {
+      const [a, b, c, d, e] = settled(world);
+      for (const wanted of [[d, e], [e], []]) {
+        mustReach(world, { voters: [a, b, c], learners: wanted });
+        mustServe(world, [a, b, c, ...wanted]);
+      }
+    },
+  },
+  '2G.2': {
+    name: 'learners-are-not-needed',
+    title: 'Two of three voters elect a leader and commit while both learners are down',
+    story: `The leader and both learners crash. The other two servers are a majority of the voters. They must elect a
+      leader, commit a command, and keep that leader.`,
+    play(world) {
+      const [a, b, c, d, e] = withLearners(world);
+      for (const server of [a, d, e]) world.crash(server);
+      mustServe(world, [b, c]);
+      keepsLeading(
+        world,
+        world.expect('there is a leader', () => world.leader()),
+      );
+    },
+  },
+  '2G.3': {
+    name: 'voters-in-a-snapshot',
+    title: 'A snapshot keeps the voters, on the disk and on its way to a learner',
+    story: `A learner is down while the others replace the configuration entry with a snapshot. It returns and catches
+      up. Then the learners crash, and two voters must continue after a restart.`,
+    kind: 'safety',
+    play(world) {
+      const [a, b, c, d, e] = withLearners(world);
+      world.crash(e);
+      for (let n = 0; n < 5; n += 1) mustServe(world, [a, b, c, d]);
+      world.restart(e);
+      mustServe(world, [a, b, e]);
+      for (const server of [c, d, e]) world.crash(server);
+      for (const server of [a, b]) world.restart(server);
+      mustServe(world, [a, b]);
+    },
+  },
+  '2G.4': {
+    name: 'learners-commit-nothing',
+    title: 'A leader that reaches only learners commits nothing, and steps down',
+    story: `The leader and both learners are partitioned from the other two voters. They are three of five servers, but
+      one of three voters. The leader must commit nothing, step down, and win no pre-vote.`,
+    kind: 'safety',
+    play(world) {
+      const [a, b, c, d, e] = withLearners(world);
+      world.network.partition([a, d, e], [b, c]);
+      world.propose(a, 'in the minority');
+      mustStepDown(world, a);
+      world.run(TWO_TIMEOUTS);
+    },
+  },
+  '2G.5': {
+    name: 'learners-elect-nobody',
+    title: 'The votes of learners do not count',
+    story: `The leader crashes. Pre-votes pass, but only the learners get the requests for votes. No candidate may win
+      until the voters get them too.`,
+    kind: 'safety',
+    play(world) {
+      const [a, b, c, d, e] = withLearners(world);
+      const mend = onlyVotesOf(world, [d, e]);
+      world.crash(a);
+      world.run(TWO_TIMEOUTS);
+      mend();
+      mustServe(world, [b, c, d, e]);
+    },
+  },
+  '2G.6': {
+    name: 'learners-wait',
+    title: 'A learner starts no election',
+    story: `The leader crashes, and the voters' requests are lost for a while. The voters would elect a learner, but it
+      must not start an election, even after a restart.`,
+    play(world) {
+      const [a, b, c, d, e] = withLearners(world);
+      const mend = loseRequestsOf(world, b, c);
+      world.crash(a);
+      world.restart(e);
+      world.run(TWO_TIMEOUTS);
+      mend();
+      mustServe(world, [b, c, d, e]);
+    },
+  },
+  '2G.7': {
+    name: 'learner-is-no-target',
+    title: 'A leader ignores a request for a transfer to a learner',
+    story:
+      'The administrator names a learner as the target. The leader must send no TimeoutNow, and stay leader.',
+    play(world) {
+      const [a, , , d] = withLearners(world);
+      askForTransfer(world, a, d);
+      keepsLeading(world, a, TWO_TIMEOUTS / 2);
+      mustServe(world, [a, d]);
+    },
+  },
+  '2G.8': {
+    name: 'change-servers-waits',
+    title: 'A leader accepts `changeServers` only without learners',
+    story: `A plain list of servers would make every learner a voter, so the leader must reject it. After the learners
+      are dropped, a change of one server must work as in lab 2E.`,
+    play(world) {
+      const [a, b, c, d] = withLearners(world);
+      if (world.changeServers(a, [a, b, c, d]) !== null) {
+        world.breach(learnersStayLearners, `${a} accepted changeServers while ${d} was a learner`);
+      }
+      mustReach(world, { voters: [a, b, c], learners: [] });
+      mustChange(world, [a, b, c], [a, b]);
+    },
+  },
+});

@@ -1,0 +1,124 @@
+/** Hints for lab 2G. */
+import type { Hint } from './hint.ts';
+
+export const jointHints: readonly Hint[] = [
+  {
+    about: ['2G.1', '2G.9', '2G.10'],
+    read: '"A request" in the handout of lab 2G',
+    lookAt: ['reconfigure', 'enterJoint', 'leaveJoint'],
+    mistakes: [
+      'The request has term 0 and is dropped as stale, or the layer is not in `extend`.',
+      'A new learner has no nextIndex, or the leader sends its log only to voters.',
+      'The leader never drops the old voters, or accepts a request without voters.',
+      'A single voter waits for a response before it wins or commits.',
+    ],
+  },
+  {
+    about: ['2G.2', '2G.4', '2G.5'],
+    read: 'dissertation §4.2.1',
+    lookAt: ['isQuorum', 'commitIndexOfLeader', 'checkQuorum'],
+    mistakes: [
+      'One of the four counts still uses `servers`: votes, pre-votes, commits or check-quorum.',
+      'The size of the majority comes from the voters, but every response is counted.',
+    ],
+  },
+  {
+    about: ['2G.3', '2G.22', 'voters-are-kept'],
+    read: '§7',
+    lookAt: ['keepVoters', 'takeSnapshot', 'handleInstallSnapshotRequest'],
+    mistakes: [
+      'A snapshot or an entry is copied field by field, without `voters`.',
+      'The snapshot has the latest voters, not those at its last index.',
+      'The layer corrects the state, but keeps the `persist` of the inner Raft.',
+      'The search for the voters looks in the log, but not in the snapshot.',
+    ],
+  },
+  {
+    about: ['well-formed-voters'],
+    read: '"The configuration and the request" in the handout of lab 2G',
+    lookAt: ['reconfigure', 'leaveJoint'],
+    mistakes: [
+      'The request has one list of voters, but a configuration has a list of lists.',
+      'A server is dropped from `servers` while it is still an old voter.',
+      'The leader accepts a request without voters.',
+    ],
+  },
+  {
+    about: ['2G.6', '2G.7', '2G.13', 'only-voters-stand'],
+    read: 'dissertation §4.2.1 and §4.2.2',
+    lookAt: ['mayLead', 'withLearners'],
+    mistakes: [
+      'A server starts elections because it is in `servers`.',
+      'The election timer checks for a learner, but TimeoutNow does not.',
+      'The leader accepts any member as the target of a transfer.',
+    ],
+  },
+  {
+    about: ['2G.8', 'learners-stay-learners'],
+    read: '"Learners" in the handout of lab 2G',
+    lookAt: ['withLearners', 'changeServers'],
+    mistakes: [
+      'The leader appends a plain list of servers, which makes all learners voters.',
+      'It rejects whenever `voters` is present, but also writes that field when all servers vote.',
+    ],
+  },
+  {
+    about: ['2G.11', '2G.20'],
+    read: '§6, Figure 11',
+    lookAt: ['leaveJoint', 'mayLead'],
+    mistakes: [
+      'The leader leaves the joint configuration only on a request, or only if it has appended that entry itself.',
+      'A new leader takes the joint configuration in its log for committed.',
+      'The leader steps down only if it is missing from `servers`.',
+    ],
+  },
+  {
+    about: ['2G.12', 'quorums-overlap'],
+    read: '§6, Figure 10',
+    lookAt: ['reconfigure', 'enterJoint'],
+    mistakes: [
+      'The entry that adds a learner has no `voters`, so the new server votes at once.',
+      'The leader acts on a request while its latest configuration is uncommitted or joint.',
+      'The two lists are swapped. The old voters come first.',
+    ],
+  },
+  {
+    about: ['2G.14', '2G.15', '2G.16', 'learner-catches-up'],
+    read: 'dissertation §4.2.1, Figure 4.5',
+    lookAt: ['hasCaughtUp', 'enterJoint'],
+    mistakes: [
+      'The leader waits only for the commit of the entry that adds the learner.',
+      'One acknowledgement is enough, or one of several learners.',
+      'The learner must reach the end of the log, which moves on under load.',
+    ],
+  },
+  {
+    about: ['2G.17', '2G.18', '2G.23'],
+    read: '§6',
+    lookAt: ['isQuorum', 'commitIndexOfLeader', 'checkQuorum'],
+    mistakes: [
+      'The two lists are merged into one, or only one is counted.',
+      'The leader commits the higher of the two indexes that the majorities have reached.',
+      'Votes and commits need both majorities, but pre-votes or check-quorum do not.',
+    ],
+  },
+  {
+    about: ['2G.19'],
+    read: '"Learners" in the handout of lab 2G',
+    lookAt: ['withLearners', 'handleRequestVoteRequest'],
+    mistakes: [
+      'A learner denies votes or pre-votes. Only the candidate knows whether they count.',
+      'A learner never forgets its leader, so its lease never ends.',
+    ],
+  },
+  {
+    about: ['2G.21', '2G.24'],
+    read: '§6, and "What is required" in the handout of lab 2G',
+    lookAt: ['configuration', 'reconfigure', 'mayLead'],
+    mistakes: [
+      'A copy of the voters, or a remembered request, outlives its entry or its leader.',
+      'A server starts no election although the entry that makes it a learner is uncommitted.',
+      'A new leader has no entry of its term, so the last configuration is never committed.',
+    ],
+  },
+];
