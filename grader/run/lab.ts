@@ -39,7 +39,7 @@ export interface Lab {
   readonly steps?: readonly string[];
   /** The properties that must hold in this lab. Durability, for example, is not required before lab 2C. */
   readonly properties: readonly Property[];
-  /** Further rules that its reports can name. `round/rules.ts` lists those of the labs that play a Raft. */
+  /** Further rules that its reports can name. `round/rules.ts` lists those of labs 2A to 2E. */
   readonly rules?: readonly Rule[];
   /** Basic scenarios of this lab and earlier ones. If one of them fails with every seed, the others are not judged. */
   readonly basis: readonly string[];

@@ -2,11 +2,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { hints } from '../../../labs/hints/index.ts';
-import { labs } from '../../../labs/index.ts';
+import { optionalHints } from '../../../labs/hints/optional.ts';
+import { allLabs } from '../../../labs/optional.ts';
 import { ROOT } from '../../grade/root.ts';
+import { raftLabs } from '../../run/lab.ts';
 import { hintsFor, similarNames } from './hints.ts';
 
-const scenarios = labs.flatMap((lab) => lab.scenarios);
+const course = raftLabs(allLabs);
+const scenarios = course.flatMap((lab) => lab.scenarios);
 
 /** The text of all sources in a folder and below it. */
 function sourcesIn(folder: string): string {
@@ -33,7 +36,9 @@ describe('the hints', () => {
     expect(ruleIds).toEqual(
       expect.arrayContaining(['keeps-a-timer', 'allowed-steps', 'same-state']),
     );
-    expect(names.filter((name) => hintsFor(name).length !== 3)).toEqual([]);
+    expect(
+      names.filter((name) => hintsFor(name, undefined, course, optionalHints).length !== 3),
+    ).toEqual([]);
   });
 
   it('are about names that exist, each only once', () => {

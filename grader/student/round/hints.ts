@@ -5,7 +5,7 @@ import { labs } from '../../../labs/index.ts';
 import { firstStepFor } from '../../../labs/steps.ts';
 import { harmlessText } from '../../checkers/harmless.ts';
 import type { Rule } from '../../checkers/property.ts';
-import { isRaftLab, kindOf, type Lab, serviceLabs } from '../../run/lab.ts';
+import { isRaftLab, kindOf, type Lab } from '../../run/lab.ts';
 import { milestoneClauses } from '../../run/milestones.ts';
 import { SIMILARITY_MIN, similarity } from '../../run/report/similar-words.ts';
 import type { Scenario } from '../../run/scenario.ts';
@@ -79,7 +79,7 @@ export function similarNames(name: string, course = labs): readonly string[] {
   const key = keyOf(name);
   const names = new Set([
     ...scenariosIn(course).map(({ scenario }) => scenario.name),
-    ...[...rules, ...serviceRulesOf(course)].map(({ id }) => id),
+    ...[...rules, ...optionalRulesOf(course)].map(({ id }) => id),
   ]);
   return [...names]
     .map((known) => ({ known, score: similarity(key, known) }))
@@ -89,16 +89,18 @@ export function similarNames(name: string, course = labs): readonly string[] {
     .map(({ known }) => known);
 }
 
-/** The rules with an id. Those of a service count if no rule of a Raft has the id, or if the labs play no Raft. */
+/** The rules with an id. Those of an optional lab count if labs 2A to 2E have none, or if the labs play no Raft. */
 function rulesWith(course: readonly Lab[], key: string): readonly Rule[] {
   const ofRaft = rules.filter(({ id }) => id === key);
-  const ofService = serviceRulesOf(course).find(({ id }) => id === key);
+  const optional = optionalRulesOf(course).find(({ id }) => id === key);
   const prefersRaft = ofRaft.length > 0 && course.some(isRaftLab);
-  return ofService === undefined || prefersRaft ? ofRaft : [ofService];
+  return optional === undefined || prefersRaft ? ofRaft : [optional];
 }
 
-function serviceRulesOf(course: readonly Lab[]): readonly Rule[] {
-  return serviceLabs(course).flatMap((lab) => [...lab.properties, ...(lab.rules ?? [])]);
+function optionalRulesOf(course: readonly Lab[]): readonly Rule[] {
+  return course
+    .filter(({ isOptional }) => isOptional)
+    .flatMap((lab) => [...lab.properties, ...(lab.rules ?? [])]);
 }
 
 /** Ignores case, and the punctuation around a name that was copied from a report. */
