@@ -1,9 +1,9 @@
 /** The bodies of the five messages in `contract/extensions.ts`. */
-import type { Bodies, Named } from '../../skeleton/contract/extensions.ts';
-import type { Custom, Message } from '../../skeleton/contract/index.ts';
-import { nameOf } from '../trace/server-name.ts';
-import { HARMLESS } from './harmless.ts';
-import type { Property } from './property.ts';
+import type { Bodies, Named } from '../../../skeleton/contract/extensions.ts';
+import type { Custom, Message } from '../../../skeleton/contract/index.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { HARMLESS } from '../harmless.ts';
+import type { Property } from '../property.ts';
 
 const KINDS = {
   'an integer ≥ 0': (value: unknown) => Number.isSafeInteger(value) && Number(value) >= 0,

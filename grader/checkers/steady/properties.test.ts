@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Custom, Json } from '../../skeleton/contract/index.ts';
-import { steadyProperties } from './steady.ts';
+import type { Custom, Json } from '../../../skeleton/contract/index.ts';
 import {
   appended,
   config,
@@ -9,7 +8,8 @@ import {
   log,
   send,
   TraceBuilder,
-} from './traces.test-helper.ts';
+} from '../traces.test-helper.ts';
+import { steadyProperties } from './properties.ts';
 
 function custom(from: string, to: string, term: number, name: string, body: Json = null): Custom {
   return { type: 'Custom', from, to, term, name, body };

@@ -1,14 +1,14 @@
 /** The rules of pre-vote and transfer that hold at every step. The scenarios of lab 2F judge those that need a clock. */
-import type { Bodies, Named } from '../../skeleton/contract/extensions.ts';
-import type { ServerId, ServerState } from '../../skeleton/contract/index.ts';
-import type { RunInfo, StepEvent } from '../trace/event.ts';
-import { lastIndex, lastTerm } from '../trace/log.ts';
-import { nameOf, namesOf } from '../trace/server-name.ts';
-import { unconvinced, type VoterLists, votersOf } from '../trace/voters.ts';
+import type { Bodies, Named } from '../../../skeleton/contract/extensions.ts';
+import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts';
+import type { RunInfo, StepEvent } from '../../trace/event.ts';
+import { lastIndex, lastTerm } from '../../trace/log.ts';
+import { nameOf, namesOf } from '../../trace/server-name.ts';
+import { unconvinced, type VoterLists, votersOf } from '../../trace/voters.ts';
+import { HARMLESS } from '../harmless.ts';
+import type { Property } from '../property.ts';
+import { actedAsLeader, configurationAt, majority, perServer } from '../servers.ts';
 import { hasName, wellFormedBodies } from './bodies.ts';
-import { HARMLESS } from './harmless.ts';
-import type { Property } from './property.ts';
-import { actedAsLeader, configurationAt, majority, perServer } from './servers.ts';
 
 const FIRST_STEP =
   'No server has sent a PreVoteRequest. Begin with step 1 of labs/2F/README.md. ' +
