@@ -1,10 +1,12 @@
 /** `raft-lab kit solution`: writes the model solution of a lab. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type CommandUnknownOpts, InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import type { SkeletonLanguage } from '../../grade/course/course.ts';
 import { IS_PACKAGE } from '../../publish/handout/prebuilt.ts';
 import { modulesOf } from '../../run/lab.ts';
+import { refusalOfAll } from '../../run/languages.ts';
 import { UsageError } from '../command-line.ts';
 import { needsClone } from '../common/clone-only.ts';
 import { courseOption, languageOption } from '../common/options.ts';
@@ -15,7 +17,7 @@ export function addSolution(group: CommandUnknownOpts): void {
   group
     .command('solution')
     .description('Write a model solution, on which students can build the next lab.')
-    .argument('<lab>', 'the last solved lab: 2A to 2D, or 3A to 3D; or 2S')
+    .argument('<lab>', 'the last solved lab: 2A to 2G, or 3A to 3D; or 2S')
     .option('--out <folder>', 'new or empty folder (default: out/solution-<lab>)')
     .addOption(languageOption())
     .addOption(courseOption())
@@ -75,6 +77,11 @@ async function writeSolution(name: string, options: SolutionOptions): Promise<vo
   const language = RAFT_TRACK.includes(lab)
     ? (options.language ?? languageOf(await findCourse(options.course)))
     : undefined;
+  const refusal = refusalOfAll(
+    allLabs.filter(({ id }) => id === lab),
+    language,
+  );
+  if (refusal !== null) throw new UsageError(refusal);
   await writeFiles(folder, await solutionFiles(lab, language));
   print([
     `The model solution up to lab ${lab}${language === 'go' ? ' in Go' : ''} is ${folder}. Release it after the last extension has ended.`,
@@ -84,11 +91,10 @@ async function writeSolution(name: string, options: SolutionOptions): Promise<vo
 }
 
 async function noSolution(name: string, solved: readonly string[]): Promise<UsageError> {
-  const { labs } = await import('../../../labs/index.ts');
   const { TESTING_LAB } = await import('../../student/own-scenarios/scenarios.ts');
   const lab = name.toUpperCase();
   const choices = `Name one of ${solved.join(', ')}.`;
-  if (lab !== TESTING_LAB && !labs.some(({ id }) => id === lab)) {
+  if (lab !== TESTING_LAB) {
     return new UsageError(`There is no lab ${JSON.stringify(name)}. ${choices}`);
   }
   return new UsageError(

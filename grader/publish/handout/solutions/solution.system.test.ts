@@ -16,8 +16,8 @@ import { filesOf, jsonText, writeFiles } from '../files.ts';
 import { kitText } from '../kit-files.ts';
 import { studentTsconfig } from '../students.ts';
 import { parseChapter } from './chapter.ts';
-import { raftIds, root, stages } from './solution.test-helper.ts';
-import { solutionFiles, solvedLabs, trackOf } from './solution.ts';
+import { lateStages, raftIds, root, stages } from './solution.test-helper.ts';
+import { solutionFiles, trackOf } from './solution.ts';
 
 /** Names that belong to the solution of a lab, and so to no earlier one. */
 const NAMES_OF: Readonly<Record<string, RegExp>> = {
@@ -32,7 +32,7 @@ const NAMES_OF: Readonly<Record<string, RegExp>> = {
 
 it('every folder in labs/solutions/ is a model solution', () => {
   const folders = readdirSync(join(ROOT, 'labs/solutions')).filter((name) => name !== 'README.md');
-  expect(folders.sort()).toEqual([...solvedLabs, '2S', 'go'].sort());
+  expect(folders.sort()).toEqual([...stages.map(({ lab }) => lab), '2S', 'go'].sort());
 });
 
 describe.each(stages)('the model solution of $lab', (stage) => {
@@ -84,6 +84,20 @@ describe.each(stages)('the model solution of $lab', (stage) => {
     expect(ids.filter(has)).toEqual(solved.slice(1));
   });
 });
+
+it.each(lateStages)(
+  'the solution of $lab has nothing of a later lab',
+  async ({ files, solved }) => {
+    let written = '';
+    for (const [name, text] of files) {
+      const given = await kitText(`skeleton/${name}`).catch(() => '');
+      if (text !== given) written += text.replace(/\/\*.*?\*\//gs, '');
+    }
+    expect(written).not.toContain('notWrittenYet');
+    expect(written.includes('PreVote')).toBe(solved.includes('2F'));
+    expect(/voters|Joint|Learner/.test(written)).toBe(solved.includes('2G'));
+  },
+);
 
 it("all pass the students' type checker, Biome and the example test", async () => {
   const { vcs: _, ...biome } = JSON.parse(await kitText('biome.json'));
@@ -143,14 +157,21 @@ describe('kit solution', () => {
   });
 
   it.each([
-    ['2E', 'Lab 2E has no model solution'],
+    [['kit', 'solution', '2G', '--language', 'go', '--out', join(root, 'refused')]],
+    [['grade', join(root, 'go/2A'), '--lab', '2G']],
+  ])('has no lab 2G in Go, and nor has a grading: %#', async (words) => {
+    const { code, text } = await raftLab(...words);
+    expect([code, text]).toEqual([2, expect.stringContaining('Lab 2G does not work in Go')]);
+  });
+
+  it.each([
     ['2t', 'Lab 2T has no model solution'],
     ['../reference', 'There is no lab "../reference"'],
   ])('names the labs that it can solve if it gets %s', async (lab, reason) => {
     const out = join(root, 'refused');
     const { code, text } = await raftLab('kit', 'solution', lab, '--out', out);
     expect(text).toContain(reason);
-    expect(text).toContain('Name one of 2A, 2B, 2C, 2D, 3A, 3B, 3C, 3D.');
+    expect(text).toContain('Name one of 2A, 2B, 2C, 2D, 2E, 2F, 2G, 3A, 3B, 3C, 3D.');
     expect([code, existsSync(out)]).toEqual([2, false]);
   });
 });

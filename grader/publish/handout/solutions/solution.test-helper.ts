@@ -4,12 +4,19 @@ import { join } from 'node:path';
 import { labs } from '../../../../labs/index.ts';
 import type { SkeletonLanguage } from '../../../grade/course/course.ts';
 import { writeFiles } from '../files.ts';
+import { LATE_LABS } from './from-reference.ts';
 import { RAFT_TRACK, solutionFiles, solvedLabs, trackOf } from './solution.ts';
 
 export const root = mkdtempSync(join(tmpdir(), 'raft-solutions-'));
 export const raftIds = labs.map(({ id }) => id);
-export const stages = await Promise.all(solvedLabs.map((lab) => stageOf(lab, 'typescript')));
-export const goStages = await Promise.all(RAFT_TRACK.map((lab) => stageOf(lab, 'go')));
+const isEarly = (lab: string): boolean => !LATE_LABS.includes(lab);
+export const stages = await Promise.all(
+  solvedLabs.filter(isEarly).map((lab) => stageOf(lab, 'typescript')),
+);
+export const goStages = await Promise.all(
+  RAFT_TRACK.filter(isEarly).map((lab) => stageOf(lab, 'go')),
+);
+export const lateStages = await Promise.all(LATE_LABS.map((lab) => stageOf(lab, 'typescript')));
 
 async function stageOf(lab: string, language: SkeletonLanguage) {
   const ids = raftIds.includes(lab) ? raftIds : trackOf(lab);

@@ -14,11 +14,12 @@ import {
   type SkeletonChapter,
   withChanges,
 } from './chapter.ts';
+import { LATE_LABS, referenceChapters } from './from-reference.ts';
 import { GO_SOLUTION_FOLDER, goChapters } from './go-stages.ts';
 import { importsFor } from './imports.ts';
 
 /** Each lab builds on those before it in its track. A solution of one track reveals nothing of the other. */
-export const RAFT_TRACK: readonly LabId[] = ['2A', '2B', '2C', '2D'];
+export const RAFT_TRACK: readonly LabId[] = ['2A', '2B', '2C', '2D', ...LATE_LABS];
 const SERVICE_TRACK: readonly LabId[] = ['3A', '3B', '3C', '3D'];
 
 /** The labs that have a model solution, in their order. */
@@ -63,6 +64,7 @@ async function inTypeScript(solved: readonly LabId[]): Promise<Map<string, strin
   for (const name of await filesOf(join(ROOT, 'skeleton'))) {
     if (/\.(ts|tla)$/.test(name)) files.set(name, await kitText(`skeleton/${name}`));
   }
+  if (solved.includes('2E')) return new Map([...files, ...(await referenceChapters(solved))]);
   const chapters = await solvedChapters(solved);
   // A chapter can import what a solution has added to another one.
   for (const [name, chapter] of chapters) files.set(name, bodyOf(chapter, solved));
@@ -94,7 +96,7 @@ function modulesFor(file: string, files: ReadonlyMap<string, string>): ReadonlyM
   const folder = posix.dirname(file);
   const modules = new Map<string, string>();
   for (const [name, text] of files) {
-    const path = name.replace(/^contract\/(?!service\.ts).*/, 'contract/index.ts');
+    const path = name.replace(/^contract\/(?!(service|extensions)\.ts).*/, 'contract/index.ts');
     if (name === file || name.includes('.test') || !mayImport(folder, path)) continue;
     const specifier = posix.relative(folder, path).replace(/^(?!\.)/, './');
     modules.set(specifier, `${modules.get(specifier) ?? ''}${text}`);

@@ -1,0 +1,61 @@
+/** The model solutions of labs 2E to 2G in TypeScript: the chapters of the reference, without the later labs. */
+import { join } from 'node:path';
+import type { LabId } from '../../../../skeleton/contract/index.ts';
+import { ROOT } from '../../../grade/root.ts';
+import { filesOf } from '../files.ts';
+import { kitText } from '../kit-files.ts';
+
+/** The files that each lab takes from the reference. */
+const CHAPTERS: Readonly<Record<LabId, RegExp>> = {
+  '2E': /^(?!raft\.|kv\.)\w+\.ts$/,
+  '2F': /^extensions\/(index|pre-vote|check-quorum|transfer)\.ts$/,
+  '2G': /^extensions\/(learners|joint)\.ts$/,
+};
+
+export const LATE_LABS: readonly LabId[] = Object.keys(CHAPTERS);
+
+const PLAIN_MAJORITIES = `/** True if the supporters are a majority of the cluster. */
+export function hasQuorum(supporters: readonly ServerId[], s: Log, env: Environment): boolean {
+  return isQuorum(supporters, configuration(s, env));
+}
+
+/** The highest index that a majority of the cluster has reached. */
+export function indexOfQuorum(reached: (id: ServerId) => number, s: Log, env: Environment): number {
+  return indexOfMajority(configuration(s, env).map(reached));
+}
+`;
+
+/** Returns the files that replace those of the skeleton. */
+export async function referenceChapters(solved: readonly LabId[]): Promise<Map<string, string>> {
+  const files = new Map([['raft.ts', await kitText('skeleton/raft.ts')]]);
+  for (const name of await filesOf(join(ROOT, 'reference'))) {
+    if (!solved.some((lab) => CHAPTERS[lab]?.test(name))) continue;
+    const text = await kitText(`reference/${name}`);
+    files.set(name, text.replaceAll('../skeleton/', name.includes('/') ? '' : './'));
+  }
+  const edit = (name: string, find: RegExp, replacement: string): void => {
+    const text = files.get(name) ?? '';
+    if (!find.test(text)) throw new Error(`${name} no longer has ${find}`);
+    files.set(name, text.replace(find, replacement));
+  };
+  if (solved.includes('2F')) {
+    edit(
+      'raft.ts',
+      /^import \{ changeServers/m,
+      "import { extend } from './extensions/index.ts';\n$&",
+    );
+    edit(
+      'raft.ts',
+      /$/,
+      '\n/** Labs 2F and 2G play this. */\nexport const extended = extend(raft);\n',
+    );
+  }
+  if (solved.includes('2G')) return files;
+  edit('configuration.ts', /^import type \{ Configuration \}.*\n/m, '');
+  edit('configuration.ts', /^.*\nexport function hasQuorum[\s\S]*/m, PLAIN_MAJORITIES);
+  if (solved.includes('2F')) {
+    edit('extensions/index.ts', /^.*with(Joint|Learners).*\n/gm, '');
+    edit('extensions/index.ts', /const steady =/, 'return');
+  }
+  return files;
+}
