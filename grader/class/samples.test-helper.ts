@@ -73,7 +73,10 @@ export function addUnreadable(folder: string): void {
     'readme.txt': 'This is no submission.',
     '.DS_Store': '',
   });
-  const reference = readdirSync(folderOf('reference')).filter((name) => name.endsWith('.ts'));
+  const reference = readdirSync(folderOf('reference'), {
+    recursive: true,
+    encoding: 'utf8',
+  }).filter((name) => name.endsWith('.ts'));
   const files = reference.map((name) => [name, readFileSync(join(folderOf('reference'), name))]);
   writeFileSync(join(folder, 'packed.zip'), zipSync({ ada: Object.fromEntries(files) }));
   writeFileSync(join(folder, 'packed-badly.zip'), zipSync({ '../raft.ts': new Uint8Array(9) }));

@@ -1,6 +1,8 @@
 /** `raft-lab hint`: explains a scenario or a rule without running anything. */
+
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { languageIn } from '../grade/code.ts';
+import { raftLabs } from '../run/lab.ts';
 import { UsageError } from './command-line.ts';
 import { courseOption, upTo } from './common/options.ts';
 import { paint, print } from './common/terminal.ts';
@@ -32,8 +34,9 @@ Examples:
       const { labsOnOffer, openCourse } = await import('./common/course.ts');
       const { optionalHints } = await import('../../labs/hints/optional.ts');
       const labs = labsOnOffer(await openCourse(course), { scenario: [await idOf(name)] });
-      // Only a Raft can be in another language, and the labs of a Raft are not optional.
-      const language = (hintsFor(name).length > 0 && languageIn(folder)?.id) || 'typescript';
+      // Only a Raft can be in another language.
+      const isOfRaft = hintsFor(name, handoutOf, raftLabs(labs)).length > 0;
+      const language = (isOfRaft && languageIn(folder)?.id) || 'typescript';
       const stages = hintsFor(name, handoutOf, labs, optionalHints, language);
       if (stages.length === 0) await refuse(name);
       const [heading, ...paragraphs] = stages[stage - 1] ?? [];

@@ -66,5 +66,10 @@ export async function makeSubjects(): Promise<TestSubjects> {
 
 /** The reference and all variants, on which an instructor tests private scenarios. */
 export function allRightRafts(): readonly RightRaft[] {
-  return variants.map((raft) => ({ id: raft.id, lacks: raft.lacks, code: () => codeOf(raft) }));
+  return variants.map((raft) => ({
+    id: raft.id,
+    lacks: raft.lacks,
+    isExtended: raft.isExtended === true,
+    code: () => codeOf(raft),
+  }));
 }

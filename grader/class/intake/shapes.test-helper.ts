@@ -187,12 +187,17 @@ const right: readonly (readonly [name: string, handIn: Shape['handIn']])[] = [
   ],
 ];
 
-/** The code in a folder of the kit, without tests and subfolders. */
+/** The code in a folder of the kit, without tests and subfolders, and so without the extensions. */
 export function sourcesIn(folder: 'reference' | 'skeleton'): Files {
+  const plain = (name: string): string =>
+    readFileSync(join(folderOf(folder), name), 'utf8').replace(
+      /^(import \{ extend |export const extended).*/gm,
+      '',
+    );
   return Object.fromEntries(
     readdirSync(folderOf(folder))
       .filter((name) => name.endsWith('.ts') && !name.includes('.test'))
-      .map((name) => [name, new Uint8Array(readFileSync(join(folderOf(folder), name)))]),
+      .map((name) => [name, new TextEncoder().encode(plain(name))]),
   );
 }
 

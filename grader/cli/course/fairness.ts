@@ -43,10 +43,11 @@ export async function playOnRightRafts(
       }),
   );
   const source = await readableSpec();
-  for (const [at, { id, lacks, code }] of rafts.entries()) {
+  for (const [at, { id, lacks, isExtended, code }] of rafts.entries()) {
     const loaded = loadBundle(id, await code(), compiledOnce(source));
     for (const one of all.filter(({ lab }) => lacks === undefined || !hasFeature(lab, lacks))) {
       const { lab, scenario } = one;
+      if (isExtended !== undefined && isExtended !== hasFeature(lab, 'steady')) continue;
       onProgress(`Raft ${at + 1} of ${rafts.length}: ${scenario.id} on ${id}`);
       try {
         const { violation, failure } = playScenario(lab, scenario, loaded, one.seeds);
@@ -64,6 +65,10 @@ export async function playOnRightRafts(
 export function fairnessLines({ scenario, seeds, played, failed }: Fairness): readonly string[] {
   const { id, name, privateScript } = scenario;
   const rafts = counted(played.length, 'Raft');
+  if (played.length === 0)
+    return [
+      `${paint('yellow', 'open  ')} ${id} ${name}: none of these Rafts plays its lab. Name one with --raft.`,
+    ];
   if (failed.length === 0) {
     return [
       `${paint('green', 'ok    ')} ${id} ${name}: passed by ${rafts}, with ${counted(seeds, 'seed')} each`,

@@ -48,7 +48,7 @@ export async function rightRafts({ subjects, raft = [] }: RaftChoice): Promise<R
 async function inFile(file: string): Promise<RightRafts> {
   const rafts = (readSubjects(await read(file))?.rafts ?? [])
     .filter(({ kind }) => kind === 'right')
-    .map(({ id, bundle: code }): RightRaft => ({ id, code: async () => code }));
+    .map(({ id, bundle: code }): RightRaft => ({ id, isExtended: false, code: async () => code }));
   if (rafts.length === 0) {
     throw new UsageError(
       `${file} contains no right Rafts. To make the file, run this in a clone: npx raft-lab kit subjects`,

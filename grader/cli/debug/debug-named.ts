@@ -40,7 +40,10 @@ export async function debugNamed(name: string, options: NamedOptions): Promise<0
   const text =
     existsSync(name) && !raftCourse.some((lab) => has(lab, name)) ? await readTraceText(name) : '';
   if (isServiceTrace(text)) return debugTrace(name, text, options);
-  checkSubmission(folder);
+  checkWork(
+    folder,
+    allLabs.filter((lab) => has(lab, name)),
+  );
   const code = await raftForDebugging(folder);
   if (code === null) return 1;
   await debugRaft(await findRun(name, code, seed), code, options);

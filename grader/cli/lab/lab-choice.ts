@@ -1,8 +1,18 @@
 /** The labs that the command line of `raft-lab lab` selects. */
+
 import { relative } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
 import { languageIn } from '../../grade/code.ts';
-import { isRaftLab, isServiceLab, type Lab, labsFor, serviceLabs } from '../../run/lab.ts';
+import {
+  hasFeature,
+  isRaftLab,
+  isServiceLab,
+  type Lab,
+  labsFor,
+  raftLabs,
+  serviceLabs,
+} from '../../run/lab.ts';
+import { worksIn } from '../../run/languages.ts';
 import { inLanguage } from '../../student/round/in-language.ts';
 import { UsageError } from '../command-line.ts';
 import { labsOnOffer, openCourse } from '../common/course.ts';
@@ -41,13 +51,20 @@ export async function labsToPlay(
   }
   const played = coverage ? labsFor('--coverage', selected) : selected;
   const labs = raft === undefined ? played : onOwnRaft(selected, raft);
-  if (!labs.every(isRaftLab)) await beginLabs(folder, labs);
+  if (labs.some(({ isOptional }) => isOptional)) await beginLabs(folder, labs);
   checkWork(folder, labs);
   if (raft !== undefined) checkWork(folder, []);
   if (coverage && labs.some(isRaftLab)) requireLanguage(folder, '--coverage');
-  // Without a course file, each lab of the service leads to the next one.
-  const course = applied === null && labs.some(isServiceLab) ? serviceLabs(allLabs) : offered;
-  return { labs, course };
+  const course = applied === null ? (trackOf(labs, folder) ?? offered) : offered;
+  const works = (lab: Lab): boolean => worksIn(lab, languageIn(folder)?.id);
+  return { labs: labs.filter(works), course: course.filter(works) };
+}
+
+/** Without a course file, an optional lab leads to the next one that builds on it. */
+function trackOf(labs: readonly Lab[], folder: string): readonly Lab[] | null {
+  if (labs.some(isServiceLab)) return serviceLabs(allLabs);
+  if (!labs.some((lab) => hasFeature(lab, 'steady'))) return null;
+  return raftLabs(allLabs).map((lab) => withStepsFor(folder, lab));
 }
 
 /** Adds the files of optional labs that `skeleton/` of a students' folder lacks. */

@@ -34,7 +34,7 @@ import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
 import { failuresOf } from '../../run/report/failures.ts';
 import { briefly, failureReport } from '../../run/report/terminal.ts';
 import type { Scenario } from '../../run/scenario.ts';
-import { newestLab } from '../../run/search/newest-lab.ts';
+import { extensionsOf, newestLab } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { BatchDoer } from '../../student/round/batch.ts';
 import { LabRound } from '../../student/round/round.ts';
@@ -113,8 +113,7 @@ export function scenarioTest(labId: string): ScenarioTest {
     if (lab === undefined || scenario === undefined) throw failure(`There is no scenario ${id}.`);
     loading ??= loadSubmission(folder).catch(unloadable(folder));
     const submission = await loading;
-    const newest = quietly(() => newestLab(labs, submission));
-    if (asked === undefined && labs.indexOf(lab) > labs.indexOf(newest)) {
+    if (asked === undefined && !quietly(() => isBegun(lab, submission))) {
       return skip(`You have not started lab ${lab.id}. To play it: npx raft-lab lab ${lab.id}`);
     }
     // Lets vitest report the previous test.
@@ -122,6 +121,11 @@ export function scenarioTest(labId: string): ScenarioTest {
     const report = await (inWorker ?? reportOf)(lab, scenario, submission);
     if (report !== null) throw failure(report);
   };
+}
+
+function isBegun(lab: Lab, raft: LoadedSubmission): boolean {
+  if (labs.includes(lab)) return labs.indexOf(lab) <= labs.indexOf(newestLab(labs, raft));
+  return extensionsOf(raft).some((feature) => feature === lab.features?.at(-1));
 }
 
 /**

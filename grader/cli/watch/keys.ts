@@ -1,7 +1,7 @@
 /** The keys that change the view of `lab --watch`. `watch-labs.ts` has those that start something. */
 import { optionalHints } from '../../../labs/hints/optional.ts';
 import { allLabs } from '../../../labs/optional.ts';
-import { isRaftLab, isServiceLab } from '../../run/lab.ts';
+import { isRaftLab } from '../../run/lab.ts';
 import type { TerminalSize } from '../../run/report/columns.ts';
 import { hintsFor } from '../../student/round/hints.ts';
 import { bodyOf } from './screen.ts';
@@ -42,7 +42,7 @@ function withNextHint(state: ScreenState): ScreenState {
   const language = isRaftLab(lab) ? state.language?.id : undefined;
   const [ofScenario, ofRule] = [
     hintsFor(grade.id, undefined, allLabs, optionalHints, language),
-    hintsFor(rule, undefined, [lab], isServiceLab(lab) ? optionalHints : [], language),
+    hintsFor(rule, undefined, [lab], lab.isOptional ? optionalHints : [], language),
   ];
   // The scenario says what happened. A broken rule says better where to look.
   const [first] = ofScenario.length > 0 ? ofScenario : ofRule;

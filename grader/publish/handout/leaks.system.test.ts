@@ -121,6 +121,14 @@ describe('these are leaks:', () => {
     expect(foundIn('labs/panel.json')).toContain('code of reference/election.ts');
   });
 
+  it('the extensions in the whole reference, and none in the test subjects', () => {
+    for (const chapter of ['pre-vote', 'check-quorum', 'transfer', 'learners', 'joint']) {
+      const code = `code of reference/extensions/${chapter}.ts`;
+      expect(foundIn('grader/engine/raft-lab.mjs')).toContain(code);
+      expect(foundIn('labs/panel.json')).not.toContain(code);
+    }
+  });
+
   it('the reference service, unless it is minified in a built program', () => {
     expect(foundIn('grader/engine/service.mjs')).toEqual([]);
     expect(foundIn('docs/service.txt')).not.toEqual([]);

@@ -8,20 +8,24 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { optionalLabs } from '../../../labs/optional.ts';
-import { fileOf, type Lab, SERVICE_FILE } from '../../run/lab.ts';
+import { fileOf, hasFeature, isRaftLab, type Lab, RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import { type FileMap, jsonText, writeFiles } from './files.ts';
 
 const STARTERS_FILE = 'grader/engine/starters.json.gz';
 
 const SERVICE_STARTER = /^skeleton\/(kv|assert|(service|contract)\/.*)\.ts$/;
 
-/** For a starter, returns the file that its labs judge, such as `kv.ts`. */
+/** The first file of the layers of labs 2F and 2G. */
+export const LAYERS_FILE = 'extensions/index.ts';
+
+/** For a starter, returns the first file of its labs, such as `kv.ts`. */
 export function starterOf(path: string): string | undefined {
   if (SERVICE_STARTER.test(path)) return SERVICE_FILE;
+  if (path.startsWith('skeleton/extensions/')) return LAYERS_FILE;
   const lab = optionalLabs.find((one) =>
     [`skeleton/${fileOf(one)}`, `labs/${one.id}/lab.test.ts`].includes(path),
   );
-  return lab && fileOf(lab);
+  return lab === undefined || isRaftLab(lab) ? undefined : fileOf(lab);
 }
 
 /** Returns the file with the copy of all starters among these files. */
@@ -45,9 +49,16 @@ export async function addStarters(
   labs: readonly Lab[],
 ): Promise<readonly string[]> {
   const lacks = (path: string): boolean => !existsSync(join(project, path));
-  const wanted = labs.map(fileOf).filter((file) => lacks(`skeleton/${file}`));
+  const hasLayers = (lab: Lab): boolean =>
+    hasFeature(lab, 'steady') && !lacks(`skeleton/${RAFT_FILE}`);
+  const wanted = labs
+    .map((lab) => (hasLayers(lab) ? LAYERS_FILE : fileOf(lab)))
+    .filter((file) => lacks(`skeleton/${file}`));
+  const isWanted = (path: string): boolean =>
+    wanted.includes(starterOf(path) ?? '') ||
+    (wanted.includes(LAYERS_FILE) && path.startsWith('skeleton/contract/'));
   const added = [...(await readStarters(project))].filter(
-    ([path]) => wanted.includes(starterOf(path) ?? '') && lacks(path),
+    ([path]) => isWanted(path) && lacks(path),
   );
   await writeFiles(project, new Map(added));
   return added.map(([path]) => path);

@@ -2,7 +2,6 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { labs } from '../../../labs/index.ts';
 import { allLabs } from '../../../labs/optional.ts';
 import { languageIn } from '../../grade/code.ts';
 import type { AppliedCourse } from '../../grade/course/applied-course.ts';
@@ -12,7 +11,7 @@ import { ROOT } from '../../grade/root.ts';
 import { CONTRACT_FILES } from '../../grade/sandbox/contract.ts';
 import { isInside } from '../../grade/sandbox/paths.ts';
 import { ENGINE_CONTRACT } from '../../grade/sandbox/resolve.ts';
-import { fileOf, type Lab, modulesOf, SERVICE_FILE } from '../../run/lab.ts';
+import { fileOf, type Lab, modulesOf, raftLabs, SERVICE_FILE } from '../../run/lab.ts';
 import { subjectsText } from '../../student/own-scenarios/test-subjects.ts';
 import { inLanguage } from '../../student/round/in-language.ts';
 import { BUILT_INS } from '../../student/type-check/submission-types.ts';
@@ -22,7 +21,7 @@ import { withGoLaunch } from './go-launch.ts';
 import { GO_FOLDER, kitFiles, kitGoModule, kitSkeleton, kitText } from './kit-files.ts';
 import { packageFiles } from './packages.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
-import { starterOf, startersFile } from './starters.ts';
+import { LAYERS_FILE, starterOf, startersFile } from './starters.ts';
 import { EXAMPLES, TOOL_PACKAGES, TOOL_SCRIPTS, toolFiles, toolSettings } from './tools.ts';
 import { scenarioTypes } from './types.ts';
 
@@ -44,7 +43,10 @@ export const STUDENT_PAGES: readonly string[] = [
 /** It becomes the README of the students' folder. */
 export const STUDENT_GUIDE = 'docs/student-guide.md';
 /** The other pages that have a form for each language. */
-const RAFT_PAGES = ['docs/glossary.md', ...labs.map(({ id }) => `labs/${id}/README.md`)];
+const RAFT_PAGES = [
+  'docs/glossary.md',
+  ...raftLabs(allLabs).map(({ id }) => `labs/${id}/README.md`),
+];
 /** The modules with which the handout of lab 2S teaches TLA+. Students edit them. */
 const TOYS = ['labs/2S/Toy.tla', 'labs/2S/Toy.cfg', 'labs/2S/Calculator.tla'];
 /** Files for the scenarios of lab 2T. */
@@ -77,7 +79,7 @@ const LAUNCH = '.vscode/launch.json';
 export interface HandoutOptions {
   /** Includes lab 2T with its thirty Rafts as minified code. Only a clone can do that. */
   readonly lab2T: boolean;
-  /** The language of labs 2A to 2E. */
+  /** The language of the Raft. */
   readonly language: SkeletonLanguage;
   /** The labs of the course file, if there is one. */
   readonly course?: readonly Lab[] | undefined;
@@ -102,8 +104,10 @@ export async function writeStudentsFolder(out: string, options: HandoutOptions):
   const modules = modulesOf(allLabs).map((name) => `skeleton/${name}`);
   // A folder from before lab 3 gets the files of the service. A student who has them may have deleted some.
   const lacksService = !existsSync(join(out, 'skeleton', SERVICE_FILE));
+  const lacksLayers = !existsSync(join(out, 'skeleton', LAYERS_FILE));
   const isAddedIfMissing = (path: string): boolean =>
     [OWN_SCENARIOS, LAUNCH, ...EXAMPLES, ...settings.keys(), ...TOYS, ...modules].includes(path) ||
+    (lacksLayers && starterOf(path) === LAYERS_FILE) ||
     (lacksService && SERVICE_FILES.test(path));
   const isKept = (path: string): boolean =>
     isAddedIfMissing(path)

@@ -24,6 +24,8 @@ export interface RightRaft {
   readonly id: string;
   /** It is right only for the labs without this feature. */
   readonly lacks?: Feature | undefined;
+  /** True if it plays only labs 2F and 2G, and false if it plays only the others. By default, it plays all. */
+  readonly isExtended?: boolean;
   code(): Promise<CompiledCode>;
 }
 

@@ -205,8 +205,8 @@ export function doneLabs(results: LabResults): readonly Lab[] {
   const open = labs.findIndex((lab) => !isPassed(lab, results));
   const lab = labs[open];
   if (lab === undefined) return labs;
-  // The last lab is a challenge. A Raft without its handlers breaks rules there, which is no news to the student.
-  const telling = lab.id === allLabs.at(-1)?.id ? gradesOf(lab, results) : [next?.grade];
+  // From lab 2E on, a Raft without the lab's handlers breaks rules, which is no news to the student.
+  const telling = hasFeature(lab, 'membership') ? gradesOf(lab, results) : [next?.grade];
   const isUnbegun = telling.some((grade) => grade?.verdict === 'not written yet');
   return isUnbegun && next?.lab === lab ? labs.slice(0, open) : [];
 }

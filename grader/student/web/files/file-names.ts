@@ -29,6 +29,11 @@ export function isOfService(path: string): boolean {
   return path === SERVICE_FILE || path.startsWith('service/');
 }
 
+/** True for the layers of labs 2F and 2G, and for their contract. */
+export function isOfLayers(path: string): boolean {
+  return path.startsWith('extensions/') || path === 'contract/extensions.ts';
+}
+
 /** True for a TLA+ module or its configuration. */
 export function isTla(path: string): boolean {
   return /\.(tla|cfg)$/.test(path);

@@ -6,7 +6,15 @@ import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import { RAFT_FILE, SERVICE_FILE } from '../../../run/lab.ts';
 import { counted } from '../../../run/report/words.ts';
 import type { LabSiteData, SourceFiles } from '../lab-site.ts';
-import { filesWhere, isOfService, isTla, listOf, moduleIn, nameProblem } from './file-names.ts';
+import {
+  filesWhere,
+  isOfLayers,
+  isOfService,
+  isTla,
+  listOf,
+  moduleIn,
+  nameProblem,
+} from './file-names.ts';
 import { changedPaths, merged } from './merge.ts';
 import { WorkError } from './work-error.ts';
 import { type DownloadedWork, type EarlierWork, NewerFormat, WorkStore } from './work-store.ts';
@@ -109,6 +117,13 @@ export class Work {
     this.#service = skeleton;
     this.#skeleton = { ...this.#site.skeleton, ...skeleton };
     this.#change(isBegun ? mine : { ...mine, ...skeleton, ...mine });
+  }
+
+  /** Adds the stubs of labs 2F and 2G to work that has no layers, such as a Raft from a zip file. */
+  addLayers(): void {
+    const mine = this.#files.peek();
+    if (Object.keys(mine).some(isOfLayers)) return;
+    this.#change({ ...mine, ...filesWhere(this.#skeleton, isOfLayers) });
   }
 
   write(path: string, text: string): void {

@@ -2,12 +2,19 @@
 import type { Extension } from '@codemirror/state';
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { labs as usualLabs } from '../../../../labs/index.ts';
-import { fileOf, isServiceLab, type Lab, moduleOf, RAFT_FILE } from '../../../run/lab.ts';
+import {
+  fileOf,
+  hasFeature,
+  isServiceLab,
+  type Lab,
+  moduleOf,
+  RAFT_FILE,
+} from '../../../run/lab.ts';
 import type { Scenario } from '../../../run/scenario.ts';
 import { pathOf } from '../../round/path.ts';
 import type { LabResults } from '../../round/results.ts';
 import { WebGrader } from '../engine/web-grader.ts';
-import { filesWhere, isOfService, isTla } from '../files/file-names.ts';
+import { filesWhere, isOfLayers, isOfService, isTla } from '../files/file-names.ts';
 import { changedPaths } from '../files/merge.ts';
 import { loadTransfer, Work } from '../files/work.ts';
 import type { LabSiteData, OfferedLab, SourceFiles, WebLabData } from '../lab-site.ts';
@@ -71,7 +78,16 @@ export class Workbench {
   /** The files with a tab. Lab 3 hides the skeleton of the Raft, and the other labs hide that of the service. */
   readonly files = computed((): SourceFiles => {
     const isService = isServiceLab(this.lab.value);
-    return filesWhere(this.importable.value, (path) =>
+    const given = { ...this.site.skeleton, ...this.site.contract };
+    // Before lab 2F, a layer has a tab only if the student has changed it.
+    const shown = filesWhere(
+      this.importable.value,
+      (path) =>
+        hasFeature(this.lab.value, 'steady') ||
+        !isOfLayers(path) ||
+        this.importable.value[path] !== given[path],
+    );
+    return filesWhere(shown, (path) =>
       isService ? !(path in this.site.skeleton) : !isOfService(path) && path !== SERVICE_CONTRACT,
     );
   });
@@ -217,6 +233,7 @@ export class Workbench {
     this.course = course;
     batch(() => {
       if (service !== null) this.work.addService(service);
+      if (hasFeature(lab, 'steady')) this.work.addLayers();
       this.lab.value = lab;
       this.#data.value = data;
       this.tla.value = tla;
