@@ -54,8 +54,8 @@ describe('a step that leaves the joint configuration', () => {
 
   test('is wrong without a commit, or with one majority', () => {
     expect(leaves('b', 'd', 0)).toContain('left the joint configuration at index 1');
-    expect(leaves('d', 'e', 1)).toContain('of the old voters a, b and c, only a has');
-    expect(leaves('b', 'c', 1)).toContain('of the new voters a, d and e, only a has');
+    expect(leaves('d', 'e', 1)).toContain('of the old voters "a", "b" and "c", only "a" has');
+    expect(leaves('b', 'c', 1)).toContain('of the new voters "a", "d" and "e", only "a" has');
     expect(leaves('d', 'e', 2, ['a'])).toContain('of the old voters');
   });
 
