@@ -9,14 +9,15 @@ import {
 } from '../../publish/site/counterexample.ts';
 import { savePicture } from '../common/picture.ts';
 
-/** True if the variables belong to a Raft model, whose states record the last step. */
+/** True if the variables belong to a Raft model, whose states record the last step. A trace has no place for `signals`. */
 export function isOfRaft(variables: readonly string[]): boolean {
+  if (variables.includes('signals')) return false;
   return ['lastStep', 'messages', 'currentTerm', 'log'].every((name) => variables.includes(name));
 }
 
 /**
  * Writes the trace to a file, with a picture beside it, and returns the steps in words. Returns `undefined` if the
- * states are no run of Raft, as after a violation of `TypeOK`.
+ * states are no run of Raft, as after a violation of `TypeOK` or a step of `Reconfigure`.
  */
 export async function describeCounterexample(
   found: SpecCounterexample,

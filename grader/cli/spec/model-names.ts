@@ -4,7 +4,8 @@ import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { defaultModels } from '../../formal/tla/tlc/default-check.ts';
 import {
-  isServiceModel,
+  familyOf,
+  readExtensionWeakenings,
   type Job,
   modelJob,
   modelNames,
@@ -58,7 +59,7 @@ export async function findByName(
   if (other !== undefined && !models.includes(other)) {
     throw new UsageError(`There is no model ${other}. ${inModels}`);
   }
-  const fits = ({ model }: Weakening) => isServiceModel(model) === isServiceModel(other ?? model);
+  const fits = ({ model }: Weakening) => familyOf(model) === familyOf(other ?? model);
   const usual = all ? weakenings.filter(fits).map(({ name }) => name) : await defaultModels(spec);
   return await Promise.all(
     (names.length === 0 || all ? usual : names).map(async (name): Promise<NamedModel> => {
@@ -86,7 +87,8 @@ export async function findByName(
 
 async function allWeakenings(spec: string): Promise<readonly Weakening[]> {
   if (!existsSync(join(spec, 'weakenings'))) return [];
-  return [...(await readWeakenings(spec)), ...(await readServiceWeakenings(spec))];
+  const tables = [readWeakenings, readExtensionWeakenings, readServiceWeakenings];
+  return (await Promise.all(tables.map((read) => read(spec)))).flat();
 }
 
 function isFile(name: string): boolean {

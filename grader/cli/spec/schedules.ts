@@ -5,7 +5,7 @@ import { counterexampleOf, counterexamplesText } from '../../formal/conformance/
 import { specStates } from '../../formal/conformance/spec-state.ts';
 import { search } from '../../formal/tla/check/search.ts';
 import { loadJob } from '../../formal/tla/tlc/embedded.ts';
-import { isServiceModel, type Weakening, weakeningJob } from '../../formal/tla/tlc/models.ts';
+import { familyOf, type Weakening, weakeningJob } from '../../formal/tla/tlc/models.ts';
 import type { Counterexample } from '../../run/schedule.ts';
 import { UsageError } from '../command-line.ts';
 import { counted, print } from '../common/terminal.ts';
@@ -29,8 +29,10 @@ export async function writeSchedules(
   );
   for (const { name, weakening } of all) {
     if (weakening === null) throw new UsageError(`${name} is a model. Name a weakening.`);
-    if (isServiceModel(weakening.model)) {
-      if (names.length > 0) without.push(`${name} has no schedule: it is no mistake of a Raft.`);
+    const family = familyOf(weakening.model);
+    if (family !== '') {
+      const raft = family === 'Service' ? 'a Raft' : 'the plain Raft';
+      if (names.length > 0) without.push(`${name} has no schedule: it is no mistake of ${raft}.`);
       continue;
     }
     const schedule = await scheduleFor(weakening, options);

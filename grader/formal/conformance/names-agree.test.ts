@@ -29,6 +29,14 @@ describe('specification, contract, reference and table of names', () => {
     expect(disagreements({ ...texts, chapters: chaptersOf('skeleton') })).toEqual([]);
   });
 
+  it('have the same names in the extensions', () => {
+    const spec = texts.spec + read('spec/RaftSteady.tla') + read('spec/RaftJoint.tla');
+    const chapters = { ...texts.chapters, ...chaptersOf('reference/extensions') };
+    expect(disagreements({ ...texts, spec, chapters })).toEqual([]);
+    const other = spec.replaceAll('EndLease(', 'Other(');
+    expect(disagreements({ ...texts, spec: other, chapters })).toHaveLength(1);
+  });
+
   it('are compared in all thirteen actions of Next', () => {
     const actions = actionsOf(texts.spec);
     expect(actions).toHaveLength(13);

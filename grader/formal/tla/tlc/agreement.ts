@@ -62,6 +62,8 @@ const small: readonly (readonly [string, Readonly<Record<string, string>>])[] = 
   ['MCNoop', { ElectionTimeouts: '1' }],
   ['MCMembership', { Changes: '1' }],
   ['MCRefinement', { ElectionTimeouts: '1' }],
+  ['MCSteady', { ClientRequests: '0' }],
+  ['MCJoint', { Changes: '1' }],
 ];
 
 export async function agreementCases(): Promise<readonly Case[]> {

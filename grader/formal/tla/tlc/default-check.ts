@@ -48,6 +48,9 @@ const SERVICE: readonly Planned[] = [
   'MCServiceReads',
 ];
 
+/** The models of labs 2F and 2G. */
+const EXTENSIONS: readonly Planned[] = ['MCSteady', 'MCJoint', 'MCJointShrinks', 'MCJointRivals', { ...wide(1, 10), model: 'MCJointWide' }];
+
 /** Models that take minutes or hours. They are checked only if they are named. */
 const LONG: readonly string[] = [
   'MCCrash',
@@ -58,13 +61,14 @@ const LONG: readonly string[] = [
   'MCPipelining',
   'MCReplication',
   'MCSnapshot',
+  'MCSteadyLease',
   'MCTwoChanges',
 ];
 
 /** Returns the jobs of the default check in their order. A model for walks can occur with several seeds. */
 export async function defaultJobs(spec: string): Promise<readonly DefaultJob[]> {
   const models = await modelNames(spec);
-  const ordered = [...ORDER, ...SERVICE].map(plannedJob);
+  const ordered = [...ORDER, ...EXTENSIONS, ...SERVICE].map(plannedJob);
   const others = models
     .filter((name) => !LONG.includes(name) && ordered.every(({ model }) => model !== name))
     .map((model) => ({ model, walks: null }));
@@ -74,9 +78,9 @@ export async function defaultJobs(spec: string): Promise<readonly DefaultJob[]> 
   );
 }
 
-/** Returns the jobs of the default check that are about Raft alone. */
+/** Returns the jobs of the default check that are about `Raft.tla` alone. */
 export async function raftJobs(spec: string): Promise<readonly DefaultJob[]> {
-  const others = SERVICE.map((one) => plannedJob(one).model);
+  const others = [...EXTENSIONS, ...SERVICE].map((one) => plannedJob(one).model);
   return (await defaultJobs(spec)).filter(({ job }) => !others.includes(job.name));
 }
 

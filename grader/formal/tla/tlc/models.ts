@@ -6,7 +6,7 @@ import { join } from 'node:path';
 /** A specification with one rule broken on purpose: a row of a table in `spec/weakenings/`. */
 export interface Weakening {
   readonly name: string;
-  /** Maps each broken definition of `Raft.tla` or `Service.tla` to its replacement. */
+  /** Maps each broken definition of the specification to its replacement. */
   readonly breaks: Readonly<Record<string, string>>;
   /** An operator of `Guides.tla` that restricts the order of events; any order is allowed by default. */
   readonly guide?: string;
@@ -72,14 +72,22 @@ export async function readWeakenings(spec: string): Promise<readonly Weakening[]
 }
 
 /** Returns the weakenings of `Service.tla`; none if the folder specifies only Raft. */
-export async function readServiceWeakenings(spec: string): Promise<readonly Weakening[]> {
-  const file = join(spec, 'weakenings', 'service-weakenings.json');
+export function readServiceWeakenings(spec: string): Promise<readonly Weakening[]> {
+  return readTable(join(spec, 'weakenings', 'service-weakenings.json'));
+}
+
+/** Returns the weakenings of `RaftSteady.tla` and `RaftJoint.tla`; none if the folder lacks them. */
+export function readExtensionWeakenings(spec: string): Promise<readonly Weakening[]> {
+  return readTable(join(spec, 'weakenings', 'extension-weakenings.json'));
+}
+
+async function readTable(file: string): Promise<readonly Weakening[]> {
   return existsSync(file) ? JSON.parse(await readFile(file, 'utf8')) : [];
 }
 
-/** True for a model of `Service.tla`. */
-export function isServiceModel(model: string): boolean {
-  return model.startsWith('MCService');
+/** The specification that a model checks, by the start of its name. It is empty for plain Raft. */
+export function familyOf(model: string): string {
+  return /^MC(Service|Steady|Joint)/.exec(model)?.[1] ?? '';
 }
 
 /** Returns the job for a model. */
@@ -91,7 +99,7 @@ export async function modelJob(spec: string, model: string): Promise<Job> {
 export async function weakeningJob(spec: string, weakening: ModelChange): Promise<Job> {
   const { name, model, guide } = weakening;
   const root = `${guide === undefined ? '' : 'Guided'}${model}Weakened`;
-  const mistakes = isServiceModel(model) ? 'ServiceWeakenings' : 'Weakenings';
+  const mistakes = `${familyOf(model)}Weakenings`;
   const parts = [mistakes, ...(guide === undefined ? [] : ['Guides']), model];
   const text = `---- MODULE ${root} ----\nEXTENDS ${parts.join(', ')}\n====\n`;
   const config = weaken(await configOf(spec, model), weakening);
