@@ -5,10 +5,10 @@ import { basename, dirname, join } from 'node:path';
 import { defaultModels } from '../../formal/tla/tlc/default-check.ts';
 import {
   familyOf,
-  readExtensionWeakenings,
   type Job,
   modelJob,
   modelNames,
+  readExtensionWeakenings,
   readServiceWeakenings,
   readWeakenings,
   type Weakening,

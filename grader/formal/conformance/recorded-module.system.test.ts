@@ -9,6 +9,7 @@ import type { Raft } from '../../../skeleton/contract/index.ts';
 import { play } from '../../run/play.ts';
 import { subjectOf } from '../../run/scenarios.test-helper.ts';
 import { runTlc } from '../tla/tlc/run.ts';
+import { eager, obedientLearner, recordedTour } from './extensions.test-helper.ts';
 import type { RecordedRun } from './run-reader.ts';
 import { traceJob } from './trace-job.ts';
 
@@ -53,6 +54,14 @@ if (hasJava && jar !== '') {
     it.each(['2A.13', '2B.37', '2D.14', '2E.13'])('allows the reference in %s', async (id) => {
       const { end } = await ending(recorded(id, raft));
       expect(end).toEqual({ kind: 'holds' });
+    });
+
+    it('allows the extensions, until a learner obeys TimeoutNow at the end', async () => {
+      const run = recordedTour(subjectOf({ ...eager, ...obedientLearner }));
+      const { end, events } = await ending(run);
+      if (end.kind !== 'violated') expect.fail(`TLC says ${end.kind}`);
+      const last = run.events.find(({ n }) => n === events[end.trace.length - 1]);
+      expect(last).toMatchObject({ server: 's4', input: { message: { name: 'TimeoutNow' } } });
     });
 
     it('stops at the step that nothing allows', async () => {

@@ -19,6 +19,7 @@ const LOOK_UP_PAGES = [
   'spec/names.md',
   'spec/models.md',
   'spec/weakenings.md',
+  'spec/extensions.md',
   'spec/service.md',
   'spec/conformance.md',
   'spec/tlc.md',

@@ -54,7 +54,10 @@ describe('no empty success', () => {
   it('every witness is a goal of some model', async () => {
     const all = await Promise.all((await modelNames('spec')).map((name) => modelJob('spec', name)));
     const goals = all.map(({ config }) => config).join('');
-    const witnesses = ['MCRaft', 'MCService', 'MCSteady', 'MCJoint'].map((name) => read(`${name}.tla`)).join('').match(/(?<=witness = )"No\w+"/g);
+    const witnesses = ['MCRaft', 'MCService', 'MCSteady', 'MCJoint']
+      .map((name) => read(`${name}.tla`))
+      .join('')
+      .match(/(?<=witness = )"No\w+"/g);
     expect(witnesses?.filter((name) => !goals.includes(name))).toEqual([]);
   });
 

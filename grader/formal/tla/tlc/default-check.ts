@@ -49,7 +49,13 @@ const SERVICE: readonly Planned[] = [
 ];
 
 /** The models of labs 2F and 2G. */
-const EXTENSIONS: readonly Planned[] = ['MCSteady', 'MCJoint', 'MCJointShrinks', 'MCJointRivals', { ...wide(1, 10), model: 'MCJointWide' }];
+const EXTENSIONS: readonly Planned[] = [
+  'MCSteady',
+  'MCJoint',
+  'MCJointShrinks',
+  'MCJointRivals',
+  { ...wide(1, 10), model: 'MCJointWide' },
+];
 
 /** Models that take minutes or hours. They are checked only if they are named. */
 const LONG: readonly string[] = [

@@ -15,7 +15,9 @@ it('each wrong operator has a row in the table and on the page', () => {
   expect(weakenings.flatMap(({ breaks }) => Object.values(breaks))).toEqual(wrong);
   const page = read('extensions.md').replace(/ +/g, ' ');
   for (const { name, breaks, violates, steps } of weakenings) {
-    expect(page).toContain(`| \`${name}\` | \`${Object.keys(breaks)}\` | \`${violates}\` | ${steps} |`);
+    expect(page).toContain(
+      `| \`${name}\` | \`${Object.keys(breaks)}\` | \`${violates}\` | ${steps} |`,
+    );
   }
 });
 
@@ -25,7 +27,10 @@ it.each(share(weakenings))('$name breaks $violates after $steps steps', async (w
   expect('trace' in outcome && outcome.trace.length).toBe(weakening.steps + 1);
 });
 
-it.each(weakenings.filter(({ guide }) => guide))('$guide breaks nothing by itself', async (weakening) => {
-  const job = withoutGoals(await weakeningJob('spec', { ...weakening, breaks: {} }));
-  expect(search(await loadJob('spec', job)).outcome.kind).toBe('holds');
-});
+it.each(weakenings.filter(({ guide }) => guide))(
+  '$guide breaks nothing by itself',
+  async (weakening) => {
+    const job = withoutGoals(await weakeningJob('spec', { ...weakening, breaks: {} }));
+    expect(search(await loadJob('spec', job)).outcome.kind).toBe('holds');
+  },
+);
