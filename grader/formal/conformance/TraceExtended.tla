@@ -15,8 +15,11 @@ Joint == INSTANCE RaftJoint
 -----------------------------------------------------------------------------
 (* 1. OVERRIDES, as in Trace.tla.                                          *)
 
-ExtendedBelongs(i, s)       == Tested("JointBelongs", JointBelongs(i, s))
-ExtendedHasQuorum(some, voters) == Tested("HasQuorum", Joint!HasQuorum(some, voters))
+\* A leader that has become a learner may step down late. Its own log counts for no majority.
+ExtendedBelongs(i, s) ==
+    Tested("JointBelongs", JointBelongs(i, s) \/ (IsLate /\ s.role = Leader /\ Plain!Belongs(i, s)))
+
+ExtendedHasQuorum(some, c)  == Tested("HasQuorum", Joint!HasQuorum(some, c))
 ExtendedMayFollow(old, new) == Tested("MayFollow", Joint!MayFollow(old, new))
 ExtendedMayReconfigure(s)   == Tested("MayReconfigure", Joint!MayReconfigure(s))
 ExtendedAllVote(s)          == Tested("AllVote", Joint!AllVote(s))
