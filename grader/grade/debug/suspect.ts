@@ -29,6 +29,7 @@ export const PARTS: Readonly<Record<string, readonly string[]>> = {
   'apply-order': ['apply.entry', 'state.lastApplied'],
   'client-answers': ['accepted.index', 'rejected.leaderId'],
   'commit-rule': ['state.commitIndex'],
+  'election-follows-pre-vote': ['RequestVoteRequest.type', 'state.currentTerm'],
   'election-safety': ['state.role'],
   'follower-commit': ['state.commitIndex'],
   'honest-acks': ACK,
@@ -48,11 +49,15 @@ export const PARTS: Readonly<Record<string, readonly string[]>> = {
   'one-server-at-a-time': ['state.log'],
   'one-vote-per-term': VOTE,
   'only-leaders-append': ['AppendEntriesRequest.type', 'InstallSnapshotRequest.type', 'state.log'],
+  'pre-vote-promises-nothing': ['state.votedFor', 'setTimer.type'],
   'response-answers-request': ACK,
   snapshots: ['state.snapshot', 'restore.snapshot'],
   'stale-messages': ['state.role', 'state.votedFor'],
   'state-machine-safety': ['apply.entry'],
+  'target-has-whole-log': ['Custom.type'],
+  'up-to-date-pre-votes': ['Custom.body'],
   'up-to-date-votes': VOTE,
+  'well-formed-bodies': ['Custom.body'],
 };
 
 /** Returns `null` if no step stands out. */

@@ -1,4 +1,4 @@
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, symlinkSync, writeFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
@@ -9,7 +9,7 @@ import { play } from '../../run/play.ts';
 import type { Subject } from '../../run/subject.ts';
 import { environmentOf } from '../../sim/machine.ts';
 import { Stream } from '../../sim/random.ts';
-import { GO_SKELETON, goCopy } from '../../testing/go.test-helper.ts';
+import { GO_SKELETON, GO_STEADY, goCopy } from '../../testing/go.test-helper.ts';
 import { wasmOf } from '../code.ts';
 import { compile } from '../local/compile.ts';
 import { doJobs } from '../local/in-process.ts';
@@ -95,6 +95,13 @@ describe('the build', () => {
   it('gives a skeleton that has not been written yet', async () => {
     const subject = loadRaft(await compile(GO_SKELETON));
     expect(verdictOf(subject, '2A.1')).toBe('not written yet: `restart` (lab 2A)');
+  });
+
+  it('plays the stubs of lab 2F once their first line is deleted', async () => {
+    const { file } = GO_STEADY;
+    const stubs = { file, find: '', replace: readFileSync(join(GO_SKELETON, file), 'utf8') };
+    const subject = loadRaft(await compile(goCopy([stubs, GO_STEADY])));
+    expect(verdictOf(subject, '2A.1')).toBe('not written yet: `ElectionTimeout` (lab 2F)');
   });
 });
 

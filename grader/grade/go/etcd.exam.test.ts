@@ -33,6 +33,12 @@ const CASES: readonly Case[] = [
     isCapped: true,
   },
   {
+    title: 'passes lab 2F, except where it counts the old majority',
+    options: { labs: ['2F'] },
+    failures: { '2F.15': 'commit-rule', '2F.16': 'commit-rule', '2F.27': 'commit-rule' },
+    isCapped: true,
+  },
+  {
     title: 'drops a request below its commit index if nothing is hidden',
     tags: 'unhidden',
     options: { scenarios: ['2B.1', '2B.17'] },

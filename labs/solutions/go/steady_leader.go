@@ -12,10 +12,10 @@ import (
 )
 
 // Go runs the init functions in the order of their files' names. So this one replaces the Raft of raft.go, in all labs.
-func init() {
-	contract.Serve(func(disk *contract.PersistentState, env *contract.Environment) *Steady {
-		return &Steady{Server: restart(disk, env)}
-	})
+func init() { contract.Serve(restartSteady) }
+
+func restartSteady(disk *contract.PersistentState, env *contract.Environment) *Steady {
+	return &Steady{Server: restart(disk, env)}
 }
 
 // Steady has all fields and methods of Server. A method of Steady replaces the handler of the same name, and can call

@@ -4,7 +4,7 @@ import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { findGo } from '../../../grade/go/toolchain.ts';
 import { ROOT } from '../../../grade/root.ts';
-import { goCopy } from '../../../testing/go.test-helper.ts';
+import { GO_STEADY, goCopy } from '../../../testing/go.test-helper.ts';
 import { filesOfRelease } from '../../../testing/releases/releases.test-helper.ts';
 import { inElection } from '../../lab/go.test-helper.ts';
 
@@ -46,4 +46,12 @@ it('reaches a panic in a bare submission whose start function has no name', asyn
   const [recorded, again] = [/: (0\.\d+)$/m, /^panic: (\S+)/m].map((one) => one.exec(stdout)?.[1]);
   expect(Number(again)).toBeCloseTo(Number(recorded), 5);
   expect(existsSync(join(folder, 'contract/raft.go'))).toBe(true);
+});
+
+it('repeats a step of lab 2F with the wrapped server', async () => {
+  const wrong = { file: GO_STEADY.file, find: '&& logOk', replace: '|| !logOk' };
+  const folder = goCopy([GO_STEADY, wrong]);
+  rmSync(join(folder, 'go.mod'));
+  const { stdout } = await withoutDelve(folder, '2F.4');
+  expect(stdout).toMatch(/Name:PreVoteResponse Body:{"granted":true}.*PASS/s);
 });

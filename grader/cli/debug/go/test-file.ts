@@ -61,11 +61,11 @@ function freePath(folder: string): string {
   return join(folder, name);
 }
 
-/** The function that `contract.Serve` gets, if it has a name in the package main. */
+/** The function that `contract.Serve` gets last, if it has a name in the package main. */
 async function startFunction(folder: string): Promise<string | undefined> {
   const files = [...(await goSources(folder))].filter(([path]) => !path.includes('/'));
   const code = files.map(([, text]) => text).join('\n');
-  const [, name] = /^[^/\n]*\bcontract\.Serve\((\w+)\)/m.exec(code) ?? [];
+  const [, name] = [...code.matchAll(/^[^/\n]*\bcontract\.Serve\((?:(\w+)\))?/gm)].at(-1) ?? [];
   return code.includes(`\nfunc ${name}(`) ? name : undefined;
 }
 
