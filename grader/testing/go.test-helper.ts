@@ -10,7 +10,11 @@ export const HAS_GO = spawnSync('go', ['version']).status === 0;
 export const GO_SKELETON = join(ROOT, 'skeleton/go');
 export const GO_SOLUTION = join(ROOT, 'labs/solutions/go');
 /** Switches lab 2F on, as its handout says. */
-export const GO_STEADY: Edit = { file: 'steady_leader.go', find: '//go:build ignore\n', replace: '' };
+export const GO_STEADY: Edit = {
+  file: 'steady_leader.go',
+  find: '//go:build ignore\n',
+  replace: '',
+};
 
 /** Copies the solution to a temporary folder, with edits. An edit whose `find` is empty writes a whole file. */
 export function goCopy(edits: readonly Edit[] = [], original = GO_SOLUTION): string {

@@ -10,7 +10,7 @@ export const steadyHints: readonly Hint[] = [
       {
         typescript:
           'raft.ts does not export `extended`, or `extend` does not use the layer of the pre-vote yet.',
-        go: 'The election timer still starts an election directly.',
+        go: 'steady_leader.go still begins with `//go:build ignore`, so Go leaves it out.',
       },
       'A candidate starts its next election without asking, or uses the pre-votes of an earlier term.',
       'The server counts denials, or counts a duplicate twice.',

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
+import { allLabs } from '../../../labs/optional.ts';
 import {
   MISTAKE_NAMES,
   MISTAKES,
@@ -49,7 +50,7 @@ it('names a variable that holds state outside the state', async () => {
 });
 
 it('knows only rules that exist', () => {
-  const rules = labs.flatMap(({ properties }) => properties.map(({ id }) => id));
+  const rules = allLabs.flatMap(({ properties }) => properties.map(({ id }) => id));
   expect(Object.keys(PARTS).filter((id) => !rules.includes(id))).toEqual(['keeps-a-timer']);
 });
 
