@@ -1,15 +1,15 @@
 /** Finds the newest lab for which a student has written code, and the labs that fit a schedule. */
 
-import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { Message, ServerId } from '../../../skeleton/contract/index.ts';
 import {
-  ADMINISTRATOR,
   isAdminRequest,
   isExtended,
   requestTo,
   withAdministrator,
 } from '../../trace/administrator.ts';
+import type { RunInfo } from '../../trace/event.ts';
 import { FEATURES, type Feature, firstLabWith, hasFeature, type Lab } from '../lab.ts';
-import type { Schedule, ServerStep } from '../schedule.ts';
+import type { Schedule, ScheduleStep, ServerStep } from '../schedule.ts';
 import { type Judged, Player } from './player.ts';
 
 const server: ServerId = 's1';
@@ -72,33 +72,54 @@ export function persists(raft: Unjudged): boolean {
   );
 }
 
-/** The features of labs 2F and 2G that a Raft shows: it asks for pre-votes, and it also adds a learner. */
+/** The features of labs 2F and 2G that a Raft shows. A student's own pre-vote in the plain Raft is none of them. */
 export function extensionsOf(raft: Unjudged): readonly Feature[] {
-  const servers = [server, 's2'];
-  const afterTimeout = (initial: readonly ServerId[]): Player => {
-    const player = new Player(withAdministrator({ ...run, servers, initial }), {
-      ...raft,
-      properties: [],
-    });
-    player.take(election);
+  const play = (cluster: RunInfo, ...steps: readonly ScheduleStep[]): Player => {
+    const player = new Player(cluster, { ...raft, properties: [] });
+    for (const step of steps) player.take(step);
     return player;
   };
-  const { sent } = afterTimeout(servers);
-  if (!sent.some(({ message }) => message.type === 'Custom' && message.name === 'PreVoteRequest'))
-    return [];
+  const servers = [server, 's2'];
+  const plain = { ...run, servers, initial: servers, puppets: ['s2'] };
+  const extended = withAdministrator(plain);
+  const asks = (cluster: RunInfo): boolean =>
+    play(cluster, election).sent.some(({ message }) => message.type === 'Custom');
+  const timeoutNow = told(1, {
+    type: 'Custom',
+    from: 's2',
+    to: server,
+    term: 0,
+    name: 'TimeoutNow',
+    body: null,
+  });
+  const obeys = play(extended, ...timeoutNow).machines[0]?.state?.role === 'candidate';
+  if (!obeys && asks(extended) === asks(plain)) return [];
 
-  const alone = afterTimeout([server]);
-  const body = { voters: [server], learners: ['s2'] };
-  alone.take({ id: 2, does: 'say', message: requestTo(server, { name: 'Reconfigure', body }) });
   // The first request may only make the leader commit an entry of its term.
-  for (const id of [3, 5]) {
-    alone.take({
-      id,
-      does: 'deliver',
-      message: { sentIn: 2, type: 'Custom', from: ADMINISTRATOR, to: server },
-    });
-    alone.take({ id: id + 1, does: 'heartbeatTimeout', server });
-  }
-  const hasLearner = alone.machines[0]?.state?.log.some(({ payload }) => 'voters' in payload);
+  const request = requestTo(server, {
+    name: 'Reconfigure',
+    body: { voters: [server], learners: ['s2'] },
+  });
+  const beat: ServerStep = { id: 4, does: 'heartbeatTimeout', server };
+  const alone = play(
+    { ...extended, initial: [server] },
+    election,
+    ...told(2, request),
+    beat,
+    ...told(5, request),
+  );
+  // The log of a wrong Raft can have holes.
+  const hasLearner = alone.machines[0]?.state?.log.some(
+    (entry) => entry && 'voters' in entry.payload,
+  );
   return hasLearner ? ['steady', 'joint'] : ['steady'];
+}
+
+/** The two steps in which a puppet's message reaches its receiver. */
+function told(id: number, message: Message): readonly ScheduleStep[] {
+  const { type, from, to } = message;
+  return [
+    { id, does: 'say', message },
+    { id: id + 1, does: 'deliver', message: { sentIn: id, type, from, to } },
+  ];
 }

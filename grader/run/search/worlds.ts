@@ -28,6 +28,7 @@ const demotion = requestTo('s1', {
 /** The worlds of labs 2F and 2G. They are smaller, because pre-votes and leases multiply the states. */
 const EXTENDED_WORLDS: readonly SmallWorld[] = [
   { servers: 1, terms: 2, commands: 2, restarts: 1, requests: [transfer] },
+  { servers: 2, terms: 1, commands: 1, restarts: 0, requests: [transfer] },
   { servers: 2, terms: 1, commands: 1, restarts: 1, requests: [demotion] },
   { servers: 2, terms: 2, commands: 0, restarts: 0, requests: [transfer] },
   { servers: 3, terms: 1, commands: 0, restarts: 0, requests: [] },

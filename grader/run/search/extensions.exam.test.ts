@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest';
+import { lab as lab2F } from '../../../labs/2F/lab.ts';
+import { lab as lab2G } from '../../../labs/2G/lab.ts';
+import { allLabs } from '../../../labs/optional.ts';
+import { subjectWith } from '../../mutants/rafts.test-helper.ts';
+import { readSchedule, scheduleText } from './file.ts';
+import { extensionsOf, labsOfSchedule } from './newest-lab.ts';
+import { playSchedule } from './player.ts';
+import { judgedReference } from './schedules.test-helper.ts';
+import { RandomSearch } from './search.ts';
+import type { FailedSchedule } from './shrink.ts';
+import { WorldSearch } from './worlds.ts';
+
+const reference = await judgedReference();
+const behind = await subjectWith('target-is-behind');
+const { subject: skipsJoint } = await judgedReference({
+  file: 'extensions/joint.ts',
+  find: 'voters: [old, next]',
+  replace: 'voters: [next]',
+});
+
+it.each([
+  { lab: lab2F, subject: behind, Search: RandomSearch, rule: 'target-has-whole-log' },
+  { lab: lab2F, subject: behind, Search: WorldSearch, rule: 'target-has-whole-log' },
+  { lab: lab2G, subject: skipsJoint, Search: RandomSearch, rule: 'quorums-overlap' },
+])(
+  'a search of lab $lab.id saves a short run that breaks $rule (%#)',
+  ({ lab, subject, Search, rule }) => {
+    const { properties, features = [] } = lab;
+    const search = new Search({ subject, properties, features, harmOnly: false, seed: 1, part: 1 });
+    let failed: FailedSchedule | null = null;
+    while (failed === null && !search.isDone) failed = search.advance();
+    const saved = readSchedule(scheduleText(failed?.schedule ?? expect.fail('no run failed')));
+    expect(saved.steps.length).toBeLessThan(30);
+    expect(labsOfSchedule(allLabs, saved)[0]).toBe(lab);
+    expect(playSchedule(saved, { subject, properties }).ended?.blame.rule?.id).toBe(rule);
+    expect(playSchedule(saved, { ...reference, properties }).ended).toBeNull();
+  },
+);
+
+it('tells which extensions a Raft has', async () => {
+  const steady = await judgedReference({
+    file: 'extensions/index.ts',
+    find: 'withJoint(withLearners(steady))',
+    replace: 'steady',
+  });
+  expect(extensionsOf(reference)).toEqual(['steady', 'joint']);
+  expect(extensionsOf(steady)).toEqual(['steady']);
+  expect(extensionsOf({ subject: await subjectWith('pre-vote') })).toEqual([]);
+});
