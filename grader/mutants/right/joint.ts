@@ -30,6 +30,7 @@ export const jointVariants = variantsOf({
     isExtended: true,
     edits: [
       remembers,
+      learners('inner.changeServers(s,', 'inner.changeServers({ ...s, wanted: null },'),
       ...afterEachResponse(
         'leaveJoint(s, env) ?? (s.wanted?.term === s.currentTerm ? reconfigure(s, s.wanted, env) : only(s))',
       ),
