@@ -1,11 +1,18 @@
-/** A server that hears from a leader grants no pre-vote. */
+/** A server that hears from a leader grants no pre-vote, and counts none. */
 import { hasName, type World } from '../../grader/index.ts';
-import { real, settled } from '../admin.ts';
+import { administered, real, settled } from '../admin.ts';
 import { mustApply } from '../changes.ts';
 import { aLeader, QUIET } from '../clusters.ts';
 import { scenarios } from '../scenarios.ts';
 import { leaseEnds } from './rules.ts';
-import { breakLink, defaults, isGrant, keepsLeading } from './stage.ts';
+import {
+  breakLink,
+  defaults,
+  isGrant,
+  keepsLeading,
+  loseRequestsOf,
+  THREE_HEARTBEATS,
+} from './stage.ts';
 
 /** Two timers can fire at almost the same time, but not this often in a row. */
 const FAILOVERS = 20;
@@ -32,6 +39,31 @@ function grantsBeforeItAsks(world: World): boolean {
 }
 
 export const lease = scenarios(defaults, {
+  '2F.7': {
+    name: 'late-pre-votes',
+    title: 'A server that hears its leader again ignores late pre-votes',
+    story: `One of five servers does not hear the leader. Two others lose the leader for a while, one after the other,
+      and grant their pre-votes. These arrive only when all servers hear the leader again, and must start no election.`,
+    setup: administered(5),
+    play(world) {
+      const [leader, asker, c, d] = settled(world);
+      const late = world.network.hold((m) => m.to === asker && hasName(m, 'PreVoteResponse'));
+      loseRequestsOf(world, c, d);
+      world.network.cut(leader, asker);
+      for (const voter of [c, d]) {
+        world.network.cut(leader, voter);
+        world.expect(`${voter}, which hears no leader, grants a pre-vote to ${asker}`, () =>
+          late.messages.some((m) => m.from === voter && isGrant(m)),
+        );
+        world.network.mend(leader, voter);
+        keepsLeading(world, leader, THREE_HEARTBEATS);
+      }
+      world.network.heal();
+      keepsLeading(world, leader, THREE_HEARTBEATS);
+      late.release();
+      keepsLeading(world, leader, QUIET);
+    },
+  },
   '2F.8': {
     name: 'one-broken-link',
     title: 'A follower that hears the leader denies pre-votes',

@@ -1,12 +1,10 @@
 /** A server asks before it starts an election. These scenarios need no lease. */
-import { hasName } from '../../grader/index.ts';
 import { administered, real, settled } from '../admin.ts';
 import { mustApply } from '../changes.ts';
 import { accepts, aLeaderAmong, inTurns, QUIET } from '../clusters.ts';
 import { scenarios } from '../scenarios.ts';
 import {
   defaults,
-  isGrant,
   keepsLeading,
   leads,
   loseRequestsOf,
@@ -122,31 +120,6 @@ export const preVote = scenarios(defaults, {
       world.run(THREE_TIMEOUTS);
       world.network.heal();
       mustApply(world, real(world), 'together');
-    },
-  },
-  '2F.7': {
-    name: 'late-pre-votes',
-    title: 'A server that hears its leader again ignores late pre-votes',
-    story: `One of five servers does not hear the leader. Two others lose the leader for a while, one after the other,
-      and grant their pre-votes. These arrive only when all servers hear the leader again, and must start no election.`,
-    setup: administered(5),
-    play(world) {
-      const [leader, asker, c, d] = settled(world);
-      const late = world.network.hold((m) => m.to === asker && hasName(m, 'PreVoteResponse'));
-      loseRequestsOf(world, c, d);
-      world.network.cut(leader, asker);
-      for (const voter of [c, d]) {
-        world.network.cut(leader, voter);
-        world.expect(`${voter}, which hears no leader, grants a pre-vote to ${asker}`, () =>
-          late.messages.some((m) => m.from === voter && isGrant(m)),
-        );
-        world.network.mend(leader, voter);
-        keepsLeading(world, leader, THREE_HEARTBEATS);
-      }
-      world.network.heal();
-      keepsLeading(world, leader, THREE_HEARTBEATS);
-      late.release();
-      keepsLeading(world, leader, QUIET);
     },
   },
 });
