@@ -1,5 +1,5 @@
 /**
- * Chapter 13: learners, the non-voting members of dissertation §4.2.1.
+ * Chapter 13: learners, the non-voting members (dissertation §4.2.1).
  *
  * A learner is in the `servers` of a configuration, so it gets the log. It is in no list of `voters`, so `hasQuorum` and
  * `indexOfQuorum` of chapter 8 do not count it.

@@ -25,7 +25,7 @@ describe('the site for everybody', () => {
     for (const page of [
       'index',
       'reference/election',
-      'reference/left-out',
+      'reference/pre-vote',
       'service/sessions',
       'stories/figure-8',
       'specification/without',

@@ -22,7 +22,7 @@ export interface Without {
 
 interface ChapterParts {
   readonly chapter: Chapter;
-  /** The definitions in `Raft.tla` or `Service.tla`. */
+  /** The definitions in the modules that specify this chapter. */
   readonly specification: Definitions;
   readonly all: readonly Without[];
   readonly next: Chapter | undefined;
@@ -32,7 +32,7 @@ export function chapterPage({ chapter, specification, all, next }: ChapterParts)
   const { file, title, place, sections, introduction, rules } = chapter;
   const head = [place, sections, file].filter((part) => part !== '').join(' · ');
   return {
-    path: `reference/${file.replace('.ts', '')}`,
+    path: `reference/${pageName(file)}`,
     title: place === '' ? title : `${place.replace('Chapter ', '')}. ${title}`,
     text: [introduction, ...rules.map(({ name, text }) => `${name}: ${text}`)].join('\n\n'),
     isWide: true,
@@ -52,12 +52,16 @@ export function chapterPage({ chapter, specification, all, next }: ChapterParts)
         ))}
         {next !== undefined && (
           <p class="next">
-            Next: <a href={`${basename(next.file, '.ts')}.html`}>{next.title}</a>
+            Next: <a href={`${pageName(next.file)}.html`}>{next.title}</a>
           </p>
         )}
       </article>
     ),
   };
+}
+
+function pageName(file: string): string {
+  return basename(file.replace('/index.ts', ''), '.ts');
 }
 
 /** True if this is the first rule that the mutant changes. */
@@ -123,7 +127,7 @@ function Prose({ text, tools }: { readonly text: string; readonly tools: PageToo
   const markdown = text
     .replaceAll(/^(Why [^:]+:)/gm, '**$1**')
     .replaceAll(/\{@link (\w+)\}/g, '`$1`')
-    .replaceAll(/`(\w+)\.ts`/g, '[`$1.ts`]($1.html)');
+    .replaceAll(/`([\w-]+)\.ts`/g, '[`$1.ts`]($1.html)');
   const html = tools.markdown(markdown);
   return <div class="prose" dangerouslySetInnerHTML={{ __html: html }} />;
 }

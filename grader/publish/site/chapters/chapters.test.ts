@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { mutants } from '../../../mutants/mutants.ts';
 import { definitionsIn } from '../../../viewer/spec/definitions.ts';
-import { readReference } from './chapters.ts';
+import { chaptersOf, readReference, shownChanges } from './chapters.ts';
 import { type Condition, guardsIn } from './guards.test-helper.ts';
 import { readChapter } from './source.ts';
 import { definitionsFor } from './specification.ts';
@@ -120,6 +120,19 @@ it('every mutant changes a rule of a chapter', () => {
   expect(without.map(({ id }) => id)).toEqual([]);
 });
 
+it('the chapters are in the order of their numbers', () => {
+  const places = chaptersOf(texts).flatMap(({ place }) => place || []);
+  expect(places).toEqual(Array.from({ length: 14 }, (_, at) => `Chapter ${at + 1}`));
+});
+
+it('no mutant of labs 2F and 2G appears in chapters 1 to 7', () => {
+  const early = own
+    .filter(({ lab }) => lab === '2F' || lab === '2G')
+    .map((mutant) => `${shownChanges(mutant, texts)[0]?.file}: ${mutant.id}`)
+    .filter((place) => !/^(extensions|configuration|membership)/.test(place));
+  expect(early).toEqual([]);
+});
+
 it('lists the conditions of a file, and where a name gets its value', () => {
   const at = (text: string): Stretch => {
     const start = FILE.indexOf(text);
@@ -134,7 +147,7 @@ it('lists the conditions of a file, and where a name gets its value', () => {
 });
 
 // These save work, or they repeat a condition that a mutant changes elsewhere.
-it('every guard of the reference has a mutant, except these', () => {
+it('every guard of the plain reference has a mutant, except these', () => {
   const isTested = (file: string, { definition, decision, ...at }: Condition): boolean => {
     const parts = definition === null ? [at] : [at, definition];
     const text = parts.map(({ start, end }) => texts.get(file)?.slice(start, end)).join();
@@ -144,7 +157,8 @@ it('every guard of the reference has a mutant, except these', () => {
       called.some((rule) => isChanged(rule.file, rule.at))
     );
   };
-  const guards = [...texts].flatMap(([file, text]) =>
+  const plain = [...texts].filter(([file]) => !file.startsWith('extensions/'));
+  const guards = plain.flatMap(([file, text]) =>
     guardsIn(file, text).map((guard) => {
       return { name: `${file}: ${guard.text}`, isTested: isTested(file, guard) };
     }),

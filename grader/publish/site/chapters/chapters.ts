@@ -5,17 +5,21 @@ import { ROOT } from '../../../grade/root.ts';
 import type { Mutant } from '../../../mutants/mutant.ts';
 import { definitionsIn } from '../../../viewer/spec/definitions.ts';
 import { kitText } from '../../handout/kit-files.ts';
-import { markdownPage } from '../guides.ts';
 import type { SitePart } from '../page.ts';
 import { awaitedFinding } from '../slow/awaited.tsx';
 import { chapterPage } from './chapter-page.tsx';
 import { type Chapter, readChapter } from './source.ts';
-import { changesOf } from './without.ts';
+import { changesOf, type MutantChange } from './without.ts';
+
+const EXTENSIONS = 'extensions/';
 
 /** The source code of the reference Raft, by file name. */
 export async function readReference(): Promise<ReadonlyMap<string, string>> {
   const folder = join(ROOT, 'reference');
-  const files = (await readdir(folder)).filter((name) => isSource(name) && name !== 'kv.ts');
+  const layers = (await readdir(join(folder, EXTENSIONS))).map((name) => `${EXTENSIONS}${name}`);
+  const files = [...(await readdir(folder)), ...layers].filter(
+    (name) => isSource(name) && name !== 'kv.ts',
+  );
   const texts = files.map(async (file) => [file, await readFile(join(folder, file), 'utf8')]);
   return new Map((await Promise.all(texts)) as [string, string][]);
 }
@@ -23,20 +27,33 @@ export async function readReference(): Promise<ReadonlyMap<string, string>> {
 /** Builds the chapter pages. The findings of the mutants are added later. */
 export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
   const texts = await readReference();
-  const specification = definitionsIn(await kitText('spec/Raft.tla'));
+  const plain = definitionsIn(await kitText('spec/Raft.tla'));
+  const extended = definitionsIn(
+    `${await kitText('spec/RaftSteady.tla')}${await kitText('spec/RaftJoint.tla')}`,
+  );
   const all = mutants.map((mutant) => ({
     mutant,
-    changes: changesOf(mutant, texts),
+    changes: shownChanges(mutant, texts),
     finding: awaitedFinding(`mutants/${mutant.id}`),
   }));
   const chapters = chaptersOf(texts);
   const pages = chapters.map((chapter, at) => {
+    const specification = chapter.file.startsWith(EXTENSIONS) ? extended : plain;
     return chapterPage({ chapter, specification, all, next: chapters[at + 1] });
   });
-  return {
-    title: 'The reference',
-    pages: [...pages, await markdownPage('reference', 'docs/left-out.md')],
-  };
+  return { title: 'The reference', pages };
+}
+
+/** A mutant appears at its first change. For labs 2F and 2G, that must not be one in chapters 1 to 7. */
+export function shownChanges(
+  mutant: Mutant,
+  texts: ReadonlyMap<string, string>,
+): readonly MutantChange[] {
+  const changes = changesOf(mutant, texts);
+  if (mutant.lab !== '2F' && mutant.lab !== '2G') return changes;
+  const rank = ({ file }: MutantChange): number =>
+    ['configuration.ts', EXTENSIONS].findIndex((start) => file.startsWith(start));
+  return changes.toSorted((one, other) => rank(other) - rank(one));
 }
 
 /** Reads files as chapters, in the order for a reader. */
@@ -50,7 +67,9 @@ export function isSource(name: string): boolean {
 
 /** `raft.ts` or `kv.ts` is the introduction. Helper files have no chapter number and come last. */
 function inOrder(one: Chapter, other: Chapter): number {
-  const keyOf = ({ file, place }: Chapter): string =>
-    /^(raft|kv)\.ts$/.test(file) ? '' : place || file;
-  return keyOf(one) < keyOf(other) ? -1 : 1;
+  const keyOf = ({ file, place }: Chapter): string => {
+    if (file === `${EXTENSIONS}index.ts`) return 'Chapter 9, and then';
+    return /^(raft|kv)\.ts$/.test(file) ? '' : place || `Helper ${file}`;
+  };
+  return keyOf(one).localeCompare(keyOf(other), 'en', { numeric: true });
 }
