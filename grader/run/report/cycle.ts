@@ -1,6 +1,7 @@
 /** The steps that a run without progress repeats until its end. */
 import type { Message } from '../../../skeleton/contract/index.ts';
 import type { TraceEvent } from '../../trace/event.ts';
+import { messageName } from './words.ts';
 
 /** The end of a run, in which the same steps keep repeating. */
 export interface Cycle {
@@ -69,7 +70,7 @@ export function shapeOfAny(
     const isPositive =
       ('success' in message && message.success) ||
       ('voteGranted' in message && message.voteGranted);
-    return [message.type, namesIn(message), isEmpty, isPositive].join(' ');
+    return [messageName(message), namesIn(message), isEmpty, isPositive].join(' ');
   };
   if (event.kind === 'world') return event.text;
   if (event.kind === 'crash') return event.kind;

@@ -5,7 +5,7 @@ import { appendEntries, freshState, step } from '../../trace/events.test-helper.
 import { describeLastSteps } from './last-steps.ts';
 import { describeEvent, lastSteps } from './story.ts';
 
-const run = { servers: ['n1', 'n2', 'n3'], initial: ['n1', 'n2', 'n3'] };
+const run = { servers: ['n1', 'n2', 'n3'], puppets: [], initial: ['n1', 'n2', 'n3'] };
 
 describe('lastSteps', () => {
   const idle = (n: number, server: ServerId = 'n2'): TraceEvent =>
@@ -113,7 +113,7 @@ describe('a report without progress', () => {
     const events = Array.from({ length: 9 }, (_, round) =>
       servers.map((server, at) => vote(round * 20 + at + 1, server)),
     );
-    const run = { servers, initial: [] };
+    const run = { servers, puppets: [], initial: [] };
     const heads = describeLastSteps('no progress', { run, events: events.flat() }).filter(
       (line) => !/^ {4}/.test(line),
     );

@@ -5,9 +5,11 @@ import type {
   ServerId,
   ServerState,
 } from '../../../skeleton/contract/index.ts';
+import { showVoters } from '../../checkers/entry.ts';
+import { configurationAt } from '../../checkers/servers.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { diskAfter, emptyDisk, snapshotIndex } from '../../trace/log.ts';
-import { nameOf } from '../../trace/server-name.ts';
+import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { indexTexts } from './changes.ts';
 import { wrap } from './story.ts';
 import { timersAfter } from './timers.ts';
@@ -36,8 +38,18 @@ export function serverTable(events: readonly TraceEvent[]): string[] {
       ? wrap([indexLine(server, state)])
       : [],
   );
-  const lines = [...aligned([HEADINGS, ...rows]), ...leaders];
+  const lines = [...aligned([HEADINGS, ...rows]), ...leaders, ...configurationLines(servers)];
   return [SERVERS_HEADING, ...lines.map((line) => `  ${line}`)];
+}
+
+/** The newest configurations that are joint or have learners, each with the servers that use it. */
+function configurationLines(servers: ReadonlyMap<ServerId, FinalServer>): string[] {
+  const users = new Map<string, readonly ServerId[]>();
+  for (const [server, { state, disk }] of servers) {
+    const text = showVoters(configurationAt(state ?? disk, Number.POSITIVE_INFINITY, []));
+    if (text !== null) users.set(text, [...(users.get(text) ?? []), server]);
+  }
+  return [...users].flatMap(([text, ids]) => wrap([`configuration of ${namesOf(ids)}: ${text}`]));
 }
 
 interface FinalServer {

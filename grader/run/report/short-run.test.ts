@@ -4,7 +4,7 @@ import { entry, servers, step } from '../../trace/events.test-helper.ts';
 import { RunEnded } from '../verdict.ts';
 import { describeShortRun } from './short-run.ts';
 
-const run = { servers, initial: servers };
+const run = { servers, puppets: [], initial: servers };
 const log = [entry(1)];
 const events = [
   step({ n: 1, from: null, input: { type: 'restart' } }),

@@ -6,10 +6,11 @@ import type {
   ServerId,
   ServerState,
 } from '../../../skeleton/contract/index.ts';
+import { ADMINISTRATOR } from '../../trace/administrator.ts';
 import type { Input, LostEvent, StepEvent, TraceEvent } from '../../trace/event.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { changesOf } from './changes.ts';
-import { jsonText, logText, messageText, payloadText, snapshotText } from './words.ts';
+import { jsonText, logText, messageName, messageText, payloadText, snapshotText } from './words.ts';
 import { worldText } from './world-text.ts';
 
 /** Events that an excerpt leaves out. */
@@ -53,9 +54,9 @@ function describeAfter(head: string, event: TraceEvent): string[] {
       const other =
         direction === 'says' ? `to ${nameOf(message.to)}` : `from ${nameOf(message.from)}`;
       const verb = direction === 'says' ? 'sends' : 'gets';
-      return wrap([
-        `${head}${nameOf(server)} (played by the test) ${verb} ${titled(message, other)}`,
-      ]);
+      const who =
+        server === ADMINISTRATOR ? 'the administrator' : `${nameOf(server)} (played by the test)`;
+      return wrap([`${head}${who} ${verb} ${titled(message, other)}`]);
     }
     case 'lost':
       return wrap([`${head}${lossText(event)}`]);
@@ -165,19 +166,19 @@ function diskText(state: PersistentState): string {
 
 /** `AppendEntriesRequest from s1 to s2 (sent at #5) is lost: the link is cut`. */
 function lossText({ message, sentAt, why }: LostEvent): string {
-  const { type, from, to } = message;
+  const { from, to } = message;
   const reason = {
     partition: 'the link is cut',
     weather: 'the network drops it',
     down: `${nameOf(to)} was down`,
     scenario: 'the test drops it',
   }[why];
-  return `${type} from ${nameOf(from)} to ${nameOf(to)} (sent at #${sentAt}) is lost: ${reason}`;
+  return `${messageName(message)} from ${nameOf(from)} to ${nameOf(to)} (sent at #${sentAt}) is lost: ${reason}`;
 }
 
 /** `AppendEntriesRequest from s1 (term 3, ...)`. */
 function titled(message: Message, other: string): string {
-  return `${message.type} ${other} (${messageText(message)})`;
+  return `${messageName(message)} ${other} (${messageText(message)})`;
 }
 
 /** Describes the effects in order. Consecutive sends of one message are merged, and so are consecutive applies. */
@@ -211,7 +212,7 @@ function firstLine(effects: readonly Effect[]): readonly [line: string, length: 
 
 /** A message without its receiver. */
 function sentText(message: Message): string {
-  return `${message.type} (${messageText(message)})`;
+  return `${messageName(message)} (${messageText(message)})`;
 }
 
 function receiversOfSame(effects: readonly Effect[], text: string): ServerId[] {

@@ -4,7 +4,7 @@ import { step } from '../../trace/events.test-helper.ts';
 import { sleepers } from './timers.ts';
 
 const servers = ['s1', 's2', '3'];
-const run = { servers: [...servers, 'new'], initial: servers };
+const run = { servers: [...servers, 'new'], puppets: [], initial: servers };
 const set: Effect = { type: 'setTimer', timer: 'election', ms: 200 };
 const cancel: Effect = { type: 'cancelTimer', timer: 'election' };
 

@@ -1,4 +1,6 @@
 /** The timers that are armed at the end of a run. */
+
+import type { Configuration } from '../../../skeleton/contract/extensions.ts';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { configurationAt } from '../../checkers/servers.ts';
 import type { RunInfo, StepEvent, TraceEvent } from '../../trace/event.ts';
@@ -6,13 +8,14 @@ import { handlerOf } from '../../trace/handler.ts';
 import { entriesBetween, lastIndex } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { Timers, willAct } from '../../trace/timers.ts';
+import { votersOf } from '../../trace/voters.ts';
 
 /** The longest election timeout that the handouts allow. */
 export const TIMEOUT_MAX_MS = 1_000;
 
 /** The events of a run, and the servers that it begins with. */
 export interface RunEvents {
-  readonly run: Pick<RunInfo, 'servers' | 'initial'>;
+  readonly run: Pick<RunInfo, 'servers' | 'initial' | 'puppets'>;
   readonly events: readonly TraceEvent[];
 }
 
@@ -53,7 +56,7 @@ interface Sleeper {
 
 /** The servers that never act again on their own, which is a common reason for a stalled run. */
 export function sleepers({ run, events }: RunEvents): readonly Sleeper[] {
-  const timers = timersAfter(events, (step) => needsTimer(step, run.initial));
+  const timers = timersAfter(events, (step) => needsTimer(step, run));
   return [...timers].flatMap(([server, { armed, last, asleepSince: since }]) => {
     // A follower may use its heartbeat timer to put off an election.
     if (since === null || (armed.length > 0 && last.at - since.at <= TIMEOUT_MAX_MS)) return [];
@@ -66,20 +69,21 @@ export function sleepers({ run, events }: RunEvents): readonly Sleeper[] {
   });
 }
 
-/** A server needs no timer if it waits to be added, has been removed, or leads alone. */
-function needsTimer(step: StepEvent, initial: readonly ServerId[]): boolean {
+/** A server needs no timer if it waits to be added, is a learner, has been removed, or leads alone. */
+function needsTimer(step: StepEvent, run: RunEvents['run']): boolean {
   const { state } = step;
-  if (state.role !== 'leader') return mayBeNeeded(step, initial);
-  return configurationAt(state, lastIndex(state), initial).servers.length > 1;
+  if (state.role !== 'leader') return mayBeNeeded(step, run);
+  return configurationAt(state, lastIndex(state), run.initial).servers.length > 1;
 }
 
-/** True for a member, and for a server whose removal is not committed (dissertation §4.2.2). */
-export function mayBeNeeded({ server, state }: StepEvent, initial: readonly ServerId[]): boolean {
+/** True for a voter, and for a server whose removal is not committed (dissertation §4.2.2). */
+export function mayBeNeeded({ server, state }: StepEvent, run: RunEvents['run']): boolean {
   const { commitIndex } = state;
+  const votesIn = (c: Configuration): boolean => votersOf(c, run).flat().includes(server);
   return (
-    configurationAt(state, commitIndex, initial).servers.includes(server) ||
+    votesIn(configurationAt(state, commitIndex, run.initial)) ||
     entriesBetween(state, commitIndex + 1).some(
-      ({ payload }) => payload.kind === 'config' && payload.servers.includes(server),
+      ({ payload }) => payload.kind === 'config' && votesIn(payload),
     )
   );
 }

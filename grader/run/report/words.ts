@@ -7,8 +7,10 @@ import type {
   PersistentState,
   Snapshot,
 } from '../../../skeleton/contract/index.ts';
+import { showVoters } from '../../checkers/entry.ts';
+import { hasName } from '../../checkers/steady/bodies.ts';
 import { firstIndex, lastIndex } from '../../trace/log.ts';
-import { namesOf } from '../../trace/server-name.ts';
+import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { shortened } from '../shortened.ts';
 
 const JSON_LENGTH_MAX = 40;
@@ -44,14 +46,34 @@ export function messageText(message: Message): string {
     case 'InstallSnapshotResponse':
       return `${term}, match ${message.matchIndex}`;
     case 'Custom':
-      return `${term}, ${message.name} ${jsonText(message.body)}`;
+      return extensionText(message) ?? `${term}, ${message.name} ${jsonText(message.body)}`;
   }
+}
+
+/** The type of a message, or its name if it is a well-formed one of labs 2F and 2G. */
+export function messageName(message: Message): string {
+  return message.type === 'Custom' && extensionText(message) !== null ? message.name : message.type;
+}
+
+function extensionText(message: Message): string | null {
+  const term = `term ${message.term}`;
+  if (hasName(message, 'PreVoteRequest')) {
+    return `${term}, last entry ${placeText(message.body.lastLogIndex, message.body.lastLogTerm)}`;
+  }
+  if (hasName(message, 'PreVoteResponse'))
+    return `${term}, ${message.body.granted ? 'granted' : 'denied'}`;
+  if (hasName(message, 'TimeoutNow')) return term;
+  if (hasName(message, 'TransferLeadership')) return `target ${nameOf(message.body.to)}`;
+  if (!hasName(message, 'Reconfigure')) return null;
+  const { voters, learners } = message.body;
+  return showVoters({ servers: learners, voters: [voters] }) ?? `voters ${namesOf(voters)}`;
 }
 
 /** `snapshot up to 5 of term 2`. */
 export function snapshotText(snapshot: Snapshot): string {
   const { lastIncludedIndex, lastIncludedTerm } = snapshot;
-  return `snapshot up to ${placeText(lastIncludedIndex, lastIncludedTerm)}`;
+  const voters = showVoters(snapshot);
+  return `snapshot up to ${placeText(lastIncludedIndex, lastIncludedTerm)}${voters === null ? '' : ` (${voters})`}`;
 }
 
 /** Groups entries by term, starting at index `first`: `entry 5 of term 2, entries 6–7 of term 3`. */
@@ -82,7 +104,7 @@ export function payloadText({ payload }: LogEntry): string {
     case 'command':
       return jsonText(payload.command);
     case 'config':
-      return `servers ${namesOf(payload.servers)}`;
+      return showVoters(payload) ?? `servers ${namesOf(payload.servers)}`;
     case 'noop':
       return 'no-op';
   }

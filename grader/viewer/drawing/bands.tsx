@@ -5,6 +5,7 @@ import { termColour } from './terms.ts';
 
 export const BAND_HEIGHT: Readonly<Record<Band['role'], number>> = {
   down: 12,
+  learner: 6,
   follower: 10,
   candidate: 18,
   leader: 26,

@@ -3,6 +3,7 @@ import type { LogEntry } from '../../../skeleton/contract/index.ts';
 import { payloadText } from '../../run/report/words.ts';
 import { entryAt, snapshotIndex, termAt } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
+import { configurationLabel } from './labels.ts';
 import type { ServerThen } from './picture.ts';
 import { termColour } from './terms.ts';
 
@@ -49,7 +50,10 @@ export function Entry({
       class={`entry${isCommitted ? ' committed' : ''}${isStored ? '' : ' unstored'}${isBehind ? ' behind' : ''}`}
       title={facts}
     >
-      <span style={{ background: termColour(entry.term) }}>
+      <span
+        class={entry.payload.kind === 'config' ? 'config' : undefined}
+        style={{ background: termColour(entry.term) }}
+      >
         {payloadOf(entry)}
         <sub>{entry.term}</sub>
       </span>
@@ -60,7 +64,10 @@ export function Entry({
 
 /** A command in a few characters, or the members of a configuration: `{s1, s2}`. */
 function payloadOf({ payload }: LogEntry): string {
-  if (payload.kind === 'config') return `{${payload.servers.map(nameOf).join(', ')}}`;
+  if (payload.kind === 'config') {
+    const setOf = (servers: readonly string[]): string => `{${servers.map(nameOf).join(', ')}}`;
+    return configurationLabel(payload, setOf);
+  }
   if (payload.kind === 'noop') return payload.kind;
   const text =
     typeof payload.command === 'string' ? payload.command : JSON.stringify(payload.command);

@@ -1,10 +1,15 @@
 /** Short labels for the picture. `report/story.ts` has the full descriptions of events. */
+
+import type { Configuration } from '../../../skeleton/contract/extensions.ts';
 import type { Effect, Message, ServerState } from '../../../skeleton/contract/index.ts';
+import { hasName } from '../../checkers/steady/bodies.ts';
 import { worldText } from '../../run/report/world-text.ts';
 import { shortened } from '../../run/shortened.ts';
+import { ADMINISTRATOR, isAdminRequest } from '../../trace/administrator.ts';
 import type { Input, StepEvent } from '../../trace/event.ts';
 import { lastIndex, snapshotIndex } from '../../trace/log.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
+import { partsOf } from '../../trace/voters.ts';
 import type { RunMoment } from './picture.ts';
 
 /** The words under an event. */
@@ -81,7 +86,9 @@ function commitDeeds({ before, state, effects }: StepEvent): readonly string[] {
   ];
 }
 
-function roleDeed({ before, state }: StepEvent): readonly string[] {
+function roleDeed({ before, state, effects }: StepEvent): readonly string[] {
+  const asks = effects.some((one) => one.type === 'send' && hasName(one.message, 'PreVoteRequest'));
+  if (asks && before?.role !== 'leader') return ['asks for pre-votes'];
   const isNewTerm = before?.currentTerm !== state.currentTerm;
   if (state.role === 'candidate') return isNewTerm ? ['starts election'] : [];
   if (state.role === before?.role) return [];
@@ -114,7 +121,8 @@ function logDeeds({ before, state, changedFrom }: StepEvent): readonly string[] 
  * receiver's log extends past the end of an AppendEntries request.
  */
 export function arrowLabel(message: Message, receiver: ServerState | null = null): string {
-  const term = receiver === null || receiver.currentTerm === message.term;
+  const term =
+    receiver === null || receiver.currentTerm === message.term || isAdminRequest(message);
   const isShort =
     message.type === 'AppendEntriesRequest' &&
     receiver !== null &&
@@ -123,7 +131,7 @@ export function arrowLabel(message: Message, receiver: ServerState | null = null
     messageLabel(message),
     ...(isShort ? [`prev ${message.prevLogIndex}`] : []),
     ...(term ? [] : [`term ${message.term}`]),
-  ].join(message.type === 'RequestVoteRequest' ? ' ' : ', ');
+  ].join(message.type === 'RequestVoteRequest' || hasName(message, 'PreVoteRequest') ? ' ' : ', ');
 }
 
 function messageLabel(message: Message): string {
@@ -145,12 +153,33 @@ function messageLabel(message: Message): string {
     case 'InstallSnapshotResponse':
       return `match ${message.matchIndex}`;
     case 'Custom':
-      return shortened(message.name, LENGTH_MAX);
+      return shortened(extensionLabel(message) ?? message.name, LENGTH_MAX);
   }
+}
+
+function extensionLabel(message: Message): string | null {
+  if (hasName(message, 'PreVoteRequest')) return 'pre-vote?';
+  if (hasName(message, 'PreVoteResponse')) return message.body.granted ? 'pre-vote' : 'no pre-vote';
+  if (hasName(message, 'TimeoutNow')) return 'time out now';
+  if (hasName(message, 'TransferLeadership')) return `transfer to ${nameOf(message.body.to)}`;
+  return hasName(message, 'Reconfigure') ? 'reconfigure' : null;
+}
+
+/** A configuration for the cell of a log, with a line for each part: `old {s1, s2}`, `new {s1, s3}`, `learner {s4}`. */
+export function configurationLabel(
+  configuration: Configuration,
+  listed: (servers: readonly string[]) => string,
+): string {
+  const lines = partsOf(configuration).map(([name, servers]) =>
+    `${name.replace(/ ?voters/, '')} ${listed(servers)}`.trim(),
+  );
+  return lines.join('\n') || listed(configuration.servers);
 }
 
 /** The colour of an arrow, as a CSS class. */
 export function arrowClass(message: Message): 'vote' | 'yes' | 'no' | 'entries' | 'idle' {
+  if (hasName(message, 'PreVoteResponse')) return message.body.granted ? 'yes' : 'no';
+  if (hasName(message, 'PreVoteRequest') || hasName(message, 'TimeoutNow')) return 'vote';
   switch (message.type) {
     case 'RequestVoteRequest':
       return 'vote';
@@ -175,7 +204,7 @@ export function partitionText(
   const talks = (one: string, other: string): boolean =>
     !isCut.has(`${one}\n${other}`) && !isCut.has(`${other}\n${one}`);
   const groups: string[][] = [];
-  for (const server of servers) {
+  for (const server of servers.filter((id) => id !== ADMINISTRATOR)) {
     const group = groups.find((members) => members.every((member) => talks(member, server)));
     if (group === undefined) groups.push([server]);
     else group.push(server);

@@ -13,6 +13,7 @@ import { FoldMark } from './fold-mark.tsx';
 import { arrowClass } from './labels.ts';
 import { columnsOf, type Layout, partsBetween, rowOf, xOf } from './layout.ts';
 import type { FailedMoment, RunMoment } from './picture.ts';
+import { isAdministrator } from './picture.ts';
 import type { RunView } from './run-view.ts';
 
 interface LanesProps {
@@ -67,7 +68,7 @@ export function Lanes({ runView, failure, changed = NONE }: LanesProps) {
         {layout.rows.map((row) => (
           <div key={row.lane.server} class="name" style={{ top: `${row.y - 14}px` }}>
             <b class={row.isBusy ? '' : 'quiet'}>{nameOf(row.lane.server)}</b>
-            {row.lane.isPuppet && row.isBusy && (
+            {row.lane.isPuppet && !isAdministrator(row.lane) && row.isBusy && (
               <small title="The test plays this server.">by test</small>
             )}
           </div>

@@ -8,10 +8,12 @@ import type {
 } from '../../../skeleton/contract/index.ts';
 import { type Members, watchMembers } from '../../checkers/servers.ts';
 import type { Recording } from '../../run/verdict.ts';
+import { ADMINISTRATOR } from '../../trace/administrator.ts';
 import type { RunInfo, TraceEvent } from '../../trace/event.ts';
 import type { Recorded } from '../../trace/lines.ts';
 import { emptyDisk } from '../../trace/log.ts';
 import { Timers, type TimerTimes, willAct } from '../../trace/timers.ts';
+import { standingOf } from '../../trace/voters.ts';
 
 /** An event and the events that led to it. */
 export interface RunMoment {
@@ -30,7 +32,7 @@ export interface RunMoment {
 export interface Band {
   /** The number of its first event. */
   readonly from: number;
-  readonly role: Role | 'down';
+  readonly role: Role | 'learner' | 'down';
   readonly term: number;
 }
 
@@ -51,6 +53,11 @@ export interface Lane {
   readonly gaps: readonly TimerGap[];
   /** See {@link ServerThen.usesDisk}. */
   readonly usesDisk: boolean;
+}
+
+/** The administrator has a lane for its requests, but it is no server. */
+export function isAdministrator({ server, isPuppet }: Lane): boolean {
+  return isPuppet && server === ADMINISTRATOR;
 }
 
 /** The event that broke a rule. */
@@ -198,11 +205,15 @@ class LaneDrawer implements Omit<Lane, 'usesDisk'> {
       this.#becomes({ from: event.n, role: 'down', term: this.bands.at(-1)?.term ?? 0 });
     } else if (event.kind === 'step') {
       const { role, currentTerm: term } = event.state;
-      this.#becomes({ from: event.n, role, term });
       this.#members.see(event);
-      // A server that waits to be added, or that was removed, starts no election.
-      const isMember = this.#members.of(event.state).includes(this.server);
-      if (!isMember || willAct(event.state, armed)) this.#endGap(event.n);
+      const voters = this.#members.voters(event.state);
+      const isLearner =
+        role === 'follower' &&
+        standingOf(this.server, this.#members.of(event.state), voters) === 'learner';
+      this.#becomes({ from: event.n, role: isLearner ? 'learner' : role, term });
+      // A learner, or a server that waits to be added or was removed, starts no election.
+      if (!voters.flat().includes(this.server) || willAct(event.state, armed))
+        this.#endGap(event.n);
       else if (this.gaps.at(-1)?.to !== Number.POSITIVE_INFINITY) {
         this.gaps.push({ from: event.n, to: Number.POSITIVE_INFINITY });
       }

@@ -10,7 +10,7 @@ import { DiskRow } from './disk-row.tsx';
 import { disksAt } from './disks.ts';
 import { Entry } from './entry.tsx';
 import { firstDifference } from './log-difference.ts';
-import { leaderOf, type ServerThen, serverAt } from './picture.ts';
+import { isAdministrator, leaderOf, type ServerThen, serverAt } from './picture.ts';
 import type { RunView } from './run-view.ts';
 import { termColour } from './terms.ts';
 import { TimerBars } from './timer-bars.tsx';
@@ -61,7 +61,10 @@ export function Servers({
     disks.length === 0 &&
     (Object.keys(picture.longestTimers).length > 0 ||
       servers.some(({ asleepSince }) => asleepSince !== null));
-  const hasPuppets = servers.length < picture.lanes.length;
+  const hasPuppets = picture.lanes.some((lane) => lane.isPuppet && !isAdministrator(lane));
+  const roleOf = (server: ServerId): string | undefined =>
+    picture.lanes.find((lane) => lane.server === server)?.bands.findLast(({ from }) => from <= n)
+      ?.role;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it can be scrolled by keys
     <section class="servers" aria-label="Servers" tabIndex={0}>
@@ -88,7 +91,9 @@ export function Servers({
             <Fragment key={server}>
               <tr class={!isFollowing && server === current?.server ? 'current' : undefined}>
                 <th scope="row">{nameOf(server)}</th>
-                <td class={then.state?.role ?? 'down'}>{then.state?.role ?? 'down'}</td>
+                <td class={then.state?.role ?? 'down'}>
+                  {then.state === null ? 'down' : roleOf(server)}
+                </td>
                 <Persistent now={then} field="currentTerm" hasRow={server === diskOf} />
                 <Persistent now={then} field="votedFor" hasRow={server === diskOf} />
                 {hasTimers && (

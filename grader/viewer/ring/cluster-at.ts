@@ -3,8 +3,10 @@ import type { Json, LogEntry, ServerId, TimerName } from '../../../skeleton/cont
 import { configurationAt } from '../../checkers/servers.ts';
 import type { Link, StepEvent } from '../../trace/event.ts';
 import { entriesBetween, lastIndex } from '../../trace/log.ts';
+import { type VoterLists, votersOf } from '../../trace/voters.ts';
 import {
   countWhile,
+  isAdministrator,
   type Lane,
   leaderOf,
   type Picture,
@@ -35,6 +37,8 @@ export interface ClusterThen {
   readonly servers: readonly RingServer[];
   /** The newest configuration of the leader or, without one, of the longest log. */
   readonly members: readonly ServerId[];
+  /** The voters of that configuration. */
+  readonly voters: VoterLists;
   readonly cut: readonly Link[];
 }
 
@@ -59,13 +63,15 @@ function clusterAfter({ run, lanes, moments }: Picture, n: number): ClusterThen 
     else if (change?.type === 'resume') paused.delete(change.server);
     else if (change?.type === 'links') cut = change.cut;
   }
-  const servers = lanes.map((lane) => ringServer(lane, n, paused.has(lane.server)));
+  const servers = lanes
+    .filter((lane) => !isAdministrator(lane))
+    .map((lane) => ringServer(lane, n, paused.has(lane.server)));
   const logs = servers.map(({ state, disk }) => state ?? disk);
   const [longest] = logs.toSorted((one, other) => lastIndex(other) - lastIndex(one));
   const log = leaderOf(servers)?.state ?? longest;
-  const members =
-    log === undefined ? [] : configurationAt(log, lastIndex(log), run.initial).servers;
-  return { servers, members, cut };
+  const configuration =
+    log === undefined ? { servers: [] } : configurationAt(log, lastIndex(log), run.initial);
+  return { servers, members: configuration.servers, voters: votersOf(configuration, run), cut };
 }
 
 function ringServer(lane: Lane, n: number, isPaused: boolean): RingServer {

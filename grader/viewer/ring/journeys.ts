@@ -1,5 +1,6 @@
 /** The messages of a run, each from the event that sent it to the one in which it arrived or was lost. */
 import type { Message } from '../../../skeleton/contract/index.ts';
+import { messageName } from '../../run/report/words.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { countWhile, messageOf, type Picture, type RunMoment } from '../drawing/picture.ts';
 
@@ -91,6 +92,6 @@ function isHeartbeat(message: Message | null): boolean {
   return message?.type === 'AppendEntriesRequest' && message.entries.length === 0;
 }
 
-export function isReply({ type }: Message): boolean {
-  return type.endsWith('Response');
+export function isReply(message: Message): boolean {
+  return messageName(message).endsWith('Response');
 }

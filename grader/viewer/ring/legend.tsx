@@ -1,4 +1,6 @@
 /** Explains those signs on the screen that have no words beside them. */
+
+import { showVoters } from '../../checkers/entry.ts';
 import { lastIndex, snapshotIndex } from '../../trace/log.ts';
 import { leaderOf } from '../drawing/picture.ts';
 import type { RingStage } from './stage.ts';
@@ -10,7 +12,8 @@ export function RingLegend({
 }: {
   readonly stage: RingStage;
 }) {
-  const { servers } = frame.cluster;
+  const { servers, members, voters } = frame.cluster;
+  const configuration = showVoters({ servers: members, voters });
   const states = shows.includes('commits') ? servers.flatMap(({ state }) => state ?? []) : [];
   const hasTimers = shows.includes('timers');
   // While time runs, heartbeats come and go too quickly for a legend.
@@ -38,6 +41,7 @@ export function RingLegend({
             </span>
           ),
       )}
+      {configuration !== null && <b>{configuration}</b>}
     </p>
   );
 }

@@ -1,6 +1,7 @@
 /** The look of a message. Requests are filled, replies are hollow, and entries look as they do in a log. */
 import type { LogEntry } from '../../../skeleton/contract/index.ts';
 import { shortened } from '../../run/shortened.ts';
+import { isAdminRequest } from '../../trace/administrator.ts';
 import { arrowLabel } from '../drawing/labels.ts';
 import { termColour } from '../drawing/terms.ts';
 import type { RingDetail } from './details.ts';
@@ -22,6 +23,7 @@ export function MessageShape({
   if (message.type === 'AppendEntriesRequest' && !isIdle) {
     return <Entries entries={message.entries} hasTerms={shows.includes('terms')} />;
   }
+  if (isAdminRequest(message)) return <Pill look={look} text={arrowLabel(message)} />;
   const isAck = 'matchIndex' in message && !('success' in message && !message.success);
   return <Pill look={look} text={isAck ? 'ok' : shortened(arrowLabel(message), 12)} />;
 }

@@ -1,6 +1,11 @@
 /** A server in the ring: a disc in the colour of its term, with its timer around it and its role beside it. */
-import { majority } from '../../checkers/servers.ts';
+
+import type { ServerState } from '../../../skeleton/contract/index.ts';
+import { configurationAt, majority } from '../../checkers/servers.ts';
 import { shortened } from '../../run/shortened.ts';
+import { isExtended } from '../../trace/administrator.ts';
+import { lastIndex } from '../../trace/log.ts';
+import { standingOf, votersOf } from '../../trace/voters.ts';
 import { prefersStill } from '../drawing/frames.ts';
 import { termColour } from '../drawing/terms.ts';
 import type { Countdown, RingServer } from './cluster-at.ts';
@@ -30,7 +35,8 @@ export function ServerDisc({
   const hasMachine = shows.includes('state machines') && !shows.includes('logs');
   const term = hasTerm ? `term ${currentTerm}` : null;
   const caption = hasMachine ? shortened(machineText(one, frame.picture), 8) : term;
-  const isOutside = role === 'follower' && !frame.cluster.members.includes(server);
+  const { members, voters } = frame.cluster;
+  const standing = members.includes(server) ? standingOf(server, members, voters) : 'not a member';
   return (
     <g
       class="ring-server"
@@ -63,11 +69,9 @@ export function ServerDisc({
         class="ring-role"
         style={{ '--side': seat.y > 1 ? 1 : -1, '--outward': seat.y > 1 ? 0 : seat.x / 10 }}
       >
-        <RoleTag role={isOutside ? 'not a member' : role} />
+        <RoleTag role={role === 'follower' ? (standing ?? role) : role} />
       </g>
-      {role === 'candidate' && (
-        <Votes got={state?.votesGranted.length ?? 0} needed={majority(frame.cluster.members)} />
-      )}
+      {role === 'candidate' && state !== null && <Votes dots={dotsOf(state, frame)} />}
     </g>
   );
 }
@@ -83,20 +87,38 @@ function RoleTag({ role }: { readonly role: string }) {
   );
 }
 
-/** A dot for each vote that a candidate needs. It is filled when the vote has arrived. */
-function Votes({ got, needed }: { readonly got: number; readonly needed: number }) {
-  const places = Array.from({ length: needed }, (_, place) => place);
+/** For each vote that a candidate needs, whether it has arrived. `null` parts the halves of a joint configuration. */
+type Dots = readonly (boolean | null)[];
+
+function dotsOf(state: ServerState, { picture: { run }, cluster }: RingStage['frame']): Dots {
+  const dots = (list: readonly string[], got: readonly string[]): Dots =>
+    Array.from({ length: majority(list) }, (_, place) => place < got.length);
+  if (!isExtended(run)) return dots(cluster.members, state.votesGranted);
+  return votersOf(configurationAt(state, lastIndex(state), run.initial), run)
+    .flatMap((list) => [
+      null,
+      ...dots(
+        list,
+        list.filter((id) => state.votesGranted.includes(id)),
+      ),
+    ])
+    .slice(1);
+}
+
+function Votes({ dots }: { readonly dots: Dots }) {
   return (
     <g class="ring-votes">
-      {places.map((place) => (
-        <circle
-          key={place}
-          class={place < got ? 'got' : undefined}
-          r={4.5}
-          cy={DISC}
-          transform={`rotate(${((needed - 1) / 2 - place) * 19})`}
-        />
-      ))}
+      {[...dots.keys()]
+        .filter((place) => dots[place] !== null)
+        .map((place) => (
+          <circle
+            key={place}
+            class={dots[place] ? 'got' : undefined}
+            r={4.5}
+            cy={DISC}
+            transform={`rotate(${((dots.length - 1) / 2 - place) * 19})`}
+          />
+        ))}
     </g>
   );
 }

@@ -9,7 +9,8 @@ import { majority } from '../../checkers/servers.ts';
 import { logText } from '../../run/report/words.ts';
 import { shortened } from '../../run/shortened.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
-import { arrowLabel } from '../drawing/labels.ts';
+import { partsOf, unconvinced } from '../../trace/voters.ts';
+import { arrowLabel, configurationLabel } from '../drawing/labels.ts';
 import { leaderOf, type Picture } from '../drawing/picture.ts';
 import { valueAfter } from '../primer/calculator.ts';
 import type { ClickedMessage } from './actions.ts';
@@ -90,7 +91,7 @@ export function machineText({ state, applied }: RingServer, { moments }: Picture
 /** The command of an entry, or the members of a configuration. */
 export function entryText({ payload }: LogEntry): string {
   if (payload.kind === 'command') return commandText(payload.command);
-  return payload.kind === 'noop' ? 'no-op' : membersText(payload.servers);
+  return payload.kind === 'noop' ? 'no-op' : configurationLabel(payload, membersText);
 }
 
 /** The members of a configuration, with three or more consecutive names as a range: `s1–s3 s5`. */
@@ -110,14 +111,17 @@ export function membersText(servers: readonly ServerId[]): string {
 
 /** The state of the cluster in one or two sentences. */
 export function situationText(cluster: ClusterThen): string {
-  const { servers, members } = cluster;
+  const { servers, members, voters } = cluster;
   const active = servers.filter(({ state, isPaused }) => state !== null && !isPaused);
-  const isVoter = (name: string): boolean =>
-    members.includes(name) && active.some(({ server }) => server === name);
-  const needed = majority(members);
-  const side = groupsOf(cluster).find((group) => group.filter(isVoter).length >= needed);
+  const isActive = (name: string): boolean => active.some(({ server }) => server === name);
+  const parts = partsOf({ servers: members, voters });
+  const shares = voters
+    .map((list, at) => `${majority(list)} of ${list.length} ${parts[at]?.[0] ?? 'servers'}`)
+    .join(' and ');
+  const needed = parts.length === 0 ? majority(members) : shares;
+  const side = groupsOf(cluster).find((group) => !unconvinced(voters, group.filter(isActive)));
   if (side === undefined) {
-    return `No majority: without ${needed} of ${members.length} servers, nothing can be committed.`;
+    return `No majority: without ${shares}, nothing can be committed.`;
   }
   const here = active.filter(({ server }) => side.includes(server));
   const leader = leaderOf(here);

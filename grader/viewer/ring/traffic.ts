@@ -1,4 +1,6 @@
 /** The messages that the ring draws, and how far each has come. */
+
+import { isAdminRequest } from '../../trace/administrator.ts';
 import { countWhile } from '../drawing/picture.ts';
 import { type ClickedMessage, isSameMessage } from './actions.ts';
 import { isCut } from './cluster-at.ts';
@@ -118,7 +120,9 @@ function isPresent({ start, end }: Journey, { n, at, motion, cluster }: RingFram
 
 /** `null` if the message is addressed to a server that does not exist. */
 export function wayOf({ message }: Journey, { seating }: RingFrame): RingWay | null {
-  const [from, to] = [seating.seats.get(message.from), seating.seats.get(message.to)];
+  // The administrator has no seat. Its requests come from outside, like those of the client.
+  const from = isAdminRequest(message) ? seating.client : seating.seats.get(message.from);
+  const to = seating.seats.get(message.to);
   return from === undefined || to === undefined ? null : wayBetween(from, to, seating.scale);
 }
 

@@ -6,6 +6,8 @@ import type {
   ServerState,
 } from '../../../../skeleton/contract/index.ts';
 import type { StepEvent } from '../../../trace/event.ts';
+import type { VoterLists } from '../../../trace/voters.ts';
+import type { RunEvents } from '../timers.ts';
 
 /** The time for which a right Raft may put off its work on the log, for example to send batches. */
 export const DELAY_MAX_MS = 500;
@@ -49,10 +51,14 @@ export interface DutyStep extends StepEvent {
   readonly before: ServerState;
   /** The delivered message. */
   readonly got: Message | null;
-  /** The servers of the first configuration. */
-  readonly initial: readonly ServerId[];
+  readonly run: RunEvents['run'];
   /** The newest configuration in the server's log. */
   readonly members: readonly ServerId[];
+  readonly voters: VoterLists;
+  /** True if the server has asked for pre-votes in this term. It may then have given up the election of this term. */
+  readonly hasAskedAgain: boolean;
+  /** The time of the last request for a transfer in this term. */
+  readonly transferAt: number | null;
   /** True if the step got a request from a leader whose term is not outdated. */
   readonly hearsLeader: boolean;
   /** The time of the last such request, or of the server's start. */

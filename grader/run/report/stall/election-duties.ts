@@ -1,9 +1,9 @@
 /** The duties that give a cluster a leader (Figure 2, §5.2). */
 import type { Effect, ServerId, SetTimer } from '../../../../skeleton/contract/index.ts';
-import { majority } from '../../../checkers/servers.ts';
 import { handlerOf } from '../../../trace/handler.ts';
 import { lastIndex, lastTerm } from '../../../trace/log.ts';
 import { nameOf } from '../../../trace/server-name.ts';
+import { unconvinced } from '../../../trace/voters.ts';
 import { mayBeNeeded, TIMEOUT_MAX_MS } from '../timers.ts';
 import { type Duty, type DutyOutcome, type DutyStep, type PeerDuty, sentIn } from './duty.ts';
 
@@ -61,14 +61,15 @@ function startsElection(step: DutyStep): DutyOutcome {
   const asks = got === null && (state.currentTerm > before.currentTerm || has('send'));
   if (asks || hasLeader(step) || hasGranted(step)) return 'met';
   if (input.type !== 'electionTimeout' || before.role === 'leader') return null;
-  if (!mayBeNeeded(step, step.initial)) return 'met';
+  if (!mayBeNeeded(step, step.run)) return 'met';
   // A Raft may count several timeouts as one.
   const waitMs = has('setTimer') ? TIMEOUT_MAX_MS : 0;
   return { text: 'had an election timeout, but started no election', waitMs };
 }
 
 function asksForVote(step: DutyStep, peer: ServerId): DutyOutcome {
-  const { before, state } = step;
+  const { before, state, voters } = step;
+  if (!voters.flat().includes(peer)) return 'met';
   if (hasLeader(step) || sentIn(step, 'RequestVoteRequest', peer) !== null) return 'met';
   if (state.role !== 'candidate' || state.currentTerm === before.currentTerm) return null;
   const text = `started an election, but did not ask ${nameOf(peer)} for its vote`;
@@ -92,18 +93,20 @@ function staysCandidate(step: DutyStep): DutyOutcome {
   const { got, before, state, members, votes } = step;
   if (hasLeader(step)) return 'met';
   if (got === null || before.role !== 'candidate' || state.role !== 'follower') return null;
+  if (step.hasAskedAgain) return null;
   const open = members.filter((member) => votes.get(member) !== false);
-  if (state.currentTerm > before.currentTerm || open.length < majority(members)) return null;
+  if (state.currentTerm > before.currentTerm || unconvinced(step.voters, open)) return null;
   return { text: 'gave up an election that it could still win', field: 'role' };
 }
 
 function takesOffice(step: DutyStep): DutyOutcome {
-  const { server, state, members, votes } = step;
+  const { server, state, members, voters, votes } = step;
   if (hasLeader(step)) return 'met';
-  if (state.role !== 'candidate') return null;
-  const voters = members.filter((member) => member === server || votes.get(member));
-  if (voters.length < majority(members)) return null;
-  const text = `had ${voters.length} of ${members.length} votes, but did not become leader`;
+  if (state.role !== 'candidate' || step.hasAskedAgain) return null;
+  const asked = members.filter((member) => voters.flat().includes(member));
+  const granted = asked.filter((member) => member === server || votes.get(member));
+  if (unconvinced(voters, granted)) return null;
+  const text = `had ${granted.length} of ${asked.length} votes, but did not become leader`;
   return { text, field: 'role' };
 }
 
@@ -111,6 +114,8 @@ function letsTimerFire(step: DutyStep): DutyOutcome {
   const { input, before } = step;
   const hasFired = input.type === 'electionTimeout' || input.type === 'heartbeatTimeout';
   if (hasFired || hasLeader(step) || hasGranted(step) || before.role === 'leader') return 'met';
+  // Pre-votes and TimeoutNow start an election.
+  if (step.got?.type === 'Custom' && sentIn(step, 'RequestVoteRequest') !== null) return 'met';
   const effect = electionTimerOf(step);
   if (effect === undefined) return null;
   const text = 'put off its election timeout, but had granted no vote and heard no current leader';

@@ -75,7 +75,7 @@ function applies({ state: { commitIndex, lastApplied } }: DutyStep): DutyOutcome
   return { text, field: 'lastApplied', waitMs: DELAY_MAX_MS, kind: lastApplied };
 }
 
-function takesSnapshot({ server, input, before, state, initial }: DutyStep): DutyOutcome {
+function takesSnapshot({ server, input, before, state, run: { initial } }: DutyStep): DutyOutcome {
   if (snapshotIndex(state) > snapshotIndex(before)) return 'met';
   if (input.type !== 'takeSnapshot') return null;
   const { index } = input;

@@ -6,9 +6,18 @@
  */
 import type { Message, ServerId } from '../../../../skeleton/contract/index.ts';
 import { watchMembers } from '../../../checkers/servers.ts';
-import type { RunInfo, StepEvent } from '../../../trace/event.ts';
+import { hasName } from '../../../checkers/steady/bodies.ts';
+import { isExtended } from '../../../trace/administrator.ts';
+import type { StepEvent } from '../../../trace/event.ts';
+import type { VoterLists } from '../../../trace/voters.ts';
 import { type RunEvents, sleepers } from '../timers.ts';
-import type { DutyOutcome, DutyStep, PeerResponse, Shortfall } from './duty.ts';
+import {
+  type DutyOutcome,
+  type DutyStep,
+  type PeerResponse,
+  type Shortfall,
+  sentIn,
+} from './duty.ts';
 import { candidateDuties, electionDuties } from './election-duties.ts';
 import { followerDuties } from './follower-duties.ts';
 import { leaderDuties, replicationDuties } from './leader-duties.ts';
@@ -23,6 +32,10 @@ interface OpenLapse extends Lapse {
   until: number;
 }
 
+const NEW_TERM: Pick<DutyStep, 'hasAskedAgain' | 'transferAt'> = {
+  hasAskedAgain: false,
+  transferAt: null,
+};
 const PEER_DUTIES = [...candidateDuties, ...replicationDuties];
 const OWN_DUTIES = [...electionDuties, ...followerDuties, ...leaderDuties];
 
@@ -57,29 +70,30 @@ function openLapses({ run, events }: RunEvents): readonly OpenLapse[] {
     if (event.kind === 'crash') servers.delete(event.server);
     if (event.kind !== 'step') continue;
     members.see(event);
-    const server = servers.get(event.server) ?? new ServerDuties(run.initial, event.at);
+    const server = servers.get(event.server) ?? new ServerDuties(run, event.at);
     servers.set(event.server, server);
-    server.judge(event, members.of(event.state));
+    server.judge(event, members.of(event.state), members.voters(event.state));
   }
   return [...servers.values()].flatMap((server) => server.lapses());
 }
 
 /** The duties of one server, from its start to its crash. */
 class ServerDuties {
-  readonly #initial: RunInfo['initial'];
+  readonly #run: RunEvents['run'];
   readonly #votes = new Map<ServerId, boolean>();
   readonly #acks = new Map<ServerId, PeerResponse>();
   /** By duty and peer. */
   readonly #open = new Map<string, OpenLapse>();
   #heardAt: number;
   #hasTimedOut = false;
+  #extensions = NEW_TERM;
 
-  constructor(initial: RunInfo['initial'], startedAt: number) {
-    this.#initial = initial;
+  constructor(run: RunEvents['run'], startedAt: number) {
+    this.#run = run;
     this.#heardAt = startedAt;
   }
 
-  judge(event: StepEvent, members: readonly ServerId[]): void {
+  judge(event: StepEvent, members: readonly ServerId[], voters: VoterLists): void {
     const { server, input, before, state, at } = event;
     if (before === null) return;
     const got = input.type === 'deliver' ? input.message : null;
@@ -88,14 +102,18 @@ class ServerDuties {
     const hearsLeader = isRequest && got.from !== server && got.term >= before.currentTerm;
     if (hearsLeader) this.#heardAt = at;
     this.#hasTimedOut = !hearsLeader && (this.#hasTimedOut || input.type === 'electionTimeout');
-    if (state.currentTerm !== before.currentTerm) this.#votes.clear();
+    if (state.currentTerm !== before.currentTerm) {
+      this.#votes.clear();
+      this.#extensions = NEW_TERM;
+    }
+    if (isExtended(this.#run)) this.#followExtensions(event, got);
     if (got?.term === state.currentTerm) this.#remember(got, at);
     for (const peer of this.#acks.keys()) {
       if (state.role !== 'leader' || !members.includes(peer)) this.#acks.delete(peer);
     }
     const leader = { hearsLeader, heardAt: this.#heardAt, hasTimedOut: this.#hasTimedOut };
-    const told = { got, ...leader, votes: this.#votes, acks: this.#acks };
-    const step: DutyStep = { ...event, ...told, before, members, initial: this.#initial };
+    const told = { got, ...leader, ...this.#extensions, votes: this.#votes, acks: this.#acks };
+    const step: DutyStep = { ...event, ...told, before, members, voters, run: this.#run };
     for (const peer of new Set([...members, ...Object.keys(before.nextIndex)])) {
       const isPeer = peer !== server && members.includes(peer);
       for (const [place, duty] of PEER_DUTIES.entries()) {
@@ -107,6 +125,13 @@ class ServerDuties {
 
   lapses(): readonly OpenLapse[] {
     return [...this.#open.values()];
+  }
+
+  #followExtensions(event: StepEvent, got: Message | null): void {
+    if (got !== null && hasName(got, 'TransferLeadership'))
+      this.#extensions = { ...this.#extensions, transferAt: event.at };
+    if (sentIn(event, 'Custom')?.name === 'PreVoteRequest')
+      this.#extensions = { ...this.#extensions, hasAskedAgain: true };
   }
 
   #remember(got: Message, at: number): void {

@@ -1,8 +1,11 @@
 /** The duties of a leader (Figure 2, §5.3, dissertation §4). They end with its term. */
 import type { ServerId } from '../../../../skeleton/contract/index.ts';
 import { configurationAt, majority } from '../../../checkers/servers.ts';
+import { isExtended } from '../../../trace/administrator.ts';
 import { lastIndex, lastTerm, snapshotIndex, termAt } from '../../../trace/log.ts';
 import { nameOf } from '../../../trace/server-name.ts';
+import { partsOf } from '../../../trace/voters.ts';
+import { TIMEOUT_MAX_MS } from '../timers.ts';
 import {
   DELAY_MAX_MS,
   type Duty,
@@ -43,11 +46,13 @@ function recordsAck({ state, acks }: DutyStep, peer: ServerId): DutyOutcome {
   return next <= match ? left('nextIndex', next, `has matchIndex ${match}`) : 'met';
 }
 
-function goesBack({ got, before, state, acks }: DutyStep, peer: ServerId): DutyOutcome {
+function goesBack({ got, before, state, acks, run }: DutyStep, peer: ServerId): DutyOutcome {
   const [was = 0, next = 0] = [before.nextIndex[peer], state.nextIndex[peer]];
   if (next < was || next <= snapshotIndex(state) || acks.get(peer)?.isPositive) return 'met';
   if (got?.type !== 'AppendEntriesResponse' || got.from !== peer) return null;
   if (got.term !== state.currentTerm || next <= 1) return null;
+  // A puppet of lab 2F rejects entries that it has acknowledged.
+  if (isExtended(run) && next <= (acks.get(peer)?.highest ?? 0) + 1) return null;
   const text = `got a rejection from ${nameOf(peer)}, but left nextIndex[${nameOf(peer)}] at ${next}`;
   return { text, field: 'nextIndex' };
 }
@@ -89,11 +94,14 @@ function sendsWhatIsDue(step: DutyStep, peer: ServerId): DutyOutcome {
   return about('leaderCommit', text);
 }
 
-function commits({ server, state, members, acks }: DutyStep): DutyOutcome {
-  const reached = members
-    .map((member) => (member === server ? lastIndex(state) : (acks.get(member)?.acknowledged ?? 0)))
-    .sort((one, other) => other - one);
-  const index = reached[majority(members) - 1] ?? 0;
+function commits({ server, state, voters, acks }: DutyStep): DutyOutcome {
+  const reachedBy = (list: readonly ServerId[]): number =>
+    list
+      .map((member) =>
+        member === server ? lastIndex(state) : (acks.get(member)?.acknowledged ?? 0),
+      )
+      .sort((one, other) => other - one)[majority(list) - 1] ?? 0;
+  const index = Math.min(...voters.map(reachedBy));
   if (index <= state.commitIndex || termAt(state, index) !== state.currentTerm) return 'met';
   const text = `did not commit index ${index}, which is of its term and on a majority`;
   return { text, field: 'commitIndex', kind: state.commitIndex };
@@ -103,8 +111,9 @@ function isAccepted({ effects }: DutyStep): boolean {
   return effects.some(({ type }) => type === 'accepted');
 }
 
-/** True while a leader waits for its first commit, or for that of a change. It may then reject what a client asks for. */
-function isWaiting({ state, initial }: DutyStep): boolean {
+/** True while a leader waits for its first commit, for that of a change, or for a transfer. It may then reject proposals. */
+function isWaiting({ at, state, transferAt, run: { initial } }: DutyStep): boolean {
+  if (transferAt !== null && at - transferAt <= TIMEOUT_MAX_MS + DELAY_MAX_MS) return true;
   const { currentTerm, commitIndex } = state;
   if (lastTerm(state) !== currentTerm) return false;
   const isChanging = configurationAt(state, lastIndex(state), initial).at > commitIndex;
@@ -117,9 +126,11 @@ function acceptsCommand(step: DutyStep): DutyOutcome {
 }
 
 function acceptsChange(step: DutyStep): DutyOutcome {
-  const { input, members } = step;
+  const { input, members, voters } = step;
   if (input.type !== 'changeServers') return null;
   if (isAccepted(step) || isWaiting(step)) return 'met';
+  // A plain list of servers cannot describe learners or a joint configuration.
+  if (partsOf({ servers: members, voters }).length > 0) return 'met';
   const { servers } = input;
   const changed = [...servers, ...members].filter(
     (one) => servers.includes(one) !== members.includes(one),
@@ -128,8 +139,9 @@ function acceptsChange(step: DutyStep): DutyOutcome {
   return { text: 'rejected a change of one server as leader' };
 }
 
-function leaves({ server, state, members, initial }: DutyStep): DutyOutcome {
-  if (members.includes(server)) return 'met';
+function leaves({ server, state, members, voters, run: { initial } }: DutyStep): DutyOutcome {
+  if (voters.flat().includes(server)) return 'met';
   if (configurationAt(state, lastIndex(state), initial).at > state.commitIndex) return 'met';
-  return { text: 'stayed leader, although its removal is committed', field: 'role' };
+  const change = members.includes(server) ? 'change to a learner' : 'removal';
+  return { text: `stayed leader, although its ${change} is committed`, field: 'role' };
 }
