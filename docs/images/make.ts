@@ -1,7 +1,7 @@
 /**
  * Makes the pictures of this folder: failed runs of wrong Rafts, as the flight recorder shows them.
  *
- * Usage: npx tsx docs/images/make.ts (needs Chromium and ffmpeg)
+ * Usage: npx tsx docs/images/make.ts [lab ...] (needs Chromium and ffmpeg)
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -24,9 +24,11 @@ const RAFTS = {
   '2C': 'votes-before-it-persists',
   '2D': 'installs-old-snapshots',
   '2E': 'first-servers-commit',
+  '2F': 'pre-vote-without-lease',
+  '2G': 'commit-counts-only-new-voters',
 };
 const WIDTH = 1280;
-/** A filter of ffmpeg. With 256 colours, a picture has less than half the size, and every students' folder has five. */
+/** A filter of ffmpeg. With 256 colours, a picture has less than half the size, and every students' folder has seven. */
 const PALETTE = 'split[a][b];[a]palettegen[p];[b][p]paletteuse=dither=none';
 
 async function pageFor(id: string): Promise<string> {
@@ -53,8 +55,10 @@ async function demoPage(): Promise<string> {
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-lab-pictures-'));
 const browser = await openBrowser();
-const pages = new Map([['demo', await demoPage()]]);
+const chosen = process.argv.slice(2);
+const pages = new Map<string, string>(chosen.length === 0 ? [['demo', await demoPage()]] : []);
 for (const [lab, id] of Object.entries(RAFTS)) {
+  if (chosen.length > 0 && !chosen.includes(lab)) continue;
   const file = join(folder, `${lab}.html`);
   writeFileSync(file, await pageFor(id));
   pages.set(lab, file);

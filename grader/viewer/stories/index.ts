@@ -1,5 +1,6 @@
 /** All stories, in the order of the paper. */
 import { crashBeforeReply, leaderElection, splitVote } from './elections.ts';
+import { brokenLink, brokenLinkWithPreVote, newDataCentre, plannedRestart } from './extensions.ts';
 import { bugOf2015, oneServerAtATime, snapshotOvertakes } from './later-labs.ts';
 import { figure7, figure8, figure8Safe, logReplication, partitionHeals } from './replication.ts';
 import type { Story } from './story.ts';
@@ -16,4 +17,8 @@ export const stories: readonly Story[] = [
   snapshotOvertakes,
   oneServerAtATime,
   bugOf2015,
+  brokenLink,
+  brokenLinkWithPreVote,
+  plannedRestart,
+  newDataCentre,
 ];

@@ -2,6 +2,7 @@
 
 import type { Schedule, ScheduleStep } from '../../run/schedule.ts';
 import { type Judged, Player } from '../../run/search/player.ts';
+import { withAdministrator } from '../../trace/administrator.ts';
 import { traceText } from '../../trace/file.ts';
 import type { RecordedPrimer } from '../primer/primer.ts';
 import type { RingDetail } from '../ring/details.ts';
@@ -30,7 +31,8 @@ export interface RecordedScene extends Omit<Scene, 'steps'> {
 /** @throws Error if the Raft does not do what the story describes. */
 export function recordStory(story: Story, judged: Judged): RecordedStory {
   const { id, title, paper, focus = 'ring', alsoShows = [], servers, initial = servers } = story;
-  const run = { scenario: id, seed: 1, attempt: 1, servers, puppets: [], initial };
+  const plain = { scenario: id, seed: 1, attempt: 1, servers, puppets: [], initial };
+  const run = story.isExtended ? withAdministrator(plain) : plain;
   const player = new Player(run, judged);
   const steps: ScheduleStep[] = [];
   const starts: number[] = [];

@@ -1,10 +1,12 @@
 import { beforeAll, expect, it } from 'vitest';
+import { payloadText } from '../../run/report/words.ts';
 import type { Judged } from '../../run/search/player.ts';
 import { judgedReference } from '../../run/search/schedules.test-helper.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { pictureOf, serverAt } from '../drawing/picture.ts';
 import { usedTooEarly } from '../primer/words.test-helper.ts';
-import { messageTitle } from '../ring/texts.ts';
+import { clusterAt } from '../ring/cluster-at.ts';
+import { messageTitle, situationText } from '../ring/texts.ts';
 import { stories } from './index.ts';
 import { type RecordedStory, recordStory } from './record.ts';
 import { spotlitIn } from './spotlight.ts';
@@ -58,6 +60,34 @@ it('figure-8 replaces an entry that three of five servers have, figure-8-e keeps
   expect(logsAfter(told('figure-8-e'), -1)).toEqual(['124', '124', '124', '1', '13']);
 });
 
+/** The situation at the end of each scene. */
+function situationsOf(id: string): readonly string[] {
+  const { trace, scenes } = told(id);
+  const picture = pictureOf(readRecording(trace));
+  return scenes.map(({ events }) => situationText(clusterAt(picture, events)));
+}
+
+it.each([
+  ['broken-link', 's1 is the leader of term 3.'],
+  ['broken-link-pre-vote', 's1 is the leader of term 1.'],
+  ['planned-restart', 's2 is the leader of term 2.'],
+])('%s ends with: %s', (id, text) => {
+  expect(situationsOf(id).at(-1)).toBe(text);
+});
+
+it('new-data-centre commits a learner, a joint configuration and the new voters', () => {
+  const picture = pictureOf(readRecording(told('new-data-centre').trace));
+  const { servers } = clusterAt(picture, Number.POSITIVE_INFINITY);
+  expect(servers.map(({ server }) => server)).toEqual(['s1', 's2', 's3', 's4']);
+  const { log = [], commitIndex = 0 } = servers[0]?.state ?? {};
+  expect(log.slice(1, commitIndex).map(payloadText)).toEqual([
+    'voters s1, s2 and s3; learner s4',
+    'old voters s1, s2 and s3; new voters s1, s2 and s4',
+    'voters s1, s2 and s4; learner s3',
+    'servers s1, s2 and s4',
+  ]);
+});
+
 /** The messages in the picture at the end of each scene. */
 function stillsOf({ trace, scenes }: RecordedStory): readonly (readonly string[])[] {
   const picture = pictureOf(readRecording(trace));
@@ -74,7 +104,7 @@ it.each(stories.map(({ id }) => id))('each scene of %s shows the messages of its
   for (const [at, { text, result = '', about }] of story.scenes.entries()) {
     const drawn = stills[at]?.join() ?? '';
     expect(drawn !== '', text).toBe(about !== undefined);
-    expect(drawn.includes('no vote'), text).toBe(/denied|cannot vote/.test(`${text} ${result}`));
+    expect(/no (pre-)?vote/.test(drawn), text).toBe(/denied|cannot vote/.test(`${text} ${result}`));
     expect(drawn.includes('rejects'), text).toBe(result.includes('rejected'));
   }
 });

@@ -18,6 +18,8 @@ export interface Story {
   readonly servers: readonly ServerId[];
   /** The first configuration, by default all servers. */
   readonly initial?: readonly ServerId[];
+  /** True if the story has an administrator, and plays the Raft of labs 2F and 2G. */
+  readonly isExtended?: true;
   /** The part of the picture that comes first, by default the ring. */
   readonly focus?: 'ring' | 'logs';
   /** The details that the story needs, besides roles, terms, timers, logs and the kinds of messages. */
