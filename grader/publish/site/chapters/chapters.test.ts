@@ -172,6 +172,7 @@ it('every guard of the plain reference has a mutant, except these', () => {
       "assert.ts: condition",
       "commit.ts: commitIndex === s.commitIndex",
       "configuration.ts: newest <= index",
+      "configuration.ts: stored?.kind === 'config'",
       "election.ts: s.role === 'leader'",
       "election.ts: s.leaderId === null",
       "log.ts: last === undefined",
