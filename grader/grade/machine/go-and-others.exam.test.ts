@@ -30,6 +30,7 @@ const [REFERENCE, MODULE] = [join(ROOT, 'reference'), join(temporaryFolder(), 'r
 let cache: string;
 
 beforeAll(async () => {
+  if (share(MACHINES).length === 0) return;
   writeFileSync(MODULE, (await wasmOf(GO_SOLUTION))?.wasm ?? '', 'base64');
   ({ cache } = await copyOfGoCache());
   // The first command builds the kit.

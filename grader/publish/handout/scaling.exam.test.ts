@@ -33,6 +33,7 @@ describe('the merged grades equal those of one machine', () => {
   }
 
   beforeAll(async () => {
+    if (share([...recipes]).length === 0) return;
     // The real grader, but on two scenarios.
     installAsRaftLab(`[ "$2" = grade ] && set -- "$@" --scenario 2A.1 2A.11
       exec node '${join(ROOT, 'grader/cli/raft-lab.mjs')}' "$@"`);
