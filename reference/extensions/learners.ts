@@ -100,5 +100,5 @@ function keepVoters(
   const lists = storedAt(s, index, env).voters;
   if (lists === undefined) return step;
   const state = { ...step.state, snapshot: { ...snapshot, voters: lists } };
-  return only(state, persist(state));
+  return { state, effects: step.effects.map((e) => (e.type === 'persist' ? persist(state) : e)) };
 }

@@ -155,7 +155,7 @@ export const mutants2GVoters = mutantsOf('2G', {
   'snapshot-gets-voters-late': {
     story: `A snapshot is persisted first without its voters. A crash at that moment makes all learners voters.`,
     source: '§7',
-    edits: learners('only(state, persist(state))', 'only(state, ...step.effects, persist(state))'),
+    edits: learners('? persist(state) : e))', '? [e, persist(state)] : e)).flat()'),
   },
   'snapshot-has-latest-voters': {
     story: `A snapshot has the latest voters of the log. They stay even if their entry is replaced.`,
