@@ -24,7 +24,7 @@ const RAFTS = {
   '2C': 'votes-before-it-persists',
   '2D': 'installs-old-snapshots',
   '2E': 'first-servers-commit',
-  '2F': 'pre-vote-without-lease',
+  '2F': 'target-is-behind',
   '2G': 'commit-counts-only-new-voters',
 };
 const WIDTH = 1280;

@@ -10,6 +10,7 @@ import { termColour } from './terms.ts';
 const LINE = 9;
 const THICKNESS: Readonly<Record<Band['role'], number>> = {
   down: 0,
+  learner: 2,
   follower: 2,
   candidate: 4,
   leader: 7,

@@ -51,8 +51,8 @@ function goesBack({ got, before, state, acks, run }: DutyStep, peer: ServerId): 
   if (next < was || next <= snapshotIndex(state) || acks.get(peer)?.isPositive) return 'met';
   if (got?.type !== 'AppendEntriesResponse' || got.from !== peer) return null;
   if (got.term !== state.currentTerm || next <= 1) return null;
-  // A puppet of lab 2F rejects entries that it has acknowledged.
-  if (isExtended(run) && next <= (acks.get(peer)?.highest ?? 0) + 1) return null;
+  // Lab 2F delivers copies of a rejection whose hint the leader has already followed.
+  if (isExtended(run) && next <= (got.conflictIndex ?? 0)) return null;
   const text = `got a rejection from ${nameOf(peer)}, but left nextIndex[${nameOf(peer)}] at ${next}`;
   return { text, field: 'nextIndex' };
 }
