@@ -23,14 +23,17 @@ export function specified(
     sometimes: [],
     setup: (random, seed) => inTurns(played, seed).setup(random, seed),
   };
+  const extensions =
+    lab === '2F' || lab === '2G'
+      ? 'Pre-votes, transfers and changes of the voters must follow their rules, too.'
+      : 'Extensions such as a pre-vote are allowed.';
   return scenarios(defaults, {
     [id]: {
       name: 'allowed-steps',
       title: 'The specification allows every step of a server',
       story: `Each seed plays one of the scenarios ${runs.join(', ')} again. This time, only the specification of Raft judges
         the run. It compares each step of a server with the rules of Figure 2: the state before, the input, the state
-        after, and the messages. So it also finds mistakes that do no harm in these runs. Extensions such as a pre-vote
-        are allowed.`,
+        after, and the messages. So it also finds mistakes that do no harm in these runs. ${extensions}`,
       isSpecified: true,
       play: (world) => inTurns(played, world.seed).play(world),
     },

@@ -16,7 +16,9 @@ export const whole: Layered = extend(raft);
 
 export const obedientLearner: Pick<Layered, 'handleCustom'> = {
   handleCustom: (s, m, env) =>
-    is(m, 'TimeoutNow') ? raft.electionTimeout(s, env) : whole.handleCustom(s, m, env),
+    is(m, 'TimeoutNow') && env.id === 's4'
+      ? raft.electionTimeout(s, env)
+      : whole.handleCustom(s, m, env),
 };
 
 /** Commits a joint configuration and leaves it in one step. */
