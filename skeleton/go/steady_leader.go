@@ -93,8 +93,8 @@ func (s *Steady) handlePreVoteRequest(m contract.Envelope, body PreVoteRequest) 
 //
 // Spec: HandlePreVoteResponse(i, m)
 //
-// Write this in lab 2F, step 1. A server that hears its leader stops counting, so also replace the handlers of the
-// AppendEntries and InstallSnapshot requests.
+// Write this in lab 2F, step 1. In step 2, a server that hears its leader stops counting. Then replace the handlers of
+// the AppendEntries and InstallSnapshot requests.
 func (s *Steady) handlePreVoteResponse(m contract.Envelope, body PreVoteResponse) {
 	panic(contract.NotWrittenYet("handlePreVoteResponse", "2F"))
 }

@@ -8,6 +8,7 @@ import { ROOT } from '../../grade/root.ts';
 import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { filesOf, readFiles, unzipped, writeFiles } from './files.ts';
+import { addStarters } from './starters.ts';
 import { skeletonIn, writeStudentsFolder } from './students.ts';
 
 const top = mkdtempSync(join(tmpdir(), 'go labs '));
@@ -79,6 +80,11 @@ describe("the students' folder of a course in Go", () => {
     expect(configurations).toMatchObject([{ type: 'go' }, { type: 'node' }, { type: 'node' }]);
     expect(text('skeleton/contract/data.go')).toContain('type ServerState struct');
     expect(existsSync(join(out, 'skeleton/contract/old.go'))).toBe(false);
+  });
+
+  it('gets the stubs of lab 2F only when the student begins it', async () => {
+    const labs = allLabs.filter(({ id }) => id === '2F');
+    expect(await addStarters(out, labs)).toEqual(['skeleton/steady_leader.go']);
   });
 
   it('passes a scenario and the example test with the solution', async () => {

@@ -17,11 +17,14 @@ const SERVICE_STARTER = /^skeleton\/(kv|assert|(service|contract)\/.*)\.ts$/;
 
 /** The first file of the layers of labs 2F and 2G. */
 export const LAYERS_FILE = 'extensions/index.ts';
+/** All of lab 2F in Go. */
+export const GO_STEADY_FILE = 'steady_leader.go';
 
 /** For a starter, returns the first file of its labs, such as `kv.ts`. */
 export function starterOf(path: string): string | undefined {
   if (SERVICE_STARTER.test(path)) return SERVICE_FILE;
   if (path.startsWith('skeleton/extensions/')) return LAYERS_FILE;
+  if (path === `skeleton/${GO_STEADY_FILE}`) return GO_STEADY_FILE;
   const lab = optionalLabs.find((one) =>
     [`skeleton/${fileOf(one)}`, `labs/${one.id}/lab.test.ts`].includes(path),
   );
@@ -49,10 +52,9 @@ export async function addStarters(
   labs: readonly Lab[],
 ): Promise<readonly string[]> {
   const lacks = (path: string): boolean => !existsSync(join(project, path));
-  const hasLayers = (lab: Lab): boolean =>
-    hasFeature(lab, 'steady') && !lacks(`skeleton/${RAFT_FILE}`);
+  const layers = lacks(`skeleton/${RAFT_FILE}`) ? GO_STEADY_FILE : LAYERS_FILE;
   const wanted = labs
-    .map((lab) => (hasLayers(lab) ? LAYERS_FILE : fileOf(lab)))
+    .map((lab) => (hasFeature(lab, 'steady') ? layers : fileOf(lab)))
     .filter((file) => lacks(`skeleton/${file}`));
   const isWanted = (path: string): boolean =>
     wanted.includes(starterOf(path) ?? '') ||

@@ -148,7 +148,7 @@ async function removeGoFiles(folder: string): Promise<void> {
   for (const name of names.filter((one) => one.endsWith('.go'))) await rm(join(folder, name));
 }
 
-/** The files of `skeleton/` in a new students' folder without a course file. */
+/** The files of `skeleton/` in a language. */
 export async function skeletonIn(language: SkeletonLanguage): Promise<FileMap> {
   if (language === 'typescript')
     return new Map([...(await kitSkeleton()), ...(await kitFiles(EXAMPLES))]);

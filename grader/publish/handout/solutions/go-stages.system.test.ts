@@ -11,7 +11,7 @@ import { raftLab } from '../../../testing/run.test-helper.ts';
 import { filesOf } from '../files.ts';
 import { skeletonIn } from '../students.ts';
 import { parseChapter } from './chapter.ts';
-import { goStages, raftIds, root } from './solution.test-helper.ts';
+import { goStages, lastGoStage, raftIds, root } from './solution.test-helper.ts';
 
 /** Names that belong to the solution of a lab, and so to no earlier one. */
 const NAMES_OF: Readonly<Record<string, RegExp>> = {
@@ -68,6 +68,15 @@ describe.each(goStages)('the model solution of $lab in Go', ({ files, folder, so
     expect((await run`gofmt -l .`).stdout).toBe('');
     await run`go vet .`;
   });
+});
+
+it('the solution of 2F has no stub, is switched on, and passes gofmt and go vet', async () => {
+  const { files, folder } = lastGoStage;
+  const isOpen = /panic\(contract\.NotWrittenYet|go:build ignore/;
+  expect([...files].filter(([, text]) => isOpen.test(text))).toEqual([]);
+  const run = execa({ cwd: folder });
+  expect((await run`gofmt -l .`).stdout).toBe('');
+  await run`go vet .`;
 });
 
 it('the solution of 2B passes the first scenarios of its labs', async () => {

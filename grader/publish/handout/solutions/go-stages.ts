@@ -3,6 +3,7 @@ import { posix } from 'node:path';
 import type { LabId } from '../../../../skeleton/contract/index.ts';
 import { STANDARD_PACKAGES } from '../../../grade/go/rules.ts';
 import { goTokens } from '../../../grade/go/tokens.ts';
+import { GO_STEADY_FILE } from '../starters.ts';
 import { bodyOf, type ChapterDeclaration, parseChapter, withChanges } from './chapter.ts';
 
 /** The complete solution, in the kit. */
@@ -16,8 +17,6 @@ const MARK = / +\/\/ lab (\w+)$/gm;
 const STUB = /contract\.NotWrittenYet\("\w+", "(\w+)"\)/;
 /** The files with functions of the labs. */
 const CHAPTER = /^(?!raft\.go$)[a-z]+\.go$/;
-/** All of lab 2F. A build constraint keeps it out of the earlier labs. */
-const STEADY = 'steady_leader.go';
 const SERVER = /^type Server struct .*?^}/ms;
 
 /** Returns the skeleton's files that change if these labs are solved. `labs/solutions/README.md` has the rules. */
@@ -50,7 +49,10 @@ export function goChapters(
     files.set('raft.go', (skeleton.get('raft.go') ?? '').replace(SERVER, server));
   }
   if (solved.includes('2F')) {
-    files.set(STEADY, (solution.get(STEADY) ?? '').replace('//go:build ignore\n\n', ''));
+    files.set(
+      GO_STEADY_FILE,
+      (solution.get(GO_STEADY_FILE) ?? '').replace('//go:build ignore\n\n', ''),
+    );
   }
   return files;
 }

@@ -9,7 +9,7 @@ import { SERVICE_FILE } from '../../../run/lab.ts';
 import { share } from '../../../testing/exam.test-helper.ts';
 import { raftLab } from '../../../testing/run.test-helper.ts';
 import { writeFiles } from '../files.ts';
-import { goStages, lateStages, raftIds, stages } from './solution.test-helper.ts';
+import { goStages, lastGoStage, lateStages, raftIds, stages } from './solution.test-helper.ts';
 
 const raftStages = [...stages.filter(({ ids }) => ids === raftIds), ...goStages];
 
@@ -34,10 +34,13 @@ describe.each(share(raftStages))(
   },
 );
 
-it.each(share(lateStages))('the Raft of $lab has full points in it', async ({ lab, folder }) => {
-  const { text } = await raftLab('grade', folder, '--seeds=1', '--sandbox=none', '--lab', lab);
-  expect(text).toContain('100 of 100 points');
-});
+it.each(share([...lateStages, lastGoStage]))(
+  'the Raft of $lab in $language has full points in it',
+  async ({ lab, folder }) => {
+    const { text } = await raftLab('grade', folder, '--seeds=1', '--sandbox=none', '--lab', lab);
+    expect(text).toContain('100 of 100 points');
+  },
+);
 
 // In this process and without the searches, because four gradings by the command would take half a minute.
 it.each(share(stages.filter(({ ids }) => ids !== raftIds)))(

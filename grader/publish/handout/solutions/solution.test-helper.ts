@@ -17,6 +17,7 @@ export const goStages = await Promise.all(
   RAFT_TRACK.filter(isEarly).map((lab) => stageOf(lab, 'go')),
 );
 export const lateStages = await Promise.all(LATE_LABS.map((lab) => stageOf(lab, 'typescript')));
+export const lastGoStage = await stageOf('2F', 'go');
 
 async function stageOf(lab: string, language: SkeletonLanguage) {
   const ids = raftIds.includes(lab) ? raftIds : trackOf(lab);
