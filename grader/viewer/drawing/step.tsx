@@ -1,7 +1,7 @@
 /** One event in words, with all fields of its message. */
 import type { Message } from '../../../skeleton/contract/index.ts';
 import { describeUntimed } from '../../run/report/story.ts';
-import { counted, jsonText } from '../../run/report/words.ts';
+import { counted, jsonText, messageName } from '../../run/report/words.ts';
 import { type Fold, foldRange, foldWords } from './folds.ts';
 import { type FailedMoment, messageOf } from './picture.ts';
 import type { RunView } from './run-view.ts';

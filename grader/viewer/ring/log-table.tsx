@@ -3,6 +3,7 @@ import { useMemo } from 'preact/hooks';
 import { payloadText, spanText } from '../../run/report/words.ts';
 import { shortened } from '../../run/shortened.ts';
 import { entryAt, lastIndex, snapshotIndex, termAt } from '../../trace/log.ts';
+import { partsOf } from '../../trace/voters.ts';
 import { firstDifference } from '../drawing/log-difference.ts';
 import type { Picture } from '../drawing/picture.ts';
 import { termColour } from '../drawing/terms.ts';
@@ -161,7 +162,11 @@ function LogCell({ one, index, shows }: Omit<LogRowProps, 'columns'> & { readonl
         .filter(Boolean)
         .join(', ')}
     >
-      <span>{shortened(entryText(entry), 40)}</span>
+      <span
+        class={payload.kind === 'config' && partsOf(payload).length > 0 ? 'log-parts' : undefined}
+      >
+        {shortened(entryText(entry), 40)}
+      </span>
       {hasTerms && payload.kind !== 'config' && <small>{term}</small>}
     </div>
   );

@@ -91,7 +91,12 @@ export function machineText({ state, applied }: RingServer, { moments }: Picture
 /** The command of an entry, or the members of a configuration. */
 export function entryText({ payload }: LogEntry): string {
   if (payload.kind === 'command') return commandText(payload.command);
-  return payload.kind === 'noop' ? 'no-op' : configurationLabel(payload, membersText);
+  if (payload.kind === 'noop') return 'no-op';
+  // A cell has room for two short lines. The legend names the halves of a joint configuration.
+  const [old, next] = partsOf(payload);
+  if (old === undefined || next?.[0] !== 'new voters')
+    return configurationLabel(payload, membersText);
+  return `${membersText(old[1])} and\n${membersText(next[1])}`;
 }
 
 /** The members of a configuration, with three or more consecutive names as a range: `s1–s3 s5`. */

@@ -145,6 +145,7 @@ export function progressOf(
   now: number | undefined,
 ): { readonly part: number; readonly isLost: boolean } {
   if (isStill) {
+    if (isAdminRequest(message)) return { part: 0, isLost: false };
     const part = lostAfter ?? STILL[isReply(message) ? 'reply' : 'request'];
     return { part, isLost: lostAfter !== null };
   }
