@@ -84,7 +84,7 @@ function MessageFields({ message }: { readonly message: Message }) {
   const unset = (OPTIONAL[type] ?? []).filter((name) => !(name in fields));
   return (
     <details class="message">
-      <summary>All fields of the {type}</summary>
+      <summary>All fields of the {messageName(message)}</summary>
       <dl>
         {Object.entries(fields).map(([name, value]) => (
           <div key={name}>
