@@ -31,7 +31,8 @@ export async function referenceChapters(solved: readonly LabId[]): Promise<Map<s
   for (const name of await filesOf(join(ROOT, 'reference'))) {
     if (!solved.some((lab) => CHAPTERS[lab]?.test(name))) continue;
     const text = await kitText(`reference/${name}`);
-    files.set(name, text.replaceAll('../skeleton/', name.includes('/') ? '' : './'));
+    const moved = text.replaceAll('../skeleton/', name.includes('/') ? '' : './');
+    files.set(name, moved.replace(/(^import [^;]*;\n)+/m, tidied));
   }
   const edit = (name: string, find: RegExp, replacement: string): void => {
     const text = files.get(name) ?? '';
@@ -58,4 +59,14 @@ export async function referenceChapters(solved: readonly LabId[]): Promise<Map<s
     edit('extensions/index.ts', /const steady =/, 'return');
   }
   return files;
+}
+
+/** Sorts and wraps imports as Biome does, after their paths have changed. */
+function tidied(imports: string): string {
+  const pathOf = (one: string): string => one.slice(one.indexOf("'"));
+  const all = imports.split(/(?<=;\n)/).map((one) => {
+    const line = one.trim().replace(/\s+/g, ' ').replace(', }', ' }');
+    return line.length <= 100 ? `${line}\n` : one;
+  });
+  return all.sort((a, b) => (pathOf(a) < pathOf(b) ? -1 : 1)).join('');
 }
