@@ -44,8 +44,8 @@ const OTHER_PROGRAMS: readonly string[] = [
   'grader/cli/entries/server.ts',
   'grader/student/own-scenarios/worker.ts',
 ];
-/** These programs ship compressed, and `buildProgram` unpacks them. The grading of a Raft needs none of them. */
-const PACKED_PROGRAMS = [MODULE_WORKER, ...OTHER_PROGRAMS];
+/** These programs ship compressed, and `buildProgram` unpacks them. */
+const PACKED_PROGRAMS = [READER, MODULE_WORKER, ...OTHER_PROGRAMS];
 export const ALL_PROGRAMS: readonly string[] = [...GRADING_PROGRAMS, ...OTHER_PROGRAMS];
 
 /** Built files, and the source files in them. */
