@@ -37,9 +37,12 @@ export function labScripts(): Promise<readonly Bundles[]> {
       chunkNames: 'chunk-[hash]',
       ...WITH_SANDBOX,
     }),
-    // A build of its own, so that the chunks of the page get nothing that only lab 3 needs.
+    // A build of its own, so that the chunks of the page get nothing that only optional labs need.
     forBrowser({
-      entryPoints: { [nameOf(LAB_FILES.kvWorker)]: 'grader/student/web/engine/kv-worker.ts' },
+      entryPoints: {
+        [nameOf(LAB_FILES.kvWorker)]: 'grader/student/web/engine/kv-worker.ts',
+        [nameOf(LAB_FILES.extendedWorker)]: 'grader/student/web/engine/extended-worker.ts',
+      },
       ...WITH_SANDBOX,
     }),
     // A build of its own, so that the chunks of the page get nothing that only TLA+ needs.

@@ -1,10 +1,8 @@
 /** The program of a worker of the lab page that plays a Raft. */
-import { lab as lab2F } from '../../../../labs/2F/lab.ts';
-import { lab as lab2G } from '../../../../labs/2G/lab.ts';
 import { labs } from '../../../../labs/index.ts';
 import { load } from '../../../grade/sandbox/load.ts';
 import { loaderOf } from '../../../grade/worker/job-doer.ts';
 import { raftRuns } from '../../../grade/worker/raft-runs.ts';
 import { serveJobs } from './serve-jobs.ts';
 
-serveJobs('raft.ts', loaderOf(load, raftRuns), [...labs, lab2F, lab2G]);
+serveJobs('raft.ts', loaderOf(load, raftRuns), labs);

@@ -49,6 +49,10 @@ const JOB_PROGRAM: WorkerProgram = {
 
 /** The worker of lab 3 answers the same requests, for `kv.ts`. */
 export const KV_PROGRAM: WorkerProgram = { ...JOB_PROGRAM, address: LAB_FILES.kvWorker };
+export const EXTENDED_PROGRAM: WorkerProgram = {
+  ...JOB_PROGRAM,
+  address: LAB_FILES.extendedWorker,
+};
 
 export class WatchedWorker {
   readonly #program: WorkerProgram;

@@ -2,7 +2,7 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { WorkQueue } from '../../../grade/process/work-queue.ts';
 import type { Bundle } from '../../../grade/sandbox/bundle.ts';
-import { isRaftLab, isServiceLab, type Lab } from '../../../run/lab.ts';
+import { hasFeature, isRaftLab, isServiceLab, type Lab } from '../../../run/lab.ts';
 import type { FailureDetails } from '../../../run/report/failure-text.ts';
 import { SubmissionError } from '../../../run/submission-error.ts';
 import { type Flight, type FlightTraces, flightOf } from '../../../viewer/recorder/flight.ts';
@@ -12,7 +12,7 @@ import { type JobRunner, pooledRunner } from '../../round/runner.ts';
 import type { LabSiteData, SourceFiles } from '../lab-site.ts';
 import type { TlaLab } from '../tla/tla-lab.ts';
 import { markPlaying, watchForCrash } from './crash-mark.ts';
-import { KV_PROGRAM, WatchedWorker } from './watched-worker.ts';
+import { EXTENDED_PROGRAM, KV_PROGRAM, WatchedWorker } from './watched-worker.ts';
 
 /** The maximum number of workers. They share the memory of one process. */
 const WORKERS_MAX = 4;
@@ -52,6 +52,10 @@ export class WebGrader {
   readonly #kvQueue = new WorkQueue({
     size: this.#size,
     open: () => new WatchedWorker(KV_PROGRAM),
+  });
+  readonly #extendedQueue = new WorkQueue({
+    size: this.#size,
+    open: () => new WatchedWorker(EXTENDED_PROGRAM),
   });
   #hasCrashed = watchForCrash();
   #running = new AbortController();
@@ -146,7 +150,8 @@ export class WebGrader {
 
   async #open(lab: Lab, files: SourceFiles, dropped: AbortSignal): Promise<JobRunner> {
     const all = { ...files, ...this.#contract };
-    const queue = isServiceLab(lab) ? this.#kvQueue : this.#queue;
+    const ofRaft = hasFeature(lab, 'steady') ? this.#extendedQueue : this.#queue;
+    const queue = isServiceLab(lab) ? this.#kvQueue : ofRaft;
     const bundle = await queue.run((worker) => worker.compile(all, dropped), {
       urgent: true,
     });
