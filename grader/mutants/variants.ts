@@ -39,6 +39,14 @@ const fromScratch = variantsOf({
     folder: 'conversing',
     edits: [],
   },
+  unlayered: {
+    story: `A Raft without layers, written from the handouts alone. A leader has no election timer, and counts the
+      heartbeats since each response. It remembers the latest Reconfigure. Followers deny pre-votes silently, and
+      forward TransferLeadership.`,
+    folder: 'unlayered',
+    isExtended: true,
+    edits: [],
+  },
 });
 
 /** In the order in which they are tested and shown. */

@@ -17,9 +17,10 @@ export interface GeneratedMutant extends Mutation {
   readonly key: string;
 }
 
-/** The Rafts that have a folder of their own, without assertions. */
+/** The plain Rafts that have a folder of their own, without assertions. */
 export const hosts: readonly Variant[] = variants.flatMap((variant) => {
   if (variant.id === 'reference') return [{ ...variant, edits: [withoutAssertions] }];
+  if (variant.isExtended) return [];
   return variant.folder !== undefined && variant.edits.length === 0 ? [variant] : [];
 });
 
