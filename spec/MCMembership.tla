@@ -1,3 +1,4 @@
 ----- MODULE MCMembership -----
+\* A leader commits a no-op, and then adds a fourth server or removes one.
 EXTENDS MCRaft
 =====

@@ -1,3 +1,4 @@
 ----- MODULE MCRefinement -----
+\* Raft implements ReplicatedLog.tla, through an election, a commit and a crash.
 EXTENDS MCRaft
 =====

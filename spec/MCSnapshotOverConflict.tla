@@ -1,3 +1,4 @@
 ----------------------- MODULE MCSnapshotOverConflict -----------------------
+\* A snapshot reaches a follower whose longer log conflicts with it.
 EXTENDS Guides
 =============================================================================

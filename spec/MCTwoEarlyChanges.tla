@@ -1,3 +1,4 @@
 -------------------------- MODULE MCTwoEarlyChanges -------------------------
+\* Two leaders are asked for different changes before they have committed anything.
 EXTENDS Guides
 =============================================================================

@@ -1,7 +1,9 @@
 /** Checks models and weakenings of the specification with the kit's own checker. */
+
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
+import { shorterWalk } from '../../formal/conformance/shorter-walk.ts';
 import { specStates } from '../../formal/conformance/spec-state.ts';
 import { checkModel } from '../../formal/tla/check/check.ts';
 import { stateGraph } from '../../formal/tla/check/graph.ts';
@@ -168,7 +170,8 @@ async function run({ name, folder, job }: NamedModel, options: SpecOptions): Pro
   const report = checkModel(model, { walks, stateLimit, isMemoryFull, progress });
   // Whether a few walks reach the goals of a model for searches is a matter of luck.
   const isExcused = report.outcome.kind === 'vacuous' && walks !== null && !needsWalks(job);
-  return isExcused ? { ...report, outcome: { kind: 'holds' } } : report;
+  if (isExcused) return { ...report, outcome: { kind: 'holds' } };
+  return walks === null ? report : { ...report, outcome: shorterWalk(model, report.outcome) };
 }
 
 /** The share of the heap at which a check stops. Near the end, V8 only collects garbage, and then aborts. */

@@ -71,12 +71,17 @@ const LONG: readonly string[] = [
   'MCTwoChanges',
 ];
 
+/** A weakening as a ready model, for plain TLC. It must fail. */
+const BROKEN = 'BrokenFigure8';
+
 /** Returns the jobs of the default check in their order. A model for walks can occur with several seeds. */
 export async function defaultJobs(spec: string): Promise<readonly DefaultJob[]> {
   const models = await modelNames(spec);
   const ordered = [...ORDER, ...EXTENSIONS, ...SERVICE].map(plannedJob);
   const others = models
-    .filter((name) => !LONG.includes(name) && ordered.every(({ model }) => model !== name))
+    .filter(
+      (name) => ![...LONG, BROKEN].includes(name) && ordered.every(({ model }) => model !== name),
+    )
     .map((model) => ({ model, walks: null }));
   const all = [...ordered.filter(({ model }) => models.includes(model)), ...others];
   return await Promise.all(

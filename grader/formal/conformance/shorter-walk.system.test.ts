@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest';
+import { labs } from '../../../labs/index.ts';
+import { checkModel } from '../tla/check/check.ts';
+import { loadJob } from '../tla/tlc/embedded.ts';
+import { modelJob, weakeningJob } from '../tla/tlc/models.ts';
+import { traceOf } from './counterexample.ts';
+import { shorterWalk } from './shorter-walk.ts';
+import { specStates } from './spec-state.ts';
+import { spec } from './trace-check.test-helper.ts';
+import { checkTrace } from './trace-check.ts';
+
+it.each([
+  ['CommitsOldTerms', 'OfOwnTerm'],
+  ['VotesBlindly', 'LogUpToDate'],
+])(
+  'the shorter walk of %s has no idle step, and is a run of Raft up to its mistake',
+  async (name, rule) => {
+    const change = { name, breaks: { [rule]: name }, model: 'MCWide', constants: {} };
+    const model = await loadJob('spec', await weakeningJob('spec', change));
+    const { outcome, variables } = checkModel(model, {
+      walks: { seed: 1, behaviours: 100, depth: 100 },
+    });
+    const shorter = shorterWalk(model, outcome);
+    if (!('property' in outcome && 'property' in shorter)) expect.fail('no counterexample');
+    expect(shorter.property).toBe(outcome.property);
+    expect(shorter.trace.length).toBeLessThan(0.6 * outcome.trace.length);
+
+    const run = traceOf(name, specStates(shorter.trace, variables));
+    for (const event of run.events) {
+      if (event.kind === 'step' && event.effects.length === 0)
+        expect(event.state).not.toEqual(event.before);
+    }
+    const { forbidden } = checkTrace(spec, run, { labs });
+    expect(forbidden?.overrides.map((one) => one.name)).toContain(rule);
+  },
+);
+
+it('the ready model without the rule of Figure 8 loses an applied entry', async () => {
+  const model = await loadJob('spec', await modelJob('spec', 'BrokenFigure8'));
+  expect(checkModel(model, { walks: null }).outcome).toMatchObject({
+    property: 'StateMachineSafety',
+  });
+});
