@@ -24,6 +24,22 @@ function heldTimeoutNow(world: World, leader: ServerId, target: ServerId): HeldM
   return held;
 }
 
+/** Goal: a target that hears no more heartbeats asks for pre-votes, and then obeys a delayed TimeoutNow. */
+function mustObeyWhileAsking(world: World, leader: ServerId, target: ServerId): void {
+  const late = heldTimeoutNow(world, leader, target);
+  const term = world.state(leader).currentTerm;
+  world.record(`the network loses all heartbeats to ${target}`);
+  world.network.lose((m) => m.to === target && m.type !== 'Custom');
+  const asked = world.network.hold((m) => m.from === target && hasName(m, 'PreVoteRequest'));
+  world.expect(`${target} asks for pre-votes`, () => asked.messages[0]);
+  late.release();
+  world.expect(
+    `${target} obeys the TimeoutNow of its term, although it asks for pre-votes`,
+    () => world.state(target).currentTerm > term,
+    THREE_HEARTBEATS,
+  );
+}
+
 /** Rule: a leader that has just begun a transfer rejects a command. */
 function mustRejectCommand(world: World, leader: ServerId): void {
   if (world.propose(leader, 'too late') === null) return;
@@ -136,11 +152,14 @@ export const transfer = scenarios(defaults, {
     name: 'timeout-now-is-lost',
     title: 'A transfer succeeds although the first TimeoutNow is lost',
     story: `The network loses the first TimeoutNow, and the administrator repeats its request. The leader can send the
-      message again, or abort the transfer and begin a new one.`,
+      message again, or abort the transfer and begin a new one. In the transfer back, the heartbeats are lost instead.
+      The target already asks for pre-votes when TimeoutNow arrives, and must still obey it.`,
     play(world) {
       const [leader, target] = settled(world);
       heldTimeoutNow(world, leader, target).drop();
       mustTransfer(world, leader, target);
+      keepsLeading(world, target, THREE_HEARTBEATS);
+      mustObeyWhileAsking(world, target, leader);
     },
   },
   '2F.24': {

@@ -5,6 +5,7 @@ import {
   askForTransfer,
   keepsLeading,
   leads,
+  loseRequestsOf,
   THREE_HEARTBEATS,
   THREE_TIMEOUTS,
 } from '../2F/stage.ts';
@@ -56,15 +57,27 @@ export const changes = scenarios(defaults, {
     name: 'leader-becomes-learner',
     title: 'A leader leaves the joint configuration by itself, and steps down as a learner',
     story: `The leader is not among the new voters. The administrator falls silent once the joint configuration is in
-      the log. The leader must append the new configuration, commit it, step down, and follow the next leader.`,
+      the log. The leader must append the new configuration, commit it, step down, and follow the next leader. In half
+      of the runs, it restarts before that commit, and must still be able to win an election.`,
     points: 4,
+    seeds: 6,
     play(world) {
-      const [a, b, , d, e] = withLearners(world);
+      const [a, b, c, d, e] = withLearners(world);
       mustEnterJoint(world, a, [b, d, e]);
       world.expect(
         `${a} leaves the joint configuration without a request`,
         () => !isJoint(newest(world, a)),
       );
+      if (world.seed % 2 === 0) {
+        const mends = [loseAcks(world), loseRequestsOf(world, b, c, d, e)];
+        world.restart(a);
+        world.expect(
+          `${a} leads again, because the entry that makes it a learner is uncommitted`,
+          () => leads(world, a),
+        );
+        for (const mend of mends) mend();
+        mustServe(world, [a]);
+      }
       world.expect(`the learner ${a} steps down`, () => !leads(world, a));
       mustServe(world, [a, b, d, e]);
     },
@@ -96,12 +109,20 @@ export const changes = scenarios(defaults, {
     name: 'former-target',
     title: 'A server that has become a learner ignores a late TimeoutNow',
     story: `A TimeoutNow is delayed, and the transfer fails. Its target becomes a learner in the same term. When the
-      message arrives, the learner must not start an election.`,
+      message arrives, the learner must not start an election. In half of the runs, it misses the change, and learns
+      of it from a snapshot.`,
+    seeds: 6,
     play(world) {
       const [a, b, c] = settled(world);
       const held = world.network.hold((m) => hasName(m, 'TimeoutNow'));
       askForTransfer(world, a, b);
+      if (world.seed % 2 === 0) world.crash(b);
       mustReach(world, { voters: [a, c], learners: [b] });
+      if (!world.isUp(b)) {
+        world.takeSnapshot(a, world.state(a).lastApplied);
+        world.run(THREE_HEARTBEATS);
+        world.restart(b);
+      }
       mustServe(world, [a, b, c]);
       const leader = world.expect('there is a leader', () => world.leader());
       held.release();

@@ -42,13 +42,17 @@ export const joint = scenarios(
       name: 'promoted-learner-does-not-know',
       title: 'A learner grants votes, because it may be a voter already',
       story: `Only the old voters get the entry that promotes both learners. Then the leader crashes. The next leader needs
-      the vote of a server that still takes itself for a learner.`,
+      the vote of a server that still takes itself for a learner. In half of the runs, only the learners get the entry,
+      and the old voters' requests are lost. They must vote for a server that they take for a learner.`,
       kind: 'liveness',
+      seeds: 6,
       play(world) {
         const [a, b, c, d, e] = withLearners(world);
-        mustEnterJoint(world, a, [a, b, c, d, e], [a, b, c]);
-        world.reach(`${b} and ${c} have the entry`, () =>
-          [b, c].every((one) => countsOn(world, one, d)),
+        const informed = world.seed % 2 === 0 ? [d, e] : [b, c];
+        if (informed.includes(d)) loseRequestsOf(world, b, c);
+        mustEnterJoint(world, a, [a, b, c, d, e], [a, ...informed]);
+        world.reach(`${informed.join(' and ')} have the entry`, () =>
+          informed.every((one) => countsOn(world, one, d)),
         );
         world.crash(a);
         world.network.heal();
@@ -59,16 +63,21 @@ export const joint = scenarios(
       name: 'restart-in-the-joint',
       title: 'A new leader commits a joint configuration before it leaves it',
       story: `All servers restart with an uncommitted joint configuration. The next leader gets no acknowledgements at
-      first, and must wait. Once a command is committed, the change must finish without the administrator.`,
+      first, and must wait. Once a command is committed, the change must finish without the administrator. In half of
+      the runs, only an old voter can win, and it needs its own vote.`,
       points: 4,
+      seeds: 6,
       play(world) {
         const servers = withLearners(world);
-        const [a, , , d, e] = servers;
+        const [a, , c, d, e] = servers;
         mustEnterJoint(world, a, [d, e]);
         const mend = loseAcks(world);
         haveJoint(world, servers);
         for (const server of servers) world.restart(server);
+        const mendRequests = world.seed % 2 === 0 ? loseRequestsOf(world, d, e) : null;
+        if (mendRequests) world.crash(c);
         world.expect('there is a leader', () => world.leader());
+        mendRequests?.();
         world.run(THREE_HEARTBEATS);
         mend();
         mustServe(world, [d, e]);
@@ -103,7 +112,9 @@ export const joint = scenarios(
       name: 'joint-snapshot',
       title: 'A server that restarts from a joint snapshot needs both majorities',
       story: `A new voter gets the joint configuration only in a snapshot, and restarts. The leader crashes before anybody
-      has the next configuration. The server must not win without the other new voter, and must win with it.`,
+      has the next configuration. The server must not win without the other new voter, and must win with it.
+      Then it must finish the change.`,
+      seeds: 3,
       play(world) {
         const [a, b, c, d, e] = withLearners(world);
         mustEnterJoint(world, a, [a, d, e], [a, b, c, d]);
@@ -128,6 +139,10 @@ export const joint = scenarios(
           world.notReached(`the log of ${e} is up-to-date`);
         }
         mustServe(world, [d, e]);
+        world.expect(
+          `${e} leaves the joint configuration without a request`,
+          () => !isJoint(newest(world, e)),
+        );
       },
     },
     '2G.23': {

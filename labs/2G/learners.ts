@@ -86,11 +86,13 @@ export const learners = scenarios(defaults, {
     name: 'learners-wait',
     title: 'A learner starts no election',
     story: `The leader crashes, and the voters' requests are lost for a while. The voters would elect a learner, but it
-      must not start an election, even after a restart.`,
+      must not start an election, even after a restart from a snapshot.`,
+    seeds: 3,
     play(world) {
       const [a, b, c, d, e] = withLearners(world);
       const mend = loseRequestsOf(world, b, c);
       world.crash(a);
+      world.takeSnapshot(e, world.state(e).lastApplied);
       world.restart(e);
       world.run(TWO_TIMEOUTS);
       mend();

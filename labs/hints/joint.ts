@@ -31,6 +31,7 @@ export const jointHints: readonly Hint[] = [
       'The snapshot has the latest voters, not those at its last index.',
       'The layer corrects the state, but keeps the `persist` of the inner Raft.',
       'The search for the voters looks in the log, but not in the snapshot.',
+      'A leader does not leave a joint configuration that was committed before its election.',
     ],
   },
   {
@@ -49,6 +50,7 @@ export const jointHints: readonly Hint[] = [
     lookAt: ['mayLead', 'withLearners'],
     mistakes: [
       'A server starts elections because it is in `servers`.',
+      'A voter refuses a snapshot in which it is a learner.',
       'The election timer checks for a learner, but TimeoutNow does not.',
       'The leader accepts any member as the target of a transfer.',
     ],
@@ -70,6 +72,7 @@ export const jointHints: readonly Hint[] = [
       'The leader leaves the joint configuration only on a request, or only if it has appended that entry itself.',
       'A new leader takes the joint configuration in its log for committed.',
       'The leader steps down only if it is missing from `servers`.',
+      'An old voter starts no election, or omits its own vote, although the change is uncommitted.',
     ],
   },
   {
@@ -109,6 +112,7 @@ export const jointHints: readonly Hint[] = [
     mistakes: [
       'A learner denies votes or pre-votes. Only the candidate knows whether they count.',
       'A learner never forgets its leader, so its lease never ends.',
+      'A server denies its vote to a candidate that it takes for a learner.',
     ],
   },
   {

@@ -105,6 +105,7 @@ export const steadyHints: readonly Hint[] = [
     mistakes: [
       'The leader never aborts, or each repeated request starts the time again.',
       'It begins a transfer to itself, or to a server outside its configuration.',
+      'The target ignores TimeoutNow while it asks for pre-votes, or knows no leader.',
     ],
   },
 ];

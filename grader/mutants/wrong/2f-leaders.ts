@@ -138,4 +138,13 @@ export const mutants2FLeaders = mutantsOf('2F', {
     source: 'dissertation §3.10',
     edits: transfer('m.term === s.currentTerm ?', 'true ?'),
   },
+  'asking-target-ignores-timeout-now': {
+    story:
+      'A server ignores TimeoutNow while it asks for pre-votes. The leader rejects commands in vain.',
+    source: 'cockroachdb/cockroach#133490',
+    edits: transfer(
+      'm.term === s.currentTerm ?',
+      'm.term === s.currentTerm && s.preVotes?.term !== m.term ?',
+    ),
+  },
 });

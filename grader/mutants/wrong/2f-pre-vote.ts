@@ -66,7 +66,7 @@ export const mutants2FPreVote = mutantsOf('2F', {
   'pre-vote-restarts-the-timer': {
     story:
       'A granted pre-vote restarts the election timer. A sender that never wins delays the servers that could.',
-    source,
+    source: 'hashicorp/raft#609',
     edits: edit(
       'body: { granted } }, env)',
       'body: { granted } }, env), ...(granted ? [armElectionTimer(env)] : [])',
@@ -100,5 +100,24 @@ export const mutants2FPreVote = mutantsOf('2F', {
       'A server keeps counting after it has heard from the leader. Late pre-votes depose that leader.',
     source,
     edits: edit('s.preVotes ? { ...s, preVotes: null } : s', 's'),
+  },
+  'pre-vote-tells-no-term': {
+    story: `A server learns no term from a pre-vote request, and drops requests of older terms. Two servers in different
+      terms never elect a leader.`,
+    source: 'etcd-io/etcd#8243',
+    edits: edit(
+      'const hasLeader =',
+      'if (m.term !== state.currentTerm) return only(state);\nconst hasLeader =',
+    ),
+  },
+  'pre-vote-counts-as-vote': {
+    story: 'A candidate counts a late pre-vote as a vote. Two servers can win one term.',
+    source: 'canonical/raft#196',
+    edits: edit(
+      'const counts =',
+      `if (s.role === 'candidate' && m.body.granted && m.term + 1 === s.currentTerm)
+        return inner.handleRequestVoteResponse(s, { ...m, term: s.currentTerm, voteGranted: true }, env);
+      const counts =`,
+    ),
   },
 });

@@ -1,6 +1,6 @@
 /** Mutants of lab 2G: who counts, what a learner does, and how the voters change. */
 import type { Edit } from '../../grade/sandbox/bundle.ts';
-import { change, editsOf, mutantsOf } from '../mutant.ts';
+import { change, editsOf, importing, mutantsOf } from '../mutant.ts';
 
 const joint = editsOf('extensions/joint.ts');
 const learners = editsOf('extensions/learners.ts');
@@ -219,5 +219,72 @@ export const mutants2GVoters = mutantsOf('2G', {
     story: `A leader accepts a request without voters. Nothing is ever committed again.`,
     source: '§6',
     edits: joint(' || wanted.voters.length === 0', ''),
+  },
+  'voter-refuses-demoting-snapshot': {
+    story: `A voter refuses a snapshot in which it is a learner. It never gets the log again.`,
+    source: 'etcd-io/etcd#10864',
+    edits: learners(
+      '    takeSnapshot: (',
+      `handleInstallSnapshotRequest: (s, m, env) =>
+        voters(s, env).flat().includes(env.id) && m.snapshot.servers.includes(env.id) &&
+        m.snapshot.voters?.flat().includes(env.id) === false && m.snapshot.lastIncludedIndex > s.commitIndex
+          ? only(s) : inner.handleInstallSnapshotRequest(s, m, env),
+      takeSnapshot: (`,
+    ),
+  },
+  'learner-from-snapshot-campaigns': {
+    story: `A new server that gets its configuration from a snapshot misses that it is a learner, and starts elections.`,
+    source: 'tikv/raft-rs#269',
+    edits: learners(
+      '(c.voters?.flat() ?? c.servers)',
+      '(c === s.snapshot && env.servers.length === 0 ? c.servers : c.voters?.flat() ?? c.servers)',
+    ),
+  },
+  'old-voter-omits-its-own-vote': {
+    story: `A candidate that is only an old voter of a joint configuration does not count its own vote. It may be the only
+      server that could win.`,
+    source: 'scylladb/scylladb#10618',
+    edits: [
+      importing('election', 'voters', 'configuration'),
+      change.election(
+        'hasQuorum(candidate.votesGranted, s, env)',
+        'hasQuorum(candidate.votesGranted.filter((id) => id !== env.id || voters(s, env).at(-1).includes(id)), s, env)',
+      ),
+    ],
+  },
+  'new-leader-stays-joint': {
+    story: `A leader that knew of the commit of a joint configuration before its election never leaves it.`,
+    source: 'etcd-io/etcd#12136',
+    edits: [
+      importing('election', 'isUnderWay', 'membership'),
+      importing('election', 'voters', 'configuration'),
+      change.election(
+        'leaderId: env.id,',
+        'leaderId: env.id, isStuck: voters(candidate, env).length > 1 && !isUnderWay(candidate),',
+      ),
+      joint(MAY_LEAVE, `${MAY_LEAVE} || s.isStuck`),
+    ],
+  },
+  'demoted-voter-gives-up-early': {
+    story: `A voter starts no election once an uncommitted entry makes it a learner. It may be the only server that could
+      win.`,
+    source: 'redpanda-data/redpanda#3055',
+    edits: learners(
+      'mayLead(s, env) ? inner.electionTimeout',
+      `mayLead(s, env) && (s.role === 'leader' || (storedAt(s, lastIndex(s), env).voters?.flat().includes(env.id) ?? true))
+        ? inner.electionTimeout`,
+    ),
+  },
+  'no-vote-for-a-learner': {
+    story: `A server denies its vote to a candidate that it knows as a learner. That candidate may be a voter by now, and
+      the only one that could win.`,
+    source: 'Mininglamp-OSS/octo-im#43',
+    edits: [
+      importing('election', 'voters', 'configuration'),
+      change.election(
+        'voteFree && logOk;',
+        'voteFree && logOk && (voters(s, env).flat().includes(m.from) || !peers(s, env).includes(m.from));',
+      ),
+    ],
   },
 });
