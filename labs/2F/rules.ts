@@ -1,4 +1,4 @@
-/** The rules that lab 2F's scenarios judge themselves. `grader/checkers/steady/` has those that hold at every step. */
+/** The rules that lab 2F's scenarios judge themselves. `grader/checkers/extensions/` has those that hold at every step. */
 import { HARMLESS, type Rule } from '../../grader/index.ts';
 
 export const healthyLeaderStays: Rule = {

@@ -31,7 +31,7 @@ export function termAt(s: PersistentState, index: number): number {
 }
 
 /** A configuration, and the index of its entry. */
-export interface Configuration {
+export interface PlacedServers {
   readonly index: number;
   readonly servers: readonly ServerId[];
 }
@@ -41,7 +41,7 @@ export function configuration(
   s: PersistentState,
   env: Environment,
   upTo = lastIndex(s),
-): Configuration {
+): PlacedServers {
   const first = firstIndex(s);
   for (let index = upTo; index >= first; index -= 1) {
     const payload = s.log[index - first]?.payload;

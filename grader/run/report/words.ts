@@ -8,7 +8,7 @@ import type {
   Snapshot,
 } from '../../../skeleton/contract/index.ts';
 import { showVoters } from '../../checkers/entry.ts';
-import { hasName } from '../../checkers/steady/bodies.ts';
+import { hasName } from '../../checkers/extensions/bodies.ts';
 import { firstIndex, lastIndex } from '../../trace/log.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { shortened } from '../shortened.ts';

@@ -2,7 +2,7 @@
 
 import type { Configuration } from '../../../skeleton/contract/extensions.ts';
 import type { Effect, Message, ServerState } from '../../../skeleton/contract/index.ts';
-import { hasName } from '../../checkers/steady/bodies.ts';
+import { hasName } from '../../checkers/extensions/bodies.ts';
 import { worldText } from '../../run/report/world-text.ts';
 import { shortened } from '../../run/shortened.ts';
 import { ADMINISTRATOR, isAdminRequest } from '../../trace/administrator.ts';

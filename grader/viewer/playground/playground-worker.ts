@@ -1,7 +1,7 @@
 /** Runs a cluster of the submission for the playground. It is a worker, so that the page can terminate it. */
 
+import { propertiesOf2G } from '../../checkers/extensions/joint.ts';
 import { durability, type Property, safetyProperties } from '../../checkers/index.ts';
-import { propertiesOf2G } from '../../checkers/joint.ts';
 import { FEATURES, type Feature } from '../../run/lab.ts';
 import { extensionsOf, persists } from '../../run/search/newest-lab.ts';
 import { RandomSearch } from '../../run/search/search.ts';

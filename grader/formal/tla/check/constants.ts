@@ -2,13 +2,17 @@
 import type { Complaint } from '../error.ts';
 import type { Binding, ReplacementOf, Scope } from '../semantics/scope.ts';
 import { uses } from '../semantics/usage.ts';
-import type { Config, Named, Setting } from '../syntax/config.ts';
+import type { Config, ConfigName, Setting } from '../syntax/config.ts';
 import { NOWHERE, setOf } from '../values/sets.ts';
 import { modelValueOf, textOf } from '../values/table.ts';
 import type { Value } from '../values/value.ts';
 
 /** Returns the value of a constant. For `Name <- Definition`, {@link applyReplacements} sets it later. */
-export function constantOf({ name, at }: Named, config: Config, complaints: Complaint[]): Binding {
+export function constantOf(
+  { name, at }: ConfigName,
+  config: Config,
+  complaints: Complaint[],
+): Binding {
   const to = config.constants.findLast((assignment) => assignment.name === name)?.to;
   const why = `the constant ${name} has no value in the configuration`;
   if (to === undefined) complaints.push({ at, message: why });

@@ -16,7 +16,7 @@ import { baseScope, Elaboration, type Library } from '../semantics/modules.ts';
 import { Reach } from '../semantics/reach.ts';
 import type { Scope } from '../semantics/scope.ts';
 import type { Expr, Module } from '../syntax/ast.ts';
-import type { Config, Named } from '../syntax/config.ts';
+import type { Config, ConfigName } from '../syntax/config.ts';
 import { Fingerprint } from '../values/fingerprints.ts';
 import { brief } from '../values/print.ts';
 import { finiteSet, NOWHERE } from '../values/sets.ts';
@@ -281,11 +281,11 @@ class Builder {
     }
   }
 
-  #reference({ name, at }: Named): Expr {
+  #reference({ name, at }: ConfigName): Expr {
     return { type: 'apply', prefix: [], name, args: [], at };
   }
 
-  #parts(named: Named): FormulaPart[] {
+  #parts(named: ConfigName): FormulaPart[] {
     return partsOf(this.#compiler, { expr: this.#reference(named), scope: this.#scope });
   }
 
@@ -296,14 +296,14 @@ class Builder {
     };
   }
 
-  #states(names: readonly Named[]): CheckedFormula[] {
+  #states(names: readonly ConfigName[]): CheckedFormula[] {
     return names.map((named) => ({
       ...named,
       ...this.#test(this.#reference(named), { scope: this.#scope, ...FRESH }),
     }));
   }
 
-  #property(named: Named): { kind: FormulaPart['kind']; property: CheckedFormula }[] {
+  #property(named: ConfigName): { kind: FormulaPart['kind']; property: CheckedFormula }[] {
     return this.#parts(named).map(({ kind, expr, scope }) => {
       if (kind === 'fairness' || kind === 'temporal') {
         return { kind, property: { ...named, holds: () => true, reason: () => '' } };
@@ -314,7 +314,7 @@ class Builder {
   }
 
   /** Compiles a VIEW. A tuple is fingerprinted item by item, so the tuple itself is never created. */
-  #view(named: Named): () => void {
+  #view(named: ConfigName): () => void {
     const { program } = this.#compiler;
     const formula = { expr: this.#reference(named), scope: this.#scope };
     const print = program.constant(this.#print);
@@ -325,7 +325,7 @@ class Builder {
     return program.run(program.define(items.join(' ')));
   }
 
-  #alias(named: Named): () => Func {
+  #alias(named: ConfigName): () => Func {
     const run = this.#compiler.run(
       this.#compiler.value(this.#reference(named), { scope: this.#scope, ...STEP }),
     );
@@ -336,7 +336,7 @@ class Builder {
     };
   }
 
-  #symmetry(named: Named): Permutation[] {
+  #symmetry(named: ConfigName): Permutation[] {
     const code = this.#compiler.code(this.#reference(named), { scope: this.#scope, ...STEP });
     if (this.#given.complaints.length > 0) return [];
     const functions = finiteSet(this.#compiler.run(code)(), named.at).elements;

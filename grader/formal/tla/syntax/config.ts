@@ -9,30 +9,30 @@ export type Setting =
   | { readonly type: 'set'; readonly items: readonly Setting[] };
 
 /** A name in the configuration, and its place. */
-export interface Named {
+export interface ConfigName {
   readonly name: string;
   readonly at: Place;
 }
 
 /** `name = value` or `name <- definition`. */
-export interface Assignment extends Named {
+export interface Assignment extends ConfigName {
   readonly to: { readonly value: Setting } | { readonly definition: string };
 }
 
 /** A `.cfg` file. */
 export interface Config {
-  readonly specification: Named | null;
-  readonly init: Named | null;
-  readonly next: Named | null;
+  readonly specification: ConfigName | null;
+  readonly init: ConfigName | null;
+  readonly next: ConfigName | null;
   readonly constants: readonly Assignment[];
-  readonly invariants: readonly Named[];
-  readonly properties: readonly Named[];
-  readonly constraints: readonly Named[];
-  readonly actionConstraints: readonly Named[];
-  readonly symmetry: Named | null;
-  readonly view: Named | null;
+  readonly invariants: readonly ConfigName[];
+  readonly properties: readonly ConfigName[];
+  readonly constraints: readonly ConfigName[];
+  readonly actionConstraints: readonly ConfigName[];
+  readonly symmetry: ConfigName | null;
+  readonly view: ConfigName | null;
   /** The record that replaces the variables in the states of a counterexample. */
-  readonly alias: Named | null;
+  readonly alias: ConfigName | null;
   readonly checkDeadlock: boolean;
 }
 
@@ -100,7 +100,7 @@ class ConfigReader {
   }
 
   config(): Config {
-    const one: Record<Singles, Named | null> = {
+    const one: Record<Singles, ConfigName | null> = {
       specification: null,
       init: null,
       next: null,
@@ -108,7 +108,7 @@ class ConfigReader {
       view: null,
       alias: null,
     };
-    const many: Record<Lists, Named[]> = {
+    const many: Record<Lists, ConfigName[]> = {
       invariants: [],
       properties: [],
       constraints: [],
@@ -162,7 +162,7 @@ class ConfigReader {
     return /^\w+$/.test(text) && !isKeyword(text);
   }
 
-  #name(): Named {
+  #name(): ConfigName {
     const { text, at } = this.#take();
     if (!/^\w+$/.test(text)) throw specError(at, `expected a name, found ${text}`);
     return { name: text, at };

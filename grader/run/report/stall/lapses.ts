@@ -5,8 +5,8 @@
  * counts, because the stall cannot come from one that a later step made up for.
  */
 import type { Message, ServerId } from '../../../../skeleton/contract/index.ts';
+import { hasName } from '../../../checkers/extensions/bodies.ts';
 import { watchMembers } from '../../../checkers/servers.ts';
-import { hasName } from '../../../checkers/steady/bodies.ts';
 import { isExtended } from '../../../trace/administrator.ts';
 import type { StepEvent } from '../../../trace/event.ts';
 import type { VoterLists } from '../../../trace/voters.ts';

@@ -1,9 +1,8 @@
 /** The rules of lab 2G, and the older rules in a joint configuration. */
 import { describe, expect, test } from 'vitest';
-import type { LogEntry, ServerId } from '../../skeleton/contract/index.ts';
-import { ADMINISTRATOR } from '../trace/administrator.ts';
-import { commitRule, leaderHasQuorum, logMatching, oneChangeUnderWay } from './index.ts';
-import { jointProperties } from './joint.ts';
+import type { LogEntry, ServerId } from '../../../skeleton/contract/index.ts';
+import { ADMINISTRATOR } from '../../trace/administrator.ts';
+import { commitRule, leaderHasQuorum, logMatching, oneChangeUnderWay } from '../index.ts';
 import {
   append,
   appended,
@@ -15,7 +14,8 @@ import {
   send,
   TraceBuilder,
   vote,
-} from './traces.test-helper.ts';
+} from '../traces.test-helper.ts';
+import { jointProperties } from './joint.ts';
 
 const servers = ['a', 'b', 'c', 'd', 'e'];
 const old = ['a', 'b', 'c'];

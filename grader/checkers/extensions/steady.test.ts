@@ -9,7 +9,7 @@ import {
   send,
   TraceBuilder,
 } from '../traces.test-helper.ts';
-import { steadyProperties } from './properties.ts';
+import { steadyProperties } from './steady.ts';
 
 function custom(from: string, to: string, term: number, name: string, body: Json = null): Custom {
   return { type: 'Custom', from, to, term, name, body };

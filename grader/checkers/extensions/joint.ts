@@ -1,18 +1,18 @@
 /** The rules of lab 2G: learners (dissertation §4.2.1) and joint consensus (§6). */
-import type { Configuration } from '../../skeleton/contract/extensions.ts';
-import type { LogEntry, Snapshot } from '../../skeleton/contract/index.ts';
-import type { StepEvent } from '../trace/event.ts';
-import { firstIndex, lastIndex, termAt } from '../trace/log.ts';
-import { nameOf, namesOf } from '../trace/server-name.ts';
-import { type VoterLists, votersOf } from '../trace/voters.ts';
-import { changesOf, oneServerAtATime } from './changes.ts';
-import { sameServers } from './entry.ts';
-import { needs } from './event-mask.ts';
-import { HARMLESS } from './harmless.ts';
-import { durability, safetyProperties } from './index.ts';
-import type { Property } from './property.ts';
-import { configurationAt, firstChange } from './servers.ts';
-import { steadyProperties } from './steady/properties.ts';
+import type { Configuration } from '../../../skeleton/contract/extensions.ts';
+import type { LogEntry, Snapshot } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { firstIndex, lastIndex, termAt } from '../../trace/log.ts';
+import { nameOf, namesOf } from '../../trace/server-name.ts';
+import { type VoterLists, votersOf } from '../../trace/voters.ts';
+import { changesOf, oneServerAtATime } from '../changes.ts';
+import { sameServers } from '../entry.ts';
+import { needs } from '../event-mask.ts';
+import { HARMLESS } from '../harmless.ts';
+import { durability, safetyProperties } from '../index.ts';
+import type { Property } from '../property.ts';
+import { configurationAt, firstChange } from '../servers.ts';
+import { steadyProperties } from './steady.ts';
 
 /** A configuration that a step stores or passes on. */
 interface Copy {
