@@ -70,7 +70,7 @@ export async function labFiles(course?: Course): Promise<FileMap> {
     [LAB_FILES.data, JSON.stringify(data)],
     [LAB_FILES.kvSkeleton, JSON.stringify(filesWhere(skeleton, isOfService))],
     [LAB_FILES.sections, JSON.stringify(sections)],
-    [LAB_FILES.specification, JSON.stringify(await specSource(), withoutLength)],
+    ...(await specifications()),
     [LAB_FILES.stories, await recordedStories()],
     [LAB_FILES.libraries, JSON.stringify(await libraries())],
     [LICENSES, await licensesOf([...scripts.flatMap(({ inputs }) => inputs), ...TLA_PACKAGES])],
@@ -83,9 +83,16 @@ export async function labFiles(course?: Course): Promise<FileMap> {
 
 const LICENSES = 'lab/LICENSES.txt';
 
-/** The length of a place only underlines the text of a module, and the page gets no such text. */
-function withoutLength(key: string, value: object): object {
-  return key === 'at' ? { ...value, length: undefined } : value;
+/** The specification for labs 2F and 2G, and the part of it that the other labs need. */
+async function specifications(): Promise<readonly (readonly [string, string])[]> {
+  const whole = await specSource();
+  const modules = whole.modules.filter(({ name }) => name === 'Trace' || name === 'Raft');
+  // A place points into the text of a module, and the page gets no such text.
+  const withoutPlace = (key: string, value: unknown): unknown => (key === 'at' ? {} : value);
+  return [
+    [LAB_FILES.specification, JSON.stringify({ modules, config: whole.config }, withoutPlace)],
+    [LAB_FILES.extendedSpecification, JSON.stringify(whole, withoutPlace)],
+  ];
 }
 
 /** Adds the worker that keeps these files in the browser. It changes with them, which is how a browser finds an update. */

@@ -24,7 +24,8 @@ export const LAB_FILES = {
   jobWorker: 'lab/job-worker.js',
   playgroundWorker: 'lab/playground-worker.js',
   typesWorker: 'lab/types-worker.js',
-  /** The worker for labs 2F and 2G. */
+  /** The specification and the worker for labs 2F and 2G. */
+  extendedSpecification: 'lab/extended-specification.json',
   extendedWorker: 'lab/extended-worker.js',
   /** The worker for lab 3, and its skeleton as {@link SourceFiles}. */
   kvWorker: 'lab/kv-worker.js',

@@ -38,21 +38,21 @@ export interface WorkerProgram {
   start(): Promise<unknown>;
 }
 
-const JOB_PROGRAM: WorkerProgram = {
-  address: LAB_FILES.jobWorker,
-  givesSigns: true,
-  start: async (): Promise<WebRequest> => ({
+function jobProgram(address: string, specification: string): WorkerProgram {
+  const start = async (): Promise<WebRequest> => ({
     kind: 'start',
-    specification: JSON.parse(await textAt(LAB_FILES.specification)),
-  }),
-};
+    specification: JSON.parse(await textAt(specification)),
+  });
+  return { address, givesSigns: true, start };
+}
 
+const JOB_PROGRAM = jobProgram(LAB_FILES.jobWorker, LAB_FILES.specification);
 /** The worker of lab 3 answers the same requests, for `kv.ts`. */
-export const KV_PROGRAM: WorkerProgram = { ...JOB_PROGRAM, address: LAB_FILES.kvWorker };
-export const EXTENDED_PROGRAM: WorkerProgram = {
-  ...JOB_PROGRAM,
-  address: LAB_FILES.extendedWorker,
-};
+export const KV_PROGRAM = jobProgram(LAB_FILES.kvWorker, LAB_FILES.specification);
+export const EXTENDED_PROGRAM = jobProgram(
+  LAB_FILES.extendedWorker,
+  LAB_FILES.extendedSpecification,
+);
 
 export class WatchedWorker {
   readonly #program: WorkerProgram;
