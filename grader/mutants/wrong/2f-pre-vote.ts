@@ -99,7 +99,7 @@ export const mutants2FPreVote = mutantsOf('2F', {
     story:
       'A server keeps counting after it has heard from the leader. Late pre-votes depose that leader.',
     source,
-    edits: edit('s.preVotes ? { ...s, preVotes: null } : s', 's'),
+    edits: edit('s.preVotes ? { ...s, preVotes: null } : s, lease', 's, lease'),
   },
   'pre-vote-tells-no-term': {
     story: `A server learns no term from a pre-vote request, and drops requests of older terms. Two servers in different
