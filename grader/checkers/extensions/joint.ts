@@ -1,7 +1,12 @@
 /** The rules of lab 2G: learners (dissertation §4.2.1) and joint consensus (§6). */
 import type { Configuration } from '../../../skeleton/contract/extensions.ts';
-import type { LogEntry, Snapshot } from '../../../skeleton/contract/index.ts';
-import type { StepEvent } from '../../trace/event.ts';
+import type {
+  LogEntry,
+  ServerId,
+  ServerState,
+  Snapshot,
+} from '../../../skeleton/contract/index.ts';
+import type { RunInfo, StepEvent } from '../../trace/event.ts';
 import { firstIndex, lastIndex, termAt } from '../../trace/log.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { type VoterLists, votersOf } from '../../trace/voters.ts';
@@ -111,14 +116,20 @@ const onlyVotersStand: Property = {
     if (event.kind !== 'step' || event.state.role === 'follower') return null;
     const { before, state, server } = event;
     if (before === null || before.currentTerm === state.currentTerm) return null;
-    for (let index = lastIndex(before); index >= before.commitIndex; ) {
-      const configuration = configurationAt(before, index, run.initial);
-      if (votersOf(configuration, run).flat().includes(server)) return null;
-      index = configuration.at - 1;
-    }
+    if (mayStand(server, before, run)) return null;
     return `${nameOf(server)} started an election in term ${state.currentTerm}, but it is not a voter`;
   },
 };
+
+/** True for a voter of its last committed configuration, or of a later one. */
+export function mayStand(server: ServerId, state: ServerState, run: RunInfo): boolean {
+  for (let index = lastIndex(state); index >= state.commitIndex; ) {
+    const configuration = configurationAt(state, index, run.initial);
+    if (votersOf(configuration, run).flat().includes(server)) return true;
+    index = configuration.at - 1;
+  }
+  return false;
+}
 
 /** The properties that lab 2G adds. */
 export const jointProperties: readonly Property[] = [

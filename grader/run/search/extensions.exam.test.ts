@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { lab as lab2F } from '../../../labs/2F/lab.ts';
 import { lab as lab2G } from '../../../labs/2G/lab.ts';
@@ -37,6 +38,21 @@ it.each([
     expect(playSchedule(saved, { ...reference, properties }).ended).toBeNull();
   },
 );
+
+it('blames nobody if a majority needs the vote of a learner with the newest log', async () => {
+  const saved = readSchedule(
+    readFileSync(new URL('learner-is-ahead.json', import.meta.url), 'utf8'),
+  );
+  const { ended, events } = playSchedule(saved, {
+    subject: await subjectWith('unlayered'),
+    properties: lab2G.properties,
+  });
+  const roles = events
+    .slice(-100)
+    .flatMap((event) => (event.kind === 'step' ? [event.state.role] : []));
+  expect(new Set(roles)).toEqual(new Set(['follower']));
+  expect(ended).toBeNull();
+});
 
 it('tells which extensions a Raft has', async () => {
   const steady = await judgedReference({

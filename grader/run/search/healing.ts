@@ -11,11 +11,12 @@ import type {
   ServerId,
   TimerName,
 } from '../../../skeleton/contract/index.ts';
+import { mayStand } from '../../checkers/extensions/joint.ts';
 import type { Cluster } from '../../sim/cluster.ts';
 import type { Machine } from '../../sim/machine.ts';
 import { isExtended } from '../../trace/administrator.ts';
 import type { RunInfo, TraceEvent } from '../../trace/event.ts';
-import { lastIndex } from '../../trace/log.ts';
+import { type Log, lastIndex, lastTerm } from '../../trace/log.ts';
 import { namesOf } from '../../trace/server-name.ts';
 import { timerDelay } from '../../trace/timers.ts';
 import { unconvinced, votersOf } from '../../trace/voters.ts';
@@ -50,7 +51,8 @@ export function heal(cluster: Cluster, options: HealingOptions): void {
   const { servers, patienceMs, run } = options;
   const group = cluster.machines.filter(({ id }) => servers.includes(id));
   const network = controlOf(cluster);
-  if (group.length === run.servers.length - run.puppets.length) network.heal();
+  const isWhole = group.length === run.servers.length - run.puppets.length;
+  if (isWhole) network.heal();
   else network.partition(servers);
   for (const machine of group) if (machine.booted === null) cluster.restart(machine);
   const longest = Math.max(...group.map(({ state }) => (state === null ? 0 : lastIndex(state))));
@@ -64,8 +66,10 @@ export function heal(cluster: Cluster, options: HealingOptions): void {
     while (!isDone()) {
       const isFlooded = cluster.events > lastEvent;
       if (!isFlooded && hindrances.advance(until)) continue;
+      const counted = (): readonly ServerId[] =>
+        isWhole || leaderAmong(group) !== undefined ? servers : electorate(group, run);
       // A leader may remember a request, and move on to voters outside the group.
-      if (isExtended(run) && !majorityTest(cluster.machines, run)(servers)) return;
+      if (isExtended(run) && !majorityTest(cluster.machines, run)(counted())) return;
       if (isFlooded) {
         const flood = `after ${EVENTS_MAX.toLocaleString('en-US')} events between ${namesOf(servers)}`;
         throw new RunEnded('out of budget', `${flood}, ${missing()}`);
@@ -80,6 +84,20 @@ export function heal(cluster: Cluster, options: HealingOptions): void {
   }
   wait(limitMs, () => goal.isReached());
   hindrances.end();
+}
+
+/**
+ * The servers that can vote for somebody in the group. A learner with the newest log cannot, and starts no election
+ * either. If a candidate's outdated configuration needs its vote, even a right Raft waits for the other servers.
+ */
+function electorate(group: readonly Machine[], run: RunInfo): readonly ServerId[] {
+  const up = group.flatMap(({ id, state }) => (state === null ? [] : [{ id, state }]));
+  const candidates = up.filter(({ id, state }) => mayStand(id, state, run));
+  const isUpToDate = (a: Log, b: Log): boolean =>
+    (lastTerm(a) - lastTerm(b) || lastIndex(a) - lastIndex(b)) >= 0;
+  return up
+    .filter((voter) => candidates.some(({ state }) => isUpToDate(state, voter.state)))
+    .map(({ id }) => id);
 }
 
 /** Steps take no time, but fire timers at will. So each armed timer now starts again with its whole delay. */
