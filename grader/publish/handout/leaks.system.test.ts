@@ -5,6 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SPEC_FILE, specSource } from '../../formal/conformance/spec-source.ts';
+import { tlaParser } from '../../formal/tla/load.ts';
 import { buildFile } from '../../grade/build.ts';
 import { ROOT } from '../../grade/root.ts';
 import { scriptOf } from '../../grade/sandbox/bundle.ts';
@@ -18,6 +19,8 @@ import { solutionFiles } from './solutions/solution.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-leaks-'));
 afterAll(() => rmSync(folder, { recursive: true }));
+
+const PROOF_MODULES = ['Logs.tla', 'Core.tla', 'Proof.tla'];
 
 let leaks: readonly Leak[] = [];
 beforeAll(async () => {
@@ -58,6 +61,13 @@ beforeAll(async () => {
   plant('grader/engine/service.mjs', script);
   plant('docs/service.txt', script);
   plant('grader/engine/readable.mjs', kitText('reference/service/sessions.ts'));
+  const parse = await tlaParser();
+  for (const name of PROOF_MODULES) {
+    const text = kitText(`spec/${name}`);
+    plant(`labs/2S/${name}`, text.slice(100));
+    plant(`lab/${name}.json.gz`, gzipSync(JSON.stringify({ ...parse(text, name), text: '' })));
+  }
+  plant('docs/why.zip', zipped(new Map([['why.md', kitText('spec/proof.md').slice(1_000)]])));
   leaks = await leaksIn(folder, ROOT);
 });
 
@@ -152,6 +162,15 @@ describe('these are leaks:', () => {
 
   it('the text of the specification, which has comments', () => {
     expect(foundIn('grader/engine/with-text.json.gz')).toEqual(['code of spec/Raft.tla']);
+  });
+
+  it.each(PROOF_MODULES)('%s of the proof, as text or parsed', (name) => {
+    expect(foundIn(`labs/2S/${name}`)).toContain(`code of spec/${name}`);
+    expect(foundIn(`lab/${name}.json.gz`)).toEqual([`the parsed module spec/${name}`]);
+  });
+
+  it('a part of the page about the proof', () => {
+    expect(foundIn('docs/why.zip/why.md')).toEqual(['code of spec/proof.md']);
   });
 
   it('a source map', () => {

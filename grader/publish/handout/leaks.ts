@@ -1,6 +1,6 @@
-/** Searches a handout for the reference, the model solutions and the mutation tests. */
+/** Searches a handout for the reference, the model solutions, the specification and the mutation tests. */
 import { readFileSync } from 'node:fs';
-import { extname, join } from 'node:path';
+import { basename, extname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { labs } from '../../../labs/index.ts';
 import { isGo, isTest } from '../../class/intake/code-files.ts';
@@ -9,7 +9,7 @@ import { below, type FileMap, filesOf, unzipped } from './files.ts';
 import { GoSecrets } from './go-secrets.ts';
 import { GO_FOLDER } from './kit-files.ts';
 import { RunIndex } from './run-index.ts';
-import { isBuiltIn, SECRET_FOLDERS } from './secrets.ts';
+import { isBuiltIn, PARSED_MODULES, SECRET_FOLDERS } from './secrets.ts';
 import { GO_SOLUTION_FOLDER, goChapters } from './solutions/go-stages.ts';
 import { syntaxNodes } from './syntax/nodes.ts';
 
@@ -33,6 +33,9 @@ const LIKE_BUILT_IN = /^labs\/solutions\/3[A-Z]\//;
 const CODE_LENGTH = 200;
 /** The minimum number of consecutive matching lines that count as a leak. Fewer could match by chance. */
 const LINES = 6;
+
+/** The file name in each node of a parsed module, in JSON or in a script. */
+const PARSED_FROM = /\bfile\\?"?: ?\\?"(?:[^"\n]*[/\\])?(\w+\.tla)/g;
 
 const PATTERNS: readonly (readonly [what: string, text: RegExp])[] = [
   ['a source map', /[#@] sourceMappingURL=|"sourcesContent"\s*:/],
@@ -75,6 +78,7 @@ export async function leaksAmong(files: FileMap, kit: string): Promise<readonly 
       ...(copied === undefined ? [] : [`a copy of ${copied}`]),
       ...PATTERNS.filter(([, pattern]) => pattern.test(text)).map(([what]) => what),
       ...(secrets.go.isBuiltRaft(text) ? ['a built Raft in Go'] : []),
+      ...parsedIn(text, secrets).map((module) => `the parsed module ${module}`),
       ...sources,
     ];
     leaks.push(...found.map((what) => ({ file, what })));
@@ -103,6 +107,8 @@ interface Secrets {
   /** The same for built programs, which may contain the reference service. Its lines are still a leak there. */
   readonly builtNodes: RunIndex;
   readonly go: GoSecrets;
+  /** The modules that students do not get in any form. */
+  readonly modules: readonly string[];
 }
 
 async function secretsOf(kit: string): Promise<Secrets> {
@@ -118,6 +124,7 @@ async function secretsOf(kit: string): Promise<Secrets> {
     // Tests set up states and clusters as the engine does. So only a whole copy of one is a leak.
     if (parts === null) continue;
     lines.add(path, codeLines(text));
+    if (path.endsWith('.md')) lines.add(path, codeLines(withoutMarkup(text)));
     nodes.add(path, parts);
     if (isBuiltIn(path) || LIKE_BUILT_IN.test(path)) builtIn.push(parts);
   }
@@ -133,7 +140,15 @@ async function secretsOf(kit: string): Promise<Secrets> {
     secret.filter(isGoCode),
     skeleton.filter(isGoCode).map(({ text }) => text),
   );
-  return { files, lines, nodes, builtNodes: nodes.without(builtIn), go };
+  const modules = secret
+    .map(({ path }) => path)
+    .filter((path) => /^spec\/.*\.tla$/.test(path) && !PARSED_MODULES.includes(basename(path)));
+  return { files, lines, nodes, builtNodes: nodes.without(builtIn), go, modules };
+}
+
+function parsedIn(text: string, { modules }: Secrets): readonly string[] {
+  const names = new Set([...text.matchAll(PARSED_FROM)].map(([, name]) => name));
+  return modules.filter((path) => names.has(basename(path)));
 }
 
 /** The staged solutions in Go, under the paths of the complete one. They lack statements, and so have other runs. */
@@ -205,6 +220,13 @@ function codeLines(text: string): readonly string[] {
         .trim(),
     )
     .filter((line) => /\w/.test(line));
+}
+
+/** Returns the text of a Markdown file as its page shows it. */
+function withoutMarkup(markdown: string): string {
+  return markdown
+    .replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
+    .replace(/^(```.*|#+ |- |\d+\. )|`|\*\*/gm, '');
 }
 
 /** Returns the text of a page as a user sees it, because highlighted code is full of tags. */

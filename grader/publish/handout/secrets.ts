@@ -1,11 +1,15 @@
 /**
  * The folders that no student may get. They contain right Rafts, or explain how the labs find wrong ones.
  *
- * Students get `Raft.tla` only in its parsed form, without comments (`conformance/spec-source.ts`).
+ * Students get `Raft.tla` only in its parsed form, without comments (`conformance/spec-source.ts`). They get no part of
+ * the proof, which has the invariants of lab 2S.
  */
 
 /** Relative to the root of the kit. A test checks that each exists. */
 export const SECRET_FOLDERS = ['labs/solutions', 'reference', 'grader/mutants', 'spec'] as const;
+
+/** The secret modules that students get in parsed form, whole or in part. */
+export const PARSED_MODULES = ['Raft.tla', 'RaftSteady.tla', 'RaftJoint.tla', 'Weakenings.tla'];
 
 /**
  * True for the files of the reference service. Labs 2D and 2E and the real cluster need a service before lab 3, so the

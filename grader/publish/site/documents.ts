@@ -1,5 +1,5 @@
 /** Turns the pages of the site into TypeDoc documents. */
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import {
   type CommentDisplayPart,
   DocumentReflection,
@@ -8,7 +8,7 @@ import {
 } from 'typedoc';
 import { ROOT } from '../../grade/root.ts';
 import { kitText } from '../handout/kit-files.ts';
-import type { SitePage } from './page.ts';
+import type { MarkdownPage, SitePage } from './page.ts';
 
 /** A link or a picture with a relative path. */
 const LINK = /(!?)\[([^\]]*)\]\((?!https?:)([^)#\s]+)(?:#([^)\s]+))?\)/g;
@@ -29,30 +29,24 @@ export async function addDocuments(
     project.addChild(document);
     documents.set(document, page);
   }
-  const sources = new Set(pages.flatMap((page) => ('source' in page ? [page.source] : [])));
   for (const [document, page] of documents) {
     document.content =
       'source' in page
-        ? partsOf(await kitText(page.source), {
-            page: page.source,
-            sources,
-            project,
-          })
+        ? partsOf(await kitText(page.source), { page, pages, project })
         : [{ kind: 'text', text: page.text }];
   }
   return documents;
 }
 
 interface LinkTargets {
-  /** The path of the page with the links. */
-  readonly page: string;
-  /** The paths of all pages. */
-  readonly sources: ReadonlySet<string>;
+  /** The page with the links. */
+  readonly page: MarkdownPage;
+  readonly pages: readonly SitePage[];
   readonly project: ProjectReflection;
 }
 
 /** Points Markdown links at the site's pages. A link to a file outside the site becomes plain text. */
-function partsOf(text: string, { page, sources, project }: LinkTargets): CommentDisplayPart[] {
+function partsOf(text: string, { page, pages, project }: LinkTargets): CommentDisplayPart[] {
   const parts: CommentDisplayPart[] = [];
   let end = 0;
   for (const { index, 0: whole, 1: mark, 2: label = '', 3: to = '', 4: anchor } of text.matchAll(
@@ -60,8 +54,15 @@ function partsOf(text: string, { page, sources, project }: LinkTargets): Comment
   )) {
     parts.push({ kind: 'text', text: text.slice(end, index) });
     end = index + whole.length;
-    const path = join(dirname(page), to);
-    if (mark === '' && !sources.has(path)) {
+    const path = join(dirname(page.source), to);
+    const shown = pages.find((other) => ('source' in other ? other.source : other.file) === path);
+    if (shown !== undefined && 'render' in shown) {
+      // TypeDoc does not know the anchors of such a page.
+      const url = `${posix.relative(dirname(page.path), shown.path)}.html`;
+      parts.push({ kind: 'text', text: whole.replace(`](${to}`, `](${url}`) });
+      continue;
+    }
+    if (mark === '' && shown === undefined) {
       parts.push({ kind: 'text', text: label });
       continue;
     }

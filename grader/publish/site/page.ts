@@ -20,6 +20,8 @@ export interface MarkdownPage extends PageHead {
 export interface MadePage extends PageHead {
   /** The text for the search index. */
   readonly text: string;
+  /** The file that the page shows, relative to the kit's root. Markdown links to it lead to the page. */
+  readonly file?: string;
   /** True if the page needs the whole width. Its navigation is behind a button. */
   readonly isWide?: boolean;
   readonly render: (tools: PageTools) => VNode;

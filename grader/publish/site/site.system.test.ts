@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { h } from 'preact';
@@ -42,6 +42,11 @@ describe('the site for everybody', () => {
     expect(deadLinks(everybody)).toEqual([]);
   });
 
+  it.each(['reference/election', 'specification/proof'])('links from %s to a lemma', (page) => {
+    const html = readFileSync(join(everybody, `${page}.html`), 'utf8');
+    expect(html).toContain('proof-tla.html#VotesRespectAcks"');
+  });
+
   it('has every finding in its page', () => {
     expect(unfinishedPages(everybody)).toEqual([]);
   });
@@ -61,7 +66,7 @@ describe('the site for students', () => {
     expect(existsSync(join(students, 'specification'))).toBe(false);
   });
 
-  it('is refused if a page quotes the reference', async () => {
+  it('is refused if a page quotes the reference or the proof', async () => {
     const code = readFileSync(join(ROOT, 'reference/election.ts'), 'utf8');
     const planted: MadePage = {
       path: 'notes/planted',
@@ -78,7 +83,15 @@ describe('the site for students', () => {
       parts: [{ title: 'Notes', pages: [planted] }],
       hasApi: false,
     });
-    expect(await leaksIn(out, ROOT)).toContainEqual({
+    const proof = { proof: 'proof.md', 'proof-tla': 'Proof.tla', 'core-tla': 'Core.tla' };
+    for (const page of Object.keys(proof)) {
+      copyFileSync(join(everybody, `specification/${page}.html`), join(out, `${page}.html`));
+    }
+    const leaks = await leaksIn(out, ROOT);
+    for (const [page, source] of Object.entries(proof)) {
+      expect(leaks).toContainEqual({ file: `${page}.html`, what: `code of spec/${source}` });
+    }
+    expect(leaks).toContainEqual({
       file: 'notes/planted.html',
       what: 'code of reference/election.ts',
     });

@@ -1,17 +1,18 @@
-/** The pages of the specification: its guide, its modules, and what goes wrong without each rule. */
+/** The pages of the specification: its guide, its modules, its proof, and what goes wrong without each rule. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { SPEC } from '../../formal/spec-folder.ts';
 import type { Weakening } from '../../formal/tla/tlc/models.ts';
 import { type Definitions, definitionsIn } from '../../viewer/spec/definitions.ts';
-import { colouredTokens } from '../../viewer/spec/tla-tokens.ts';
 import { markdownPage } from './guides.ts';
+import { modulePage, type TlaModule } from './module-page.tsx';
 import type { MadePage, SitePart } from './page.ts';
 import { awaitedFinding } from './slow/awaited.tsx';
 import { SPEC_PLAYGROUND } from './slow/bundles.ts';
 import { withoutPage } from './without-page.tsx';
 
 const MODULES = ['Raft', 'RaftProperties'];
+const PROOF_MODULES = ['Logs', 'Core', 'Proof'];
 const SERVICE_MODULES = ['AtomicStore', 'Service', 'IdealLog'];
 
 /** The look-up pages, in the order of the table in `spec/README.md`. */
@@ -47,7 +48,9 @@ export async function specification(weakenings: readonly Weakening[]): Promise<S
       { ...(await markdownPage('specification', 'spec/README.md')), path: 'specification/guide' },
       playgroundPage(),
       withoutPage(cards),
-      ...[...modules, ...(await Promise.all(SERVICE_MODULES.map(moduleOf)))].map(modulePage),
+      ...modules.map((module) => modulePage(module, pathOf(module))),
+      await markdownPage('specification', 'spec/proof.md'),
+      ...(await furtherModulePages([...PROOF_MODULES, ...SERVICE_MODULES])),
       ...(await Promise.all(LOOK_UP_PAGES.map((source) => markdownPage('specification', source)))),
     ],
   };
@@ -82,43 +85,16 @@ function playgroundPage(): MadePage {
   };
 }
 
-interface TlaModule {
-  readonly name: string;
-  readonly text: string;
-}
-
 async function moduleOf(name: string): Promise<TlaModule> {
   return { name, text: await readFile(join(SPEC, `${name}.tla`), 'utf8') };
 }
 
-function Coloured({ text }: { readonly text: string }) {
-  const tokens = colouredTokens(text);
-  return (
-    <>
-      {tokens.map(({ name, from, to }, at) => [
-        text.slice(tokens[at - 1]?.to ?? 0, from),
-        <span key={from} class={name}>
-          {text.slice(from, to)}
-        </span>,
-      ])}
-      {text.slice(tokens.at(-1)?.to)}
-    </>
-  );
+/** The paths end in `-tla`, because the guides have the paths `service` and `proof`. */
+async function furtherModulePages(names: readonly string[]): Promise<readonly MadePage[]> {
+  const modules = await Promise.all(names.map(moduleOf));
+  return modules.map((module) => modulePage(module, `${pathOf(module)}-tla`));
 }
 
-function modulePage({ name, text }: TlaModule): MadePage {
-  return {
-    // `specification/service` is the guide to the service.
-    path: `specification/${name.toLowerCase()}${SERVICE_MODULES.includes(name) ? '-tla' : ''}`,
-    title: `${name}.tla`,
-    text,
-    render: () => (
-      <>
-        <h1>{name}.tla</h1>
-        <pre class="module">
-          <Coloured text={text} />
-        </pre>
-      </>
-    ),
-  };
+function pathOf({ name }: TlaModule): string {
+  return `specification/${name.toLowerCase()}`;
 }

@@ -1,4 +1,4 @@
-/** The page of a chapter: each rule with the paper and the specification beside it. */
+/** The page of a chapter: each rule with the paper, the proof and the specification beside it. */
 import { basename } from 'node:path';
 import { Fragment, type VNode } from 'preact';
 import type { Mutant } from '../../../mutants/mutant.ts';
@@ -7,6 +7,7 @@ import { changedWords } from '../changed-words.tsx';
 import { narrowTla } from '../narrow-tla.ts';
 import type { MadePage, PageTools } from '../page.ts';
 import { Code, highlightedLines, type MarginNote, Tla } from './code.tsx';
+import type { LemmaUse } from './lemmas.ts';
 import type { Chapter, ChapterRule } from './source.ts';
 import { definitionsFor } from './specification.ts';
 import type { MutantChange } from './without.ts';
@@ -24,11 +25,12 @@ interface ChapterParts {
   readonly chapter: Chapter;
   /** The definitions in the modules that specify this chapter. */
   readonly specification: Definitions;
+  readonly lemmas: readonly LemmaUse[];
   readonly all: readonly Without[];
   readonly next: Chapter | undefined;
 }
 
-export function chapterPage({ chapter, specification, all, next }: ChapterParts): MadePage {
+export function chapterPage({ chapter, specification, lemmas, all, next }: ChapterParts): MadePage {
   const { file, title, place, sections, introduction, rules } = chapter;
   const head = [place, sections, file].filter((part) => part !== '').join(' · ');
   return {
@@ -46,6 +48,7 @@ export function chapterPage({ chapter, specification, all, next }: ChapterParts)
             key={rule.name}
             rule={rule}
             definitions={definitionsFor(rule.spec, specification)}
+            lemmas={lemmas.filter(({ functions }) => functions.includes(rule.name))}
             all={all.filter((one) => isIn(rule, file, one))}
             tools={tools}
           />
@@ -73,6 +76,7 @@ function isIn({ start, code }: ChapterRule, file: string, { changes: [first] }: 
 interface RuleProps {
   readonly rule: ChapterRule;
   readonly definitions: readonly DefinitionText[];
+  readonly lemmas: readonly LemmaUse[];
   readonly all: readonly Without[];
   readonly tools: PageTools;
 }
@@ -80,9 +84,9 @@ interface RuleProps {
 /** The number of characters of TLA+ that fit beside the code. */
 const BESIDE_MAX = 58;
 
-function RuleSection({ rule, definitions, all, tools }: RuleProps) {
+function RuleSection({ rule, definitions, lemmas, all, tools }: RuleProps) {
   const { name, text, paper, code } = rule;
-  const hasBeside = paper !== '' || definitions.length > 0;
+  const hasBeside = paper !== '' || definitions.length > 0 || lemmas.length > 0;
   return (
     <section class={hasBeside ? 'rule beside' : 'rule'} aria-labelledby={name}>
       <div>
@@ -101,10 +105,27 @@ function RuleSection({ rule, definitions, all, tools }: RuleProps) {
               <blockquote>{paper}</blockquote>
             </figure>
           )}
+          {lemmas.length > 0 && <Lemmas lemmas={lemmas} tools={tools} />}
           {definitions.length > 0 && <Specified definitions={definitions} />}
         </div>
       )}
     </section>
+  );
+}
+
+function Lemmas({ lemmas, tools: { toRoot } }: Pick<RuleProps, 'lemmas' | 'tools'>) {
+  return (
+    <figure>
+      <figcaption>
+        <a href={`${toRoot}specification/proof.html`}>The proof</a>
+      </figcaption>
+      {lemmas.map(({ sentence, lemma }) => (
+        <p key={sentence}>
+          {sentence} The lemma{' '}
+          <a href={`${toRoot}specification/proof-tla.html#${lemma}`}>{lemma}</a> needs this.
+        </p>
+      ))}
+    </figure>
   );
 }
 

@@ -1,13 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { mutants } from '../../../mutants/mutants.ts';
 import { definitionsIn } from '../../../viewer/spec/definitions.ts';
+import { kitText } from '../../handout/kit-files.ts';
 import { chaptersOf, readReference, shownChanges } from './chapters.ts';
 import { type Condition, guardsIn } from './guards.test-helper.ts';
+import { lemmaUsesIn } from './lemmas.ts';
 import { readChapter } from './source.ts';
 import { definitionsFor } from './specification.ts';
 import { changesOf, type MutantChange, type Stretch } from './without.ts';
 
 const texts = await readReference();
+const proofPage = await kitText('spec/proof.md');
+const proof = await kitText('spec/Proof.tla');
 const own = mutants.filter(({ host }) => host === undefined);
 
 const FILE = `/**
@@ -70,6 +74,23 @@ Other == Everywhere`;
     ['Adds one.', 'Add(n) ==\n    n + One'],
     ['', 'One == 1 * Everywhere'],
   ]);
+});
+
+describe('the page about the proof', () => {
+  it('names, in each row of its table, functions of the reference and a lemma with a theorem', () => {
+    const uses = lemmaUsesIn(proofPage);
+    const names = chaptersOf(texts).flatMap(({ rules }) => rules.map(({ name }) => name));
+    expect(proofPage.match(/^\|.*`/gm)).toHaveLength(uses.length);
+    for (const { functions, lemma } of uses) {
+      expect(proof).toMatch(new RegExp(`=> ${lemma}'?$`, 'm'));
+      expect(names.filter((name) => functions.includes(name)).sort()).toEqual(functions.toSorted());
+    }
+  });
+
+  it('quotes the module literally', () => {
+    const quotes = proofPage.match(/(?<=```text\n)[^`]*==[^`]*/g);
+    expect(quotes?.filter((quote) => !proof.includes(quote))).toEqual([]);
+  });
 });
 
 describe('the change of a mutant', () => {

@@ -8,6 +8,7 @@ import { kitText } from '../../handout/kit-files.ts';
 import type { SitePart } from '../page.ts';
 import { awaitedFinding } from '../slow/awaited.tsx';
 import { chapterPage } from './chapter-page.tsx';
+import { lemmaUsesIn } from './lemmas.ts';
 import { type Chapter, readChapter } from './source.ts';
 import { changesOf, type MutantChange } from './without.ts';
 
@@ -31,6 +32,7 @@ export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
   const extended = definitionsIn(
     `${await kitText('spec/RaftSteady.tla')}${await kitText('spec/RaftJoint.tla')}`,
   );
+  const lemmas = lemmaUsesIn(await kitText('spec/proof.md'));
   const all = mutants.map((mutant) => ({
     mutant,
     changes: shownChanges(mutant, texts),
@@ -39,7 +41,7 @@ export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
   const chapters = chaptersOf(texts);
   const pages = chapters.map((chapter, at) => {
     const specification = chapter.file.startsWith(EXTENSIONS) ? extended : plain;
-    return chapterPage({ chapter, specification, all, next: chapters[at + 1] });
+    return chapterPage({ chapter, specification, lemmas, all, next: chapters[at + 1] });
   });
   return { title: 'The reference', pages };
 }

@@ -25,7 +25,7 @@ export async function referenceService(): Promise<SitePart> {
   }));
   const chapters = chaptersOf(texts);
   const pages = chapters.map((chapter, at) => ({
-    ...chapterPage({ chapter, specification, all, next: chapters[at + 1] }),
+    ...chapterPage({ chapter, specification, lemmas: [], all, next: chapters[at + 1] }),
     path: `service/${basename(chapter.file, '.ts')}`,
   }));
   return { title: 'The service', pages };
