@@ -65,7 +65,7 @@ export const preVote = scenarios(defaults, {
     title: 'A server with an older log gets no pre-vote',
     story: `Two servers are left without a leader. One has an older log: it is shorter, or it is longer and ends in an
       older term. At first only that server's requests arrive, and the other must deny them. Then the other must win.`,
-    seeds: 4,
+    seeds: 6,
     play(world) {
       const [a, b, c] = settled(world);
       const [behind, other] = world.seed % 2 === 0 ? [a, b] : [b, a];

@@ -28,6 +28,7 @@ export const joint = scenarios(
       story: `The leader replaces both other voters, and is partitioned with the old ones. It must commit nothing, and step
       down. Its side must win no pre-vote. Later only pre-votes cross the partition, and it must win no election.`,
       points: 5,
+      seeds: 3,
       play: (world) => playOneHalf(world, 'old'),
     },
     '2G.18': {
@@ -36,6 +37,7 @@ export const joint = scenarios(
       story: `The leader replaces both other voters, and is partitioned with the new ones. It must commit nothing, and step
       down. Its side must win no pre-vote. Later only pre-votes cross the partition, and it must win no election.`,
       points: 5,
+      seeds: 3,
       play: (world) => playOneHalf(world, 'new'),
     },
     '2G.19': {
