@@ -1,6 +1,7 @@
 /** The default check, on all cores. Each core has a process of its own, which checks one model after the other. */
 
 import { type DefaultJob, defaultJobs } from '../../formal/tla/tlc/default-check.ts';
+import { LINK_MODELS, linkJobs } from '../../formal/tla/tlc/linked.ts';
 import { defaultJobs as usableCores } from '../../grade/process/capacity.ts';
 import { serveTasks } from '../../grade/process/task-process.ts';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
@@ -28,10 +29,20 @@ const OUT_OF_MEMORY: Checked = {
   unchecked: [],
 };
 
-/** Checks and prints the models in their order, up to the first that fails. Returns the exit code. */
+/** Runs the default check. Returns the exit code. */
 export async function checkAll(options: SpecOptions): Promise<0 | 1> {
   await findByName(options.folder, [], options); // Refuses a folder without models.
-  const jobs = await defaultJobs(options.folder);
+  return await checkJobs(await defaultJobs(options.folder), options);
+}
+
+/** Checks the assumptions of the proof, and that `Raft.tla` implements `Core.tla`. Returns the exit code. */
+export async function checkLink(options: SpecOptions): Promise<0 | 1> {
+  await findByName(options.folder, LINK_MODELS, {}); // Refuses a folder that lacks one.
+  return await checkJobs(await linkJobs(options.folder), options);
+}
+
+/** Checks and prints the models in their order, up to the first that fails. */
+async function checkJobs(jobs: readonly DefaultJob[], options: SpecOptions): Promise<0 | 1> {
   const queue = new WorkQueue({
     size: usableCores(),
     open: () => checkerProcess<ModelOrder, Checked>(['spec', '--serve']),

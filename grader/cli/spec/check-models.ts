@@ -15,6 +15,7 @@ import { tlaParser } from '../../formal/tla/load.ts';
 import { outcomeLine, reportLines, sizeLine } from '../../formal/tla/report.ts';
 import { needsWalks } from '../../formal/tla/tlc/default-check.ts';
 import { loadJob } from '../../formal/tla/tlc/embedded.ts';
+import { CORE_STEP } from '../../formal/tla/tlc/linked.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
 import { UsageError } from '../command-line.ts';
 import { counted, print } from '../common/terminal.ts';
@@ -132,7 +133,8 @@ async function judge(
 async function storyOf(name: string, report: AnyReport): Promise<readonly string[] | undefined> {
   const { outcome, variables } = report;
   if (!('trace' in outcome)) return undefined;
-  const states = specStates(outcome.trace, variables);
+  const steps = outcome.trace.filter(({ action }) => action !== CORE_STEP);
+  const states = specStates(steps, variables);
   if (isOfService(variables)) return serviceStory(states);
   // Imported lazily, because loading it takes longer than checking a small model.
   const { describeCounterexample, isOfRaft } = await import('./counterexample.ts');

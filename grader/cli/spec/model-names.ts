@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { defaultModels } from '../../formal/tla/tlc/default-check.ts';
+import { canBeLinked, linked, linkedName } from '../../formal/tla/tlc/linked.ts';
 import {
   familyOf,
   type Job,
@@ -78,11 +79,24 @@ export async function findByName(
       if (models.includes(name)) {
         return { name, folder: spec, job: await modelJob(spec, name), weakening, violates: null };
       }
+      const plain = models.find((model) => linkedName(model) === name);
+      if (plain !== undefined) return await linkedModel(spec, plain);
       throw new UsageError(
         `There is no model or weakening ${name}. ${inModels} To check a module of your own, name its file: path/${name}.tla`,
       );
     }),
   );
+}
+
+async function linkedModel(spec: string, model: string): Promise<NamedModel> {
+  const plain = await modelJob(spec, model);
+  if (!canBeLinked(plain)) {
+    throw new UsageError(
+      `${model} cannot be linked to Core.tla: its SPECIFICATION is not Raft's MCSpec or WideSpec. Name another model, as in LinkedFigure8.`,
+    );
+  }
+  const job = linked(plain);
+  return { name: job.name, folder: spec, job, weakening: null, violates: null };
 }
 
 async function allWeakenings(spec: string): Promise<readonly Weakening[]> {

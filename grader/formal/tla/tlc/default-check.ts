@@ -32,6 +32,7 @@ const ORDER: readonly Planned[] = [
   'MCLedBefore',
   'MCAskedBefore',
   'MCChoices',
+  'MCRules',
   'MCThreeCandidates',
   wide(2, 100),
   wide(3, 100),
@@ -54,6 +55,7 @@ const EXTENSIONS: readonly Planned[] = [
   'MCJoint',
   'MCJointShrinks',
   'MCJointRivals',
+  'MCJointRules',
   { ...wide(1, 10), model: 'MCJointWide' },
 ];
 
@@ -74,13 +76,18 @@ const LONG: readonly string[] = [
 /** A weakening as a ready model, for plain TLC. It must fail. */
 const BROKEN = 'BrokenFigure8';
 
+/** It does not depend on `Raft.tla`. `raft-lab spec prove` checks it. */
+const ASSUMPTIONS = 'MCLogs';
+
 /** Returns the jobs of the default check in their order. A model for walks can occur with several seeds. */
 export async function defaultJobs(spec: string): Promise<readonly DefaultJob[]> {
   const models = await modelNames(spec);
   const ordered = [...ORDER, ...EXTENSIONS, ...SERVICE].map(plannedJob);
   const others = models
     .filter(
-      (name) => ![...LONG, BROKEN].includes(name) && ordered.every(({ model }) => model !== name),
+      (name) =>
+        ![...LONG, BROKEN, ASSUMPTIONS].includes(name) &&
+        ordered.every(({ model }) => model !== name),
     )
     .map((model) => ({ model, walks: null }));
   const all = [...ordered.filter(({ model }) => models.includes(model)), ...others];

@@ -8,6 +8,11 @@ import { withNewActions } from './new-actions.ts';
 /** Makes a walk of `MCWide.tla` check the new actions of `Next` in every state. */
 const IN_EVERY_STATE = '\nCONSTANT OffersNewAction = TRUE\nACTION_CONSTRAINT FewNewActions\n';
 
+/** Shortens the states of `MCRules.tla`. Its configuration cannot, because TLC before 1.8 refuses ALIAS. */
+function aliasOf({ config }: Job): string {
+  return /\bRulesReplications\b/.test(config) && !/^ALIAS\b/m.test(config) ? '\nALIAS Shown\n' : '';
+}
+
 /** Reads and compiles a job. Throws a `SpecError` if the checker does not support something in it. */
 export async function loadJob(
   spec: string,
@@ -20,7 +25,7 @@ export async function loadJob(
     module: specFile(spec, `${job.root}.tla`),
     folders: moduleFolders(spec),
     config: `${job.name}.cfg`,
-    configText: triesAll ? job.config + IN_EVERY_STATE : job.config,
+    configText: job.config + (triesAll ? IN_EVERY_STATE : '') + aliasOf(job),
     modules: following.modules ?? {},
     ...manner,
   });
