@@ -6,6 +6,7 @@ import { inKit } from './places.ts';
 import { addAgreement } from './spec/agreement.ts';
 import { addConformance } from './spec/conformance.ts';
 import { addMistakes } from './spec/mistakes.ts';
+import { addProve } from './spec/prove.ts';
 import { addTlc } from './spec/tlc.ts';
 
 const INTEGER_MAX = 2 ** 31 - 1;
@@ -60,6 +61,7 @@ Examples:
         process.exitCode = await (isDefault ? checkAll(options) : checkSpec(names, options));
       }
     });
+  addProve(command, () => command.opts());
   addTlc(command);
   addConformance(command);
   addAgreement(command);

@@ -116,13 +116,14 @@ export interface Instance extends Placed {
   readonly local: boolean;
 }
 
-/** A top-level unit of a module. Proofs and unnamed theorems are left out. */
+/** A top-level unit of a module. The proofs below theorems are left out. */
 export type Unit =
   | Definition
   | Instance
   | ({ readonly type: 'constants' | 'recursive'; readonly params: readonly Param[] } & Placed)
   | ({ readonly type: 'variables'; readonly names: readonly string[] } & Placed)
   | ({ readonly type: 'assume'; readonly body: Expr } & Placed)
+  | ({ readonly type: 'theorem'; readonly body: Expr } & Placed)
   | ({ readonly type: 'module'; readonly module: Module } & Placed);
 
 export interface Module extends Placed {

@@ -118,8 +118,9 @@ function unitsOf(tree: Tree, local: boolean): Unit[] {
     }
     case 'theorem': {
       const statement = tree.field('statement');
-      if (statement.type === 'assume_prove') return [];
-      return namedFormula(tree, expressionOf(statement, letUnits));
+      const body = expressionOf(statement, letUnits);
+      const named = statement.type === 'assume_prove' ? [] : namedFormula(tree, body);
+      return [...named, { type: 'theorem', body, at: tree.at }];
     }
     case 'module':
       return [{ type: 'module', module: moduleOf(tree, ''), at: tree.at }];

@@ -1,0 +1,79 @@
+/** The three modules of the proof, and the ways to look into them. */
+import { type Complaint, SpecError } from '../error.ts';
+import { baseScope, Elaboration } from '../semantics/modules.ts';
+import type { Binding } from '../semantics/scope.ts';
+import { standardModules } from '../standard/index.ts';
+import type { Definition, Expr, Module, Unit } from '../syntax/ast.ts';
+import type { Parse } from '../syntax/parse.ts';
+import { refuse, unsupported } from './symbolic.ts';
+
+export interface ProofModules {
+  /** The sorts and the assumptions. It has no variables, so nothing in it depends on a state. */
+  readonly logs: Module;
+  readonly core: Module;
+  readonly proof: Module;
+}
+
+/** Reads the modules. Afterwards no name has two meanings, and no definition uses itself. */
+export function readModules(parse: Parse, textOf: (file: string) => string): ProofModules {
+  const read = (name: string, bases: readonly string[], own: Unit['type']): Module => {
+    const module = parse(textOf(`${name}.tla`), `${name}.tla`);
+    checkExtends(module, bases);
+    for (const unit of module.units) {
+      const isPlain = unit.type === 'definition' && !unit.local && !unit.isFunction;
+      if (isPlain || unit.type === own) continue;
+      const what = unit.type === 'definition' ? 'this form of definition' : unit.type.toUpperCase();
+      unsupported(unit, `${what} in ${name}.tla`);
+    }
+    return module;
+  };
+  const logs = read('Logs', ['Naturals', 'Sequences'], 'constants');
+  const core = read('Core', ['Logs'], 'variables');
+  const proof = read('Proof', ['Core'], 'theorem');
+  const complaints: Complaint[] = [];
+  const library = (name: string): Module => (name === 'Logs' ? logs : core);
+  const declared = (): Binding => ({ kind: 'value', value: false });
+  new Elaboration(
+    { library, complaints, base: baseScope() },
+    { constant: declared, variable: declared },
+  ).scopeOf(proof);
+  if (complaints.length > 0) throw new SpecError(complaints);
+  return { logs, core, proof };
+}
+
+function checkExtends(module: Module, bases: readonly string[]): void {
+  const missing = bases.find((base) => !module.extends.some(({ name }) => name === base));
+  if (missing !== undefined) refuse(module, `this module must extend ${missing}`);
+  const other = module.extends.find(
+    ({ name }) => !bases.includes(name) && !standardModules.has(name),
+  );
+  if (other !== undefined) unsupported(other, `EXTENDS ${other.name} here`);
+}
+
+export function definitionsOf(module: Module): Definition[] {
+  return module.units.filter((unit) => unit.type === 'definition');
+}
+
+/** Returns a definition that the module must have. */
+export function required(module: Module, name: string): Definition {
+  const found = definitionsOf(module).find((each) => each.name === name);
+  if (found?.params.length !== 0) {
+    refuse(found ?? module, `this module must define ${name}, without parameters`);
+  }
+  return found;
+}
+
+export function conjuncts(expr: Expr): Expr[] {
+  return expr.type === 'and' ? expr.items.flatMap(conjuncts) : [expr];
+}
+
+/** Returns the name, if the expression is nothing but a name. */
+export function nameOf(expr: Expr): string {
+  if (expr.type === 'apply' && expr.args.length === 0 && expr.prefix.length === 0) return expr.name;
+  return unsupported(expr, 'anything but a name here');
+}
+
+/** Returns the arguments, if the expression applies this operator. Otherwise it returns none. */
+export function operands(expr: Expr, operator: string): readonly Expr[] {
+  return expr.type === 'apply' && expr.name === operator ? expr.args : [];
+}

@@ -1,0 +1,67 @@
+/** Asks Z3, which runs as WebAssembly in this thread. */
+import type * as Z3Package from 'z3-solver';
+
+/** A constant, so that esbuild leaves the package out of the commands. Z3 finds its WebAssembly beside itself. */
+const PACKAGE = 'z3-solver';
+
+/** The limit for one question. It counts steps and not seconds, so a busy machine gives the same verdict. */
+const STEPS_MAX = 2_000_000;
+
+/** The search for a model gives each sort at most this many elements, one size after the other. */
+const SIZES = [3, 4, 5];
+
+/** Z3's answers. The third one is "unknown". */
+const UNSAT = -1;
+const SAT = 1;
+
+export type ProofVerdict = 'proved' | 'refuted' | 'not proved';
+
+export interface Solver {
+  /** Proves that the assertions have no model. */
+  readonly prove: (smt: string) => ProofVerdict;
+  readonly findsModel: (smt: string) => boolean;
+}
+
+export async function openSolver(): Promise<Solver> {
+  const { init }: typeof Z3Package = await import(PACKAGE);
+  const { Z3, em } = await init();
+  Z3.global_param_set('rlimit', String(STEPS_MAX));
+
+  function solve(smt: string, purpose: 'proof' | 'model'): number {
+    Z3.global_param_set('smt.ematching', String(purpose === 'proof'));
+    const config = Z3.mk_config();
+    const context = Z3.mk_context(config);
+    const solver = Z3.mk_simple_solver(context);
+    Z3.solver_inc_ref(context, solver);
+    try {
+      Z3.solver_from_string(context, solver, smt);
+      const error = Z3.get_error_code(context);
+      if (error !== 0) throw new Error(`Z3 refuses its input: ${Z3.get_error_msg(context, error)}`);
+      // Z3.solver_check does the same in a new thread, which would keep the process alive.
+      return em._Z3_solver_check(context, solver);
+    } finally {
+      Z3.solver_dec_ref(context, solver);
+      Z3.del_context(context);
+      Z3.del_config(config);
+    }
+  }
+
+  const findsModel = (smt: string): boolean =>
+    SIZES.some((size) => solve(withSmallSorts(smt, size), 'model') === SAT);
+  const prove = (smt: string): ProofVerdict => {
+    const answer = solve(smt, 'proof');
+    if (answer === UNSAT) return 'proved';
+    return answer === SAT || findsModel(smt) ? 'refuted' : 'not proved';
+  };
+  return { prove, findsModel };
+}
+
+/** Limits all sorts but the strings, so that the search for a model ends. A proof never uses this. */
+function withSmallSorts(smt: string, size: number): string {
+  return smt.replace(/\(declare-sort (?!\$STRING )(\S+) 0\)/g, (declaration, sort: string) => {
+    const names = Array.from({ length: size }, (_, n) => `${sort}.${n}`);
+    const elements = names.map((name) => `(declare-const ${name} ${sort})`).join('');
+    const choices = names.map((name) => `(= x ${name})`).join(' ');
+    return `${declaration}${elements}(assert (forall ((x ${sort})) (or ${choices})))`;
+  });
+}

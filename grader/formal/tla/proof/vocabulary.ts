@@ -1,0 +1,209 @@
+/**
+ * The names that the solver knows: the sorts and `Signatures` of Logs.tla, and the variables in `Types` of Core.tla.
+ *
+ * The solver proves a formula for every meaning of these names that satisfies the facts. Their real meaning is one.
+ */
+import type { Definition, Expr } from '../syntax/ast.ts';
+import {
+  conjuncts,
+  definitionsOf,
+  nameOf,
+  operands,
+  type ProofModules,
+  required,
+} from './modules.ts';
+import {
+  alike,
+  atom,
+  atoms,
+  type Located,
+  record,
+  refuse,
+  type SmtAtom,
+  type SmtSet,
+  type Symbolic,
+  set,
+  smtSort,
+  unsupported,
+} from './symbolic.ts';
+
+/** The values of the variables. */
+export type SymbolicState = ReadonlyMap<string, Symbolic>;
+
+/** An operator whose definition the solver does not see. */
+export interface OpaqueOperator {
+  readonly params: readonly SmtAtom[];
+  readonly apply: (args: readonly Symbolic[]) => Symbolic;
+}
+
+export class Vocabulary {
+  readonly definitions: ReadonlyMap<string, Definition>;
+  readonly operators = new Map<string, OpaqueOperator>();
+  /** Any state. */
+  readonly state = new Map<string, Symbolic>();
+  readonly sorts = new Set(['BOOLEAN']);
+  /** The sorts that are defined as `Nat`. */
+  readonly numbers = new Set<string>();
+  /** `0` belongs to the first sort of numbers, and `<<>>` to the first sort of sequences. */
+  readonly literals = new Map<'zero' | 'empty', SmtAtom>();
+  /** For a sort that is defined as `SUBSET S`: the sort `S`. */
+  readonly #members = new Map<string, string>();
+  readonly #strings = new Map<string, SmtAtom>();
+  readonly #lines: string[] = [];
+  #names = 0;
+
+  constructor({ logs, core, proof }: ProofModules) {
+    const definitions = [logs, core, proof].flatMap(definitionsOf);
+    this.definitions = new Map(definitions.map((each) => [each.name, each]));
+    this.#addSort('STRING');
+    for (const { name, params, body } of definitionsOf(logs)) {
+      if (params.length === 0 && this.#isSort(body)) this.#defineSort(name, body);
+    }
+    for (const each of conjuncts(required(logs, 'Signatures').body)) this.#addOperator(each);
+    const variables = core.units.flatMap((unit) => (unit.type === 'variables' ? unit.names : []));
+    const types = required(core, 'Types');
+    for (const type of conjuncts(types.body)) {
+      const name = nameOf(sidesOf(type)[0]);
+      if (!variables.includes(name)) refuse(type, `${name} is not a variable`);
+      this.state.set(name, this.#declareTyped(name, [], type)([]));
+    }
+    const untyped = variables.find((name) => !this.state.has(name));
+    if (untyped !== undefined) refuse(types, `the variable ${untyped} has no type; add it here`);
+  }
+
+  /** Returns the declarations for all that has been translated so far. */
+  declarations(): string[] {
+    const strings = [...this.#strings.values()].map(({ smt }) => smt);
+    const distinct = strings.length < 2 ? [] : [`(assert (distinct ${strings.join(' ')}))`];
+    return [...this.#lines, ...distinct];
+  }
+
+  /** Returns a new name for a bound variable, so that no quantifier captures the variable of another. */
+  freshName(name: string): string {
+    this.#names += 1;
+    return `?${name}!${this.#names}`;
+  }
+
+  string(text: string): SmtAtom {
+    const value =
+      this.#strings.get(text) ?? this.#constant(`string${this.#strings.size}`, 'STRING');
+    this.#strings.set(text, value);
+    return value;
+  }
+
+  sortNamed(expr: Expr): string {
+    const name = nameOf(expr);
+    if (this.sorts.has(name)) return name;
+    return refuse(expr, `expected one of the sorts ${[...this.sorts].join(', ')}, found ${name}`);
+  }
+
+  atMost(left: SmtAtom, right: Symbolic, where: Located): string {
+    const { sort, smt } = left;
+    if (!this.numbers.has(sort)) refuse(where, `wrong type: expected a number, found ${sort}`);
+    return `(atMost${sort} ${smt} ${alike(right, left, where).smt})`;
+  }
+
+  /** Returns an element of `SUBSET S` as a set. */
+  membersOf({ sort, smt }: SmtAtom, where: Located): SmtSet {
+    const like = atom(
+      this.#members.get(sort) ?? refuse(where, `wrong type: expected a set, found ${sort}`),
+    );
+    return set(like, (member) => `(in${sort} ${alike(member, like, where).smt} ${smt})`);
+  }
+
+  /** A solver assumes that no sort is empty. So a definition is a sort only if its form guarantees that. */
+  #isSort(expr: Expr): boolean {
+    if (expr.type === 'product') return expr.items.every((item) => this.#isSort(item));
+    if (expr.type !== 'apply') return false;
+    if (expr.name === '\\cup') return expr.args.some((arg) => this.#isSort(arg));
+    return ['Nat', 'Seq', 'SUBSET', ...this.sorts].includes(expr.name);
+  }
+
+  #defineSort(name: string, body: Expr): void {
+    this.#addSort(name);
+    const [base] = operands(body, 'SUBSET');
+    if (base !== undefined) {
+      // The one exception: a cluster has at least one server.
+      if (nameOf(base) === 'Server' && !this.definitions.has('Server')) this.#addSort('Server');
+      const member = this.sortNamed(base);
+      this.#members.set(name, member);
+      this.#declare(`in${name}`, [member, name], 'BOOLEAN');
+    } else if (body.type === 'apply' && body.name === 'Nat') {
+      this.numbers.add(name);
+      this.#declare(`atMost${name}`, [name, name], 'BOOLEAN');
+      if (!this.literals.has('zero')) this.literals.set('zero', this.#constant('zero', name));
+    } else if (operands(body, 'Seq').length > 0 && !this.literals.has('empty')) {
+      this.literals.set('empty', this.#constant('noEntries', name));
+    }
+  }
+
+  #addSort(name: string): void {
+    if (!this.sorts.has(name)) this.#lines.push(`(declare-sort ${smtSort(name)} 0)`);
+    this.sorts.add(name);
+  }
+
+  #addOperator(signature: Expr): void {
+    const advice = 'write a signature as \\A x \\in S, y \\in T : Op(x, y) \\in U';
+    if (signature.type !== 'forall') refuse(signature, advice);
+    const { bounds, body } = signature;
+    const [call] = sidesOf(body);
+    const isPlain =
+      call.type === 'apply' &&
+      /^\w+$/.test(call.name) &&
+      bounds.every(({ pattern }) => !pattern) &&
+      call.args.map(nameOf).join() === bounds.flatMap(({ names }) => names).join();
+    if (!isPlain) refuse(signature, advice);
+    const params = bounds.flatMap((each) => each.names.map(() => atom(this.sortNamed(each.set))));
+    this.operators.set(call.name, { params, apply: this.#declareTyped(call.name, params, body) });
+  }
+
+  /** Declares the name in `name \in S`, `name \in [S -> T]` or `name \subseteq S`. */
+  #declareTyped(name: string, params: readonly SmtAtom[], type: Expr): OpaqueOperator['apply'] {
+    if (this.state.has(name) || this.operators.has(name)) refuse(type, `${name} has two types`);
+    const symbol = (more: readonly SmtAtom[], result: string) => {
+      this.#declare(
+        `$${name}`,
+        [...params, ...more].map(({ sort }) => sort),
+        result,
+      );
+      return (args: readonly Symbolic[]): SmtAtom => {
+        const terms = args.flatMap((arg) => atoms(arg, type)).map(({ smt }) => smt);
+        return atom(result, terms.length === 0 ? `$${name}` : `($${name} ${terms.join(' ')})`);
+      };
+    };
+    const [, range] = sidesOf(type);
+    if (type.type !== 'in') {
+      const like = this.#elementOf(range);
+      const holds = symbol(atoms(like, type), 'BOOLEAN');
+      return (args) => set(like, (element) => holds([...args, element]).smt);
+    }
+    if (range.type !== 'functions') return symbol([], this.sortNamed(range));
+    const domain = this.sortNamed(range.from);
+    const result = symbol([atom(domain)], this.sortNamed(range.to));
+    return (args) => ({ kind: 'function', domain, of: (key) => result([...args, key]) });
+  }
+
+  #elementOf(range: Expr): Symbolic {
+    if (range.type !== 'records') return atom(this.sortNamed(range));
+    return record(
+      range.fields.map(({ name, value }) => [name, this.#elementOf(value)]),
+      range,
+    );
+  }
+
+  #constant(symbol: string, sort: string): SmtAtom {
+    this.#declare(symbol, [], sort);
+    return atom(sort, symbol);
+  }
+
+  #declare(symbol: string, params: readonly string[], result: string): void {
+    this.#lines.push(
+      `(declare-fun ${symbol} (${params.map(smtSort).join(' ')}) ${smtSort(result)})`,
+    );
+  }
+}
+
+function sidesOf(type: Expr): readonly [Expr, Expr] {
+  const [left, right] = type.type === 'in' ? [type.left, type.right] : operands(type, '\\subseteq');
+  return left && right ? [left, right] : unsupported(type, 'a type without \\in or \\subseteq');
+}
