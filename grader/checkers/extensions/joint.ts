@@ -32,7 +32,7 @@ const needsCopies =
   needs.log | needs.snapshot | needs.persist | needs.apply | needs.sendEntries | needs.sendInstall;
 
 /** It caps, because a server that is named twice counts twice, and no list at all lets any server decide alone. */
-const wellFormedVoters: Property = {
+export const wellFormedVoters: Property = {
   id: 'well-formed-voters',
   sentence:
     'The field `voters` is absent, or has one or two lists. Each list names at least one of `servers`, and none twice.',

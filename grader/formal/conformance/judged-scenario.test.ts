@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
-import { raft } from '../../../reference/raft.ts';
+import { allLabs } from '../../../labs/optional.ts';
+import { only } from '../../../reference/extensions/layer.ts';
+import { extended, raft } from '../../../reference/raft.ts';
+import type { Raft } from '../../../skeleton/contract/index.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
 import type { Lab } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
@@ -9,7 +12,7 @@ import type { Scenario } from '../../run/scenario.ts';
 import { scenarioOf, subjectOf } from '../../run/scenarios.test-helper.ts';
 import type { Subject } from '../../run/subject.ts';
 import type { RunResult } from '../../run/verdict.ts';
-import { judged } from './judged-scenario.ts';
+import { judged, judgedById } from './judged-scenario.ts';
 import { compiledOnce, type SpecSource } from './spec-query.ts';
 import { specSource } from './spec-source.ts';
 
@@ -69,4 +72,27 @@ it('a step that only the specification forbids does not limit the points of a la
   const subject = await subjectWith('no-vote-for-oneself-kept');
   const result = judge({ subject });
   expect(gradeLab(lab, [gradeScenario(scenario, [result])]).cap).toBe(null);
+});
+
+const malformed: Readonly<Record<string, Partial<Raft>>> = {
+  'body.lastLogIndex': {
+    electionTimeout(s, { id }) {
+      const envelope = { from: id, to: id === 's1' ? 's2' : 's1', term: s.currentTerm };
+      const message = { ...envelope, type: 'Custom', name: 'PreVoteRequest', body: {} } as const;
+      return only(s, { type: 'send', message });
+    },
+  },
+  '`voters`': {
+    clientRequest(s, _, { servers }) {
+      const payload = { kind: 'config', servers, voters: 7 } as const;
+      return only({ ...s, log: [...s.log, { term: s.currentTerm, payload }] });
+    },
+  },
+};
+
+it.each(Object.entries(malformed))('names a malformed %s', (field, handlers) => {
+  const run = judgedById(allLabs, '2G.25', compiledOnce(source));
+  const subject = subjectOf({ ...extended, ...handlers });
+  const text = expect.stringContaining(field);
+  expect(play({ ...run, seed: 1, subject })).toMatchObject({ verdict: 'wrong', text });
 });

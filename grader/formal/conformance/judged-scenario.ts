@@ -4,6 +4,8 @@
  * The specification judges each step in isolation, so it also catches mistakes that happened to break no property in
  * this run.
  */
+import { wellFormedBodies } from '../../checkers/extensions/bodies.ts';
+import { wellFormedVoters } from '../../checkers/extensions/joint.ts';
 import { keepsATimer } from '../../checkers/keeps-a-timer.ts';
 import type { Property } from '../../checkers/property.ts';
 import { type Lab, labWith, scenarioIn } from '../../run/lab.ts';
@@ -42,7 +44,11 @@ export function judged(
       if (!isMissedGoal(error)) throw error;
     }
   };
-  return { scenario: { ...scenario, play }, properties: [allowedSteps(lab, specification)] };
+  const forms = FORMS.filter((form) => lab.properties.some(({ id }) => id === form.id));
+  return {
+    scenario: { ...scenario, play },
+    properties: [...forms, allowedSteps(lab, specification)],
+  };
 }
 
 /** Like {@link judged}, for the scenario with an id. */
@@ -73,13 +79,17 @@ const RULE = {
   caps: false,
 } as const;
 
+/** Neither the specification nor a scenario can read data that breaks these rules. */
+const FORMS: readonly Property[] = [wellFormedBodies, wellFormedVoters];
+
 const MISSING =
   'not judged, because the specification of the kit is missing or damaged. Install the kit again.';
 
 function isMissedGoal(error: unknown): boolean {
   if (!(error instanceof RunEnded)) return false;
   const { verdict, blame } = error;
-  return verdict === 'no progress' || (verdict === 'wrong' && blame.rule?.id !== RULE.id);
+  const counts = [RULE, ...FORMS].some(({ id }) => id === blame.rule?.id);
+  return verdict === 'no progress' || (verdict === 'wrong' && !counts);
 }
 
 /**
