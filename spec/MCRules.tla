@@ -217,7 +217,7 @@ CommitsItsTermOnAMajority ==
 
 QuorumsAreMajorities ==
     ~isDone /\ before.role # Follower => \A voters \in {L!Config(OldLog)} :
-        \A supporters \in {1..n : n \in {k \in 1..members : ~L!Majority(1..k, voters) /\ L!Majority(1..k + 1, voters)}} :
+        \A supporters \in {1..n : n \in Highest({k \in 1..members : ~L!Majority(1..k, voters)})} :
             LET match == [j \in Server |-> IF j \in supporters \ {Me} THEN Len(OldLog) ELSE 0]
             IN  IF before.role = Leader THEN Committable(Me, [before EXCEPT !.matchIndex = match]) = {}
                 ELSE CountVotes(Me, [before EXCEPT !.votesGranted = supporters], <<>>).role # Leader
@@ -242,6 +242,11 @@ AgreesAsInCore ==
     ~isDone /\ FromLeader => \A index \in 1..Len(peerLog) :
         AgreesAt(before, index, peerLog[index].term) =>
             index <= Len(OldLog) /\ OldLog[index].term = peerLog[index].term
+
+OldSnapshotsAreIgnored ==
+    ~isDone /\ event = "InstallSnapshotRequest" => \A m \in received, index \in 1 .. before.commitIndex - 1 :
+        ~IsNewSnapshot(before, [m EXCEPT !.snapshot.lastIncludedIndex = index,
+                                         !.snapshot.lastIncludedTerm = OldLog[index].term])
 
 OwnTermAsInCore ==
     ~isDone /\ before.role = Leader =>

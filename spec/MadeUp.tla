@@ -58,9 +58,8 @@ Cluster(die) ==
 ConfigPayload(die) == [kind |-> "config", servers |-> Cluster(die)]
 
 \* Some entries. Their terms begin at `first` or above it, and rise by even numbers.
-Stretch(die, first) ==
-    LET length == Length(die)
-        rise   == Pick(die + 2, <<0, 2, 2 * Gap(die + 3)>>)
+Stretch(die, length, first) ==
+    LET rise   == Pick(die + 2, <<0, 2, 2 * Gap(die + 3)>>)
         run    == Between(die + 5, 1, length + 1)
         period == Between(die + 6, 1 + length \div 12, 2 * length + 1)
         phase  == Roll(die + 7) % period
@@ -72,10 +71,13 @@ Stretch(die, first) ==
              length)
 
 \* The entries that both servers have.
-Shared == (IF OneIn(2, 8) THEN <<>> ELSE <<[term |-> 1, payload |-> ConfigPayload(3)]>>) \o Stretch(10, Gap(8))
+Shared ==
+    (IF OneIn(2, 8) THEN <<>> ELSE <<[term |-> 1, payload |-> ConfigPayload(3)]>>)
+        \o Stretch(10, Roll(10) % size, Gap(8))
 
 \* The log of Me or Peer. After the shared entries, one has even terms and the other odd ones.
-Forked(shared, i) == shared \o Stretch(10 + 10 * i, Larger(EndTerm(shared), 1) + ((Roll(40) + i) % 2))
+Forked(shared, i) ==
+    shared \o Stretch(10 + 10 * i, Length(10 + 10 * i), Larger(EndTerm(shared), 1) + ((Roll(40) + i) % 2))
 
 \* The payload of the last configuration in a log.
 LastConfig(l) ==
@@ -159,7 +161,8 @@ MadeUpMessage(s, shared, mine, theirs) ==
         term  == Larger(Pick(62, <<older, older, now, now, now, now, newer, IF IsRequest THEN newer ELSE now>>),
                         EndTerm(theirs) + (IF FromLeader THEN 0 ELSE 1))
         prev  == IF OneIn(63, 3) THEN Between(64, Len(shared), Len(theirs)) ELSE Between(64, 0, Len(shared))
-        done  == Between(65, Pick(66, <<0, Len(shared)>>), Len(theirs))
+        done  == IF OneIn(66, 4) THEN Between(65, 0, s.commitIndex)
+                 ELSE Between(65, Pick(70, <<s.commitIndex, Len(shared)>>), Len(theirs))
         yes   == ~OneIn(67, 4)
         index == IF yes THEN Between(68, 0, Len(mine)) ELSE 0
     IN  [type |-> event, from |-> Peer, to |-> Me, term |-> term] @@

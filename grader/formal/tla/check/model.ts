@@ -23,7 +23,7 @@ import { finiteSet, NOWHERE } from '../values/sets.ts';
 import { Func, type Value } from '../values/value.ts';
 import { applyReplacements, constantOf } from './constants.ts';
 import { type FormulaPart, itemsOf, mentionsLiveness, partsOf } from './formula.ts';
-import { reasonFor, reasonText } from './reason.ts';
+import { reasonFor, reasonText, withShortValues } from './reason.ts';
 import { generated, type Permutation } from './symmetry.ts';
 
 /** A formula that the configuration requires to hold. */
@@ -292,7 +292,12 @@ class Builder {
   #test(expr: Expr, env: Env): Pick<CheckedFormula, 'holds' | 'reason'> {
     return {
       holds: this.#compiler.run(this.#compiler.test(expr, env)) as () => boolean,
-      reason: () => reasonText(reasonFor(this.#compiler, expr, env), this.#modules),
+      reason: () => {
+        const reason = reasonFor(this.#compiler, expr, env);
+        // A model with ALIAS has its own way to show large values.
+        const hasAlias = this.#given.config.alias !== null;
+        return reasonText(hasAlias ? withShortValues(reason) : reason, this.#modules);
+      },
     };
   }
 

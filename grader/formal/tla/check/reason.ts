@@ -4,7 +4,7 @@ import type { Compiler, Env } from '../semantics/code.ts';
 import { each, loopsOf } from '../semantics/loops.ts';
 import { enter, letIn, resolve } from '../semantics/resolve.ts';
 import type { Expr, ExprOf, Module } from '../syntax/ast.ts';
-import { brief } from '../values/print.ts';
+import { brief, show } from '../values/print.ts';
 import type { Value } from '../values/value.ts';
 
 /** The reason why a property does not hold. */
@@ -23,6 +23,11 @@ export function reasonFor(compiler: Compiler, expr: Expr, env: Env): Reason {
 }
 
 const TEXT_MAX = 200;
+
+/** Leaves out the values that are too long to print whole. */
+export function withShortValues({ at, values }: Reason): Reason {
+  return { at, values: new Map([...values].filter(([, value]) => brief(value) === show(value))) };
+}
 
 /** `log[i] = <<>> is false for i = s1` */
 export function reasonText({ at, values }: Reason, modules: Iterable<Module>): string {

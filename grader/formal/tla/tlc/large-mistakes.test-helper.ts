@@ -45,8 +45,8 @@ Restart | OnlyALeaderAppends | log |-> disk.log | log |-> SubSeq(disk.log, 1, Mi
 Restart | VotesOnceATerm | votedFor |-> disk.votedFor | votedFor |-> IF disk.currentTerm > 1000 THEN Nil ELSE disk.votedFor
 TakeSnapshot | SnapshotIsAnAppliedPrefix | SnapshotTerm(s, index) == TermAt(s, index) | SnapshotTerm(s, index) == TermAt(s, Min({index, BaseIndex(s) + 15}))
 InstallSnapshotRequest | StoresTheLeadersLog | IF KeepsSuffix(s, m) | $& \/ LastIndex(s) > index + 10
-InstallSnapshotRequest | OnlyARestartUnapplies | m.snapshot.lastIncludedIndex > s.commitIndex | $& \/ m.snapshot.lastIncludedIndex > BaseIndex(s) + 12
-ClientRequest | QuorumsAreMajorities | {n \in ConfigIndexes(s) : n <= index} | {n \in ConfigIndexes(s) : n <= index /\ n + 30 > index}
+InstallSnapshotRequest | OldSnapshotsAreIgnored | m.snapshot.lastIncludedIndex > s.commitIndex | $& \/ m.snapshot.lastIncludedIndex > BaseIndex(s) + 12
+ClientRequest | UsesTheLastConfiguration | {n \in ConfigIndexes(s) : n <= index} | {n \in ConfigIndexes(s) : n <= index /\ n + 30 > index}
 ChangeServers | ChangesServersWithCare | (new \ old)) = 1 | (new \ old)) \in 1..Max({1, Cardinality(old) \div 4})
 ChangeServers | NoChangeUnderWayAsInCore | : n <= s.commitIndex | $& \/ n + 8 < LastIndex(s)
 ChangeServers | OwnTermAsInCore | TermAt(s, s.commitIndex) = s.currentTerm | $& \/ s.commitIndex > 30
@@ -59,6 +59,7 @@ AppendEntriesResponse | CountsRealAcknowledgements | Min({@, index - 1}) | IF in
 InstallSnapshotResponse | CountsRealAcknowledgements | InstalledIndex(s, m) == m.matchIndex | InstalledIndex(s, m) == IF BaseIndex(s) > m.matchIndex + 10 THEN BaseIndex(s) ELSE m.matchIndex
 ElectionTimeout | CountsRealVotes | !.votesGranted = {i} | !.votesGranted = IF Cardinality(@) > 3 THEN @ ELSE {i}
 Restart | CommitsItsTermOnAMajority | Min({reached, LastIndex(s)}) | Min({reached + reached \div 20, LastIndex(s)})
+AppendEntriesRequest | OnlyARestartUnapplies | IF index <= s.commitIndex | $& /\ index + 15 > s.commitIndex
 Restart | TermNeverFalls | currentTerm |-> disk.currentTerm | $& % 4096
 `);
 

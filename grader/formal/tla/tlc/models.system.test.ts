@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { execaSync } from 'execa';
 import { describe, expect, it, vi } from 'vitest';
 import { watched } from './goals.ts';
+import { canBeLinked, linked } from './linked.ts';
 import { modelJob, modelNames, readWeakenings, weaken, weakeningJob } from './models.ts';
 import { runTlc } from './run.ts';
 
@@ -74,6 +75,21 @@ if (hasJava && jar !== '') {
       if (workers === 1) expect(run.output).toContain('<<"Never refuted:", {"NoNewServerLeads"}>>');
       else expect(missed(run.output)).toEqual(['NoNewServerLeads']);
     });
+
+    it.each(['MCRules', 'MCSnapshotOverConflict'])(
+      'passes the link to the proof in %s',
+      async (name) => {
+        const out = await mkdtemp(join(tmpdir(), 'raft-lab-kit-'));
+        const model = await modelJob('spec', name);
+        const few = { ...model, config: model.config.replace(/Cases = \d+/, 'Cases = 22') };
+        const run = await runTlc('spec', out, canBeLinked(few) ? linked(few) : few, {
+          jar,
+          workers: 1,
+        });
+        await rm(out, { recursive: true });
+        expect(run.ending.kind, run.output).toBe('holds');
+      },
+    );
 
     for (const weakening of weakenings.filter(({ steps }) => steps <= STEPS_MAX)) {
       it(`finds ${weakening.name}`, async () => {
