@@ -6,6 +6,7 @@ import { send, serverThat } from '../../sim/servers.test-helper.ts';
 import { freshState } from '../../trace/events.test-helper.ts';
 import { subjectOf } from '../scenarios.test-helper.ts';
 import type { ScheduleStep } from '../schedule.ts';
+import { SubmissionError } from '../submission-error.ts';
 import { ExhaustiveSearch, type SmallWorld } from './exhaustive.ts';
 import { type Judged, Player } from './player.ts';
 import type { BugSearchOptions } from './search.ts';
@@ -127,4 +128,14 @@ describe('worlds are searched one after another', () => {
     expect(failed.schedule).toMatchObject({ servers: ['s1', 's2'], steps: { length: 4 } });
     expect(search.proved).toHaveLength(1);
   });
+});
+
+it('gives a verdict if the export `extended` is no Raft', () => {
+  const boot = (): never => {
+    throw new SubmissionError('`extended` lacks handlers');
+  };
+  const subject = { ...subjectOf(serverThat({})), boot };
+  const options = { subject, properties: [], features: [], harmOnly: false };
+  const failed = new ExhaustiveSearch({ ...SMALL, requests: [] }, options).advance();
+  expect(failed?.ended.message).toBe('`extended` lacks handlers');
 });

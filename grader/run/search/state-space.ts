@@ -18,6 +18,7 @@ import { Machine, type StepResult } from '../../sim/machine.ts';
 import { isExtended } from '../../trace/administrator.ts';
 import type { Input, RunInfo, StepEvent, TraceEvent } from '../../trace/event.ts';
 import { diskAfter } from '../../trace/log.ts';
+import { SubmissionError } from '../submission-error.ts';
 import { Numbered } from './numbered.ts';
 import type { Judged } from './player.ts';
 import { factsOf, noPast, pastAfter, type ServerPast } from './remembered.ts';
@@ -76,7 +77,12 @@ export class StateSpace {
     this.#machines = new Map(
       servers.map((id, place) => {
         const machine = new Machine(id, place);
-        if (!puppets.includes(id)) machine.booted = judged.subject.boot(place, this.#isExtended);
+        try {
+          if (!puppets.includes(id)) this.#boot(machine);
+        } catch (error) {
+          // The first step tries again, and gives the verdict.
+          if (!(error instanceof SubmissionError)) throw error;
+        }
         return [id, machine];
       }),
     );
@@ -101,6 +107,7 @@ export class StateSpace {
     const machine = this.#machines.get(server) as Machine;
     const env = this.#environments.get(server) as Environment;
     freezeJson(input);
+    this.#boot(machine);
     machine.putBack(state, disk);
     this.#judged.calling?.(machine.index, handlerOf(input));
     const result = machine.call(input, env);
@@ -114,6 +121,10 @@ export class StateSpace {
   canArrive({ to, type }: Message): boolean {
     const booted = this.#machines.get(to)?.booted;
     return booted != null && (type !== 'Custom' || booted.raft.handleCustom !== undefined);
+  }
+
+  #boot(machine: Machine): void {
+    machine.booted ??= this.#judged.subject.boot(machine.index, this.#isExtended);
   }
 
   #transition(point: ServerPoint, action: TriedAction, result: StepResult): Transition {
