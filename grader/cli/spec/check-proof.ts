@@ -29,7 +29,7 @@ That Raft.tla implements Core.tla is checked on small models and random walks.
 That the reference implements Raft.tla is tested.
 
 The proof does not cover liveness, lost disks, reads or the service.
-RaftJoint.tla is linked to Core.tla like Raft.tla. RaftSteady.tla is only checked, on its own models.
+That RaftJoint.tla implements Core.tla is also checked. For RaftSteady.tla, it is not.
 The proof trusts the parser, the translator, Z3, and the assumptions in Logs.tla.`;
 
 const ADVICE = {

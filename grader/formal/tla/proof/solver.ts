@@ -8,7 +8,7 @@ const PACKAGE = 'z3-solver';
 const STEPS_MAX = 2_000_000;
 
 /** The search for a model gives each sort at most this many elements, one size after the other. */
-const SIZES = [3, 4, 5];
+const SIZES = [3, 4];
 
 /** Z3's answers. The third one is "unknown". */
 const UNSAT = -1;

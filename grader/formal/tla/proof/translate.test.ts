@@ -46,13 +46,13 @@ const FORMS: Readonly<Record<string, readonly string[]>> = {
 /** The first forms of each kind end the recursion. */
 const SIMPLE = 4;
 
-type Element = number | string | boolean;
+type SortElement = number | string | boolean;
 type SmtTree = string | SmtTree[];
-type Names = Readonly<Record<string, Element>>;
-type Symbols = Readonly<Record<string, (...args: Element[]) => Element>>;
+type BoundValues = Readonly<Record<string, SortElement>>;
+type Symbols = Readonly<Record<string, (...args: SortElement[]) => SortElement>>;
 
 /** A log is its length, and a group the letters of its servers. */
-const SORTS: Readonly<Record<string, readonly Element[]>> = {
+const SORTS: Readonly<Record<string, readonly SortElement[]>> = {
   Bool: [false, true],
   $Server: ['a', 'b'],
   $Term: [0, 1, 2],
@@ -89,8 +89,8 @@ function treeOf(smt: string): SmtTree {
 }
 
 /** Returns every assignment of values to the variables of a quantifier. */
-function assignments(variables: SmtTree, outer: Names): Names[] {
-  return [...variables].reduce<Names[]>(
+function assignments(variables: SmtTree, outer: BoundValues): BoundValues[] {
+  return [...variables].reduce<BoundValues[]>(
     (all, [name, sort]) =>
       all.flatMap(
         (names) => SORTS[`${sort}`]?.map((value) => ({ ...names, [`${name}`]: value })) ?? [],
@@ -99,10 +99,10 @@ function assignments(variables: SmtTree, outer: Names): Names[] {
   );
 }
 
-function evaluate(tree: SmtTree, names: Names, symbols: Symbols): Element {
+function evaluate(tree: SmtTree, names: BoundValues, symbols: Symbols): SortElement {
   const [head, ...parts] = typeof tree === 'string' ? [tree] : tree;
   const [variables = [], body = []] = parts;
-  const holds = (inner: Names): Element => evaluate(body, inner, symbols);
+  const holds = (inner: BoundValues): SortElement => evaluate(body, inner, symbols);
   if (head === 'forall') return assignments(variables, names).every(holds);
   if (head === 'exists') return assignments(variables, names).some(holds);
   const args = parts.map((part) => evaluate(part, names, symbols));

@@ -1,0 +1,102 @@
+import { execa } from 'execa';
+import { expect, it } from 'vitest';
+import { LONG_MS, share } from '../../../testing/exam.test-helper.ts';
+import { obligationTitle, smtFile } from './obligations.ts';
+import { planWith } from './plan.test-helper.ts';
+import { openSolver } from './solver.ts';
+
+const solver = await openSolver();
+const { obligations, possibilities } = planWith();
+
+/** Edits of Core.tla, each with an obligation that it breaks. */
+const BROKEN_RULES: readonly (readonly [string, string, string, string])[] = [
+  ['no Figure 8 rule', ' /\\ OfOwnTerm(i, l)', '', 'FirstToLackIsKnown, within one state'],
+  ['no up-to-date check', ' /\\ UpToDate(r.log, log[i])', '', 'VotesRespectAcks, step Vote'],
+  [
+    'a longer log counts as newer',
+    '(TermOf(b) = TermOf(a) /\\ Len(b) <= Len(a))',
+    'Len(b) <= Len(a)',
+    'VotesRespectAcks, step Vote',
+  ],
+  ['two votes in a term', ' /\\ VoteFree(i, r)', '', 'OneVoteATerm, step Vote'],
+  [
+    'no check of prevLogTerm',
+    'SameEnd(log[i], prev)',
+    'Len(log[i]) = Len(prev)',
+    'AllIsWritten, step Extend',
+  ],
+  [
+    'truncates without a conflict',
+    ' /\\ Conflicts(m.log, wrong)',
+    '',
+    'AcksAreKept, step Truncate',
+  ],
+  [
+    'hears an old leader',
+    'm.term = term[i]',
+    'm.term <= term[i]',
+    'MessagesHaveALeader, step Acknowledge',
+  ],
+  [
+    'commits unchecked entries',
+    'Has(m.commit, l)',
+    'Len(l) <= Len(m.commit)',
+    'AppliedIsCommitted, step Learn',
+  ],
+  ['changes two servers', 'MayFollow(c, d) /\\ ', '', 'ChangesAreCareful, step Write'],
+  ['two changes under way', ' /\\ NoChangeUnderWay(i)', '', 'ChangesAreCareful, step Write'],
+  [
+    'no rule of 2015',
+    ' /\\ (JointStep(c, d) \\/ CommittedInOwnTerm(i))',
+    '',
+    'ChangesAreCareful, step Write',
+  ],
+];
+
+/** Z3 reaches its limit on this one. `cvc5 --finite-model-find` refutes it. */
+const UNDECIDED = 'a longer log counts as newer';
+
+it.each(share(BROKEN_RULES))(
+  'the proof fails for this mistake: %s',
+  (name, right, wrong, title) => {
+    const broken = planWith(right, wrong).obligations.filter(
+      (each) => obligationTitle(each) === title,
+    );
+    const verdict = name === UNDECIDED ? 'not proved' : 'refuted';
+    expect(broken.map(({ smt }) => solver.prove(smt))).toEqual([verdict]);
+  },
+);
+
+it('the assumptions have a model with Init and with each of the eleven steps', () => {
+  expect(possibilities.filter(({ smt }) => solver.findsModel(smt))).toHaveLength(12);
+});
+
+it('majorities meet for any size, if the groups differ by one server, but not by two', () => {
+  // p is a majority of c, and q of d. The number `n_cp` counts the servers that are in c and p only.
+  const regions = [...'cdpq'].reduce((all, set) => all.flatMap((n) => [n, n + set]), ['n_']);
+  const count = (pattern: RegExp): string =>
+    `(+ ${regions.filter((n) => pattern.test(n)).join(' ')})`;
+  const disjoint = (difference: number): string => `
+    ${regions.map((n) => `(declare-const ${n} Int) (assert (>= ${n} 0))`).join('\n')}
+    (assert (<= ${count(/_[cd]p?q?$/)} ${difference}))
+    (assert (> (* 2 ${count(/c.*p/)}) ${count(/c/)}))
+    (assert (> (* 2 ${count(/d.*q/)}) ${count(/d/)}))
+    (assert (= 0 ${count(/pq/)}))`;
+  expect([1, 2].map(disjoint).map(solver.prove)).toEqual(['proved', 'refuted']);
+});
+
+it('the solver gives no verdict on an input with an error', () => {
+  expect(() => solver.prove('(assert false) (assert unknown)')).toThrow('Z3 refuses its input');
+});
+
+if ((await execa('cvc5', ['--version'], { reject: false })).failed) {
+  process.stderr.write('\nNOT CHECKED: THE PROOF BY A SECOND SOLVER: cvc5 is missing.\n\n');
+} else {
+  it('cvc5 proves the same obligations', { timeout: LONG_MS }, async () => {
+    const chosen = share(obligations);
+    const flags = ['--lang=smt2', '--full-saturate-quant', '--rlimit-per=20000000'];
+    const { stdout } = await execa('cvc5', flags, { input: smtFile(chosen), lines: true });
+    expect(chosen.filter((_, n) => stdout[n] !== 'unsat').map(obligationTitle)).toEqual([]);
+    expect(stdout).toHaveLength(chosen.length);
+  });
+}
