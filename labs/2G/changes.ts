@@ -148,6 +148,7 @@ export const changes = scenarios(defaults, {
     title: 'A leader waits for every new voter, also for one that had once caught up',
     story: `One of two learners is partitioned, and misses commands. Three seconds later, the administrator asks for both
       as voters. The leader must wait until the partition heals.`,
+    seeds: 3,
     play(world) {
       const servers = withLearners(world);
       const [a, , , , e] = servers;
@@ -165,6 +166,7 @@ export const changes = scenarios(defaults, {
     title: 'A distant learner becomes a voter while commands arrive all the time',
     story: `A command arrives every 10 ms, and a learner's responses take 30 ms. So the leader never sees it with the
       whole log. It is less than an election timeout behind, and must become a voter.`,
+    seeds: 3,
     play(world) {
       const [a, b, c, d, e] = withLearners(world);
       world.network.linkWeather(d, a, { delay: [30, 30] });
