@@ -169,13 +169,16 @@ describe('the mutant with the same bug', () => {
 });
 
 describe('the variants', () => {
-  it.each(share(variants))('pass all schedules: $id', async (variant) => {
-    const { id } = variant;
-    const subject = await subjectWith(id);
-    const own = allCounterexamples.filter(({ lab }) =>
-      labsOf(variant).some((one) => one.id === lab),
-    );
-    const failed = own.filter((one) => played(one, subject).verdict !== 'passed');
-    expect(failed.map(({ name }) => name)).toEqual([]);
-  });
+  it.each(share(variants.filter(({ isExtended }) => !isExtended)))(
+    'pass all schedules: $id',
+    async (variant) => {
+      const { id } = variant;
+      const subject = await subjectWith(id);
+      const own = allCounterexamples.filter(({ lab }) =>
+        labsOf(variant).some((one) => one.id === lab),
+      );
+      const failed = own.filter((one) => played(one, subject).verdict !== 'passed');
+      expect(failed.map(({ name }) => name)).toEqual([]);
+    },
+  );
 });

@@ -36,7 +36,9 @@ async function* playOnRafts(): AsyncGenerator<string> {
   const all = onOwnRaft(allLabs, ['own']).flatMap((lab) => lab.scenarios.filter(isServiceScenario));
   const random = all.filter(({ search }) => search !== undefined);
   // A service needs replication, and its servers restart.
-  const rafts = variants.filter((one) => labsOf(one).some((lab) => hasFeature(lab, 'crashes')));
+  const rafts = variants.filter(
+    (one) => !one.isExtended && labsOf(one).some((lab) => hasFeature(lab, 'crashes')),
+  );
   let [runs, failures] = [0, 0];
   for (const [place, variant] of rafts.entries()) {
     const raft = load(await codeOf(variant));

@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { failedRun } from '../../mutants/failed-run.ts';
 import { mutants } from '../../mutants/mutants.ts';
-import { subjectWith } from '../../mutants/rafts.test-helper.ts';
 import { playSchedule } from '../../run/search/player.ts';
 import { scheduleOf } from '../../run/search/recorded.ts';
+import { judgedReference } from '../../run/search/schedules.test-helper.ts';
 import type { Subject } from '../../run/subject.ts';
 import { share } from '../../testing/exam.test-helper.ts';
 import { describeFailedRun } from './describe-run.ts';
@@ -59,7 +59,7 @@ it('a report shows the last steps if the time or the scenario decides', async ()
 describe('the shown run', () => {
   let reference: Subject;
   beforeAll(async () => {
-    reference = await subjectWith('reference');
+    reference = (await judgedReference()).subject;
   });
 
   const some = mutants.filter((_, at) => at % 4 === 0);

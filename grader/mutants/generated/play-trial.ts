@@ -1,5 +1,5 @@
 /** Plays trials. This code runs in a process of its own, because a mutant may use up the memory. */
-import { labs } from '../../../labs/index.ts';
+
 import type { Property } from '../../checkers/property.ts';
 import { judged, judgedById } from '../../formal/conformance/judged-scenario.ts';
 import type { Specification } from '../../formal/conformance/spec-query.ts';
@@ -10,6 +10,7 @@ import { type LoadedRaft, load } from '../../grade/sandbox/load.ts';
 import { play } from '../../run/play.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { RunResult } from '../../run/verdict.ts';
+import { allRaftLabs as labs } from '../labs.ts';
 import type { TrialRequest, TrialResult } from './trial-process.ts';
 import { hasSearch, type MutantTrial } from './trials.ts';
 

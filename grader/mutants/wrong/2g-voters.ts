@@ -244,13 +244,10 @@ export const mutants2GVoters = mutantsOf('2G', {
     story: `A candidate that is only an old voter of a joint configuration does not count its own vote. It may be the only
       server that could win.`,
     source: 'scylladb/scylladb#10618',
-    edits: [
-      importing('election', 'voters', 'configuration'),
-      change.election(
-        'hasQuorum(candidate.votesGranted, s, env)',
-        'hasQuorum(candidate.votesGranted.filter((id) => id !== env.id || voters(s, env).at(-1).includes(id)), s, env)',
-      ),
-    ],
+    edits: counting(
+      'election',
+      `voters(s, env).map((list) => list.map((id) => id !== env.id || ${NEW}[0].includes(id) ? id : ''))`,
+    ),
   },
   'new-leader-stays-joint': {
     story: `A leader that knew of the commit of a joint configuration before its election never leaves it.`,
@@ -279,12 +276,13 @@ export const mutants2GVoters = mutantsOf('2G', {
     story: `A server denies its vote to a candidate that it knows as a learner. That candidate may be a voter by now, and
       the only one that could win.`,
     source: 'Mininglamp-OSS/octo-im#43',
-    edits: [
-      importing('election', 'voters', 'configuration'),
-      change.election(
-        'voteFree && logOk;',
-        'voteFree && logOk && (voters(s, env).flat().includes(m.from) || !peers(s, env).includes(m.from));',
-      ),
-    ],
+    edits: learners(
+      '    takeSnapshot: (',
+      `    handleRequestVoteRequest(s, m, env) {
+      const isLearner = storedAt(s, lastIndex(s), env).servers.includes(m.from) && !voters(s, env).flat().includes(m.from);
+      return inner.handleRequestVoteRequest(s, isLearner ? { ...m, lastLogTerm: -1 } : m, env);
+    },
+    takeSnapshot: (`,
+    ),
   },
 });

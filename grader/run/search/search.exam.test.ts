@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import type { Edit } from '../../grade/sandbox/bundle.ts';
-import { labsOf } from '../../mutants/labs.ts';
+import { allRaftLabs, labsOf } from '../../mutants/labs.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
 import { variants } from '../../mutants/variants.ts';
@@ -26,7 +26,7 @@ function searchOf(options: RandomSearchOptions, walks: number): FailedSchedule |
 
 async function optionsFor(raft: string, lab: string): Promise<RandomSearchOptions> {
   const { features = [], properties } =
-    labs.find((one) => one.id === lab) ?? expect.fail(`no lab ${lab}`);
+    allRaftLabs.find((one) => one.id === lab) ?? expect.fail(`no lab ${lab}`);
   return { subject: await subjectWith(raft), properties, features, harmOnly: false, seed: 1 };
 }
 

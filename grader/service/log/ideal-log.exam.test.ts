@@ -145,7 +145,9 @@ function visible(
   return { role, currentTerm, commitIndex, log };
 }
 
-const rafts = variants.filter(({ lacks }) => lacks !== 'replication' && lacks !== 'crashes');
+const rafts = variants.filter(
+  ({ lacks, isExtended }) => !isExtended && lacks !== 'replication' && lacks !== 'crashes',
+);
 
 it.each(share(rafts))('the Raft $id does only what the ideal log allows', async ({ id }) => {
   const options = {
