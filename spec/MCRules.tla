@@ -222,8 +222,10 @@ QuorumsAreMajorities ==
             IN  IF before.role = Leader THEN Committable(Me, [before EXCEPT !.matchIndex = match]) = {}
                 ELSE CountVotes(Me, [before EXCEPT !.votesGranted = supporters], <<>>).role # Leader
 
+Gaps == (1..10) \cup {16, 32, 64, 100, 256, 1000, Now - 1}
+
 OldTermsDoNotCount ==
-    ~isDone => \A m \in received, gap \in {n \in (1..10) \cup {16, 32, 64, 100, 256, 1000, Now - 1} : 0 < n /\ n < Now} :
+    ~isDone => \A m \in received, gap \in {n \in Gaps : 0 < n /\ n < Now} :
         LET stale == [m EXCEPT !.term = Now - gap]
         IN  /\ UpdateTerm(before, stale).currentTerm >= Now
             /\ IF FromLeader THEN FromOldLeader(before, stale)
