@@ -13,7 +13,7 @@
  * If a scenario asks a puppet for something that Raft forbids at that moment, the set-up has failed, and the run is
  * tried again.
  */
-import { ADMINISTRATOR, type ScriptedServer, unconvinced, type World } from '../grader/index.ts';
+import { ADMINISTRATOR, type ScriptedServer, type World } from '../grader/index.ts';
 import type { Configuration } from '../skeleton/contract/extensions.ts';
 import type {
   AppendEntriesRequest,
@@ -220,7 +220,10 @@ export class Puppet {
       servers: [this.#server, ...this.#all.map(({ id }) => id)],
     };
     const voters: Puppet[] = [];
-    const wins = (): boolean => !unconvinced(lists, [this.id, ...voters.map(({ id }) => id)]);
+    const supports = (server: ServerId): boolean =>
+      [this, ...voters].some(({ id }) => id === server);
+    const wins = (): boolean =>
+      lists.every((list) => 2 * list.filter(supports).length > list.length);
     for (const peer of [...idle, ...busy]) if (!wins()) voters.push(peer);
     if (!wins()) this.#world.notReached(`${this.id} has a majority in term ${term}`);
     return voters;

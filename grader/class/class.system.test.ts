@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { buildPrograms, type Programs } from '../grade/build.ts';
+import { PLAIN } from '../mutants/mutant.ts';
 import { readTrace } from '../trace/file.ts';
 import { flightIn } from '../viewer/pictures.test-helper.ts';
 import { ClassError } from './class-error.ts';
@@ -168,7 +169,10 @@ it('an unreadable submission gets its problem as verdict, and changes no other g
 
 it('the last or the best of several attempts counts', async () => {
   const attempts = newFolder();
-  cpSync(join(folder, 'ada/raft.ts'), join(attempts, 'ada_1_10_raft.ts'));
+  // Loose files have no folder `extensions`.
+  const whole = readFileSync(join(folder, 'ada/raft.ts'), 'utf8');
+  const plain = PLAIN.reduce((text, { find, replace }) => text.replace(find, replace), whole);
+  writeFileSync(join(attempts, 'ada_1_10_raft.ts'), plain);
   for (const name of readdirSync(join(folder, 'ada')).filter((one) => one.endsWith('.ts'))) {
     if (name !== 'raft.ts') cpSync(join(folder, 'ada', name), join(attempts, `ada_1_11_${name}`));
   }

@@ -56,7 +56,7 @@ export class PuppetServer implements ScriptedServer {
   }
 
   #answerCustom(message: Custom): void {
-    if (this.id === ADMINISTRATOR) return;
+    if (this.id === ADMINISTRATOR && !this.#env.servers.includes(this.id)) return;
     const machine = new Machine(this.id, 0);
     machine.booted = this.#boot();
     if (machine.booted.raft.handleCustom === undefined) return;

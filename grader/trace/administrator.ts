@@ -9,8 +9,11 @@ export const ADMINISTRATOR: ServerId = 'admin';
  * True for a run with an administrator. Only such a run plays the export `extended` of a submission, and gives the names
  * in `contract/extensions.ts` their meaning. In other runs, a submission may use these names for its own purposes.
  */
-export function isExtended({ puppets }: Pick<RunInfo, 'puppets'>): boolean {
-  return puppets.includes(ADMINISTRATOR);
+export function isExtended({
+  puppets,
+  initial,
+}: Pick<RunInfo, 'puppets'> & Partial<RunInfo>): boolean {
+  return puppets.includes(ADMINISTRATOR) && !initial?.includes(ADMINISTRATOR);
 }
 
 /** A request of the administrator, without its envelope. */

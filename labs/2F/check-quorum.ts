@@ -15,7 +15,7 @@ import {
   loseRequestsOf,
   mustStepDown,
   THREE_TIMEOUTS,
-} from './stage.ts';
+} from '../steady.ts';
 
 /**
  * Rule: the leader stays while it hears only copies of one response from a follower that restarts. A Raft that catches up

@@ -4,7 +4,6 @@ import { administered, real, settled } from '../admin.ts';
 import { mustApply } from '../changes.ts';
 import { aLeader, QUIET } from '../clusters.ts';
 import { scenarios } from '../scenarios.ts';
-import { leaseEnds } from './rules.ts';
 import {
   breakLink,
   defaults,
@@ -12,7 +11,8 @@ import {
   keepsLeading,
   loseRequestsOf,
   THREE_HEARTBEATS,
-} from './stage.ts';
+} from '../steady.ts';
+import { leaseEnds } from '../steady-rules.ts';
 
 /** Two timers can fire at almost the same time, but not this often in a row. */
 const FAILOVERS = 20;

@@ -10,7 +10,7 @@ import {
   loseRequestsOf,
   THREE_HEARTBEATS,
   THREE_TIMEOUTS,
-} from './stage.ts';
+} from '../steady.ts';
 
 export const preVote = scenarios(defaults, {
   '2F.1': {

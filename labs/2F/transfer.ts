@@ -6,7 +6,6 @@ import { mustApply } from '../changes.ts';
 import { accepts, inTurns, QUIET } from '../clusters.ts';
 import { scenarios } from '../scenarios.ts';
 import { DEADLINE } from '../stage.ts';
-import { failedTransferEnds, transferStopsAppends } from './rules.ts';
 import {
   askForTransfer,
   defaults,
@@ -14,7 +13,8 @@ import {
   mustTransfer,
   THREE_HEARTBEATS,
   THREE_TIMEOUTS,
-} from './stage.ts';
+} from '../steady.ts';
+import { failedTransferEnds, transferStopsAppends } from '../steady-rules.ts';
 
 /** Goal: the leader sends TimeoutNow to a target that has its whole log. The network holds it back. */
 function heldTimeoutNow(world: World, leader: ServerId, target: ServerId): HeldMessages {

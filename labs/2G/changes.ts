@@ -1,6 +1,8 @@
 /** A leader changes the voters (§6), once the new ones have caught up (dissertation §4.2.1). */
 import { hasName, type World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
+import { ask, mustReach, newest, settled } from '../admin.ts';
+import { scenarios } from '../scenarios.ts';
 import {
   askForTransfer,
   keepsLeading,
@@ -8,9 +10,7 @@ import {
   loseRequestsOf,
   THREE_HEARTBEATS,
   THREE_TIMEOUTS,
-} from '../2F/stage.ts';
-import { ask, mustReach, newest, settled } from '../admin.ts';
-import { scenarios } from '../scenarios.ts';
+} from '../steady.ts';
 import { learnerCatchesUp } from './rules.ts';
 import {
   countsOn,
@@ -173,6 +173,7 @@ export const changes = scenarios(defaults, {
       let commands = 0;
       repeatUntil(world, `${a} makes ${d} a voter`, () => countsOn(world, a, d), {
         everyMs: 10,
+        withinMs: 10_000,
         action() {
           commands += 1;
           world.propose(a, commands);

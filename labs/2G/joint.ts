@@ -1,10 +1,10 @@
 /** Partitions and crashes while the configuration is joint (§6). */
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { leads, loseRequestsOf, mustStepDown, THREE_HEARTBEATS } from '../2F/stage.ts';
 import { mustReach, newest } from '../admin.ts';
 import { inTurns } from '../clusters.ts';
 import { scenarios } from '../scenarios.ts';
+import { leads, loseRequestsOf, mustStepDown, THREE_HEARTBEATS } from '../steady.ts';
 import {
   configurationsIn,
   countsOn,

@@ -1,8 +1,9 @@
 /** Learners get the log, and decide nothing (dissertation §4.2.1). */
-import { askForTransfer, keepsLeading, loseRequestsOf, mustStepDown } from '../2F/stage.ts';
+
 import { mustReach, settled } from '../admin.ts';
 import { mustChange } from '../changes.ts';
 import { scenarios } from '../scenarios.ts';
+import { askForTransfer, keepsLeading, loseRequestsOf, mustStepDown } from '../steady.ts';
 import { learnersStayLearners } from './rules.ts';
 import { defaults, mustServe, onlyVotesOf, TWO_TIMEOUTS, withLearners } from './stage.ts';
 

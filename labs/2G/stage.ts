@@ -2,12 +2,12 @@
 import type { World } from '../../grader/index.ts';
 import type { Configuration } from '../../skeleton/contract/extensions.ts';
 import type { Message, ServerId } from '../../skeleton/contract/index.ts';
-import { THREE_HEARTBEATS } from '../2F/stage.ts';
 import { administered, ask, mustReach, newest, real, settled } from '../admin.ts';
 import { leaderAmong, show } from '../changes.ts';
 import type { Tuple } from '../clusters.ts';
 import type { ScenarioDefaults } from '../scenarios.ts';
 import { comes } from '../stage.ts';
+import { THREE_HEARTBEATS } from '../steady.ts';
 
 /** Two of the longest election timeouts. A server without a leader has then tried to become one. */
 export const TWO_TIMEOUTS = 2_000;
@@ -57,15 +57,19 @@ export function repeatUntil(
   world: World,
   what: string,
   isDone: () => boolean,
-  { action, everyMs = 100 }: { readonly action: () => void; readonly everyMs?: number },
+  {
+    action,
+    everyMs = 100,
+    withinMs = PATIENCE_MS,
+  }: { readonly action: () => void; readonly everyMs?: number; readonly withinMs?: number },
 ): void {
-  const until = world.now + PATIENCE_MS;
+  const until = world.now + withinMs;
   while (!isDone() && world.now < until) {
     action();
     const next = world.now + everyMs;
     world.reach('time passes', () => isDone() || world.now >= next, everyMs + 1);
   }
-  world.expect(`${what} within ${PATIENCE_MS / 1_000} s`, isDone, 0);
+  world.expect(`${what} within ${withinMs / 1_000} s`, isDone, 0);
 }
 
 /**

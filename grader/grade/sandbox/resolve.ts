@@ -32,9 +32,9 @@ export const ENGINE_CONTRACT = 'grader/engine/contract';
 export function contractFolder(): string {
   const inEngine = join(ROOT, ENGINE_CONTRACT);
   const folder = existsSync(inEngine) ? inEngine : join(ROOT, 'skeleton/contract');
-  const missing = CONTRACT_FILES.map((file) => join(folder, file)).find(
-    (path) => !existsSync(path),
-  );
+  // A student may have put a skeleton from before labs 2F and 2G in its place.
+  const needed = CONTRACT_FILES.filter((file) => file !== 'extensions.ts');
+  const missing = needed.map((file) => join(folder, file)).find((path) => !existsSync(path));
   if (missing !== undefined) throw new InstallationError(`${missing} is missing. ${REINSTALL}`);
   return realpathSync.native(folder);
 }
@@ -89,5 +89,5 @@ function contractFile(wanted: string, contract: string): string | null {
   if (basename(wanted) === 'contract') return join(contract, 'index.ts');
   const file = `${basename(wanted).replace(/\.[jt]s$/, '')}.ts`;
   const known = basename(dirname(wanted)) === 'contract' && CONTRACT_FILES.includes(file);
-  return known ? join(contract, file) : null;
+  return known && existsSync(join(contract, file)) ? join(contract, file) : null;
 }

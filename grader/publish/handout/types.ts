@@ -2,9 +2,11 @@
  * Type declarations, made by the TypeScript compiler from the sources. They keep their comments, so editors show the
  * documentation.
  */
+
 import { posix } from 'node:path';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { ROOT } from '../../grade/root.ts';
+import { ADMINISTRATOR } from '../../trace/administrator.ts';
 import { type FileMap, readFiles } from './files.ts';
 
 /** The declarations for `grader/index.ts` in the students' folder. */
@@ -15,6 +17,7 @@ const SCENARIO_TYPES = `/**
  */
 export type { Rule } from './checkers/property.ts';
 export type * from './run/scenario.ts';
+export const ADMINISTRATOR = '${ADMINISTRATOR}';
 `;
 
 /**
