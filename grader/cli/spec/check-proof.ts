@@ -1,5 +1,5 @@
 /** Checks the proof of safety, and prints its verdicts. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { placeText, SpecError } from '../../formal/tla/error.ts';
 import { tlaParser } from '../../formal/tla/load.ts';
@@ -79,7 +79,7 @@ export async function writeObligations(folder: string, file: string): Promise<vo
 function planOf(folder: string): Promise<ProofPlan> {
   const textOf = (file: string): string => {
     const path = join(folder, file);
-    if (existsSync(path)) return readFileSync(path, 'utf8');
+    if (existsSync(path) && statSync(path).isFile()) return readFileSync(path, 'utf8');
     throw new UsageError(
       `There is no file ${path}. With --folder, name a copy of the folder spec.`,
     );

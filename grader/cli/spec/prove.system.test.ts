@@ -1,5 +1,5 @@
 /** The ways in which `spec prove` fails. `.ci/run` runs the whole proof. */
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -76,4 +76,18 @@ it('writes the obligations for another solver', async () => {
   const { code } = await raftLab('spec', 'prove', '--folder', folder, '--smt', file);
   expect(readFileSync(file, 'utf8').match(/\(check-sat\)/g)).toHaveLength(9);
   expect(code).toBe(0);
+});
+
+it('refuses to replace its searches with a few walks', async () => {
+  const { code, text } = await raftLab('spec', '--simulate', '--depth', '1', 'prove');
+  expect(text).toContain('Leave out --simulate');
+  expect(code).toBe(2);
+});
+
+it('refuses a module that is no file', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'raft-prove-'));
+  mkdirSync(join(folder, 'Logs.tla'));
+  const { code, text } = await raftLab('spec', 'prove', '--folder', folder);
+  expect(text).toMatch(/There is no file .*Logs.tla/);
+  expect(code).toBe(2);
 });

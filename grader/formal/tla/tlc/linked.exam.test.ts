@@ -36,3 +36,13 @@ it.each(
   const verdict = await verdictOn(linked(await weakeningJob('spec', weakening)));
   expect(verdict).toMatch(new RegExp(`CoreKeepsUp does not hold.*step = "${step}"`));
 });
+
+it.each([
+  ['three votes always win', '> Cardinality(c[k])', '$& \\/ Cardinality(q \\cap c[k]) > 2'],
+  ['large groups may differ by two', '<= 1', '$& + Cardinality(c[k] \\cap d[n]) \\div 8'],
+  ['a signature is false', 'THEN <<InitialServers>>', 'THEN <<>>'],
+])('MCLogs fails if %s', async (_, right, wrong) => {
+  const modules = { 'Logs.tla': read('Logs.tla').replace(right, wrong) };
+  const job = { ...(await modelJob('spec', 'MCLogs')), modules };
+  await expect(verdictOn(job)).rejects.toThrow('this assumption does not hold');
+});
