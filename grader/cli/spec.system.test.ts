@@ -41,7 +41,7 @@ describe('spec --as-scenario', () => {
   });
 
   it.each([
-    [['NoSuch'], 'There is no model or weakening NoSuch. Models: MC'],
+    [['NoSuch'], 'There is no model or weakening NoSuch. Models: BrokenFigure8, MC'],
     [['MCElection'], 'MCElection is a model. Name a weakening.'],
     [['ForgetsItsVote', '--states', '2'], 'ForgetsItsVote breaks nothing in 2 states.'],
     [['--simulate'], '--as-scenario needs a search. Leave out --simulate.'],
@@ -194,7 +194,7 @@ describe('spec --model', () => {
 
   it('refuses a model that does not exist', async () => {
     const { code, text } = await raftLab('spec', 'HalfIsEnough', '--model', 'MCNone');
-    expect(text).toContain('There is no model MCNone. Models: MCAnotherEntry, ');
+    expect(text).toContain('There is no model MCNone. Models: BrokenFigure8, MCAnotherEntry, ');
     expect(code).toBe(2);
   });
 });

@@ -9,7 +9,9 @@ import type { Mutant } from './mutant.ts';
 import { mutants } from './mutants.ts';
 
 const rulesBrokenBy = (mutant: Mutant) =>
-  rules.filter(({ id }) => recordedKills(mutant).causes.includes(id));
+  [...rules, ...labOf(mutant).properties, ...(labOf(mutant).rules ?? [])].filter(({ id }) =>
+    recordedKills(mutant).causes.includes(id),
+  );
 const isUnsafe = (mutant: Mutant) => rulesBrokenBy(mutant).some(isSafetyRule);
 
 /** The scenarios that catch a mutant by a rule that can cap. */

@@ -1,7 +1,8 @@
 /** Does the jobs of a round on a Raft that is already in this process. */
-import { labs } from '../../../labs/index.ts';
+
 import type { LoadedSubmission } from '../../grade/local/in-process.ts';
 import { raftJobs } from '../../grade/worker/raft-jobs.ts';
+import { allRaftLabs as labs } from '../../mutants/labs.ts';
 import { type BatchDoer, batchDoer } from '../../student/round/batch.ts';
 import type { JobRunner } from '../../student/round/runner.ts';
 import { localRunner } from './workers.ts';

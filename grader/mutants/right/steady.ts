@@ -54,7 +54,7 @@ export const steady = variantsOf({
       ),
       check(
         "only({ ...s, silent }, setTimer('election', electionTimeoutMaxMs))",
-        'only({ ...s, silent, ticks: 0 })',
+        'only({ ...s, silent, ticks: 0, round: { term: s.currentTerm, index: s.commitIndex } })',
       ),
       transfer('!transferOf(s) &&', 'transferOf(s)?.to !== to &&'),
       transfer(
