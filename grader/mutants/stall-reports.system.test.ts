@@ -102,7 +102,7 @@ it('follows a missing commit to the function that computes the index', async () 
   expect(code).toEqual([
     'Event on s2 did not commit index 2, which is of its term and on a majority.',
     'It kept `commitIndex` after the condition at commit.ts (commitTo).',
-    'That depends on commit.ts (commitIndexOfLeader) and quorum.ts (indexOfMajority).',
+    'That depends on commit.ts (commitIndexOfLeader) and configuration.ts (indexOfQuorum).',
   ]);
 });
 

@@ -20,7 +20,7 @@ const DECISIONS = {
 /** Makes one decision count other lists of servers. */
 function counting(decision: keyof typeof DECISIONS | 'commit', lists: string): readonly Edit[] {
   if (decision === 'commit')
-    return [change.configuration('...voters(s, env).map(', `...${lists}.map(`)];
+    return [change.configuration('indexes = voters(s, env).map(', `indexes = ${lists}.map(`)];
   const [file, supporters] = DECISIONS[decision];
   return [
     editsOf(file)(`hasQuorum(${supporters}, s, env)`, `hasQuorum(${supporters}, s, env, true)`),
@@ -38,8 +38,8 @@ export const mutants2GVoters = mutantsOf('2G', {
     edits: [
       change.configuration('voters(s, env).every(', '[[...new Set(voters(s, env).flat())]].every('),
       change.configuration(
-        '...voters(s, env).map(',
-        '...[[...new Set(voters(s, env).flat())]].map(',
+        'indexes = voters(s, env).map(',
+        'indexes = [[...new Set(voters(s, env).flat())]].map(',
       ),
     ],
   },

@@ -1,6 +1,8 @@
 /** The parts of a lab's results that need no terminal: stubs, a report of limited length, and the points. */
+
 import { earnedBy, type LabGrade, type ScenarioGrade } from '../points.ts';
 import { capText, type FailureDetails } from './failure-text.ts';
+import { SERVERS_HEADING } from './server-table.ts';
 import { shorterAndShorter } from './shorter-steps.ts';
 import { failureReport, type Painter, plainly } from './terminal.ts';
 import { counted } from './words.ts';
@@ -17,7 +19,7 @@ export function stubLines(grades: readonly ScenarioGrade[]): string[] {
   });
 }
 
-/** Fits the report into `most` lines, if possible: drops the story first, then shortens the early steps. */
+/** Fits the report into `most` lines, if possible: drops the story, shortens the early steps, and then drops the servers. */
 export function fittingReport(
   failure: FailureDetails,
   most: number,
@@ -30,9 +32,12 @@ export function fittingReport(
   let report = whole;
   for (const some of shorterAndShorter(steps)) {
     report = failureReport({ ...failure, ...story, steps: some }, paint);
-    if (report.length <= most) break;
+    if (report.length <= most) return report;
   }
-  return report;
+  const table = steps.indexOf(SERVERS_HEADING);
+  return table < 0
+    ? report
+    : fittingReport({ ...failure, steps: steps.slice(0, table) }, most, paint);
 }
 
 /** `36 of 38 scenarios passed.` */
