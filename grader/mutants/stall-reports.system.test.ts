@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { change, type Mutant, mutantsOf } from './mutant.ts';
+import { change, importing, type Mutant, mutantsOf } from './mutant.ts';
 import { stallReportOf } from './stall-reports.test-helper.ts';
 
 /** The report of the reference with some edits. Its sentences have no numbers of steps or lines. */
@@ -16,6 +16,7 @@ async function reportOf(id: string, ...edits: Mutant['edits']) {
 it('names the vote of a server that waits to be added, and not its timer', async () => {
   const { code, steps, named } = await reportOf(
     '2E.32',
+    importing('election', 'configuration', 'configuration'),
     change.election(
       'thisTerm && voteFree && logOk',
       'thisTerm && voteFree && logOk && configuration(s, env).includes(env.id)',
