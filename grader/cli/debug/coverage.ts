@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type CodeCoverage, coverageOf, type UnrunCode } from '../../grade/debug/coverage.ts';
 import { goCoverage } from '../../grade/debug/go/go-coverage.ts';
-import { isGo } from '../../grade/debug/go/probed-go.ts';
+import { isGo } from '../../grade/debug/go/go-lines.ts';
 import { ProbedCode } from '../../grade/debug/probed-code.ts';
 import { playScenario } from '../../grade/local/in-process.ts';
 import { type Lab, raftLabs, serviceLabs } from '../../run/lab.ts';

@@ -1,6 +1,7 @@
 /** Names the lines of Go behind a step, in the sentences of `step-lines.ts`. */
 import type { Step } from '../../../../skeleton/contract/index.ts';
 import { firstDivergence } from '../../../run/replay.ts';
+import type { Subject } from '../../../run/subject.ts';
 import type { Recording } from '../../../run/verdict.ts';
 import { handlerOf } from '../../../trace/handler.ts';
 import { diskAfter, emptyDisk, lastIndex } from '../../../trace/log.ts';
@@ -10,6 +11,11 @@ import { kindOfEffect, type SuspectStep } from '../suspect.ts';
 import { assignedIn, functionOf, type GoLine, goName, placeOf } from './go-code.ts';
 import type { GoSubject, ProbedCall } from './probed-go.ts';
 import { lostChanges, zeroValues } from './traps.ts';
+
+/** It lies here because an import from `probed-go.ts` would bring the host of modules into the lab page. */
+export function isGo(subject: Subject): subject is GoSubject {
+  return 'probed' in subject;
+}
 
 export function goLines(
   subject: GoSubject,

@@ -20,10 +20,6 @@ export interface GoSubject extends Subject {
   readonly probed: ProbedGo;
 }
 
-export function isGo(subject: Subject): subject is GoSubject {
-  return 'probed' in subject;
-}
-
 export class ProbedGo {
   readonly #module: ModuleSubject;
   readonly #source: GoSource;
