@@ -1,4 +1,4 @@
-# The image of the Kubernetes job in docs/scaling.md: docker build --tag raft-lab-kit:latest .
+# The image of the Kubernetes job in docs/teachers/scaling.md: docker build --tag raft-lab-kit:latest .
 FROM node:24.19.0-bookworm-slim@sha256:a9f5f7c91a432850b2a8a7797adf5eadb6c733ceed61167806cee7ea7fbc29df AS base
 
 # Only this stage has the reference. The image gets nothing from it but the package.

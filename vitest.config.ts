@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
 
-/** The name of a test file decides its tier, see docs/contributing.md. Each tier is a project. */
+/** The name of a test file decides its tier, see docs/contributors/contributing.md. Each tier is a project. */
 const TIERS = {
   unit: {
     include: ['{grader,labs,reference,skeleton}/**/*.test.ts'],

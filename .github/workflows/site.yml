@@ -1,5 +1,5 @@
 # Publishes the site on GitHub Pages: in the repository's settings, choose Pages, then the source "GitHub Actions".
-# Then start this workflow under "Actions". See docs/handing-out.md.
+# Then start this workflow under "Actions". See docs/teachers/handing-out.md.
 name: site
 on:
   workflow_dispatch:

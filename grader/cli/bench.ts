@@ -12,7 +12,7 @@ const MODELS = ['MCFigure8', 'MCElected', 'MCPipelining'];
 
 export function addBench(program: CommandUnknownOpts): void {
   program
-    .command('bench', { hidden: true }) // See docs/performance.md.
+    .command('bench', { hidden: true }) // See docs/look-up/performance.md.
     .description('Measure the speed of the simulator.')
     .option(
       '--checker [models...]',

@@ -99,7 +99,7 @@ Examples:
   npx raft-lab class grade submissions.zip --salt <word> --roster class.csv --resume
   npx raft-lab class grade submissions --salt <word> --out part-2 --shard 2/4
 
-Then open results/report.html. docs/results-folder.md describes all files.
+Then open results/report.html. docs/teachers/class-grading.md describes all files.
 Exit code: 0 if everybody has a grade, 1 after an error in the kit, 2 for a wrong
 command line, 3 if some submissions could not be read. With --check, 3 also means
 that some cannot run and will get 0 points.`,

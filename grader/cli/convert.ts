@@ -22,7 +22,7 @@ Examples:
   npx raft-lab convert grade.json --to gradescope --out results.json
   npx raft-lab convert results/submissions/*/result.json --to canvas --out canvas.csv
 
-docs/grading-formats.md describes the formats.`,
+docs/look-up/grading-formats.md describes the formats.`,
     )
     .action(async (files, { out, course: named, safetyCap = null, ...conversion }) => {
       const { checkOutput, readResultsFile } = await import('./common/files.ts');

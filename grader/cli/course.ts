@@ -24,7 +24,7 @@ function addInit(group: CommandUnknownOpts): void {
     .argument('[file]', 'new file; a schema and an example scenario go beside it', COURSE_FILES[0])
     .addHelpText(
       'after',
-      '\nExample:\n  npx raft-lab course init\n\ndocs/course-file.md describes the file.',
+      '\nExample:\n  npx raft-lab course init\n\ndocs/teachers/course-file.md describes the file.',
     )
     .action(async (named) => {
       const { allLabs: labs } = await import('../../labs/optional.ts');

@@ -117,7 +117,7 @@ export function diagnose(
       'Sandbox levels, from the weakest to the strongest. Each includes those before it.',
       ...SANDBOX_LEVELS.flatMap((level) => levelLines(level, problems.get(level))),
       '',
-      'For instructors: docs/sandbox.md says what each level does not stop.',
+      'For instructors: docs/teachers/sandbox.md says what each level does not stop.',
     ],
   };
 }

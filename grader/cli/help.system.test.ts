@@ -5,7 +5,7 @@ import { upTo } from './common/options.ts';
 import { paint } from './common/terminal.ts';
 import { raftLab as program } from './raft-lab.ts';
 
-/** The part of docs/cli.md above the help texts. */
+/** The part of docs/look-up/cli.md above the help texts. */
 const INTRODUCTION = `# Commands
 
 This page is for anyone who looks up a command or an option. It has the output of \`--help\` for every command.
@@ -27,7 +27,7 @@ grade. The line "NOT GRADED" names them.
 `;
 
 describe('raft-lab', () => {
-  it('has the help texts of docs/cli.md', async () => {
+  it('has the help texts of docs/look-up/cli.md', async () => {
     const sections: string[] = [];
     for (const name of commandsOf(program()).keys()) {
       const words = name.split(' ').slice(2);
@@ -35,7 +35,9 @@ describe('raft-lab', () => {
       expect(code).toBe(0);
       sections.push(`## ${words.join(' ') || 'Overview'}\n\n\`\`\`\n${text}\`\`\`\n`);
     }
-    await expect([INTRODUCTION, ...sections].join('\n')).toMatchFileSnapshot('../../docs/cli.md');
+    await expect([INTRODUCTION, ...sections].join('\n')).toMatchFileSnapshot(
+      '../../docs/look-up/cli.md',
+    );
   });
 
   it('without arguments prints its help, in at most 26 lines', async () => {

@@ -79,7 +79,7 @@ function addClassroom50(group: CommandUnknownOpts): void {
 Example:
   npx raft-lab kit classroom50 --out classroom50/cs520/autograders/raft-2a --lab 2A
 
-docs/classroom50.md has all steps.`,
+docs/teachers/autograders.md has all steps.`,
     )
     .action(async ({ out, lab = [], course: named, ...options }) => {
       const { classroom50Files } = await import('../publish/handout/classroom50/bundle.ts');

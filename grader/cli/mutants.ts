@@ -21,7 +21,7 @@ const TRIAL_PROGRAM = [RAFT_LAB, 'mutants', '--part'];
 
 export function addMutants(program: CommandUnknownOpts): void {
   program
-    .command('mutants', { hidden: true }) // See docs/mutants.md.
+    .command('mutants', { hidden: true }) // See grader/mutants/catalogues/mutants.md.
     .description('Test the labs with wrong and right Rafts.')
     .option('--mutant <id...>', 'only these mutants (wrong Rafts)')
     .option('--variants', 'all right Rafts instead of the mutants')
@@ -64,7 +64,7 @@ Examples:
   npx raft-lab mutants --mutant votes-for-everybody
   npx raft-lab mutants --variants --scenario 2B.10
   npx raft-lab mutants --services --variants
-  npx raft-lab mutants --bases 20 --out docs/mutants.md
+  npx raft-lab mutants --bases 20 --out grader/mutants/catalogues/mutants.md
   npx raft-lab mutants --generated --sample 20`,
     )
     .action(async (options) => {
@@ -205,7 +205,7 @@ async function selectTested(options: Omit<MutantsOptions, 'bases'>) {
   if (unknown !== undefined) {
     const advice = unknown.includes(':')
       ? 'For a generated mutant, add --generated.'
-      : 'docs/mutants.md lists them all, and docs/wrong-services.md the services.';
+      : 'grader/mutants/catalogues/mutants.md lists them all, and grader/mutants/catalogues/wrong-services.md the services.';
     throw new UsageError(`There is no Raft ${unknown}. ${advice}`);
   }
   const isOpen = options.lab === undefined && options.scenario === undefined;

@@ -1,4 +1,4 @@
-/** Follows "Add a lab" of docs/contributing.md in a copy of the kit. */
+/** Follows "Add a lab" of docs/contributors/contributing.md in a copy of the kit. */
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -8,7 +8,7 @@ const { kit, raftLab } = copyOfKit();
 
 describe('a lab 9Z, added by one folder and one entry, works with', () => {
   beforeAll(() => {
-    const guide = readFileSync('docs/contributing.md', 'utf8');
+    const guide = readFileSync('docs/contributors/contributing.md', 'utf8');
     const [, code = ''] = /## Add a lab\n.*?```ts\n(.*?)```/s.exec(guide) ?? [];
     mkdirSync(join(kit, 'labs/9Z'));
     writeFileSync(join(kit, 'labs/9Z/lab.ts'), code);

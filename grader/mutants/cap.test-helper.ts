@@ -30,7 +30,7 @@ const dropsBelowCommit = change.replication(
   }\n`,
 );
 
-/** The habits of production Rafts that `docs/limits.md` lists. */
+/** The habits of production Rafts that `docs/look-up/limits.md` lists. */
 export const safeHabits = variantsOf({
   'ignores-below-commit': {
     story:

@@ -5,8 +5,8 @@ import { pageOf, rowsOf } from './rafts.test-helper.ts';
 import { wrongServices } from './services.ts';
 
 it.each([
-  { name: 'docs/mutants', all: mutants },
-  { name: 'docs/wrong-services', all: wrongServices },
+  { name: 'grader/mutants/catalogues/mutants', all: mutants },
+  { name: 'grader/mutants/catalogues/wrong-services', all: wrongServices },
 ])('$name.json has the rules and killers of its page, for every mutant', ({ name, all }) => {
   const rows = rowsOf(pageOf(`${name}.md`)).filter(([id]) => id?.startsWith('`'));
   const records = all.map((mutant) => [mutant.id, recordedKills(mutant)] as const);

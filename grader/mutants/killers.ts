@@ -10,7 +10,7 @@ export interface Kills {
   readonly killers: readonly string[];
 }
 
-const FILES = ['../../docs/mutants.json', '../../docs/wrong-services.json'];
+const FILES = ['./catalogues/mutants.json', './catalogues/wrong-services.json'];
 
 let recorded: ReadonlyMap<string, Kills> | null = null;
 

@@ -39,7 +39,9 @@ describe('the handout', () => {
 
   it.each(labs)('of lab $id has no scenario that kills no mutant', (lab) => {
     const killers = new Set(
-      rowsOf(pageOf('docs/mutants.md')).flatMap((cells) => cells.at(-1)?.split(' ') ?? []),
+      rowsOf(pageOf('grader/mutants/catalogues/mutants.md')).flatMap(
+        (cells) => cells.at(-1)?.split(' ') ?? [],
+      ),
     );
     const idle = lab.scenarios.map(({ id }) => id).filter((id) => !killers.has(id));
     expect(idle, 'add a mutant that only this scenario finds').toEqual([]);
@@ -73,8 +75,8 @@ it.each([
   expect(lines.filter((line) => !report.some((real) => real.startsWith(line)))).toEqual([]);
 });
 
-describe('docs/mutants.md', () => {
-  const page = pageOf('docs/mutants.md');
+describe('grader/mutants/catalogues/mutants.md', () => {
+  const page = pageOf('grader/mutants/catalogues/mutants.md');
 
   it('has the story of every mutant', () => {
     const rows = rowsOf(page).filter(([name]) => name?.startsWith('`'));

@@ -1,4 +1,4 @@
-/** The results of a mutation test, as lines for the terminal and as the pages docs/mutants.md and wrong-services.md. */
+/** The results of a mutation test, as lines for the terminal and as the pages of `catalogues/`. */
 import { isServiceLab, type Lab } from '../run/lab.ts';
 import { TRIES } from '../run/play.ts';
 import {
@@ -70,7 +70,7 @@ const RAFT_PAGE = {
   opening: [
     '# Mutants and variants',
     '',
-    'For maintainers of the labs. `npx raft-lab mutants --bases 20 --out docs/mutants.md` writes this page, and its killers as JSON beside it.',
+    'For maintainers of the labs. `npx raft-lab mutants --bases 20 --out grader/mutants/catalogues/mutants.md` writes this page, and its killers as JSON beside it.',
     '',
     'A mutant is the reference with one bug and without assertions. At least one scenario of its lab must fail, with any seeds.',
   ],
@@ -85,7 +85,7 @@ const SERVICE_PAGE = {
   opening: [
     '# Wrong and right services',
     '',
-    'For maintainers of lab 3. `npx raft-lab mutants --services --bases 20 --out docs/wrong-services.md` writes this page, and its killers as JSON beside it.',
+    'For maintainers of lab 3. `npx raft-lab mutants --services --bases 20 --out grader/mutants/catalogues/wrong-services.md` writes this page, and its killers as JSON beside it.',
     '',
     'A mutant is the reference service with one bug, and without the parts of later labs. At least one scenario of its lab must fail, with any seeds.',
   ],

@@ -6,7 +6,7 @@ import { pageOf, rowsOf } from './rafts.test-helper.ts';
 import { rightServices, testedServices, wrongServices } from './services.ts';
 import { testedRafts } from './tested-rafts.ts';
 
-const page = pageOf('docs/wrong-services.md');
+const page = pageOf('grader/mutants/catalogues/wrong-services.md');
 const rows = rowsOf(page).filter(([name]) => name?.startsWith('`'));
 const scenarios = serviceLabs(allLabs).flatMap((lab) => lab.scenarios);
 
@@ -15,7 +15,7 @@ it('no two services or Rafts have the same id', () => {
   expect(ids.filter((id, at) => ids.indexOf(id) !== at)).toEqual([]);
 });
 
-describe('docs/wrong-services.md', () => {
+describe('grader/mutants/catalogues/wrong-services.md', () => {
   it('has the story of every service', () => {
     expect(rows.map(([name, story]) => [name, story])).toEqual(
       wrongServices.map(({ id, story }) => [`\`${id}\``, story]),

@@ -1,10 +1,11 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, it } from 'vitest';
 import { commandsOf } from '../cli/command-line.ts';
 import { raftLab } from '../cli/raft-lab.ts';
+import { deadMarkdownLinks } from './dead-links.test-helper.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const SELF = 'grader/testing/style.test.ts';
@@ -148,16 +149,21 @@ describe('the files are tidy', () => {
     expect(resolved, 'only folders of the kit').toEqual([STAND_IN, 'grader/cli']);
   });
 
-  it('every package has its reason in docs/decisions', () => {
-    const reasons = readFileSync(join(ROOT, 'docs/decisions/0003-dependencies.md'), 'utf8');
-    const silent = Object.keys(dependencies()).filter((name) => !reasons.includes(`\`${name}\``));
+  it('every package has its reason in decision 3', () => {
+    const reasons = readFileSync(
+      join(ROOT, 'docs/contributors/decisions/0003-dependencies.md'),
+      'utf8',
+    );
+    const silent = Object.keys(dependencies()).filter((name) =>
+      [name, name.replace(/\/.*/, '/*')].every((row) => !reasons.includes(`\`${row}\``)),
+    );
     expect(silent).toEqual([]);
   });
 });
 
 describe('the documents are true', () => {
-  it('every example of docs/trace-format.md fits the schema', () => {
-    const page = readFileSync(join(ROOT, 'docs/trace-format.md'), 'utf8');
+  it('every example of docs/look-up/trace-format.md fits the schema', () => {
+    const page = readFileSync(join(ROOT, 'docs/look-up/trace-format.md'), 'utf8');
     const schema: object = JSON.parse(
       readFileSync(join(ROOT, 'grader/trace/trace.schema.json'), 'utf8'),
     );
@@ -170,21 +176,16 @@ describe('the documents are true', () => {
     expect(kinds).toEqual(['header', 'step', 'fault', 'crash', 'puppet', 'lost', 'world', 'end']);
   });
 
-  it('every link leads to a file', () => {
-    const pages = filesOf('.').filter((path) => path.endsWith('.md'));
-    const broken = pages.flatMap((page) => {
-      const text = readFileSync(join(ROOT, page), 'utf8');
-      const targets = [...text.matchAll(/\]\((?!https?:)([^)#\s]+)/g)].map(([, to = '']) => to);
-      return targets
-        .filter((to) => !existsSync(join(ROOT, dirname(page), to)))
-        .map((to) => `${page}: ${to}`);
-    });
-    expect(broken).toEqual([]);
+  it('every link leads to a file and a heading', () => {
+    expect(deadMarkdownLinks(ROOT, filesOf('.'))).toEqual([]);
   });
 
   it('every source file that the pages for contributors name exists', () => {
     const files = filesOf('.').map((path) => `/${path}`);
-    const missing = ['docs/architecture.md', 'docs/contributing.md'].flatMap((page) => {
+    const missing = [
+      'docs/contributors/architecture.md',
+      'docs/contributors/contributing.md',
+    ].flatMap((page) => {
       const named = [...readFileSync(join(ROOT, page), 'utf8').matchAll(/`([\w/.-]+\.tsx?)`/g)];
       return named
         .map(([, path = '']) => path)
@@ -193,11 +194,14 @@ describe('the documents are true', () => {
     expect(missing).toEqual([]);
   });
 
-  it('the README is short, and lists every page of the manual', () => {
-    const text = readFileSync(join(ROOT, 'README.md'), 'utf8');
-    const pages = filesOf('docs').filter((path) => /^docs\/(?!decisions\/\d).*\.md$/.test(path));
-    expect(pages.filter((page) => !text.includes(`](${page})`))).toEqual([]);
-    expect(text.trimEnd().split('\n').length).toBeLessThanOrEqual(150);
+  it('the README is short, and the index lists every page of the manual', () => {
+    const index = readFileSync(join(ROOT, 'docs/README.md'), 'utf8');
+    const pages = filesOf('docs').flatMap(
+      (path) => /^docs\/(?!README|.*\/\d)(.*\.md)$/.exec(path)?.[1] ?? [],
+    );
+    expect(pages.filter((page) => !index.includes(`](${page})`))).toEqual([]);
+    expect(pages.filter((page) => !page.includes('/')).length).toBeLessThan(10);
+    expect(readFileSync(join(ROOT, 'README.md'), 'utf8').split('\n').length).toBeLessThan(120);
   });
 
   it('every command exists, in pages and in sources', () => {
@@ -251,6 +255,11 @@ function dependencies(): Names {
 
 type Names = Readonly<Record<string, string>>;
 
-function packageFile(): { scripts: Names; dependencies: Names; devDependencies: Names } {
+function packageFile(): {
+  version: string;
+  scripts: Names;
+  dependencies: Names;
+  devDependencies: Names;
+} {
   return JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
 }

@@ -1,5 +1,5 @@
 // This program is etcd's Raft library behind the contract of the labs. It translates, and leaves the protocol to the
-// library. docs/own-library.md says how to build and grade it.
+// library. docs/look-up/own-library.md says how to build and grade it.
 package main
 
 import (

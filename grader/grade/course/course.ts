@@ -1,4 +1,4 @@
-/** A course: the choices of an instructor, as the course file states them. See docs/course-file.md. */
+/** A course: the choices of an instructor, as the course file states them. See docs/teachers/course-file.md. */
 
 /** The names under which commands find a course file. They write the first. */
 export const COURSE_FILES = ['course.yaml', 'course.yml'] as const;
@@ -53,7 +53,7 @@ export interface PrivateFile {
   readonly place: string;
 }
 
-/** The fields are those of docs/late-days.md. */
+/** The fields are those of docs/teachers/late-days.md. */
 export interface CourseLatePolicy {
   readonly graceMinutes: number;
   readonly freeDays: number;

@@ -22,7 +22,7 @@ export function exampleCourse(known: readonly Lab[]): string {
   return `# yaml-language-server: $schema=${SCHEMA_FILE}
 #
 # Your course. raft-lab reads this file when you run it in this folder, or with --course.
-# To use a setting, remove the "# " before it. docs/course-file.md explains each one.
+# To use a setting, remove the "# " before it. docs/teachers/course-file.md explains each one.
 # Keep this file to yourself: "raft-lab kit students" hands out its public part.
 version: 1
 

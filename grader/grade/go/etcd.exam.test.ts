@@ -46,7 +46,7 @@ const CASES: readonly Case[] = [
   },
 ];
 
-/** Copies the adapter as docs/own-library.md says. */
+/** Copies the adapter as docs/look-up/own-library.md says. */
 async function copyOfAdapter(): Promise<string> {
   const cwd = mkdtempSync(join(tmpdir(), 'etcd-'));
   cpSync(join(ROOT, 'docs/examples/etcd'), cwd, { recursive: true });

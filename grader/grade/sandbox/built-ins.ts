@@ -3,7 +3,7 @@
  *
  * The built-in objects lose every property that Node.js 20.19 does not have. Then core-js adds the newer functions. So
  * every version runs the same code for them, with the same error messages, and a future version adds nothing. The
- * functions of Node.js 20 stay native. See docs/decisions/0019-one-set-of-built-ins.md.
+ * functions of Node.js 20 stay native. See docs/contributors/decisions/0019-one-set-of-built-ins.md.
  */
 import { GLOBAL_NAMES, NATIVE_NAMES } from './built-in-names.ts';
 import type { Bundle } from './bundle.ts';

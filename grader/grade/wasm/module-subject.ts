@@ -1,4 +1,4 @@
-/** Turns a module into a subject, also in a browser. Each handler is one call of `docs/wasm-protocol.md`. */
+/** Turns a module into a subject, also in a browser. Each handler is one call of `docs/look-up/wasm-protocol.md`. */
 
 import type {
   Environment,
@@ -102,7 +102,7 @@ function optionalHandlers(instantiate: Instantiate): readonly unknown[] {
     );
   }
   throw new SubmissionError(
-    `the module must answer "hello" with {"protocol":${PROTOCOL}}, the version of this kit. See docs/wasm-protocol.md.`,
+    `the module must answer "hello" with {"protocol":${PROTOCOL}}, the version of this kit. See docs/look-up/wasm-protocol.md.`,
   );
 }
 

@@ -1,4 +1,4 @@
-/** Compiles a module, limits its memory, and checks its imports and exports. See `docs/wasm-protocol.md`. */
+/** Compiles a module, limits its memory, and checks its imports and exports. See `docs/look-up/wasm-protocol.md`. */
 import { SubmissionError } from '../../run/submission-error.ts';
 
 /** The memory of an instance, in megabytes. */
@@ -9,7 +9,7 @@ const HEADER_LENGTH = 8;
 
 const WASI = 'wasi_snapshot_preview1';
 const OWN_IMPORTS = ['input', 'output', 'random'];
-const SEE = 'See docs/wasm-protocol.md.';
+const SEE = 'See docs/look-up/wasm-protocol.md.';
 
 export type HostFunctions = Readonly<Record<string, (...values: never[]) => number | undefined>>;
 

@@ -1,4 +1,4 @@
-/** Variants with the habits of etcd-io/raft, hashicorp/raft and openraft. `docs/limits.md` lists the habits that fail. */
+/** Variants with the habits of etcd-io/raft, hashicorp/raft and openraft. `docs/look-up/limits.md` lists the habits that fail. */
 import { change, variantsOf } from '../mutant.ts';
 import { wrapped } from './replication.ts';
 

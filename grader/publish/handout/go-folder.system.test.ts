@@ -5,6 +5,7 @@ import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
 import { ROOT } from '../../grade/root.ts';
+import { deadMarkdownLinks } from '../../testing/dead-links.test-helper.ts';
 import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { filesOf, readFiles, unzipped, writeFiles } from './files.ts';
@@ -43,12 +44,7 @@ describe("the students' folder of a course in Go", () => {
     expect(text('labs/2B/README.md')).toContain('Write `entryAt` and `termAt` in `log.go`');
     expect(text('course.yaml')).toContain('language: go\n');
     const files = [...(await readFiles(out))];
-    const links = files.flatMap(([path, content]) =>
-      (path.endsWith('.md') ? [...`${content}`.matchAll(/\]\((?!https?:)([^)#\s]+)/g)] : []).map(
-        ([, to = '']) => join(out, path, '..', to),
-      ),
-    );
-    expect(links.filter((path) => !existsSync(path))).toEqual([]);
+    expect(deadMarkdownLinks(out, await filesOf(out))).toEqual([]);
     expect(files.reduce((sum, [, content]) => sum + content.length, 0)).toBeLessThan(7_000_000);
   });
 

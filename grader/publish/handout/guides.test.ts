@@ -8,9 +8,9 @@ function page(name: string): string {
   return readFileSync(join(ROOT, 'docs', name), 'utf8');
 }
 
-describe('docs/instructor-guide.md', () => {
+describe('docs/teachers/instructor-guide.md', () => {
   it('has the points of all labs', () => {
-    const rows = page('instructor-guide.md')
+    const rows = page('teachers/instructor-guide.md')
       .split('\n')
       .filter((line) => /^\| 2[A-E] /.test(line))
       .map((line) =>
@@ -30,8 +30,8 @@ describe('docs/instructor-guide.md', () => {
   });
 });
 
-describe('docs/limits.md', () => {
-  const lines = page('limits.md').split('\n');
+describe('docs/look-up/limits.md', () => {
+  const lines = page('look-up/limits.md').split('\n');
 
   // The start of a row, the file and name of its constant, and the row's unit in that of the constant.
   it.each([

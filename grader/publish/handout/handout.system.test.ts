@@ -22,9 +22,10 @@ import { Session } from '../../grade/session.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { readSubjects, subjectsText } from '../../student/own-scenarios/test-subjects.ts';
 import { inLanguage } from '../../student/round/in-language.ts';
+import { deadMarkdownLinks } from '../../testing/dead-links.test-helper.ts';
 import { copyStudentsFolder } from '../../testing/fixtures.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
-import { studentGuide } from './students.ts';
+import { studentsReadme } from './students.ts';
 
 const out = join(mkdtempSync(join(tmpdir(), 'raft-handout-')), 'handout');
 afterAll(() => rmSync(dirname(out), { recursive: true }));
@@ -111,6 +112,8 @@ describe("the students' folder", () => {
       '.vscode',
       'docs',
       'docs/images',
+      'docs/look-up',
+      'docs/students',
       'grader',
       'grader/checkers',
       'grader/engine',
@@ -196,24 +199,20 @@ describe("the students' folder", () => {
     ]);
     const { scripts } = json('package.json');
     const broken = pages.flatMap((page) => {
-      const links = [...text(page).matchAll(/\]\((?!https?:)([^)#\s]+)/g)].map(([, to = '']) => to);
       const named = [...text(page).matchAll(/\b(npm run|npx raft-lab) ([a-z-]+)/g)];
       const missing = named.filter(([, program, name = '']) =>
         program === 'npm run' ? scripts[name] === undefined : !commands.includes(name),
       );
-      return [
-        ...links.filter((to) => !existsSync(join(out, dirname(page), to))),
-        ...missing.map(([command]) => command),
-      ].map((what) => `${page}: ${what}`);
+      return missing.map(([command]) => `${page}: ${command}`);
     });
-    expect(broken).toEqual([]);
+    expect([...broken, ...deadMarkdownLinks(out, pages)]).toEqual([]);
     expect(pages).toContain('README.md');
   });
 
   it('mentions lab 2T only if it contains it', async () => {
-    expect(text('README.md')).toBe(await studentGuide({ lab2T: true, language: 'typescript' }));
+    expect(text('README.md')).toBe(await studentsReadme({ lab2T: true, language: 'typescript' }));
     expect(text('README.md')).toContain('npx raft-lab lab 2T');
-    expect(await studentGuide({ lab2T: false, language: 'typescript' })).not.toContain('2T');
+    expect(await studentsReadme({ lab2T: false, language: 'typescript' })).not.toContain('2T');
   });
 });
 
@@ -413,7 +412,8 @@ describe('an update', () => {
     }
     const before = ofTheKit.map(text);
     for (const file of [...own, ...ofTheKit]) writeFileSync(join(out, file), 'changed');
-    writeFileSync(join(out, 'grader/engine/old.mjs'), 'of an earlier version');
+    const old = ['grader/engine/old.mjs', 'docs/glossary.md'].map((path) => join(out, path));
+    for (const path of old) writeFileSync(path, 'of an earlier version');
     // The folder of an earlier version has no module and no service.
     const added = ['Specify.tla', 'kv.ts', 'service'].map((name) => join(out, 'skeleton', name));
     for (const path of added) rmSync(path, { recursive: true });
@@ -423,7 +423,7 @@ describe('an update', () => {
     expect(code).toBe(0);
     expect(own.map(text)).toEqual(own.map(() => 'changed'));
     expect(ofTheKit.map(text)).toEqual(before);
-    expect(existsSync(join(out, 'grader/engine/old.mjs'))).toBe(false);
+    expect(old.filter(existsSync)).toEqual([]);
     expect(text('skeleton/Specify.tla')).toContain('NotWrittenYet');
     expect(added.filter(existsSync)).toEqual(added);
   });

@@ -29,17 +29,17 @@ async function withNpm(version: keyof typeof TOOLS): Promise<MoreVariables> {
   return { PATH, ...NO_COMPILER };
 }
 
-/** Returns the words of the README's command that installs from a source. A project leaves out `-g`. */
+/** Returns the words of the manual's command that installs from a source. A project leaves out `-g`. */
 async function printed(source: RegExp, place: (typeof PLACES)[number]): Promise<string[]> {
-  const all = (await kitText('README.md')).match(/(?<=^ {4})npm install .*/gm) ?? [];
+  const all = (await kitText('docs/install.md')).match(/(?<=^ {4})npm install .*/gm) ?? [];
   const [line = '', ...others] = all.filter((one) => source.test(one));
   expect([line, others]).toEqual([expect.stringContaining(' -g '), []]);
-  expect(await kitText('docs/install.md')).toContain(`    ${line}\n`);
+
   return line.split(' ').filter((word) => word !== '-g' || place === 'global');
 }
 
 it.each(share(VERSIONS))(
-  "npm %s packs a clone without a compiler, and installs the tarball with the README's command",
+  "npm %s packs a clone without a compiler, and installs the tarball with the manual's command",
   async (version) => {
     const { expectToWork, install, packed, top } = await helper();
     const variables = await withNpm(version);
@@ -55,7 +55,7 @@ it.each(share(VERSIONS))(
 );
 
 it.each(share(VERSIONS.flatMap((version) => PLACES.map((place) => [version, place] as const))))(
-  "npm %s installs from a git URL with the README's command, %s",
+  "npm %s installs from a git URL with the manual's command, %s",
   async (version, place) => {
     const { expectToWork, install, repository } = await helper();
     const command = (await printed(/\.git$/, place)).with(-1, `git+${pathToFileURL(repository)}`);

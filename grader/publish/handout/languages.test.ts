@@ -19,7 +19,7 @@ function textIn(language: string): string {
   return inLanguage(texts.join('\n'), language);
 }
 
-const GUIDE = read('docs/student-guide.md');
+const GUIDE = read('docs/students/start.md') + read('docs/students/student-guide.md');
 
 const SKELETONS = {
   typescript: { folder: 'skeleton', ending: '.ts', declared: /^export function (\w+)/gm },

@@ -28,7 +28,7 @@ it('no script, workflow or recipe lets npx fetch a package by its name', () => {
     'grader/publish/handout/action',
     'grader/publish/handout/gradescope',
   ];
-  const recipes = ['docs/scaling.md', 'docs/classroom50.md', 'docs/autograders.md'];
+  const recipes = ['docs/teachers/scaling.md', 'docs/teachers/autograders.md'];
   const paths = [...scripts.flatMap(filesIn), 'Dockerfile', 'package.json', ...recipes];
   const found = paths.flatMap((path) => {
     const commands = commandsIn(path);

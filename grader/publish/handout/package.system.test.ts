@@ -7,9 +7,10 @@ import { findDelve } from '../../cli/debug/go/debug-go.ts';
 import { PRIVATE_WORDS, privateFile } from '../../grade/private/private.test-helper.ts';
 import { ROOT } from '../../grade/root.ts';
 import type { Grade } from '../../run/points.ts';
+import { deadMarkdownLinks } from '../../testing/dead-links.test-helper.ts';
 import { LONG_MS } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION, HAS_GO } from '../../testing/go.test-helper.ts';
-import { readFiles, unzipped, writeFiles } from './files.ts';
+import { filesOf, readFiles, unzipped, writeFiles } from './files.ts';
 import { kitText } from './kit-files.ts';
 import { leaksIn } from './leaks.ts';
 import {
@@ -88,6 +89,16 @@ describe('the package', () => {
     expect(Object.keys(packages).length).toBeLessThan(10);
     expect(megabytes).toBeLessThan(30);
     expect(await leaksIn(local.installed, ROOT)).toEqual([]);
+  });
+
+  it('has the manual, and no dead link in it', async () => {
+    const dist = join(local.installed, 'dist');
+    const paths = await filesOf(dist);
+    const wanted = ['README.md', 'teachers/sandbox.md', 'examples/etcd/main.go'];
+    expect(paths).toEqual(expect.arrayContaining(wanted.map((path) => `docs/${path}`)));
+    expect(deadMarkdownLinks(dist, paths)).toEqual([]);
+    const index = readFileSync(join(dist, 'docs/README.md'), 'utf8');
+    expect(index).toContain('[Sandbox](teachers/sandbox.md)');
   });
 
   it('has the license of every package in its code', async () => {
@@ -223,10 +234,10 @@ labs:
     expect(code).toBe(2);
   });
 
-  it('runs the examples of docs/library.md, whose types are right', async () => {
+  it('runs the examples of docs/look-up/library.md, whose types are right', async () => {
     const { folder } = local;
     cpSync(right, join(folder, 'my-raft'), { recursive: true });
-    const page = await kitText('docs/library.md');
+    const page = await kitText('docs/look-up/library.md');
     const examples = [...page.matchAll(/```ts\n(.*?)```\n\n```text\n(.*?)\n```/gs)];
     expect(examples).toHaveLength(4);
     const tool = (name: string) => join(ROOT, 'node_modules/.bin', name);

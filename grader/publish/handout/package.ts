@@ -1,47 +1,23 @@
 /**
  * The package that npm installs: the command and the library as built files, and everything that the command would
- * otherwise make from the sources. It has no part of the solution, so students may have it.
+ * otherwise make from the sources. It has no secret that the students' folder lacks, so students may have it.
  */
+import { join, posix } from 'node:path';
 import { OPTIONS } from '../../grade/build.ts';
+import { ROOT } from '../../grade/root.ts';
 import { autograderFiles } from './autograder.ts';
 import { ALL_PROGRAMS, type Bundles, ENGINE, engineFiles, minified } from './engine.ts';
-import { below, type FileMap, zipped } from './files.ts';
+import { below, type FileMap, filesOf, zipped } from './files.ts';
 import { referenceFingerprints } from './fingerprints.ts';
 import { GO_FOLDER, kitFiles, kitGoModule, kitSkeleton, kitText } from './kit-files.ts';
+import { relinked } from './links.ts';
 import { PREBUILT } from './prebuilt.ts';
-import { commonFiles, STUDENT_GUIDE, STUDENT_PAGES } from './students.ts';
+import { commonFiles, START_PAGE, STUDENT_PAGES } from './students.ts';
 import { EXAMPLES } from './tools.ts';
 import { declarations } from './types.ts';
 
-/** The guides that the help of the instructors' commands refers to, and their look-up pages. */
-const INSTRUCTOR_PAGES = [
-  'docs/autograders.md',
-  'docs/class-options.md',
-  'docs/classroom50.md',
-  'docs/cli.md',
-  'docs/class-lists.md',
-  'docs/figure16.md',
-  'docs/examples/figure16.mts',
-  'docs/images/figure16.svg',
-  'docs/gradebooks.md',
-  'docs/grading-formats.md',
-  'docs/handing-out.md',
-  'docs/install.md',
-  'docs/instructor-guide.md',
-  'docs/course-file.md',
-  'docs/late-days.md',
-  'docs/library.md',
-  'docs/limits.md',
-  'docs/own-library.md',
-  'docs/performance.md',
-  'docs/regrading.md',
-  'docs/results-folder.md',
-  'docs/sandbox.md',
-  'docs/scaling.md',
-  'docs/scoring.md',
-  'docs/submissions.md',
-  'docs/wasm-protocol.md',
-];
+/** The files that pages of the manual show or describe, beside the example for etcd. */
+const ATTACHMENTS = ['docs/examples/figure16.mts', 'docs/images/figure16.svg'];
 
 /** Returns the content of `dist/`. It has the layout of a students' folder, so the same code runs in both. */
 export async function packageContent(): Promise<FileMap> {
@@ -50,17 +26,34 @@ export async function packageContent(): Promise<FileMap> {
     await kitText('typedoc.json'),
   );
   const command = 'grader/cli/entries/package-kit.ts';
-  return new Map([
+  const files = new Map([
     ...(await engineFiles({ command, programs: ALL_PROGRAMS, more: await library(entryPoints) })),
     ...below('lib', await declarations(entryPoints)),
     ...(await kitSkeleton()),
     ...(await kitGoModule(GO_FOLDER)),
     ...(await kitGoModule('docs/examples/etcd/')),
-    ...(await kitFiles([...EXAMPLES, STUDENT_GUIDE, ...STUDENT_PAGES, ...INSTRUCTOR_PAGES])),
+    ...(await kitFiles([...EXAMPLES, START_PAGE, ...STUDENT_PAGES, ...ATTACHMENTS])),
     [PREBUILT.students, zipped(await commonFiles({ lab2T: false }))],
     [PREBUILT.autograder, zipped(await autograderFiles())],
     [PREBUILT.fingerprints, JSON.stringify(await referenceFingerprints())],
   ]);
+  return new Map([...(await manual([...files.keys()])), ...files]);
+}
+
+/** The manual without the pages for contributors. It keeps only the links to itself and to the other files. */
+async function manual(others: readonly string[]): Promise<FileMap> {
+  const pages = (await filesOf(join(ROOT, 'docs')))
+    .filter((path) => path.endsWith('.md') && !/^(api|contributors)\//.test(path))
+    .map((path) => `docs/${path}`);
+  const isShipped = (file: string): boolean =>
+    [...pages, ...others].some((path) => `${path}/`.startsWith(`${file}/`));
+  const files = new Map<string, string>();
+  for (const page of pages) {
+    const addressOf = (file: string): string | undefined =>
+      isShipped(file) ? posix.relative(posix.dirname(page), file) : undefined;
+    files.set(page, relinked(await kitText(page), page, addressOf));
+  }
+  return files;
 }
 
 /** Builds each module into `lib/`. The code that looks for other built files must lie beside them, in the engine. */

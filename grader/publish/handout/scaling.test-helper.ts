@@ -21,7 +21,7 @@ interface Job {
   };
 }
 
-export const page = readFileSync(join(ROOT, 'docs/scaling.md'), 'utf8');
+export const page = readFileSync(join(ROOT, 'docs/teachers/scaling.md'), 'utf8');
 export const [parallel = '', xargs = '', slurm = '', kubernetes = ''] = [
   ...page.matchAll(/^```\w+\n(.*?)^```/gms),
 ].map(([, code]) => code);

@@ -218,8 +218,7 @@ describe('setup.sh for a course with Go', () => {
   });
 
   it('has the version that the guides name', async () => {
-    for (const page of ['docs/autograders.md', 'docs/classroom50.md']) {
-      expect(new Set((await kitText(page)).match(/\b1\.\d\d\.\d+/g))).toEqual(new Set([goVersion]));
-    }
+    const page = await kitText('docs/teachers/autograders.md');
+    expect(new Set(page.match(/\b1\.\d\d\.\d+/g))).toEqual(new Set([goVersion]));
   });
 });

@@ -19,6 +19,7 @@ import { ALL_PROGRAMS, COMMAND, ENGINE, engineFiles } from './engine.ts';
 import { type FileMap, jsonText, unzipped, writeFiles } from './files.ts';
 import { withGoLaunch } from './go-launch.ts';
 import { GO_FOLDER, kitFiles, kitGoModule, kitSkeleton, kitText } from './kit-files.ts';
+import { relinked } from './links.ts';
 import { packageFiles } from './packages.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
 import { LAYERS_FILE, starterOf, startersFile } from './starters.ts';
@@ -29,10 +30,10 @@ import { scenarioTypes } from './types.ts';
 export const STUDENT_PAGES: readonly string[] = [
   'LICENSE',
   'docs/changes.md',
-  'docs/glossary.md',
-  'docs/real-cluster.md',
-  'docs/service-trace-format.md',
-  'docs/trace-format.md',
+  'docs/look-up/glossary.md',
+  'docs/students/real-cluster.md',
+  'docs/students/student-guide.md',
+  'docs/look-up/trace-format.md',
   'grader/run/report/results.schema.json',
   'grader/trace/trace.schema.json',
   ...allLabs.map(({ id }) => `labs/${id}/README.md`),
@@ -41,10 +42,13 @@ export const STUDENT_PAGES: readonly string[] = [
     .filter((path) => existsSync(join(ROOT, path))),
 ];
 /** It becomes the README of the students' folder. */
-export const STUDENT_GUIDE = 'docs/student-guide.md';
+export const START_PAGE = 'docs/students/start.md';
+/** An older folder has these pages directly in `docs/`. */
+const MOVED_PAGES = ['glossary', 'real-cluster', 'service-trace-format', 'trace-format'];
 /** The other pages that have a form for each language. */
 const RAFT_PAGES = [
-  'docs/glossary.md',
+  'docs/students/student-guide.md',
+  'docs/look-up/glossary.md',
   ...raftLabs(allLabs).map(({ id }) => `labs/${id}/README.md`),
 ];
 /** The modules with which the handout of lab 2S teaches TLA+. Students edit them. */
@@ -114,6 +118,7 @@ export async function writeStudentsFolder(out: string, options: HandoutOptions):
       ? existsSync(join(out, path))
       : isUpdate && /^skeleton\/(?!contract\/)/.test(path);
   await rm(join(out, ENGINE), { recursive: true, force: true });
+  for (const name of MOVED_PAGES) await rm(join(out, `docs/${name}.md`), { force: true });
   await removeGoFiles(join(out, 'skeleton/contract'));
   const written = [...files].filter(([path]) => !isKept(path) && isNeeded(path, out, options));
   await writeFiles(out, new Map([...written, ...startersFile(files)]));
@@ -159,7 +164,7 @@ export async function skeletonIn(language: SkeletonLanguage): Promise<FileMap> {
 }
 
 async function pagesIn(options: HandoutOptions): Promise<FileMap> {
-  const pages = new Map([['README.md', await studentGuide(options)]]);
+  const pages = new Map([['README.md', await studentsReadme(options)]]);
   for (const path of RAFT_PAGES) pages.set(path, inLanguage(await kitText(path), options.language));
   return pages;
 }
@@ -233,13 +238,8 @@ export async function studentTsconfig(): Promise<string> {
   });
 }
 
-/**
- * The student guide with links relative to the root of the students' folder, and without lab 2T if that is left out.
- */
-export async function studentGuide({ lab2T, language }: HandoutOptions): Promise<string> {
-  const text = inLanguage(await kitText(STUDENT_GUIDE), language);
-  const guide = lab2T ? text : text.replace(/^Lab 2T .*?\n\n/ms, '');
-  return guide.replaceAll(/\]\((?!https?:|#)([^)]+)\)/g, (_, to: string) =>
-    to.startsWith('../') ? `](${to.slice(3)})` : `](docs/${to})`,
-  );
+/** The first page, with links from the root of the students' folder, and without lab 2T if that is left out. */
+export async function studentsReadme({ lab2T, language }: HandoutOptions): Promise<string> {
+  const text = inLanguage(await kitText(START_PAGE), language);
+  return relinked(lab2T ? text : text.replace(/^Lab 2T .*?\n\n/ms, ''), START_PAGE, (file) => file);
 }

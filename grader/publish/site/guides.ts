@@ -21,13 +21,11 @@ const LABS: Guides = {
   title: 'Labs',
   path: 'labs',
   files: [
-    'docs/student-guide.md',
+    ...inDocs('students', 'start student-guide'),
     ...allLabs.map(({ id }) => `labs/${id}/README.md`),
     'labs/2T/README.md',
-    'docs/glossary.md',
-    'docs/real-cluster.md',
-    'docs/trace-format.md',
-    'docs/service-trace-format.md',
+    ...inDocs('students', 'real-cluster'),
+    ...inDocs('look-up', 'glossary trace-format'),
   ],
 };
 
@@ -35,22 +33,10 @@ const TEACHING: Guides = {
   title: 'Teaching',
   path: 'teaching',
   files: [
-    'docs/instructor-guide.md',
-    'docs/course',
-    'docs/handing-out.md',
-    'docs/course-file.md',
-    'docs/scoring.md',
-    'docs/submissions.md',
-    'docs/class-options.md',
-    'docs/results-folder.md',
-    'docs/class-lists.md',
-    'docs/gradebooks.md',
-    'docs/late-days.md',
-    'docs/regrading.md',
-    'docs/autograders.md',
-    'docs/grading-formats.md',
-    'docs/sandbox.md',
-    'docs/scaling.md',
+    ...inDocs('teachers', 'instructor-guide course handing-out course-file scoring submissions'),
+    ...inDocs('teachers', 'class-lists class-grading gradebooks late-days autograders'),
+    ...inDocs('look-up', 'grading-formats'),
+    ...inDocs('teachers', 'sandbox scaling'),
   ],
 };
 
@@ -59,20 +45,24 @@ const KIT_ITSELF: Guides = {
   path: 'kit',
   files: [
     'README.md',
-    'docs/cli.md',
-    'docs/performance.md',
-    'docs/figure16.md',
-    'docs/limits.md',
-    'docs/own-library.md',
-    'docs/wasm-protocol.md',
-    'docs/architecture.md',
-    'docs/contributing.md',
-    'docs/mutants.md',
-    'docs/wrong-services.md',
+    'docs',
+    ...inDocs('look-up', 'cli limits performance library own-library wasm-protocol'),
+    ...inDocs('students', 'figure16'),
+    'docs/contributors',
+    'grader/mutants/catalogues',
   ],
 };
 
-const DECISIONS: Guides = { title: 'Decisions', path: 'decisions', files: ['docs/decisions'] };
+const DECISIONS: Guides = {
+  title: 'Decisions',
+  path: 'decisions',
+  files: ['docs/contributors/decisions'],
+};
+
+/** @param names - The names of pages, separated by spaces. */
+function inDocs(folder: string, names: string): readonly string[] {
+  return names.split(' ').map((name) => `docs/${folder}/${name}.md`);
+}
 
 export function guidesFor(audience: SiteAudience): Promise<readonly SitePart[]> {
   const guides = audience === 'students' ? [LABS] : [LABS, TEACHING, KIT_ITSELF, DECISIONS];
@@ -91,7 +81,7 @@ export async function markdownPage(folder: string, source: string): Promise<Mark
   return { path: `${folder}/${nameOf(source)}`, title, source };
 }
 
-/** `labs/2A/README.md` becomes `2a`, and `docs/decisions/0001-reducer.md` becomes `0001-reducer`. */
+/** `labs/2A/README.md` becomes `2a`, and `docs/look-up/limits.md` becomes `limits`. */
 function nameOf(source: string): string {
   const name = source.replace(/\/?README\.md$/, '').replace(/\.md$/, '');
   return basename(name).toLowerCase() || 'readme';

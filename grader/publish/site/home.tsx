@@ -47,7 +47,7 @@ const DOORS: Readonly<Record<SiteAudience, readonly Door[]>> = {
     {
       title: 'Run locally',
       text: 'Run the labs on your own machine, read a failure, and hand in.',
-      to: 'labs/student-guide',
+      to: 'labs/start',
     },
   ],
 };

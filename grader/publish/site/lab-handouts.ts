@@ -9,10 +9,9 @@ import { goalOf } from '../../student/round/path.ts';
 import type { HandoutRest, HandoutSection, WebHandout } from '../../student/web/lab-site.ts';
 import type { FileMap } from '../handout/files.ts';
 import { kitText } from '../handout/kit-files.ts';
+import { relinked } from '../handout/links.ts';
 import { guidesFor } from './guides.ts';
 
-/** A link or a picture that is not on another site. */
-const LINK = /(!?)\[([^\]]*)\]\((?!https?:)([^)#\s]*)(#[^)\s]+)?\)/g;
 const STEP = /^Step \d+: /;
 
 const markdown = new MarkdownIt({ html: true });
@@ -32,12 +31,11 @@ export async function webHandouts(): Promise<{
   for (const { id } of allLabs) {
     const source = `labs/${id}/README.md`;
     const page = inLanguage(await kitText(source), 'typescript');
-    const text = page.replace(LINK, (_, mark, label, to, anchor = '') => {
-      const file = to === '' ? source : posix.join(posix.dirname(source), to);
-      const address = mark === '' ? addressOf(file) : `lab/${posix.basename(file)}`;
-      if (address === undefined) return label;
-      if (mark !== '') sources.set(address, file);
-      return `${mark}[${label}](${address}${anchor})`;
+    const text = relinked(page, source, (file, isPicture) => {
+      if (!isPicture) return addressOf(file);
+      const address = `lab/${posix.basename(file)}`;
+      sources.set(address, file);
+      return address;
     });
     const { steps, ...rest } = partsOf(text);
     handouts[id] = { address: addressOf(source) ?? '', steps };

@@ -1,8 +1,10 @@
 /** Lists the parts of the site, and writes their pages. */
+import { writeFiles } from '../handout/files.ts';
 import { reference } from './chapters/chapters.ts';
 import { referenceService } from './chapters/service-chapters.tsx';
 import { guidesFor } from './guides.ts';
 import { homeFor } from './home.tsx';
+import { redirectsTo } from './old-addresses.ts';
 import { mutantsIn, type SitePlan, weakeningsIn } from './plan.ts';
 import { buildSite, type PagesExtent } from './site.ts';
 import { specification } from './specification.tsx';
@@ -19,4 +21,5 @@ export async function writePages(out: string, plan: SitePlan, extent: PagesExten
   ];
   const home = await homeFor(audience);
   await buildSite(out, { home, parts, hasApi, extent, url });
+  await writeFiles(out, redirectsTo(parts.flatMap(({ pages }) => pages)));
 }

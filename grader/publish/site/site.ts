@@ -1,4 +1,4 @@
-/** Builds the site. TypeDoc is the generator, see docs/decisions/0018-site.md. */
+/** Builds the site. TypeDoc is the generator, see docs/contributors/decisions/0018-site.md. */
 import { copyFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import {

@@ -24,7 +24,7 @@ const LOOK_UP_PAGES = [
   'spec/service.md',
   'spec/conformance.md',
   'spec/tlc.md',
-  'docs/tla-checker.md',
+  'docs/look-up/tla-checker.md',
   'spec/vacuity.md',
   'spec/ongaro.md',
 ];

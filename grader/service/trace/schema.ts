@@ -1,4 +1,4 @@
-/** The JSON Schema of one line of a trace of lab 3. `docs/service-trace-format.md` explains the fields. */
+/** The JSON Schema of one line of a trace of lab 3. `docs/look-up/trace-format.md` explains the fields. */
 
 type SchemaFields = Readonly<Record<string, object>>;
 

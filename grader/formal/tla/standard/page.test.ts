@@ -1,4 +1,4 @@
-/** `docs/tla-checker.md` lists what the checker supports. */
+/** `docs/look-up/tla-checker.md` lists what the checker supports. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { check } from '../model.test-helper.ts';
@@ -6,7 +6,7 @@ import { parseConfig } from '../syntax/config.ts';
 import { core } from './core.ts';
 import { standardModules, unsupportedNames } from './index.ts';
 
-const page = readFileSync('docs/tla-checker.md', 'utf8');
+const page = readFileSync('docs/look-up/tla-checker.md', 'utf8');
 
 /** Returns the rows of all tables as cells, and each cell as the list of its code. */
 const rows = [...page.matchAll(/^\| (.*) \|$/gm)].map(([, row = '']) =>

@@ -15,10 +15,15 @@ import { counterexampleFor } from '../weakenings.ts';
 import type { Findings } from './awaited.tsx';
 import { type LinkedRun, mutantFinding, weakeningFinding } from './findings.tsx';
 
-/** The sources that decide how a mutant fails. docs/mutants.json names the scenarios that find it. */
+/** The sources that decide how a mutant fails. `mutants.json` names the scenarios that find it. */
 const ENGINE = [
   ...['reference', 'labs', 'grader/mutants', 'grader/run', 'grader/sim', 'grader/checkers'],
-  ...['grader/trace', 'grader/grade/sandbox', 'skeleton/contract', 'docs/mutants.json'],
+  ...[
+    'grader/trace',
+    'grader/grade/sandbox',
+    'skeleton/contract',
+    'grader/mutants/catalogues/mutants.json',
+  ],
   ...[
     'grader/publish/site/chapters',
     'grader/publish/site/slow/record.ts',

@@ -1,0 +1,22 @@
+/** Adapts the links of a Markdown page to another place. */
+import { posix } from 'node:path';
+
+/** A link or a picture that is not on another site. */
+export const LINK = /(!?)\[([^\]]*)\]\((?!https?:)([^)#\s]*)(#[^)\s]+)?\)/g;
+
+/**
+ * Points each link at the new address of its file. A link to a file without an address becomes plain text.
+ *
+ * @param source - The path of the page. All paths are relative to the kit's root.
+ */
+export function relinked(
+  text: string,
+  source: string,
+  addressOf: (file: string, isPicture: boolean) => string | undefined,
+): string {
+  return text.replace(LINK, (_, mark, label, to, anchor = '') => {
+    const file = to === '' ? source : posix.join(posix.dirname(source), to);
+    const address = addressOf(file, mark !== '');
+    return address === undefined ? label : `${mark}[${label}](${address}${anchor})`;
+  });
+}
