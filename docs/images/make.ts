@@ -1,5 +1,5 @@
 /**
- * Makes the pictures of this folder: failed runs of wrong Rafts, as the flight recorder shows them.
+ * Makes the pictures of this folder, except for the diagrams of the handouts, whose SVG is their source.
  *
  * Usage: npx tsx docs/images/make.ts [lab ...] (needs Chromium and ffmpeg)
  */
@@ -17,7 +17,7 @@ import { recordingOf } from '../../grader/run/search/shrink.ts';
 import { traceText } from '../../grader/trace/file.ts';
 import { recorderPage } from '../../grader/viewer/bundles/viewer-files.ts';
 
-/** The wrong Raft of each lab's handout. */
+/** The wrong Raft whose failed run each lab's handout shows. */
 const RAFTS = {
   '2A': 'append-frees-the-vote',
   '2B': 'commits-older-terms-by-counting',
@@ -76,3 +76,9 @@ for (const [name, file] of pages) {
 }
 await browser.close();
 rmSync(folder, { recursive: true });
+
+if (chosen.length === 0) {
+  await import('./film.ts');
+  const cwd = fileURLToPath(new URL('.', import.meta.url));
+  await execa({ cwd, preferLocal: true })`tsx ../examples/figure16.mts ../../reference`;
+}

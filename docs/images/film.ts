@@ -1,8 +1,4 @@
-/**
- * Films the playground with the reference: `cluster.gif` for the README, and `preview.png` for links to the site.
- *
- * Usage: npx tsx docs/images/cluster.ts (needs Chromium and ffmpeg)
- */
+/** A part of `make.ts` that films the playground: `cluster.gif` for the README, and `preview.png` for links to the site. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
