@@ -26,32 +26,23 @@ const CACHE = join(ROOT, 'node_modules', '.cache', 'raft-lab-kit');
 const STAMP = join(CACHE, 'stamp.json');
 /** The number of builds to keep. A command that runs for hours may still load code from an old build. */
 const BUILDS_KEPT = 5;
-/** The programs that are also built as scripts for {@link STARTER}. */
-const OF_EVERY_GRADING = ['grader/cli/entries/worker.ts', 'grader/cli/entries/reader.ts'];
-const STARTER = 'grader/cli/start-compiled.cjs';
 /** The programs for submissions. Each is one file, because a sandboxed process can read only its own. */
 const PROGRAMS = [
-  ...OF_EVERY_GRADING,
+  'grader/cli/entries/worker.ts',
+  'grader/cli/entries/reader.ts',
   'grader/cli/entries/lab-worker.ts',
   'grader/cli/entries/module-worker.ts',
 ];
 const COMMANDS = 'grader/cli/raft-lab.ts';
-/** The command `grade` alone. In the build of all commands, its code is spread over a hundred files, which load slowly. */
-const GRADE = 'grader/cli/entries/grade-command.ts';
 /** Files that no bundle imports. The lock file changes with any package, and the hash of the kit covers the contract. */
 const WATCHED = [
   'package-lock.json',
   'grader/cli/from-sources.mjs',
-  STARTER,
   'skeleton/contract/index.ts',
   'skeleton/contract/raft.ts',
 ];
 
 const built = current() ?? (await build().catch(cannotBuild));
-// `grade --out` is an old name of `class grade`.
-const isGrade =
-  process.argv[2] === 'grade' && !process.argv.some((word) => word.startsWith('--out'));
-const commands = isGrade ? 'grade-command.mjs' : 'raft-lab.mjs';
 /** @type {typeof import('./raft-lab.ts')} */
 const { raftLab, run } =
   built === null
@@ -61,7 +52,7 @@ const { raftLab, run } =
           tsconfig: join(ROOT, 'tsconfig.json'),
         }),
       )
-    : await import(pathToFileURL(join(CACHE, built, commands)).href);
+    : await import(pathToFileURL(join(CACHE, built, 'raft-lab.mjs')).href);
 if (built !== null) process.env['RAFT_LAB_BUILT'] = join(CACHE, built);
 await run(raftLab());
 
@@ -117,43 +108,24 @@ async function build() {
     },
     plugins: [sourcesPlugin(states)],
   };
-  const commands = [COMMANDS, GRADE].map((entry) =>
-    bundle({
-      ...options,
-      entryPoints: [entry],
-      splitting: true,
-      outdir: '.',
-      outExtension: { '.js': '.mjs' },
-      sourcemap: 'linked',
-      external: ['esbuild', 'open', 'playwright-core', 'typedoc', 'typescript', 'web-tree-sitter'], // They look for other files beside themselves.
-      define: { 'import.meta.url': '$url' },
-    }),
-  );
+  const commands = bundle({
+    ...options,
+    entryPoints: [COMMANDS],
+    splitting: true,
+    outdir: '.',
+    outExtension: { '.js': '.mjs' },
+    sourcemap: 'linked',
+    external: ['esbuild', 'open', 'playwright-core', 'typedoc', 'typescript', 'web-tree-sitter'], // They look for other files beside themselves.
+    define: { 'import.meta.url': '$url' },
+  });
   const programs = PROGRAMS.map((entry) =>
     bundle({ ...options, entryPoints: [entry], outfile: builtName(entry) }),
   );
-  const scripts = OF_EVERY_GRADING.map((entry) =>
-    bundle({
-      ...options,
-      entryPoints: [entry],
-      outfile: `${builtName(entry)}.compiled/script.js`,
-      format: 'cjs',
-      banner: { js: "(function (require, $programUrl) { 'use strict';" },
-      footer: { js: '})' },
-      define: { 'import.meta.url': '$programUrl' },
-    }),
-  );
-  const built = await Promise.all([...commands, ...programs, ...scripts]);
+  const built = await Promise.all([commands, ...programs]);
   const name = nameOf([...states.values()]);
   try {
     for (const { path, contents } of built.flatMap(({ outputFiles }) => outputFiles)) {
       appear(join(CACHE, name, relative(ROOT, path)), contents);
-    }
-    for (const entry of OF_EVERY_GRADING) {
-      appear(
-        join(CACHE, name, `${builtName(entry)}.compiled/start.cjs`),
-        readFileSync(ROOT + STARTER),
-      );
     }
     appear(STAMP, JSON.stringify({ name, paths: [...states.keys()] }));
     removeOldBuilds();

@@ -57,24 +57,10 @@ describe('the start of raft-lab', () => {
     expect(await readdir(join(cache, 'raft-lab-kit', build))).toContain('Raft.tla.json');
   });
 
-  it('grades from bytecode, and from the scripts if V8 rejects the bytecode', async () => {
+  it('grades with the built programs, also in a process that can read only its own', async () => {
     const run = ['grade', 'reference', '--scenario', '2A.1', '--seeds', '1', '--sandbox'];
     const text = await raftLab(...run, 'ses');
     expect(text).toContain('4 of 4 points');
-    expect(await raftLab(...run, 'process')).toBe(text);
-    const [build = ''] = await builds();
-    for (const program of ['worker', 'reader']) {
-      const folder = join(
-        cache,
-        'raft-lab-kit',
-        build,
-        `grader-cli-entries-${program}.mjs.compiled`,
-      );
-      const name = (await readdir(folder)).find((one) => one.startsWith('bytecode-'));
-      const bytecode = join(folder, name ?? expect.fail('no bytecode'));
-      expect((await readFile(bytecode)).length).toBeGreaterThan(0);
-      await writeFile(bytecode, 'of another version of Node.js');
-    }
     expect(await raftLab(...run, 'process')).toBe(text);
   });
 

@@ -3,4 +3,4 @@
 import { bundling } from '../../grade/reader/bundling.ts';
 import { serveReader } from '../../grade/reader/serve.ts';
 
-void serveReader([bundling], async () => (await import('./reader-tasks.ts')).handlers);
+await serveReader([bundling], async () => (await import('./reader-tasks.ts')).handlers);

@@ -1,7 +1,7 @@
 /** The commands that start the grader's processes at each sandbox level. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, realpathSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { realpathSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { failureOf } from '../../run/installation-error.ts';
 import { atLeast, type SandboxLevel } from './level.ts';
 import { userLimit } from './limits/user-limits.ts';
@@ -56,17 +56,18 @@ const WITHHELD = { RAFT_LAB_SALT: undefined, NODE_EXTRA_CA_CERTS: undefined };
 
 export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   const { memoryMb, reads = [], starts } = options;
-  const ofV8 = [...FOR_SHORT_LIVED_DATA, ...FOR_VARIED_RUNS, `--max-old-space-size=${memoryMb}`];
-  const { start, place } = quickestForm(realFolder(options.program), ofV8, memoryMb);
+  const program = realFolder(options.program);
   const env = starts === undefined ? {} : { [starts.variable]: starts.program };
-  const files = [place, ...reads, ...Object.values(env)];
+  const files = [program, ...reads, ...Object.values(env)];
   const permissions = [
     ...[permissionFlag(), '--no-warnings', ...readPermissions(files)],
     ...(starts === undefined ? [] : ['--allow-child-process']),
   ];
   const flags = [
     '--enable-source-maps',
-    ...ofV8,
+    ...FOR_SHORT_LIVED_DATA,
+    ...FOR_VARIED_RUNS,
+    `--max-old-space-size=${memoryMb}`,
     ...(atLeast(level, 'process') ? permissions : []),
     // Otherwise WebAssembly reserves 10 GB of address space for each instance.
     ...(level === 'os' || Number.isFinite(userLimit('address space'))
@@ -75,39 +76,10 @@ export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
   ];
   const node: Launch = {
     command: process.execPath,
-    args: [...flags, ...start],
+    args: [...flags, program],
     env: atLeast(level, 'process') ? env : { ...process.env, ...WITHHELD, ...env },
   };
   return level === 'os' ? confined(node, { files, memoryMb }) : node;
-}
-
-/** Node.js waits forever if it cannot start all its threads. */
-const BYTECODE_MS = 30_000;
-
-/** The bytecode that this process has tried to make. The folder may be read-only. */
-const tried = new Set<string>();
-
-/**
- * Returns Node's arguments, and the file or folder that it must be able to read. A clone can start some programs from
- * bytecode, see `cli/start-compiled.cjs`. The bytecode is made at the first start, because it depends on the flags.
- */
-function quickestForm(
-  built: string,
-  flags: readonly string[],
-  memoryMb: number,
-): { readonly start: readonly string[]; readonly place: string } {
-  const place = `${built}.compiled`;
-  const starter = join(place, 'start.cjs');
-  if (!existsSync(starter)) return { start: [built], place: built };
-  const bytecode = join(place, `bytecode-${process.version}-${memoryMb}`);
-  // If this fails, the program only starts more slowly.
-  if (!tried.has(bytecode) && !existsSync(bytecode))
-    spawnSync(process.execPath, [...flags, starter, bytecode, 'compile'], {
-      env: {},
-      timeout: BYTECODE_MS,
-    });
-  tried.add(bytecode);
-  return { start: [starter, bytecode], place };
 }
 
 /**
