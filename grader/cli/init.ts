@@ -1,6 +1,5 @@
 /** `raft-lab init` and `raft-lab kit students`: write the students' folder. */
 import { join } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { SKELETON_LANGUAGES, type SkeletonLanguage } from '../grade/course/course.ts';
 import { ROOT } from '../grade/root.ts';
@@ -67,7 +66,6 @@ interface InitOptions {
 }
 
 async function makeStudentsFolder(out: string, options: InitOptions): Promise<void> {
-  tuneForOneBuild();
   const { hasLab2T, writePublicCourse, writeStudentsFolder } = await import(
     '../publish/handout/students.ts'
   );
@@ -111,15 +109,6 @@ async function keptLanguage(out: string, asked?: SkeletonLanguage): Promise<Skel
   throw new UsageError(
     `The Raft in ${out} is in ${found?.name}, and --update cannot change that. Make a new folder without --update.`,
   );
-}
-
-/** Saves processor time in a process that builds once and ends. Call it before esbuild starts. */
-function tuneForOneBuild(): void {
-  // esbuild is a Go program. By default, it collects garbage whenever its heap has doubled.
-  process.env['GOGC'] ??= '1000';
-  // Inlining the recursive reader of syntax, and waking threads for short collections, cost more than they gain.
-  setFlagsFromString('--max-inlined-bytecode-size-cumulative=100');
-  setFlagsFromString('--no-parallel-scavenge');
 }
 
 /** Prints the leaks in a folder. Its own repository is none: instructors update the folder in place. */

@@ -49,6 +49,23 @@ export async function syntaxRuns(text: string): Promise<readonly SyntaxRun[]> {
   }));
 }
 
+/** Returns the syntax nodes without their lines, which is much faster than {@link syntaxRuns}. */
+export async function syntaxNodes(text: string): Promise<readonly string[]> {
+  const result = await minified(text, false);
+  const nodes: string[] = [];
+  if (result !== null) full(moduleOrScript(result.code), (node) => nodes.push(labelOf(node)));
+  return nodes;
+}
+
+/** A course can add scripts that are not valid as modules, such as one that ends with `return`. */
+function moduleOrScript(code: string): Node {
+  try {
+    return parse(code, MODULE);
+  } catch {
+    return parse(code, { ...MODULE, sourceType: 'commonjs' });
+  }
+}
+
 /** Returns the hash of each run of `length` consecutive parts, in their order. */
 export function hashedRuns(parts: readonly string[], length: number): readonly string[] {
   // Maps each part to a number, so that there is less to hash. Most parts are in many runs, and occur many times.
@@ -62,7 +79,7 @@ export function hashedRuns(parts: readonly string[], length: number): readonly s
 }
 
 /** Returns `null` if the text is not JavaScript or TypeScript. */
-export async function minified(
+async function minified(
   text: string,
   sourcemap: 'external' | false,
 ): Promise<TransformResult | null> {

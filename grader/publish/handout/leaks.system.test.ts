@@ -33,6 +33,7 @@ beforeAll(async () => {
   );
   plant('labs/2B/README.md', `# Lab\n\n${lines(5).join('\n')}\n`);
   plant('grader/engine/raft-lab.mjs', `export const other = 1;\n${await minified('iife')}`);
+  plant('tools/script.cjs', `if (!module) return;\n${await minified('iife')}`);
   plant('labs/2C/README.md', kitText('grader/mutants/least/raft.ts').slice(1_000));
   plant('grader/engine/mapped.mjs', 'export {};\n//# sourceMappingURL=mapped.mjs.map\n');
   plant('grader/engine/mapped.mjs.map', '{}');
@@ -125,6 +126,10 @@ describe('these are leaks:', () => {
     for (const chapter of ['election', 'replication', 'log', 'membership', 'snapshot']) {
       expect(found).toContain(`code of reference/${chapter}.ts`);
     }
+  });
+
+  it('the reference in a script that is not valid as a module', () => {
+    expect(foundIn('tools/script.cjs')).toContain('code of reference/election.ts');
   });
 
   it('the test subjects of lab 2T outside their own file, minified, in JSON, or with loop counters', () => {

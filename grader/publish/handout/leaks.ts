@@ -4,14 +4,13 @@ import { basename, extname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { labs } from '../../../labs/index.ts';
 import { isGo, isTest } from '../../class/intake/code-files.ts';
-import { RUN_LENGTH } from '../../grade/sandbox/code-fingerprint.ts';
+import { RUN_LENGTH, syntaxNodes } from '../../grade/sandbox/code-fingerprint.ts';
 import { below, type FileMap, filesOf, unzipped } from './files.ts';
 import { GoSecrets } from './go-secrets.ts';
 import { GO_FOLDER } from './kit-files.ts';
 import { RunIndex } from './run-index.ts';
 import { isBuiltIn, PARSED_MODULES, SECRET_FOLDERS } from './secrets.ts';
 import { GO_SOLUTION_FOLDER, goChapters } from './solutions/go-stages.ts';
-import { syntaxNodes } from './syntax/nodes.ts';
 
 export interface Leak {
   /** The path, relative to the handout. */
