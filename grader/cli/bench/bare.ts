@@ -5,15 +5,15 @@
 import type {
   Effect,
   Environment,
-  Message,
   ServerId,
   ServerState,
-  Step,
   TimerName,
 } from '../../../skeleton/contract/index.ts';
+import { dispatch } from '../../sim/dispatch.ts';
 import type { Booted } from '../../sim/machine.ts';
 import { Queue } from '../../sim/queue.ts';
 import { Stream } from '../../sim/random.ts';
+import type { Input } from '../../trace/event.ts';
 
 interface BareServer {
   readonly booted: Booted;
@@ -24,13 +24,15 @@ interface BareServer {
 }
 
 type BareEvent =
-  | { readonly message: Message; readonly timer: null }
+  | Extract<Input, { type: 'deliver' }>
   | {
-      readonly message: null;
+      readonly type: `${TimerName}Timeout`;
       readonly timer: TimerName;
       readonly server: BareServer;
       readonly setting: number;
     };
+
+const TIMEOUTS = { election: 'electionTimeout', heartbeat: 'heartbeatTimeout' } as const;
 
 export class BareLoop {
   events = 0;
@@ -64,46 +66,23 @@ export class BareLoop {
   propose(command: number): void {
     for (const server of this.#servers.values()) {
       if (server.state.role !== 'leader') continue;
-      server.booted.beginCall();
-      this.#take(server, server.booted.raft.clientRequest(server.state, command, server.env));
+      this.#call(server, { type: 'clientRequest', command });
       return;
     }
   }
 
   #happen(coming: BareEvent): void {
-    if (coming.message === null) {
-      const { server, timer, setting } = coming;
-      if (server.settings[timer] !== setting) return;
-      const { booted, state, env } = server;
-      const { raft } = booted;
-      booted.beginCall();
-      const step =
-        timer === 'election' ? raft.electionTimeout(state, env) : raft.heartbeatTimeout(state, env);
-      this.#take(server, step);
-      return;
-    }
-    const server = this.#servers.get(coming.message.to);
-    if (server !== undefined) this.#take(server, this.#deliver(server, coming.message));
-  }
-
-  #deliver({ booted, state, env }: BareServer, message: Message): Step {
-    const { raft } = booted;
-    booted.beginCall();
-    switch (message.type) {
-      case 'RequestVoteRequest':
-        return raft.handleRequestVoteRequest(state, message, env);
-      case 'RequestVoteResponse':
-        return raft.handleRequestVoteResponse(state, message, env);
-      case 'AppendEntriesRequest':
-        return raft.handleAppendEntriesRequest(state, message, env);
-      case 'AppendEntriesResponse':
-        return raft.handleAppendEntriesResponse(state, message, env);
-      default:
-        throw new Error(`the bare loop knows no ${message.type}`);
+    if (coming.type === 'deliver') {
+      const server = this.#servers.get(coming.message.to);
+      if (server !== undefined) this.#call(server, coming);
+    } else if (coming.server.settings[coming.timer] === coming.setting) {
+      this.#call(coming.server, coming);
     }
   }
 
-  #take(server: BareServer, step: Step): void {
+  #call(server: BareServer, input: Input): void {
+    server.booted.beginCall();
+    const step = dispatch(server.booted.raft, input, server.state, null, server.env);
     this.events++;
     server.state = step.state;
     this.#carryOut(server, step.effects);
@@ -113,12 +92,12 @@ export class BareLoop {
     for (const effect of effects) {
       if (effect.type === 'send') {
         const delay = Math.round((1 + this.#network.next() * 9) * 1000);
-        this.#queue.push(this.now + delay, { message: effect.message, timer: null });
+        this.#queue.push(this.now + delay, { type: 'deliver', message: effect.message });
       } else if (effect.type === 'setTimer') {
         const { timer } = effect;
         const setting = ++server.settings[timer];
         const at = this.now + Math.round(effect.ms * 1000);
-        this.#queue.push(at, { message: null, timer, server, setting });
+        this.#queue.push(at, { type: TIMEOUTS[timer], timer, server, setting });
       } else if (effect.type === 'cancelTimer') {
         server.settings[effect.timer]++;
       }

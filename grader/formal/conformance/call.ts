@@ -8,6 +8,8 @@ import type {
   ServerState,
   Step,
 } from '../../../skeleton/contract/index.ts';
+import { dispatch } from '../../sim/dispatch.ts';
+import type { Input } from '../../trace/event.ts';
 import { emptyDisk, lastIndex } from '../../trace/log.ts';
 import type { Func, Value } from '../tla/values/value.ts';
 import { dataOf, dataValue, messageOf, messageValue, serversOf } from './messages.ts';
@@ -46,45 +48,39 @@ export function callResults(
   { server, identity, input }: ServerInput,
 ): readonly CallResult[] {
   const env = environmentOf(identity);
-  return statesOf(server, identity).flatMap((before) =>
-    stepsOf(raft, { input, before, server, env }).map((run) => {
+  return statesOf(server, identity).flatMap((before) => {
+    const { currentTerm, votedFor, log, snapshot } = before;
+    return inputsOf(input, before, server).map((one) => {
+      const run = () => dispatch(raft, one, before, { currentTerm, votedFor, log, snapshot }, env);
       return resultOf(run, { action: input.action, before, server, identity });
-    }),
-  );
+    });
+  });
 }
 
-interface HandlerCall {
-  readonly input: ActionInput;
-  readonly before: ServerState;
-  readonly server: Func;
-  readonly env: Environment;
-}
-
-/** All calls for one input. */
-function stepsOf(raft: Raft, { input, before, server, env }: HandlerCall): readonly (() => Step)[] {
-  const { action, input: value } = input;
+/** All inputs of the simulator that an action stands for. */
+function inputsOf(
+  { action, input: value }: ActionInput,
+  before: ServerState,
+  server: Func,
+): readonly Input[] {
   switch (action) {
     case 'ElectionTimeout':
-      return [() => raft.electionTimeout(before, env)];
+      return [{ type: 'electionTimeout' }];
     case 'HeartbeatTimeout':
-      return [() => raft.heartbeatTimeout(before, env)];
+      return [{ type: 'heartbeatTimeout' }];
     case 'ClientRequest':
-      return [() => raft.clientRequest(before, nameOf(value), env)];
-    case 'Restart': {
-      const { currentTerm, votedFor, log, snapshot } = before;
-      return [() => raft.restart({ currentTerm, votedFor, log, snapshot }, env)];
-    }
+      return [{ type: 'clientRequest', command: nameOf(value) }];
+    case 'Restart':
+      return [{ type: 'restart' }];
     case 'TakeSnapshot': {
       const index = numberOf(value);
       const data = dataOf(sequence(items(field(server, 'applied')).slice(0, index)));
-      return [() => raft.takeSnapshot(before, index, data, env)];
+      return [{ type: 'takeSnapshot', index, data }];
     }
     case 'ChangeServers':
-      return [() => raft.changeServers(before, serversOf(value), env)];
+      return [{ type: 'changeServers', servers: serversOf(value) }];
     default:
-      return withHints(messageOf(value), before).map(
-        (m) => () => deliver(raft, { before, m, env }),
-      );
+      return withHints(messageOf(value), before).map((message) => ({ type: 'deliver', message }));
   }
 }
 
@@ -102,28 +98,6 @@ function withHints(m: Message, s: ServerState): readonly Message[] {
     }
   }
   return hints;
-}
-
-function deliver(
-  raft: Raft,
-  { before, m, env }: { before: ServerState; m: Message; env: Environment },
-): Step {
-  switch (m.type) {
-    case 'RequestVoteRequest':
-      return raft.handleRequestVoteRequest(before, m, env);
-    case 'RequestVoteResponse':
-      return raft.handleRequestVoteResponse(before, m, env);
-    case 'AppendEntriesRequest':
-      return raft.handleAppendEntriesRequest(before, m, env);
-    case 'AppendEntriesResponse':
-      return raft.handleAppendEntriesResponse(before, m, env);
-    case 'InstallSnapshotRequest':
-      return raft.handleInstallSnapshotRequest(before, m, env);
-    case 'InstallSnapshotResponse':
-      return raft.handleInstallSnapshotResponse(before, m, env);
-    default:
-      throw new Error(`the specification has no message ${m.type}`);
-  }
 }
 
 interface Before {
