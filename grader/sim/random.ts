@@ -29,19 +29,9 @@ interface Generator {
   next(): number;
 }
 
-/** The first states of recent streams. A search starts the same runs many times. */
-const starts = new Map<string, readonly number[]>();
-const STARTS_MAX = 10_000;
-
 function generatorOf(name: string): Generator {
-  let start = starts.get(name);
-  if (start === undefined) {
-    const hash = new DataView(sha256(utf8ToBytes(name)).buffer);
-    start = [0, 4, 8, 12].map((at) => hash.getInt32(at, true));
-    if (starts.size === STARTS_MAX) starts.clear();
-    starts.set(name, start);
-  }
-  return xoroshiro128plusFromState(start);
+  const start = new DataView(sha256(utf8ToBytes(name)).buffer);
+  return xoroshiro128plusFromState([0, 4, 8, 12].map((at) => start.getInt32(at, true)));
 }
 
 export class Stream {

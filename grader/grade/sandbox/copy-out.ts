@@ -163,17 +163,11 @@ export class Copier {
     if (effect['type'] === 'persist' && countOf(effect) === 2) {
       return { type: 'persist', state: this.#disk(effect['state'], state) };
     }
-    if (effect['type'] === 'apply' && this.#takes(effect, APPLY)) {
-      const { index, entry } = effect;
-      return { type: 'apply', index: this.#value(index, 3), entry: this.#value(entry, 3) };
-    }
     return this.#object(effect, 2);
   }
 
   #message(message: unknown): unknown {
     if (!isFields(message)) return this.#value(message, 3);
-    if (this.#takes(message, REQUEST)) return freeze(this.#request(message));
-    if (this.#takes(message, RESPONSE)) return freeze(this.#response(message));
     const copy: Fields = {};
     for (const key in message) {
       if (++this.#values > VALUES_MAX) throw STOP;
@@ -183,57 +177,15 @@ export class Copier {
     return freeze(copy);
   }
 
-  #request(message: Fields): Fields {
-    return {
-      type: this.#value(message['type'], 4),
-      from: this.#value(message['from'], 4),
-      to: this.#value(message['to'], 4),
-      term: this.#value(message['term'], 4),
-      prevLogIndex: this.#value(message['prevLogIndex'], 4),
-      prevLogTerm: this.#value(message['prevLogTerm'], 4),
-      entries: this.#entries(message['entries']),
-      leaderCommit: this.#value(message['leaderCommit'], 4),
-    };
-  }
-
-  #response(message: Fields): Fields {
-    return {
-      type: this.#value(message['type'], 4),
-      from: this.#value(message['from'], 4),
-      to: this.#value(message['to'], 4),
-      term: this.#value(message['term'], 4),
-      success: this.#value(message['success'], 4),
-      matchIndex: this.#value(message['matchIndex'], 4),
-    };
-  }
-
   /** The list is not marked, because the receiver keeps only the entries. */
   #entries(value: unknown): unknown {
     if (!isArray(value) || Copied.has(value)) return this.#value(value, 4);
     return freeze(this.#list(value, 4, NO_ELEMENTS));
   }
 
-  /** True if an object has exactly these fields, in this order. They then count as copied values. */
-  #takes(fields: Fields, names: readonly string[]): boolean {
-    let count = 0;
-    for (const name in fields) if (name !== names[count++]) return false;
-    if (count < names.length) return false;
-    this.#values += count;
-    if (this.#values > VALUES_MAX) throw STOP;
-    return true;
-  }
-
   /** Copies a persisted state. It usually has the same log and snapshot as the state after the step. */
   #disk(disk: unknown, state: Fields): unknown {
     if (!isFields(disk)) return this.#value(disk, 3);
-    if (this.#takes(disk, DISK)) {
-      return freeze({
-        currentTerm: this.#field(disk['currentTerm'], state['currentTerm']),
-        votedFor: this.#field(disk['votedFor'], state['votedFor']),
-        log: this.#contractField(disk['log'], state['log']),
-        snapshot: this.#contractField(disk['snapshot'], state['snapshot']),
-      });
-    }
     this.#values += countOf(disk);
     if (this.#values > VALUES_MAX) throw STOP;
     return freeze(this.#otherState(disk, state));
@@ -327,13 +279,6 @@ export class Copier {
     return copy;
   }
 }
-
-/** The fields of the most frequent objects. V8 copies them faster with an object literal than with a loop. */
-const APPLY = ['type', 'index', 'entry'];
-const DISK = ['currentTerm', 'votedFor', 'log', 'snapshot'];
-const HEAD = ['type', 'from', 'to', 'term'];
-const REQUEST = [...HEAD, 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit'];
-const RESPONSE = [...HEAD, 'success', 'matchIndex'];
 
 const LARGE: readonly string[] = ['log', 'snapshot'];
 const NOTHING: Fields = freeze({ __proto__: null });

@@ -102,8 +102,7 @@ export function instrument(
 }
 
 function endlessLoopText(): string {
-  // Not `toLocaleString`, whose first call takes longer than instrumenting a Raft.
-  const ticks = `${TICKS_PER_CALL_MAX}`.replace(/\B(?=(\d{3})+$)/g, ',');
+  const ticks = TICKS_PER_CALL_MAX.toLocaleString('en-US');
   return `a handler took more than ${ticks} loop turns and function calls`;
 }
 
