@@ -52,17 +52,18 @@ export async function syntaxRuns(text: string): Promise<readonly SyntaxRun[]> {
 /** Returns the syntax nodes without their lines, which is much faster than {@link syntaxRuns}. */
 export async function syntaxNodes(text: string): Promise<readonly string[]> {
   const result = await minified(text, false);
+  const program = result && (parsedAs('module', result.code) ?? parsedAs('commonjs', result.code));
   const nodes: string[] = [];
-  if (result !== null) full(moduleOrScript(result.code), (node) => nodes.push(labelOf(node)));
+  if (program !== null) full(program, (node) => nodes.push(labelOf(node)));
   return nodes;
 }
 
-/** A course can add scripts that are not valid as modules, such as one that ends with `return`. */
-function moduleOrScript(code: string): Node {
+/** Returns `null` for code that only esbuild accepts, such as an invalid regular expression. */
+function parsedAs(sourceType: 'module' | 'commonjs', code: string): Node | null {
   try {
-    return parse(code, MODULE);
+    return parse(code, { ...MODULE, sourceType });
   } catch {
-    return parse(code, { ...MODULE, sourceType: 'commonjs' });
+    return null;
   }
 }
 

@@ -34,6 +34,7 @@ beforeAll(async () => {
   plant('labs/2B/README.md', `# Lab\n\n${lines(5).join('\n')}\n`);
   plant('grader/engine/raft-lab.mjs', `export const other = 1;\n${await minified('iife')}`);
   plant('tools/script.cjs', `if (!module) return;\n${await minified('iife')}`);
+  plant('tools/broken.js', 'export const invalid = /(/;');
   plant('labs/2C/README.md', kitText('grader/mutants/least/raft.ts').slice(1_000));
   plant('grader/engine/mapped.mjs', 'export {};\n//# sourceMappingURL=mapped.mjs.map\n');
   plant('grader/engine/mapped.mjs.map', '{}');
@@ -212,6 +213,10 @@ describe('these are no leaks:', () => {
   it('fewer than six lines', () => {
     expect(lines(5)).toHaveLength(5);
     expect(foundIn('labs/2B/README.md')).toEqual([]);
+  });
+
+  it('a script that acorn does not accept', () => {
+    expect(foundIn('tools/broken.js')).toEqual([]);
   });
 
   it('the parsed specification', () => {
