@@ -21,7 +21,7 @@ const COUNT_REQUESTS = `
       this.addEventListener('message', () => unanswered--);
     }
     postMessage(request) {
-      if (request.does !== 'load') unanswered++;
+      unanswered++;
       super.postMessage(request);
     }
   };`;
