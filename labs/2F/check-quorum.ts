@@ -1,5 +1,5 @@
 /** A leader steps down without a majority, and only then. */
-import type { World } from '../../grader/index.ts';
+import type { HeldMessages, World } from '../../grader/index.ts';
 import type { Message, ServerId } from '../../skeleton/contract/index.ts';
 import { administered, real, settled } from '../admin.ts';
 import { mustAccept, mustApply } from '../changes.ts';
@@ -16,23 +16,43 @@ import {
   mustStepDown,
   THREE_TIMEOUTS,
 } from '../steady.ts';
+import { healthyLeaderStays } from '../steady-rules.ts';
 
 /**
- * Rule: the leader stays while it hears only copies of one response from a follower that restarts. A Raft that catches up
- * without such a response passes.
+ * Rule: the leader stays while it and a follower that restarts hear only copies of one request and of one response. A Raft
+ * that catches up without such messages passes.
  */
-function staysWithOnly(world: World, follower: ServerId, isMeant: (m: Message) => boolean): void {
+function staysWithOnly(
+  world: World,
+  follower: ServerId,
+  type: Message['type'],
+  isMeant: (m: Message) => boolean,
+): void {
   const leader = aLeader(world);
-  const held = world.network.hold((m) => m.from === follower && isMeant(m));
+  const requests: HeldMessages = world.network.hold(
+    (m) => m.to === follower && m.type === type && requests.messages.length === 0,
+  );
+  const responses = world.network.hold((m) => m.from === follower && isMeant(m));
+  const firstOf = ({ messages }: HeldMessages): Message | undefined => messages[0];
   world.restart(follower);
-  comes(world, THREE_TIMEOUTS, () => held.messages.length > 0);
-  const [response] = held.messages;
+  comes(world, THREE_TIMEOUTS, () => firstOf(requests) !== undefined);
+  const request = firstOf(requests);
+  if (request === undefined) return;
+  requests.deliver(request, true);
+  comes(world, THREE_TIMEOUTS, () => firstOf(responses) !== undefined);
+  const response = firstOf(responses);
   if (response === undefined) return;
-  world.record(`only copies of one ${response.type} of ${follower} reach ${leader}`);
-  world.network.lose((m) => m.to === leader && !isMeant(m));
+  world.record(`${leader} and ${follower} exchange only copies of one ${type} and its response`);
+  world.network.lose((m) => m.from === leader || m.to === leader);
   for (let ms = 0; ms < THREE_TIMEOUTS; ms += OFTEN) {
-    held.deliver(response, true);
+    requests.deliver(request, true);
+    responses.deliver(response, true);
     keepsLeading(world, leader, OFTEN);
+    if (world.state(follower).currentTerm === request.term) continue;
+    world.breach(
+      healthyLeaderStays,
+      `${follower} left term ${request.term}, although an ${type} of ${leader} reaches it every ${OFTEN} ms`,
+    );
   }
 }
 
@@ -129,21 +149,26 @@ export const checkQuorum = scenarios(defaults, {
   '2F.17': {
     name: 'snapshot-response-counts',
     title: 'The response to a snapshot counts in check-quorum',
-    story: `A follower is far behind, and gets a snapshot. For several election timeouts, only copies of its response
-      reach the leader. The two are a majority, so the leader must stay.`,
+    story: `A follower is far behind, and gets a snapshot. For several election timeouts, the two exchange only
+      copies of the snapshot and its response. They are a majority, so the leader must stay, and the lease must last.`,
     play(world) {
       const [leader, behind, other] = settled(world);
       world.crash(behind);
       for (let n = 0; n < 9; n += 1) accepts(world, leader, n);
       mustApply(world, [leader, other], 'missed');
-      staysWithOnly(world, behind, ({ type }) => type === 'InstallSnapshotResponse');
+      staysWithOnly(
+        world,
+        behind,
+        'InstallSnapshotRequest',
+        (m) => m.type === 'InstallSnapshotResponse',
+      );
     },
   },
   '2F.18': {
     name: 'rejection-counts',
     title: 'A rejection counts in check-quorum',
-    story: `A follower lacks entries, and rejects a request of a new leader. For several election timeouts, only copies
-      of this rejection reach the leader. The two are a majority, so the leader must stay.`,
+    story: `A follower lacks entries, and rejects a request of a new leader. For several election timeouts, the two
+      exchange only copies of these messages. They are a majority, so the leader must stay, and the lease must last.`,
     setup: () => ({ ...administered(3)(), service: { machine: journal, snapshotEvery: 1_000 } }),
     play(world) {
       const [leader, behind, other] = settled(world);
@@ -151,7 +176,12 @@ export const checkQuorum = scenarios(defaults, {
       mustApply(world, [leader, other], 'missed');
       world.restart(leader);
       mustApply(world, [leader, other], 'in a new term');
-      staysWithOnly(world, behind, (m) => m.type === 'AppendEntriesResponse' && !m.success);
+      staysWithOnly(
+        world,
+        behind,
+        'AppendEntriesRequest',
+        (m) => m.type === 'AppendEntriesResponse' && !m.success,
+      );
     },
   },
 });

@@ -72,9 +72,10 @@ export const steadyHints: readonly Hint[] = [
   {
     about: ['2F.16', '2F.17', '2F.18'],
     read: 'dissertation §6.2, and step 3 in the handout of lab 2F',
-    lookAt: ['listen', 'hear'],
+    lookAt: ['listen', 'hear', 'renewLease'],
     mistakes: [
       'Only a successful AppendEntries response counts, or only one that raises matchIndex.',
+      'A snapshot, or a request that the follower rejects, does not renew its lease.',
       'A server that was added during a round must answer before that round ends.',
     ],
   },
