@@ -4,6 +4,19 @@ import { editsOf, mutantsOf } from '../mutant.ts';
 const edit = editsOf('extensions/pre-vote.ts');
 const source = 'dissertation §9.6';
 
+/** Keeps the lease in a field of its own, because the inner Raft sets `leaderId` with every request. */
+const leaseAsField = [
+  edit(
+    'state.leaderId !== null',
+    "state.role === 'leader' || (state.leaderId !== null && state.hasLease === true)",
+  ),
+  edit(
+    's.preVotes ? { ...s, preVotes: null } : s, lease',
+    '{ ...s, preVotes: null, hasLease: true }, lease',
+  ),
+  edit('only({ ...s, leaderId: null })', 'only({ ...s, leaderId: null, hasLease: false })'),
+];
+
 export const mutants2FPreVote = mutantsOf('2F', {
   'no-pre-vote': {
     story:
@@ -45,6 +58,30 @@ export const mutants2FPreVote = mutantsOf('2F', {
       'A lease lasts until the election timer fires. A failover waits for the timers of a majority.',
     source: 'dissertation §4.2.3',
     edits: edit('return only({ ...s, leaderId: null });', 'return only(s);'),
+  },
+  'snapshot-renews-no-lease': {
+    story:
+      'Only AppendEntries renews the lease. A follower that gets snapshots grants the pre-vote that deposes its leader.',
+    source,
+    edits: [
+      ...leaseAsField,
+      edit(
+        'renewLease(inner.handleInstallSnapshotRequest(s, m, env), m)',
+        'inner.handleInstallSnapshotRequest(s, m, env)',
+      ),
+    ],
+  },
+  'rejection-renews-no-lease': {
+    story:
+      'Only an accepted request renews the lease. A follower whose log is being repaired grants pre-votes.',
+    source,
+    edits: [
+      ...leaseAsField,
+      edit(
+        'const lease =',
+        'if (step.effects.some((e) => e.message?.success === false)) return step;\nconst lease =',
+      ),
+    ],
   },
   'pre-vote-ignores-the-log': {
     story:
