@@ -9,7 +9,7 @@ import { raftLab as program } from './raft-lab.ts';
 const INTRODUCTION = `# Commands
 
 This page is for anyone who looks up a command or an option. It has the output of \`--help\` for every command.
-[Installation](install.md#what-works-from-the-package) says which commands need the clone.
+[Installation](../install.md#what-works-from-the-package) says which commands need the clone.
 
 <!-- Generated. After a change to a help text, run: npx vitest run --mode system grader/cli/help.system.test.ts -u -->
 
