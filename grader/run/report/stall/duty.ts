@@ -40,6 +40,8 @@ export type PeerDuty = (step: DutyStep, peer: ServerId) => DutyOutcome;
 export interface PeerResponse {
   readonly at: number;
   readonly isPositive: boolean;
+  /** The index in this response; 0 for a rejection. A late one can be lower, and a leader may believe it. */
+  readonly latest: number;
   /** The highest index that the peer has acknowledged since its last rejection. */
   readonly acknowledged: number;
   /** The highest index that it has acknowledged at all. */

@@ -139,9 +139,10 @@ class ServerDuties {
     if (got.type !== 'AppendEntriesResponse' && got.type !== 'InstallSnapshotResponse') return;
     const isPositive = got.type === 'AppendEntriesResponse' ? got.success : got.matchIndex > 0;
     const last = this.#acks.get(got.from);
-    const acknowledged = isPositive ? Math.max(got.matchIndex, last?.acknowledged ?? 0) : 0;
+    const latest = isPositive ? got.matchIndex : 0;
+    const acknowledged = isPositive ? Math.max(latest, last?.acknowledged ?? 0) : 0;
     const highest = Math.max(acknowledged, last?.highest ?? 0);
-    this.#acks.set(got.from, { at, isPositive, acknowledged, highest });
+    this.#acks.set(got.from, { at, isPositive, latest, acknowledged, highest });
   }
 
   #note(key: string, outcome: DutyOutcome, step: StepEvent): void {

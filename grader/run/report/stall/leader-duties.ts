@@ -34,8 +34,8 @@ function whileLeader<Rest extends readonly unknown[]>(
 }
 
 function recordsAck({ state, acks }: DutyStep, peer: ServerId): DutyOutcome {
-  const { acknowledged = 0, highest = 0 } = acks.get(peer) ?? {};
-  const index = Math.min(acknowledged, lastIndex(state));
+  const { latest = 0, highest = 0 } = acks.get(peer) ?? {};
+  const index = Math.min(latest, lastIndex(state));
   const [match = index, next = index + 1] = [state.matchIndex[peer], state.nextIndex[peer]];
   const left = (field: string, value: number, reason: string): DutyOutcome => {
     const text = `left ${field}[${nameOf(peer)}] at ${value}, although ${nameOf(peer)} ${reason}`;
