@@ -180,6 +180,13 @@ describe('the documents are true', () => {
     expect(deadMarkdownLinks(ROOT, filesOf('.'))).toEqual([]);
   });
 
+  it('only the changes and the old formats name an earlier version', () => {
+    const named = filesOf('.')
+      .filter((path) => /(?<!^docs\/(changes|look-up\/grading-formats))\.md$/.test(path))
+      .flatMap((path) => places(path, /(?<![\w.])0\.\d+\.\d+\b/));
+    expect(named.filter((place) => !place.includes(packageFile().version))).toEqual([]);
+  });
+
   it('every source file that the pages for contributors name exists', () => {
     const files = filesOf('.').map((path) => `/${path}`);
     const missing = [
