@@ -31,12 +31,14 @@ it.each(share(harmlessMutants))('$id is not capped', async (mutant) => {
   expect(await cappingRule(mutant)).toBe(null);
 });
 
-/** In these pairs, the harmless bug keeps the run from its unsafe step, mostly by a stall. The edits of the last conflict. */
+/** In these pairs, the harmless bug keeps the run from its unsafe step, mostly by a stall. */
 const ESCAPES: Readonly<Record<string, readonly string[]>> = {
-  'three-of-six-elect': [
+  'falsy-vote': [
     'needs-a-strictly-better-log',
+    'asks-one-server-after-the-other',
     'voter-raises-the-term',
-    'timeouts-are-all-the-same',
+    'leader-stands-again',
+    'answers-every-answer',
   ],
   'term-and-index-in-one-number': ['refuses-below-its-commit-index'],
   'entry-terms-in-sixteen-bits': [
@@ -52,7 +54,11 @@ const ESCAPES: Readonly<Record<string, readonly string[]>> = {
     'applies-one-commit-late',
   ],
   'equal-commands-are-one': ['commit-index-never-in-heartbeats', 'applies-one-commit-late'],
-  'snapshot-term-in-sixteen-bits': ['last-applied-stays-behind-the-snapshot'],
+  'applies-before-it-persists': ['alone-it-stores-no-term', 'no-timer-after-a-restart'],
+  'snapshot-term-in-sixteen-bits': [
+    'last-applied-stays-behind-the-snapshot',
+    'walks-through-its-whole-history',
+  ],
   'skipped-entries-count-for-the-commit': ['last-applied-stays-behind-the-snapshot'],
   'snapshot-persisted-before-term': ['last-applied-stays-behind-the-snapshot'],
   'snapshot-index-in-sixteen-bits': [
@@ -65,12 +71,22 @@ const ESCAPES: Readonly<Record<string, readonly string[]>> = {
     'follows-no-stranger',
     'no-snapshot-without-itself',
   ],
-  'snapshot-before-any-configuration': ['follows-no-stranger', 'no-snapshot-without-itself'],
 };
 
-it.each(share(pairs.filter(({ unsafe, harmless }) => !ESCAPES[unsafe.id]?.includes(harmless.id))))(
-  '$harmless.id does not hide $unsafe.id',
-  async ({ unsafe, harmless }) => {
-    expect(await cappingRule(paired(unsafe, harmless))).not.toBe(null);
+const cases = pairs.map((pair) => ({
+  ...pair,
+  escapes: ESCAPES[pair.unsafe.id]?.includes(pair.harmless.id) ?? false,
+}));
+
+// Not a share: new records of the killers choose other pairs, and then all of them must be played.
+it('has the pairs that docs/teachers/scoring.md counts', () => {
+  expect(cases.filter(({ escapes }) => escapes)).toHaveLength(Object.values(ESCAPES).flat().length);
+  expect([cases.filter(({ escapes }) => !escapes).length, cases.length]).toEqual([101, 130]);
+});
+
+it.each(share(cases))(
+  '$harmless.id hides $unsafe.id: $escapes',
+  async ({ unsafe, harmless, escapes }) => {
+    expect((await cappingRule(paired(unsafe, harmless))) === null).toBe(escapes);
   },
 );
