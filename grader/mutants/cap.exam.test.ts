@@ -6,7 +6,7 @@ import { graderOf, safeHabits } from './cap.test-helper.ts';
 import { recordedKills } from './killers.ts';
 import { labOf } from './labs.ts';
 import { mutants } from './mutants.ts';
-import { cappingRule, harmlessMutants, paired, pairs } from './pairs.test-helper.ts';
+import { cappingRule, harmlessMutants, paired, pairs, stallsFirst } from './pairs.test-helper.ts';
 
 const habitsInLabs = Object.values(safeHabits).flatMap((raft) =>
   labs.map((lab) => ({ raft, lab })),
@@ -18,7 +18,9 @@ it.each(share(habitsInLabs))('lab $lab.id does not cap $raft.id', async ({ raft,
   expect(gradeLab(lab, grades).cap).toBe(null);
 });
 
-it.each(share(mutants.filter(({ losesData }) => losesData)))('$id is capped', async (mutant) => {
+const capped = mutants.filter((mutant) => mutant.losesData || stallsFirst(mutant));
+
+it.each(share(capped))('$id is capped', async (mutant) => {
   const lab = labOf(mutant);
   const grade = await graderOf(mutant, lab);
   const killers = recordedKills(mutant).killers.flatMap((id) =>

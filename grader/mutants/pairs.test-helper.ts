@@ -12,7 +12,11 @@ const rulesBrokenBy = (mutant: Mutant) =>
   [...rules, ...labOf(mutant).properties, ...(labOf(mutant).rules ?? [])].filter(({ id }) =>
     recordedKills(mutant).causes.includes(id),
   );
-const isUnsafe = (mutant: Mutant) => rulesBrokenBy(mutant).some(isSafetyRule);
+
+/** The record has only the first failure in each scenario. This mutant stalls there, and breaks safety with a later seed. */
+export const stallsFirst = ({ id }: Mutant) => id === 'discarded-change-outlives-a-snapshot';
+const isUnsafe = (mutant: Mutant) =>
+  stallsFirst(mutant) || rulesBrokenBy(mutant).some(isSafetyRule);
 
 /** The scenarios that catch a mutant by a rule that can cap. */
 function killersOf(mutant: Mutant) {
