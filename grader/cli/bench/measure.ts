@@ -81,10 +81,6 @@ function report(reference: LoadedRaft): void {
     '  the same in the bare loop: what the handlers pay to copy the log',
     bareLong.nsPerEvent / bareShort.nsPerEvent,
   );
-  const share =
-    (figures.long.nsPerEvent - bareLong.nsPerEvent) /
-    (figures.short.nsPerEvent - bareShort.nsPerEvent);
-  print("  the engine's own share of it: engine less bare loop, 10,000 / 100", share);
 }
 
 function print(what: string, value: number): void {
