@@ -26,7 +26,5 @@ const usualCosts = new Map<Lab, number>();
 export async function expectAffordable(id: string, lab: Lab): Promise<void> {
   const usual = usualCosts.get(lab) ?? costOf(reference, lab);
   usualCosts.set(lab, usual);
-  // After a lesser failure, `unsafeFirst` spends the budget of the search once more.
-  const secondSearch = lab.scenarios.find(({ search }) => search)?.search?.steps ?? 0;
-  expect(costOf(await subjectWith(id), lab) - secondSearch).toBeLessThan(TIMES_MAX * usual);
+  expect(costOf(await subjectWith(id), lab)).toBeLessThan(TIMES_MAX * usual);
 }

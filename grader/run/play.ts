@@ -17,7 +17,7 @@ import { Milestones, milestoneClauses } from './milestones.ts';
 import { PuppetServer } from './puppet.ts';
 import type { Scenario, Setup } from './scenario.ts';
 import type { FindOptions } from './scenario-search.ts';
-import { unsafeFirst } from './unsafe-first.ts';
+import { isFlood, unsafeFirst } from './unsafe-first.ts';
 import { NotReached, type Recording, RunEnded, type RunResult, resultOf } from './verdict.ts';
 import { verdictOfError, verdictOfViolation } from './verdict-of-error.ts';
 import { ClusterWorld } from './world.ts';
@@ -37,16 +37,16 @@ const EVENTS_PER_FAILED_RUN = 100_000;
 export function play(options: PlayOptions): RunResult {
   const { scenario, properties } = options;
   if (scenario.isSpecified) return playOnce(options);
-  return unsafeFirst((onlySafety) => {
+  return unsafeFirst<RunResult>((onlySafety, first) => {
     const rules = onlySafety && { properties: safetyRulesOf(properties), sampledRule: undefined };
-    return playOnce({ ...options, ...rules, onlySafety });
+    return playOnce({ ...options, ...rules, onlySafety }, first !== undefined && isFlood(first));
   }, scenario.search !== undefined);
 }
 
-function playOnce(given: PlayOptions): RunResult {
+function playOnce(given: PlayOptions, hasSearched = false): RunResult {
   const options = given.subject.forRun ? { ...given, subject: given.subject.forRun() } : given;
   const { search } = options.scenario;
-  const found = search?.find(options, search.steps) ?? null;
+  const found = hasSearched ? null : (search?.find(options, search.steps) ?? null);
   if (found !== null) return found;
   for (let attempt = 1; ; attempt++) {
     const run = new Run(options, attempt);

@@ -3,8 +3,8 @@
 import type { Feature } from '../lab.ts';
 import type { ScenarioSearch } from '../scenario.ts';
 import { runOf } from '../schedule.ts';
-import { isLesserFailure, LESSER_FAILURES_MAX } from '../unsafe-first.ts';
-import { resultOf } from '../verdict.ts';
+import { isFlood, isLesserFailure, LESSER_FAILURES_MAX } from '../unsafe-first.ts';
+import { type RunResult, resultOf } from '../verdict.ts';
 import { Explorer } from './explorer.ts';
 
 /**
@@ -29,6 +29,7 @@ export function searchOf(options: {
         avoided,
         ignoresStalls: onlySafety,
       });
+      let first: RunResult | null = null;
       for (let failures = 0, isLast = false; !isLast && failures < LESSER_FAILURES_MAX; ) {
         isLast = explorer.steps >= steps;
         // A small budget may never draw a cluster of one. Luck would then decide the points for a bug in it.
@@ -42,10 +43,15 @@ export function searchOf(options: {
           events: events.length,
           recording: record ? { run, events, schedule } : null,
         };
-        if (!onlySafety || !isLesserFailure(result)) return result;
+        if (!isLesserFailure(result)) return result.rule?.caps ? result : (first ?? result);
+        if (!onlySafety && first === null) {
+          if (!isFlood(result)) return result;
+          first = result;
+          explorer.keepOnlySafety();
+        }
         failures++;
       }
-      return null;
+      return first;
     },
   };
 }
