@@ -3,26 +3,26 @@
  *
  * @module
  */
-import { appendConsistency } from './append-consistency.ts';
-import { applyOrder } from './apply-order.ts';
-import { oneChangeUnderWay, oneServerAtATime } from './changes.ts';
-import { clientAnswers } from './client-answers.ts';
-import { commitRule } from './commit-rule.ts';
-import { durability } from './durability.ts';
-import { electionSafety } from './election-safety.ts';
-import { followerCommit } from './follower-commit.ts';
-import { honestAcks, responseAnswersRequest } from './honest-acks.ts';
-import { leaderCompleteness } from './leader-completeness.ts';
-import { leaderHasQuorum } from './leader-has-quorum.ts';
-import { leaderAppendOnly, logChanges } from './log-changes.ts';
-import { logMatching } from './log-matching.ts';
-import { honestRequests, messageTerm } from './messages.ts';
-import { monotonic } from './monotonic.ts';
+import { appendConsistency } from './properties/append-consistency.ts';
+import { applyOrder } from './properties/apply-order.ts';
+import { oneChangeUnderWay, oneServerAtATime } from './properties/changes.ts';
+import { clientAnswers } from './properties/client-answers.ts';
+import { commitRule } from './properties/commit-rule.ts';
+import { durability } from './properties/durability.ts';
+import { electionSafety } from './properties/election-safety.ts';
+import { followerCommit } from './properties/follower-commit.ts';
+import { honestAcks, responseAnswersRequest } from './properties/honest-acks.ts';
+import { leaderCompleteness } from './properties/leader-completeness.ts';
+import { leaderHasQuorum } from './properties/leader-has-quorum.ts';
+import { leaderAppendOnly, logChanges } from './properties/log-changes.ts';
+import { logMatching } from './properties/log-matching.ts';
+import { honestRequests, messageTerm } from './properties/messages.ts';
+import { monotonic } from './properties/monotonic.ts';
+import { snapshots } from './properties/snapshots.ts';
+import { stateMachineSafety } from './properties/state-machine-safety.ts';
+import { onlyLeadersAppend, staleMessages, stepDown } from './properties/terms.ts';
+import { oneVotePerTerm, upToDateVotes } from './properties/votes.ts';
 import type { Property } from './property.ts';
-import { snapshots } from './snapshots.ts';
-import { stateMachineSafety } from './state-machine-safety.ts';
-import { onlyLeadersAppend, staleMessages, stepDown } from './terms.ts';
-import { oneVotePerTerm, upToDateVotes } from './votes.ts';
 
 export { judge, type Violation, watchAll } from './judge.ts';
 export type { EventCheck, EventCheck as Judge, Property, Rule } from './property.ts';

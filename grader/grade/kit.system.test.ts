@@ -21,7 +21,7 @@ it('the hash covers the code that finds, compiles, plays, judges and scores a Ra
   const deciding =
     `class/intake/archives class/intake/attempts class/intake/find-raft class/intake/open-submission
     grade/sandbox/instrument
-    grade/sandbox/forbidden sim/network checkers/election-safety formal/conformance/trace-check run/points run/seeds
+    grade/sandbox/forbidden sim/network checkers/properties/election-safety formal/conformance/trace-check run/points run/seeds
     grade/kill-limit grade/verify-pass formal/exercises/judge class/intake/find-module class/intake/go-files
     grade/go/build grade/go/rules ../labs/index ../skeleton/contract/raft`.split(/\s+/);
   const files = code.files.map((file) => join(file));

@@ -6,7 +6,7 @@
  */
 import { wellFormedBodies } from '../../checkers/extensions/bodies.ts';
 import { wellFormedVoters } from '../../checkers/extensions/joint.ts';
-import { keepsATimer } from '../../checkers/keeps-a-timer.ts';
+import { keepsATimer } from '../../checkers/properties/keeps-a-timer.ts';
 import type { Property } from '../../checkers/property.ts';
 import { type Lab, labWith, scenarioIn } from '../../run/lab.ts';
 import type { Scenario } from '../../run/scenario.ts';

@@ -1,6 +1,6 @@
 /** Reads a recorded run and turns each step into a query for the specification. */
 import type { LogEntry, Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
-import { noPastCommit, noteCommit, wasCommitted } from '../../checkers/past-commits.ts';
+import { noPastCommit, noteCommit, wasCommitted } from '../../checkers/properties/past-commits.ts';
 import { perServer } from '../../checkers/servers.ts';
 import { isExtended } from '../../trace/administrator.ts';
 import type { RunInfo, StepEvent, TraceEvent } from '../../trace/event.ts';

@@ -5,7 +5,7 @@
  * the specification. A scenario's own rule counts as specified only if the scenario tests safety.
  */
 import { durability, safetyProperties } from '../../checkers/index.ts';
-import { keepsATimer } from '../../checkers/keeps-a-timer.ts';
+import { keepsATimer } from '../../checkers/properties/keeps-a-timer.ts';
 import { withHarmlessParts } from '../../checkers/property.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { RunVerdict } from '../../run/verdict.ts';

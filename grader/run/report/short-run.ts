@@ -1,5 +1,5 @@
 /** The shortest run that fails in a certain way, as text. */
-import { durability } from '../../checkers/durability.ts';
+import { durability } from '../../checkers/properties/durability.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { namesOf } from '../../trace/server-name.ts';
 import type { RunEnded } from '../verdict.ts';

@@ -5,7 +5,11 @@
  * vote breaks a rule only in that run. So the exhaustive search tells such runs apart.
  */
 import type { Effect, Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
-import { type Confirmed, confirmAppend, nothingConfirmed } from '../../checkers/confirmed.ts';
+import {
+  type Confirmed,
+  confirmAppend,
+  nothingConfirmed,
+} from '../../checkers/properties/confirmed.ts';
 import { actedAsLeader, becameLeader, firstChange } from '../../checkers/servers.ts';
 import type { StepEvent } from '../../trace/event.ts';
 import { entryAt, lastIndex, termAt } from '../../trace/log.ts';

@@ -8,7 +8,7 @@ import * as rules2E from '../../../labs/2E/rules.ts';
 import { labs } from '../../../labs/index.ts';
 import { linearizability } from '../../../labs/linearizable.ts';
 import * as sharedRules from '../../../labs/rules.ts';
-import { keepsATimer } from '../../checkers/keeps-a-timer.ts';
+import { keepsATimer } from '../../checkers/properties/keeps-a-timer.ts';
 import { type Rule, withHarmlessParts } from '../../checkers/property.ts';
 
 /** Two rules can have the same id. The rule `allowed-steps` is missing, because its scenarios describe it. */

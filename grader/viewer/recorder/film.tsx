@@ -1,6 +1,6 @@
 /** One run of the flight recorder: its picture, the current step, and the servers after it. */
 import { useMemo } from 'preact/hooks';
-import { durability } from '../../checkers/durability.ts';
+import { durability } from '../../checkers/properties/durability.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { type Recorded, recordedIn, type TraceLine } from '../../trace/lines.ts';
 import { Lanes } from '../drawing/lanes.tsx';

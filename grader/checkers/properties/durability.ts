@@ -6,9 +6,9 @@
  * restarts without it. Then a server without that entry can win the next election.
  */
 
-import type { Message, PersistentState } from '../../skeleton/contract/index.ts';
-import type { StepEvent } from '../trace/event.ts';
-import { handlerOf } from '../trace/handler.ts';
+import type { Message, PersistentState } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { handlerOf } from '../../trace/handler.ts';
 import {
   emptyDisk,
   entryAt,
@@ -18,14 +18,14 @@ import {
   snapshotIndex,
   termAt,
   unknownTerm,
-} from '../trace/log.ts';
-import { nameOf } from '../trace/server-name.ts';
+} from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { isRefusal, sameEntry, showEntry, showType } from '../entry.ts';
+import { needs, needsAnySend } from '../event-mask.ts';
+import { HARMLESS } from '../harmless.ts';
+import { type Fault, harmless, isHarmless, type Property, type Rule } from '../property.ts';
+import { actedAsLeader, perServer, watchMembers } from '../servers.ts';
 import { watchAcks } from './acks.ts';
-import { isRefusal, sameEntry, showEntry, showType } from './entry.ts';
-import { needs, needsAnySend } from './event-mask.ts';
-import { HARMLESS } from './harmless.ts';
-import { type Fault, harmless, isHarmless, type Property, type Rule } from './property.ts';
-import { actedAsLeader, perServer, watchMembers } from './servers.ts';
 
 interface Disk {
   state: PersistentState;

@@ -1,6 +1,6 @@
 /** The rules of §5.1 and §5.2: terms, votes, leaders. */
 import { describe, expect, test } from 'vitest';
-import { snapshotAt } from '../trace/events.test-helper.ts';
+import { snapshotAt } from '../../trace/events.test-helper.ts';
 import {
   electionSafety,
   leaderHasQuorum,
@@ -9,7 +9,7 @@ import {
   staleMessages,
   stepDown,
   upToDateVotes,
-} from './index.ts';
+} from '../index.ts';
 import {
   append,
   askVote,
@@ -22,7 +22,7 @@ import {
   send,
   TraceBuilder,
   vote,
-} from './traces.test-helper.ts';
+} from '../traces.test-helper.ts';
 
 const five = ['n1', 'n2', 'n3', 'n4', 'n5'];
 

@@ -1,13 +1,13 @@
 /** A server without a timer never acts again on its own. The cluster stalls as soon as it needs that server to lead. */
 
-import type { Effect, TimerName } from '../../skeleton/contract/index.ts';
-import type { Input } from '../trace/event.ts';
-import { lastIndex } from '../trace/log.ts';
-import { nameOf } from '../trace/server-name.ts';
-import { votersOf } from '../trace/voters.ts';
-import { HARMLESS } from './harmless.ts';
-import type { Property } from './property.ts';
-import { configurationAt, perServer } from './servers.ts';
+import type { Effect, TimerName } from '../../../skeleton/contract/index.ts';
+import type { Input } from '../../trace/event.ts';
+import { lastIndex } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { votersOf } from '../../trace/voters.ts';
+import { HARMLESS } from '../harmless.ts';
+import type { Property } from '../property.ts';
+import { configurationAt, perServer } from '../servers.ts';
 
 /** Either timer will do, and a server that is alone or outside its configuration needs none. */
 export const keepsATimer: Property = {

@@ -1,13 +1,13 @@
 /** The effect of newer and older terms on a server. */
 
-import type { ServerId, ServerState } from '../../skeleton/contract/index.ts';
-import type { StepEvent } from '../trace/event.ts';
-import { nameOf } from '../trace/server-name.ts';
-import { isRefusal, showType } from './entry.ts';
-import { needs } from './event-mask.ts';
-import { HARMLESS } from './harmless.ts';
-import { harmless, type Property } from './property.ts';
-import { watchMembers } from './servers.ts';
+import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { isRefusal, showType } from '../entry.ts';
+import { needs } from '../event-mask.ts';
+import { HARMLESS } from '../harmless.ts';
+import { harmless, type Property } from '../property.ts';
+import { watchMembers } from '../servers.ts';
 
 /**
  * Paper §5.1, §5.2. A leader of term 1 gets a response with term 4 and does not step down. It goes on accepting

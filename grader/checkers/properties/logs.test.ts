@@ -1,7 +1,7 @@
 /** The rules of §5.3 and Figure 13: changes of logs. */
 import { describe, expect, test } from 'vitest';
-import { entry, snapshotAt } from '../trace/events.test-helper.ts';
-import { leaderAppendOnly, logChanges, logMatching } from './index.ts';
+import { entry, snapshotAt } from '../../trace/events.test-helper.ts';
+import { leaderAppendOnly, logChanges, logMatching } from '../index.ts';
 import {
   append,
   askVote,
@@ -13,7 +13,7 @@ import {
   send,
   TraceBuilder,
   vote,
-} from './traces.test-helper.ts';
+} from '../traces.test-helper.ts';
 
 describe('leader-append-only', () => {
   test('finds overwritten and deleted entries', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { applyOrder, followerCommit } from './index.ts';
-import { append, log, TraceBuilder } from './traces.test-helper.ts';
+import { applyOrder, followerCommit } from '../index.ts';
+import { append, log, TraceBuilder } from '../traces.test-helper.ts';
 
 describe('a stored commitIndex', () => {
   const crashed = () =>

@@ -5,13 +5,13 @@
  * counting, n5 with an entry of term 3 can still win term 5 and overwrite it. After one entry of term 4 is on a
  * majority, n5 cannot win any more, and everything before that entry is committed too.
  */
-import { snapshotIndex, termAt } from '../trace/log.ts';
-import { nameOf, namesOf } from '../trace/server-name.ts';
+import { snapshotIndex, termAt } from '../../trace/log.ts';
+import { nameOf, namesOf } from '../../trace/server-name.ts';
+import { needs } from '../event-mask.ts';
+import type { Property } from '../property.ts';
+import { actedAsLeader, majority, perServer, watchMembers } from '../servers.ts';
 import { watchAcks } from './acks.ts';
-import { needs } from './event-mask.ts';
 import { noPastCommit, noteCommit, wasCommitted } from './past-commits.ts';
-import type { Property } from './property.ts';
-import { actedAsLeader, majority, perServer, watchMembers } from './servers.ts';
 
 /** Counts the acknowledgements that reached the leader in its term, and the leader itself if it is a member. */
 export const commitRule: Property = {

@@ -1,12 +1,12 @@
 /** The two rules for votes: one vote in each term, and only for a log that is up to date. */
-import type { RequestVoteRequest, ServerId } from '../../skeleton/contract/index.ts';
-import type { StepEvent } from '../trace/event.ts';
-import { lastIndex, lastTerm } from '../trace/log.ts';
-import { nameOf } from '../trace/server-name.ts';
-import { showLast } from './entry.ts';
-import { needs } from './event-mask.ts';
-import type { Fault, Property } from './property.ts';
-import { perServer } from './servers.ts';
+import type { RequestVoteRequest, ServerId } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { lastIndex, lastTerm } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { showLast } from '../entry.ts';
+import { needs } from '../event-mask.ts';
+import type { Fault, Property } from '../property.ts';
+import { perServer } from '../servers.ts';
 
 /**
  * Paper §5.2. n3 votes for n1 in term 4, forgets it, and votes for n2 in term 4. With their own votes, n1 and n2 both

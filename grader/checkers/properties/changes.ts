@@ -5,15 +5,15 @@
  * as the two configurations differ by one server. Without that, two leaders can be elected in one term. These
  * properties find the change that would allow this.
  */
-import type { Configuration } from '../../skeleton/contract/extensions.ts';
-import { isExtended } from '../trace/administrator.ts';
-import type { RunInfo, StepEvent } from '../trace/event.ts';
-import { entryAt, lastIndex } from '../trace/log.ts';
-import { nameOf, namesOf } from '../trace/server-name.ts';
-import { votersOf } from '../trace/voters.ts';
-import { needs } from './event-mask.ts';
-import type { Property } from './property.ts';
-import { configurationAt, firstChange } from './servers.ts';
+import type { Configuration } from '../../../skeleton/contract/extensions.ts';
+import { isExtended } from '../../trace/administrator.ts';
+import type { RunInfo, StepEvent } from '../../trace/event.ts';
+import { entryAt, lastIndex } from '../../trace/log.ts';
+import { nameOf, namesOf } from '../../trace/server-name.ts';
+import { votersOf } from '../../trace/voters.ts';
+import { needs } from '../event-mask.ts';
+import type { Property } from '../property.ts';
+import { configurationAt, firstChange } from '../servers.ts';
 
 /** A configuration that a leader appends, and the one that it replaces. */
 interface ConfigChange extends Configuration {

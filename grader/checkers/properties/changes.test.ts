@@ -1,9 +1,9 @@
 /** The rules of dissertation §4.1: configuration changes. */
 import { describe, expect, test } from 'vitest';
-import type { LogEntry } from '../../skeleton/contract/index.ts';
-import { entry } from '../trace/events.test-helper.ts';
-import { oneChangeUnderWay, oneServerAtATime } from './index.ts';
-import { append, config, leading, TraceBuilder } from './traces.test-helper.ts';
+import type { LogEntry } from '../../../skeleton/contract/index.ts';
+import { entry } from '../../trace/events.test-helper.ts';
+import { oneChangeUnderWay, oneServerAtATime } from '../index.ts';
+import { append, config, leading, TraceBuilder } from '../traces.test-helper.ts';
 
 const first = entry(1, 'x');
 

@@ -4,15 +4,21 @@
  * Paper §5.3, Figure 2 "All servers". A server that applies an index twice pays a bill twice. A server that skips an
  * index has a wrong balance from then on.
  */
-import type { Apply, Json, LogEntry, ServerId, Snapshot } from '../../skeleton/contract/index.ts';
-import type { StepEvent, TraceEvent } from '../trace/event.ts';
-import { canonical } from '../trace/json.ts';
-import { entryAt, snapshotIndex } from '../trace/log.ts';
-import { nameOf } from '../trace/server-name.ts';
-import { sameEntry, showEntry } from './entry.ts';
-import { needs } from './event-mask.ts';
-import type { Fault, Property } from './property.ts';
-import { perServer } from './servers.ts';
+import type {
+  Apply,
+  Json,
+  LogEntry,
+  ServerId,
+  Snapshot,
+} from '../../../skeleton/contract/index.ts';
+import type { StepEvent, TraceEvent } from '../../trace/event.ts';
+import { canonical } from '../../trace/json.ts';
+import { entryAt, snapshotIndex } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { sameEntry, showEntry } from '../entry.ts';
+import { needs } from '../event-mask.ts';
+import type { Fault, Property } from '../property.ts';
+import { perServer } from '../servers.ts';
 
 /** The commands that clients have proposed so far. */
 interface Proposals {

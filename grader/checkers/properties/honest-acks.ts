@@ -5,16 +5,16 @@ import type {
   InstallSnapshotResponse,
   Message,
   ServerId,
-} from '../../skeleton/contract/index.ts';
-import type { StepEvent } from '../trace/event.ts';
-import { lastIndex, snapshotIndex } from '../trace/log.ts';
-import { nameOf } from '../trace/server-name.ts';
+} from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { lastIndex, snapshotIndex } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { showType } from '../entry.ts';
+import { needs } from '../event-mask.ts';
+import { HARMLESS } from '../harmless.ts';
+import { type Fault, harmless, type Property } from '../property.ts';
+import { perServer } from '../servers.ts';
 import { type Confirmed, confirmAppend, confirmSnapshot, nothingConfirmed } from './confirmed.ts';
-import { showType } from './entry.ts';
-import { needs } from './event-mask.ts';
-import { HARMLESS } from './harmless.ts';
-import { type Fault, harmless, type Property } from './property.ts';
-import { perServer } from './servers.ts';
 
 /**
  * Paper §5.3, Figure 2 "matchIndex". A follower has the entries `a`, `x` and `y`, and a new leader's request confirms

@@ -8,8 +8,8 @@ import type {
   AppendEntriesRequest,
   InstallSnapshotRequest,
   RequestVoteRequest,
-} from '../../skeleton/contract/index.ts';
-import type { StepEvent } from '../trace/event.ts';
+} from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
 import {
   entryAt,
   type Log,
@@ -18,12 +18,12 @@ import {
   snapshotIndex,
   termAt,
   unknownTerm,
-} from '../trace/log.ts';
-import { nameOf } from '../trace/server-name.ts';
-import { isRefusal, sameEntry, showEntry, showLast, showTerm, showType } from './entry.ts';
-import { needs, needsAnySend } from './event-mask.ts';
-import { HARMLESS } from './harmless.ts';
-import { type Fault, harmless, isHarmless, type Property, type Rule } from './property.ts';
+} from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { isRefusal, sameEntry, showEntry, showLast, showTerm, showType } from '../entry.ts';
+import { needs, needsAnySend } from '../event-mask.ts';
+import { HARMLESS } from '../harmless.ts';
+import { type Fault, harmless, isHarmless, type Property, type Rule } from '../property.ts';
 
 /**
  * Paper §5.1, Figure 2. Terms tell a server that it is out of date. If a follower rejects a request with the old

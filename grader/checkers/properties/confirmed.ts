@@ -9,9 +9,9 @@ import type {
   AppendEntriesRequest,
   InstallSnapshotRequest,
   ServerState,
-} from '../../skeleton/contract/index.ts';
-import { entryAt, matches, snapshotIndex } from '../trace/log.ts';
-import { sameEntry } from './entry.ts';
+} from '../../../skeleton/contract/index.ts';
+import { entryAt, matches, snapshotIndex } from '../../trace/log.ts';
+import { sameEntry } from '../entry.ts';
 
 /** The confirmed part of one follower's log. */
 export interface Confirmed {

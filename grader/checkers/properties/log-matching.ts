@@ -4,13 +4,13 @@
  * Paper §5.3, Figure 3. The consistency check relies on this: it compares one entry and concludes that the logs are
  * equal up to there.
  */
-import type { AppendEntriesRequest, LogEntry, ServerId } from '../../skeleton/contract/index.ts';
-import { entryAt, lastIndex, termAt, unknownTerm } from '../trace/log.ts';
-import { nameOf } from '../trace/server-name.ts';
-import { sameEntry, showEntry } from './entry.ts';
-import { needs } from './event-mask.ts';
-import type { Fault, Property } from './property.ts';
-import { firstChange } from './servers.ts';
+import type { AppendEntriesRequest, LogEntry, ServerId } from '../../../skeleton/contract/index.ts';
+import { entryAt, lastIndex, termAt, unknownTerm } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { sameEntry, showEntry } from '../entry.ts';
+import { needs } from '../event-mask.ts';
+import type { Fault, Property } from '../property.ts';
+import { firstChange } from '../servers.ts';
 
 /** The first log or message that had an entry with this index and term. */
 interface Sighting {

@@ -3,11 +3,11 @@
  *
  * Paper §5.4.3, Figure 3. This is the purpose of Raft. The other properties exist to guarantee this one.
  */
-import type { LogEntry, ServerId } from '../../skeleton/contract/index.ts';
-import { nameOf } from '../trace/server-name.ts';
-import { sameEntry, showEntry } from './entry.ts';
-import { needs } from './event-mask.ts';
-import type { Property } from './property.ts';
+import type { LogEntry, ServerId } from '../../../skeleton/contract/index.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { sameEntry, showEntry } from '../entry.ts';
+import { needs } from '../event-mask.ts';
+import type { Property } from '../property.ts';
 
 /** The first entry that a server applied at an index. */
 interface FirstApply {

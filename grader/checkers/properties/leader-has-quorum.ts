@@ -5,13 +5,13 @@
  * lead.
  */
 
-import type { ServerId } from '../../skeleton/contract/index.ts';
-import { lastIndex } from '../trace/log.ts';
-import { nameOf, namesOf } from '../trace/server-name.ts';
-import { needs } from './event-mask.ts';
-import { HARMLESS } from './harmless.ts';
-import { harmless, type Property, type Rule } from './property.ts';
-import { becameLeader, majority, perServer, watchMembers } from './servers.ts';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { lastIndex } from '../../trace/log.ts';
+import { nameOf, namesOf } from '../../trace/server-name.ts';
+import { needs } from '../event-mask.ts';
+import { HARMLESS } from '../harmless.ts';
+import { harmless, type Property, type Rule } from '../property.ts';
+import { becameLeader, majority, perServer, watchMembers } from '../servers.ts';
 
 export const startsAsFollower: Rule = {
   id: 'starts-as-follower',

@@ -6,15 +6,15 @@
  * runs twice or never.
  */
 
-import type { Accepted } from '../../skeleton/contract/index.ts';
-import type { Input, StepEvent } from '../trace/event.ts';
-import { sameJson } from '../trace/json.ts';
-import { entryAt, lastIndex } from '../trace/log.ts';
-import { nameOf } from '../trace/server-name.ts';
-import { sameServers, showEntry } from './entry.ts';
-import { needs } from './event-mask.ts';
-import { HARMLESS } from './harmless.ts';
-import { harmless, type Property } from './property.ts';
+import type { Accepted } from '../../../skeleton/contract/index.ts';
+import type { Input, StepEvent } from '../../trace/event.ts';
+import { sameJson } from '../../trace/json.ts';
+import { entryAt, lastIndex } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { sameServers, showEntry } from '../entry.ts';
+import { needs } from '../event-mask.ts';
+import { HARMLESS } from '../harmless.ts';
+import { harmless, type Property } from '../property.ts';
 
 /** The two inputs that need an answer. */
 type ProposalInput = Extract<Input, { type: 'clientRequest' | 'changeServers' }>;

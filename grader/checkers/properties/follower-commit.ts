@@ -5,13 +5,13 @@
  * leader. The new leader sends a heartbeat with prevLogIndex 1 and leaderCommit 3, which means index 3 of its own log.
  * A follower that commits up to the end of its own log applies x and y.
  */
-import { lastIndex, snapshotIndex } from '../trace/log.ts';
-import { nameOf } from '../trace/server-name.ts';
+import { lastIndex, snapshotIndex } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { needs } from '../event-mask.ts';
+import type { Property } from '../property.ts';
+import { actedAsLeader, perServer } from '../servers.ts';
 import { confirmAppend, confirmSnapshot, nothingConfirmed } from './confirmed.ts';
-import { needs } from './event-mask.ts';
 import { noPastCommit, noteCommit, wasCommitted } from './past-commits.ts';
-import type { Property } from './property.ts';
-import { actedAsLeader, perServer } from './servers.ts';
 
 /**
  * Earlier requests of the same term still count, and so does the commitIndex of every earlier leader. A server that

@@ -9,15 +9,22 @@ import type {
   AppendEntriesRequest,
   InstallSnapshotRequest,
   ServerState,
-} from '../../skeleton/contract/index.ts';
-import type { StepEvent } from '../trace/event.ts';
-import { sameJson } from '../trace/json.ts';
-import { entryAt, lastIndex, matches, snapshotIndex, termAt, unknownTerm } from '../trace/log.ts';
-import { nameOf } from '../trace/server-name.ts';
-import { sameEntry, showEntry, showLast, showTerm } from './entry.ts';
-import { needs } from './event-mask.ts';
-import type { Property } from './property.ts';
-import { actedAsLeader, firstChange } from './servers.ts';
+} from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { sameJson } from '../../trace/json.ts';
+import {
+  entryAt,
+  lastIndex,
+  matches,
+  snapshotIndex,
+  termAt,
+  unknownTerm,
+} from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { sameEntry, showEntry, showLast, showTerm } from '../entry.ts';
+import { needs } from '../event-mask.ts';
+import type { Property } from '../property.ts';
+import { actedAsLeader, firstChange } from '../servers.ts';
 
 /**
  * Paper §5.3, Figure 3. A leader overwrites index 2. Now the cluster has two commands with the same index and term:

@@ -1,7 +1,7 @@
 /** Figure 2: "Updated on stable storage before responding to RPCs". */
 import { describe, expect, test } from 'vitest';
-import { entry, snapshotAt } from '../trace/events.test-helper.ts';
-import { durability, judge, safetyProperties, watchAll } from './index.ts';
+import { entry, snapshotAt } from '../../trace/events.test-helper.ts';
+import { durability, judge, safetyProperties, watchAll } from '../index.ts';
 import {
   append,
   appended,
@@ -16,7 +16,7 @@ import {
   send,
   TraceBuilder,
   vote,
-} from './traces.test-helper.ts';
+} from '../traces.test-helper.ts';
 
 describe('durability of terms and votes', () => {
   const voted = { currentTerm: 1, votedFor: 'n1' };

@@ -5,13 +5,13 @@
  * success to a heartbeat all the same. The leader now believes that the logs match, and the follower commits entries it
  * never got.
  */
-import type { AppendEntriesRequest } from '../../skeleton/contract/index.ts';
-import type { StepEvent } from '../trace/event.ts';
-import { entryAt, matches, snapshotIndex, termAt } from '../trace/log.ts';
-import { nameOf } from '../trace/server-name.ts';
-import { sameEntry, showEntry, showTerm } from './entry.ts';
-import { needs } from './event-mask.ts';
-import { type HarmlessFault, harmless, type Property } from './property.ts';
+import type { AppendEntriesRequest } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { entryAt, matches, snapshotIndex, termAt } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { sameEntry, showEntry, showTerm } from '../entry.ts';
+import { needs } from '../event-mask.ts';
+import { type HarmlessFault, harmless, type Property } from '../property.ts';
 
 /**
  * Judges only responses that are sent in the step in which the request arrives.

@@ -4,12 +4,12 @@
  * Paper §5.2, Figure 3. Two leaders of one term append different commands with the same index and term. From then on
  * the consistency check cannot tell the two logs apart, and one leader overwrites entries that the other one committed.
  */
-import type { ServerId } from '../../skeleton/contract/index.ts';
-import { nameOf } from '../trace/server-name.ts';
-import { showType } from './entry.ts';
-import { needs } from './event-mask.ts';
-import type { Property } from './property.ts';
-import { becameLeader } from './servers.ts';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { showType } from '../entry.ts';
+import { needs } from '../event-mask.ts';
+import type { Property } from '../property.ts';
+import { becameLeader } from '../servers.ts';
 
 /** A server counts as a leader if it has the role `leader`, or if it sends AppendEntries or snapshots. */
 export const electionSafety: Property = {

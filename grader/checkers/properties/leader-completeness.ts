@@ -4,14 +4,14 @@
  * Paper §5.4, Figure 3. A leader that lacks a committed entry puts another one in its place. Servers that have applied
  * the first entry can never agree with the others again.
  */
-import type { LogEntry, ServerId, ServerState } from '../../skeleton/contract/index.ts';
-import type { StepEvent } from '../trace/event.ts';
-import { entryAt, firstIndex, snapshotIndex, termAt } from '../trace/log.ts';
-import { nameOf } from '../trace/server-name.ts';
-import { showEntry } from './entry.ts';
-import { needs } from './event-mask.ts';
-import type { Fault, Property } from './property.ts';
-import { actedAsLeader, becameLeader } from './servers.ts';
+import type { LogEntry, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { entryAt, firstIndex, snapshotIndex, termAt } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { showEntry } from '../entry.ts';
+import { needs } from '../event-mask.ts';
+import type { Fault, Property } from '../property.ts';
+import { actedAsLeader, becameLeader } from '../servers.ts';
 
 /** A committed entry, with the lowest term in which a leader committed it. */
 interface Committed {

@@ -4,13 +4,13 @@
  * Paper §5.1, Figure 2 "State". A server that goes back from term 5 to term 3 can vote in terms 4 and 5 again.
  */
 
-import type { Effect } from '../../skeleton/contract/index.ts';
-import type { StepEvent } from '../trace/event.ts';
-import { nameOf } from '../trace/server-name.ts';
-import { needs } from './event-mask.ts';
-import { HARMLESS } from './harmless.ts';
-import { type Fault, harmless, type Property } from './property.ts';
-import { perServer } from './servers.ts';
+import type { Effect } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { needs } from '../event-mask.ts';
+import { HARMLESS } from '../harmless.ts';
+import { type Fault, harmless, type Property } from '../property.ts';
+import { perServer } from '../servers.ts';
 
 /** Compares each state with the one before it. After a restart, the term must be at least the one on disk. */
 export const monotonic: Property = {

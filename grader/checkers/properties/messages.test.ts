@@ -1,6 +1,6 @@
 /** The rules for messages: terms, leaders and responses. */
 import { describe, expect, test } from 'vitest';
-import { messageTerm, onlyLeadersAppend, responseAnswersRequest } from './index.ts';
+import { messageTerm, onlyLeadersAppend, responseAnswersRequest } from '../index.ts';
 import {
   append,
   appended,
@@ -10,7 +10,7 @@ import {
   send,
   TraceBuilder,
   vote,
-} from './traces.test-helper.ts';
+} from '../traces.test-helper.ts';
 
 describe('only-leaders-append', () => {
   test('finds a former leader that sends heartbeats in the newer term', () => {

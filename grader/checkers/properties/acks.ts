@@ -1,7 +1,7 @@
 /** The acknowledgements that reached each leader: the `matchIndex` that it should have. */
-import type { ServerId } from '../../skeleton/contract/index.ts';
-import type { StepEvent } from '../trace/event.ts';
-import { perServer } from './servers.ts';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { perServer } from '../servers.ts';
 
 /** The acknowledgements that reached one server in one term. */
 interface Acks {

@@ -5,16 +5,16 @@
  * wrong lastIncludedTerm, no leader can repair that.
  */
 
-import type { Json, ServerId, ServerState, Snapshot } from '../../skeleton/contract/index.ts';
-import type { StepEvent } from '../trace/event.ts';
-import { sameJson } from '../trace/json.ts';
-import { snapshotIndex, termAt, unknownTerm } from '../trace/log.ts';
-import { nameOf, namesOf } from '../trace/server-name.ts';
-import { sameServers } from './entry.ts';
-import { needs } from './event-mask.ts';
-import { HARMLESS } from './harmless.ts';
-import { type Fault, harmless, type Property, type Rule } from './property.ts';
-import { configurationAt, perServer } from './servers.ts';
+import type { Json, ServerId, ServerState, Snapshot } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { sameJson } from '../../trace/json.ts';
+import { snapshotIndex, termAt, unknownTerm } from '../../trace/log.ts';
+import { nameOf, namesOf } from '../../trace/server-name.ts';
+import { sameServers } from '../entry.ts';
+import { needs } from '../event-mask.ts';
+import { HARMLESS } from '../harmless.ts';
+import { type Fault, harmless, type Property, type Rule } from '../property.ts';
+import { configurationAt, perServer } from '../servers.ts';
 
 /** A breach is harmless, because the snapshot of any leader has only committed entries. */
 export const oldLeaderInstallsNothing: Rule = {

@@ -1,6 +1,6 @@
 /** The rules of §5.3 and §5.4: commits, applied entries, and answers to clients. */
 import { describe, expect, test } from 'vitest';
-import { entry, snapshotAt } from '../trace/events.test-helper.ts';
+import { entry, snapshotAt } from '../../trace/events.test-helper.ts';
 import {
   applyOrder,
   clientAnswers,
@@ -8,7 +8,7 @@ import {
   followerCommit,
   leaderCompleteness,
   stateMachineSafety,
-} from './index.ts';
+} from '../index.ts';
 import {
   append,
   appended,
@@ -22,7 +22,7 @@ import {
   refused,
   send,
   TraceBuilder,
-} from './traces.test-helper.ts';
+} from '../traces.test-helper.ts';
 
 const five = ['n1', 'n2', 'n3', 'n4', 'n5'];
 

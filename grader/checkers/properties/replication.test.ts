@@ -1,8 +1,8 @@
 /** The rules of §5.3 and §7: the consistency check, acknowledgements, requests and snapshots. */
 import { describe, expect, test } from 'vitest';
-import type { ServerId } from '../../skeleton/contract/index.ts';
-import { entry, snapshotAt } from '../trace/events.test-helper.ts';
-import { appendConsistency, honestAcks, honestRequests, snapshots } from './index.ts';
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { entry, snapshotAt } from '../../trace/events.test-helper.ts';
+import { appendConsistency, honestAcks, honestRequests, snapshots } from '../index.ts';
 import {
   append,
   appended,
@@ -15,7 +15,7 @@ import {
   refused,
   send,
   TraceBuilder,
-} from './traces.test-helper.ts';
+} from '../traces.test-helper.ts';
 
 describe('append-consistency', () => {
   const start = () => new TraceBuilder().boot('n2', { currentTerm: 2, log: log(1, 1) });

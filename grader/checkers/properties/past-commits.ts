@@ -3,8 +3,8 @@
  *
  * A server may store its commitIndex and return to it after a restart, as etcd does. Committed entries stay committed.
  */
-import type { ServerState } from '../../skeleton/contract/index.ts';
-import { emptyDisk, type Log, termAt, unknownTerm } from '../trace/log.ts';
+import type { ServerState } from '../../../skeleton/contract/index.ts';
+import { emptyDisk, type Log, termAt, unknownTerm } from '../../trace/log.ts';
 
 type CommittedLog = Log & Pick<ServerState, 'commitIndex'>;
 
