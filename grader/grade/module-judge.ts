@@ -16,13 +16,13 @@ import { descriptionOf, type RunDescription } from './jobs.ts';
 import { readableJudgeSource } from './judge-source.ts';
 import { KILLS_MAX, notPlayed } from './kill-limit.ts';
 import type { StudentModule } from './module-file.ts';
+import { ProcessorTime } from './process/limits.ts';
 import { cannotStart } from './process/startup.ts';
 import {
   ABORTED,
   ForeignMessage,
   isWorthAnotherTry,
   type ProcessEnd,
-  ProcessorTime,
   WatchedProcess,
 } from './process/watched-process.ts';
 import { WorkQueue } from './process/work-queue.ts';

@@ -12,12 +12,10 @@ import {
   type StreamedRun,
 } from './jobs.ts';
 import { KILLS_MAX, notPlayed } from './kill-limit.ts';
-import { ProcessorTime } from './process/watched-process.ts';
+import { MEMORY_MB, ProcessorTime } from './process/limits.ts';
 import { WorkQueue } from './process/work-queue.ts';
 import { WorkerProcess } from './worker-process.ts';
 
-/** The default heap limit of a process, in megabytes. No scenario needs that much. */
-const MEMORY_MB = 1_024;
 /** The default processor time for all jobs together, in milliseconds. */
 const PROCESSOR_MS = 900_000;
 

@@ -1,13 +1,13 @@
 /** Starts a reader and gives it tasks. See `reader-messages.ts`. */
 
 import { SubmissionError } from '../run/submission-error.ts';
+import { ProcessorTime } from './process/limits.ts';
 import { cannotStart } from './process/startup.ts';
 import {
   ABORTED,
   ForeignMessage,
   isWorthAnotherTry,
   type ProcessEnd,
-  ProcessorTime,
   WatchedProcess,
 } from './process/watched-process.ts';
 import {

@@ -45,11 +45,11 @@ import { type GradedWork, PlayedCode } from './played-code.ts';
 import { Pool } from './pool.ts';
 import { blameScenario } from './private/places.ts';
 import { defaultJobs } from './process/capacity.ts';
+import { timeLimits } from './process/limits.ts';
 import type { Reader } from './reader-process.ts';
 import type { Edit } from './sandbox/bundle.ts';
 import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from './sandbox/level.ts';
 import { verifyPass } from './verify-pass.ts';
-import { RUN_MS } from './worker-process.ts';
 
 export interface SessionOptions {
   /** The folder with the files that the labs judge, such as `raft.ts`. */
@@ -74,7 +74,7 @@ export interface SessionOptions {
   readonly jobs?: number;
   /** The heap limit of each process, in megabytes. */
   readonly memoryMb?: number;
-  /** The processor time for each run, in milliseconds; {@link PROCESSOR_MS} by default. */
+  /** The processor time that each run adds to the total, in milliseconds; see {@link timeLimits}. */
   readonly runMs?: number;
   /** Called after each scenario, in the order of the labs. */
   onScenario?(lab: Lab, grade: ScenarioGrade): void;
@@ -82,11 +82,6 @@ export interface SessionOptions {
 
 /** In about one scenario in ten, the grader verifies a passed run. */
 const VERIFY_ONE_IN = 10;
-
-/** The processor time for a run, and for everything else, in milliseconds. The reference needs 20 ms for a run. */
-const PROCESSOR_MS = { run: 300, other: 60_000 } as const;
-/** A module gets this many times as long, because its calls are slower. */
-const MODULE_SLOWNESS = 4;
 
 /** One run, explained in terms of the specification. */
 export interface SeedExplanation extends ExplainedRun {
@@ -282,15 +277,13 @@ function poolOf(options: SessionOptions, main: MainFile, bundle: CompiledCode): 
   const labs = options.labs.filter((lab) => fileOf(lab) === main);
   const scenarios = labs.flatMap((lab) => lab.scenarios);
   const runs = scenarios.flatMap((scenario) => seedsOf(scenario, seedChoice)).length;
-  const slowness = isWasm(bundle) ? MODULE_SLOWNESS : 1;
   return new Pool({
     program: programs.worker,
     rafts: { main, bundle, beside: supports({ file: main }, '--beside') ? beside : null, sandbox },
     specification: programs.specification,
     privateScripts: privateScriptsOf(labs),
     size: options.jobs ?? defaultJobs(),
-    runMs: slowness * RUN_MS,
-    processorMs: slowness * (PROCESSOR_MS.other + runs * (options.runMs ?? PROCESSOR_MS.run)),
+    ...timeLimits(runs, isWasm(bundle), options.runMs),
     ...(memoryMb === undefined ? {} : { memoryMb }),
   });
 }

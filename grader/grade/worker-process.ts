@@ -28,26 +28,19 @@ import {
   type WorkerMessage,
   type WorkerStart,
 } from './jobs.ts';
+import { BESIDE_HEAP_MB, ProcessorTime, RUN_MS, SILENT_MS, slowRunText } from './process/limits.ts';
 import { cannotStart } from './process/startup.ts';
 import {
   ABORTED,
   ForeignMessage,
   isWorthAnotherTry,
   type ProcessEnd,
-  ProcessorTime,
   signalOf,
   WatchedProcess,
 } from './process/watched-process.ts';
 import { launch } from './sandbox/launch.ts';
 import { checkUserLimits, OF_A_PROCESS } from './sandbox/limits/user-limits.ts';
 import { parsePiece, parseWorkerMessage } from './worker-message.ts';
-
-/** The processor time without a message after which a process is killed, in milliseconds. */
-const SILENT_MS = 5_000;
-/** The processor time for one run, in milliseconds. */
-export const RUN_MS = 30_000;
-/** The memory that a process may use in addition to its heap, in megabytes. A correct Raft needs a tenth of it. */
-const BESIDE_HEAP_MB = 512;
 
 export interface WorkerProcessOptions {
   /** The built program, see `build.ts`. */
@@ -180,7 +173,7 @@ function crashed(job: RunJob, text: string): JobReport {
 }
 
 function tooSlow(job: RunJob, runMs: number): JobReport {
-  const text = `the run takes more than ${runMs / 1_000} s of processor time`;
+  const text = slowRunText(runMs);
   return reportOfLostWorker(job, { verdict: 'out of budget', text, handler: null });
 }
 

@@ -2,20 +2,14 @@
 
 import type { SpecSource } from '../../formal/conformance/spec-query.ts';
 import type { JobReport } from '../../grade/jobs.ts';
+import { BESIDE_HEAP_MB, MEMORY_MB, SILENT_MS } from '../../grade/process/limits.ts';
 import { cannotStart } from '../../grade/process/startup.ts';
-import {
-  ABORTED,
-  type ProcessEnd,
-  ProcessorTime,
-  WatchedProcess,
-} from '../../grade/process/watched-process.ts';
+import { ABORTED, type ProcessEnd, WatchedProcess } from '../../grade/process/watched-process.ts';
 import { launch } from '../../grade/sandbox/launch.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { KilledJob } from '../../student/round/runner.ts';
+import { type BatchTime, KilledJob } from '../../student/round/runner.ts';
 import type { LabAnswer, LabRequest } from './serve-jobs.ts';
 
-/** The limits of a worker. Those on memory and silence are the grader's. */
-const LIMITS = { heapMb: 1_024, memoryMb: 1_536, silentMs: 5_000, jobMs: 120_000 } as const;
 /** The time in which a worker must drop an outdated job, in milliseconds. Otherwise it hangs, and is replaced. */
 const DROP_MS = 1_000;
 
@@ -44,17 +38,18 @@ export class LabWorker {
   async do(
     request: LabRequest,
     signal: AbortSignal,
+    time: BatchTime,
     hasModule = false,
   ): Promise<readonly JobReport[]> {
-    let answer = await this.#ask(request, signal);
+    let answer = await this.#ask(request, signal, time);
     const isSilent = answer.kind === 'ended' && answer.why === 'silent';
     if (hasModule && isSilent && this.#hanging !== request.file && !signal.aborted) {
       this.#hanging = request.file;
-      answer = await this.#ask(request, signal);
+      answer = await this.#ask(request, signal, time);
     }
     // Earlier jobs may have filled the heap, or the system may have ended the process.
     const isDoubtful = answer.kind === 'ended' && !['silent', 'time'].includes(answer.why);
-    if (isDoubtful && !signal.aborted) answer = await this.#ask(request, signal);
+    if (isDoubtful && !signal.aborted) answer = await this.#ask(request, signal, time);
     signal.throwIfAborted();
     switch (answer.kind) {
       case 'done':
@@ -66,7 +61,7 @@ export class LabWorker {
       case 'outdated':
         throw new Error(`${request.file} was removed while it was in use`);
       case 'ended':
-        throw this.#errorOf(answer);
+        throw this.#errorOf(answer, time);
     }
   }
 
@@ -75,12 +70,14 @@ export class LabWorker {
     this.#child = null;
   }
 
-  async #ask(request: LabRequest, signal: AbortSignal): Promise<FinalAnswer> {
+  async #ask(request: LabRequest, signal: AbortSignal, time: BatchTime): Promise<FinalAnswer> {
     this.#child ??= this.#start();
     this.#call = null;
+    time.reset();
     const sent = { ...request, announce: this.#hanging === request.file };
-    const asked = this.#child.ask(sent, new ProcessorTime(LIMITS.jobMs), (message) => {
+    const asked = this.#child.ask(sent, time, (message) => {
       const answer = message as LabAnswer;
+      if (answer.kind === 'alive') time.alive(answer.seed);
       if (answer.kind === 'calling') this.#call = answer;
       return answer.kind === 'alive' || answer.kind === 'calling' ? null : answer;
     });
@@ -89,15 +86,12 @@ export class LabWorker {
     return answer ?? { kind: 'outdated' };
   }
 
-  #errorOf({ why, code, text }: ProcessEnd): Error {
+  #errorOf({ why, code, text }: ProcessEnd, time: BatchTime): Error {
     if (why === 'unstarted') return cannotStart('a worker', this.#program, text);
     if (why === 'silent') return KilledJob.silent(this.#call?.handler, this.#call?.seed);
-    if (why === 'time') {
-      const limit = `${LIMITS.jobMs / 1_000} s of processor time`;
-      return new KilledJob('out of budget', `the scenario takes more than ${limit}`);
-    }
+    if (why === 'time') return time.exceeded();
     if (why === 'memory' || code === ABORTED) {
-      const limit = `${LIMITS.heapMb} MB of memory`;
+      const limit = `${MEMORY_MB} MB of memory`;
       return new KilledJob('out of budget', `the submission needs more than ${limit}`);
     }
     return new KilledJob('crashed', `the submission's process ended twice (exit code ${code})`);
@@ -105,11 +99,11 @@ export class LabWorker {
 
   #start(): WatchedProcess {
     return new WatchedProcess({
-      launch: launch('none', { program: this.#program, memoryMb: LIMITS.heapMb }),
+      launch: launch('none', { program: this.#program, memoryMb: MEMORY_MB }),
       first: { specification: this.#specification },
       stdout: 'ignore',
-      memoryMb: LIMITS.memoryMb,
-      silentMs: LIMITS.silentMs,
+      memoryMb: MEMORY_MB + BESIDE_HEAP_MB,
+      silentMs: SILENT_MS,
     });
   }
 }

@@ -36,7 +36,7 @@ export interface LabRequest {
 
 export type LabAnswer =
   | { readonly kind: 'done'; readonly reports: readonly JobReport[] }
-  | { readonly kind: 'alive' }
+  | { readonly kind: 'alive'; readonly seed: number }
   | { readonly kind: 'calling'; readonly handler: string; readonly seed: number }
   | { readonly kind: 'outdated' }
   /** The submission cannot be loaded, or the kit has a bug. */
@@ -62,6 +62,8 @@ class JobServer {
   #code: BatchDoer | null = null;
   #looked = 0;
   #signed = 0;
+  /** The seed of the last sign of life in this batch. */
+  #seed: number | null = null;
 
   constructor(start: LabWorkerStart) {
     this.#start = start;
@@ -72,8 +74,13 @@ class JobServer {
     try {
       if (file !== this.#file) this.#code = null;
       this.#file = file;
+      this.#seed = null;
       this.#code ??= this.#load();
-      const reports = this.#code(batch, () => this.#tick(), announce ? this.#announce : undefined);
+      const reports = this.#code(
+        batch,
+        (seed) => this.#tick(seed),
+        announce ? this.#announce : undefined,
+      );
       this.#send({ kind: 'done', reports });
     } catch (error) {
       if (!existsSync(file)) this.#send({ kind: 'outdated' });
@@ -94,14 +101,16 @@ class JobServer {
   }
 
   /** @throws Error if the bundle is outdated. */
-  #tick(): void {
+  #tick(seed: number): void {
     const now = performance.now();
-    if (now - this.#looked < LOOK_MS) return;
+    const isSameRun = seed === this.#seed;
+    if (isSameRun && now - this.#looked < LOOK_MS) return;
     if (!existsSync(this.#file)) throw new Error('the bundle is outdated');
     this.#looked = now;
-    if (now - this.#signed < SIGN_MS) return;
+    if (isSameRun && now - this.#signed < SIGN_MS) return;
     this.#signed = now;
-    this.#send({ kind: 'alive' });
+    this.#seed = seed;
+    this.#send({ kind: 'alive', seed });
   }
 
   #send(answer: LabAnswer): void {

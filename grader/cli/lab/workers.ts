@@ -10,7 +10,7 @@ import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
 import { RAFT_FILE } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
-import type { BatchDoer } from '../../student/round/batch.ts';
+import type { BatchDoer, RoundBatch } from '../../student/round/batch.ts';
 import { type JobRunner, pooledRunner, type Workers } from '../../student/round/runner.ts';
 import { bundlesOf, loadCode } from './lab-code.ts';
 import { LabWorker } from './lab-worker.ts';
@@ -59,11 +59,16 @@ export async function inWorkers(size: number): Promise<Workers> {
     const file = join(bundles, `${++versions}.json`);
     writeFileSync(file, JSON.stringify(bundled));
     signal.addEventListener('abort', () => rmSync(file, { force: true }));
-    const hasModule = bundled.some(([, code]) => isWasm(code));
+    const modules: readonly string[] = bundled.flatMap(([main, code]) =>
+      isWasm(code) ? [main] : [],
+    );
+    const isModule = ({ workload, onOwnRaft }: RoundBatch): boolean =>
+      modules.includes(onOwnRaft ? RAFT_FILE : workload.file);
     return pooledRunner(
-      { queue, size },
+      { queue, size, isModule },
       signal,
-      async (batch, worker) => (await worker?.do({ file, batch }, signal, hasModule)) ?? [],
+      async (batch, worker, time) =>
+        (await worker?.do({ file, batch }, signal, time, modules.length > 0)) ?? [],
     );
   }
 

@@ -32,22 +32,24 @@ export interface LoadedSubmission {
 /**
  * Does jobs, and discards the submission's output.
  *
- * @param alive - Called often, for a watchdog.
+ * @param alive - Called before each job and often during it, for a watchdog.
  * @param announce - Called before every handler call.
  */
 export function doJobs(
   doJob: JobDoer,
   jobs: readonly RunJob[],
-  alive = (): void => {},
+  alive: (seed: number) => void = () => {},
   announce?: CallListener,
 ): readonly JobReport[] {
   let calls = 0;
   const doOne = (job: RunJob): JobReport => {
+    const sign = (): void => alive(job.seed);
     const calling = (_server: number, handler: string): void => {
       announce?.(handler, job.seed);
-      if (++calls % CALLS_PER_SIGN === 0) alive();
+      if (++calls % CALLS_PER_SIGN === 0) sign();
     };
-    return doJob(job, { calling, alive, keepTrace() {} });
+    sign();
+    return doJob(job, { calling, alive: sign, keepTrace() {} });
   };
   return quietly(() => jobs.map(doOne));
 }

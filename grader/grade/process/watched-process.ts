@@ -7,6 +7,7 @@
  *
  * A process that ends before it is ready (`READY`) has not touched the submission, so the machine is to blame.
  */
+
 import type { ChildProcess } from 'node:child_process';
 import { constants } from 'node:os';
 import type { Readable } from 'node:stream';
@@ -15,6 +16,7 @@ import type { Launch } from '../sandbox/launch.ts';
 import { lowLimits } from '../sandbox/limits/user-limits.ts';
 import { kill, start } from './cleanup.ts';
 import { FrameReader, frameOf, newToken, READY } from './frames.ts';
+import type { ProcessorTime } from './limits.ts';
 import { Startup } from './startup.ts';
 import { usageOf } from './usage.ts';
 
@@ -77,28 +79,6 @@ export function isWorthAnotherTry(end: ProcessEnd): boolean {
  * @throws ForeignMessage for a message that the program does not send.
  */
 export type Receiver<Answer> = (message: unknown) => Answer | null;
-
-/** A budget of processor time. Several processes can share it. */
-export class ProcessorTime {
-  readonly limitMs: number;
-  readonly #whole: ProcessorTime | null;
-  #spentMs = 0;
-
-  /** @param whole - A larger budget that is also charged for this time. */
-  constructor(limitMs: number, whole: ProcessorTime | null = null) {
-    this.limitMs = limitMs;
-    this.#whole = whole;
-  }
-
-  get isSpent(): boolean {
-    return this.#spentMs > this.limitMs || this.#whole?.isSpent === true;
-  }
-
-  spend(milliseconds: number): void {
-    this.#spentMs += milliseconds;
-    this.#whole?.spend(milliseconds);
-  }
-}
 
 /** The time between two measurements of memory and processor time, in milliseconds. */
 export const LOOK_MS = 200;

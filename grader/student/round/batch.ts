@@ -18,10 +18,22 @@ export interface JobBatch {
   readonly privateScripts?: readonly PrivateScript[];
 }
 
+/** A batch of a round. */
+export interface RoundBatch extends JobBatch {
+  /** All batches with the same object share one total of processor time. */
+  readonly workload: Workload;
+}
+
+/** The runs that a round plays on one file. */
+export interface Workload {
+  readonly file: string;
+  readonly runs: number;
+}
+
 /** See `doJobs` for the callbacks. */
 export type BatchDoer = (
   batch: JobBatch,
-  alive?: () => void,
+  alive?: (seed: number) => void,
   announce?: CallListener,
 ) => readonly JobReport[];
 

@@ -18,6 +18,7 @@ import {
   type TracedFailure,
 } from '../../grade/scenario-jobs.ts';
 import {
+  fileOf,
   kindOf,
   type Lab,
   labsFor,
@@ -35,6 +36,7 @@ import { labsOfSchedule } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
 import { type FlightTraces, PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
+import type { Workload } from './batch.ts';
 import { type PathStep, pathOf, plainestOf } from './path.ts';
 import {
   choiceOptions,
@@ -82,6 +84,7 @@ export class LabRound {
   readonly #plays = new Map<string, Promise<ScenarioGrade>>();
   /** The scenarios that had to be killed. They are not played again to describe them. */
   readonly #killed = new Set<string>();
+  readonly #workloads = new Map<string, Workload>();
   #results: LabResults;
   #runner: JobRunner | null = null;
   #traced: TracedFailure | null = null;
@@ -332,7 +335,21 @@ export class LabRound {
     if (first === undefined) return [];
     const { past, onOwnRaft = false } = this.#results;
     const batch = { lab: lab.id, jobs, past, onOwnRaft, privateScripts: privateScriptsOf([lab]) };
-    return await runner.do(batch, first.kind !== 'play');
+    return await runner.do({ ...batch, workload: this.#workload(lab) }, first.kind !== 'play');
+  }
+
+  #workload(lab: Lab): Workload {
+    const file = fileOf(lab);
+    const count = (labs: readonly Lab[], isBrief: boolean): number =>
+      labs
+        .flatMap((one) => (fileOf(one) === file ? one.scenarios : []))
+        .flatMap((scenario) => playJobs(scenario, { isBrief })).length;
+    const workload = this.#workloads.get(file) ?? {
+      file,
+      runs: count(this.#results.labs, false) + count(this.#results.earlier, true),
+    };
+    this.#workloads.set(file, workload);
+    return workload;
   }
 
   #update(change: Partial<LabResults>): void {

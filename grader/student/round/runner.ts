@@ -2,10 +2,11 @@
 
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
 import { KILLS_MAX } from '../../grade/kill-limit.ts';
+import { ProcessorTime, slowRunText, timeLimits, usedUpText } from '../../grade/process/limits.ts';
 import type { WorkQueue } from '../../grade/process/work-queue.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
 import type { Verdict } from '../../run/verdict.ts';
-import type { JobBatch } from './batch.ts';
+import type { RoundBatch, Workload } from './batch.ts';
 
 /** Runs jobs on one version of the student's code. */
 export interface JobRunner {
@@ -16,7 +17,7 @@ export interface JobRunner {
    *
    * @throws KilledJob, or SubmissionError if the code cannot be loaded.
    */
-  do(batch: JobBatch, urgent?: boolean): Promise<readonly JobReport[]>;
+  do(batch: RoundBatch, urgent?: boolean): Promise<readonly JobReport[]>;
 }
 
 export interface Workers {
@@ -54,17 +55,61 @@ export function runnerOf(doJob: (job: RunJob) => Promise<JobReport>): JobRunner 
   return { size: 1, do: ({ jobs }) => Promise.all(jobs.map(doJob)) };
 }
 
-/** Gives jobs to the workers of a queue. After a few killed jobs, all others fail at once: each would take seconds. */
+/** The processor time of a batch. As in a grading, each run has a limit, and all jobs count towards the total. */
+export class BatchTime extends ProcessorTime {
+  readonly #total: ProcessorTime;
+  #seed: number | undefined;
+
+  constructor(runMs: number, total: ProcessorTime) {
+    super(runMs, total);
+    this.#total = total;
+  }
+
+  /** Takes a worker's sign of life. Another seed means that the next run has begun. */
+  alive(seed: number): void {
+    if (seed !== this.#seed) this.reset();
+    this.#seed = seed;
+  }
+
+  /** The error for a batch whose time is spent. */
+  exceeded(): KilledJob {
+    return this.#total.isSpent
+      ? new KilledJob('out of budget', usedUpText(this.#total.limitMs))
+      : new KilledJob('out of budget', slowRunText(this.limitMs), this.#seed);
+  }
+}
+
+interface WorkerPool<Worker> {
+  readonly queue: WorkQueue<Worker>;
+  readonly size: number;
+  /** True for a batch that plays WebAssembly. */
+  isModule?(batch: RoundBatch): boolean;
+}
+
+/**
+ * Gives jobs to the workers of a queue, with the time limits of a grading. After a few killed jobs, all others fail at
+ * once: each would take seconds.
+ */
 export function pooledRunner<Worker>(
-  { queue, size }: { readonly queue: WorkQueue<Worker>; readonly size: number },
+  { queue, size, isModule }: WorkerPool<Worker>,
   signal: AbortSignal,
-  doBatch: (batch: JobBatch, worker: Worker) => Promise<readonly JobReport[]>,
+  doBatch: (batch: RoundBatch, worker: Worker, time: BatchTime) => Promise<readonly JobReport[]>,
 ): JobRunner {
   const kills: KilledJob[] = [];
-  async function run(batch: JobBatch, worker: Worker): Promise<readonly JobReport[]> {
+  const totals = new WeakMap<Workload, ProcessorTime>();
+  function startTime(batch: RoundBatch): BatchTime {
+    const { workload, jobs } = batch;
+    const { runMs, processorMs } = timeLimits(workload.runs, isModule?.(batch) === true);
+    const total = totals.get(workload) ?? new ProcessorTime(processorMs);
+    totals.set(workload, total);
+    return new BatchTime(jobs[0]?.kind === 'play' ? runMs : Infinity, total);
+  }
+  async function run(batch: RoundBatch, worker: Worker): Promise<readonly JobReport[]> {
     signal.throwIfAborted();
+    const time = startTime(batch);
+    if (time.isSpent) throw time.exceeded();
     if (kills.length >= KILLS_MAX) throw kills[0];
-    return await doBatch(batch, worker).catch((error: unknown) => {
+    return await doBatch(batch, worker, time).catch((error: unknown) => {
       if (error instanceof KilledJob) kills.push(error);
       throw error;
     });

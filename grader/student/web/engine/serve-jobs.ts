@@ -15,6 +15,8 @@ import type { WebAnswer, WebRequest } from './protocol.ts';
 const SIGN_MS = 500;
 
 let signed = 0;
+/** The seed of the last sign of life in this batch. */
+let signedSeed: number | null = null;
 
 /** Answers the page's requests for the code that begins at `main`. */
 export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly Lab[]): void {
@@ -39,6 +41,7 @@ export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly L
           doBatch = batchDoer(work, { labs, specification: compiledOnce(source) });
         }
         if (doBatch === null) throw new Error('there is no code yet');
+        signedSeed = null;
         return doBatch(batch, alive);
       }
     }
@@ -53,11 +56,12 @@ export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly L
   });
 }
 
-function alive(): void {
+function alive(seed: number): void {
   const now = performance.now();
-  if (now - signed < SIGN_MS) return;
+  if (seed === signedSeed && now - signed < SIGN_MS) return;
   signed = now;
-  send({ kind: 'alive' });
+  signedSeed = seed;
+  send({ kind: 'alive', seed });
 }
 
 function send(answer: WebAnswer): void {

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { ProcessorTime } from '../../../grade/process/limits.ts';
 import { SubmissionError } from '../../../run/submission-error.ts';
-import { KilledJob } from '../../round/runner.ts';
+import { BatchTime, KilledJob } from '../../round/runner.ts';
 import * as isolated from './isolated-worker.ts';
 import { WatchedWorker } from './watched-worker.ts';
 
@@ -75,4 +76,14 @@ it.each([
   { start: 25, job: 121 },
 ])('ends a silence of $job s if a worker starts in $start s', async (pace) => {
   expect(await outcomeOf(play, pace)).toEqual(KilledJob.silent());
+});
+
+it.each([
+  [{ start: 0, job: 1 }, 'done'],
+  [{ start: 0, job: 3 }, 'Error: the run takes more than 2 s of processor time'],
+  [{ start: 5, job: 3 }, 'done'],
+])('applies the time for a run to a worker with the pace %j', async (pace, outcome) => {
+  const time = new BatchTime(2_000, new ProcessorTime(60_000));
+  const call = (worker: WatchedWorker) => worker.request(() => 'job', signal, { time });
+  expect(`${await outcomeOf(call, pace)}`).toBe(outcome);
 });

@@ -3,7 +3,7 @@ import type { JobReport } from '../../../grade/jobs.ts';
 import type { Bundle } from '../../../grade/sandbox/bundle.ts';
 import { SubmissionError } from '../../../run/submission-error.ts';
 import type { JobBatch } from '../../round/batch.ts';
-import { KilledJob } from '../../round/runner.ts';
+import { type BatchTime, KilledJob } from '../../round/runner.ts';
 import { LAB_FILES, type SourceFiles } from '../lab-site.ts';
 import { IsolatedWorker, scriptsOf, textAt } from './isolated-worker.ts';
 import type { WebAnswer, WebRequest } from './protocol.ts';
@@ -54,6 +54,11 @@ export const EXTENDED_PROGRAM = jobProgram(
   LAB_FILES.extendedSpecification,
 );
 
+interface RequestOptions extends Partial<Pick<WorkerProgram, 'givesSigns'>> {
+  /** Elapsed time stands in for processor time. */
+  readonly time?: BatchTime;
+}
+
 export class WatchedWorker {
   readonly #program: WorkerProgram;
   #worker: IsolatedWorker | null = null;
@@ -82,13 +87,18 @@ export class WatchedWorker {
   }
 
   /** Returns the reports on a batch. See `JobRunner` for the errors. */
-  async do(batch: JobBatch, bundle: Bundle, signal: AbortSignal): Promise<readonly JobReport[]> {
+  async do(
+    batch: JobBatch,
+    bundle: Bundle,
+    signal: AbortSignal,
+    time: BatchTime,
+  ): Promise<readonly JobReport[]> {
     const request = (): WebRequest => {
       const isLoaded = bundle === this.#bundle;
       this.#bundle = null;
       return isLoaded ? { kind: 'jobs', batch } : { kind: 'jobs', batch, bundle };
     };
-    const output = await this.request(request, signal);
+    const output = await this.request(request, signal, { time });
     this.#bundle = bundle;
     return output as readonly JobReport[];
   }
@@ -103,12 +113,14 @@ export class WatchedWorker {
   async request(
     request: () => unknown,
     signal: AbortSignal,
-    { givesSigns }: Pick<WorkerProgram, 'givesSigns'> = this.#program,
+    { givesSigns = this.#program.givesSigns, time }: RequestOptions = {},
   ): Promise<unknown> {
     const ask = async (): Promise<FinalWebAnswer | WorkerEnd> => {
       const worker = await this.#started();
       signal.throwIfAborted();
-      const answer = await answerOf(worker, request(), endsFor(givesSigns, this.#slowness, signal));
+      time?.reset();
+      const endAt = endsFor(givesSigns, this.#slowness, signal, time);
+      const answer = await answerOf(worker, request(), endAt, time);
       if (typeof answer === 'string' || answer.kind === 'fault') this.close();
       return answer;
     };
@@ -118,6 +130,7 @@ export class WatchedWorker {
       answer === 'unanswered' || (answer === 'silent' && (await this.#hasSlowedDown()));
     if (isDoubtful && !signal.aborted) answer = await ask();
     signal.throwIfAborted();
+    if (answer === 'job' && time?.isSpent) throw time.exceeded();
     if (typeof answer === 'string') throw killedFor(answer);
     if (answer.kind === 'done') return answer.output;
     throw answer.kind === 'unloadable' ? new SubmissionError(answer.text) : new Error(answer.text);
@@ -161,10 +174,13 @@ function endsFor(
   givesSigns: boolean,
   slowness: number,
   signal: AbortSignal,
+  time?: BatchTime,
 ): (ticks: TickCounts) => WorkerEnd | undefined {
   let outdated = 0;
   const limitOf = (end: WorkerEnd): number => TICKS_MAX[end] * (end === 'outdated' ? 1 : slowness);
   return (ticks) => {
+    time?.spend(TICK_MS / slowness);
+    if (time?.isSpent) return 'job';
     if (signal.aborted) outdated += 1;
     const counts = { ...ticks, outdated, silent: givesSigns ? ticks.silent : 0 };
     return (Object.keys(TICKS_MAX) as WorkerEnd[]).find((end) => counts[end] > limitOf(end));
@@ -175,6 +191,7 @@ function answerOf(
   worker: IsolatedWorker,
   request: unknown,
   endAt: (ticks: TickCounts) => WorkerEnd | undefined,
+  time?: BatchTime,
 ): Promise<FinalWebAnswer | WorkerEnd> {
   return new Promise((resolve) => {
     const ticks = { silent: 0, job: 0 };
@@ -191,8 +208,9 @@ function answerOf(
     }
     worker.onerror = ({ message }) => finish({ kind: 'fault', text: message });
     worker.onmessage = ({ data }: { readonly data: WebAnswer }) => {
-      if (data.kind === 'alive') ticks.silent = 0;
-      else finish(data);
+      if (data.kind !== 'alive') return finish(data);
+      ticks.silent = 0;
+      time?.alive(data.seed);
     };
     worker.postMessage(request);
   });

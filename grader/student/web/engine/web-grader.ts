@@ -157,8 +157,8 @@ export class WebGrader {
     });
     dropped.throwIfAborted();
     if (isRaftLab(lab)) this.#bundle.value = bundle;
-    return pooledRunner({ queue, size: this.#size }, dropped, (batch, worker) =>
-      worker.do(batch, bundle, dropped),
+    return pooledRunner({ queue, size: this.#size }, dropped, (batch, worker, time) =>
+      worker.do(batch, bundle, dropped, time),
     );
   }
 

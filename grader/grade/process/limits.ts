@@ -1,0 +1,59 @@
+/** The limits of a worker. `grade` and `lab` use all of them, and the lab page those of time. */
+
+/** The processor time without a message after which a worker is killed, in milliseconds. */
+export const SILENT_MS = 5_000;
+/** The processor time for one run, in milliseconds. */
+export const RUN_MS = 30_000;
+/** The processor time for all runs: a base, and a part for each run, in milliseconds. The reference needs 20 ms for a run. */
+const TOTAL_MS = { base: 60_000, perRun: 300 } as const;
+/** A WebAssembly module gets this many times as long, because its calls are slower. */
+const MODULE_SLOWNESS = 4;
+/** The heap limit of a worker, in megabytes. No scenario needs that much. */
+export const MEMORY_MB = 1_024;
+/** The memory that a worker may use in addition to its heap, in megabytes. A correct Raft needs a tenth of it. */
+export const BESIDE_HEAP_MB = 512;
+
+/** The processor time for one run, and for all jobs on a file that is played in `runs` runs. */
+export function timeLimits(
+  runs: number,
+  isModule: boolean,
+  perRunMs: number = TOTAL_MS.perRun,
+): { readonly runMs: number; readonly processorMs: number } {
+  const slowness = isModule ? MODULE_SLOWNESS : 1;
+  return { runMs: slowness * RUN_MS, processorMs: slowness * (TOTAL_MS.base + runs * perRunMs) };
+}
+
+export function slowRunText(runMs: number): string {
+  return `the run takes more than ${runMs / 1_000} s of processor time`;
+}
+
+export function usedUpText(limitMs: number): string {
+  return `the submission has used up its ${Math.round(limitMs / 1_000)} s of processor time`;
+}
+
+/** A budget of processor time. Several processes can share it. */
+export class ProcessorTime {
+  readonly limitMs: number;
+  readonly #whole: ProcessorTime | null;
+  #spentMs = 0;
+
+  /** @param whole - A larger budget that is also charged for this time. */
+  constructor(limitMs: number, whole: ProcessorTime | null = null) {
+    this.limitMs = limitMs;
+    this.#whole = whole;
+  }
+
+  get isSpent(): boolean {
+    return this.#spentMs > this.limitMs || this.#whole?.isSpent === true;
+  }
+
+  spend(milliseconds: number): void {
+    this.#spentMs += milliseconds;
+    this.#whole?.spend(milliseconds);
+  }
+
+  /** Starts again from 0. The larger budget keeps its charge. */
+  reset(): void {
+    this.#spentMs = 0;
+  }
+}

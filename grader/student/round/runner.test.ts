@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest';
+import { labs } from '../../../labs/index.ts';
+import { reportOf } from '../../grade/jobs.ts';
+import { timeLimits } from '../../grade/process/limits.ts';
+import { WorkQueue } from '../../grade/process/work-queue.ts';
+import { resultWithoutRun } from '../../run/verdict.ts';
+import { LabRound } from './round.ts';
+import { type JobRunner, pooledRunner } from './runner.ts';
+
+const { signal } = new AbortController();
+const [whole = expect.fail('no lab')] = labs;
+const SEEDS = 100;
+const lab = {
+  ...whole,
+  scenarios: whole.scenarios.slice(0, 2).map((one) => ({ ...one, seeds: SEEDS })),
+};
+
+/** A runner whose worker passes every run, and charges the given time for it. */
+function charging(cost: (seed: number) => number, isModule = false): JobRunner {
+  const queue = new WorkQueue({ size: 1, open: () => null });
+  return pooledRunner(
+    { queue, size: 1, isModule: () => isModule },
+    signal,
+    async ({ jobs }, _, time) =>
+      jobs.map((job) => {
+        time.alive(job.seed);
+        time.spend(job.kind === 'play' ? cost(job.seed) : 0);
+        if (time.isSpent) throw time.exceeded();
+        return reportOf(job, resultWithoutRun(job, 'passed', ''));
+      }),
+  );
+}
+
+async function failures(runner: JobRunner): Promise<readonly (string | null)[]> {
+  const choice = { labs: [lab], earlier: [], folder: '.', isWhole: false, past: [] };
+  const round = new LabRound(choice, { workers: { open: async () => runner }, signal });
+  await round.play();
+  return [...round.results.grades.values()].map(
+    ({ failure }) => failure && `seed ${failure.seed}: ${failure.text}`,
+  );
+}
+
+it.each([
+  [false, 30],
+  [true, 120],
+])('limits each run as a grading does (WebAssembly: %s)', async (isModule, seconds) => {
+  const costing = (ms: number) => charging((seed) => (seed === 2 ? ms : 1), isModule);
+  expect(await failures(costing(seconds * 1_000))).toEqual([null, null]);
+  const [first] = await failures(costing(seconds * 1_000 + 1));
+  expect(first).toBe(`seed 2: the run takes more than ${seconds} s of processor time`);
+});
+
+it('limits all runs of a round as a grading does, and starts again with the next round', async () => {
+  const share = timeLimits(2 * SEEDS, false).processorMs / (2 * SEEDS);
+  const justEnough = charging(() => share);
+  expect(await failures(justEnough)).toEqual([null, null]);
+  expect(await failures(justEnough)).toEqual([null, null]);
+  expect(await failures(charging(() => share + 1))).toEqual([
+    null,
+    'seed 1: the submission has used up its 120 s of processor time',
+  ]);
+});
