@@ -21,7 +21,8 @@ export function parseWorkerMessage(value: unknown, job: RunJob): WorkerMessage |
   const { kind, handler, text } = value;
   if (kind === 'alive') return { kind };
   if (kind === 'calling' && isText(handler)) return { kind, handler };
-  if (kind === 'fault' && isText(text, PIECE_MAX)) return { kind, text };
+  if (kind === 'fault' && isText(text, PIECE_MAX))
+    return { kind, text, isKit: value['isKit'] === true };
   return parseReport(value, job);
 }
 

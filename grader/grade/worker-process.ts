@@ -14,6 +14,7 @@
  */
 
 import type { SpecSource } from '../formal/conformance/spec-query.ts';
+import { KitFault } from '../run/installation-error.ts';
 import type { PrivateScript } from '../run/private-script.ts';
 import {
   type JobReport,
@@ -105,7 +106,7 @@ export class WorkerProcess {
         throw cannotStart('a worker', program, end.text);
       case 'fault':
         checkUserLimits(OF_A_PROCESS);
-        throw new Error(end.text);
+        throw end.isKit ? new KitFault(end.text) : new Error(end.text);
       case 'silent':
         return hung(job, end.handler);
       case 'memory':
@@ -135,7 +136,8 @@ export class WorkerProcess {
         if (message === null) throw new ForeignMessage();
         if (message.kind === 'alive') return null;
         if (message.kind === 'fault') {
-          return { kind: 'ended', why: 'fault', text: message.text, code: null, handler };
+          const { text, isKit = false } = message;
+          return { kind: 'ended', why: 'fault', text, code: null, handler, isKit };
         }
         if (message.kind !== 'calling') return message;
         handler = message.handler;
@@ -166,6 +168,8 @@ export class WorkerProcess {
 /** How a worker ended, and the last handler that it announced. */
 interface LostWorker extends ProcessEnd {
   readonly handler: string | null;
+  /** See `WorkerMessage`. */
+  readonly isKit?: boolean;
 }
 
 function crashed(job: RunJob, text: string): JobReport {

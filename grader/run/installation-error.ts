@@ -5,6 +5,9 @@ export class InstallationError extends Error {
   override readonly name = 'InstallationError';
 }
 
+/** An error that is known to be a bug in the kit, and not in a scenario. It is never a verdict. */
+export class KitFault extends Error {}
+
 /** The advice for a file of the kit that is missing or damaged. */
 export const REINSTALL = 'Restore the files of the kit, or install it again.';
 

@@ -3,10 +3,12 @@
  *
  * The hash of a run includes these texts, so they must not change. `report/world-text.ts` rewords them for users.
  */
+
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import type { Cluster } from '../sim/cluster.ts';
 import type { Hold } from '../sim/network.ts';
-import type { HeldMessages, NetworkControl } from './scenario.ts';
+import type { HeldMessages, MessageFilter, NetworkControl } from './scenario.ts';
+import { runAs } from './unsafe-first.ts';
 
 export function controlOf(cluster: Cluster): NetworkControl {
   const { network, machines } = cluster;
@@ -59,9 +61,13 @@ export function controlOf(cluster: Cluster): NetworkControl {
       recordLinks('all servers hear each other');
     },
     linked: (from, to) => !network.isCut(cluster.place(from), cluster.place(to)),
-    lose: (which) => network.lose(which),
-    hold: (which) => heldBy(cluster, network.hold(which)),
+    lose: (which) => network.lose(ofScenario(which)),
+    hold: (which) => heldBy(cluster, network.hold(ofScenario(which))),
   };
+}
+
+function ofScenario(which: MessageFilter): MessageFilter {
+  return (message) => runAs('scenario', () => which(message));
 }
 
 function partition(cluster: Cluster, groups: readonly (readonly ServerId[])[]): void {

@@ -11,13 +11,14 @@ import { Cluster } from '../sim/cluster.ts';
 import { environmentOf } from '../sim/machine.ts';
 import { CALM } from '../sim/network.ts';
 import { Stream, seedOf } from '../sim/random.ts';
+import type { ServicePlan, StateMachine } from '../sim/service.ts';
 import { isExtended } from '../trace/administrator.ts';
 import type { RunInfo, TraceEvent } from '../trace/event.ts';
 import { Milestones, milestoneClauses } from './milestones.ts';
 import { PuppetServer } from './puppet.ts';
 import type { Scenario, Setup } from './scenario.ts';
 import type { FindOptions } from './scenario-search.ts';
-import { isFlood, unsafeFirst } from './unsafe-first.ts';
+import { isFlood, runAs, unsafeFirst } from './unsafe-first.ts';
 import { NotReached, type Recording, RunEnded, type RunResult, resultOf } from './verdict.ts';
 import { verdictOfError, verdictOfViolation } from './verdict-of-error.ts';
 import { ClusterWorld } from './world.ts';
@@ -79,7 +80,7 @@ class Run {
     this.#tries = attempt;
     this.#seed = seedOf({ scenario: scenario.id, seed, attempt });
     this.#random = new Stream(this.#seed, 'scenario');
-    this.#setup = scenario.setup(this.#random, seed);
+    this.#setup = runAs('scenario', () => scenario.setup(this.#random, seed));
     const { servers, puppets = [], initial = servers } = this.#setup;
     this.#info = { scenario: scenario.id, seed, attempt, servers, puppets, initial };
     this.#judge = watchAll(options.properties, this.#info);
@@ -88,7 +89,8 @@ class Run {
   /** Returns `null` if the run has ended, or the condition that this try failed to reach. */
   play(): string | null {
     try {
-      this.#options.scenario.play(this.#world());
+      const world = this.#world();
+      runAs('scenario', () => this.#options.scenario.play(world));
       this.#requireMilestones();
     } catch (error) {
       if (error instanceof NotReached) return error.message;
@@ -115,9 +117,9 @@ class Run {
     const cluster = new Cluster({
       run: this.#info,
       weather: { ...CALM, ...this.#setup.weather },
-      service: this.#setup.service ?? null,
+      service: this.#service(),
       boot: (...start) => subject.boot(...start),
-      observe: (event) => this.#observe(event),
+      observe: (event) => runAs('kit', () => this.#observe(event)),
       ...(calling === undefined ? {} : { calling }),
     });
     this.#cluster = cluster;
@@ -131,6 +133,16 @@ class Run {
     const world = new ClusterWorld({ ...parts, onlySafety });
     cluster.start();
     return world;
+  }
+
+  /** The state machine is the scenario's code. */
+  #service(): ServicePlan | null {
+    const { service } = this.#setup;
+    if (!service) return null;
+    const { machine } = service;
+    const apply: StateMachine['apply'] = (state, command) =>
+      runAs('scenario', () => machine.apply(state, command));
+    return { ...service, machine: { initial: machine.initial, apply } };
   }
 
   #environment(id: ServerId): Environment {

@@ -4,6 +4,7 @@
  * Only the submission knows the meaning of its `Custom` messages. So a puppet answers them with the submission's code,
  * as a fresh follower. Otherwise puppets would never elect a Raft with a pre-vote phase. The administrator answers nothing.
  */
+
 import type {
   Custom,
   Effect,
@@ -18,6 +19,7 @@ import { checkMessage } from '../sim/shape.ts';
 import { ADMINISTRATOR } from '../trace/administrator.ts';
 import { emptyDisk } from '../trace/log.ts';
 import type { ScriptedServer, Unsent } from './scenario.ts';
+import { runAs } from './unsafe-first.ts';
 
 export class PuppetServer implements ScriptedServer {
   readonly id: ServerId;
@@ -52,7 +54,7 @@ export class PuppetServer implements ScriptedServer {
     this.heard.push(message);
     if (message.type === 'Custom') this.#answerCustom(message);
     else this.#term = Math.max(this.#term, message.term);
-    this.#answer(message);
+    runAs('scenario', () => this.#answer(message));
   }
 
   #answerCustom(message: Custom): void {

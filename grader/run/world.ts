@@ -1,4 +1,5 @@
 /** The world of a scenario, on top of a simulated cluster. */
+
 import type {
   Accepted,
   Json,
@@ -32,6 +33,7 @@ import type {
   World,
 } from './scenario.ts';
 import type { ScheduleStep } from './schedule.ts';
+import { runAs } from './unsafe-first.ts';
 import { NotReached, RunEnded } from './verdict.ts';
 
 /** The default time limit. It is twenty times the longest election timeout that the handouts allow. */
@@ -79,7 +81,11 @@ export class ClusterWorld implements World {
   run(ms: number, meanwhile: () => void = () => {}): void {
     const until = this.#cluster.now + Math.round(ms * 1000);
     do meanwhile();
-    while (this.#cluster.advance(until));
+    while (this.#advance(until));
+  }
+
+  #advance(until: number): boolean {
+    return runAs('kit', () => this.#cluster.advance(until));
   }
 
   reach<T>(what: string, condition: () => T | null | undefined | false, withinMs = LIMIT_MS): T {
@@ -97,7 +103,7 @@ export class ClusterWorld implements World {
   #wait<T>(condition: () => T | null | undefined | false, withinMs: number): T | undefined {
     const until = this.#cluster.now + Math.round(withinMs * 1000);
     // Checks the condition once more when the time is up, because time can pass without any event.
-    for (let isOver = false; ; isOver = !this.#cluster.advance(until)) {
+    for (let isOver = false; ; isOver = !this.#advance(until)) {
       const found = condition();
       if (found !== null && found !== undefined && found !== false) return found;
       if (isOver) return undefined;
@@ -109,7 +115,7 @@ export class ClusterWorld implements World {
     do {
       const seen = condition();
       if (seen !== null) this.breach(rule, seen);
-    } while (this.#cluster.advance(until));
+    } while (this.#advance(until));
   }
 
   breach(rule: Rule, seen: string): void {

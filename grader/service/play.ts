@@ -6,7 +6,7 @@
  */
 
 import { TRIES } from '../run/play.ts';
-import { unsafeFirst } from '../run/unsafe-first.ts';
+import { runAs, unsafeFirst } from '../run/unsafe-first.ts';
 import { endingOf, NotReached, RunEnded, resultOf } from '../run/verdict.ts';
 import { verdictOfError } from '../run/verdict-of-error.ts';
 import { Stream, seedOf } from '../sim/random.ts';
@@ -43,11 +43,11 @@ function playOnce(options: ServicePlayOptions): ServiceResult {
   for (let attempt = 1; ; attempt++) {
     const name = { scenario: scenario.id, seed, attempt };
     const random = new Stream(seedOf(name), 'scenario');
-    const chosen = setup(random, seed);
+    const chosen = runAs('scenario', () => setup(random, seed));
     const world = new SimulatedWorld(serviceRunOf(name, chosen), options, random);
     const { result, wasReached } = playIn(world, () => {
       world.weather(chosen.weather ?? {});
-      play(world);
+      runAs('scenario', () => play(world));
     });
     if (wasReached || attempt === TRIES) return result;
   }

@@ -6,6 +6,7 @@ import { BESIDE_HEAP_MB, MEMORY_MB, SILENT_MS } from '../../grade/process/limits
 import { cannotStart } from '../../grade/process/startup.ts';
 import { ABORTED, type ProcessEnd, WatchedProcess } from '../../grade/process/watched-process.ts';
 import { launch } from '../../grade/sandbox/launch.ts';
+import { KitFault } from '../../run/installation-error.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { type BatchTime, KilledJob } from '../../student/round/runner.ts';
 import type { LabAnswer, LabRequest } from './serve-jobs.ts';
@@ -57,7 +58,7 @@ export class LabWorker {
       case 'unloadable':
         throw new SubmissionError(answer.text);
       case 'fault':
-        throw new Error(answer.text);
+        throw answer.isKit ? new KitFault(answer.text) : new Error(answer.text);
       case 'outdated':
         throw new Error(`${request.file} was removed while it was in use`);
       case 'ended':

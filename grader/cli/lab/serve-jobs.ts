@@ -10,6 +10,7 @@ import type { SpecSource } from '../../formal/conformance/spec-query.ts';
 import type { JobReport } from '../../grade/jobs.ts';
 import type { CallListener } from '../../grade/local/in-process.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../grade/process/frames.ts';
+import { KitFault } from '../../run/installation-error.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { BatchDoer, JobBatch } from '../../student/round/batch.ts';
 import { rememberBuiltIns } from '../../student/round/built-ins.ts';
@@ -40,7 +41,7 @@ export type LabAnswer =
   | { readonly kind: 'calling'; readonly handler: string; readonly seed: number }
   | { readonly kind: 'outdated' }
   /** The submission cannot be loaded, or the kit has a bug. */
-  | { readonly kind: 'unloadable' | 'fault'; readonly text: string };
+  | { readonly kind: 'unloadable' | 'fault'; readonly text: string; readonly isKit?: boolean };
 
 /** Serves jobs until standard input ends. */
 export function serveLabJobs(): void {
@@ -87,7 +88,11 @@ class JobServer {
       else if (error instanceof SubmissionError)
         this.#send({ kind: 'unloadable', text: error.message });
       else
-        this.#send({ kind: 'fault', text: (error instanceof Error && error.stack) || `${error}` });
+        this.#send({
+          kind: 'fault',
+          text: (error instanceof Error && error.stack) || `${error}`,
+          isKit: error instanceof KitFault,
+        });
     }
   }
 

@@ -1,6 +1,8 @@
 /** Describes a counterexample from the model checker like a failed run, and saves it as a trace file. */
+
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { UnexpectedValue } from '../../formal/conformance/values.ts';
 import {
   flightOfCounterexample,
   type RecordedCounterexample,
@@ -37,7 +39,8 @@ export async function describeCounterexample(
 function recorded(found: SpecCounterexample): RecordedCounterexample | undefined {
   try {
     return recordCounterexample(found);
-  } catch {
-    return undefined;
+  } catch (error) {
+    if (error instanceof UnexpectedValue) return undefined;
+    throw error;
   }
 }

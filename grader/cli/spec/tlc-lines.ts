@@ -1,11 +1,13 @@
 /** Describes what TLC has found: a counterexample of Raft or of the service in words, and any other as its states. */
+
 import { traceOf } from '../../formal/conformance/counterexample.ts';
 import type { SpecState } from '../../formal/conformance/spec-state.ts';
+import { ValueError } from '../../formal/tla/error.ts';
 import type { Lasso, State, TlcBehaviour } from '../../formal/tla/tlc/behaviour.ts';
 import type { Ending } from '../../formal/tla/tlc/ending.ts';
 import { messagesOf, unmarkedLines } from '../../formal/tla/tlc/messages.ts';
 import type { TlcRun } from '../../formal/tla/tlc/run.ts';
-import { readValue } from '../../formal/tla/values/read.ts';
+import { readValue, UnreadableValue } from '../../formal/tla/values/read.ts';
 import { visible } from '../../run/report/visible.ts';
 import { counted } from '../common/terminal.ts';
 import { describeCounterexample, isOfRaft } from './counterexample.ts';
@@ -56,8 +58,9 @@ function readStates(trace: readonly State[]): readonly SpecState[] | undefined {
     return trace.map(({ variables }) =>
       Object.fromEntries(Object.entries(variables).map(([key, text]) => [key, readValue(text)])),
     );
-  } catch {
-    return undefined;
+  } catch (error) {
+    if (error instanceof UnreadableValue || error instanceof ValueError) return undefined;
+    throw error;
   }
 }
 

@@ -20,7 +20,7 @@ import {
   variable,
   variableOf,
 } from './spec-state.ts';
-import { items, record } from './values.ts';
+import { items, record, UnexpectedValue } from './values.ts';
 
 /**
  * Makes the trace of a counterexample.
@@ -30,7 +30,7 @@ import { items, record } from './values.ts';
  */
 export function traceOf(name: string, states: readonly SpecState[]): RecordedRun {
   const [first] = states;
-  if (first === undefined) throw new Error(`${name}: a counterexample without states`);
+  if (first === undefined) throw new UnexpectedValue(`${name}: a counterexample without states`);
   const servers = allServers(first);
   const recorder = new ScheduleRecorder(servers);
   for (const server of servers) recorder.boot(server, first);
@@ -109,7 +109,7 @@ class ScheduleRecorder {
 
   #sentAtOf(message: Message): number {
     const sentAt = this.#sentAt.get(canonical(message));
-    if (sentAt === undefined) throw new Error(`no step sent ${canonical(message)}`);
+    if (sentAt === undefined) throw new UnexpectedValue(`no step sent ${canonical(message)}`);
     return sentAt;
   }
 
@@ -122,7 +122,7 @@ class ScheduleRecorder {
     const fields = FIELDS.map((name) => [name, variableOf(variables, name, id)] as const);
     const identity = { id, all: this.#servers, firstServers: [] };
     const [state] = statesOf(record(Object.fromEntries(fields)), identity);
-    if (state === undefined) throw new Error(`${id} has no state`);
+    if (state === undefined) throw new UnexpectedValue(`${id} has no state`);
     return state;
   }
 }

@@ -27,7 +27,7 @@ import {
   snapshotOf,
   snapshotValue,
 } from './messages.ts';
-import { at, field, items, nameOf, numberOf, record } from './values.ts';
+import { at, field, items, nameOf, numberOf, record, UnexpectedValue } from './values.ts';
 
 /** The variables of `State(i)`, which the code has, too. */
 export const FIELDS = [
@@ -98,7 +98,7 @@ export function indexesValue(all: readonly ServerId[], index: (server: ServerId)
 export function statesOf(server: Func, { id, all }: ServerIdentity): readonly ServerState[] {
   const role = nameOf(field(server, 'role'));
   if (role !== 'leader' && role !== 'candidate' && role !== 'follower') {
-    throw new Error(`there is no role ${role}`);
+    throw new UnexpectedValue(`there is no role ${role}`);
   }
   const votedFor = field(server, 'votedFor');
   const others = all.filter((other) => other !== id);

@@ -4,7 +4,7 @@ import type { Input } from '../../trace/event.ts';
 import { modelValueOf } from '../tla/values/table.ts';
 import type { Value } from '../tla/values/value.ts';
 import { dataOf, messageOf, serversOf } from './messages.ts';
-import { at, field, keysOf, nameOf, numberOf } from './values.ts';
+import { at, field, keysOf, nameOf, numberOf, UnexpectedValue } from './values.ts';
 
 /** The variables of one state, by name. */
 export type SpecState = Readonly<Record<string, Value>>;
@@ -20,7 +20,7 @@ export function specStates(
 
 export function variable(state: SpecState, name: string): Value {
   const value = state[name];
-  if (value === undefined) throw new Error(`the specification has no variable ${name}`);
+  if (value === undefined) throw new UnexpectedValue(`the specification has no variable ${name}`);
   return value;
 }
 

@@ -1,6 +1,6 @@
 /** Finds the file and line of a mistake in a private scenario. */
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
-import { InstallationError } from '../../run/installation-error.ts';
+import { InstallationError, KitFault } from '../../run/installation-error.ts';
 import { PrivateScenarioError, type PrivateScript } from '../../run/private-script.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
@@ -40,7 +40,9 @@ export function blameScenario(
   run: string,
 ): (error: unknown) => never {
   return (error) => {
-    const isKnown = error instanceof InstallationError || error instanceof SubmissionError;
+    const isKnown = [InstallationError, KitFault, SubmissionError].some(
+      (kind) => error instanceof kind,
+    );
     if (scenario?.privateScript === undefined || isKnown) throw error;
     const { id, privateScript } = scenario;
     const { place, what } = thrownIn(privateScript, error);

@@ -7,6 +7,7 @@
  */
 
 import { compiledOnce } from '../../formal/conformance/spec-query.ts';
+import { KitFault } from '../../run/installation-error.ts';
 import { fileOf, type Lab, RAFT_FILE } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
@@ -110,8 +111,10 @@ function answer(context: WorkerContext, request: JobRequest | typeof NEXT_PIECE)
 }
 
 function faultOf(error: unknown): WorkerMessage {
-  const text = error instanceof Error ? (completeStack(error) ?? error.message) : String(error);
-  return { kind: 'fault', text };
+  const stack = (one: unknown): string =>
+    one instanceof Error ? (completeStack(one) ?? one.message) : String(one);
+  if (!(error instanceof KitFault)) return { kind: 'fault', text: stack(error) };
+  return { kind: 'fault', text: `${error.message}\n${stack(error.cause)}`, isKit: true };
 }
 
 function announced(send: SendToGrader): JobWatch['calling'] {

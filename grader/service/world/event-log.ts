@@ -1,5 +1,6 @@
 /** The clock of a run, its steps and its events. Each event is judged as it happens. */
 
+import { runAs } from '../../run/unsafe-first.ts';
 import { OutOfBudget } from '../../sim/fault.ts';
 import type { ServiceEvent } from '../event.ts';
 import { ServiceJudge } from '../properties/index.ts';
@@ -46,7 +47,7 @@ export class EventLog {
   /** @throws `RunEnded` if the event breaks a property. */
   add(event: ServiceEvent): void {
     if (this.isRecording) this.events.push(event);
-    const ended = this.judge.see(event);
+    const ended = runAs('kit', () => this.judge.see(event));
     if (ended !== null) throw ended;
   }
 

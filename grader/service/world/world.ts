@@ -1,5 +1,7 @@
 /** The world of a scenario: it turns actions into the steps of a schedule, and chooses them while time passes. */
+
 import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { runAs } from '../../run/unsafe-first.ts';
 import { NotReached, RunEnded } from '../../run/verdict.ts';
 import { CALM } from '../../sim/network.ts';
 import { Stream, seedOf } from '../../sim/random.ts';
@@ -89,7 +91,7 @@ export class SimulatedWorld implements ServiceWorld {
     // The step is listed first, because it may end the run.
     if (isListed) eventLog.addStep(action);
     if (this.#perform(action)) {
-      this.system.drain();
+      runAs('kit', () => this.system.drain());
       return true;
     }
     if (isListed) eventLog.removeStep();
@@ -111,7 +113,7 @@ export class SimulatedWorld implements ServiceWorld {
 
   until(condition: () => boolean, withinMs: number): boolean {
     const end = this.system.eventLog.now + Math.round(withinMs * 1000);
-    while (!condition()) if (!this.#advance(end)) return condition();
+    while (!condition()) if (!runAs('kit', () => this.#advance(end))) return condition();
     return true;
   }
 

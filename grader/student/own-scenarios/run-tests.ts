@@ -190,6 +190,7 @@ class ScenarioWorker {
       this.close();
       return { kind: 'broken', text: answer };
     }
+    if (answer.kind === 'fault') throw new Error(answer.text);
     if (answer.kind !== 'done') throw new Error('the answer to a task must be its result');
     return answer.result;
   }

@@ -50,4 +50,6 @@ export interface ScenarioName {
 export type WorkerAnswer =
   | { readonly kind: 'ready'; readonly scenarios: readonly ScenarioName[] }
   | { readonly kind: 'unusable'; readonly text: string }
+  /** A bug in the kit. */
+  | { readonly kind: 'fault'; readonly text: string }
   | { readonly kind: 'done'; readonly result: ScenarioResult };

@@ -3,10 +3,12 @@
  *
  * It checks no properties. A scenario finds only the faults that it explicitly tests for.
  */
+
 import { basename } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parentPort, workerData } from 'node:worker_threads';
 import { load } from '../../grade/sandbox/load.ts';
+import { KitFault } from '../../run/installation-error.ts';
 import { play } from '../../run/play.ts';
 import { describeLastSteps } from '../../run/report/last-steps.ts';
 import { serverTable } from '../../run/report/server-table.ts';
@@ -27,7 +29,7 @@ async function serve(): Promise<void> {
     const exported: object = await import(pathToFileURL(tests).href);
     const scenarios = scenariosIn(exported);
     parentPort?.on('message', (task: ScenarioTask) => {
-      answer({ kind: 'done', result: resultOf(scenarios, task) });
+      answer(answerTo(scenarios, task));
     });
     answer({ kind: 'ready', scenarios: scenarios.map(({ id, name }) => ({ id, name })) });
   } catch (error) {
@@ -40,13 +42,14 @@ function answer(message: WorkerAnswer): void {
   parentPort?.postMessage(message);
 }
 
-function resultOf(scenarios: readonly Scenario[], task: ScenarioTask): ScenarioResult {
+function answerTo(scenarios: readonly Scenario[], task: ScenarioTask): WorkerAnswer {
   const scenario = scenarios[task.scenario];
   if (scenario === undefined) throw new Error(`there is no scenario at index ${task.scenario}`);
   try {
-    return playAll(scenario, subjectAt(task.raft));
+    return { kind: 'done', result: playAll(scenario, subjectAt(task.raft)) };
   } catch (error) {
-    return { kind: 'broken', text: `throws ${errorText(error)}` };
+    if (error instanceof KitFault) return { kind: 'fault', text: error.message };
+    return { kind: 'done', result: { kind: 'broken', text: `throws ${errorText(error)}` } };
   }
 }
 
