@@ -59,6 +59,7 @@ export class Caller {
     const call = `${this.id}'s ${type} of ${JSON.stringify(key)}`;
     return this.#world.stalled(
       `${call} should have returned within ${PROGRESS_MS / 1000} s. It never did`,
+      this.id,
     );
   }
 

@@ -5,7 +5,7 @@
  * points.
  */
 
-import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
+import { isKilled, type RunResult, resultWithoutRun } from '../run/verdict.ts';
 import type { JobReport } from './jobs.ts';
 
 export const KILLS_MAX = 3;
@@ -16,9 +16,9 @@ export class KillLimit {
   #last: RunResult | null = null;
 
   /** The result of a run, or `notPlayed` once the limit is reached, even if the run was played. */
-  resultOf({ result, ...report }: JobReport): RunResult {
+  resultOf({ result }: JobReport): RunResult {
     if (this.#kills >= KILLS_MAX && this.#last !== null) return notPlayed(result, this.#last);
-    if (report.kind === 'played' && report.killed === true) {
+    if (isKilled(result)) {
       this.#kills += 1;
       this.#last = result;
     }
@@ -32,5 +32,5 @@ export function notPlayed(
   last: Pick<RunResult, 'verdict' | 'text'>,
 ): RunResult {
   const text = `not played, because ${KILLS_MAX} earlier runs had to be killed: ${last.text}`;
-  return resultWithoutRun(run, last.verdict, text);
+  return resultWithoutRun(run, last.verdict, text, 'not played');
 }

@@ -121,7 +121,12 @@ export class ModuleJudge {
     const answer = isFinal ? first : await this.#ask(request);
     if (answer.kind !== 'ended') return answer;
     if (answer.why !== 'unstarted') await this.#checkMachine(request);
-    const result = resultWithoutRun(run, 'out of budget', this.#reasonOf(answer, request));
+    const result = resultWithoutRun(
+      run,
+      'out of budget',
+      this.#reasonOf(answer, request),
+      'killed',
+    );
     // A search for the run that breaks must not change a verdict.
     if (!record) results.set(scenario.id, result);
     return descriptionOf(result);

@@ -36,7 +36,7 @@ export function partialGrade(grading: {
 
 function unplayed(scenario: Scenario, seedChoice: SeedChoice): ScenarioGrade {
   const runs = seedsOf(scenario, seedChoice).map((seed) =>
-    resultWithoutRun({ scenario: scenario.id, seed }, 'not judged', NOT_PLAYED),
+    resultWithoutRun({ scenario: scenario.id, seed }, 'not judged', NOT_PLAYED, 'interrupted'),
   );
   return gradeScenario(scenario, runs);
 }

@@ -2,7 +2,7 @@
 
 import type { SpecSource } from '../formal/conformance/spec-query.ts';
 import type { PrivateScript } from '../run/private-script.ts';
-import type { RunResult } from '../run/verdict.ts';
+import { isKilled, type RunResult } from '../run/verdict.ts';
 import {
   type JobReport,
   outOfTime,
@@ -116,7 +116,7 @@ export class Pool {
     }
     if (this.#time.isSpent) return outOfTime(job, this.#time.limitMs);
     const report = await worker.do(job);
-    if (report.kind === 'played' && report.killed === true) {
+    if (report.kind === 'played' && isKilled(report.result)) {
       this.#killed.unshift(report.result);
       this.#lost.set(keyOf(job), report.result);
     }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { resultWithoutRun } from '../run/verdict.ts';
+import { isKilled, isNotPlayed, resultWithoutRun } from '../run/verdict.ts';
 import { type SearchJob, searchReportOf, TRACE_MAX } from './jobs.ts';
 import { parseWorkerMessage } from './worker-message.ts';
 
@@ -20,4 +20,20 @@ it.each(['schedule', 'shortTrace'])('the %s of a search may be as long as a trac
     parseWorkerMessage({ ...empty, [field]: 'x'.repeat(length) }, job);
   expect(parsed(TRACE_MAX)?.kind).toBe('searched');
   expect(parsed(TRACE_MAX + 1)).toBeNull();
+});
+
+it('lets no worker say that its run was killed or not played, in a field or in words', () => {
+  const text = 'not played, because the submission ended its process';
+  const forged = resultWithoutRun(job, 'out of budget', text, 'not played');
+  const report = parseWorkerMessage(searchReportOf(forged), job);
+  const result = report?.kind === 'searched' ? report.result : expect.fail('no report');
+  expect([isKilled(result), isNotPlayed(result)]).toEqual([false, false]);
+});
+
+it('takes only a text as the file of a verdict', () => {
+  const result = resultWithoutRun(job, 'crashed', '');
+  const parsed = (file: unknown) =>
+    parseWorkerMessage({ ...searchReportOf(result), result: { ...result, file } }, job);
+  expect(parsed('Specify.tla')).toMatchObject({ result: { file: 'Specify.tla' } });
+  expect(parsed({})).toBeNull();
 });

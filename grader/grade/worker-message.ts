@@ -94,7 +94,7 @@ function parseSearchState(value: unknown): SearchState | null {
 
 function parseResult(value: unknown, { scenario, seed }: RunJob): RunResult | null {
   if (!isRecord(value) || value['scenario'] !== scenario || value['seed'] !== seed) return null;
-  const { rule, text, server, handler, since } = value;
+  const { rule, text, server, handler, since, file } = value;
   const verdict = VERDICTS.find((known) => known === value['verdict']);
   const [tries, virtualMs, events, messages, elections] = COUNTS.map((name) => value[name]).filter(
     isCount,
@@ -110,12 +110,15 @@ function parseResult(value: unknown, { scenario, seed }: RunJob): RunResult | nu
     !isText(text) ||
     !isTextOrNull(server) ||
     !isTextOrNull(handler) ||
+    !(file === undefined || isText(file)) ||
     !(since === null || isCount(since))
   ) {
     return null;
   }
   const named = { scenario, seed, verdict, rule, text, server, handler, since };
-  return { ...named, tries, virtualMs, events, messages, elections, recording: null };
+  // A worker cannot set `unfinished`: only the grader knows whether it killed a run.
+  const counts = { tries, virtualMs, events, messages, elections };
+  return { ...named, ...counts, ...(file !== undefined && { file }), recording: null };
 }
 
 const COUNTS = ['tries', 'virtualMs', 'events', 'messages', 'elections'] as const;

@@ -84,6 +84,12 @@ const inTurn = (first: string, then: string): string => `
 describe('the grader owns the verdict', () => {
   const foreign = "crashed: the submission wrote to the grader's private pipe";
 
+  it('counts a run as killed if its process wrote to the pipe', async () => {
+    const pool = await poolOf(writes(KNOWN, 'hello'), 'process', {});
+    const { result } = await pool.do(job).finally(() => pool.close());
+    expect(result.unfinished).toBe('killed');
+  });
+
   it('accepts a report with the token', async () => {
     expect(await endOf(writes(KNOWN, { kind: 'played', result: passed }))).toBe('passed: ');
   });
@@ -225,10 +231,10 @@ it('runs are played in their order, and a request to describe a run comes before
 
 it('no run counts after several killed runs, even if it was played', () => {
   const patience = new KillLimit();
-  const killed = resultWithoutRun(job, 'endless loop', 'restart never returns');
+  const killed = resultWithoutRun(job, 'endless loop', 'restart never returns', 'killed');
   const before = patience.resultOf({ kind: 'played', result: passed });
   for (let kill = 1; kill <= KILLS_MAX; kill++) {
-    expect(patience.resultOf({ kind: 'played', result: killed, killed: true })).toBe(killed);
+    expect(patience.resultOf({ kind: 'played', result: killed })).toBe(killed);
   }
   expect(before.verdict).toBe('passed');
   expect(patience.resultOf({ kind: 'played', result: passed })).toMatchObject({

@@ -151,7 +151,7 @@ describe('a lab', () => {
 it('the grade has the sum of all labs, the submission and the seeds', () => {
   const lab = labWith(graded({ points: 1 }, runs(1, 9)));
   expect(gradeAll('alice', 5, [lab, lab, lab])).toEqual({
-    version: 3,
+    version: 4,
     node: null,
     submission: 'alice',
     firstSeed: 5,
@@ -204,7 +204,8 @@ it('remembers a killed run behind an earlier failure', () => {
   const about = { id: '2A.1', name: 'a', title: '', kind: 'safety', points: 1 } as const;
   const stall = run(1, 'no progress', { events: 9 });
   expect(gradeScenario(about, [stall]).isCutShort).toBe(undefined);
-  expect(gradeScenario(about, [stall, run(2, 'endless loop', { events: 0 })]).isCutShort).toBe(
-    true,
-  );
+  expect(
+    gradeScenario(about, [stall, run(2, 'crashed', { events: 0, unfinished: 'killed' })])
+      .isCutShort,
+  ).toBe(true);
 });

@@ -39,6 +39,8 @@ export interface ScenarioGrade {
   readonly violation: RunVerdict | null;
   /** The first failed run of a scenario that is "not judged". Its `failure` only names the basic scenario. */
   readonly ownFailure?: RunVerdict;
+  /** The id of the basic scenario because of which this one is "not judged". */
+  readonly failedBasis?: string;
   readonly failedSeeds: readonly number[];
   /** Set if a run was killed, or was not played after earlier kills. */
   readonly isCutShort?: true;
@@ -88,7 +90,7 @@ export interface LabGrade {
 
 /** The result of a grading. Its points and verdicts depend only on the submission, the kit and the seeds. */
 export interface Grade {
-  readonly version: 3;
+  readonly version: 4;
   /** The version of Node.js that played the runs, such as `v20.20.2`; `null` if it is unknown. */
   readonly node: string | null;
   /** The version of Go that compiled the Raft, such as `1.24.3`. Only a Raft in Go has it. */
@@ -170,7 +172,7 @@ export function skipIfBasisFailed(
   const { failure: ownFailure } = grade;
   const own = ownFailure !== null &&
     (ownFailure.events > 0 || isKilled(ownFailure)) && { ownFailure };
-  return { ...grade, verdict: 'not judged', earned: 0, failure, ...own };
+  return { ...grade, verdict: 'not judged', earned: 0, failure, failedBasis: reason.id, ...own };
 }
 
 const GOT_NOWHERE: ReadonlySet<Verdict> = new Set([
@@ -235,7 +237,7 @@ export function gradeAll(
   go?: string,
 ): Grade {
   return {
-    version: 3,
+    version: 4,
     node,
     ...(go === undefined ? {} : { go }),
     submission,

@@ -47,6 +47,13 @@ export interface RunResult {
   readonly events: number;
   readonly messages: number;
   readonly elections: number;
+  /**
+   * Set only by the grader. `killed`: the process of the run was killed or died. `not played`: earlier runs used up the
+   * submission's kills or its time, and the verdict is theirs. `interrupted`: the grading was stopped before the run.
+   */
+  readonly unfinished?: 'killed' | 'not played' | 'interrupted';
+  /** The file of a TLA+ module, if the verdict points at an error in it. */
+  readonly file?: string;
   /** `null` unless `PlayOptions.record` is set. */
   readonly recording: Recording | null;
 }
@@ -104,6 +111,7 @@ export function resultWithoutRun(
   { scenario, seed }: Pick<RunResult, 'scenario' | 'seed'>,
   verdict: Verdict,
   text: string,
+  unfinished?: RunResult['unfinished'],
 ): RunResult {
   return {
     scenario,
@@ -119,21 +127,20 @@ export function resultWithoutRun(
     events: 0,
     messages: 0,
     elections: 0,
+    ...(unfinished && { unfinished }),
     recording: null,
   };
 }
 
-/** The text of a run that an interrupted grading never played. The autograders' scripts search the results for it. */
+/** The text of a run that an interrupted grading never played. */
 export const NOT_PLAYED = 'not judged, because the grading was stopped before this scenario';
 
 /** True if earlier runs used up the submission's kills or its time. The verdict is then that of those runs. */
 export function isNotPlayed(run: RunVerdict | null): boolean {
-  return run?.events === 0 && /^(not played, because|the submission has used up) /.test(run.text);
+  return run?.unfinished === 'not played';
 }
 
 /** True if the process of a run was killed. It then reports no events. */
 export function isKilled(run: RunVerdict | null): boolean {
-  if (run?.events !== 0 || isNotPlayed(run)) return false;
-  const isAtLimit = run.verdict === 'endless loop' || run.verdict === 'out of budget';
-  return isAtLimit || /^the (system|submission) ended /.test(run.text);
+  return run?.unfinished === 'killed';
 }

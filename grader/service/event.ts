@@ -119,5 +119,6 @@ export interface ServiceRecording {
   readonly events: readonly ServiceEvent[];
   /** The schedule that gives these events again; `null` for a run on a real Raft. */
   readonly steps: readonly TakenAction[] | null;
+  /** After "no progress", `since` is the event that began the call which never returns, or 0 if there is none. */
   readonly ended: RunEnding;
 }

@@ -10,6 +10,8 @@ import { runAs, unsafeFirst } from '../run/unsafe-first.ts';
 import { endingOf, NotReached, RunEnded, resultOf } from '../run/verdict.ts';
 import { verdictOfError } from '../run/verdict-of-error.ts';
 import { Stream, seedOf } from '../sim/random.ts';
+import type { RunEnding } from '../trace/event.ts';
+import type { ServiceEvent } from './event.ts';
 import { RaftFailed } from './log/raft-layer.ts';
 import type {
   ServiceOptions,
@@ -20,7 +22,7 @@ import type {
   ServiceWorld,
 } from './scenario.ts';
 import type { ServiceRun, ServiceSchedule } from './schedule.ts';
-import { SimulatedWorld } from './world/world.ts';
+import { SimulatedWorld, Stalled } from './world/world.ts';
 
 export interface ServicePlayOptions extends ServiceSearchOptions {
   readonly scenario: ServiceScenario;
@@ -129,8 +131,6 @@ function resultIn({ system }: SimulatedWorld, ended: RunEnded): ServiceResult {
   const { events, isRecording } = eventLog;
   const steps = log.isIdeal ? eventLog.steps : null;
   const ofRaft = ended instanceof RaftFailed ? ended.recording : null;
-  // The numbers of a Raft's events mean nothing in the trace of the service.
-  const ending = ofRaft === null ? endingOf(ended) : { ...endingOf(ended), since: null };
   return {
     ...resultOf(run, ended),
     tries: run.attempt,
@@ -141,7 +141,21 @@ function resultIn({ system }: SimulatedWorld, ended: RunEnded): ServiceResult {
     recording: isRecording ? ofRaft : null,
     layer: ofRaft === null ? 'service' : 'raft',
     schedule: steps === null ? null : { run, steps },
-    trace: isRecording ? { run, events, steps, ended: ending } : null,
+    trace: isRecording ? { run, events, steps, ended: traceEnding(ended, events) } : null,
     handlerCalls: eventLog.handlerCalls,
   };
+}
+
+/** See `ServiceRecording.ended` for the meaning of `since`. */
+function traceEnding(ended: RunEnded, events: readonly ServiceEvent[]): RunEnding {
+  const ending = endingOf(ended);
+  if (ended.verdict === 'no progress') {
+    const client = ended instanceof Stalled ? ended.client : undefined;
+    const call = events.findLast(
+      (event) => event.kind === 'client' && event.node === client && event.input.type === 'call',
+    );
+    return { ...ending, since: call?.n ?? 0 };
+  }
+  // The numbers of a Raft's events mean nothing in the trace of the service.
+  return ended instanceof RaftFailed ? { ...ending, since: null } : ending;
 }

@@ -111,8 +111,8 @@ export interface ServiceWorld {
   wrong(rule: Rule, seen: string): never;
   /** Like {@link wrong}, but it can return if the rule does not cap. The safety rules then judge the rest of the run. */
   breach(rule: Rule, seen: string): void;
-  /** Ends the run with the verdict "no progress". */
-  stalled(text: string): never;
+  /** Ends the run with the verdict "no progress". `client` names a client whose open call never returns. */
+  stalled(text: string, client?: string): never;
   /** Ends this try because its set-up failed. The run is retried with different random numbers. */
   notReached(what: string): never;
 }

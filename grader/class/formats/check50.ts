@@ -48,8 +48,7 @@ function causeOf({ reason, run, replay }: TestResult): object {
   return { rationale: reason, help: help.length === 0 ? null : help.join(' ') };
 }
 
-/** The scenario named in "not judged, because 2A.1 initial-election failed". */
-function basisOf({ reason }: TestResult, all: readonly TestResult[]): string | null {
-  const basis = all.find((other) => reason.endsWith(` because ${titleOf(other)} failed`));
+function basisOf({ scenario }: TestResult, all: readonly TestResult[]): string | null {
+  const basis = all.find((other) => other.scenario.id === scenario.failedBasis);
   return basis === undefined ? null : titleOf(basis);
 }

@@ -55,7 +55,11 @@ describe.each([
   });
 
   it('still show that the grading was interrupted', () => {
-    const stopped = results(firstSeed, { verdict: 'not judged', text: NOT_PLAYED });
+    const stopped = results(firstSeed, {
+      verdict: 'not judged',
+      text: NOT_PLAYED,
+      unfinished: 'interrupted',
+    });
     expect(interruptionText(redactFor('student', stopped))).not.toBe('');
   });
 });

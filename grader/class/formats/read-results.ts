@@ -1,6 +1,10 @@
 /** Reads a results file. */
+
 import { Ajv2020, type ErrorObject, type ValidateFunction } from 'ajv/dist/2020.js';
+import type { ScenarioGrade } from '../../run/points.ts';
+import { isUnloaded } from '../../run/report/failure-text.ts';
 import schema from '../../run/report/results.schema.json' with { type: 'json' };
+import type { RunVerdict } from '../../run/verdict.ts';
 import { isRecord } from '../../trace/json.ts';
 import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
@@ -12,33 +16,63 @@ import { type Results, ResultsError } from './results.ts';
  * @throws {@link ResultsError}
  */
 export function readResults(content: FileContent): Results {
-  let document: unknown;
+  let stored: unknown;
   try {
-    document = migrated(readJson(content));
+    stored = readJson(content);
   } catch (error) {
     if (!(error instanceof JsonError)) throw error;
     const advice = 'name a file that `raft-lab grade --json` wrote';
     throw new ResultsError(`it is not JSON (${error.message}); ${advice}`);
   }
-  const fits = validator();
-  if (fits(document)) return document;
+  const [document, fits] = [migrated(stored), validator()];
+  if (fits(document)) return document === stored ? document : withFields(document);
   throw new ResultsError(complaint(document, fits.errors?.[0]));
 }
 
-/** Turns older versions into version 3, and changes no points. The labs of kit 0.1.0 have a `forfeit` and no `cap`. */
+/** Turns older versions into version 4, and changes no points. The labs of kit 0.1.0 have a `forfeit` and no `cap`. */
 function migrated(document: unknown): unknown {
   if (!isRecord(document)) return document;
-  if (document['version'] === 2) return { ...document, version: 3 };
+  if (document['version'] === 2 || document['version'] === 3) return { ...document, version: 4 };
   if (document['version'] !== 1) return document;
   const withCap = (lab: unknown): unknown =>
     isRecord(lab) && 'forfeit' in lab ? { cap: null, ...lab } : lab;
   const { labs } = document;
   return {
     ...document,
-    version: 3,
+    version: 4,
     node: null,
     labs: Array.isArray(labs) ? labs.map(withCap) : labs,
   };
+}
+
+/** Adds the fields of version 4. Earlier versions have these facts only in their sentences. */
+function withFields(results: Results): Results {
+  const scenario = (grade: ScenarioGrade): ScenarioGrade => {
+    const { failure, ownFailure, verdict } = grade;
+    const [, basis] = /^not judged, because (\S+) .* failed$/.exec(failure?.text ?? '') ?? [];
+    return {
+      ...grade,
+      failure: failure && runWithFields(failure),
+      ...(ownFailure && { ownFailure: runWithFields(ownFailure) }),
+      ...(verdict === 'not judged' && basis !== undefined && { failedBasis: basis }),
+    };
+  };
+  const labs = results.labs.map((lab) => ({ ...lab, scenarios: lab.scenarios.map(scenario) }));
+  return { ...results, labs };
+}
+
+function runWithFields(run: RunVerdict): RunVerdict {
+  const { events, verdict, text } = run;
+  if (events > 0) return run;
+  if (text === 'not judged, because the grading was stopped before this scenario')
+    return { ...run, unfinished: 'interrupted' };
+  if (/^(not played, because|the submission has used up) /.test(text))
+    return { ...run, unfinished: 'not played' };
+  const isAtLimit = verdict === 'endless loop' || verdict === 'out of budget';
+  if (isAtLimit || /^the (system ended|submission ended|submission wrote to) /.test(text))
+    return { ...run, unfinished: 'killed' };
+  const [file] = /\w*\.tla\b/.exec(text) ?? [];
+  return file !== undefined && isUnloaded(run) ? { ...run, file } : run;
 }
 
 let compiled: ValidateFunction<Results> | null = null;
@@ -51,8 +85,8 @@ function validator(): ValidateFunction<Results> {
 
 function complaint(document: unknown, error: ErrorObject | undefined): string {
   if (typeof document === 'object' && document !== null && 'version' in document) {
-    if (document.version !== 3) {
-      return `its version is ${JSON.stringify(document.version)}; this kit reads versions 1 to 3`;
+    if (document.version !== 4) {
+      return `its version is ${JSON.stringify(document.version)}; this kit reads versions 1 to 4`;
     }
   }
   const field = error === undefined || error.instancePath === '' ? 'it' : error.instancePath;

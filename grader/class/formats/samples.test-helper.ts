@@ -95,7 +95,7 @@ export function partlyLoaded(
     one('2S.1', 'passed'),
     one('2S.2', 'not written yet', 'VoteFree'),
     one('2S.3', 'out of budget', 'too many states'),
-    one('2S.4', 'crashed', errors.module),
+    graded({ ...election, id: '2S.4' }, 'crashed', { text: errors.module, file: 'Specify.tla' }),
   ];
   const hidden = { ...one('2A.P1', 'crashed', errors.raft), isPrivate: true } as const;
   return stored([
@@ -108,7 +108,10 @@ export function partlyLoaded(
 
 /** Results of a grading that was stopped after one scenario, which passed. */
 export function interrupted(points: number = again.points): Results {
-  const unplayed = graded({ ...again, points }, 'not judged', { text: NOT_PLAYED });
+  const unplayed = graded({ ...again, points }, 'not judged', {
+    text: NOT_PLAYED,
+    unfinished: 'interrupted',
+  });
   return stored([gradeLab(lab('2A', 'Leader election'), [graded(election, 'passed'), unplayed])]);
 }
 

@@ -6,7 +6,7 @@
 import type { LabGrade, ScenarioGrade } from '../../run/points.ts';
 import { failureText, hasNoEvents, isUnloaded, seedsText } from '../../run/report/failure-text.ts';
 import { gradeCommand, replayHint } from '../../run/report/replay-hint.ts';
-import { isNotPlayed, NOT_PLAYED, type RunVerdict } from '../../run/verdict.ts';
+import { isNotPlayed, type RunVerdict } from '../../run/verdict.ts';
 import type { Audience } from './audience.ts';
 import type { Person } from './person.ts';
 import type { Results } from './results.ts';
@@ -134,7 +134,7 @@ export function unplayableLabs(
 export function loadingErrorOf(lab: LabGrade): RunVerdict | null {
   const unloaded = lab.scenarios.flatMap(({ failure }) => failure ?? []).filter(isUnloaded);
   const isWhole = unplayable({ labs: [lab] }) !== null;
-  return unloaded.find(({ text }) => isWhole || /\.tla\b/.test(text)) ?? null;
+  return unloaded.find(({ file }) => isWhole || file !== undefined) ?? null;
 }
 
 /** A sentence for each different {@link loadingErrorOf} of a submission. */
@@ -170,7 +170,7 @@ export function interruptionText({ labs }: Results): string {
 
 /** True if the grading was interrupted before this scenario. */
 export function isUnplayed({ failure }: ScenarioGrade): boolean {
-  return failure?.verdict === 'not judged' && failure.text === NOT_PLAYED;
+  return failure?.unfinished === 'interrupted';
 }
 
 export function shownVerdict({ verdict, failure }: ScenarioGrade): string {

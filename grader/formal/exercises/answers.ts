@@ -78,9 +78,9 @@ export function readAnswers(saved: string, parse: Parse): Answers {
 /** Improves a syntax error in any module: the parser often blames all of it for a beginner's slip. */
 export function located(error: SpecError, text: string, parse: Parse): SpecError {
   const [first] = error.complaints;
-  if (!first?.message.startsWith('syntax error')) return error;
+  if (first?.kind !== 'syntax') return error;
   const { unreadable } = readAnswers(text, parse);
-  const slip = unreadable.find(({ message }) => message.startsWith('syntax error'));
+  const slip = unreadable.find(({ kind }) => kind === 'syntax');
   return slip === undefined ? error : specError({ ...slip.at, file: first.at.file }, slip.message);
 }
 

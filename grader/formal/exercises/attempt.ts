@@ -21,6 +21,8 @@ export interface ExerciseAttempt {
 }
 
 export interface ExerciseFailure {
+  /** See `RunResult`. */
+  readonly file?: string;
   readonly verdict: Verdict;
   readonly text: string;
   readonly lines: readonly string[];
@@ -41,5 +43,6 @@ export function refused(
   if (verdict === 'not written yet') return { verdict, text: message, lines: [] };
   const place = at === null ? '' : ` (${placeText(at)})`;
   const text = `${name} cannot be evaluated${place}: ${message}`;
-  return { verdict, text, lines: at === null ? [] : quoted(answers.text, at) };
+  if (at === null) return { verdict, text, lines: [] };
+  return { verdict, text, lines: quoted(answers.text, at), file: at.file };
 }

@@ -112,12 +112,11 @@ export class StudentFormula {
   /** Throws the first complaint. A name is often undefined for a reason elsewhere in the module. */
   #check([first]: readonly Complaint[]): void {
     if (first === undefined) return;
-    const { at, message } = first;
+    const { at, message, kind, name } = first;
     const { unreadable, imports, units } = this.#answers;
-    const name = /^(\S+) is not defined here$/.exec(message)?.[1];
-    const ofSet = /^(Min|Max) takes 1 argument/.exec(message)?.[1];
-    if (ofSet !== undefined) throw new Refusal('crashed', at, `${message}; write ${ofSet}({a, b})`);
-    if (name === undefined) throw new Refusal('crashed', at, message);
+    if (kind === 'arity' && (name === 'Min' || name === 'Max'))
+      throw new Refusal('crashed', at, `${message}; write ${name}({a, b})`);
+    if (kind !== 'undefined' || name === undefined) throw new Refusal('crashed', at, message);
     const broken = unreadable.find(({ names }) => names.length === 0 || names.includes(name));
     if (broken !== undefined) throw new Refusal('crashed', broken.at, broken.message);
     const foreign = imports.find((module) => !STANDARD.includes(module));
@@ -183,17 +182,16 @@ function guarded<Returned>(work: () => Returned): Returned {
         error.complaints[0]?.at ?? null,
         error.complaints[0]?.message ?? '',
       );
-    const { at, reason } = evaluationError(error);
+    const { at, reason, limit } = evaluationError(error);
     // The depth at which the stack overflows depends on the machine, so both ends of a recursion read the same.
-    if (/^the recursion of /.test(reason)) {
+    if (limit === 'recursion') {
       throw new Refusal(
         'out of budget',
         null,
         'it is nested too deeply, or its recursion never ends',
       );
     }
-    const isTooLarge = /has more than \d+ elements$|integers go from/.test(reason);
-    const verdict = isTooLarge ? 'out of budget' : 'crashed';
+    const verdict = limit === 'size' ? 'out of budget' : 'crashed';
     if (at.file === MODULE_FILE) throw new Refusal(verdict, at, reason);
     throw new Refusal(
       verdict,

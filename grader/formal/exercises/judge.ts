@@ -53,6 +53,7 @@ export function judgeExercise(
   return {
     ...resultWithoutRun({ scenario: id, seed }, verdict, printable(text)),
     rule: verdict === 'wrong' ? { id: name, sentence: `${title}.`, paper } : null,
+    ...(failure?.file !== undefined && { file: failure.file }),
     lines: lines.map(printable),
     recording: recording && { ...recording, run: { ...recording.run, seed } },
   };

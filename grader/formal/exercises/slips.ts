@@ -18,7 +18,7 @@ export function codeOf(text: string): { code: string; unclosed: Complaint | null
     code += text.slice(done, mark.index);
     if (end === null) {
       const message = 'syntax error: this comment never ends; close it with *)';
-      return { code, unclosed: { at: placeAt(text, mark.index), message } };
+      return { code, unclosed: { at: placeAt(text, mark.index), message, kind: 'syntax' } };
     }
     code += text.slice(mark.index, end).replace(/[^\n]/g, ' ');
     done = end;
@@ -76,18 +76,24 @@ export function slipIn(
   { from, to }: { readonly from: number; readonly to: number },
   parsers: Complaint | undefined,
 ): Complaint {
-  if (parsers !== undefined && !parsers.message.startsWith('syntax error')) {
+  if (parsers !== undefined && parsers.kind !== 'syntax') {
     return withAlignment(parsers, code);
   }
   const text = code.slice(from, to).replace(/"[^"\n]*"/g, (string) => '_'.repeat(string.length));
   const slip = habitIn(text) ?? unbalancedIn(text);
   if (slip !== null) {
-    return { at: placeAt(code, from + slip.offset), message: `syntax error: ${slip.message}` };
+    return {
+      at: placeAt(code, from + slip.offset),
+      message: `syntax error: ${slip.message}`,
+      kind: 'syntax',
+    };
   }
   const [first, last] = [placeAt(code, from), placeAt(code, from + text.trimEnd().length)];
   const isInside =
     parsers !== undefined && first.line <= parsers.at.line && parsers.at.line <= last.line;
-  return isInside ? parsers : { at: first, message: 'syntax error in this definition' };
+  return isInside
+    ? parsers
+    : { at: first, message: 'syntax error in this definition', kind: 'syntax' };
 }
 
 /** A bullet that is out of line is read as an operator between two formulas. */

@@ -17,6 +17,10 @@ export function placeText({ file, line, column }: Place): string {
 export interface Complaint {
   readonly at: Place;
   readonly message: string;
+  /** Set for the complaints that lab 2S explains further. */
+  readonly kind?: 'syntax' | 'undefined' | 'arity';
+  /** The name that is undefined, or gets the wrong number of arguments. */
+  readonly name?: string;
 }
 
 /**
@@ -46,12 +50,15 @@ export class ValueError extends Error {
   readonly at: Place;
   /** The message without the place. */
   readonly reason: string;
+  /** Set if the expression may have a value, but beyond a limit of the checker. */
+  readonly limit: 'recursion' | 'size' | undefined;
 
-  constructor(at: Place, reason: string) {
+  constructor(at: Place, reason: string, limit?: ValueError['limit']) {
     super(`${placeText(at)}: ${reason}`);
     this.name = 'ValueError';
     this.at = at;
     this.reason = reason;
+    this.limit = limit;
   }
 }
 

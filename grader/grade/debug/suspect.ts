@@ -70,7 +70,7 @@ export function suspectOf(recording: RunEvents, ended: RunEnding): SuspectStep |
   if (event.kind === 'fault') return { event, path: invalidPartIn(ended.text) };
   const rule = wholeRuleOf(ended.rule?.id ?? '');
   if (rule === 'durability') return unpersistedIn(steps, event);
-  if (ended.verdict === 'crashed') return { event, path: strayMessage(event, ended.text) };
+  if (ended.verdict === 'crashed') return { event, path: strayMessage(event, recording) };
   if (rule === 'message-term') return { event, path: otherTerm(event) };
   const parts = PARTS[rule] ?? [];
   const named = parts.filter((part) => ended.text.includes(` ${part.split('.')[1]} `));
@@ -111,9 +111,10 @@ export function kindOfEffect(effect: Effect): string {
 }
 
 /** The message to a server that does not exist. */
-function strayMessage({ effects }: StepEvent, text: string): StepPath | null {
+function strayMessage({ effects }: StepEvent, { run }: RunEvents): StepPath | null {
   const at = effects.findIndex(
-    (effect) => effect.type === 'send' && text.includes(`to ${JSON.stringify(effect.message.to)}`),
+    (effect) =>
+      effect.type === 'send' && ![...run.servers, ...run.puppets].includes(effect.message.to),
   );
   return at < 0 ? null : ['effects', `${at}`, 'message', 'to'];
 }

@@ -2,8 +2,10 @@
  * Keeps a fault of the machine from becoming a verdict. If the machine could have caused a failure, a test Raft of the
  * same language must work before the failure counts. Runs that pass cost nothing.
  */
+
 import { RAFT_FILE } from '../../run/lab.ts';
 import type { RaftLanguage } from '../../run/languages.ts';
+import { isKilled } from '../../run/verdict.ts';
 import { languageIn } from '../code.ts';
 import { checkGoCache } from '../go/build.ts';
 import { goSources } from '../go/sources.ts';
@@ -43,7 +45,7 @@ export class MachineGuard {
       );
       await this.#cache;
     }
-    if (report.killed === true) return this.afterLostProcess();
+    if (isKilled(report.result)) return this.afterLostProcess();
     if (NO_MEMORY.test(text)) checkUserLimits(OF_A_PROCESS);
     else if (events > 0) return;
     // All further runs may fail in the same way, so they share one trial.

@@ -1,9 +1,11 @@
 /** Describes a failed run of lab 3, using the shortest run that fails in the same way. */
+
 import { url } from 'node:inspector';
 import { durability, safetyProperties } from '../../checkers/index.ts';
 import { type ConsoleLines, linesOfRun } from '../../run/report/console-lines.ts';
 import type { Subject } from '../../run/subject.ts';
 import type { ServiceRecording } from '../../service/event.ts';
+import { inTheRaft } from '../../service/log/raft-layer.ts';
 import { playService } from '../../service/play.ts';
 import { isNodeCall, ReplayedNodes } from '../../service/replay.ts';
 import { describeServiceRun } from '../../service/report/describe.ts';
@@ -77,10 +79,7 @@ function describeRaftLayer(
   const { recording } = played;
   const judged = { subject, properties: RAFT_RULES };
   const { steps, code, shorter } = describeFailedRun(played, judged, { alive });
-  // The verdict keeps its first words, which name the layer.
-  const text = shorter?.ended
-    ? played.text.replace(/: .*/s, () => `: ${shorter.ended?.text}`)
-    : played.text;
+  const text = shorter?.ended ? inTheRaft(shorter.ended.text) : played.text;
   const isPictured = recording !== null && recording.events.length <= traceUpTo;
   return {
     ...descriptionOf({ ...plainResult(played), text }),

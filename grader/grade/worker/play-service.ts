@@ -36,10 +36,7 @@ export function playServiceRun(choice: ServiceRunChoice, checksDeterminism: bool
 /** A result without its events and its schedule. */
 export function plainResult(played: ServiceResult): RunResult {
   const { layer: _, schedule: _schedule, trace: _trace, handlerCalls: _calls, ...result } = played;
-  // The text of this verdict is only the name of a stub, without the layer.
-  const isStub = result.verdict === 'not written yet';
-  const text = isStub ? result.text.replace(/^[^`]*: /, '') : result.text;
-  return { ...result, text, recording: null };
+  return { ...result, recording: null };
 }
 
 export function serviceScenarioIn(labs: readonly Lab[], id: string): ServiceScenario {

@@ -62,7 +62,7 @@ describe('the results fit their schema', () => {
     const grade = await graded(REFERENCE);
     expect(complaints(documentOf(grade))).toEqual([]);
     expect(grade).toMatchObject({
-      version: 3,
+      version: 4,
       node: process.version,
       submission: 'reference',
       firstSeed: 1,
@@ -109,7 +109,7 @@ describe('the results fit their schema', () => {
 describe('the schema', () => {
   it('refuses another version, unknown fields and missing fields', () => {
     const document = {
-      version: 3,
+      version: 4,
       node: null,
       submission: 'x',
       firstSeed: 1,
@@ -118,7 +118,7 @@ describe('the schema', () => {
       labs: [],
     };
     expect(complaints(document)).toEqual([]);
-    expect(complaints({ ...document, version: 4 })).toEqual(['/version must be equal to constant']);
+    expect(complaints({ ...document, version: 5 })).toEqual(['/version must be equal to constant']);
     expect(complaints({ ...document, extra: 1 })).toEqual([' must NOT have additional properties']);
     const { labs: _, ...without } = document;
     expect(complaints(without)).toEqual([" must have required property 'labs'"]);

@@ -25,13 +25,19 @@ const BEFORE_START: RaftStatus = {
   commitIndex: 0,
 };
 
+/** Names the layer in the text of a Raft's verdict. */
+export function inTheRaft(text: string): string {
+  return `in the Raft, not in the service: ${text}`;
+}
+
 /** Ends a run for which the Raft is to blame. */
 export class RaftFailed extends RunEnded {
   /** The run of the Raft. It has no events unless they are recorded. */
   readonly recording: Recording;
 
   constructor({ verdict, message, blame }: RunEnded, recording: Recording) {
-    super(verdict, `in the Raft, not in the service: ${message}`, blame);
+    // The text of a stub is only its name.
+    super(verdict, verdict === 'not written yet' ? message : inTheRaft(message), blame);
     this.recording = recording;
   }
 }

@@ -59,10 +59,12 @@ export function failedCallOf(
   ended: RunEnding,
 ): FailedCall | null {
   if (ended.verdict === 'no progress') {
-    // A run can also stall for another reason while a call is open.
-    const named = ended.text.split(/[^\w-]+/);
     const open = calls.filter(({ answer, abandonedAt }) => !answer && abandonedAt === undefined);
-    const call = open.find(({ client }) => named.includes(client));
+    // Traces up to version 0.6.0 name the client only in their sentence.
+    const named = ended.since === null ? ended.text.split(/[^\w-]+/) : [];
+    const call = open.find(
+      ({ client, calledAt }) => calledAt === ended.since || named.includes(client),
+    );
     return call === undefined ? null : { call, explanation: null };
   }
   if (ended.rule?.id !== 'linearizability') return null;

@@ -85,6 +85,12 @@ it('names the step that left a client without a timer, but only if that call is 
   const run = neverAnswered(false);
   const asleep = '  After #11, c2 has no timer, so it never retries on its own.';
   expect(describeServiceRun(run, { name })).toContain(asleep);
-  const ended = { ...run.ended, text: 's1 never takes a snapshot' };
-  expect(describeServiceRun({ ...run, ended }, { name })).not.toContain(asleep);
+  const endingWith = (change: Partial<typeof run.ended>) =>
+    describeServiceRun({ ...run, ended: { ...run.ended, ...change } }, { name });
+  const text = 's1 never takes a snapshot';
+  expect(endingWith({ text })).toContain(asleep);
+  expect(endingWith({ since: 0 })).not.toContain(asleep);
+  // An old trace has only the sentence.
+  expect(endingWith({ since: null })).toContain(asleep);
+  expect(endingWith({ since: null, text })).not.toContain(asleep);
 });

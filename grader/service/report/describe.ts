@@ -52,7 +52,9 @@ export function describeServiceRun(
   const news = steps.filter((moment) => !stall?.repetitions.has(moment));
   const latest = news.slice(-SHOWN[name === undefined ? 'last' : 'shortest']);
   const isKept = (moment: ServiceMoment): boolean =>
-    latest.includes(moment) || named.includes(moment) || moment.event.n === ended.since;
+    latest.includes(moment) ||
+    named.includes(moment) ||
+    (stall === null && moment.event.n === ended.since);
   const hasTimers = ended.verdict === 'no progress' || ended.rule?.id === 'message-budget';
   const describe = (moment: ServiceMoment): readonly string[] => [
     ...stepLines(

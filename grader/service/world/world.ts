@@ -25,6 +25,17 @@ import { ServiceSystem } from './system.ts';
 /** With a connected majority, every call must end within this time. */
 const PROGRESS_MS = 10_000;
 
+/** Ends a run that makes no progress. */
+export class Stalled extends RunEnded {
+  /** The client whose call never returns, if there is one. */
+  readonly client: string | undefined;
+
+  constructor(text: string, client: string | undefined) {
+    super('no progress', text);
+    this.client = client;
+  }
+}
+
 export class SimulatedWorld implements ServiceWorld {
   readonly system: ServiceSystem;
   readonly servers: readonly ServerId[];
@@ -157,11 +168,11 @@ export class SimulatedWorld implements ServiceWorld {
     throw new RunEnded('wrong', seen, { rule });
   }
 
-  stalled(text: string): never {
+  stalled(text: string, client?: string): never {
     const { log } = this.system;
     if (this.servers.some((id) => this.#reachesMajority(id)))
       log.requireProgress(this.leader() !== undefined);
-    throw new RunEnded('no progress', text);
+    throw new Stalled(text, client);
   }
 
   notReached(what: string): never {
@@ -239,7 +250,7 @@ export class SimulatedWorld implements ServiceWorld {
     const waiting = (): ClientView | undefined => system.clients.find(({ open }) => open !== null);
     this.until(() => waiting() === undefined, PROGRESS_MS);
     const call = waiting()?.open ?? null;
-    if (call !== null) this.stalled(stallText(call, servers));
+    if (call !== null) this.stalled(stallText(call, servers), call.client);
     this.#isFolded = false;
     return true;
   }

@@ -220,10 +220,18 @@ export class LabRound {
     return played;
   }
 
-  #killedGrade(scenario: Scenario, { verdict, message, seed }: KilledJob): ScenarioGrade {
+  #killedGrade(
+    scenario: Scenario,
+    { verdict, message, seed, unfinished }: KilledJob,
+  ): ScenarioGrade {
     this.#killed.add(scenario.id);
     const runs = Array.from({ length: seed ? 1 : scenario.seeds }, (_, at) =>
-      resultWithoutRun({ scenario: scenario.id, seed: seed ?? at + 1 }, verdict, message),
+      resultWithoutRun(
+        { scenario: scenario.id, seed: seed ?? at + 1 },
+        verdict,
+        message,
+        unfinished,
+      ),
     );
     return gradeScenario(scenario, runs);
   }

@@ -5,7 +5,7 @@ import { KILLS_MAX } from '../../grade/kill-limit.ts';
 import { ProcessorTime, slowRunText, timeLimits, usedUpText } from '../../grade/process/limits.ts';
 import type { WorkQueue } from '../../grade/process/work-queue.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
-import type { Verdict } from '../../run/verdict.ts';
+import type { RunResult, Verdict } from '../../run/verdict.ts';
 import type { RoundBatch, Workload } from './batch.ts';
 
 /** Runs jobs on one version of the student's code. */
@@ -37,11 +37,18 @@ export class KilledJob extends Error {
   readonly verdict: Verdict;
   /** The seed of the run that was killed, if it is known. */
   readonly seed: number | undefined;
+  readonly unfinished: RunResult['unfinished'];
 
-  constructor(verdict: Verdict, text: string, seed?: number) {
+  constructor(
+    verdict: Verdict,
+    text: string,
+    seed?: number,
+    unfinished: RunResult['unfinished'] = 'killed',
+  ) {
     super(text);
     this.verdict = verdict;
     this.seed = seed;
+    this.unfinished = unfinished;
   }
 
   /** A worker gave no sign of life. The loop guard cannot stop a built-in, such as a regular expression. */
@@ -74,7 +81,7 @@ export class BatchTime extends ProcessorTime {
   /** The error for a batch whose time is spent. */
   exceeded(): KilledJob {
     return this.#total.isSpent
-      ? new KilledJob('out of budget', usedUpText(this.#total.limitMs))
+      ? new KilledJob('out of budget', usedUpText(this.#total.limitMs), undefined, 'not played')
       : new KilledJob('out of budget', slowRunText(this.limitMs), this.#seed);
   }
 }

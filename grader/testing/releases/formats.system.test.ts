@@ -49,7 +49,7 @@ describe.each([
   ])('%s has version %i, and is read and written without loss', (file, version, again) => {
     const stored = valuesIn(text(file), file);
     expect(stored[0]).toMatchObject({ version });
-    const written = again === results ? [{ ...JSON.parse(text(file)), version: 3 }] : stored;
+    const written = again === results ? [{ ...JSON.parse(text(file)), version: 4 }] : stored;
     expect(valuesIn(again(text(file)), file)).toEqual(written);
   });
 

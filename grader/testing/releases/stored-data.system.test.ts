@@ -40,10 +40,10 @@ describe.each([
   const earned = ['100', `${bob}`, '0'];
   const regrade = ['--salt', 'pepper', '--traces', '1', '--out'];
 
-  it('results keep every field, and can be written as version 3', () => {
+  it('results keep every field, and can be written as version 4', () => {
     const stored: object = JSON.parse(text(at('grade.json')));
     const results = readResults(text(at('grade.json')));
-    expect(results).toMatchObject({ node: null, ...stored, version: 3, earned: bob });
+    expect(results).toMatchObject({ node: null, ...stored, version: 4, earned: bob });
     expect(readResults(resultsText(results))).toEqual(results);
   });
 

@@ -65,9 +65,10 @@ export function StepMarks({
             {y !== undefined && isFault && (
               <path class="cross" d={`M${x - 4} ${y - 4}l8 8m0 -8l-8 8`} />
             )}
-            {y !== undefined && event.n === film.ended.since && !isFault && (
-              <ellipse class="tie" cx={x} cy={y} rx="10" ry="10" />
-            )}
+            {y !== undefined &&
+              event.n === film.ended.since &&
+              film.ended.verdict === 'wrong' &&
+              !isFault && <ellipse class="tie" cx={x} cy={y} rx="10" ry="10" />}
             {texts.map((text, at) => (
               <text
                 key={text}

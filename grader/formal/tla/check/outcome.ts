@@ -61,6 +61,7 @@ export function evaluationError(error: unknown): ValueError {
     return new ValueError(
       { file: '', line: 0, column: 0 },
       'the recursion of an operator is too deep or endless',
+      'recursion',
     );
   }
   throw error;

@@ -12,13 +12,13 @@ type Refuse = (complaint: Complaint) => void;
 /** The complaint about an undefined name. */
 export function notDefined({ prefix, name, at }: Application): Complaint {
   const whole = [...prefix.map((part) => part.name), name].join('!');
-  return { at, message: `${whole} is not defined here` };
+  return { at, message: `${whole} is not defined here`, kind: 'undefined', name: whole };
 }
 
 /** The complaint about a call with too many or too few arguments. */
 export function wrongCount({ name, args, at }: Application, count: number): Complaint {
   const message = `${name} takes ${count} argument${count === 1 ? '' : 's'}, but gets ${args.length}`;
-  return { at, message };
+  return { at, message, kind: 'arity', name };
 }
 
 /** Checks that a name is not already defined. */

@@ -61,7 +61,11 @@ const LARGEST = 2 ** 31 - 1;
 
 function inRange(value: number, at: Place): number {
   if (Math.abs(value) <= LARGEST) return value;
-  throw new ValueError(at, `${value} is out of range: integers go from -${LARGEST} to ${LARGEST}`);
+  throw new ValueError(
+    at,
+    `${value} is out of range: integers go from -${LARGEST} to ${LARGEST}`,
+    'size',
+  );
 }
 
 function divisor(value: number, at: Place): number {

@@ -156,7 +156,7 @@ function routineOf(compiler: Compiler, operator: Operator, env: Env): Routine {
 
 /** The stack can be full before the limit, depending on what V8 has optimized so far. Both give this error. */
 function endless({ name, at }: Operator): ValueError {
-  return new ValueError(at, `the recursion of ${name} is endless, or too deep`);
+  return new ValueError(at, `the recursion of ${name} is endless, or too deep`, 'recursion');
 }
 
 /** Returns the names of the parameters, and the body. */

@@ -63,9 +63,9 @@ function syntaxError(root: Node, file: string): Error {
   const node = firstError(root);
   const { row, column } = node.startPosition;
   const at = { file, line: row + 1, column: column + 1 };
-  if (node.isMissing) return specError(at, `syntax error: ${node.type} is missing`);
   const line = node.text.trim().split('\n')[0] ?? '';
-  return specError(at, `syntax error at: ${line.slice(0, 60)}`);
+  const detail = node.isMissing ? `: ${node.type} is missing` : ` at: ${line.slice(0, 60)}`;
+  return new SpecError([{ at, message: `syntax error${detail}`, kind: 'syntax' }]);
 }
 
 /** Returns the first node with a syntax error, as deep in the tree as possible. */

@@ -243,7 +243,7 @@ function isEndless(result: Result): boolean {
 }
 
 function tooMany(name: string, at: Place): ValueError {
-  return new ValueError(at, `${name} has more than ${listedMax} elements`);
+  return new ValueError(at, `${name} has more than ${listedMax} elements`, 'size');
 }
 
 /** Throws if a set would be too large to list. */

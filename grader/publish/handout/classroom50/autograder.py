@@ -19,7 +19,6 @@ DOCUMENTS = {"result.json": "classroom50", "release-body.md": "step-summary"}
 
 # The installation has its own limit, so that a slow download takes no time from the grading.
 INSTALL_SECONDS = 120
-NOT_PLAYED = "the grading was stopped before"
 TENTHS = "\nClassroom 50 counts in tenths of a point: 725 there is 72.5 points here.\n"
 
 
@@ -66,7 +65,7 @@ def played(file):
     """Tells for each scenario whether the grading reached it."""
     labs = json.loads(file.read_bytes())["labs"] if file.exists() else []
     failures = [scenario["failure"] or {} for lab in labs for scenario in lab["scenarios"]]
-    return [one.get("verdict") != "not judged" or NOT_PLAYED not in one["text"] for one in failures]
+    return [one.get("unfinished") != "interrupted" for one in failures]
 
 
 def convert(file, to):
