@@ -21,6 +21,8 @@ export interface GradingPlan {
   readonly only?: readonly string[];
   /** Scenarios to play first, because they are known to fail quickly with this Raft. */
   readonly first?: readonly string[];
+  /** True if a run that crashes is no failure, see `Mutant.crashes`. */
+  readonly ignoresCrashes?: boolean;
 }
 
 /**
@@ -60,6 +62,16 @@ export interface GradingResult {
   readonly seeds: number;
   /** The passed run with the most tries; `null` if no run passed. */
   readonly hardestSetup: SetupTries | null;
+  /** The first crash that did not count as a failure. */
+  readonly ignoredCrash: ScenarioFailure | null;
+}
+
+/** The verdicts of code that does not run to the end of a step. */
+const CRASHES: readonly Verdict[] = ['crashed', 'endless loop', 'forbidden', 'not written yet'];
+
+/** True if a run counts as a failure. */
+export function isFailure(verdict: Verdict, ignoresCrashes: boolean): boolean {
+  return verdict !== 'passed' && !(ignoresCrashes && CRASHES.includes(verdict));
 }
 
 /** A bug that only one scenario finds must be found with at least this many seeds. Otherwise it is found by luck. */
@@ -78,7 +90,7 @@ export function playGradings(
   labs: readonly Lab[],
   specification: OpenSpecification,
 ): readonly GradingResult[] {
-  const { bases, extent, first = [] } = plan;
+  const { bases, extent, first = [], ignoresCrashes = false } = plan;
   const chosen = labs.filter(({ id }) => plan.labs.includes(id));
   const parts = playableScenarios(plan.bundle, chosen, specification).filter(
     ({ scenario }) => plan.only?.includes(scenario.id) ?? true,
@@ -90,20 +102,22 @@ export function playGradings(
     const ordered = enough ? startingWith([...known, ...first], parts) : parts;
     const failures: ScenarioFailure[] = [];
     let hardestSetup: SetupTries | null = null;
+    let ignoredCrash: ScenarioFailure | null = null;
     let seeds = 0;
     for (const [place, part] of ordered.entries()) {
       const isFound =
         place < known.length ? failures.length > 1 : isFirmlyFound({ failures, seeds });
       if (enough && isFound) break;
-      const run = { ...part, base, seeds: plan.seeds };
-      const { failure, setup } = playSeeds(run);
+      const run = { ...part, base, seeds: plan.seeds, ignoresCrashes };
+      const { failure, setup, crash } = playSeeds(run);
+      ignoredCrash ??= crash;
       hardestSetup = harderSetup(hardestSetup, setup);
       if (failure === null) continue;
       failures.push(failure);
       if (extent === 'brief') break;
       if (extent === 'first-base' && seeds === 0) seeds = failedSeeds(run, failure.seed);
     }
-    results.push({ base, failures, seeds, hardestSetup });
+    results.push({ base, failures, seeds, hardestSetup, ignoredCrash });
   }
   return results;
 }
@@ -170,15 +184,17 @@ export function harderSetup(one: SetupTries | null, other: SetupTries | null): S
 interface ScenarioRuns extends PlayableScenario {
   readonly base: number;
   readonly seeds: number | undefined;
+  readonly ignoresCrashes: boolean;
 }
 
 /** Counts the failing seeds, starting at `first`. Stops counting at {@link SEEDS_MIN}. */
-function failedSeeds({ scenario, playSeed, base, seeds }: ScenarioRuns, first: number): number {
+function failedSeeds(part: ScenarioRuns, first: number): number {
+  const { scenario, playSeed, base, seeds, ignoresCrashes } = part;
   if (scenario.search !== undefined) return Number.POSITIVE_INFINITY;
   let failed = 1;
   for (let seed = first + 1; seed < base + (seeds ?? scenario.seeds); seed += 1) {
     if (failed === SEEDS_MIN) break;
-    if (playSeed(seed).verdict !== 'passed') failed += 1;
+    if (isFailure(playSeed(seed).verdict, ignoresCrashes)) failed += 1;
   }
   return failed;
 }
@@ -187,27 +203,24 @@ function failedSeeds({ scenario, playSeed, base, seeds }: ScenarioRuns, first: n
 function playSeeds(part: ScenarioRuns): {
   readonly failure: ScenarioFailure | null;
   readonly setup: SetupTries | null;
+  readonly crash: ScenarioFailure | null;
 } {
   const { scenario, playSeed, base } = part;
   const count = part.seeds ?? scenario.seeds;
   let setup: SetupTries | null = null;
+  let crash: ScenarioFailure | null = null;
   let events = scenario.search?.steps ?? 0;
   for (let seed = base; seed < base + count; seed += 1) {
     const result = playSeed(seed);
     const { verdict, rule, text, tries } = result;
     events += result.events;
-    if (verdict !== 'passed') {
-      const failure = {
-        scenario: scenario.id,
-        seed,
-        verdict,
-        rule: rule?.id ?? null,
-        text,
-        events,
-      };
-      return { failure, setup };
+    if (verdict === 'passed') {
+      setup = harderSetup(setup, { scenario: scenario.id, seed, tries });
+      continue;
     }
-    setup = harderSetup(setup, { scenario: scenario.id, seed, tries });
+    const failure = { scenario: scenario.id, seed, verdict, rule: rule?.id ?? null, text, events };
+    if (isFailure(verdict, part.ignoresCrashes)) return { failure, setup, crash };
+    crash ??= failure;
   }
-  return { failure: null, setup };
+  return { failure: null, setup, crash };
 }

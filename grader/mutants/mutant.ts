@@ -1,7 +1,7 @@
 /**
  * Mutants and variants: the Rafts with which the labs are tested. Nearly all are the reference with a few edits.
  *
- * A mutant has one bug, and its lab must kill it: with any seeds, some scenario fails. A variant is correct, and no
+ * A mutant has one bug, and its lab must kill it: some scenario fails. A variant is correct, and no
  * scenario may fail ("blame") it. Some variants are written from scratch, because an edit keeps most of the reference's
  * design.
  *
@@ -37,6 +37,11 @@ export interface Mutant extends EditedRaft {
    * for such a run and shows it, and its build fails if it finds none.
    */
   readonly losesData?: true;
+  /**
+   * True if the bug is that a handler throws, returns invalid data or never returns. Otherwise such a run does not kill
+   * the mutant, because a mistake in its edit would have the same effect.
+   */
+  readonly crashes?: true;
 }
 
 /** A correct Raft that differs from the reference. */

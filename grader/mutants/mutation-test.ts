@@ -1,5 +1,5 @@
 /**
- * Tests the labs with mutants and variants: with any seeds, they must kill every mutant and blame no variant.
+ * Tests the labs with mutants and variants: they must kill every mutant and blame no variant.
  *
  * One process plays all runs of a Raft. These Rafts belong to the kit, and the loop guard ends any endless loop
  * in them, so there is no watchdog.
@@ -116,7 +116,8 @@ export function isFoundByLuck({ raft, gradings }: MutationResult): boolean {
   return raft.kind === 'mutant' && gradings.some((one) => one.seeds > 0 && !isFirmlyFound(one));
 }
 
-async function planFor(raft: TestedRaft, options: MutationTestOptions): Promise<GradingPlan> {
+/** The gradings of one mutant or variant. */
+export async function planFor(raft: TestedRaft, options: Omit<MutationTestOptions, 'rafts'>): Promise<GradingPlan> {
   const { bases, seeds, brief = false } = options;
   return {
     bundle: await codeOf(raft),
@@ -125,6 +126,7 @@ async function planFor(raft: TestedRaft, options: MutationTestOptions): Promise<
     ...(seeds === undefined ? {} : { seeds }),
     ...(options.only === undefined ? {} : { only: options.only }),
     ...(options.firstFor === undefined ? {} : { first: options.firstFor(raft) }),
+    ignoresCrashes: raft.kind === 'mutant' && !raft.crashes,
     extent: raft.kind === 'variant' ? 'whole' : brief ? 'brief' : 'first-base',
   };
 }

@@ -226,7 +226,13 @@ function idleScenarios(
 
 function killText({ gradings }: MutationResult): string {
   const missed = gradings.filter(({ failures }) => failures.length === 0).map(({ base }) => base);
-  if (missed.length > 0) return `survives with the seeds from ${missed.join(', ')}`;
+  if (missed.length > 0) {
+    const crash = gradings.find(({ base }) => base === missed[0])?.ignoredCrash;
+    const advice = crash
+      ? `. Fix its edit, or add \`crashes: true\` if this is its bug: ${failureText(crash)}`
+      : '';
+    return `survives with the seeds from ${missed.join(', ')}${advice}`;
+  }
   const lucky = gradings.find((one) => one.seeds > 0 && !isFirmlyFound(one));
   if (lucky !== undefined) {
     const { base, failures, seeds } = lucky;

@@ -19,7 +19,7 @@ async function verdictOn(
   const failures = failed.map(([scenario, rule, events]): ScenarioFailure => {
     return { scenario, seed: 1, verdict: 'wrong', rule, text: '', events };
   });
-  const gradings = [{ base: 1, failures, seeds: 1, hardestSetup: null }];
+  const gradings = [{ base: 1, failures, seeds: 1, hardestSetup: null, ignoredCrash: null }];
   return specVerdict({ raft: testedRaft(id), gradings }, { spec, labs });
 }
 

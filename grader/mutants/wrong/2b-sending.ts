@@ -149,6 +149,7 @@ export const mutants2BSending = mutantsOf('2B', {
     story: `Each rejection without a hint lowers nextIndex by one, without a lower limit. After duplicated rejections,
       nextIndex is below 1, and the leader sends an invalid request.`,
     source: '§5.3',
+    crashes: true,
     edits: change.replication('Math.max(matched + 1, retryIndex(s, m));', 'retryIndex(s, m);'),
   },
   'window-leaks': {

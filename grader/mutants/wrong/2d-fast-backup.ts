@@ -21,6 +21,7 @@ export const mutants2DFastBackup = mutantsOf('2D', {
     story: `A follower searches its log for the first entry of a conflicting term, and does not stop at its snapshot. It
       crashes, restarts from the same disk, and crashes again with the next heartbeat.`,
     source: '§5.3, §7',
+    crashes: true,
     edits: change.log(
       'while (first - 1 > baseIndex(s) && termAt(s, first - 1) === term) first -= 1;',
       'while (first > 1 && s.log[first - 2 - baseIndex(s)].term === term) first -= 1;',
@@ -30,6 +31,7 @@ export const mutants2DFastBackup = mutantsOf('2D', {
     story: `A leader searches its log for the last entry of the conflicting term, and does not stop at its snapshot. It
       crashes when a follower has an older term.`,
     source: '§5.3, §7',
+    crashes: true,
     edits: [
       change.log(
         'for (let index = lastIndex(s); index >= baseIndex(s); index -= 1) {\n    const here = termAt(s, index) ?? 0;',

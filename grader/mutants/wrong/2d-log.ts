@@ -106,6 +106,7 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A server scans all indexes from 1 whenever it commits. After years of operation, each step takes longer than
       an election.`,
     source: '§7',
+    crashes: true,
     edits: change.commit(
       'for (let index = s.lastApplied + 1; index <= commitIndex; index += 1) {',
       'for (let index = 1; index <= commitIndex; index += 1) {\n    if (index <= s.lastApplied) continue;',

@@ -343,6 +343,7 @@ export const mutants2EChanges = mutantsOf('2E', {
   'waiting-server-crashes-when-asked': {
     story: `A server that knows no configuration crashes when an administrator asks it for a change.`,
     source: 'openraft#1242, openraft#1244',
+    crashes: true,
     edits: change.membership(
       '  const current = configuration(s, env);\n',
       "  const current = configuration(s, env);\n  if (current.length === 0) throw new Error('called unwrap on a None value');\n",
@@ -351,6 +352,7 @@ export const mutants2EChanges = mutantsOf('2E', {
   'waiting-server-crashes-at-a-command': {
     story: 'A server that knows no configuration crashes when a client sends it a command.',
     source: 'openraft#1242',
+    crashes: true,
     edits: change.replication(
       "  if (s.role !== 'leader') return { state: s, effects: [rejected(s.leaderId)] };",
       "  if (env.servers.length === 0 && s.log.length === 0 && s.snapshot === null) throw new Error('no members');\n  if (s.role !== 'leader') return { state: s, effects: [rejected(s.leaderId)] };",

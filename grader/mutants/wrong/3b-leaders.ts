@@ -159,6 +159,7 @@ export const mutants3B = mutantsOf('3B', {
   'fails-on-a-no-op': {
     story: `The service expects a command in every entry, and throws an error at a no-op.`,
     source: '§8',
+    crashes: true,
     edits: inService.batches("if (payload.kind !== 'command')", 'if (false)'),
   },
   'no-op-is-not-counted': {
