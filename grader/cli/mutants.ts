@@ -102,7 +102,9 @@ interface MutantsOptions {
 async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions): Promise<void> {
   const { mutants } = await import('../mutants/mutants.ts');
   const { isFoundByLuck, isMisjudged, mutationTest } = await import('../mutants/mutation-test.ts');
-  const { blameLines, killsFile, page, resultLine, summary } = await import('../mutants/report.ts');
+  const { blameLines, killsFile, measurement, page, resultLine, rowsOf, summary } = await import(
+    '../mutants/report.ts'
+  );
   const { isService, wrongServices } = await import('../mutants/services.ts');
   const { labs, rafts } = await selectTested(options);
   const all = rafts.some(isService) ? wrongServices : mutants;
@@ -125,7 +127,7 @@ async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions)
   print(['', ...summary(results, labs)]);
   if (out !== undefined) {
     await mkdir(dirname(out), { recursive: true });
-    await writeFile(out, page(results, labs));
+    await writeFile(out, page(rowsOf(results), labs, measurement(results, seeds)));
     await writeFile(`${out.replace(/\.md$/, '')}.json`, killsFile(results));
   }
   const explained = !options.explained || (await explainAll(results));

@@ -43,11 +43,11 @@ it('a lost command caps the lab, also in a scenario of liveness', async () => {
 });
 
 it.each([
-  ['stored-term-in-sixteen-bits', 'term-of-an-append-answer-not-persisted', 'monotonic'],
-  ['stored-term-in-sixteen-bits', 'no-timer-after-a-restart', 'monotonic'],
-  ['equal-commands-are-one', 'command-postpones-the-heartbeats', 'commands-are-data'],
-])('%s is capped, also with %s, which alone is not', async (unsafe, harmless, rule) => {
-  expect(await cappingRule(paired(mutant(unsafe), mutant(harmless)))).toBe(rule);
+  ['stored-term-in-sixteen-bits', 'term-of-an-append-answer-not-persisted', '2C.42', 'monotonic'],
+  ['stored-term-in-sixteen-bits', 'no-timer-after-a-restart', '2C.42', 'monotonic'],
+  ['equal-commands-are-one', 'command-postpones-the-heartbeats', '2B.61', 'commands-are-data'],
+])('%s is capped, also with %s, which alone is not', async (unsafe, harmless, id, rule) => {
+  expect(await cappingRule(paired(mutant(unsafe), mutant(harmless)), [id])).toBe(rule);
   expect(await cappingRule(mutant(harmless))).toBe(null);
 });
 

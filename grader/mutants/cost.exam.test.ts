@@ -3,8 +3,7 @@ import { describe, it } from 'vitest';
 import { LONG_MS, share } from '../testing/exam.test-helper.ts';
 import { expectAffordable } from './cost.test-helper.ts';
 import { labOf } from './labs.ts';
-import type { Mutant } from './mutant.ts';
-import { testedRaft } from './tested-rafts.ts';
+import { mutantWith } from './rafts.test-helper.ts';
 
 /** Mutants that flood the network, or make a scenario repeat a request. */
 const COSTLY = [
@@ -15,8 +14,6 @@ const COSTLY = [
 ];
 
 describe('storms and repetitions cost less than three times the reference', () => {
-  const mutantWith = (id: string): Mutant => testedRaft(id) as Mutant;
-
   it.each(share(COSTLY))('in the whole lab of %s', { timeout: LONG_MS }, async (id) => {
     await expectAffordable(id, labOf(mutantWith(id)));
   });

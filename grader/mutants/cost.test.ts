@@ -2,12 +2,9 @@
 import { describe, it } from 'vitest';
 import { expectAffordable } from './cost.test-helper.ts';
 import { labOf } from './labs.ts';
-import type { Mutant } from './mutant.ts';
-import { testedRaft } from './tested-rafts.ts';
+import { mutantWith } from './rafts.test-helper.ts';
 
 describe('storms and repetitions cost less than three times the reference', () => {
-  const mutantWith = (id: string): Mutant => testedRaft(id) as Mutant;
-
   it('in the scenario in which a stale leader gives the same index again and again', async () => {
     const lab = labOf(mutantWith('equal-commands-are-one'));
     const scenarios = lab.scenarios.filter(({ id }) => id === '2B.8');

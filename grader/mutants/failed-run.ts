@@ -7,7 +7,7 @@ import { play } from '../run/play.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { Subject } from '../run/subject.ts';
 import type { Recording, RunResult } from '../run/verdict.ts';
-import { recordedKills } from './killers.ts';
+import { killersFirst, recordedKills } from './killers.ts';
 import { labOf } from './labs.ts';
 import type { Mutant } from './mutant.ts';
 import { codeOf } from './mutation-test.ts';
@@ -27,16 +27,22 @@ export async function failedRun(mutant: Mutant): Promise<FailedRun | null> {
 
 /** Like `failedRun`, but falls back to any other failed run. Prefers runs with short logs. */
 export async function clearestRun(mutant: Mutant): Promise<FailedRun | null> {
-  const { properties, scenarios } = labOf(mutant);
+  const { properties } = labOf(mutant);
   const subject = load(await codeOf(mutant));
   const { causes, killers } = recordedKills(mutant);
   const breaksProperty =
+    causes.length === 0 ||
     causes.includes('crashed') ||
     causes.some((cause) => properties.some(({ id }) => id === wholeRuleOf(cause)));
   const others: FailedRun[] = [];
-  for (const scenario of killers.flatMap((id) => scenarios.filter((one) => one.id === id))) {
-    // A search takes seconds, so it is the last resort.
-    if (scenario.search !== undefined && killers.length > 1) continue;
+  const isSlow = ({ search }: Scenario) => search !== undefined && killers.length !== 1;
+  const ordered = killersFirst(mutant);
+  // A search takes seconds, so it is the last resort.
+  for (const scenario of [...ordered.filter((one) => !isSlow(one)), ...ordered.filter(isSlow)]) {
+    if (isSlow(scenario) && others.length > 0) break;
+    // The other scenarios are played if the killers do not fail as recorded.
+    const isAsRecorded = breaksProperty ? others.some(isBroken) : others.length > 0;
+    if (isAsRecorded && !killers.includes(scenario.id)) continue;
     // The record lists the broken properties of all scenarios but those that only the specification judges.
     const mayBeBroken = breaksProperty || scenario.isSpecified === true;
     if (!mayBeBroken && others.some(hasShortLogs)) continue;

@@ -70,7 +70,7 @@ export interface GradingResult {
 const CRASHES: readonly Verdict[] = ['crashed', 'endless loop', 'forbidden', 'not written yet'];
 
 /** True if a run counts as a failure. */
-export function isFailure(verdict: Verdict, ignoresCrashes: boolean): boolean {
+function isFailure(verdict: Verdict, ignoresCrashes: boolean): boolean {
   return verdict !== 'passed' && !(ignoresCrashes && CRASHES.includes(verdict));
 }
 

@@ -1,17 +1,54 @@
-import { expect, it } from 'vitest';
-import { killsText, recordedKills } from './killers.ts';
+import { describe, expect, it } from 'vitest';
+import { allLabs } from '../../labs/optional.ts';
+import { killersFirst, recordedKills } from './killers.ts';
+import { labOf } from './labs.ts';
+import { mutantsOf } from './mutant.ts';
 import { mutants } from './mutants.ts';
-import { pageOf, rowsOf } from './rafts.test-helper.ts';
+import { pageOf } from './rafts.test-helper.ts';
+import { measurement, page } from './report.ts';
 import { wrongServices } from './services.ts';
 
+const [unrecorded = expect.fail()] = mutantsOf('2A', {
+  unrecorded: { story: 'A story.', source: 'a source', edits: [] },
+});
+
+// `vitest -u` writes the pages again, and plays nothing.
 it.each([
-  { name: 'grader/mutants/catalogues/mutants', all: mutants },
-  { name: 'grader/mutants/catalogues/wrong-services', all: wrongServices },
-])('$name.json has the rules and killers of its page, for every mutant', ({ name, all }) => {
-  const rows = rowsOf(pageOf(`${name}.md`)).filter(([id]) => id?.startsWith('`'));
-  const records = all.map((mutant) => [mutant.id, recordedKills(mutant)] as const);
-  expect(
-    records.map(([id, { causes, killers }]) => [`\`${id}\``, causes.join(', '), killers.join(' ')]),
-  ).toEqual(rows.map((cells) => [cells[0], ...cells.slice(-2)]));
-  expect(pageOf(`${name}.json`)).toBe(killsText(records));
+  { name: 'catalogues/mutants.md', all: mutants },
+  { name: 'catalogues/wrong-services.md', all: wrongServices },
+])('$name has the stories of the tables and the recorded killers', async ({ name, all }) => {
+  const [measured = ''] = /^Measured with .+(\n.+)*/m.exec(pageOf(`grader/mutants/${name}`)) ?? [];
+  const rows = all.map((mutant) => ({ mutant, ...recordedKills(mutant) }));
+  await expect(page(rows, allLabs, [measured])).toMatchFileSnapshot(name);
+});
+
+describe('a catalogue', () => {
+  it('marks a mutant without a record', () => {
+    const rows = [{ mutant: unrecorded, ...recordedKills(unrecorded) }];
+    expect(page(rows, allLabs, [])).toContain('| A story. | a source |  | not recorded |');
+  });
+
+  it.each([
+    [[1], undefined, 'mutants`.', 'killed in 1 grading, which starts at seed 1.'],
+    [
+      [1, 1_001],
+      5,
+      'mutants --bases 2 --seeds 5`.',
+      'each of 2 gradings, which start at seeds 1, 1001.',
+    ],
+  ])('claims only the gradings from the seeds %j', (bases, seeds, command, claim) => {
+    const empty = { failures: [], seeds: 0, hardestSetup: null, ignoredCrash: null };
+    const gradings = bases.map((base) => ({ ...empty, base }));
+    const [first, second] = measurement([{ raft: unrecorded, gradings }], seeds);
+    expect(first).toContain(command);
+    expect(second).toContain(claim);
+  });
+});
+
+it('a record orders the scenarios of a mutant, and leaves none out', () => {
+  const [recorded = expect.fail()] = mutants;
+  const { scenarios } = labOf(recorded);
+  expect(killersFirst(recorded)[0]?.id).toBe(recordedKills(recorded).killers[0]);
+  expect(new Set(killersFirst(recorded))).toEqual(new Set(scenarios));
+  expect(killersFirst(unrecorded)).toEqual(scenarios);
 });

@@ -1,5 +1,11 @@
-/** The recorded killers of each mutant. `raft-lab mutants --out` writes them as JSON, beside its page. */
+/**
+ * The recorded killers of each mutant. `raft-lab mutants --out` writes them as JSON, beside its page.
+ *
+ * A record can be missing or out of date. Use it to order work, never to choose a test or its expected result.
+ */
 import { readFileSync } from 'node:fs';
+import type { Scenario } from '../run/scenario.ts';
+import { labOf } from './labs.ts';
 import type { Mutant } from './mutant.ts';
 
 /** How a mutant fails with the default seeds. */
@@ -22,6 +28,14 @@ export function recordedKills({ id }: Pick<Mutant, 'id'>): Kills {
     ),
   );
   return recorded.get(id) ?? { causes: [], killers: [] };
+}
+
+/** All scenarios of a mutant's lab, beginning with its recorded killers. */
+export function killersFirst(mutant: Mutant): readonly Scenario[] {
+  const { scenarios } = labOf(mutant);
+  const { killers } = recordedKills(mutant);
+  const known = killers.flatMap((id) => scenarios.filter((one) => one.id === id));
+  return [...new Set([...known, ...scenarios])];
 }
 
 /** The text of such a file, with one line for each mutant. */

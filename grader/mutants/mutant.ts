@@ -37,6 +37,8 @@ export interface Mutant extends EditedRaft {
    * for such a run and shows it, and its build fails if it finds none.
    */
   readonly losesData?: true;
+  /** True if a scenario of its lab shows a violation of a safety rule, which caps the points. `losesData` implies it. */
+  readonly breaksSafety?: true;
   /**
    * True if the bug is that a handler throws, returns invalid data or never returns. Otherwise such a run does not kill
    * the mutant, because a mistake in its edit would have the same effect.

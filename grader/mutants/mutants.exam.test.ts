@@ -1,21 +1,22 @@
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
+import type { Bundle } from '../grade/sandbox/bundle.ts';
 import { LONG_MS } from '../testing/exam.test-helper.ts';
 import { recordedKills } from './killers.ts';
 import { allRaftLabs as labs } from './labs.ts';
+import type { TestedRaft } from './mutant.ts';
 import { mutants } from './mutants.ts';
 import { codeOf, isMisjudged, mutationTest } from './mutation-test.ts';
+import { resultLine } from './report.ts';
 import { testedRafts } from './tested-rafts.ts';
 
-describe('the tables', () => {
-  it('have only edits that fit the reference, and each Raft has its own code', async () => {
-    const codes = new Map<string, string>();
-    for (const raft of testedRafts) {
-      const { code } = await codeOf(raft);
-      expect(codes.get(code), `${raft.id} has the code of another one`).toBe(undefined);
-      codes.set(code, raft.id);
-    }
-  });
-});
+const bundles = new Map<TestedRaft, Promise<Bundle>>();
+
+/** Both tests need the same bundles. */
+function codeFor(raft: TestedRaft): Promise<Bundle> {
+  const bundle = bundles.get(raft) ?? codeOf(raft);
+  bundles.set(raft, bundle);
+  return bundle;
+}
 
 // Not a share: the recorded killers make it cheap.
 it('the labs kill every mutant', { timeout: LONG_MS }, async () => {
@@ -24,7 +25,17 @@ it('the labs kill every mutant', { timeout: LONG_MS }, async () => {
     labs: labs.map(({ id }) => id),
     bases: [1],
     brief: true,
-    firstFor: (mutant) => recordedKills(mutant).killers.slice(0, 3),
+    codeFor,
+    firstFor: (mutant) => recordedKills(mutant).killers,
   });
-  expect(results.filter(isMisjudged).map(({ raft }) => raft.id)).toEqual([]);
+  expect(results.filter(isMisjudged).map(resultLine)).toEqual([]);
+});
+
+it('each Raft compiles, and has its own code', async () => {
+  const codes = new Map<string, string>();
+  for (const raft of testedRafts) {
+    const { code } = await codeFor(raft);
+    expect(codes.get(code), `${raft.id} has the code of another one`).toBe(undefined);
+    codes.set(code, raft.id);
+  }
 });

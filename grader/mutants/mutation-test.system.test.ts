@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { failedRun } from './failed-run.ts';
+import { change, mutantsOf, variantsOf } from './mutant.ts';
 import { mutants } from './mutants.ts';
-import { mutationTest } from './mutation-test.ts';
+import { isMisjudged, mutationTest } from './mutation-test.ts';
+import { mutantWith } from './rafts.test-helper.ts';
 import { resultLine } from './report.ts';
 
 describe('the result of a mutant names the fewest scenarios that find it in a grading', () => {
@@ -17,4 +20,38 @@ describe('the result of a mutant names the fewest scenarios that find it in a gr
     });
     expect(result && resultLine(result)).toContain(text);
   });
+});
+
+describe('a crash', () => {
+  const test = async (code: string, crashes = false) => {
+    const edits = change.election('const mayStart =', `${code}; const mayStart =`);
+    const row = { story: '', source: '', edits, ...(crashes ? { crashes } : {}) };
+    const rafts = mutantsOf('2A', { broken: row });
+    const [result] = await mutationTest({ rafts, labs: [], only: ['2A.1'], bases: [1] });
+    return result && resultLine(result);
+  };
+
+  it.each(['null.term', 'return {}', 'while (true) {}'])(
+    'does not kill a mutant that does not declare it: %s',
+    async (code) => {
+      expect(await test(code)).toMatch(/^FAIL .* survives .*`crashes: true`.*: 2A\.1 seed 1: /);
+    },
+  );
+
+  it('kills a mutant that declares it', async () => {
+    expect(await test('null.term', true)).toMatch(/^ok .* killed by .* crashed: /);
+  });
+
+  it('blames a variant', async () => {
+    const edits = change.election('const mayStart =', 'null.term; const mayStart =');
+    const rafts = Object.values(variantsOf({ broken: { story: '', edits } }));
+    const results = await mutationTest({ rafts, labs: ['2A'], only: ['2A.1'], bases: [1] });
+    expect(results.map(isMisjudged)).toEqual([true]);
+  });
+});
+
+it('a mutant whose record is out of date still has a failed run', async () => {
+  const stale = { ...mutantWith('counts-a-vote-twice'), id: 'same-candidate-is-refused' };
+  expect((await failedRun(stale))?.result.rule?.id).toBe('leader-has-quorum');
+  expect(await failedRun({ ...stale, id: 'unrecorded' })).not.toBe(null);
 });

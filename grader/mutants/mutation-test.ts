@@ -38,6 +38,8 @@ export interface MutationTestOptions {
   readonly brief?: boolean;
   /** The scenarios that are known to kill a mutant quickly. They are played first when one is enough. */
   firstFor?(raft: TestedRaft): readonly string[];
+  /** Bundles a Raft. Default: {@link codeOf}. */
+  readonly codeFor?: (raft: TestedRaft) => Promise<Bundle>;
   /** The number of processes. Default: {@link defaultJobs}. */
   readonly jobs?: number;
   /** Called with each result as soon as it is known. */
@@ -87,9 +89,13 @@ export async function codeOf(
   options: Pick<BundleOptions, 'minify'> = {},
 ): Promise<Bundle> {
   const main = isService(raft) ? SERVICE_FILE : RAFT_FILE;
-  const folder = folderOf(raft);
-  const isPlain = folder === REFERENCE && main === RAFT_FILE && !hasExtensions(raft);
-  return bundle(folder, { ...options, main, edits: [...editsOf(raft), ...(isPlain ? PLAIN : [])] });
+  return bundle(folderOf(raft), { ...options, main, edits: allEditsOf(raft) });
+}
+
+/** The edits of a mutant or variant and of its host, in their order. */
+export function allEditsOf(raft: TestedRaft): readonly Edit[] {
+  const isPlain = folderOf(raft) === REFERENCE && !isService(raft) && !hasExtensions(raft);
+  return [...editsOf(raft), ...(isPlain ? PLAIN : [])];
 }
 
 /** The folder to which the edits of a mutant or variant apply. */
@@ -117,10 +123,13 @@ export function isFoundByLuck({ raft, gradings }: MutationResult): boolean {
 }
 
 /** The gradings of one mutant or variant. */
-export async function planFor(raft: TestedRaft, options: Omit<MutationTestOptions, 'rafts'>): Promise<GradingPlan> {
-  const { bases, seeds, brief = false } = options;
+export async function planFor(
+  raft: TestedRaft,
+  options: Omit<MutationTestOptions, 'rafts'>,
+): Promise<GradingPlan> {
+  const { bases, seeds, brief = false, codeFor = codeOf } = options;
   return {
-    bundle: await codeOf(raft),
+    bundle: await codeFor(raft),
     labs: labsFor(raft, options.labs),
     bases,
     ...(seeds === undefined ? {} : { seeds }),

@@ -6,9 +6,7 @@ import { gradeScenario } from '../run/points.ts';
 import { failuresOf } from '../run/report/failures.ts';
 import { failureReport } from '../run/report/terminal.ts';
 import { allRaftLabs as labs } from './labs.ts';
-import { mutants } from './mutants.ts';
 import { pageOf, rowsOf, subjectWith } from './rafts.test-helper.ts';
-import { variants } from './variants.ts';
 
 /** The points table of a handout. */
 function pointsTable({ scenarios }: Lab): readonly (readonly string[])[] {
@@ -35,16 +33,6 @@ describe('the handout', () => {
   it.each(labs)('of lab $id has the names, titles and points of its scenarios', (lab) => {
     const [, points = ''] = pageOf(`labs/${lab.id}/README.md`).split('\n## Points\n');
     expect(rowsOf(points)).toEqual(pointsTable(lab));
-  });
-
-  it.each(labs)('of lab $id has no scenario that kills no mutant', (lab) => {
-    const killers = new Set(
-      rowsOf(pageOf('grader/mutants/catalogues/mutants.md')).flatMap(
-        (cells) => cells.at(-1)?.split(' ') ?? [],
-      ),
-    );
-    const idle = lab.scenarios.map(({ id }) => id).filter((id) => !killers.has(id));
-    expect(idle, 'add a mutant that only this scenario finds').toEqual([]);
   });
 });
 
@@ -73,20 +61,4 @@ it.each([
   const lines = quoted.map((line) => line.replace(/^ {4}/, '').replace(/ *\.\.\.$/, ''));
   expect(lines.length).toBeGreaterThan(15);
   expect(lines.filter((line) => !report.some((real) => real.startsWith(line)))).toEqual([]);
-});
-
-describe('grader/mutants/catalogues/mutants.md', () => {
-  const page = pageOf('grader/mutants/catalogues/mutants.md');
-
-  it('has the story of every mutant', () => {
-    const rows = rowsOf(page).filter(([name]) => name?.startsWith('`'));
-    expect(rows.map(([name, story]) => [name, story])).toEqual(
-      mutants.map(({ id, story }) => [`\`${id}\``, story]),
-    );
-  });
-
-  it('has the story of every variant', () => {
-    const lines = page.split('\n').filter((line) => line.startsWith('- **'));
-    expect(lines).toEqual(variants.map(({ id, story }) => `- **${id}**: ${story}`));
-  });
 });

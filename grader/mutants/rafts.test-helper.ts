@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { load } from '../grade/sandbox/load.ts';
 import type { Subject } from '../run/subject.ts';
+import type { Mutant } from './mutant.ts';
 import { codeOf } from './mutation-test.ts';
 import { testedRaft } from './tested-rafts.ts';
 
@@ -17,6 +18,12 @@ export function rowsOf(page: string): readonly (readonly string[])[] {
     .filter((line) => line.startsWith('|') && !/^[|\s-]*$/.test(line))
     .map((line) => line.split('|').slice(1, -1))
     .map((cells) => cells.map((cell) => cell.trim()));
+}
+
+export function mutantWith(id: string): Mutant {
+  const raft = testedRaft(id);
+  if (raft.kind !== 'mutant') throw new Error(`${id} is a variant`);
+  return raft;
 }
 
 /** A mutant or variant, ready to boot. */

@@ -13,7 +13,7 @@ import { type Kills, killsText } from './killers.ts';
 import type { Mutant } from './mutant.ts';
 import { mutants } from './mutants.ts';
 import { isFoundByLuck, isMisjudged, type MutationResult } from './mutation-test.ts';
-import { rightServices, wrongServices } from './services.ts';
+import { isService, rightServices, wrongServices } from './services.ts';
 import { variants } from './variants.ts';
 
 /** One line for one mutant or variant. */
@@ -40,7 +40,7 @@ export function summary(
   const survivors = ofMutants.filter(isMisjudged).map(({ raft }) => raft.id);
   const lucky = ofMutants.filter(isFoundByLuck).map(({ raft }) => raft.id);
   const blamed = ofVariants.filter(isMisjudged).map(({ raft }) => raft.id);
-  const idle = idleScenarios(ofMutants, labs);
+  const idle = idleScenarios(rowsOf(results), labs);
   const spared = ofVariants.length - blamed.length;
   return [
     ...(ofMutants.length === 0 ? [] : figures(ofMutants)),
@@ -70,9 +70,9 @@ const RAFT_PAGE = {
   opening: [
     '# Mutants and variants',
     '',
-    'For maintainers of the labs. `npx raft-lab mutants --bases 20 --out grader/mutants/catalogues/mutants.md` writes this page, and its killers as JSON beside it.',
+    'For maintainers of the labs. `npx raft-lab mutants --out grader/mutants/catalogues/mutants.md` records the killers, here and as JSON.',
     '',
-    'A mutant is the reference with one bug and without assertions. At least one scenario of its lab must fail, with any seeds.',
+    'A mutant is the reference with one bug and without assertions. At least one scenario of its lab must fail.',
   ],
   onVariants: [
     'A variant is a correct Raft that differs from the reference. No scenario may deduct points from it.',
@@ -85,9 +85,9 @@ const SERVICE_PAGE = {
   opening: [
     '# Wrong and right services',
     '',
-    'For maintainers of lab 3. `npx raft-lab mutants --services --bases 20 --out grader/mutants/catalogues/wrong-services.md` writes this page, and its killers as JSON beside it.',
+    'For maintainers of lab 3. `npx raft-lab mutants --services --out grader/mutants/catalogues/wrong-services.md` records the killers, here and as JSON.',
     '',
-    'A mutant is the reference service with one bug, and without the parts of later labs. At least one scenario of its lab must fail, with any seeds.',
+    'A mutant is the reference service with one bug, and without the parts of later labs. At least one scenario of its lab must fail.',
   ],
   onVariants: [
     'A variant is a correct service. No scenario of the labs that it solves may deduct points from it.',
@@ -97,17 +97,20 @@ const SERVICE_PAGE = {
 };
 
 /** The page with all mutants, scenarios and variants. It is the same on every machine. */
-export function page(results: readonly MutationResult[], labs: readonly Lab[]): string {
-  const rows = rowsOf(results);
+export function page(
+  rows: readonly ReportRow[],
+  labs: readonly Lab[],
+  measured: readonly string[],
+): string {
   const tested = labs.filter(({ id }) => rows.some(({ mutant }) => mutant.lab === id));
-  const idle = idleScenarios(results, labs);
+  const idle = idleScenarios(rows, tested);
   const words = tested.some(isServiceLab) ? SERVICE_PAGE : RAFT_PAGE;
   return [
     ...words.opening,
-    'Each table lists the rules that a mutant breaks and the scenarios that kill it with the default seeds, starting at 1.',
+    'Each table lists the rules that a mutant broke and the scenarios that killed it in the first grading.',
     'The scenario that needs the fewest events comes first.',
     '',
-    ...figures(results),
+    ...measured,
     ...tested.flatMap((lab) => {
       const own = rows.filter(({ mutant }) => mutant.lab === lab.id);
       return ['', `## Lab ${lab.id}: ${lab.title}`, '', ...mutantTable(own)];
@@ -117,7 +120,7 @@ export function page(results: readonly MutationResult[], labs: readonly Lab[]): 
     '',
     idle.length === 0
       ? 'Every scenario kills a mutant.'
-      : `These scenarios kill no mutant, and the handout gives their reasons: ${idle.join(', ')}.`,
+      : `No kill is recorded for these scenarios: ${idle.join(', ')}.`,
     'The last column lists the mutants that no other scenario kills.',
     '',
     ...scenarioTable(rows, tested),
@@ -133,9 +136,19 @@ export function page(results: readonly MutationResult[], labs: readonly Lab[]): 
 
 /** The rules and killers of the page as JSON. */
 export function killsFile(results: readonly MutationResult[]): string {
-  return killsText(
-    rowsOf(results).map(({ mutant, failures }) => [mutant.id, killsAmong(failures)]),
-  );
+  return killsText(rowsOf(results).map(({ mutant, ...kills }) => [mutant.id, kills]));
+}
+
+/** The command that gave these results, and their figures. */
+export function measurement(results: readonly MutationResult[], seeds?: number): readonly string[] {
+  const bases = results[0]?.gradings.length ?? 1;
+  const command = [
+    'npx raft-lab mutants',
+    ...(results.some(({ raft }) => isService(raft)) ? ['--services'] : []),
+    ...(bases === 1 ? [] : [`--bases ${bases}`]),
+    ...(seeds === undefined ? [] : [`--seeds ${seeds}`]),
+  ];
+  return [`Measured with \`${command.join(' ')}\`.`, ...figures(results)];
 }
 
 /** How many mutants were killed, and how fast. */
@@ -145,10 +158,14 @@ function figures(ofMutants: readonly MutationResult[]): readonly string[] {
   const seeds = ofMutants
     .flatMap(({ gradings }) => gradings.flatMap(seedsToKill))
     .sort((one, other) => one - other);
-  const from = bases.length === 1 ? 'seed 1' : `seeds ${bases.slice(0, 3).join(', ')}, …`;
+  const from = bases.slice(0, 3).join(', ') + (bases.length > 3 ? ', …' : '');
+  const where =
+    bases.length === 1
+      ? `1 grading, which starts at seed ${from}`
+      : `each of ${bases.length} gradings, which start at seeds ${from}`;
   const median = seeds[Math.floor(seeds.length / 2)] ?? 0;
   return [
-    `${killed} of ${ofMutants.length} mutants are killed in each of ${bases.length} gradings, which start at ${from}.`,
+    `${killed} of ${ofMutants.length} mutants are killed in ${where}.`,
     `Seeds that the fastest scenario needs to kill a mutant: median ${median}, maximum ${seeds.at(-1) ?? 0}.`,
   ];
 }
@@ -158,14 +175,14 @@ function seedsToKill({ base, failures }: GradingResult): readonly number[] {
   return failures.length === 0 ? [] : [Math.min(...failures.map(({ seed }) => seed - base + 1))];
 }
 
-interface ReportRow {
+interface ReportRow extends Kills {
   readonly mutant: Mutant;
-  readonly failures: readonly ScenarioFailure[];
 }
 
-function rowsOf(results: readonly MutationResult[]): readonly ReportRow[] {
+/** The killers of each mutant in the first grading. */
+export function rowsOf(results: readonly MutationResult[]): readonly ReportRow[] {
   return results.flatMap(({ raft, gradings }) =>
-    raft.kind === 'mutant' ? [{ mutant: raft, failures: gradings[0]?.failures ?? [] }] : [],
+    raft.kind === 'mutant' ? [{ mutant: raft, ...killsAmong(gradings[0]?.failures ?? []) }] : [],
   );
 }
 
@@ -183,9 +200,8 @@ function mutantTable(rows: readonly ReportRow[]): readonly string[] {
     '',
     '| mutant | bug | source | broken rules | killed by |',
     '|---|---|---|---|---|',
-    ...rows.map(({ mutant: { id, story, source }, failures }) => {
-      const { causes, killers } = killsAmong(failures);
-      return `| \`${id}\` | ${story} | ${source} | ${causes.join(', ')} | ${killers.join(' ')} |`;
+    ...rows.map(({ mutant: { id, story, source }, causes, killers }) => {
+      return `| \`${id}\` | ${story} | ${source} | ${causes.join(', ')} | ${killers.join(' ') || 'not recorded'} |`;
     }),
   ];
 }
@@ -197,8 +213,8 @@ function scenarioTable(rows: readonly ReportRow[], labs: readonly Lab[]): readon
     '|---|---|---|---|',
     ...labs.flatMap(({ scenarios }) =>
       scenarios.map(({ id, name }) => {
-        const killed = rows.filter(({ failures }) => failures.some((one) => one.scenario === id));
-        const alone = killed.filter(({ failures }) => failures.length === 1);
+        const killed = rows.filter(({ killers }) => killers.includes(id));
+        const alone = killed.filter(({ killers }) => killers.length === 1);
         const names = alone.map(({ mutant }) => `\`${mutant.id}\``).join(' ');
         return `| ${id} | ${name} | ${killed.length} | ${names} |`;
       }),
@@ -207,15 +223,9 @@ function scenarioTable(rows: readonly ReportRow[], labs: readonly Lab[]): readon
 }
 
 /** Scenarios that killed no mutant, in labs whose mutants were all tested. */
-function idleScenarios(
-  results: readonly MutationResult[],
-  labs: readonly Lab[],
-): readonly string[] {
-  const ofMutants = results.filter(({ raft }) => raft.kind === 'mutant');
-  const tested = new Set(ofMutants.map(({ raft }) => raft.id));
-  const killers = new Set(
-    ofMutants.flatMap(({ gradings }) => gradings[0]?.failures.map((one) => one.scenario) ?? []),
-  );
+function idleScenarios(rows: readonly ReportRow[], labs: readonly Lab[]): readonly string[] {
+  const tested = new Set(rows.map(({ mutant }) => mutant.id));
+  const killers = new Set(rows.flatMap((row) => row.killers));
   const all = [...mutants, ...wrongServices];
   return labs
     .filter((lab) => all.every(({ id, lab: own }) => own !== lab.id || tested.has(id)))

@@ -2,30 +2,29 @@ import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../labs/optional.ts';
 import { serviceLabs } from '../run/lab.ts';
 import { share } from '../testing/exam.test-helper.ts';
-import { type GradingPlan, playGradings } from './gradings.ts';
+import { playGradings } from './gradings.ts';
 import { recordedKills } from './killers.ts';
 import { labsOf } from './labs.ts';
 import type { TestedRaft } from './mutant.ts';
-import { codeOf } from './mutation-test.ts';
+import { type MutationTestOptions, planFor } from './mutation-test.ts';
 import { rightServices, wrongServices } from './services.ts';
 
 const scenarios = serviceLabs(allLabs).flatMap((lab) => lab.scenarios);
 
 /** The failures of one grading, which ends at the first one. */
-async function failuresOf(tested: TestedRaft, plan: Pick<GradingPlan, 'labs' | 'only' | 'seeds'>) {
-  const bundle = await codeOf(tested);
-  const [grading] = playGradings(
-    { ...plan, bundle, bases: [1], extent: 'brief' },
-    allLabs,
-    () => null,
-  );
+async function failuresOf(
+  tested: TestedRaft,
+  options: Omit<MutationTestOptions, 'rafts' | 'bases'>,
+) {
+  const plan = await planFor(tested, { ...options, bases: [1] });
+  const [grading] = playGradings({ ...plan, extent: 'brief' }, allLabs, () => null);
   return grading?.failures;
 }
 
 describe('the labs', () => {
   it.each(share(wrongServices))('take points from $id', async (mutant) => {
-    const only = recordedKills(mutant).killers.slice(0, 1);
-    expect(await failuresOf(mutant, { labs: [mutant.lab], only })).toHaveLength(1);
+    const firstFor = () => recordedKills(mutant).killers;
+    expect(await failuresOf(mutant, { labs: [mutant.lab], firstFor })).toHaveLength(1);
   });
 
   // The searches are left to `raft-lab mutants --services --variants`, because they take most of the time.

@@ -3,14 +3,16 @@ import { load } from '../grade/sandbox/load.ts';
 import { play } from '../run/play.ts';
 import { firstLapse } from '../run/report/stall/lapses.ts';
 import { LONG_MS, share } from '../testing/exam.test-helper.ts';
-import { recordedKills } from './killers.ts';
 import { labsOf } from './labs.ts';
-import { mutants } from './mutants.ts';
 import { codeOf } from './mutation-test.ts';
+import { mutantWith } from './rafts.test-helper.ts';
 import { type StallReport, stallReportOf } from './stall-reports.test-helper.ts';
+import { STALLS } from './stalls.test-helper.ts';
 import { variants } from './variants.ts';
 
-const stalling = mutants.filter((mutant) => recordedKills(mutant).causes[0] === 'no progress');
+const stalling = Object.entries(STALLS).flatMap(([scenario, ids]) =>
+  ids.map((id) => ({ mutant: mutantWith(id), scenario })),
+);
 
 // The figure needs all of them, so only the share that has this one case plays it.
 it.each(share([stalling.length], 15))(
@@ -18,7 +20,8 @@ it.each(share([stalling.length], 15))(
   { timeout: LONG_MS },
   async () => {
     const reports: StallReport[] = [];
-    for (const mutant of stalling) reports.push(await stallReportOf(mutant));
+    for (const { mutant, scenario } of stalling)
+      reports.push(await stallReportOf(mutant, scenario));
     const found = reports.filter(({ isFound }) => isFound).length;
     const counts = reports.map(({ named }) => named.length).filter((count) => count > 0);
     const mean = counts.reduce((sum, count) => sum + count) / counts.length;

@@ -6,7 +6,6 @@ import { load } from '../grade/sandbox/load.ts';
 import { type DescribedRun, describeFailedRun } from '../grade/worker/describe-run.ts';
 import { scenarioIn } from '../run/lab.ts';
 import { play } from '../run/play.ts';
-import { recordedKills } from './killers.ts';
 import { labOf } from './labs.ts';
 import type { Mutant } from './mutant.ts';
 import { codeOf } from './mutation-test.ts';
@@ -25,11 +24,8 @@ interface BundledFunction {
   has(file: string, line: number): boolean;
 }
 
-/** The report of the first seed that stalls, by default in the cheapest scenario that kills the mutant. */
-export async function stallReportOf(
-  mutant: Mutant,
-  id = recordedKills(mutant).killers[0] ?? '',
-): Promise<StallReport> {
+/** The report of the first seed that stalls in a scenario. */
+export async function stallReportOf(mutant: Mutant, id: string): Promise<StallReport> {
   const lab = labOf(mutant);
   const bundle = await codeOf(mutant);
   const run = { ...judged(lab, scenarioIn([lab], id), () => null), subject: load(bundle) };

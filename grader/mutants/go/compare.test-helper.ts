@@ -11,11 +11,10 @@ import type { RunResult } from '../../run/verdict.ts';
 import { goCopy } from '../../testing/go.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import type { FlightData } from '../../viewer/recorder/flight.ts';
-import { recordedKills } from '../killers.ts';
 import { labOf } from '../labs.ts';
 import { mutants } from '../mutants.ts';
 import { codeOf } from '../mutation-test.ts';
-import { goTwins } from './twins.test-helper.ts';
+import { goTwins, twinFailures } from './twins.test-helper.ts';
 
 /** Expects the twin's failure at the same event, a shortest run of its length, and a picture. */
 export async function expectFailureOfTwin(id: string): Promise<{ text: string; folder: string }> {
@@ -38,22 +37,22 @@ export async function expectFailureOfTwin(id: string): Promise<{ text: string; f
   return { text, folder };
 }
 
-/** The first failure of a mutant in its recorded killer, and the number of steps in its shortest run. */
+/** The first failure of a mutant in its scenario, and the number of steps in its shortest run. */
 async function failureOfMutant(
   id: string,
 ): Promise<{ result: RunResult; shortest: number | undefined }> {
   const mutant = mutants.find((one) => one.id === id);
   if (mutant === undefined) throw new Error(`there is no mutant ${id}`);
   const { properties, scenarios } = labOf(mutant);
-  const { killers, causes } = recordedKills(mutant);
-  const scenario = scenarios.find((one) => one.id === killers[0]);
+  const [killer, cause] = twinFailures[id] ?? expect.fail(`add ${id} to twinFailures`);
+  const scenario = scenarios.find((one) => one.id === killer);
   const subject = load(await codeOf(mutant));
   for (let seed = 1; scenario !== undefined && seed <= scenario.seeds; seed++) {
     const result = play({ subject, properties, scenario, seed, record: true });
     if (result.verdict === 'passed') continue;
-    expect(causes).toContain(result.rule?.id ?? result.verdict);
+    expect(result.rule?.id ?? result.verdict).toBe(cause);
     const shortest = shortestRun(result, { subject, properties });
     return { result, shortest: shortest?.schedule.steps.length };
   }
-  throw new Error(`${id} passes its recorded killer`);
+  throw new Error(`${id} passes ${killer}`);
 }

@@ -66,6 +66,21 @@ export const goTwins: Readonly<Record<string, readonly Edit[]>> = {
   ],
 };
 
+/** The scenario in which the twins are compared, and their broken rule or verdict. */
+export const twinFailures: Readonly<Record<string, readonly [scenario: string, cause: string]>> = {
+  'counts-a-vote-twice': ['2A.17', 'leader-has-quorum'],
+  'votes-for-everybody': ['2A.12', 'one-vote-per-term'],
+  'deposed-leader-sleeps': ['2A.24', 'no progress'],
+  'commits-older-terms-by-counting': ['2B.68', 'commit-rule'],
+  'newer-term-restarts-the-timer': ['2B.69', 'no progress'],
+  'votes-before-it-persists': ['2C.31', 'durability'],
+  'own-vote-not-persisted': ['2C.16', 'durability'],
+  'drops-the-suffix': ['2D.14', 'log-changes'],
+  'search-for-a-term-runs-below-the-snapshot': ['2D.37', 'crashed'],
+  'first-servers-elect': ['2E.42', 'leader-has-quorum'],
+  'removed-leader-counts-itself': ['2E.25', 'commit-rule'],
+};
+
 const VOTE =
   's.send(contract.RequestVoteResponse{Envelope: s.envelope(m.From), VoteGranted: grant})';
 

@@ -68,6 +68,7 @@ export const mutants2ATimers = mutantsOf('2A', {
     story: `A deposed leader continues to send heartbeats, with the term that deposed it. Two servers send AppendEntries
       in one term.`,
     source: 'eliben/raft#13',
+    breaksSafety: true,
     edits: [
       change.replication(
         "if (s.role !== 'leader') return { state: s, effects: [] };\n  return { state: s, effects: [...replicate",

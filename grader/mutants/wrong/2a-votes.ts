@@ -104,6 +104,7 @@ export const mutants2AVotes = mutantsOf('2A', {
     story: `A server grants its vote to a candidate of an older term. The candidate cannot use the vote, and the server
       has none left for a candidate of the current term.`,
     source: 'Figure 2, RequestVote 1',
+    breaksSafety: true,
     edits: change.election('const grant = thisTerm && voteFree', 'const grant = voteFree'),
   },
   'needs-a-strictly-better-log': {
@@ -148,6 +149,7 @@ export const mutants2AVotes = mutantsOf('2A', {
   'falsy-vote': {
     story: 'A server treats a vote for server 0 as no vote. It votes again in the same term.',
     source: 'willemt/raft fe60545',
+    breaksSafety: true,
     edits: [
       change.election('s.votedFor === m.from', "s.votedFor === '0' || s.votedFor === m.from"),
       change.election('grant && s.votedFor === null ?', 'grant && s.votedFor !== m.from ?'),

@@ -10,6 +10,7 @@ export const mutants2BAnswers = mutantsOf('2B', {
     story: `A leader treats the lastLogIndex in a late vote request as an acknowledgement. The candidate has different
       entries at those indexes, so the leader commits an entry that no other server has.`,
     source: 'aeron#2147',
+    breaksSafety: true,
     edits: [
       change.election(
         '  const thisTerm = m.term === s.currentTerm;\n  const voteFree',
@@ -64,6 +65,7 @@ export const mutants2BAnswers = mutantsOf('2B', {
     story: `A follower acknowledges its log up to leaderCommit instead of its own commitIndex. Entries after the request
       may be from an old leader, and the leader never replaces them.`,
     source: 'the contract, `matchIndex`',
+    breaksSafety: true,
     edits: change.replication(
       ACKNOWLEDGES,
       '  const matchIndex = Math.max(m.prevLogIndex + m.entries.length, Math.min(m.leaderCommit, lastIndex(s)));',
@@ -73,6 +75,7 @@ export const mutants2BAnswers = mutantsOf('2B', {
     story: `A follower acknowledges the entry after its commitIndex, even if the request ends before it. The leader may
       have another entry there, and counts it as replicated.`,
     source: 'the contract, `matchIndex`',
+    breaksSafety: true,
     edits: change.replication(
       ACKNOWLEDGES,
       '  const matchIndex = Math.max(m.prevLogIndex + m.entries.length, Math.min(s.commitIndex + 1, lastIndex(s)));',
@@ -82,6 +85,7 @@ export const mutants2BAnswers = mutantsOf('2B', {
     story: `After a failed consistency check, a follower stops checking terms until a request matches its log. It
       accepts entries even from a leader of an older term.`,
     source: 'Figure 2, AppendEntries 1',
+    breaksSafety: true,
     edits: [
       change.replication(
         'const fromOldLeader = m.term < s.currentTerm;',

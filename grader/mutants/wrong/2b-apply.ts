@@ -8,6 +8,7 @@ export const mutants2BApply = mutantsOf('2B', {
     story: `A follower advances commitIndex to the end of its log instead of the last new entry. The entries in between
       may be from an old leader, and the follower applies them.`,
     source: "Students' Guide; copycat#265; scylladb#9965; MIT suite, mutant 36",
+    breaksSafety: true,
     edits: change.replication(
       'Math.min(m.leaderCommit, lastNewEntry)',
       'Math.min(m.leaderCommit, Math.max(lastNewEntry, log.length))',
@@ -18,6 +19,7 @@ export const mutants2BApply = mutantsOf('2B', {
       the end of the follower’s log.`,
     source: "Students' Guide; rabbitmq/ra#508",
     host: 'batching',
+    breaksSafety: true,
     edits: change.replication(
       'Math.min(m.leaderCommit, lastNewEntry)',
       'Math.min(m.leaderCommit, Math.max(lastNewEntry, log.length))',
@@ -27,11 +29,14 @@ export const mutants2BApply = mutantsOf('2B', {
     story: `A follower sets commitIndex to leaderCommit without any limit. commitIndex can then be beyond the end of the
       log, or include entries from an old leader.`,
     source: 'Figure 2, AppendEntries 5',
+    breaksSafety: true,
+    crashes: true,
     edits: change.replication('Math.min(m.leaderCommit, lastNewEntry)', 'm.leaderCommit'),
   },
   'commit-index-goes-back': {
     story: `A late message with a smaller leaderCommit lowers commitIndex. The follower applies entries a second time.`,
     source: 'PySyncObj#166; raft.tla#19',
+    breaksSafety: true,
     edits: change.replication(FOLLOWER_COMMIT, 'Math.min(m.leaderCommit, lastNewEntry)'),
   },
   'commits-what-it-stores': {
@@ -72,12 +77,14 @@ export const mutants2BApply = mutantsOf('2B', {
     story: `A new leader applies its log from the start, as if it had restarted. Its state machine gets each command
       twice.`,
     source: '§5.3; openraft 8cd24ba0',
+    breaksSafety: true,
     edits: change.election("role: 'leader',\n", "role: 'leader',\n    lastApplied: 0,\n"),
   },
   'applies-in-reverse': {
     story: `When several entries are committed together, a server applies them in reverse order. Its state machine
       differs from those of the other servers.`,
     source: '§5.3',
+    breaksSafety: true,
     edits: change.commit(
       'effects.push(apply(index, entry));',
       'effects.unshift(apply(index, entry));',
@@ -86,6 +93,7 @@ export const mutants2BApply = mutantsOf('2B', {
   'applies-the-last-one-again': {
     story: `A server takes lastApplied as the next entry to apply. With each commit, it applies one entry a second time.`,
     source: "Students' Guide; openraft 8cd24ba0",
+    breaksSafety: true,
     edits: change.commit('s.lastApplied + 1', 'Math.max(1, s.lastApplied)'),
   },
 });

@@ -8,6 +8,7 @@ export const mutants2BCommit = mutantsOf('2B', {
     story: `A leader commits an entry of an older term as soon as a majority has it. In Figure 8, a server with a later
       last term then wins an election and overwrites the entry.`,
     source: '§5.4.2, Figure 8; PySyncObj#169; nats#6944; MIT suite, mutant 01',
+    breaksSafety: true,
     edits: change.commit(OWN_TERM, 'true'),
   },
   'commits-older-terms-by-counting-batching': {
@@ -15,6 +16,7 @@ export const mutants2BCommit = mutantsOf('2B', {
       often arrive without new ones.`,
     source: '§5.4.2, Figure 8; MIT suite, mutant 01',
     host: 'batching',
+    breaksSafety: true,
     edits: change.commit(OWN_TERM, 'true'),
   },
   'commit-stops-at-an-older-term': {
@@ -44,6 +46,7 @@ export const mutants2BCommit = mutantsOf('2B', {
   'half-of-an-even-cluster-commits': {
     story: `A leader of four servers commits an entry that only two of them have. A majority of four is three.`,
     source: 'hashicorp/raft 163a55f',
+    breaksSafety: true,
     edits: change.quorum('majority(reached.length) - 1', 'Math.ceil(reached.length / 2) - 1'),
   },
   'leader-does-not-count-itself': {
@@ -77,6 +80,7 @@ export const mutants2BCommit = mutantsOf('2B', {
     story: `A server that becomes leader again keeps the matchIndex values of its earlier term. Another leader may have
       replaced these entries since, and the server counts copies that no longer exist.`,
     source: 'akka-raft#58; MIT suite, mutant 37',
+    breaksSafety: true,
     edits: change.election(
       'matchIndex: forEach(others, 0),',
       'matchIndex: { ...forEach(others, 0), ...candidate.matchIndex },',
@@ -93,6 +97,7 @@ export const mutants2BCommit = mutantsOf('2B', {
     story: `A leader counts a late response from an earlier term in which it also led. Another leader may have replaced
       the acknowledged entries since.`,
     source: "Students' Guide, term confusion; openraft a80579ef; MIT suite, mutant 13",
+    breaksSafety: true,
     edits: change.replication("s.role === 'leader' && thisTerm", "s.role === 'leader'"),
   },
   'sorts-indexes-as-text': {
@@ -106,6 +111,7 @@ export const mutants2BCommit = mutantsOf('2B', {
     story: `A leader stores matchIndex under only the digits of a server’s name. The servers 2 and n2 share one
       matchIndex, and one acknowledgement counts for both.`,
     source: 'JavaScript',
+    breaksSafety: true,
     edits: [
       change.replication('[m.from]: matchIndex', "[m.from.replace(/\\D/g, '')]: matchIndex"),
       change.replication('s.matchIndex[peer]', "s.matchIndex[peer.replace(/\\D/g, '')]"),
@@ -123,6 +129,7 @@ export const mutants2BCommit = mutantsOf('2B', {
     story: `A leader responds to a command with the index after the last committed entry. Two commands in progress get
       the same index.`,
     source: 'the contract, `accepted`',
+    breaksSafety: true,
     edits: change.replication('index, s.currentTerm', 's.commitIndex + 1, s.currentTerm'),
   },
   'counts-answers': {
@@ -161,6 +168,7 @@ export const mutants2BCommit = mutantsOf('2B', {
     story: `A leader of six servers commits an entry that only three of them have. A majority of six is four. All other
       sizes are correct.`,
     source: '§5.3',
+    breaksSafety: true,
     edits: change.quorum(
       'descending[majority(reached.length) - 1] ?? 0;',
       'descending[([1, 1, 2, 2, 3, 3, 3, 4][reached.length] ?? 5) - 1] ?? 0;',
@@ -170,6 +178,7 @@ export const mutants2BCommit = mutantsOf('2B', {
     story: `A leader commits older entries as soon as its own log has an entry of its term, even if no other server has
       that entry. Another leader can still overwrite the older entries.`,
     source: '§5.4.2, Figure 8',
+    breaksSafety: true,
     edits: change.commit('termAt(s, N) ===', 'termAt(s, lastIndex(s)) ==='),
   },
 });

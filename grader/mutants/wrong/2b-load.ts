@@ -30,6 +30,7 @@ export const mutants2BLoad = mutantsOf('2B', {
     story: `If a command looks like the payload of an entry, a leader appends it as that payload. A client can replace
       the configuration, and nothing is ever committed again.`,
     source: 'the contract, `Payload`',
+    breaksSafety: true,
     edits: change.replication(
       APPENDS,
       `  const isPayload = ['command', 'config', 'noop'].includes(command?.kind);
@@ -40,6 +41,7 @@ export const mutants2BLoad = mutantsOf('2B', {
     story: `A leader does not append a command that is equal to the last one. Two clients that both add 1 get one entry,
       and the state machine adds 1 only once.`,
     source: 'dissertation §6.3',
+    breaksSafety: true,
     edits: change.replication(
       APPENDS,
       `  const last = s.log.at(-1);
@@ -60,6 +62,7 @@ ${APPENDS}`,
     story: `A follower compares only the first entry of a request. If it has that one, it keeps the conflicting entries
       after it.`,
     source: 'Figure 2, AppendEntries 3',
+    breaksSafety: true,
     edits: change.log(
       'if (!agreesAt(s, place)) break;',
       'if (present === 0 ? !agreesAt(s, place) : place.index > lastIndex(s)) break;',
@@ -96,6 +99,7 @@ ${APPENDS}`,
   'stores-two-hundred-at-most': {
     story: `A follower stores only the first 200 entries of a request, but acknowledges all of them.`,
     source: 'limits on the size of messages',
+    breaksSafety: true,
     edits: change.replication('m.entries.slice(present)', 'm.entries.slice(present, 200)'),
   },
   'stores-ahead-of-the-commit-by-a-window': {

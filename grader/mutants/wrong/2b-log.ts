@@ -28,6 +28,7 @@ export const mutants2BLog = mutantsOf('2B', {
       deletes all later entries.`,
     source: 'Raft Q&A; RaftOS#26',
     host: 'batching',
+    breaksSafety: true,
     edits: change.replication(
       STORE,
       'm.entries.length === 0 ? s.log : replaceFrom(s, m.prevLogIndex + 1, m.entries)',
@@ -54,6 +55,7 @@ export const mutants2BLog = mutantsOf('2B', {
     story: `A follower replaces only the conflicting entries and keeps the entries from an old leader after them. Its
       log ends with entries that the new leader never sent.`,
     source: 'Figure 2, AppendEntries 3; MIT suite, mutant 34',
+    breaksSafety: true,
     edits: change.replication(
       'replaceFrom(s, firstMissing, m.entries.slice(present));',
       '[...replaceFrom(s, firstMissing, m.entries.slice(present)), ...s.log.slice(m.prevLogIndex + m.entries.length)];',
@@ -139,6 +141,7 @@ export const mutants2BLog = mutantsOf('2B', {
       the start of a log.`,
     source: 'CCF#6001 and #6016',
     host: 'batching',
+    breaksSafety: true,
     edits: change.replication(
       'const matchIndex = m.prevLogIndex + m.entries.length;',
       'const matchIndex = lastIndex(s);',
@@ -238,6 +241,7 @@ export const mutants2BLog = mutantsOf('2B', {
     story: `A voter compares logs by term * 1000 + index. A long log of an older term wins, and committed entries are
       lost.`,
     source: '§5.4.1',
+    breaksSafety: true,
     edits: change.log(
       'return laterTerm || (sameTerm && notShorter);',
       'return last.term * 1000 + last.index >= lastTerm(s) * 1000 + lastIndex(s);',
@@ -271,6 +275,7 @@ export const mutants2BLog = mutantsOf('2B', {
     story: `A leader stores the term of a new entry in 16 bits. From term 65,536 on, its entries look older than the
       entries before them.`,
     source: 'Figure 2, State',
+    breaksSafety: true,
     edits: change.replication(
       '{ term: s.currentTerm, payload }',
       '{ term: s.currentTerm & 0xffff, payload }',

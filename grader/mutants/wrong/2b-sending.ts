@@ -38,6 +38,7 @@ export const mutants2BSending = mutantsOf('2B', {
     story: `prevLogTerm is the term of the leader’s last entry instead of the entry at prevLogIndex. A follower that is
       behind rejects every request, or accepts entries that do not match.`,
     source: 'Figure 2, AppendEntries, Arguments',
+    breaksSafety: true,
     edits: change.replication('termAt(s, prevLogIndex)', 's.log.at(-1)?.term ?? 0'),
   },
   'commit-index-never-in-heartbeats': {

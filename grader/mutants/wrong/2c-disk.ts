@@ -12,6 +12,7 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A server does not write its vote to disk. It votes for one candidate, restarts, and votes for another one in
       the same term, which then has two leaders.`,
     source: `cornerstone#65; PySyncObj#84; ${MIT_SUITE}, mutant 03`,
+    breaksSafety: true,
     edits: change.effects(SAVE, "{ type: 'persist', state: { ...durable(s), votedFor: null } }"),
   },
   'term-not-persisted': {
@@ -45,12 +46,14 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A server does not write to disk if only its vote has changed. A crash loses any vote cast in a term that the
       server already knew.`,
     source: `${MIT_SUITE}, mutant 03`,
+    breaksSafety: true,
     edits: change.term(IF_CHANGED, 'return sameTerm && sameLog ? nothing : [persist(after)];'),
   },
   'term-persisted-only-with-the-vote': {
     story: `A server does not write to disk if only its term has changed. After a crash, it has forgotten the new term
       and follows an old leader.`,
     source: `${MIT_SUITE}, mutant 04`,
+    breaksSafety: true,
     edits: change.term(IF_CHANGED, 'return sameVote && sameLog ? nothing : [persist(after)];'),
   },
   'candidacy-not-persisted': {
@@ -64,6 +67,7 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A candidate writes its new term to disk, but not its vote for itself. After a crash, it votes for another
       candidate in that term.`,
     source: '§5.2',
+    breaksSafety: true,
     edits: change.election(
       ELECTION_EFFECTS,
       ELECTION_EFFECTS.replace('persist(candidate)', 'persist({ ...candidate, votedFor: null })'),
@@ -90,6 +94,7 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A server writes its log to disk only if the log has grown. After a crash, it has the old entries again,
       although the leader had replaced them.`,
     source: 'common mistake',
+    breaksSafety: true,
     edits: change.term('after.log === before.log', 'after.log.length <= before.log.length'),
   },
   'term-of-a-refused-append-not-persisted': {
@@ -134,6 +139,7 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A candidate sends its vote requests before its term and its vote are on disk. After a crash in between, it
       votes for another candidate in that term.`,
     source: `${MIT_SUITE}, mutant 48`,
+    breaksSafety: true,
     edits: change.election(
       ELECTION_EFFECTS,
       '[armElectionTimer(env), ...requests.map(send), persist(candidate)]',
@@ -143,6 +149,7 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A server sends its vote before the vote is on disk. After a crash in between, it votes for another candidate
       in that term.`,
     source: 'openraft ee460f37; PySyncObj#84; valkey#3887',
+    breaksSafety: true,
     edits: [
       change.election(
         '      ...persistIfChanged(state, next),\n      ...timersAfter(state, next, { restart: grant }, env),',
@@ -158,6 +165,7 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A follower acknowledges entries before they are on disk. After a crash in between, the leader counts copies
       that are lost.`,
     source: 'openraft ee460f37; PySyncObj#84; valkey#3887',
+    breaksSafety: true,
     edits: [
       change.replication('      ...persistIfChanged(state, stored.state),\n', ''),
       change.replication(
@@ -192,6 +200,7 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A server writes the new term first and the vote second. After a crash in between, the disk has the new term
       with the vote of the old term.`,
     source: "Students' Guide; two storage keys",
+    breaksSafety: true,
     edits: change.term(
       IF_CHANGED,
       'return sameTerm && sameVote && sameLog ? nothing : [persist({ ...after, votedFor: before.votedFor }), persist(after)];',
@@ -201,6 +210,7 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A server writes the vote first and the new term second. After a crash in between, the disk has the old term
       with the vote of the new term, although the server voted for another candidate in the old term.`,
     source: "Students' Guide; two storage keys",
+    breaksSafety: true,
     edits: change.term(
       IF_CHANGED,
       'return sameTerm && sameVote && sameLog ? nothing : [persist({ ...after, currentTerm: before.currentTerm }), persist(after)];',
@@ -210,6 +220,7 @@ export const mutants2CDisk = mutantsOf('2C', {
     story: `A server writes the log first, and the term and the vote second. After a crash in between, the disk has
       entries from a term later than the stored currentTerm.`,
     source: "Students' Guide; two storage keys",
+    breaksSafety: true,
     edits: change.term(
       IF_CHANGED,
       'const { currentTerm, votedFor } = before;\n  return sameTerm && sameVote && sameLog ? nothing : [persist({ ...after, currentTerm, votedFor }), persist(after)];',

@@ -11,12 +11,14 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A server uses the index of an entry as its position in the array, even if the log starts after a snapshot.
       It applies wrong entries or none.`,
     source: 'dissertation §5.1.3',
+    breaksSafety: true,
     edits: change.log('return s.log[index - baseIndex(s) - 1];', 'return s.log[index - 1];'),
   },
   'one-place-too-far': {
     story: `If there is a snapshot, a server reads the entry after the one that it needs. It never applies the first
       entry of its log.`,
     source: 'willemt/raft 9de8af4',
+    breaksSafety: true,
     edits: change.log(
       'return s.log[index - baseIndex(s) - 1];',
       'return s.log[index - baseIndex(s) - (s.snapshot === null ? 1 : 0)];',
@@ -53,6 +55,7 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A follower treats a request that starts before its snapshot as a conflict. The entries of the request
       replace the log, and acknowledged entries after them are lost.`,
     source: 'openraft#511 (71a290cd)',
+    breaksSafety: true,
     edits: change.replication(
       LOG_OF_REQUEST,
       'const swallowed = baseIndex(s) - m.prevLogIndex;\n  const log = swallowed > 0 ? m.entries.slice(swallowed) : complete ? s.log : replaceFrom(s, firstMissing, m.entries.slice(present));',
@@ -88,6 +91,7 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A follower raises prevLogIndex to the end of its snapshot, but still counts the skipped entries when it
       computes the index of the last new entry. It commits entries from an old leader.`,
     source: 'Figure 2, AppendEntries 5',
+    breaksSafety: true,
     edits: change.replication(
       'const lastNewEntry = m.prevLogIndex + m.entries.length;',
       'const lastNewEntry = Math.min(baseIndex(s) + log.length, Math.max(m.prevLogIndex, baseIndex(s)) + m.entries.length);',
@@ -118,6 +122,7 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A follower installs and acknowledges a snapshot, but does not write it to disk. After a crash, the leader
       counts entries that are lost.`,
     source: 'MIT suite, mutant 50: "installed snapshot not persisted"',
+    breaksSafety: true,
     edits: change.snapshot('...persistIfChanged(state, next),', '...persistIfChanged(state, s),'),
   },
   'snapshot-on-disk-before-the-shorter-log': {
@@ -134,6 +139,7 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A follower that installs a snapshot writes the shorter log first and the snapshot second. After a crash in
       between, the start of the log is missing.`,
     source: 'camunda#10463; redisraft#43',
+    breaksSafety: true,
     edits: change.snapshot(
       '...persistIfChanged(state, next),',
       '...(isNew ? [persist({ ...next, snapshot: s.snapshot })] : []),\n      ...persistIfChanged(state, next),',
@@ -143,18 +149,21 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `After a restart from a snapshot, commitIndex is 0, but lastApplied is not. The next message from a leader
       can move lastApplied backward.`,
     source: 'Figure 2, "State"; 6.824, "apply out of order"',
+    breaksSafety: true,
     edits: change.restart('commitIndex: baseIndex(saved),', 'commitIndex: 0,'),
   },
   'takes-the-snapshot-without-the-vote': {
     story: `A server that takes a snapshot writes its state to disk without the vote. After a crash, it votes again in
       the same term.`,
     source: 'Figure 2, State',
+    breaksSafety: true,
     edits: change.snapshot('[persist(state)]', '[persist({ ...state, votedFor: null })]'),
   },
   'installs-the-snapshot-without-the-vote': {
     story: `A server that installs a leader’s snapshot writes its state to disk without the vote. After a crash, it
       votes again in the same term.`,
     source: 'Figure 2, State',
+    breaksSafety: true,
     edits: change.snapshot(
       '      ...persistIfChanged(state, next),\n',
       '      ...persistIfChanged(state, next).map(() => persist(isNew ? { ...next, votedFor: null } : next)),\n',
@@ -170,6 +179,7 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A follower persists a snapshot first and the new term afterwards. After a crash in between, it acknowledges
       entries from a deposed leader, because its snapshot covers their indexes.`,
     source: 'Figure 2, State',
+    breaksSafety: true,
     edits: change.snapshot(
       '...persistIfChanged(state, next),',
       '...(isNew ? [persist({ ...state, snapshot: next.snapshot, log: next.log })] : []), ...persistIfChanged(state, next),',
@@ -181,6 +191,7 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A server that installs a snapshot sets its current term to lastIncludedTerm. It returns to an older term and
       can vote in that term again.`,
     source: 'WRaft#118.4',
+    breaksSafety: true,
     edits: change.snapshot(
       'return { ...s, snapshot, log, commitIndex, lastApplied: commitIndex };',
       'return { ...s, currentTerm: lastIncludedTerm, snapshot, log, commitIndex, lastApplied: commitIndex };',
@@ -190,6 +201,7 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A server installs a snapshot from a newer term without adopting that term. It follows the leaders of both
       terms in turn.`,
     source: 'MIT suite, mutant 28; Figure 13',
+    breaksSafety: true,
     edits: change.snapshot(
       '  m: InstallSnapshotRequest,\n  env: Environment,\n): Step {\n  const s = updateTerm(state, m);',
       '  m: InstallSnapshotRequest,\n  env: Environment,\n): Step {\n  const s = state;',
@@ -198,6 +210,7 @@ export const mutants2DLog = mutantsOf('2D', {
   'snapshot-frees-the-vote': {
     story: `A snapshot from the leader of the same term clears votedFor. The server can vote again in that term.`,
     source: '§5.2; etcd-raft 9d2a465',
+    breaksSafety: true,
     edits: change.snapshot(
       'const follower = followLeader(s, m.from);',
       'const follower = { ...followLeader(s, m.from), votedFor: null };',
@@ -241,6 +254,7 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A leader counts a snapshot as installed when it sends it. If the snapshot is lost, the leader ignores the
       follower’s rejections, and the follower never catches up.`,
     source: 'common mistake',
+    breaksSafety: true,
     edits: change.replication(
       'return { state: s, effects: [...replicateToAll(s, env), armHeartbeatTimer()] };',
       `const effects = replicateToAll(s, env);
@@ -281,6 +295,7 @@ export const mutants2DLog = mutantsOf('2D', {
     story: `A server stores the lastIncludedIndex of its own snapshot in 16 bits. From index 65,536 on, the entries after
       the snapshot move to wrong indexes.`,
     source: '§7',
+    breaksSafety: true,
     edits: change.snapshot('{ lastIncludedIndex: index,', '{ lastIncludedIndex: index & 0xffff,'),
   },
   'commit-index-in-32-bits': {

@@ -43,6 +43,7 @@ export const mutants2DSending = mutantsOf('2D', {
     story: `A leader treats the response to any snapshot as an acknowledgement of its newest snapshot. It counts entries
       that the follower does not have.`,
     source: 'common mistake',
+    breaksSafety: true,
     edits: change.snapshot(
       'if (counts) return advance(s, m, env);',
       'if (counts) return advance(s, { ...m, matchIndex: baseIndex(s) }, env);',

@@ -82,12 +82,14 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     story: `A restarted server does not give the snapshot to its state machine. The state machine applies the next
       entries to an empty state.`,
     source: 'Figure 13, receiver 8; 6.824 persister',
+    breaksSafety: true,
     edits: change.restart('[] : [restore(saved.snapshot)]', '[] : []'),
   },
   'applies-from-the-beginning': {
     story: `After a restart, lastApplied is 0, although the first entries are only in the snapshot. The server has no
       entries to apply there, or applies other entries in their place.`,
     source: '6.824, "apply out of order"',
+    breaksSafety: true,
     edits: change.restart('lastApplied: baseIndex(saved),', 'lastApplied: 0,'),
   },
   'forgets-the-snapshot-at-restart': {
@@ -123,6 +125,7 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     story: `A server that takes a snapshot keeps only as many later entries as fit in one request. It loses
       acknowledged entries.`,
     source: '§7',
+    breaksSafety: true,
     edits: change.snapshot(
       'log: entriesAfter(s, index)',
       'log: entriesAfter(s, index).slice(0, 64)',
@@ -139,6 +142,7 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     story: `A follower acknowledges a snapshot without installing it. The leader counts entries that the follower never
       had.`,
     source: 'Figure 13; spec/weakenings, NeverInstalls',
+    breaksSafety: true,
     edits: change.snapshot(
       'const isNew = lastIncludedIndex > follower.commitIndex;',
       'const isNew = lastIncludedIndex > Infinity;',
@@ -147,36 +151,42 @@ export const mutants2DSnapshots = mutantsOf('2D', {
   'installs-old-snapshots': {
     story: 'A follower installs every snapshot. A late snapshot rolls the state machine back.',
     source: 'etcd-raft f3e61d4; NuRaft#407',
+    breaksSafety: true,
     edits: change.snapshot(IS_NEW, 'lastIncludedIndex > 0'),
   },
   'compares-with-its-own-snapshot': {
     story: `A follower compares a new snapshot with its last snapshot instead of the entries that it has applied since.
       A late snapshot rolls the state machine back.`,
     source: 'NuRaft#407; 6.5840 CondInstallSnapshot',
+    breaksSafety: true,
     edits: change.snapshot(IS_NEW, 'lastIncludedIndex > baseIndex(follower)'),
   },
   'drops-the-suffix': {
     story: `A snapshot always replaces the whole log. The entries after it are lost, although the follower has
       acknowledged them and the leader has counted them.`,
     source: 'Figure 13, receiver 6',
+    breaksSafety: true,
     edits: change.snapshot(INSTALL, 'lastIncludedTerm < 0'),
   },
   'keeps-a-conflicting-suffix': {
     story: `A follower keeps the entries after a snapshot, even if its own entry at the last included index has a
       different term. These entries come from an old leader and never followed the snapshot.`,
     source: 'hashicorp/raft#697; openraft 674e78aa',
+    breaksSafety: true,
     edits: change.snapshot(INSTALL, 'termAt(s, lastIncludedIndex) !== undefined'),
   },
   'installs-and-does-not-restore': {
     story: `A follower stores a snapshot but does not give it to its state machine. The state machine applies the next
       entries to an old state.`,
     source: 'Figure 13, receiver 8',
+    breaksSafety: true,
     edits: change.snapshot('...(isNew ? [restore(m.snapshot)] : []),', ''),
   },
   'restores-only-without-a-suffix': {
     story: `If entries after the snapshot remain, a follower shortens its log but does not restore the state machine.
       Entries that it had not applied yet are lost.`,
     source: 'Figure 13, receiver 6, read literally',
+    breaksSafety: true,
     edits: change.snapshot(
       '...(isNew ? [restore(m.snapshot)] : []),',
       '...(isNew && next.log.length === 0 ? [restore(m.snapshot)] : []),',
@@ -203,6 +213,7 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     story: `A follower acknowledges a snapshot before the snapshot is on disk. After a crash in between, the leader
       counts entries that are lost.`,
     source: 'Figure 2, "Updated on stable storage before responding to RPCs"',
+    breaksSafety: true,
     edits: [
       change.snapshot(
         '      ...persistIfChanged(state, next),\n      ...timersAfter(state, next, { restart: true }, env),',
@@ -218,6 +229,7 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     story: `The response to a snapshot acknowledges the follower’s whole log. The leader counts entries after the
       snapshot that may come from an old leader.`,
     source: "Students' Guide",
+    breaksSafety: true,
     edits: change.snapshot(
       ANSWER,
       'send(respond(next, m, env, baseIndex(next) + next.log.length)),',
@@ -241,6 +253,7 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     story: `A follower installs a snapshot only if the snapshot extends beyond its own log. It keeps entries from an old
       leader, and acknowledges the snapshot.`,
     source: 'spec/weakenings, InstallsOnlyLongerSnapshots',
+    breaksSafety: true,
     edits: change.snapshot(
       'const isNew = lastIncludedIndex > follower.commitIndex;',
       'const isNew = lastIncludedIndex > baseIndex(follower) + follower.log.length;',
@@ -250,6 +263,7 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     story: `A follower keeps the entries after a snapshot if its own entry at the last included index has the same term
       or a later one. An entry of a later term was never committed, and no other server has the entries after it.`,
     source: 'Figure 8; Figure 13, receiver 6',
+    breaksSafety: true,
     edits: change.snapshot(
       'const retains = termAt(s, lastIncludedIndex) === lastIncludedTerm;',
       'const retains = termAt(s, lastIncludedIndex) !== undefined && termAt(s, lastIncludedIndex) >= lastIncludedTerm;',
@@ -259,6 +273,7 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     story: `A follower keeps the entries after a snapshot only if its last entry has the term of the snapshot. If it has
       acknowledged entries of a later term, it deletes them.`,
     source: 'Figure 13, receiver 6',
+    breaksSafety: true,
     edits: change.snapshot(
       'const retains = termAt(s, lastIncludedIndex) === lastIncludedTerm;',
       'const retains = termAt(s, lastIncludedIndex) !== undefined && s.log.at(-1)?.term === lastIncludedTerm;',
@@ -268,6 +283,7 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     story: `A follower compares its entry at the last included index with the term of the leader instead of
       lastIncludedTerm. After an election, each snapshot deletes entries that the follower has acknowledged.`,
     source: 'Figure 13, receiver 6',
+    breaksSafety: true,
     edits: change.snapshot(
       'const retains = termAt(s, lastIncludedIndex) === lastIncludedTerm;',
       'const retains = termAt(s, lastIncludedIndex) === s.currentTerm;',
@@ -277,6 +293,7 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     story: `A follower whose log matches a snapshot keeps only as many later entries as fit in one request. It loses
       acknowledged entries.`,
     source: 'Figure 13, receiver 6',
+    breaksSafety: true,
     edits: change.snapshot(
       'entriesAfter(s, lastIncludedIndex)',
       'entriesAfter(s, lastIncludedIndex).slice(0, 64)',
@@ -302,6 +319,7 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     story: `A server stores lastIncludedTerm in 16 bits. From term 65,536 on, a server with only a snapshot votes for
       candidates with older logs.`,
     source: '§7',
+    breaksSafety: true,
     edits: change.snapshot(
       'lastIncludedIndex: index, lastIncludedTerm, servers',
       'lastIncludedIndex: index, lastIncludedTerm: lastIncludedTerm & 0xffff, servers',

@@ -13,6 +13,7 @@ export const mutants2EChanges = mutantsOf('2E', {
     story: `A new leader accepts a configuration change before it has committed an entry of its term. An uncommitted
       change from the previous leader can still take effect, and the two majorities need not overlap.`,
     source: 'Ongaro, raft-dev 2015; copycat#23; braft#182; openraft#2051',
+    breaksSafety: true,
     edits: change.membership(
       'return termAt(s, s.commitIndex) === s.currentTerm;',
       'return termAt(s, s.commitIndex) !== null;',
@@ -22,6 +23,7 @@ export const mutants2EChanges = mutantsOf('2E', {
     story: `A new leader appends an entry of its term and accepts a configuration change without waiting for the commit.
       No other server has the entry, so it protects against nothing.`,
     source: 'Ongaro, raft-dev 2015',
+    breaksSafety: true,
     edits: change.membership('return termAt(s, s.commitIndex) ===', 'return lastTerm(s) ==='),
   },
   'second-change-under-way': {
@@ -42,6 +44,7 @@ export const mutants2EChanges = mutantsOf('2E', {
     story: `A leader accepts a configuration of the same size in which one server replaces another. These are two
       changes at once, and majorities need not overlap.`,
     source: 'dissertation §4.1',
+    breaksSafety: true,
     edits: change.membership(
       ONE_STEP,
       'eachOnce && next.length > 0 && Math.max(added.length, removed.length) === 1',
@@ -51,12 +54,14 @@ export const mutants2EChanges = mutantsOf('2E', {
     story: `A configuration can name a server twice, and the server counts twice. Two servers can be a majority of four
       names.`,
     source: 'willemt/raft; directed schedule E_dupMember',
+    breaksSafety: true,
     edits: change.membership(ONE_STEP, ONE_STEP.replace('eachOnce && ', '')),
   },
   'members-as-text': {
     story: `A leader joins the names in the new configuration into one string and searches it for substrings. It finds 0
       in 10 and rejects the removal of server 0.`,
     source: 'JavaScript',
+    breaksSafety: true,
     edits: change.membership('!next.includes(server)', "!next.join(',').includes(server)"),
   },
   'removes-the-last-server': {
@@ -159,6 +164,7 @@ export const mutants2EChanges = mutantsOf('2E', {
     story: `A leader checks only before its first change that it has committed an entry of its term. When it leads again
       in a later term, an uncommitted change from another leader can still take effect.`,
     source: 'Ongaro, "bug in single-server membership changes", raft-dev 2015',
+    breaksSafety: true,
     edits: [
       change.membership('if (!hasCommitted(s))', 'if (s.isProven !== true && !hasCommitted(s))'),
       change.membership(
@@ -173,6 +179,7 @@ export const mutants2EChanges = mutantsOf('2E', {
     story: `A leader that removes itself steps down when it appends the change. No other server has the entry, and the
       next leader does not know of the change.`,
     source: 'dissertation §4.2.2',
+    breaksSafety: true,
     edits: change.membership(
       "  return append(leader, { kind: 'config', servers }, env);",
       `  const step = append(leader, { kind: 'config', servers }, env);
@@ -226,6 +233,7 @@ export const mutants2EChanges = mutantsOf('2E', {
     story: `A leader assumes that an added server has its whole log. It commits the change with too few copies and never
       sends the earlier entries to the new server.`,
     source: 'dissertation §4.2.1',
+    breaksSafety: true,
     edits: change.membership(
       'matchIndex: { ...s.matchIndex, [server]: 0 },',
       'matchIndex: { ...s.matchIndex, [server]: lastIndex(s) + 1 },',

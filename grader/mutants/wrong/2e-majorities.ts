@@ -44,6 +44,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `A server stores a configuration change but does not use it. It sends entries only to the initial servers and
       counts majorities only among them.`,
     source: 'dissertation §4.1; spec/weakenings, UsesTheFirstServers',
+    breaksSafety: true,
     edits: change.configuration(
       "if (payload?.kind === 'config') return payload.servers;\n  return s.snapshot?.servers ?? env.servers;",
       'return payload === null ? [] : env.servers;',
@@ -53,6 +54,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `Votes are counted among the initial servers, but copies of entries among the current servers. A server can
       become leader without a majority of the current servers.`,
     source: 'dissertation §4.1',
+    breaksSafety: true,
     edits: electsAmong('env.servers'),
   },
   'first-servers-commit': {
@@ -73,6 +75,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `Votes are counted in the last committed configuration. While the change from three to four servers is
       uncommitted, two of the old three servers elect a leader.`,
     source: 'dissertation §4.1',
+    breaksSafety: true,
     edits: [
       ...electsAmong('configurationAt(s, s.commitIndex, env)'),
       importing('election', 'configurationAt', 'configuration'),
@@ -82,6 +85,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `Copies of entries are counted in the last committed configuration. Two of the old three servers commit the
       change to four servers.`,
     source: 'dissertation §4.1',
+    breaksSafety: true,
     edits: [
       ...commitsBy('configurationAt(s, s.commitIndex, env).map(reached)'),
       importing('commit', 'configurationAt', 'configuration'),
@@ -115,6 +119,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `A leader stores matchIndex by the position of a server in the configuration. When it removes a server, the
       next one gets a matchIndex that it never reached.`,
     source: 'arrays; §5.3',
+    breaksSafety: true,
     edits: change.membership(
       "  return append(leader, { kind: 'config', servers }, env);",
       `  const moved = (known) => Object.fromEntries(servers.map((id, place) => [id, known[current[place]] ?? known[id] ?? 0]));
@@ -126,6 +131,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `The leader of a one-server cluster adds a second server and commits the change immediately, because it is a
       majority of the old configuration. The new server does not have the entry.`,
     source: 'dissertation §4.1',
+    breaksSafety: true,
     edits: change.replication(
       'commitTo(leader, commitIndexOfLeader(leader, env));',
       'commitTo(leader, peers(s, env).length === 0 ? index : commitIndexOfLeader(leader, env));',
@@ -149,6 +155,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `A server copies a new configuration to a field when it stores the entry. If another leader replaces the
       entry, the field keeps the replaced configuration.`,
     source: 'rafter#34; scylladb#30936',
+    breaksSafety: true,
     edits: [
       change.configuration(NEWEST, `return s.newest ?? configurationAt(s, lastIndex(s), env);`),
       change.replication(
@@ -186,12 +193,14 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `A snapshot has the servers of the newest configuration, even if that entry comes after the snapshot and is
       uncommitted. If another leader replaces the entry, the snapshot keeps the wrong servers.`,
     source: 'dissertation §5.1; etcd-raft, "ConfState of the applied index"',
+    breaksSafety: true,
     edits: change.snapshot('s, index, env', 's, baseIndex(s) + s.log.length, env'),
   },
   'snapshot-changes-no-servers': {
     story: `A follower that installs a snapshot keeps its own configuration. It counts removed servers and does not know
       the new ones.`,
     source: 'openraft 01e813a5',
+    breaksSafety: true,
     edits: change.snapshot(
       'const next = isNew ? install(follower, m.snapshot) : follower;',
       'const servers = configurationAt(follower, baseIndex(follower) + follower.log.length, env);\n  const next = isNew ? install(follower, { ...m.snapshot, servers }) : follower;',
@@ -216,6 +225,7 @@ export const mutants2EMajorities = mutantsOf('2E', {
     story: `A server caches its configuration, keyed by the last index of its log. If another leader replaces the
       configuration and the log has the same length again, the replaced configuration still counts.`,
     source: 'caches; dissertation §4.1',
+    breaksSafety: true,
     edits: change.configuration(
       '  return configurationAt(s, lastIndex(s), env);\n}',
       `  const servers = known.get(lastIndex(s)) ?? configurationAt(s, lastIndex(s), env);

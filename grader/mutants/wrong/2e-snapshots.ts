@@ -16,6 +16,7 @@ export const mutants2ESnapshots = mutantsOf('2E', {
     story: `A leader sends its snapshot with its latest configuration. The follower uses this configuration, even if a
       later leader replaces it.`,
     source: '§7',
+    breaksSafety: true,
     edits: [
       change.replication('import { belongs, ', 'import { belongs, configuration, '),
       change.replication(
@@ -34,6 +35,7 @@ export const mutants2ESnapshots = mutantsOf('2E', {
     story: `A new server takes a snapshot at an index for which it knows no configuration. The snapshot has no servers,
       and a member that installs it starts no election.`,
     source: 'the handout of lab 2E',
+    breaksSafety: true,
     edits: change.snapshot(' && servers.length > 0', ''),
   },
   'snapshot-hides-the-committed-configuration': {
@@ -64,6 +66,7 @@ export const mutants2ESnapshots = mutantsOf('2E', {
     story: `A follower whose log matches a snapshot keeps the servers of its previous snapshot. It forgets the changes
       in between, and counts majorities among the wrong servers.`,
     source: 'Figure 13, receiver 8',
+    breaksSafety: true,
     edits: change.snapshot(
       'return { ...s, snapshot, log, commitIndex',
       'return { ...s, snapshot: retains && s.snapshot ? { ...snapshot, servers: s.snapshot.servers } : snapshot, log, commitIndex',
@@ -73,6 +76,7 @@ export const mutants2ESnapshots = mutantsOf('2E', {
     story: `A new leader accepts a change immediately if its last committed entry is in its snapshot. It has not
       committed an entry of its own term.`,
     source: 'Ongaro, raft-dev 2015',
+    breaksSafety: true,
     edits: change.membership(
       'return termAt(s, s.commitIndex) === s.currentTerm;',
       'return s.commitIndex === s.snapshot?.lastIncludedIndex || termAt(s, s.commitIndex) === s.currentTerm;',
@@ -116,6 +120,7 @@ export const mutants2ESnapshots = mutantsOf('2E', {
     story: `A follower installs a snapshot and keeps the entries after it, but ignores a configuration among them. It
       counts by the servers of the snapshot, and becomes leader with two of four votes.`,
     source: 'NuRaft#566',
+    breaksSafety: true,
     edits: [
       change.snapshot(
         'commitIndex, lastApplied: commitIndex };',
@@ -135,6 +140,7 @@ export const mutants2ESnapshots = mutantsOf('2E', {
     story: `A follower that installs a snapshot stores the latest configuration of its remaining entries in it. If a
       leader replaces that entry, the follower still counts by this configuration.`,
     source: 'Figure 13, receiver 8',
+    breaksSafety: true,
     edits: change.snapshot(
       'return { ...s, snapshot, log, commitIndex',
       `const servers = log.findLast(({ payload }) => payload.kind === 'config')?.payload.servers ?? snapshot.servers;
@@ -145,6 +151,7 @@ export const mutants2ESnapshots = mutantsOf('2E', {
     story: `A follower discards a log that conflicts with a snapshot, but keeps a configuration from the part after the
       snapshot. It counts by servers that no leader has committed.`,
     source: 'Figure 13, receiver 7',
+    breaksSafety: true,
     edits: change.snapshot(
       'return { ...s, snapshot, log, commitIndex',
       `const discarded = retains ? [] : entriesAfter(s, lastIncludedIndex);

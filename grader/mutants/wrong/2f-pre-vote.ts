@@ -150,6 +150,7 @@ export const mutants2FPreVote = mutantsOf('2F', {
   'pre-vote-counts-as-vote': {
     story: 'A candidate counts a late pre-vote as a vote. Two servers can win one term.',
     source: 'canonical/raft#196',
+    breaksSafety: true,
     edits: edit(
       'const counts =',
       `if (s.role === 'candidate' && m.body.granted && m.term + 1 === s.currentTerm)

@@ -35,6 +35,7 @@ export const mutants2GVoters = mutantsOf('2G', {
   'one-count-for-both-halves': {
     story: `One majority of all voters decides in a joint configuration. It can miss a majority of the old voters.`,
     source: 'async-raft#62',
+    breaksSafety: true,
     edits: [
       change.configuration('voters(s, env).every(', '[[...new Set(voters(s, env).flat())]].every('),
       change.configuration(
@@ -46,33 +47,39 @@ export const mutants2GVoters = mutantsOf('2G', {
   'election-counts-only-old-voters': {
     story: `A candidate counts only the old voters of a joint configuration. Two servers can win one term.`,
     source: '§6',
+    breaksSafety: true,
     edits: counting('election', OLD),
   },
   'election-counts-only-new-voters': {
     story: `A candidate counts only the new voters of a joint configuration. Two servers can win one term.`,
     source: '§6',
+    breaksSafety: true,
     edits: counting('election', NEW),
   },
   'election-counts-learners': {
     story: `A candidate counts learners like voters. Two servers can win one term.`,
     source: 'dissertation §4.2.1',
+    breaksSafety: true,
     edits: counting('election', ALL),
   },
   'commit-counts-only-old-voters': {
     story: `A leader that commits counts only the old voters of a joint configuration. The next leader can lack a
       committed entry.`,
     source: '§6',
+    breaksSafety: true,
     edits: counting('commit', OLD),
   },
   'commit-counts-only-new-voters': {
     story: `A leader that commits counts only the new voters of a joint configuration. The next leader can lack a
       committed entry.`,
     source: '§6',
+    breaksSafety: true,
     edits: counting('commit', NEW),
   },
   'commit-counts-learners': {
     story: `A leader that commits counts learners like voters. The next leader can lack a committed entry.`,
     source: 'dissertation §4.2.1',
+    breaksSafety: true,
     edits: counting('commit', ALL),
   },
   'pre-vote-counts-only-old-voters': {
@@ -145,26 +152,31 @@ export const mutants2GVoters = mutantsOf('2G', {
   'change-servers-promotes-learners': {
     story: `A leader with learners accepts a plain list of servers, which makes them all voters at once.`,
     source: '§6, Figure 10',
+    breaksSafety: true,
     edits: learners('return isPlain ?', 'return true ?'),
   },
   'snapshot-loses-voters': {
     story: `A snapshot has only the servers. Its owner then counts learners as voters.`,
     source: '§7',
+    breaksSafety: true,
     edits: learners('if (lists === undefined) return step;', 'if (true) return step;'),
   },
   'snapshot-gets-voters-late': {
     story: `A snapshot is persisted first without its voters. A crash at that moment makes all learners voters.`,
     source: '§7',
+    breaksSafety: true,
     edits: learners('? persist(state) : e))', '? [e, persist(state)] : e)).flat()'),
   },
   'snapshot-has-latest-voters': {
     story: `A snapshot has the latest voters of the log. They stay even if their entry is replaced.`,
     source: '§7',
+    breaksSafety: true,
     edits: learners('storedAt(s, index, env)', 'storedAt(s, lastIndex(s), env)'),
   },
   'snapshot-keeps-one-half': {
     story: `The snapshot of a joint configuration has only the new voters, who can then decide alone.`,
     source: '§6, §7',
+    breaksSafety: true,
     edits: learners('voters: lists }', 'voters: lists.slice(-1) }'),
   },
   'promotes-without-waiting': {
@@ -185,22 +197,26 @@ export const mutants2GVoters = mutantsOf('2G', {
   'skips-the-joint': {
     story: `A leader appends the new voters at once. The old and the new voters can each elect a leader.`,
     source: '§6, Figure 10',
+    breaksSafety: true,
     edits: joint('voters: [old, next]', 'voters: [next]'),
   },
   'reconfigures-during-a-change': {
     story: `A leader makes its next move while the last one is uncommitted. Majorities need not overlap.`,
     source: 'dissertation §4.1',
+    breaksSafety: true,
     edits: joint('if (!mayAppend(s) || next', "if (s.role !== 'leader' || transferOf(s) || next"),
   },
   'leaves-joint-early': {
     story: `A leader leaves a joint configuration before its commit. The old voters can still elect a leader alone.`,
     source: '§6',
+    breaksSafety: true,
     edits: joint(MAY_LEAVE, "next === undefined || s.role !== 'leader'"),
   },
   'new-leader-leaves-joint-early': {
     story: `A new leader takes the joint configuration in its log for committed, and leaves it. The old voters can still
       elect a leader alone.`,
     source: 'camunda#61854',
+    breaksSafety: true,
     edits: joint(
       MAY_LEAVE,
       "next === undefined || !(mayAppend(s) || (s.role === 'leader' && !hasCommitted(s)))",
@@ -218,6 +234,7 @@ export const mutants2GVoters = mutantsOf('2G', {
   'accepts-no-voters': {
     story: `A leader accepts a request without voters. Nothing is ever committed again.`,
     source: '§6',
+    breaksSafety: true,
     edits: joint(' || wanted.voters.length === 0', ''),
   },
   'voter-refuses-demoting-snapshot': {

@@ -79,6 +79,7 @@ export const mutants3A = mutantsOf('3A', {
   'store-is-a-plain-object': {
     story: `The store inherits from Object. The key "constructor" has a value that nobody wrote.`,
     source: 'the contract, `Operation`',
+    crashes: true,
     edits: inService.store('lookup(store, key) ?? null', 'lookup(store, key) ?? {}[key] ?? null'),
   },
   'empty-value-is-no-value': {

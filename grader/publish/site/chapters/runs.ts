@@ -36,8 +36,7 @@ export interface MutantRuns {
 /** @throws Error if the labs do not find the mutant, or the search does not find its loss. */
 export async function runsOf(mutant: Mutant): Promise<MutantRuns> {
   const failed = await clearestRun(mutant);
-  if (failed === null)
-    throw new Error(`no scenario of grader/mutants/catalogues/mutants.json kills ${mutant.id}`);
+  if (failed === null) throw new Error(`no scenario kills ${mutant.id}`);
   return { run: shortened(failed), loss: mutant.losesData ? lossOf(mutant, failed) : null };
 }
 

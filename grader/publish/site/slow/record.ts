@@ -15,7 +15,7 @@ import { counterexampleFor } from '../weakenings.ts';
 import type { Findings } from './awaited.tsx';
 import { type LinkedRun, mutantFinding, weakeningFinding } from './findings.tsx';
 
-/** The sources that decide how a mutant fails. `mutants.json` names the scenarios that find it. */
+/** The sources that decide how a mutant fails. `mutants.json` orders the scenarios that are tried. */
 const ENGINE = [
   ...['reference', 'labs', 'grader/mutants', 'grader/run', 'grader/sim', 'grader/checkers'],
   ...[
