@@ -196,6 +196,7 @@ async function testSearch(options: MutantsOptions): Promise<void> {
 /** The named mutants and variants, or all of one kind in the selected labs; and the labs that they play. */
 async function selectTested(options: Omit<MutantsOptions, 'bases'>) {
   const { allLabs } = await import('../../labs/optional.ts');
+  const { findBrokenEdits } = await import('../mutants/edits.ts');
   const { allRaftLabs, labsOf } = await import('../mutants/labs.ts');
   const { testedServices } = await import('../mutants/services.ts');
   const { testedRafts } = await import('../mutants/tested-rafts.ts');
@@ -223,6 +224,10 @@ async function selectTested(options: Omit<MutantsOptions, 'bases'>) {
     if (names.length > 0) return names.includes(one.id);
     return (one.kind === 'variant') === variants && selected.some((lab) => plays(one, lab));
   });
+  const broken = findBrokenEdits(rafts);
+  if (broken.length > 0) {
+    throw new UsageError(['Fix these edits in grader/mutants:', ...broken].join('\n'));
+  }
   const labs =
     isOpen && names.length > 0
       ? allLabs.filter((lab) => rafts.some((one) => plays(one, lab)))

@@ -144,7 +144,7 @@ async function editedTexts(root: string, edits: readonly Edit[]): Promise<readon
   for (const edit of edits) {
     const path = join(root, edit.file);
     const text = texts.get(path)?.text ?? (await readEditable(path, edit));
-    texts.set(path, { file: edit.file, path, text: makeEdit(text, edit) });
+    texts.set(path, { file: edit.file, path, text: applyEdit(text, edit) });
   }
   return [...texts.values()];
 }
@@ -158,7 +158,8 @@ async function readEditable(path: string, edit: Edit): Promise<string> {
   }
 }
 
-function makeEdit(text: string, edit: Edit): string {
+/** @throws Error unless the text of the edit occurs exactly once. */
+export function applyEdit(text: string, edit: Edit): string {
   const parts = edit.find === '' ? [] : text.split(edit.find);
   if (parts.length !== 2) {
     const times = Math.max(parts.length - 1, 0);

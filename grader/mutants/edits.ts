@@ -1,0 +1,106 @@
+/** Finds edits that no longer fit the reference, without bundling. */
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { runInNewContext } from 'node:vm';
+import type { AnyNode, Program } from 'acorn';
+import { applyEdit, type Edit } from '../grade/sandbox/bundle.ts';
+import { parseModule } from '../student/web/compiler/parse-module.ts';
+import type { TestedRaft } from './mutant.ts';
+import { allEditsOf, folderOf } from './mutation-test.ts';
+
+/** The names of the language, without those of Node.js. */
+const GLOBALS: object = runInNewContext('globalThis');
+
+interface CheckedModule {
+  /** The syntax error, or the names without a declaration. */
+  readonly problems: readonly string[];
+  readonly imports: readonly (readonly [from: string, name: string])[];
+  /** `null` if they are unknown. */
+  readonly exports: readonly string[] | null;
+}
+
+const originals = new Map<string, string>();
+/** By text. Many Rafts share an edit. */
+const checked = new Map<string, CheckedModule>();
+
+/** Returns a line for each edit that does not apply, each syntax error and each undeclared name, with its Raft. */
+export function findBrokenEdits(rafts: readonly TestedRaft[]): readonly string[] {
+  return rafts.flatMap((raft) =>
+    checkEdits(folderOf(raft), allEditsOf(raft)).map((text) => `${raft.kind} ${raft.id}: ${text}`),
+  );
+}
+
+/** Returns the problems of a folder's edits. Only TypeScript is checked for names. */
+export function checkEdits(folder: string, edits: readonly Edit[]): readonly string[] {
+  const texts = new Map<string, string>();
+  const read = (path: string) => texts.get(path) ?? readOnce(path);
+  for (const edit of edits) {
+    const path = join(folder, edit.file);
+    try {
+      texts.set(path, applyEdit(read(path), edit));
+    } catch (error) {
+      if (!(error instanceof Error)) throw error;
+      return [error.message];
+    }
+  }
+  const isExported = (path: string, name: string): boolean =>
+    existsSync(path) && (checkModule(path, read(path)).exports?.includes(name) ?? true);
+  return [...texts].flatMap(([path, text]) => {
+    if (!path.endsWith('.ts')) return [];
+    const { problems, imports } = checkModule(path, text);
+    const missing = imports
+      .filter(([from, name]) => !isExported(join(dirname(path), from), name))
+      .map(([from, name]) => `${basename(path)}: ${from} does not export ${name}`);
+    return [...problems, ...missing];
+  });
+}
+
+function readOnce(path: string): string {
+  const text = originals.get(path) ?? readFileSync(path, 'utf8').replaceAll('\r\n', '\n');
+  originals.set(path, text);
+  return text;
+}
+
+function checkModule(path: string, text: string): CheckedModule {
+  const module = checked.get(text) ?? analyze(basename(path), text);
+  checked.set(text, module);
+  return module;
+}
+
+function analyze(file: string, text: string): CheckedModule {
+  // Doc comments are a large part of the text, and slow the parsers down.
+  const module = parseModule(file, text.replace(/^\/\*\*[\s\S]*?\*\//gm, ''));
+  if (!('scopes' in module)) {
+    return { problems: [`${file}: ${module.text}`], imports: [], exports: null };
+  }
+  const [top] = module.scopes;
+  const free = new Set(top?.through.map(({ identifier }) => identifier.name));
+  return {
+    problems: [...free].flatMap((name) =>
+      name in GLOBALS ? [] : `${file}: ${name} is not declared`,
+    ),
+    imports: listImports(module.program),
+    exports: listExports(module.program),
+  };
+}
+
+function listImports({ body }: Program): CheckedModule['imports'] {
+  return body
+    .filter((node) => node.type === 'ImportDeclaration')
+    .flatMap(({ source, specifiers }) =>
+      specifiers.flatMap((one) =>
+        'imported' in one && 'name' in one.imported ? [[`${source.value}`, one.imported.name]] : [],
+      ),
+    );
+}
+
+function listExports({ body }: Program): CheckedModule['exports'] {
+  if (body.some(({ type }) => type === 'ExportAllDeclaration')) return null;
+  return body
+    .filter((node) => node.type === 'ExportNamedDeclaration')
+    .flatMap<AnyNode>(({ declaration, specifiers }) => {
+      if (!declaration) return specifiers.map(({ exported }) => exported);
+      return 'id' in declaration ? [declaration.id] : declaration.declarations.map(({ id }) => id);
+    })
+    .flatMap((node) => (node.type === 'Identifier' ? node.name : []));
+}
