@@ -43,6 +43,7 @@ describe('a syntax error', () => {
     const line = text.split('\n').indexOf(`    ${body}`) + 1;
     const result = judged('IsQuorum', text);
     expect(result.verdict).toBe('crashed');
+    expect(result.file).toBe('Specify.tla');
     expect(result.text).toContain(`line ${line}, column ${column}`);
     expect(result.text).toContain(message);
     expect(needsOf('Committable', readAnswers(text, parse), ['IsQuorum']).definition.name).toBe(
