@@ -4,6 +4,7 @@ import type { BuildOptions } from 'esbuild';
 import { LAB_FILES } from '../../student/web/lab-site.ts';
 import { browserBundle } from '../../viewer/bundles/browser-bundle.ts';
 import { type Bundles, refuseSecrets } from '../handout/engine.ts';
+import { lateCompletion, typeScriptOnly } from './lab-plugins.ts';
 
 /** The modules of Node.js for which `student/web/engine/node-parts.ts` stands in. */
 const NODE_PARTS = ['console', 'inspector', 'stream', 'util', 'v8', 'vm'];
@@ -16,26 +17,40 @@ const WITH_SANDBOX: BuildOptions = {
   // Only the sandbox of a grading loads it.
   external: ['ses'],
   define: { 'process.versions.node': '""' },
+  plugins: [typeScriptOnly, lateCompletion],
 };
 
-/** The modules and styles by their names in `lab/`. Code that several modules need is in shared chunks. */
-const MODULES = [
+/** The modules and styles of the page, by their names in `lab/`. */
+const PAGE = [
   ['page', 'grader/student/web/page/lab-page.tsx'],
   ['page', 'grader/student/web/page/style.css'],
-  ['viewer', 'grader/student/web/page/viewer-frame.tsx'],
-  ['viewer', 'grader/viewer/style.css'],
   ['colours', 'grader/viewer/colours.ts'],
   [nameOf(LAB_FILES.jobWorker), 'grader/student/web/engine/job-worker.ts'],
+] as const;
+
+/** Those of the frame for pictures and the playground. */
+const VIEWER = [
+  ['viewer', 'grader/student/web/page/viewer-frame.tsx'],
+  ['viewer', 'grader/viewer/style.css'],
   [nameOf(LAB_FILES.playgroundWorker), 'grader/viewer/playground/playground-worker.ts'],
 ] as const;
 
 export function labScripts(): Promise<readonly Bundles[]> {
   return Promise.all([
+    // Code that several modules need is in shared chunks. The page's chunks get nothing that only the viewer needs.
+    ...[PAGE, VIEWER].map((modules) =>
+      forBrowser({
+        entryPoints: modules.map(([out, source]) => ({ out, in: source })),
+        splitting: true,
+        chunkNames: 'chunk-[hash]',
+        ...WITH_SANDBOX,
+      }),
+    ),
     forBrowser({
-      entryPoints: MODULES.map(([out, source]) => ({ out, in: source })),
-      splitting: true,
-      chunkNames: 'chunk-[hash]',
-      ...WITH_SANDBOX,
+      entryPoints: { [nameOf(LAB_FILES.inspector)]: 'grader/student/web/engine/inspector.ts' },
+      // `node-parts.ts` reads this name.
+      format: 'iife',
+      globalName: 'inspector',
     }),
     // A build of its own, so that the chunks of the page get nothing that only optional labs need.
     forBrowser({

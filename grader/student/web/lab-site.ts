@@ -24,6 +24,8 @@ export const LAB_FILES = {
   jobWorker: 'lab/job-worker.js',
   playgroundWorker: 'lab/playground-worker.js',
   typesWorker: 'lab/types-worker.js',
+  /** The script that formats the output of `console`. */
+  inspector: 'lab/inspector.js',
   /** The specification and the worker for labs 2F and 2G. */
   extendedSpecification: 'lab/extended-specification.json',
   extendedWorker: 'lab/extended-worker.js',

@@ -180,7 +180,12 @@ withBrowser('the labs in a browser', () => {
         .filter((path) => !types.includes(path))
         .map((path) => gzipSync(files.get(path) ?? '').length);
       expect(paths).toEqual(expect.arrayContaining([LAB_FILES.jobWorker, LAB_FILES.specification]));
-      for (const later of [LAB_FILES.tlaWorker, LAB_FILES.kvWorker, LAB_FILES.kvSkeleton]) {
+      for (const later of [
+        LAB_FILES.tlaWorker,
+        LAB_FILES.kvWorker,
+        LAB_FILES.kvSkeleton,
+        LAB_FILES.inspector,
+      ]) {
         expect(paths).not.toContain(later);
       }
       const total = sizes.reduce((sum, size) => sum + size);
@@ -223,6 +228,9 @@ withBrowser('the labs in a browser', () => {
       expect(await pointsOn(page)).toBe(labGradeOf(lab, round.results).earned);
       const { scenario, run, code = [] } = round.results.next?.failure ?? expect.fail();
       expect(await page.getByRole('region', { name: 'Result' }).textContent()).toContain(run.text);
+      await expect
+        .poll(() => page.getByRole('region', { name: 'Result' }).textContent())
+        .toContain('of: Map(1) { 1 => 2 }');
       const input = { scenario, result: scenario.failure ?? expect.fail() };
       const job = { lab: lab.id, jobs: [describeJob(input, PICTURED_EVENTS)] };
       const inNode = doerOn(submission)(job);

@@ -54,9 +54,12 @@ export function outputsOfWorker(
       specification: await (await fetch(addresses.specification)).json(),
     });
     const bundle = await ask({ kind: 'compile', files });
+    const inspector = await (await fetch(addresses.inspector)).text();
     const outputs: unknown[] = [];
     for (const batch of jobs as JobBatch[])
-      outputs.push(await ask({ kind: 'jobs', batch, ...(outputs.length === 0 ? { bundle } : {}) }));
+      outputs.push(
+        await ask({ kind: 'jobs', batch, ...(outputs.length === 0 ? { bundle, inspector } : {}) }),
+      );
     worker.terminate();
     return outputs;
   }, input);

@@ -3,7 +3,6 @@
  *
  * `site/lab-scripts.ts` puts this file in the place of their modules. Any other import from Node.js fails the build.
  */
-import { format } from 'node-inspect-extracted';
 import { evaluateScript } from '../../../viewer/playground/evaluate.ts';
 
 /** From `node:vm`. */
@@ -49,10 +48,19 @@ export class Writable {
 
 const PRINTING = ['log', 'info', 'debug', 'warn', 'error', 'dir', 'table', 'trace', 'group'];
 
+let inspector: typeof import('./inspector.ts') | null = null;
+const NO_INSPECTOR = '(The page cannot show this output without a connection.)';
+
+/** @param script - The built form of `inspector.ts`. A worker cannot load files, so the page sends the text. */
+export function loadInspector(script: string): void {
+  inspector ??= new Function(`${script}; return inspector;`)();
+}
+
 /** From `node:console`. It has every method, and these print values as Node.js does. */
 class TextConsole {
   constructor({ stdout }: { readonly stdout: Writable }) {
-    const print = (...values: unknown[]): void => stdout.write(`${format(...values)}\n`);
+    const print = (...values: unknown[]): void =>
+      stdout.write(`${inspector?.format(...values) ?? NO_INSPECTOR}\n`);
     for (const name of Object.keys(console)) {
       Reflect.set(this, name, PRINTING.includes(name) ? print : () => {});
     }

@@ -8,8 +8,13 @@ export type WebRequest =
   /** The first message. */
   | { readonly kind: 'start'; readonly specification: SpecSource }
   | { readonly kind: 'compile'; readonly files: SourceFiles }
-  /** Without a bundle, the batch is for the one before. */
-  | { readonly kind: 'jobs'; readonly batch: JobBatch; readonly bundle?: Bundle };
+  /** Without a bundle, the batch is for the one before. A bundle that uses `console` comes with the inspector's script. */
+  | {
+      readonly kind: 'jobs';
+      readonly batch: JobBatch;
+      readonly bundle?: Bundle;
+      readonly inspector?: string | undefined;
+    };
 
 export type WebAnswer =
   | { readonly kind: 'done'; readonly output: unknown }

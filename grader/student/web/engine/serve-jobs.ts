@@ -9,6 +9,7 @@ import { SubmissionError } from '../../../run/submission-error.ts';
 import { type BatchDoer, batchDoer } from '../../round/batch.ts';
 import { rememberBuiltIns } from '../../round/built-ins.ts';
 import { compile } from '../compiler/compile.ts';
+import { loadInspector } from './node-parts.ts';
 import type { WebAnswer, WebRequest } from './protocol.ts';
 
 /** The time between two signs of life, in milliseconds. */
@@ -33,9 +34,10 @@ export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly L
         doBatch = null;
         return compile(request.files, main);
       case 'jobs': {
-        const { batch, bundle } = request;
+        const { batch, bundle, inspector } = request;
         if (bundle !== undefined) {
           restoreBuiltIns();
+          if (inspector !== undefined) loadInspector(inspector);
           const work = quietly(() => load(bundle, { copied: true }));
           // A specification keeps every value that it has computed, so each bundle gets a new one.
           doBatch = batchDoer(work, { labs, specification: compiledOnce(source) });

@@ -93,10 +93,11 @@ export class WatchedWorker {
     signal: AbortSignal,
     time: BatchTime,
   ): Promise<readonly JobReport[]> {
+    const inspector = await inspectorFor(bundle);
     const request = (): WebRequest => {
       const isLoaded = bundle === this.#bundle;
       this.#bundle = null;
-      return isLoaded ? { kind: 'jobs', batch } : { kind: 'jobs', batch, bundle };
+      return isLoaded ? { kind: 'jobs', batch } : { kind: 'jobs', batch, bundle, inspector };
     };
     const output = await this.request(request, signal, { time });
     this.#bundle = bundle;
@@ -164,6 +165,11 @@ export class WatchedWorker {
     }
     throw new Error('a worker cannot start: it does not answer');
   }
+}
+
+/** Loads the inspector's script if the code uses `console`. Without a network, the code is played without it. */
+async function inspectorFor({ code }: Bundle): Promise<string | undefined> {
+  return /\bconsole\b/.test(code) ? textAt(LAB_FILES.inspector).catch(() => undefined) : undefined;
 }
 
 /** The ticks since the last answer to a ping, the last sign of life, and the start of the job. */

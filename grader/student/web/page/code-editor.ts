@@ -1,5 +1,6 @@
 /** The editor. Each file keeps its own text, cursor, scroll position and history. */
-import { acceptCompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
+// The build gives this file a copy of the package that knows nothing of completions, see `site/lab-plugins.ts`.
+import { closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
@@ -29,7 +30,6 @@ export interface EditedFiles {
   languageOf(path: string): Extension | undefined;
 }
 
-/** Tab only accepts a completion. Otherwise it leaves the editor, as everywhere on a page. */
 const SHARED: Extension = [
   lineNumbers(),
   highlightActiveLine(),
@@ -42,12 +42,7 @@ const SHARED: Extension = [
   syntaxHighlighting(classHighlighter),
   EditorView.lineWrapping,
   hangingIndent,
-  keymap.of([
-    { key: 'Tab', run: acceptCompletion },
-    ...closeBracketsKeymap,
-    ...defaultKeymap,
-    ...historyKeymap,
-  ]),
+  keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap]),
 ];
 
 /** The place of the extensions from `editor-tools.ts`. */

@@ -1,4 +1,5 @@
 /** The parts of the editor that the first screen does not need: search, the list of errors, and the link to the types. */
+import { acceptCompletion } from '@codemirror/autocomplete';
 import { diagnosticCount, lintKeymap } from '@codemirror/lint';
 import { search, searchKeymap } from '@codemirror/search';
 import type { Extension } from '@codemirror/state';
@@ -12,7 +13,8 @@ export { EditorTypes } from '../types/editor-types.ts';
 export function searchAndErrors(errors: Signal<number>): Extension {
   return [
     search({ top: true }),
-    keymap.of([...lintKeymap, ...searchKeymap]),
+    // Tab only accepts a completion. Otherwise it leaves the editor, as everywhere on a page.
+    keymap.of([{ key: 'Tab', run: acceptCompletion }, ...lintKeymap, ...searchKeymap]),
     EditorView.updateListener.of(({ state }) => {
       errors.value = diagnosticCount(state);
     }),

@@ -1,0 +1,36 @@
+/** Plugins of esbuild that keep unneeded parts of two packages out of the lab page's first download. */
+import type { Plugin } from 'esbuild';
+
+/** The modules of Sucrase for JSX, Flow, CommonJS, Jest, older engines and source maps, and the check of its options. */
+const UNUSED_IN_SUCRASE =
+  `CJSImportProcessor CJSImportTransformer FlowTransformer JestHoistTransformer JSXTransformer
+  NumericSeparatorTransformer OptionalCatchBindingTransformer OptionalChainingNullishTransformer Options
+  ReactDisplayNameTransformer ReactHotLoaderTransformer computeSourceMap flow xhtml`.split(/\s+/);
+
+/** Replaces these modules with stubs. The page only removes types, but Sucrase imports all its transforms. */
+export const typeScriptOnly: Plugin = {
+  name: 'typescript-only',
+  setup({ onLoad }) {
+    const filter = new RegExp(
+      `[\\\\/]sucrase[\\\\/].*[\\\\/](${UNUSED_IN_SUCRASE.join('|')})\\.js$`,
+    );
+    onLoad({ filter }, () => ({ contents: 'module.exports = { validateOptions() {} };' }));
+  },
+};
+
+/**
+ * Gives the editor's first screen its own copy of `@codemirror/autocomplete`, of which only `closeBrackets` remains.
+ * The package is one file, so a shared copy would bring the completion along. The two copies share no state.
+ */
+export const lateCompletion: Plugin = {
+  name: 'late-completion',
+  setup({ onResolve, resolve }) {
+    onResolve(
+      { filter: /^@codemirror\/autocomplete$/ },
+      async ({ path, importer, kind, resolveDir }) => {
+        if (!/code-editor\.ts$|lang-javascript/.test(importer)) return null;
+        return { ...(await resolve(path, { kind, resolveDir })), suffix: '?brackets' };
+      },
+    );
+  },
+};
