@@ -48,7 +48,7 @@ describe.each(RELEASES)('release %s', (version) => {
   });
 });
 
-it.each(['0.4.0', '0.5.0'])(
+it.each(['0.4.0', '0.5.0', '0.6.0'])(
   'the package keeps the command, the exports and the library of %s',
   (version) => {
     const { bin, exports, library } = inventoryOf(version).package ?? expect.fail('no package');

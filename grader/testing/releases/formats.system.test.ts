@@ -30,9 +30,10 @@ const results = (stored: string): string => resultsText(readResults(stored));
 const manifest = (stored: string): string => manifestText(readManifest(stored, 'manifest.json'));
 
 describe.each([
-  { release: '0.4.0', schedule: 2 },
-  { release: '0.5.0', schedule: 3 },
-])('release $release', ({ release, schedule }) => {
+  { release: '0.4.0', schedule: 2, grades: 2 },
+  { release: '0.5.0', schedule: 3, grades: 2 },
+  { release: '0.6.0', schedule: 4, grades: 3 },
+])('release $release', ({ release, schedule, grades }) => {
   const at = filesOfRelease(release);
   const text = (path: string): string => readFileSync(at(path), 'utf8');
 
@@ -40,8 +41,8 @@ describe.each([
     ['trace.jsonl', 2, (stored) => traceText(readTrace(stored))],
     ['service-trace.jsonl', 1, (stored) => serviceTraceText(readServiceTrace(stored))],
     ['schedule.json', schedule, (stored) => scheduleText(readSchedule(stored))],
-    ['grade.json', 2, results],
-    ['course/results/submissions/bob/result.json', 2, results],
+    ['grade.json', grades, results],
+    ['course/results/submissions/bob/result.json', grades, results],
     ['results/manifest.json', 1, manifest],
     ['course/results/manifest.json', 2, manifest],
     ['policy.json', 1, (stored) => JSON.stringify(readPolicy(stored))],

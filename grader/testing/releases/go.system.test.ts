@@ -1,11 +1,9 @@
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { GO_SKELETON } from '../go.test-helper.ts';
 import { raftLab } from '../run.test-helper.ts';
 import { filesOfRelease } from './releases.test-helper.ts';
-
-const at = filesOfRelease('0.5.0');
 
 /** Grades elections, crashes, snapshots and a change of the servers. */
 async function expectToPass(folder: string): Promise<void> {
@@ -31,17 +29,21 @@ async function declarationsIn(cwd: string): Promise<readonly string[]> {
   });
 }
 
-it('the contract in Go keeps the declarations of 0.5.0', async () => {
-  const before = await declarationsIn(at('go/contract'));
-  const now = await declarationsIn(join(GO_SKELETON, 'contract'));
-  expect(before.join('\n')).toMatch(/^type LogEntry struct \{ Term /m);
-  expect(before.filter((line) => !now.includes(line))).toEqual([]);
-});
+describe.each(['0.5.0', '0.6.0'])('release %s', (version) => {
+  const at = filesOfRelease(version);
 
-it('a submission in Go of 0.5.0 passes', () => expectToPass(at('go')));
+  it('the contract in Go keeps its declarations', async () => {
+    const before = await declarationsIn(at('go/contract'));
+    const now = await declarationsIn(join(GO_SKELETON, 'contract'));
+    expect(before.join('\n')).toMatch(/^type LogEntry struct \{ Term /m);
+    expect(before.filter((line) => !now.includes(line))).toEqual([]);
+  });
 
-it('a module with the contract of 0.5.0, which speaks protocol 1, passes', async () => {
-  const go = execa({ cwd: at('go'), env: { GOOS: 'wasip1', GOARCH: 'wasm' } });
-  await go`go build -buildmode=c-shared -o ${at('module/raft.wasm')}`;
-  await expectToPass(at('module'));
+  it('a submission in Go passes', () => expectToPass(at('go')));
+
+  it('a module with its contract, which speaks protocol 1, passes', async () => {
+    const go = execa({ cwd: at('go'), env: { GOOS: 'wasip1', GOARCH: 'wasm' } });
+    await go`go build -buildmode=c-shared -o ${at('module/raft.wasm')}`;
+    await expectToPass(at('module'));
+  });
 });

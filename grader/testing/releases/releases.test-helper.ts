@@ -14,14 +14,15 @@
  * `cluster/` is the folder of `cluster --data` after two writes, `service-trace.jsonl` is a run of the reference service,
  * and `lab-page.json` has the items of the browser's storage. The results have no `pictures/`, which no command reads.
  *
- * Since 0.5.0, `go/` is a right Raft in Go with that release's contract, and `schedule.json` has version 3.
+ * Since 0.5.0, `go/` is a right Raft in Go with that release's contract, and `schedule.json` has version 3. In 0.6.0,
+ * the results have version 3, and the schedule has version 4, with two requests of the administrator.
  */
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
 
-export const RELEASES = ['0.1.0', '0.3.2', '0.4.0', '0.5.0'] as const;
+export const RELEASES = ['0.1.0', '0.3.2', '0.4.0', '0.5.0', '0.6.0'] as const;
 
 export interface Inventory {
   readonly scripts: readonly string[];

@@ -35,6 +35,7 @@ describe.each([
   { version: '0.3.2', bob: 70, why: '86 points, capped at 70: 2A.3 broke a safety rule.' },
   { version: '0.4.0', bob: 70, why: '79 points, capped at 70: 2A.3 broke a safety rule.' },
   { version: '0.5.0', bob: 70, why: '79 points, capped at 70: 2A.3 broke a safety rule.' },
+  { version: '0.6.0', bob: 70, why: '79 points, capped at 70: 2A.3 broke a safety rule.' },
 ])('the files of release $version', ({ version, bob, why }) => {
   const at = filesOfRelease(version);
   const earned = ['100', `${bob}`, '0'];
