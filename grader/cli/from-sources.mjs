@@ -75,7 +75,7 @@ function cannotBuild(error) {
 function current() {
   try {
     const { name, paths } = JSON.parse(readFileSync(STAMP, 'utf8'));
-    const isCurrent = nameOf(paths.map(stateOf)) === name;
+    const isCurrent = nameOf(readAll(paths)) === name;
     return isCurrent && existsSync(join(CACHE, name, 'raft-lab.mjs')) ? name : null;
   } catch {
     return null;
@@ -85,7 +85,7 @@ function current() {
 /** Builds, and returns the name of the build; `null` if the folder cannot be written. */
 async function build() {
   const { build: bundle } = await import('esbuild');
-  const states = new Map(WATCHED.map((path) => [path, stateOf(path)]));
+  const sources = readAll(WATCHED);
   /** @type {import('esbuild').BuildOptions & { write: false }} */
   const options = {
     absWorkingDir: ROOT,
@@ -106,7 +106,7 @@ async function build() {
     banner: {
       js: "import { createRequire as $createRequire } from 'node:module'; const require = $createRequire(import.meta.url);",
     },
-    plugins: [sourcesPlugin(states)],
+    plugins: [sourcesPlugin(sources)],
   };
   const commands = bundle({
     ...options,
@@ -122,12 +122,12 @@ async function build() {
     bundle({ ...options, entryPoints: [entry], outfile: builtName(entry) }),
   );
   const built = await Promise.all([commands, ...programs]);
-  const name = nameOf([...states.values()]);
+  const name = nameOf(sources);
   try {
     for (const { path, contents } of built.flatMap(({ outputFiles }) => outputFiles)) {
       appear(join(CACHE, name, relative(ROOT, path)), contents);
     }
-    appear(STAMP, JSON.stringify({ name, paths: [...states.keys()] }));
+    appear(STAMP, JSON.stringify({ name, paths: [...sources.keys()] }));
     removeOldBuilds();
     return name;
   } catch {
@@ -136,24 +136,24 @@ async function build() {
 }
 
 /**
- * @param {Map<string, string>} states - Gets the state of each source that is loaded.
+ * @param {Map<string, Buffer>} sources - Gets the content of each source that is loaded.
  * @returns {import('esbuild').Plugin}
  */
-function sourcesPlugin(states) {
+function sourcesPlugin(sources) {
   return {
     name: 'sources',
     setup: ({ onLoad }) =>
       onLoad({ filter: /\.(tsx?|json|cjs)$/ }, ({ path }) => {
         const name = relative(ROOT, path);
         if (name.startsWith('node_modules')) return null;
-        // The state comes first: a file that changes now looks old the next time.
-        states.set(name, stateOf(name));
-        if (!/\.tsx?$/.test(path)) return null;
-        const text = readFileSync(path, 'utf8');
+        // Each file is read once, so the name fits all bundles even if the file changes now.
+        const contents = sources.get(name) ?? readFileSync(path);
+        sources.set(name, contents);
+        if (!/\.tsx?$/.test(path)) return { contents, loader: 'default' };
         // Sources look for other files beside themselves, too.
         const url = JSON.stringify(pathToFileURL(path).href);
         return {
-          contents: `const $url = ${url}; ${text}`,
+          contents: `const $url = ${url}; ${contents}`,
           loader: path.endsWith('x') ? 'tsx' : 'ts',
         };
       }),
@@ -165,17 +165,17 @@ function builtName(entry) {
   return entry.replaceAll('/', '-').replace(/\.ts$/, '.mjs');
 }
 
-/** @param {string} path */
-function stateOf(path) {
-  const { size, mtimeMs, ctimeMs } = statSync(ROOT + path);
-  return `${path} ${size} ${mtimeMs} ${ctimeMs}`;
+/** @param {readonly string[]} paths */
+function readAll(paths) {
+  return new Map(paths.map((path) => [path, readFileSync(ROOT + path)]));
 }
 
-/** A build also depends on its place, because it contains paths. @param {readonly string[]} states */
-function nameOf(states) {
-  return createHash('sha256')
-    .update([ROOT, ...states].join('\n'))
-    .digest('hex');
+/** A build also depends on its place, because it contains paths. @param {ReadonlyMap<string, Buffer>} sources */
+function nameOf(sources) {
+  const hash = createHash('sha256').update(ROOT);
+  for (const [path, content] of sources)
+    hash.update(`\n${path} ${content.length}\n`).update(content);
+  return hash.digest('hex');
 }
 
 function removeOldBuilds() {

@@ -1,4 +1,5 @@
 import {
+  appendFile,
   chmod,
   cp,
   mkdir,
@@ -82,10 +83,17 @@ describe('the start of raft-lab', () => {
     expect(await builds()).toHaveLength(3);
   });
 
+  it('does not build again if only the time of a file has changed', async () => {
+    const before = await builds();
+    await utimes(join(kit, 'grader/cli/doctor.ts'), 1, 1);
+    await raftLab('--help');
+    expect(await builds()).toEqual(before);
+  });
+
   it('keeps some old builds for commands that still run', async () => {
     const source = join(kit, 'grader/cli/doctor.ts');
-    for (const second of [1, 2, 3, 4]) {
-      await utimes(source, second, second);
+    for (const change of [1, 2, 3, 4]) {
+      await appendFile(source, `// ${change}\n`);
       await raftLab('--help');
     }
     expect(await builds()).toHaveLength(5);
