@@ -1,5 +1,5 @@
 # Tests the clone and the package on three systems, with each supported version of Node.js.
-# Linux also runs the system tests, and the whole exam once a week.
+# Linux also runs .ci/run, and .ci/run --all once a week.
 name: test
 on:
   push:
@@ -61,12 +61,8 @@ jobs:
           npm ci
           npm run grade -- ../submissions/right --lab 2A
   long:
-    strategy:
-      fail-fast: false
-      matrix:
-        script: ${{ fromJSON(github.event_name == 'schedule' && '["test:system", "exam"]' || '["test:system"]') }}
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: ${{ github.event_name == 'schedule' && 360 || 90 }}
     steps:
       - uses: actions/checkout@v6
         with:
@@ -74,6 +70,11 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 24
-      - run: npm ci
-      - run: npm run check
-      - run: npm run ${{ matrix.script }}
+      # The scripts install these only as root.
+      - run: |
+          sudo apt-get update
+          sudo apt-get install -y --no-install-recommends bubblewrap parallel cvc5 slurmctld slurmd slurm-client munge
+      - if: github.event_name != 'schedule'
+        run: .ci/run
+      - if: github.event_name == 'schedule'
+        run: .ci/run --all

@@ -36,7 +36,7 @@ const ALIASES: ReadonlyMap<string, CommandAlias> = new Map(
     panel: { now: ['kit', 'subjects'] },
     handout: { now: ['kit', 'students'], translate: with2T },
     gradescope: { now: ['kit', 'gradescope'] },
-    exam: { needs: /^--(?!share|help)/, now: ['mutants'] },
+    exam: { needs: /^--(?!shar[de]|sample|help)/, now: ['mutants'] },
     tlc: { now: ['spec', 'tlc'] },
     conformance: { now: ['spec', 'conformance'] },
     agreement: { now: ['spec', 'agreement'] },

@@ -1,5 +1,5 @@
 /** `raft-lab exam`: runs the tests of the exam tier, which play whole catalogues. */
-import { type CommandUnknownOpts, InvalidArgumentError } from '@commander-js/extra-typings';
+import { type CommandUnknownOpts, InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import { UsageError } from './command-line.ts';
 
 const SUFFIX = '.exam.test.ts';
@@ -9,8 +9,15 @@ export function addExam(program: CommandUnknownOpts): void {
     .command('exam', { hidden: true }) // npm run exam
     .description('Play whole catalogues: mutants, variants, weakenings and the site.')
     .argument('[word...]', 'only the catalogues with one of these words in their path')
-    .option('--share <k/n>', 'only one of n shares of each catalogue', parseShare)
-    .action(async (words, { share }) => {
+    .option('--shard <k/n>', 'only one of n shards of each catalogue', parseShard)
+    .addOption(new Option('--share <k/n>').argParser(parseShard).hideHelp()) // The released name of --shard.
+    .addOption(
+      new Option('--sample', 'only the cases that CI plays on every commit').conflicts([
+        'shard',
+        'share',
+      ]),
+    )
+    .action(async (words, { sample, share, shard = share }) => {
       const { filesOf } = await import('../publish/handout/files.ts');
       const { runVitest } = await import('./lab/vitest-ui.ts');
       const { inKit } = await import('./places.ts');
@@ -22,19 +29,14 @@ export function addExam(program: CommandUnknownOpts): void {
           `No catalogue matches "${unknown}". They are:\n  ${names.join('\n  ')}`,
         );
       }
-      // A catalogue can have no case: in a share, or on a machine that lacks its browser.
+      // A catalogue can have no case: in a shard, or on a machine that lacks its browser.
       const args = ['run', '--mode', 'exam', '--passWithNoTests', ...words];
-      if (share !== undefined) {
-        console.log(
-          `Only a share. To repeat it: npm run exam -- ${[...words, '--share', share].join(' ')}`,
-        );
-      }
-      process.exitCode = runVitest(args, { RAFT_LAB_SHARE: share });
+      process.exitCode = runVitest(args, { RAFT_LAB_SHARD: sample ? 'sample' : shard });
     });
 }
 
-function parseShare(text: string): string {
+function parseShard(text: string): string {
   const [, part = '', parts = ''] = /^([1-9]\d*)\/([1-9]\d*)$/.exec(text) ?? [];
   if (part !== '' && Number(part) <= Number(parts)) return text;
-  throw new InvalidArgumentError('It must be like 2/6: the second of six shares.');
+  throw new InvalidArgumentError('It must be like 2/6: the second of six shards.');
 }

@@ -1,16 +1,24 @@
 /** Chooses the cases of the exam's catalogues. */
+import { describe } from 'vitest';
 
-/** Set by `npm run exam -- --share 2/6`. */
-const [part = 1, parts = 1] = (process.env['RAFT_LAB_SHARE'] ?? '1/1').split('/').map(Number);
+/** `npm run exam` sets it: `sample` for `--sample`, and `2/6` for `--shard 2/6`. */
+const chosen = process.env['RAFT_LAB_SHARD'] ?? '1/1';
 
 /**
- * Returns the cases of the chosen share. Each case is in exactly one share.
+ * Returns the cases that this run plays. Each case is in exactly one of N shards.
  *
- * @param first - Chooses the share of the first case. By default, the length spreads the first cases of short catalogues.
- *   Cases that take minutes name their own, so that no share has two of them.
+ * @param sample - The cases that `.ci/run` plays on every commit.
  */
-export function share<T>(cases: readonly T[], first = cases.length): readonly T[] {
-  return cases.filter((_, at) => (first + at) % parts === part - 1);
+export function shard<T>(cases: readonly T[], sample = cases.slice(0, 1)): readonly T[] {
+  if (chosen === 'sample') return sample;
+  const [part = 1, parts = 1] = chosen.split('/').map(Number);
+  // The length spreads the first cases of short catalogues over the shards.
+  return cases.filter((_, at) => (cases.length + at) % parts === part - 1);
+}
+
+/** Declares a suite that runs in one shard, and not in the sample. */
+export function describeSlow(title: string, suite: () => void): void {
+  describe.each(shard([title], []))('%s', suite);
 }
 
 /** The time limit of the few tests that play a whole catalogue, or install the package. */
