@@ -1,9 +1,9 @@
 import { describe } from 'vitest';
-import { share } from '../testing/exam.test-helper.ts';
+import { shard } from '../testing/exam.test-helper.ts';
 import { attackAt, levels } from './attack-room.test-helper.ts';
 import { hostile } from './attacks-run.test-helper.ts';
 import { harmless } from './harmless.test-helper.ts';
 
 describe.each(levels.filter((level) => level !== 'ses'))('at level %s', (level) =>
-  attackAt(level, share([...hostile, ...harmless])),
+  attackAt(level, shard([...hostile, ...harmless])),
 );

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, it } from 'vitest';
 import { labs as all } from '../../labs/index.ts';
-import { share } from '../testing/exam.test-helper.ts';
+import { shard } from '../testing/exam.test-helper.ts';
 import { buildPrograms, type Programs } from './build.ts';
 import { Session } from './session.ts';
 
@@ -38,7 +38,7 @@ const lazy = [
   ['never stands', 'electionTimeout: (state) => ({ state, effects: [] })'],
 ] as const;
 
-it.each(share(lazy))('a Raft that %s has no points in any lab', async (_, handler) => {
+it.each(shard(lazy))('a Raft that %s has no points in any lab', async (_, handler) => {
   expect(await earned(handler)).toEqual(nothing);
 });
 

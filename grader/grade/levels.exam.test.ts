@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { mutants } from '../mutants/mutants.ts';
-import { share } from '../testing/exam.test-helper.ts';
+import { shard } from '../testing/exam.test-helper.ts';
 import { buildProgram } from './build.ts';
 import type { JobReport, RunJob } from './jobs.ts';
 import { Pool } from './pool.ts';
@@ -49,7 +49,7 @@ describe('the same code gives the same verdicts, texts, steps and trace hashes a
     { id: 'reference', edits: [] as readonly Edit[] },
     ...mutants.filter((_, at) => at % Math.ceil(mutants.length / 3) === 0),
   ];
-  it.each(share(subjects))('$id', async ({ edits }) => {
+  it.each(shard(subjects))('$id', async ({ edits }) => {
     const [none = [], ...others] = await Promise.all(
       levels.map((level) => reportsAt(edits, level)),
     );

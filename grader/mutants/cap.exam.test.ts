@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { gradeLab } from '../run/points.ts';
-import { share } from '../testing/exam.test-helper.ts';
+import { shard } from '../testing/exam.test-helper.ts';
 import { graderOf, safeHabits } from './cap.test-helper.ts';
 import { mutants } from './mutants.ts';
 import { cappingRule, isUnsafe, pairs } from './pairs.test-helper.ts';
@@ -10,7 +10,7 @@ const habitsInLabs = Object.values(safeHabits).flatMap((raft) =>
   labs.map((lab) => ({ raft, lab })),
 );
 
-it.each(share(habitsInLabs))('lab $lab.id does not cap $raft.id', async ({ raft, lab }) => {
+it.each(shard(habitsInLabs))('lab $lab.id does not cap $raft.id', async ({ raft, lab }) => {
   const grade = await graderOf(raft, lab);
   const grades = lab.scenarios.map((scenario) => grade(scenario, 1));
   expect(gradeLab(lab, grades).cap).toBe(null);
@@ -19,11 +19,11 @@ it.each(share(habitsInLabs))('lab $lab.id does not cap $raft.id', async ({ raft,
 const capped = mutants.filter(isUnsafe);
 const harmlessMutants = mutants.filter((mutant) => !isUnsafe(mutant));
 
-it.each(share(capped))('$id is capped', async (mutant) => {
+it.each(shard(capped))('$id is capped', async (mutant) => {
   expect(await cappingRule(mutant)).not.toBe(null);
 });
 
-it.each(share(harmlessMutants))('$id is not capped', async (mutant) => {
+it.each(shard(harmlessMutants))('$id is not capped', async (mutant) => {
   expect(await cappingRule(mutant), 'add `breaksSafety: true` if the bug is unsafe').toBe(null);
 });
 
@@ -33,7 +33,7 @@ it('each pair has an unsafe and a harmless mutant', () => {
   );
 });
 
-it.each(share(pairs))(
+it.each(shard(pairs))(
   '$harmless.id hides $unsafe.id: $escapes',
   async ({ raft, scenarios, escapes }) => {
     expect((await cappingRule(raft, scenarios)) === null).toBe(escapes);

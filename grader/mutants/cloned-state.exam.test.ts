@@ -3,7 +3,7 @@ import { labs } from '../../labs/index.ts';
 import { raft } from '../../reference/raft.ts';
 import { play } from '../run/play.ts';
 import { subjectOf } from '../run/scenarios.test-helper.ts';
-import { share } from '../testing/exam.test-helper.ts';
+import { shard } from '../testing/exam.test-helper.ts';
 
 /** The reference, but each handler returns a deep copy of its result. */
 const cloning = new Proxy(raft, {
@@ -20,7 +20,7 @@ const runs = labs
     scenarios.map((scenario) => ({ scenario, properties, seed: 1 })),
   );
 
-it.each(share(runs))('$scenario.id does not depend on the identity of objects', (run) => {
+it.each(shard(runs))('$scenario.id does not depend on the identity of objects', (run) => {
   expect(play({ ...run, subject: subjectOf(cloning) })).toEqual(
     play({ ...run, subject: subjectOf(raft) }),
   );

@@ -10,7 +10,7 @@ import type { Counterexample } from '../run/schedule.ts';
 import { readSchedule } from '../run/search/file.ts';
 import type { Subject } from '../run/subject.ts';
 import type { RunResult } from '../run/verdict.ts';
-import { share } from '../testing/exam.test-helper.ts';
+import { shard } from '../testing/exam.test-helper.ts';
 import { labsOf } from './labs.ts';
 import { subjectWith } from './rafts.test-helper.ts';
 import { variants } from './variants.ts';
@@ -128,7 +128,7 @@ describe('the schedules', () => {
 
   const cheap = ['ForgetsItsVote', 'HalfIsEnough', 'LeadsOn', 'ForgetsItsLog', 'CountsOneTooMany'];
 
-  it.each(share(cheap))('are what the checker finds: %s', async (name) => {
+  it.each(shard(cheap))('are what the checker finds: %s', async (name) => {
     const weakening = weakenings.find((row) => row.name === name);
     if (weakening === undefined) expect.fail(`there is no weakening ${name}`);
     const found = await scheduleFor(weakening, { folder: SPEC, states: 100_000 });
@@ -137,7 +137,7 @@ describe('the schedules', () => {
 });
 
 describe('the reference', () => {
-  it.each(share(allCounterexamples))('plays to the end: $name', async (one) => {
+  it.each(shard(allCounterexamples))('plays to the end: $name', async (one) => {
     const { text, recording } = played(one, await subjectWith('reference'));
     expect(text).toBe('');
     const remarks = recording?.events.flatMap((event) =>
@@ -159,7 +159,7 @@ describe('the mutant with the same bug', () => {
     expect(variants.map(({ id }) => id)).toContain('believes-the-last-answer');
   });
 
-  it.each(share(Object.entries(twins)))('is killed by the schedule: %s, %s', async (name, id) => {
+  it.each(shard(Object.entries(twins)))('is killed by the schedule: %s, %s', async (name, id) => {
     const one = allCounterexamples.find((each) => each.name === name);
     if (one === undefined) expect.fail(`there is no schedule ${name}`);
     const subject = await subjectWith(id);
@@ -169,7 +169,7 @@ describe('the mutant with the same bug', () => {
 });
 
 describe('the variants', () => {
-  it.each(share(variants.filter(({ isExtended }) => !isExtended)))(
+  it.each(shard(variants.filter(({ isExtended }) => !isExtended)))(
     'pass all schedules: $id',
     async (variant) => {
       const { id } = variant;

@@ -18,7 +18,7 @@ function codeFor(raft: TestedRaft): Promise<Bundle> {
   return bundle;
 }
 
-// Not a share: the recorded killers make it cheap.
+// Not sharded: the recorded killers make it cheap.
 it('the labs kill every mutant', { timeout: LONG_MS }, async () => {
   const results = await mutationTest({
     rafts: mutants,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../labs/optional.ts';
 import { serviceLabs } from '../run/lab.ts';
-import { share } from '../testing/exam.test-helper.ts';
+import { shard } from '../testing/exam.test-helper.ts';
 import { playGradings } from './gradings.ts';
 import { recordedKills } from './killers.ts';
 import { labsOf } from './labs.ts';
@@ -22,13 +22,13 @@ async function failuresOf(
 }
 
 describe('the labs', () => {
-  it.each(share(wrongServices))('take points from $id', async (mutant) => {
+  it.each(shard(wrongServices, wrongServices))('take points from $id', async (mutant) => {
     const firstFor = () => recordedKills(mutant).killers;
     expect(await failuresOf(mutant, { labs: [mutant.lab], firstFor })).toHaveLength(1);
   });
 
   // The searches are left to `raft-lab mutants --services --variants`, because they take most of the time.
-  it.each(share(rightServices))('take no points from $id', async (variant) => {
+  it.each(shard(rightServices))('take no points from $id', async (variant) => {
     const labs = labsOf(variant).map(({ id }) => id);
     const only = scenarios.filter(({ search }) => search === undefined).map(({ id }) => id);
     expect(await failuresOf(variant, { labs, only, seeds: 1 })).toEqual([]);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { load } from '../grade/sandbox/load.ts';
 import { play } from '../run/play.ts';
 import { firstLapse } from '../run/report/stall/lapses.ts';
-import { LONG_MS, share } from '../testing/exam.test-helper.ts';
+import { LONG_MS, shard } from '../testing/exam.test-helper.ts';
 import { labsOf } from './labs.ts';
 import { codeOf } from './mutation-test.ts';
 import { mutantWith } from './rafts.test-helper.ts';
@@ -14,8 +14,8 @@ const stalling = Object.entries(STALLS).flatMap(([scenario, ids]) =>
   ids.map((id) => ({ mutant: mutantWith(id), scenario })),
 );
 
-// The figure needs all of them, so only the share that has this one case plays it.
-it.each(share([stalling.length], 15))(
+// The figure needs all of them, so they are one case.
+it.each(shard([stalling.length], []))(
   'two thirds of %i reports of a stall name the changed function, and few others',
   { timeout: LONG_MS },
   async () => {
@@ -37,7 +37,7 @@ it.each(share([stalling.length], 15))(
 /** Each variant plays one in this many scenarios, and its neighbours play the others. */
 const STRIDE = 12;
 
-it.each(share(variants))('no step of $id is said to go wrong', async (variant) => {
+it.each(shard(variants))('no step of $id is said to go wrong', async (variant) => {
   const subject = load(await codeOf(variant));
   const place = variants.indexOf(variant);
   const blamed = labsOf(variant)

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { buildPrograms } from '../../grade/build.ts';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { ResultsDirectory, type StoredSubmission } from '../directory.ts';
 import { unplayable } from '../formats/test-result.ts';
 import { gradeClass } from '../grade-class.ts';
@@ -18,7 +18,7 @@ function write(folder: string, files: Files): void {
   }
 }
 
-const tried = share(shapes);
+const tried = shard(shapes);
 const stored = new Map<string, StoredSubmission>();
 beforeAll(async () => {
   const folder = newFolder();

@@ -6,7 +6,7 @@ import { expect, it, vi } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { unzipped } from '../../publish/handout/files.ts';
 import { scenarioIn } from '../../run/lab.ts';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { goCopy } from '../../testing/go.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { playScenario } from '../library.ts';
@@ -15,10 +15,9 @@ import { scenarioTest } from './vitest-scenarios.ts';
 
 const LOOP = inElection('for s.CurrentTerm >= 0 {}');
 
-let cases = 0;
-
-function inShare(title: string, body: () => Promise<void>): void {
-  it.each(share([title], cases++))('%s', body);
+/** The sample leaves these out: `go.system.test.ts` has a case of `lab` in Go. */
+function inShard(title: string, body: () => Promise<void>): void {
+  it.each(shard([title], []))('%s', body);
 }
 
 function withService(folder: string): string {
@@ -28,13 +27,13 @@ function withService(folder: string): string {
   return folder;
 }
 
-inShare('lab names the handler of an endless loop', async () => {
+inShard('lab names the handler of an endless loop', async () => {
   const { code, text } = await raftLab('lab', '2A', '--test', '2A.6', '--folder', goCopy([LOOP]));
   expect(text).toMatch(/endless loop: electionTimeout on \w+ never returns\s+\(election.go:\d+\)/);
   expect(code).toBe(1);
 });
 
-inShare('lab names a global variable, as a grading does', async () => {
+inShard('lab names a global variable, as a grading does', async () => {
   const folder = goCopy([
     inElection('terms++; s.CurrentTerm += terms'),
     { file: 'terms.go', find: '', replace: 'package main\n\nvar terms int\n' },
@@ -44,13 +43,13 @@ inShare('lab names a global variable, as a grading does', async () => {
   expect(code).toBe(1);
 });
 
-inShare('the library ends an endless loop in its own process', async () => {
+inShard('the library ends an endless loop in its own process', async () => {
   const { verdict, text } = await playScenario(goCopy([LOOP]), scenarioIn(labs, '2A.6'));
   expect(verdict).toBe('endless loop');
   expect(text).toMatch(/^electionTimeout on \w+ never returns \(election.go:\d+\)$/);
 });
 
-inShare('the tests of lab --ui pass or fail with a report', async () => {
+inShard('the tests of lab --ui pass or fail with a report', async () => {
   vi.stubEnv(
     'RAFT_LAB_SUBMISSION',
     goCopy([inElection('s.CurrentTerm = 1 / (1 - s.CurrentTerm)')]),
@@ -61,13 +60,13 @@ inShare('the tests of lab --ui pass or fail with a report', async () => {
   await expect(test('2A.2', expect.unreachable)).rejects.toThrow(/panics \(election.go:\d+\)/);
 });
 
-inShare('lab 3 runs on a Raft in Go', async () => {
+inShard('lab 3 runs on a Raft in Go', async () => {
   const folder = withService(goCopy());
   const { text } = await raftLab('lab', '--test', '3B.1', '--raft', 'own', '--folder', folder);
   expect(text).toContain('1 of 1 scenario passed.');
 });
 
-inShare('pack takes the sources and the service, but no tests', async () => {
+inShard('pack takes the sources and the service, but no tests', async () => {
   const folder = withService(goCopy([{ file: 'my_test.go', find: '', replace: 'package main\n' }]));
   const zip = join(mkdtempSync(join(tmpdir(), 'pack-')), 'raft.zip');
   const { text } = await raftLab('pack', folder, '--lab', '2A', '--out', zip);

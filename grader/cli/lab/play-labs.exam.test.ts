@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { mutants } from '../../mutants/mutants.ts';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { outputOf, runOf } from './play-labs.test-helper.ts';
 
 describe('a lab', () => {
   const some = mutants.filter((_, at) => at % 25 === 0);
   const killed = some.map(({ id, lab }) => [id, lab] as const);
-  it.each(share(killed))('fits on a screen if the Raft %s fails it', async (id, lab) => {
+  it.each(shard(killed))('fits on a screen if the Raft %s fails it', async (id, lab) => {
     const lines = (await outputOf(await runOf(lab, id))).trim().split('\n');
     expect(lines.at(-1)).toMatch(/scenarios passed\. .* points/);
     // Two lines of --watch can follow.

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { raft } from '../../../reference/raft.ts';
 import type { Raft } from '../../../skeleton/contract/index.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import type { ConformanceResult } from './compare.ts';
 import { conformanceModels, handlersOf, walk } from './walk.ts';
 
@@ -106,7 +106,7 @@ const found = {
 const allCases = Object.entries(found).flatMap(([action, ids]) =>
   ids.map((id) => [id, action] as const),
 );
-const cases = share(allCases);
+const cases = shard(allCases);
 const example = 'votes-for-everybody';
 
 async function handlers(id: string): Promise<Raft> {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { describeEvent } from '../../run/report/story.ts';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { readTrace, toLines } from '../../trace/file.ts';
 import { search } from '../tla/check/search.ts';
 import { loadJob } from '../tla/tlc/embedded.ts';
@@ -56,7 +56,7 @@ describe('a counterexample of the specification', () => {
     expect(kinds).toEqual(['electionTimeout', 'crash', 'restart']);
   });
 
-  it.each(share(['LosesACommittedChange', 'InstallKeepsConflicts', 'CompactsUncommitted']))(
+  it.each(shard(['LosesACommittedChange', 'InstallKeepsConflicts', 'CompactsUncommitted']))(
     '%s is a trace like one from a file',
     async (name) => {
       const { run, events } = await counterexampleOf(name);
@@ -94,7 +94,7 @@ describe('a counterexample of the specification', () => {
     'SnapshotOfThisTerm',
     'LosesACommittedChange',
   ] as const;
-  it.each(share(wrong))('of %s differs from the specification in the broken rule', async (name) => {
+  it.each(shard(wrong))('of %s differs from the specification in the broken rule', async (name) => {
     const broken = Object.keys(weakenings.find((row) => row.name === name)?.breaks ?? {});
     const { forbidden } = checkTrace(await loadSpecification(), await counterexampleOf(name), {
       labs,

@@ -3,7 +3,7 @@ import { labs } from '../../../labs/index.ts';
 import { raft } from '../../../reference/raft.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
 import { subjectOf } from '../../run/scenarios.test-helper.ts';
-import { LONG_MS, share } from '../../testing/exam.test-helper.ts';
+import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { recorded, spec, textOf } from './trace-check.test-helper.ts';
 import { checkTrace } from './trace-check.ts';
 
@@ -62,7 +62,7 @@ const beyond: Readonly<Record<string, readonly [string, string | null]>> = {
 };
 
 describe('the runs of the reference', { timeout: LONG_MS }, () => {
-  it.each(share(labs))('are allowed, in every scenario of lab $id', (lab) => {
+  it.each(shard(labs))('are allowed, in every scenario of lab $id', (lab) => {
     const actions = new Map<string, number>();
     const others = new Set<string>();
     const forbidden: string[] = [];
@@ -87,7 +87,7 @@ describe('the runs of the reference', { timeout: LONG_MS }, () => {
 });
 
 describe('the run of a mutant', () => {
-  it.each(share(Object.entries(explained)))('%s', async (id, [scenario, action, operator]) => {
+  it.each(shard(Object.entries(explained)))('%s', async (id, [scenario, action, operator]) => {
     const run = recorded(scenario, await subjectWith(id));
     const { forbidden } = checkTrace(spec, run, { labs });
     expect(forbidden?.action).toBe(action);
@@ -97,7 +97,7 @@ describe('the run of a mutant', () => {
 });
 
 describe('the run of a variant', () => {
-  it.each(share(Object.entries(beyond)))('%s', async (id, [scenario, what]) => {
+  it.each(shard(Object.entries(beyond)))('%s', async (id, [scenario, what]) => {
     const findings = checkTrace(spec, recorded(scenario, await subjectWith(id)), { labs });
     expect(findings.forbidden === null ? '' : textOf(findings)).toBe('');
     if (what !== null) expect([...findings.beyond.keys()]).toContain(what);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { lab } from '../../../labs/2S/lab.ts';
 import { judge } from '../../checkers/index.ts';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { readAnswers } from './answers.ts';
 import { specifiedProperties } from './breaking-run.ts';
 import { evidenceOf } from './evidence.ts';
@@ -53,7 +53,7 @@ describe('right answers', SLOW, () => {
 });
 
 describe('wrong answers', SLOW, () => {
-  test.each(share(WRONG_RULES).map((row) => [row]))('%j differs on an input', (row) => {
+  test.each(shard(WRONG_RULES).map((row) => [row]))('%j differs on an input', (row) => {
     const { verdict, lines } = judged(row[0], solutionWith(row));
     expect(verdict).toBe('wrong');
     expect(lines.join('\n')).toMatch(
@@ -61,13 +61,13 @@ describe('wrong answers', SLOW, () => {
     );
   });
 
-  test.each(share(WRONG_INVARIANTS).map((row) => [row]))('%j fails in a state', (row) => {
+  test.each(shard(WRONG_INVARIANTS).map((row) => [row]))('%j fails in a state', (row) => {
     const { text, lines } = judged(row[0], solutionWith(row));
     expect(text).toContain(row[3]);
     expect(lines.join('\n')).toMatch(/^The state of .+:\n {2}.+ = /m);
   });
 
-  test.each(share(INEXACT_ANSWERS).map((row) => [row]))('%j is not the sentence', (row) => {
+  test.each(shard(INEXACT_ANSWERS).map((row) => [row]))('%j is not the sentence', (row) => {
     const { verdict, text, lines } = judged(row[0], solutionBeside(row));
     const report = [text, ...lines].join('\n');
     expect(verdict).not.toBe('passed');

@@ -3,7 +3,7 @@
  * `npx vitest run --mode all made-up --update`.
  */
 import { expect, test } from 'vitest';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { readAnswers } from './answers.ts';
 import { evidenceOf } from './evidence.ts';
 import { StudentFormula } from './formula.ts';
@@ -56,7 +56,7 @@ function verdictsOf(formulas: readonly StudentFormula[], family: StateFamily): s
 
 test('a made-up state counts only if all right answers agree on it', SLOW, async () => {
   const table: Record<string, unknown> = { ...recorded };
-  for (const name of share(Object.keys(invariants))) {
+  for (const name of shard(Object.keys(invariants))) {
     const others = (REWRITINGS[name] ?? []).map((body) => moduleWith({ [name]: body }));
     const modules = [SOLUTION, ...others].map((text) => readAnswers(text, parse));
     const rows = FAMILIES.map((family) => {

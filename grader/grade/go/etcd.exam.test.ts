@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { type Grade, type GradeFolderOptions, gradeFolder } from '../../cli/library.ts';
-import { LONG_MS, share } from '../../testing/exam.test-helper.ts';
+import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { GO_SKELETON } from '../../testing/go.test-helper.ts';
 import { ROOT } from '../root.ts';
 import { findGo } from './toolchain.ts';
@@ -79,7 +79,7 @@ it('warns with the reason if the library cannot be downloaded', async () => {
   expect(await download(offline)).toMatch(/^NOT CHECKED: .*\n.+/m);
 });
 
-const cases = share(CASES);
+const cases = shard(CASES);
 const warning = cases.length > 0 ? await download() : '';
 process.stderr.write(warning);
 

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
 import { wasmOf } from '../code.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
@@ -30,14 +30,14 @@ const [REFERENCE, MODULE] = [join(ROOT, 'reference'), join(temporaryFolder(), 'r
 let cache: string;
 
 beforeAll(async () => {
-  if (share(MACHINES).length === 0) return;
+  if (shard(MACHINES).length === 0) return;
   writeFileSync(MODULE, (await wasmOf(GO_SOLUTION))?.wasm ?? '', 'base64');
   ({ cache } = await copyOfGoCache());
   // The first command builds the kit.
   expect(await raftLabOn([], 'grade', REFERENCE, ...ONE_RUN)).toMatchObject({ code: 0 });
 });
 
-it.runIf(process.platform === 'linux').each(share(MACHINES))('%s', async (_, limits) => {
+it.runIf(process.platform === 'linux').each(shard(MACHINES))('%s', async (_, limits) => {
   const machine = [`GOCACHE=${cache}`, ...limits];
   const codes: number[] = [];
   for (const raft of [REFERENCE, GO_SOLUTION, MODULE]) {

@@ -2,12 +2,12 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { forever, GROW, PRINT, tinyModule } from './modules.test-helper.ts';
 
 it.each(
-  share([
+  shard([
     ['hangs', forever(), /endless loop.*restart never returns/is],
     ['prints nothing for ever', forever(PRINT), /endless loop/i],
     ['fills its memory', GROW, /fills its memory/],

@@ -5,7 +5,7 @@ import { playSchedule } from '../../run/search/player.ts';
 import { scheduleOf } from '../../run/search/recorded.ts';
 import { judgedReference } from '../../run/search/schedules.test-helper.ts';
 import type { Subject } from '../../run/subject.ts';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { describeFailedRun } from './describe-run.ts';
 
 async function failedRunOf(id: string) {
@@ -63,7 +63,7 @@ describe('the shown run', () => {
   });
 
   const some = mutants.filter((_, at) => at % 4 === 0);
-  it.each(share(some).map((mutant) => [mutant.id, mutant] as const))(
+  it.each(shard(some).map((mutant) => [mutant.id, mutant] as const))(
     'of %s is no longer than the original, breaks the same rule, and passes on the reference',
     async (_, mutant) => {
       const failed = await failedRun(mutant);

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { ROOT } from '../../grade/root.ts';
 import type { Edit } from '../../grade/sandbox/bundle.ts';
 import type { Grade } from '../../run/points.ts';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { editsOf } from '../mutant.ts';
@@ -51,7 +51,7 @@ function namesChange({ report, changed }: Graded): boolean {
   );
 }
 
-it.each(share(twins))('$id has the points of its twin, and a line', async ({ id, lab, edits }) => {
+it.each(shard(twins))('$id has the points of its twin, and a line', async ({ id, lab, edits }) => {
   const go = await graded(GO_SOLUTION, goTwins[id] ?? [], `--lab=${lab}`);
   const typescript = await graded(REFERENCE, edits, `--lab=${lab}`);
   expect.soft(go.points).toBeLessThan(100);
@@ -60,7 +60,7 @@ it.each(share(twins))('$id has the points of its twin, and a line', async ({ id,
   expect.soft(namesChange(typescript), 'TypeScript').toBe(true);
 });
 
-it.each(share(['a loop that never ends without peers']))('%s costs the same points', async () => {
+it.each(shard(['a loop that never ends without peers']))('%s costs the same points', async () => {
   const [term, candidate] = ['s.CurrentTerm++', 'if (!mayStart)'];
   const inGo = editsOf('election.go')(term, `for n := len(s.peers()); n < 2; n *= 2 {}\n${term}`);
   const inTypeScript = editsOf('election.ts')(
@@ -72,7 +72,7 @@ it.each(share(['a loop that never ends without peers']))('%s costs the same poin
   expect(go.points).toBe((await graded(REFERENCE, [inTypeScript], '--lab=2A')).points);
 });
 
-it.each(share(Object.entries(goSlips)))('the report of %s names its line', async (_, slip) => {
+it.each(shard(Object.entries(goSlips)))('the report of %s names its line', async (_, slip) => {
   const { report, changed } = await graded(GO_SOLUTION, slip.edits, `--scenario=${slip.scenario}`);
   expect(changed).not.toEqual([]);
   expect(report).toMatch(new RegExp(slip.report.replace('@', `(${changed.join('|')})\\b`)));

@@ -1,13 +1,13 @@
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { LONG_MS, share } from '../../testing/exam.test-helper.ts';
+import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
 
-it.each(share(['go'], 0))(
+it.each(shard(['go'], []))(
   'from the installed package, a solution in %s gets 500 points in its folder',
   async (language) => {
-    // Loading the helper copies the kit, which an empty share does not need.
+    // Loading the helper copies the kit, which an empty shard does not need.
     const { install, must, packed } = await import('./package.test-helper.ts');
     const { tarball } = await packed(`clone ${language}`);
     const { folder, bin } = await install(language, ['npm', 'install', tarball]);

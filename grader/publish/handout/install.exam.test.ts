@@ -2,11 +2,11 @@ import { cpSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
-import { LONG_MS, share } from '../../testing/exam.test-helper.ts';
+import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { kitText } from './kit-files.ts';
 import type { MoreVariables } from './package.test-helper.ts';
 
-/** Loading it copies the kit, which an empty share does not need. */
+/** Loading it copies the kit, which an empty shard does not need. */
 const helper = () => import('./package.test-helper.ts');
 
 /** The newest npm does not run on Node.js 20. */
@@ -38,7 +38,7 @@ async function printed(source: RegExp, place: (typeof PLACES)[number]): Promise<
   return line.split(' ').filter((word) => word !== '-g' || place === 'global');
 }
 
-it.each(share(VERSIONS))(
+it.each(shard(VERSIONS, []))(
   "npm %s packs a clone without a compiler, and installs the tarball with the manual's command",
   async (version) => {
     const { expectToWork, install, packed, top } = await helper();
@@ -54,7 +54,12 @@ it.each(share(VERSIONS))(
   LONG_MS,
 );
 
-it.each(share(VERSIONS.flatMap((version) => PLACES.map((place) => [version, place] as const))))(
+it.each(
+  shard(
+    VERSIONS.flatMap((version) => PLACES.map((place) => [version, place] as const)),
+    [],
+  ),
+)(
   "npm %s installs from a git URL with the manual's command, %s",
   async (version, place) => {
     const { expectToWork, install, repository } = await helper();

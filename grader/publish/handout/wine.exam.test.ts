@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { ROOT } from '../../grade/root.ts';
-import { LONG_MS, share } from '../../testing/exam.test-helper.ts';
+import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { readFiles } from './files.ts';
 import { kitText } from './kit-files.ts';
 
@@ -69,7 +69,7 @@ it('warns with the reason if Wine cannot be installed', async () => {
   expect(await installWine(cacheIsAFile)).toMatch(/^NOT CHECKED: .*\n.+/m);
 });
 
-const labs = share(['2A, 2S and 3A'], 12);
+const labs = shard(['2A, 2S and 3A'], []);
 const warning = labs.length > 0 ? await installWine() : '';
 process.stderr.write(warning);
 

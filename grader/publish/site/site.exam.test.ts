@@ -2,13 +2,13 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { LONG_MS, share } from '../../testing/exam.test-helper.ts';
+import { describeSlow, LONG_MS } from '../../testing/exam.test-helper.ts';
 import { deadLinks, unfinishedPages } from './links.test-helper.ts';
 import { makeSite } from './make.ts';
 
-describe.each(share(['everybody'] as const, 14))('the whole site for %s', (audience) => {
+describeSlow('the whole site for everybody', () => {
   const folder = mkdtempSync(join(tmpdir(), 'raft-lab-site-'));
-  beforeAll(async () => void (await makeSite(folder, audience)), LONG_MS);
+  beforeAll(async () => void (await makeSite(folder, 'everybody')), LONG_MS);
 
   it('has only links that lead somewhere', () => {
     expect(deadLinks(folder)).toEqual([]);

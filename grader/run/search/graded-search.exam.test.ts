@@ -6,7 +6,7 @@ import { compiledOnce } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import { describeFailedRun } from '../../grade/worker/describe-run.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { play } from '../play.ts';
 import { gradeLab, gradeScenario } from '../points.ts';
 import { judgeOf, playSchedule } from './player.ts';
@@ -73,7 +73,7 @@ describe('the search of a lab', () => {
   });
 
   it.each(
-    share([
+    shard([
       ['2D', 'never-sends-a-snapshot'],
       ['2B', 'stale-rejection-sticks'],
       ['2B', 'newer-term-restarts-the-timer'],

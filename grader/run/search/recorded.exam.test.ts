@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { readTrace, toLines } from '../../trace/file.ts';
 import { play } from '../play.ts';
@@ -29,7 +29,7 @@ function contentsOf(events: readonly TraceEvent[]): readonly string[] {
 /** Without their searches, which find nothing in the reference and leave no event in the recording. */
 const scenarios = labs.flatMap((lab) => lab.scenarios).map(({ search: _, ...played }) => played);
 
-it.each(share(scenarios).map((scenario) => [scenario.id, scenario] as const))(
+it.each(shard(scenarios).map((scenario) => [scenario.id, scenario] as const))(
   'the schedule of %s has the events of the recorded run',
   (_, scenario) => {
     const { recording } = play({

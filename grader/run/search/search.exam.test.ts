@@ -5,7 +5,7 @@ import { allRaftLabs, labsOf } from '../../mutants/labs.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
 import { variants } from '../../mutants/variants.ts';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { FEATURES } from '../lab.ts';
 import { newestLab } from './newest-lab.ts';
 import type { Judged } from './player.ts';
@@ -45,7 +45,7 @@ const FOUND = [
 ];
 
 describe('a random search', () => {
-  it.each(share(FOUND))('finds %s', async (id) => {
+  it.each(shard(FOUND))('finds %s', async (id) => {
     const { lab } = mutants.find((one) => one.id === id) ?? expect.fail(`no mutant ${id}`);
     const options = await optionsFor(id, lab);
     const failed = searchOf(options, 1_000) ?? expect.fail('nothing was found');
@@ -56,7 +56,7 @@ describe('a random search', () => {
     expect(playSchedule(schedule, reference).ended).toBeNull();
   });
 
-  it.each(share(variants).map((variant) => [variant.id, labsOf(variant).at(-1)?.id ?? '']))(
+  it.each(shard(variants).map((variant) => [variant.id, labsOf(variant).at(-1)?.id ?? '']))(
     'finds nothing in %s',
     async (id, lab) => {
       const failed = searchOf(await optionsFor(id, lab), 20);

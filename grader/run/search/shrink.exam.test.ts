@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { failedRun } from '../../mutants/failed-run.ts';
 import { mutants } from '../../mutants/mutants.ts';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { type Judged, playSchedule } from './player.ts';
 import { scheduleOf } from './recorded.ts';
 import { judgedReference } from './schedules.test-helper.ts';
@@ -14,7 +14,7 @@ describe('on mutants', () => {
   });
 
   const some = mutants.filter((_, at) => at % 3 === 1);
-  it.each(share(some).map((mutant) => [mutant.id, mutant] as const))(
+  it.each(shard(some).map((mutant) => [mutant.id, mutant] as const))(
     '%s: the short run fails in the same way and needs each of its steps',
     async (_, mutant) => {
       const failed = await failedRun(mutant);

@@ -6,7 +6,7 @@ import { play } from '../../run/play.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { Subject } from '../../run/subject.ts';
 import { Stream } from '../../sim/random.ts';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import type { StepEvent } from '../../trace/event.ts';
 import { sameJson } from '../../trace/json.ts';
 import type { LogOutput } from '../event.ts';
@@ -149,7 +149,7 @@ const rafts = variants.filter(
   ({ lacks, isExtended }) => !isExtended && lacks !== 'replication' && lacks !== 'crashes',
 );
 
-it.each(share(rafts))('the Raft $id does only what the ideal log allows', async ({ id }) => {
+it.each(shard(rafts))('the Raft $id does only what the ideal log allows', async ({ id }) => {
   const options = {
     scenario: turmoil,
     seed: 1,
@@ -171,7 +171,7 @@ it.each(share(rafts))('the Raft $id does only what the ideal log allows', async 
   expect(log.replicas.some(({ commitIndex }) => commitIndex > 0)).toBe(true);
 });
 
-it.each(share(rafts.filter(({ lacks }) => lacks !== 'snapshots')))(
+it.each(shard(rafts.filter(({ lacks }) => lacks !== 'snapshots')))(
   'the Raft $id carries the reference service',
   async ({ id }) => {
     const raft = await subjectWith(id);

@@ -24,7 +24,7 @@ import { buildLabPage } from '../../publish/site/labs.ts';
 import { buildSite } from '../../publish/site/site.ts';
 import { storiesFor } from '../../publish/site/stories.tsx';
 import { readServiceTrace } from '../../service/trace/file.ts';
-import { LONG_MS, share } from '../../testing/exam.test-helper.ts';
+import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import {
   type BrowserTab,
   OTHER_BROWSERS,
@@ -173,7 +173,7 @@ async function judgeInPage([addresses, inputs]: readonly [
 }
 
 const browsers: OtherBrowser[] = [];
-for (const browser of share(OTHER_BROWSERS)) {
+for (const browser of shard(OTHER_BROWSERS, [])) {
   if (await provideBrowser(browser)) browsers.push(browser);
 }
 

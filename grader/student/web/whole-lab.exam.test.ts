@@ -7,7 +7,7 @@ import type { JobReport } from '../../grade/jobs.ts';
 import { loadSubmission } from '../../grade/local/load-submission.ts';
 import { ROOT } from '../../grade/root.ts';
 import { withBrowser } from '../../testing/browser.test-helper.ts';
-import { LONG_MS, share } from '../../testing/exam.test-helper.ts';
+import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { loadRaft, pointsOn, visitLab } from './lab-page.test-helper.ts';
 import { filesIn } from './site.test-helper.ts';
 import { gradeOfDownload, hashBatch, outputsOfWorker } from './whole-lab.test-helper.ts';
@@ -17,7 +17,7 @@ function hashIn([report]: readonly JobReport[]): string {
 }
 
 withBrowser('the labs in a browser', () => {
-  it.each(share(labs))(
+  it.each(shard(labs))(
     'the page gives the reference the points of class grade in lab $id, and the run hashes of Node.js',
     { timeout: LONG_MS },
     async ({ id, scenarios }) => {

@@ -1,14 +1,14 @@
 import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { readResults } from '../../class/formats/read-results.ts';
-import { share } from '../exam.test-helper.ts';
+import { shard } from '../exam.test-helper.ts';
 import { raftLab } from '../run.test-helper.ts';
 import { filesOfRelease } from './releases.test-helper.ts';
 
 const text = (path: string): string => readFileSync(path, 'utf8');
 
 describe.each(
-  share([
+  shard([
     { version: '0.1.0', bob: 53 },
     { version: '0.3.2', bob: 70 },
     { version: '0.4.0', bob: 70 },

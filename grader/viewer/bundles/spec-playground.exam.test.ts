@@ -7,7 +7,7 @@ import { tlaParser } from '../../formal/tla/load.ts';
 import type { Module } from '../../formal/tla/syntax/ast.ts';
 import { parseConfig } from '../../formal/tla/syntax/config.ts';
 import type { Parse } from '../../formal/tla/syntax/parse.ts';
-import { share } from '../../testing/exam.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { changedText } from '../spec/definitions.ts';
 import type { SmallModel, SpecExamples } from '../spec/protocol.ts';
 import { buildSpecPlayground } from './spec-playground.ts';
@@ -34,13 +34,13 @@ describe('the examples of the playground', () => {
   };
 
   it('are small models, in which all properties hold', () => {
-    for (const model of share(examples.models)) {
+    for (const model of shard(examples.models)) {
       expect(check(examples.raft, model).outcome, model.title).toEqual({ kind: 'holds' });
     }
   });
 
   it('are changes that break a property, with a run that the viewer can draw', () => {
-    for (const change of share(examples.changes)) {
+    for (const change of shard(examples.changes)) {
       const model = examples.models.find(({ title }) => title === change.model);
       if (model === undefined) expect.fail(`there is no model ${change.model}`);
       const text = changedText(examples.raft, change.definitions);

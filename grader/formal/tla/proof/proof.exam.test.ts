@@ -1,6 +1,6 @@
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
-import { LONG_MS, share } from '../../../testing/exam.test-helper.ts';
+import { LONG_MS, shard } from '../../../testing/exam.test-helper.ts';
 import { obligationTitle, smtFile } from './obligations.ts';
 import { planWith } from './plan.test-helper.ts';
 import { openSolver } from './solver.ts';
@@ -56,7 +56,7 @@ const BROKEN_RULES: readonly (readonly [string, string, string, string])[] = [
 /** Z3 reaches its limit on this one. `cvc5 --finite-model-find` refutes it. */
 const UNDECIDED = 'a longer log counts as newer';
 
-it.each(share(BROKEN_RULES))(
+it.each(shard(BROKEN_RULES))(
   'the proof fails for this mistake: %s',
   (name, right, wrong, title) => {
     const broken = planWith(right, wrong).obligations.filter(
@@ -93,7 +93,7 @@ if ((await execa('cvc5', ['--version'], { reject: false })).failed) {
   process.stderr.write('\nNOT CHECKED: THE PROOF BY A SECOND SOLVER: cvc5 is missing.\n\n');
 } else {
   it('cvc5 proves the same obligations', { timeout: LONG_MS }, async () => {
-    const chosen = share(obligations);
+    const chosen = shard(obligations);
     const flags = ['--lang=smt2', '--full-saturate-quant', '--rlimit-per=20000000'];
     const { stdout } = await execa('cvc5', flags, { input: smtFile(chosen), lines: true });
     expect(chosen.filter((_, n) => stdout[n] !== 'unsat').map(obligationTitle)).toEqual([]);

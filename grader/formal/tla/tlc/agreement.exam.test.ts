@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { share } from '../../../testing/exam.test-helper.ts';
+import { shard } from '../../../testing/exam.test-helper.ts';
 import { agreementCases, embeddedVerdict, readAgreement } from './agreement.ts';
 
 const { tlc, verdicts } = await readAgreement();
 const cases = await agreementCases();
 
 describe(`the kit's own checker agrees with ${tlc}`, () => {
-  it.each(share(cases))('$job.name', async (one) => {
+  it.each(shard(cases))('$job.name', async (one) => {
     const expected = verdicts.find(({ name }) => name === one.job.name);
     if (expected === undefined)
       expect.fail('no verdict of TLC: npx raft-lab spec agreement --write');

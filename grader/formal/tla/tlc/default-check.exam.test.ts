@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { share } from '../../../testing/exam.test-helper.ts';
+import { shard } from '../../../testing/exam.test-helper.ts';
 import { checkModel } from '../check/check.ts';
 import { openGoals } from '../check/goals.ts';
 import { check, definition, edited, jobs, raft, read } from './default-check.test-helper.ts';
@@ -38,7 +38,7 @@ function weakened({ breaks: { Replications: _, ...breaks } }: Weakening): string
 }
 
 describe('no empty success', () => {
-  it.each(share(longModels))(
+  it.each(shard(longModels))(
     '%s, which is too long to search, can reach its goals',
     async (name) => {
       const job = await modelJob('spec', name);
@@ -57,13 +57,13 @@ describe('a new action of Next', () => {
     expect(await firstFailure(DROPS_ENTRIES, /WideSpec/)).toBe('invariant');
   });
 
-  it.each(share(jobs))('passes $job.name if it is harmless', async (one) => {
+  it.each(shard(jobs))('passes $job.name if it is harmless', async (one) => {
     expect((await check(one, RESIGNS)).outcome.kind).toBe('holds');
   });
 });
 
 describe('the default check finds', () => {
-  it.each(share(weakenings))('$name', async (weakening) => {
+  it.each(shard(weakenings))('$name', async (weakening) => {
     const { guide, model } = weakening;
     const own = model === 'MCNewcomer' ? /SomebodyCanLead/ : /WideSpec/;
     // A guided model sends too few kinds of requests for a weakening that widens `Replications`.
@@ -73,7 +73,7 @@ describe('the default check finds', () => {
   });
 
   it.each(
-    share([
+    shard([
       ['m.lastLogTerm = LastTerm(s) /\\ m.lastLogIndex', 'm.lastLogIndex', /LongerIsNotNewer/],
       [
         'm.prevLogIndex + present, missing)',

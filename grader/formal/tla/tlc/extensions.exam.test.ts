@@ -1,7 +1,7 @@
 /** The models and weakenings of `RaftSteady.tla` and `RaftJoint.tla`. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { share } from '../../../testing/exam.test-helper.ts';
+import { shard } from '../../../testing/exam.test-helper.ts';
 import { search } from '../check/search.ts';
 import { loadJob } from './embedded.ts';
 import { readExtensionWeakenings, weakeningJob, withoutGoals } from './models.ts';
@@ -21,7 +21,7 @@ it('each wrong operator has a row in the table and on the page', () => {
   }
 });
 
-it.each(share(weakenings))('$name breaks $violates after $steps steps', async (weakening) => {
+it.each(shard(weakenings))('$name breaks $violates after $steps steps', async (weakening) => {
   const { outcome } = search(await loadJob('spec', await weakeningJob('spec', weakening)));
   expect(outcome).toMatchObject({ property: weakening.violates });
   expect('trace' in outcome && outcome.trace.length).toBe(weakening.steps + 1);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { share } from '../../../testing/exam.test-helper.ts';
+import { shard } from '../../../testing/exam.test-helper.ts';
 import { embeddedVerdict, tlcVerdict } from './agreement.ts';
 import { generatedJob } from './generated.test-helper.ts';
 
@@ -21,7 +21,7 @@ function valuesIn(lines: readonly string[]): string[] {
   return [...new Set(lines.filter((line) => line.startsWith('<<"')))].sort();
 }
 
-it.each(share(seeds))(
+it.each(shard(seeds))(
   'the generated model %i has the verdict, states and values of TLC',
   async (seed) => {
     const folder = await mkdtemp(join(tmpdir(), 'raft-lab-kit-'));

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { share } from '../../../testing/exam.test-helper.ts';
+import { shard } from '../../../testing/exam.test-helper.ts';
 import { checkModel } from '../check/check.ts';
 import { outcomeLine } from '../report.ts';
 import { edited, read } from './default-check.test-helper.ts';
@@ -11,7 +11,7 @@ async function verdictOn(job: Job): Promise<string> {
   return outcomeLine(checkModel(await loadJob('spec', job), { walks: null }).outcome, 'holds');
 }
 
-it.each(share(['MCFigure8', 'MCTwoRightChanges', 'MCSnapshotOverConflict', 'MCJoint']))(
+it.each(shard(['MCFigure8', 'MCTwoRightChanges', 'MCSnapshotOverConflict', 'MCJoint']))(
   'the proved invariant holds in the states of %s',
   async (model) => {
     const lemmas = [...read('Proof.tla').matchAll(/=>\s+(\w+)'$/gm)].map(([, name]) => `C!${name}`);
@@ -25,7 +25,7 @@ it.each(share(['MCFigure8', 'MCTwoRightChanges', 'MCSnapshotOverConflict', 'MCJo
 );
 
 it.each(
-  share([
+  shard([
     ['CommitsOldTerms', 'Commit'],
     ['VotesBlindly', 'Vote'],
     ['ChangesBeforeItsTerm', 'Write'],

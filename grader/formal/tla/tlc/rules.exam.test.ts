@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { share } from '../../../testing/exam.test-helper.ts';
+import { shard } from '../../../testing/exam.test-helper.ts';
 import { checkModel } from '../check/check.ts';
 import type { SafeSurvivor } from '../mistakes/survivors.ts';
 import { reportLines } from '../report.ts';
@@ -31,16 +31,12 @@ async function reportOn(mistake: LargeMistake): Promise<string> {
   return reportLines(checkModel(loaded, { walks: null })).join('\n');
 }
 
-// Every share has the first mistake: a longer log wins against a newer one.
-it.each([...OF_RAFT.slice(0, 1), ...share([...OF_RAFT.slice(1), ...OF_JOINT])])(
-  '$rule finds $wrong',
-  async (mistake) => {
-    const report = await reportOn(mistake);
-    expect(report).toContain(`The invariant ${mistake.rule} does not hold`);
-    expect(report).toContain(`event = "${mistake.event}"`);
-    expect(report.length).toBeLessThan(3000);
-  },
-);
+it.each(shard([...OF_RAFT, ...OF_JOINT]))('$rule finds $wrong', async (mistake) => {
+  const report = await reportOn(mistake);
+  expect(report).toContain(`The invariant ${mistake.rule} does not hold`);
+  expect(report).toContain(`event = "${mistake.event}"`);
+  expect(report.length).toBeLessThan(3000);
+});
 
 const STRICTER = [
   ['m.lastLogIndex >= LastIndex(s)', 'm.lastLogIndex = LastIndex(s)'],
@@ -60,7 +56,7 @@ function spaced(line: string): RegExp {
 const survivors: readonly SafeSurvivor[] = JSON.parse(read('survivors.json'));
 
 it.each(
-  share([
+  shard([
     ['stricter rules', STRICTER.reduce((text, [right, safe]) => edited(right, safe, text), raft)],
     [
       'the safe survivors',

@@ -1,7 +1,7 @@
 /** The specification of lab 3: its weakenings, and the refinement of the ideal log. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { share } from '../../../testing/exam.test-helper.ts';
+import { shard } from '../../../testing/exam.test-helper.ts';
 import { search } from '../check/search.ts';
 import { loadJob } from './embedded.ts';
 import { modelJob, readServiceWeakenings, weakeningJob } from './models.ts';
@@ -13,7 +13,7 @@ const weakenings = await readServiceWeakenings('spec');
 const STEPS_MAX = 10;
 
 describe('the service with one mistake', () => {
-  it.each(share(weakenings.filter(({ steps }) => steps <= STEPS_MAX)))(
+  it.each(shard(weakenings.filter(({ steps }) => steps <= STEPS_MAX)))(
     '$name: breaks $violates after $steps steps',
     async (weakening) => {
       const { outcome } = search(await loadJob('spec', await weakeningJob('spec', weakening)));

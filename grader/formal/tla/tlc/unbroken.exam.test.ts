@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { share } from '../../../testing/exam.test-helper.ts';
+import { shard } from '../../../testing/exam.test-helper.ts';
 import { search } from '../check/search.ts';
 import { loadJob } from './embedded.ts';
 import { modelJob, weakeningJob } from './models.ts';
@@ -19,7 +19,7 @@ it('a leader that never sets nextIndex below matchIndex can be stuck', async () 
 const small = weakenings.filter(({ constants }) => !constants['Server']?.includes('s5'));
 
 describe('the specification with one mistake', () => {
-  it.each(share(small))('$name: breaks $violates after $steps steps', async (weakening) => {
+  it.each(shard(small))('$name: breaks $violates after $steps steps', async (weakening) => {
     const { outcome } = search(await loadJob('spec', await weakeningJob('spec', weakening)));
     expect(outcome).toMatchObject({ property: weakening.violates });
     expect('trace' in outcome && outcome.trace.length).toBe(weakening.steps + 1);
@@ -38,7 +38,7 @@ const rightJobs = await Promise.all(
 
 describe('the same model without the mistake', () => {
   const distinct = [...new Map(rightJobs.map((job) => [job.config, job])).values()];
-  it.each(share(distinct))('$name: breaks no property', async (job) => {
+  it.each(shard(distinct))('$name: breaks no property', async (job) => {
     const { outcome } = search(await loadJob('spec', job), { stateLimit: 250 });
     expect(['holds', 'limit']).toContain(outcome.kind);
   });

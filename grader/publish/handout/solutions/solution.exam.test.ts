@@ -6,14 +6,14 @@ import { allLabs } from '../../../../labs/optional.ts';
 import { bundle } from '../../../grade/sandbox/bundle.ts';
 import { playGradings } from '../../../mutants/gradings.ts';
 import { SERVICE_FILE } from '../../../run/lab.ts';
-import { share } from '../../../testing/exam.test-helper.ts';
+import { shard } from '../../../testing/exam.test-helper.ts';
 import { raftLab } from '../../../testing/run.test-helper.ts';
 import { writeFiles } from '../files.ts';
 import { goStages, lastGoStage, lateStages, raftIds, stages } from './solution.test-helper.ts';
 
 const raftStages = [...stages.filter(({ ids }) => ids === raftIds), ...goStages];
 
-describe.each(share(raftStages))(
+describe.each(shard(raftStages))(
   'the Raft of $lab in $language',
   ({ lab, folder, solved, next }) => {
     // With all seeds, these gradings would take minutes.
@@ -34,7 +34,7 @@ describe.each(share(raftStages))(
   },
 );
 
-it.each(share([...lateStages, lastGoStage]))(
+it.each(shard([...lateStages, lastGoStage]))(
   'the Raft of $lab in $language has full points in it',
   async ({ lab, folder }) => {
     const { text } = await raftLab('grade', folder, '--seeds=1', '--sandbox=none', '--lab', lab);
@@ -43,7 +43,7 @@ it.each(share([...lateStages, lastGoStage]))(
 );
 
 // In this process and without the searches, because four gradings by the command would take half a minute.
-it.each(share(stages.filter(({ ids }) => ids !== raftIds)))(
+it.each(shard(stages.filter(({ ids }) => ids !== raftIds)))(
   'the service of $lab passes the scenarios up to its lab, and not those of the next lab',
   async ({ folder, solved, next }) => {
     const scenarios = allLabs.flatMap((lab) => lab.scenarios);
@@ -60,7 +60,7 @@ it.each(share(stages.filter(({ ids }) => ids !== raftIds)))(
   },
 );
 
-it.each(share(goStages.slice(1, 2)))(
+it.each(shard(goStages.slice(1, 2)))(
   'with --base, two users of $lab in Go are not similar',
   async ({ files, folder: base }) => {
     const folder = mkdtempSync(join(tmpdir(), 'go-base-'));
