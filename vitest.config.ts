@@ -16,7 +16,7 @@ const TIERS = {
   labs: { include: ['labs/*/lab.test.ts'] },
   smoke: { include: ['grader/**/*.smoke.test.ts'] },
   system: { include: ['{grader,labs}/**/*.system.test.ts'] },
-  exam: { include: ['grader/**/*.exam.test.ts'] },
+  exam: { include: ['{grader,labs}/**/*.exam.test.ts'] },
 };
 
 /** The tiers of each `--mode`. The default mode is `test`. */

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { describeSlow, LONG_MS } from '../../testing/exam.test-helper.ts';
 import { deadLinks, unfinishedPages } from './links.test-helper.ts';
 import { makeSite } from './make.ts';
