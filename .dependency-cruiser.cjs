@@ -102,7 +102,7 @@ module.exports = {
         'The reference, and a variant with its own folder, import only the contract and their own files.',
       severity: 'error',
       from: {
-        path: '^(reference|grader/mutants/(?!wrong/|right/|generated/)[^/]+)/',
+        path: '^(reference|grader/mutants/(?!wrong/|correct/|generated/)[^/]+)/',
         pathNot: tests,
       },
       to: { pathNot: ['^$1/', contract] },

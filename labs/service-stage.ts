@@ -1,5 +1,5 @@
 /**
- * The verbs of the scenarios of lab 3.
+ * Helpers for the scenarios of lab 3.
  *
  * A scenario never sees the content of a packet or a command, and must be fair to every design: batches, forwarding, a
  * client that asks all servers, reads on followers. So it arranges a situation as well as it can, and demands nothing of

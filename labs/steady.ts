@@ -9,7 +9,9 @@ import { healthyLeaderStays, leaderChecksQuorum, targetWins } from './steady-rul
 /** Three of the longest election timeouts: the rest of one round, a whole round, and one to spare. */
 export const THREE_TIMEOUTS = 3_000;
 
-/** Three of the longest heartbeat intervals. A server whose link is mended has then heard the leader, and answered. */
+/**
+ * Three of the longest heartbeat intervals. A server whose link is restored has then heard the leader, and answered.
+ */
 export const THREE_HEARTBEATS = 300;
 
 export const defaults: ScenarioDefaults = {

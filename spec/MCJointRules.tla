@@ -7,12 +7,12 @@ JointEvents ==
     <<"ElectionTimeout", "TakeSnapshot", "ChangeServers", "ChangeServers", "RequestVoteResponse",
       "RequestVoteResponse", "AppendEntriesResponse", "AppendEntriesResponse", "AppendEntriesResponse">>
 
-Part(die) == LET first == Between(die, 1, members) IN first .. Between(die + 1, first, members)
+Part(key) == LET first == Between(key, 1, members) IN first .. Between(key + 1, first, members)
 
-JointPayload(die) ==
-    LET most   == Cluster(die)
-        some   == Part(die + 2)
-        voters == Pick(die + 4, << <<most>>, <<some>>, <<most, some>>, <<some, most>> >>)
+JointPayload(key) ==
+    LET most   == Cluster(key)
+        some   == Part(key + 2)
+        voters == Pick(key + 4, << <<most>>, <<some>>, <<most, some>>, <<some, most>> >>)
     IN  WithVoters([kind |-> "config", servers |-> most \cup some], voters)
 
 JointChange ==

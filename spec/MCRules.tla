@@ -48,7 +48,7 @@ TakeStep ==
        \/ event = "ChangeServers" /\ Change
        \/ /\ event = "TakeSnapshot"
           /\ \E index \in 1..Len(OldLog) :
-                 /\ index > commitIndex[Me] \/ index \in {Between(die, 0, commitIndex[Me]) : die \in 71..72}
+                 /\ index > commitIndex[Me] \/ index \in {Between(key, 0, commitIndex[Me]) : key \in 71..72}
                  /\ TakeSnapshot(Me, index)
 
 RulesSpec == RulesInit /\ [][TakeStep]_<<vars, input, isDone>>

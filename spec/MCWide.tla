@@ -5,8 +5,8 @@
 (* that grader/formal/conformance/Trace.tla accepts beyond Raft.tla.       *)
 (*                                                                         *)
 (* If all steps were equally likely, timeouts and crashes would leave no   *)
-(* time for a commit. So this module throws dice (RandomElement). They     *)
-(* make steps more or less likely, and rule none out.                      *)
+(* time for a commit. So this module has random guards (RandomElement).    *)
+(* They make steps more or less likely, and rule none out.                 *)
 (* Check it with walks only: TLC needs the option -simulate.               *)
 (***************************************************************************)
 EXTENDS MCRaft
@@ -103,7 +103,7 @@ KeepLog(i, m) ==
         /\ Receive(i, next, m, known)
 
 -----------------------------------------------------------------------------
-(* Steps. In each state the dice offer a few, and the walk takes one.      *)
+(* Steps. Each state enables a few at random, and the walk takes one.      *)
 
 Arriving == {m \in messages : m.from \in connected /\ m.to \in connected}
 

@@ -5,7 +5,7 @@
 (* on: terms rise along a log, logs match up to a shared entry, and a      *)
 (* leader has all committed entries.                                       *)
 (*                                                                         *)
-(* The dice are arithmetic, so every checker sees the same inputs.         *)
+(* The choices are pseudo-random, so every checker sees the same inputs.   *)
 (***************************************************************************)
 EXTENDS Raft, TLC
 
@@ -26,14 +26,14 @@ UpTo(l, n)    == SubSeq(l, 1, n)
 EndTerm(l)    == IF l = <<>> THEN 0 ELSE l[Len(l)].term
 
 -----------------------------------------------------------------------------
-(* Dice. Each choice has its own number, `die`.                            *)
+(* Pseudo-random choices. Each has its own number, `key`.                  *)
 
 \* The squares of these primes fit into the 32 bits of TLC.
 Mix(x)    == ((((x * x) % 46309) + 1) * x) % 46327
-Roll(die) == Mix((7919 * case + 10007 * die + Seed) % 46337)
+Rand(key) == Mix((7919 * case + 10007 * key + Seed) % 46337)
 
-OneIn(die, n) == Roll(die) % n = 0
-Pick(die, options) == options[1 + (Roll(die) % Len(options))]
+OneIn(key, n) == Rand(key) % n = 0
+Pick(key, options) == options[1 + (Rand(key) % Len(options))]
 
 \* A number below `count`. Half of them are at an end or near one.
 Skewed(roll, count) ==
@@ -42,42 +42,42 @@ Skewed(roll, count) ==
     IN  (IF roll % 8 < 4 THEN any ELSE IF roll % 8 < 6 THEN near ELSE (count - 1) - near) % count
 
 \* A number of low..high.
-Between(die, low, high) == low + Skewed(Roll(die), (high - low) + 1)
+Between(key, low, high) == low + Skewed(Rand(key), (high - low) + 1)
 
-Length(die) == IF OneIn(die + 1, 8) THEN 0 ELSE Between(die, 0, size)
-Gap(die)    == Between(die, 1, Pick(die + 1, <<1, 3, size, Smaller(size * size * size, 5000)>>))
+Length(key) == IF OneIn(key + 1, 8) THEN 0 ELSE Between(key, 0, size)
+Gap(key)    == Between(key, 1, Pick(key + 1, <<1, 3, size, Smaller(size * size * size, 5000)>>))
 
 -----------------------------------------------------------------------------
 (* Logs                                                                    *)
 
 \* A configuration, which may lack Me and Peer.
-Cluster(die) ==
-    LET first == Pick(die, <<1, 1, 1, 1, 2, 3>>)
-    IN  first .. Larger(first, members - (Roll(die + 1) % 3))
+Cluster(key) ==
+    LET first == Pick(key, <<1, 1, 1, 1, 2, 3>>)
+    IN  first .. Larger(first, members - (Rand(key + 1) % 3))
 
-ConfigPayload(die) == [kind |-> "config", servers |-> Cluster(die)]
+ConfigPayload(key) == [kind |-> "config", servers |-> Cluster(key)]
 
 \* Some entries. Their terms begin at `first` or above it, and rise by even numbers.
-Stretch(die, length, first) ==
-    LET rise   == Pick(die + 2, <<0, 2, 2 * Gap(die + 3)>>)
-        run    == Between(die + 5, 1, length + 1)
-        period == Between(die + 6, 1 + length \div 12, 2 * length + 1)
-        phase  == Roll(die + 7) % period
-        usual  == IF OneIn(die + 8, 4) THEN [kind |-> "noop"]
+Stretch(key, length, first) ==
+    LET rise   == Pick(key + 2, <<0, 2, 2 * Gap(key + 3)>>)
+        run    == Between(key + 5, 1, length + 1)
+        period == Between(key + 6, 1 + length \div 12, 2 * length + 1)
+        phase  == Rand(key + 7) % period
+        usual  == IF OneIn(key + 8, 4) THEN [kind |-> "noop"]
                   ELSE [kind |-> "command", command |-> CHOOSE v \in Value : TRUE]
     IN  UpTo([k \in 1..length |->
                 [term    |-> first + rise * (k \div run),
-                 payload |-> IF k % period = phase THEN ConfigPayload(100 * die + 5 * k) ELSE usual]],
+                 payload |-> IF k % period = phase THEN ConfigPayload(100 * key + 5 * k) ELSE usual]],
              length)
 
 \* The entries that both servers have.
 Shared ==
     (IF OneIn(2, 8) THEN <<>> ELSE <<[term |-> 1, payload |-> ConfigPayload(3)]>>)
-        \o Stretch(10, Roll(10) % size, Gap(8))
+        \o Stretch(10, Rand(10) % size, Gap(8))
 
 \* The log of Me or Peer. After the shared entries, one has even terms and the other odd ones.
 Forked(shared, i) ==
-    shared \o Stretch(10 + 10 * i, Length(10 + 10 * i), Larger(EndTerm(shared), 1) + ((Roll(40) + i) % 2))
+    shared \o Stretch(10 + 10 * i, Length(10 + 10 * i), Larger(EndTerm(shared), 1) + ((Rand(40) + i) % 2))
 
 \* The payload of the last configuration in a log.
 LastConfig(l) ==
@@ -108,7 +108,7 @@ ChooseCase ==
     /\ case \in 1..Cases
     /\ event = Events[1 + (case % Len(Events))]
     /\ size = Sizes[1 + (Len(Sizes) * (case - 1)) \div Cases]
-    /\ members = 3 + (Roll(1) % (Smaller(size, Cardinality(Server)) - 2))
+    /\ members = 3 + (Rand(1) % (Smaller(size, Cardinality(Server)) - 2))
 
 FromLeader == event \in {"AppendEntriesRequest", "InstallSnapshotRequest"}
 IsRequest  == FromLeader \/ event = "RequestVoteRequest"
@@ -123,7 +123,7 @@ MyRole ==
 
 \* The servers that have voted or acknowledged: often about half, and at times all outsiders too.
 Supporters(servers) ==
-    LET last == IF OneIn(43, 3) THEN Between(44, 1, members) ELSE members \div 2 + (Roll(44) % 3) - 1
+    LET last == IF OneIn(43, 3) THEN Between(44, 1, members) ELSE members \div 2 + (Rand(44) % 3) - 1
     IN  ((1..last) \ Pick(45, <<{}, {Peer}>>)) \cup Pick(46, <<{}, {}, (1..members) \ servers, Server \ servers>>)
 
 MadeUpServer(shared, mine, theirs) ==

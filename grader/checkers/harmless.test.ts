@@ -133,7 +133,7 @@ test('a follower may store less than a real leader sends, if it acknowledges no 
   );
 });
 
-test('a harmless breach does not hide a safety rule that the same step breaks', () => {
+test('a harmless violation does not hide a safety rule that the same step breaks', () => {
   const run = follower().deliver(twoEntries, { commitIndex: 1 }, [send(appended('n2>n1@2', 1))]);
   expect(brokenIn(run)).toBe('follower-commit');
 });

@@ -1,7 +1,7 @@
 /** Safety rules and harmless rules. A rule is harmless if a Raft that breaks it, and keeps all safety rules, is safe. */
 import type { Rule } from '../trace/event.ts';
 
-/** The last fields of a harmless rule, by what a breach does. */
+/** The last fields of a harmless rule, by what a violation does. */
 export const HARMLESS = {
   stalls: {
     caps: false,
@@ -18,7 +18,7 @@ export const HARMLESS = {
   },
   wastes: {
     caps: false,
-    reason: 'The labs demand it because a breach wastes time, messages or space.',
+    reason: 'The labs demand it because a violation wastes time, messages or space.',
   },
 } as const;
 
@@ -35,13 +35,13 @@ const HARMLESS_IN_OLD_RESULTS: readonly string[] =
   snapshot-only-when-gone split-votes-are-rare stale-messages stale-request-is-rejected starts-as-follower
   timeouts-are-random unknown-leader-is-heard voting-resets-timer`.split(/\s+/);
 
-/** True if a breach of the rule can lose data. */
+/** True if a violation of the rule can lose data. */
 export function isSafetyRule(rule: Rule | null | undefined): boolean {
   return rule ? (rule.caps ?? !HARMLESS_IN_OLD_RESULTS.includes(rule.id)) : false;
 }
 
-/** Says that a rule's breach loses no data, and why the labs have the rule. Returns `null` if it gives no reason. */
+/** Says that a rule's violation loses no data, and why the labs have the rule. Returns `null` if it gives no reason. */
 export function harmlessText({ caps, reason }: Rule): string | null {
   if (caps !== false || reason === undefined) return null;
-  return `A breach of this rule alone loses no data, so it does not cap your points. ${reason}`;
+  return `A violation of this rule alone loses no data, so it does not cap your points. ${reason}`;
 }

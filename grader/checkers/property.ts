@@ -49,7 +49,7 @@ export interface Property extends Rule {
    * clients`. A run can break such a rule although the specification allows every step.
    */
   readonly unspecified?: string;
-  /** The part of this rule whose breach loses no data. The property must go on judging after such a breach. */
+  /** The part of this rule whose violation loses no data. The property must go on judging after such a violation. */
   readonly harmless?: Rule;
   watch(run: RunInfo): EventCheck;
 }

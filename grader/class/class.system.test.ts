@@ -224,7 +224,7 @@ describe('a grading refuses', () => {
   it('to resume after a submission changed', async () => {
     const changed = writeBroken();
     const out = await graded({ folder: changed });
-    writeFileSync(join(changed, 'one/raft.ts'), 'export const mended = {};');
+    writeFileSync(join(changed, 'one/raft.ts'), 'export const fixed = {};');
     expect(await begin({ folder: changed, out, resume: true })).toMatch(
       /^changed since they were graded: one\. /,
     );
@@ -293,7 +293,7 @@ it('copies are found in the results of an earlier class', async () => {
 });
 
 describe('a regrade', () => {
-  const kit = { version: '1', hash: 'mended', node: 'v1' };
+  const kit = { version: '1', hash: 'fixed', node: 'v1' };
 
   it('of failed submissions reuses the grades with all points', async () => {
     const from = await ResultsDirectory.open(whole);
@@ -302,7 +302,7 @@ describe('a regrade', () => {
     expect(await gradeClass(again)).toMatchObject({ graded: 4, before: 1, faults: [] });
     const { manifest } = await ResultsDirectory.open(out);
     expect(manifest).toMatchObject({
-      kitHash: 'mended',
+      kitHash: 'fixed',
       regrade: { only: 'failed', kitHash: 'k' },
     });
     expect(filesOf(out)['submissions/ada/result.json']).toBe(

@@ -26,7 +26,7 @@ export function newFolder(): string {
   return mkdtempSync(join(tmpdir(), 'raft-class-'));
 }
 
-/** Writes a right Raft, two wrong ones, the skeleton with a changed contract, and one that does not compile. */
+/** Writes a correct Raft, two wrong ones, the skeleton with a changed contract, and one that does not compile. */
 export function writeClass(): string {
   const folder = join(newFolder(), 'submissions');
   cpSync(folderOf('reference'), join(folder, 'ada'), { recursive: true });

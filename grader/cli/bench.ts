@@ -34,7 +34,7 @@ export function addBench(program: CommandUnknownOpts): void {
     )
     .option(
       '--service',
-      'instead, measure a grading of labs 3A to 3D, and play the reference service on all right Rafts; needs Linux',
+      'instead, measure a grading of labs 3A to 3D, and play the reference service on all correct Rafts; needs Linux',
     )
     .option(
       '--go [scenario...]',
@@ -50,7 +50,7 @@ export function addBench(program: CommandUnknownOpts): void {
     .addOption(
       new Option(
         '--search [seconds]',
-        'instead, measure the search command on wrong and right Rafts; the number is the processor time for the right ones',
+        'instead, measure the search command on wrong and correct Rafts; the number is the processor time for the correct ones',
       )
         .argParser(upTo(86_400))
         .preset(60),

@@ -268,7 +268,9 @@ async function gradeAll(grading: GradeAll): Promise<void> {
   }
   if (postponed.length > 0) {
     const names = postponed.join(', ');
-    print([`NOT GRADED after a fault of the machine: ${names}. Mend it, and add --resume.`]);
+    print([
+      `NOT GRADED after a fault of the machine: ${names}. Fix it, and run again with --resume.`,
+    ]);
     process.exitCode = 2;
   }
   print([kitLine(kit)]);

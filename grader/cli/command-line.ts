@@ -121,7 +121,7 @@ const DISK: ReadonlyMap<unknown, string> = new Map([
   ['EROFS', 'The disk is read-only. Name a folder on another one.'],
 ]);
 
-/** Messages for a file or folder that the user must mend, by error code. */
+/** Messages for a file or folder that the user must fix, by error code. */
 const PATH: ReadonlyMap<unknown, string> = new Map([
   ['EACCES', 'permission denied. Change its permissions, or work in another folder.'],
   ['EPERM', 'permission denied. Change its permissions, or work in another folder.'],

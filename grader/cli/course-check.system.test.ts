@@ -62,7 +62,7 @@ gradebook: [{ column: Project 1, points: 20 }]
 });
 
 describe('private scenarios', () => {
-  it('are played on all right Rafts: the example is fair, and one that forbids a no-op is not', async () => {
+  it('are played on all correct Rafts: the example is fair, and one that forbids a no-op is not', async () => {
     const hasty = `setup: cluster(3), play(world) {
       if (world.lastIndex(aLeader(world)) > 0) world.wrong(RULE, 'the log is not empty');
     }`;

@@ -99,13 +99,13 @@ describe('a debugger', () => {
     await writeFile(join(folder, 'trace.jsonl'), traceText(run));
     const saved = await inspected(PROGRAM, ['saved.json', '--folder', folder]);
     expect(await evaluate(saved, await saved.pauseAfter(START), 'm.from')).toBe('s2');
-    const mended = await inspected(PROGRAM, [
+    const fixed = await inspected(PROGRAM, [
       join(folder, 'trace.jsonl'),
       '--folder',
       await studentRaft(),
     ]);
-    expect(await evaluate(mended, await mended.pauseAfter(START), 'm.from')).toBe('s3');
-    expect((await mended.finish()).text).toContain(
+    expect(await evaluate(fixed, await fixed.pauseAfter(START), 'm.from')).toBe('s3');
+    expect((await fixed.finish()).text).toContain(
       'no longer does what was recorded, from event #6 on',
     );
   });

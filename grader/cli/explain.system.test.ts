@@ -73,7 +73,7 @@ describe('the report of a failed run', () => {
 
   it('has the explanation', () => {
     const text = explained(specification, readTrace(traces.wrong), { broken, labs }).join('\n');
-    expect(text).toContain('right result of electionTimeout:');
+    expect(text).toContain('correct result of electionTimeout:');
     expect(text).toContain('a candidate votes for itself (OwnVote in Raft.tla).');
   });
 

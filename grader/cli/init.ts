@@ -11,7 +11,7 @@ import { courseOption, languageOption } from './common/options.ts';
 import { print } from './common/terminal.ts';
 
 const withOption = () =>
-  new Option('--with <lab>', 'add lab 2T, which contains right Rafts as minified code').choices([
+  new Option('--with <lab>', 'add lab 2T, which contains correct Rafts as minified code').choices([
     TESTING_LAB,
   ] as const);
 
@@ -88,7 +88,7 @@ async function makeStudentsFolder(out: string, options: InitOptions): Promise<vo
     return;
   }
   const contents = lab2T
-    ? 'For lab 2T, it contains right and wrong Rafts as minified code. The reference service is in it as minified code, too.'
+    ? 'For lab 2T, it contains correct and wrong Rafts as minified code. The reference service is in it as minified code, too.'
     : 'It contains no code from the reference Raft. The reference service is in it as minified code.';
   const later = 'Lab 2T is not in it; to add it later, use --update --with 2T.';
   print([

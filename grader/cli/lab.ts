@@ -39,7 +39,7 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     )
     .addOption(courseOption())
     .addOption(jobsOption())
-    .optionsGroup('Lab 2T, which runs your own scenarios on right and wrong Rafts:')
+    .optionsGroup('Lab 2T, which runs your own scenarios on correct and wrong Rafts:')
     .option('--file <file>', 'file with your scenarios', inProject('labs/2T/scenarios.ts'))
     .option('--subjects <file>', 'file with other Rafts')
     .addHelpText(

@@ -1,4 +1,4 @@
-/** `raft-lab mutants`: tests the labs with wrong and right Rafts and services. */
+/** `raft-lab mutants`: tests the labs with wrong and correct Rafts and services. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
@@ -22,10 +22,10 @@ const TRIAL_PROGRAM = [RAFT_LAB, 'mutants', '--part'];
 export function addMutants(program: CommandUnknownOpts): void {
   program
     .command('mutants', { hidden: true }) // See grader/mutants/catalogues/mutants.md.
-    .description('Test the labs with wrong and right Rafts.')
+    .description('Test the labs with wrong and correct Rafts.')
     .option('--mutant <id...>', 'only these mutants (wrong Rafts)')
-    .option('--variants', 'all right Rafts instead of the mutants')
-    .option('--variant <id...>', 'only these right Rafts')
+    .option('--variants', 'all correct Rafts instead of the mutants')
+    .option('--variant <id...>', 'only these correct Rafts')
     .addOption(
       new Option('--services', 'the services of lab 3 instead of the Rafts').conflicts([
         'lab',
@@ -42,7 +42,7 @@ export function addMutants(program: CommandUnknownOpts): void {
     .addOption(
       new Option(
         '--search-alone',
-        'play only the search; a million steps for a right Raft',
+        'play only the search; a million steps for a correct Raft',
       ).conflicts(OF_GRADINGS),
     )
     .addOption(
@@ -176,7 +176,7 @@ async function selectGenerated({ mutant: ids, sample, sampleSeed }: MutantsOptio
   return all.filter(({ id }) => ids.includes(id));
 }
 
-/** Plays Rafts against the search alone. A missed mutant is no failure, but a blamed right Raft is. */
+/** Plays Rafts against the search alone. A missed mutant is no failure, but a blamed correct Raft is. */
 async function testSearch(options: MutantsOptions): Promise<void> {
   const { isBlamed, searchAlone, searchedLine, searchedSummary } = await import(
     '../mutants/generated/search-alone.ts'

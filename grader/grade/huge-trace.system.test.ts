@@ -80,7 +80,7 @@ it('a passed run with a trace of more than 300 MB counts as out of budget', asyn
   expect(await verified([])).toEqual(['passed', 'passed', '']);
 });
 
-it('a right Raft that always sends its whole log stays passed, with a trace of 80 MB', async () => {
+it('a correct Raft that always sends its whole log stays passed, with a trace of 80 MB', async () => {
   const { edits } = variants.find(({ id }) => id === 'whole-log') ?? expect.fail('no such variant');
   expect(await verified(edits, '2B.61')).toEqual(['passed', 'passed', '']);
 });

@@ -95,7 +95,7 @@ const SHORT_TEXT: Task<object, string> = {
 
 describe('the grader does not trust a reader', () => {
   it.each([
-    ['a right answer', says({ kind: 'done', output: 'short' }), 'short'],
+    ['a correct answer', says({ kind: 'done', output: 'short' }), 'short'],
     ['a long answer', says({ kind: 'done', output: 'longer' }), /makes the compiler crash/],
     ['another message', says({ kind: 'passed' }), /makes the compiler crash/],
     ['a long error', says({ kind: 'fault', text: 'x'.repeat(1e6) }), /makes the compiler crash/],

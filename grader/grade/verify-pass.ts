@@ -17,7 +17,7 @@ import type { Pool } from './pool.ts';
 import type { Reader } from './reader-process.ts';
 import { CHECK_TRACE, type TraceFacts } from './trace-check.ts';
 
-/** The maximum length of a trace to verify, in characters: twice the longest trace of any right variant. */
+/** The maximum length of a trace to verify, in characters: twice the longest trace of any correct variant. */
 const TRACE_MAX = 300_000_000;
 
 interface Verification extends JudgedScenario {

@@ -97,7 +97,7 @@ it.each([
   ['2E.41', safeHabits['resumes-as-leader']],
   ['2E.23', safeHabits['resumes-as-leader']],
   ['2E.13', mutant('deaf-to-a-newer-leader')],
-])('%s takes no old leader for a new one after a harmless breach', async (id, raft) => {
+])('%s takes no old leader for a new one after a harmless violation', async (id, raft) => {
   expect((await gradeOf(raft, id)).violation?.rule?.caps).toBe(false);
 });
 

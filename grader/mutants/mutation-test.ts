@@ -17,10 +17,10 @@ import { ROOT } from '../grade/root.ts';
 import { type Bundle, type BundleOptions, bundle, type Edit } from '../grade/sandbox/bundle.ts';
 import { FOR_SHORT_LIVED_DATA } from '../grade/sandbox/launch.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../run/lab.ts';
+import { combined } from './correct/combined.ts';
 import { type GradingPlan, type GradingResult, isFirmlyFound } from './gradings.ts';
 import { hasExtensions, labsOf } from './labs.ts';
 import { PLAIN, type TestedRaft, withoutAssertions } from './mutant.ts';
-import { combined } from './right/combined.ts';
 import { hostOf, isService } from './services.ts';
 import type { GradingTask } from './worker.ts';
 

@@ -13,7 +13,7 @@ import { type Kills, killsText } from './killers.ts';
 import type { Mutant } from './mutant.ts';
 import { mutants } from './mutants.ts';
 import { isFoundByLuck, isMisjudged, type MutationResult } from './mutation-test.ts';
-import { isService, rightServices, wrongServices } from './services.ts';
+import { correctServices, isService, wrongServices } from './services.ts';
 import { variants } from './variants.ts';
 
 /** One line for one mutant or variant. */
@@ -83,7 +83,7 @@ const RAFT_PAGE = {
 
 const SERVICE_PAGE = {
   opening: [
-    '# Wrong and right services',
+    '# Wrong and correct services',
     '',
     'For maintainers of lab 3. `npx raft-lab mutants --services --out grader/mutants/catalogues/wrong-services.md` records the killers, here and as JSON.',
     '',
@@ -93,7 +93,7 @@ const SERVICE_PAGE = {
     'A variant is a correct service. No scenario of the labs that it solves may deduct points from it.',
     '`npx raft-lab mutants --services --variants --seeds 300` checks this.',
   ],
-  variants: rightServices,
+  variants: correctServices,
 };
 
 /** The page with all mutants, scenarios and variants. It is the same on every machine. */

@@ -1,4 +1,4 @@
-/** Edits of the reference service that several wrong and right services share. */
+/** Edits of the reference service that several wrong and correct services share. */
 import type { Edit } from '../grade/sandbox/bundle.ts';
 import { editsOf } from './mutant.ts';
 

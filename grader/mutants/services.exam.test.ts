@@ -7,7 +7,7 @@ import { recordedKills } from './killers.ts';
 import { labsOf } from './labs.ts';
 import type { TestedRaft } from './mutant.ts';
 import { type MutationTestOptions, planFor } from './mutation-test.ts';
-import { rightServices, wrongServices } from './services.ts';
+import { correctServices, wrongServices } from './services.ts';
 
 const scenarios = serviceLabs(allLabs).flatMap((lab) => lab.scenarios);
 
@@ -28,7 +28,7 @@ describe('the labs', () => {
   });
 
   // The searches are left to `raft-lab mutants --services --variants`, because they take most of the time.
-  it.each(shard(rightServices))('take no points from $id', async (variant) => {
+  it.each(shard(correctServices))('take no points from $id', async (variant) => {
     const labs = labsOf(variant).map(({ id }) => id);
     const only = scenarios.filter(({ search }) => search === undefined).map(({ id }) => id);
     expect(await failuresOf(variant, { labs, only, seeds: 1 })).toEqual([]);

@@ -1,8 +1,8 @@
 /** The services with which labs 3A to 3D are tested: mutants and variants of the reference service. */
 import type { LabId } from '../../skeleton/contract/index.ts';
 import type { Edit } from '../grade/sandbox/bundle.ts';
+import { services } from './correct/services.ts';
 import type { Mutant, TestedRaft, Variant } from './mutant.ts';
-import { services } from './right/services.ts';
 import { asInLab3B, asInLab3C } from './service-edits.ts';
 import { mutants3A } from './wrong/3a-sessions.ts';
 import { mutants3B } from './wrong/3b-leaders.ts';
@@ -17,11 +17,11 @@ export const wrongServices: readonly Mutant[] = [
   ...mutants3D,
 ];
 
-/** The right services, the reference first. */
-export const rightServices: readonly Variant[] = Object.values<Variant>(services);
+/** The correct services, the reference first. */
+export const correctServices: readonly Variant[] = Object.values<Variant>(services);
 
-/** The wrong services, and then the right ones. */
-export const testedServices: readonly TestedRaft[] = [...wrongServices, ...rightServices];
+/** The wrong services, and then the correct ones. */
+export const testedServices: readonly TestedRaft[] = [...wrongServices, ...correctServices];
 
 /** True for a mutant or variant of the service, and false for one of Raft. */
 export function isService(tested: TestedRaft): boolean {

@@ -46,7 +46,7 @@ describe('the subjects', () => {
     expect(readSubjects('no JSON')).toBe(null);
   });
 
-  it('has enough right Rafts that a scenario that rejects everything earns nothing', () => {
+  it('has enough correct Rafts that a scenario that rejects everything earns nothing', () => {
     expect(ofKind('right').length).toBe(10);
     expect(ofKind('wrong').length).toBe(20);
     expect(new Set(subjects.rafts.map(({ id }) => id)).size).toBe(30);
@@ -77,7 +77,7 @@ describe('the subjects', () => {
 });
 
 describe('the example', () => {
-  it('exposes some wrong Rafts and rejects no right one', async () => {
+  it('exposes some wrong Rafts and rejects no correct one', async () => {
     const program = await buildProgram('grader/student/own-scenarios/worker.ts');
     const { path: tests } = await buildFile(EXAMPLE);
     const options = { subjects, program, tests, source: EXAMPLE };

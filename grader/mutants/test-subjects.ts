@@ -1,11 +1,11 @@
 /**
  * The test subjects of lab 2T: some public mutants and variants, as minified code.
  *
- * A scenario can expose each of the wrong Rafts by itself, without the properties of the grader. Each of the right
+ * A scenario can expose each of the wrong Rafts by itself, without the properties of the grader. Each of the correct
  * ones is correct in every lab. `test-subjects.system.test.ts` checks both.
  */
 import type {
-  RightRaft,
+  CorrectRaft,
   TestSubject,
   TestSubjects,
 } from '../student/own-scenarios/test-subjects.ts';
@@ -14,7 +14,7 @@ import { testedRaft } from './tested-rafts.ts';
 import { variants } from './variants.ts';
 
 /** Variants: behaviour that the paper leaves open and that hasty tests mistake for a bug. */
-const RIGHT = [
+const CORRECT = [
   'reference',
   'wide-timers',
   'silent-refusals',
@@ -55,7 +55,7 @@ const WRONG = [
 const NO_MAP = JSON.stringify({ version: 3, sources: [], names: [], mappings: '' });
 
 export async function makeSubjects(): Promise<TestSubjects> {
-  const rafts = [...RIGHT, ...WRONG].map(async (id): Promise<TestSubject> => {
+  const rafts = [...CORRECT, ...WRONG].map(async (id): Promise<TestSubject> => {
     const raft = testedRaft(id);
     const code = await codeOf(raft, { minify: true });
     const bundle = { ...code, name: 'subjects', sourceMap: NO_MAP, insertions: [] };
@@ -65,7 +65,7 @@ export async function makeSubjects(): Promise<TestSubjects> {
 }
 
 /** The reference and all variants, on which an instructor tests private scenarios. */
-export function allRightRafts(): readonly RightRaft[] {
+export function allCorrectRafts(): readonly CorrectRaft[] {
   return variants.map((raft) => ({
     id: raft.id,
     lacks: raft.lacks,

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { shard } from '../testing/exam.test-helper.ts';
+import { combined } from './correct/combined.ts';
 import { allRaftLabs as labs } from './labs.ts';
 import { mutationTest } from './mutation-test.ts';
-import { combined } from './right/combined.ts';
 import { variants } from './variants.ts';
 
 /** These differ from the reference in several ways at once. */

@@ -1,13 +1,14 @@
 /** All variants: correct Rafts that differ from the reference. No scenario may deduct points from them. */
+
+import { combined } from './correct/combined.ts';
+import { elections } from './correct/elections.ts';
+import { jointVariants } from './correct/joint.ts';
+import { membership } from './correct/membership.ts';
+import { production } from './correct/production.ts';
+import { replication } from './correct/replication.ts';
+import { steady } from './correct/steady.ts';
+import { storage } from './correct/storage.ts';
 import { change, type Variant, variantsOf } from './mutant.ts';
-import { combined } from './right/combined.ts';
-import { elections } from './right/elections.ts';
-import { jointVariants } from './right/joint.ts';
-import { membership } from './right/membership.ts';
-import { production } from './right/production.ts';
-import { replication } from './right/replication.ts';
-import { steady } from './right/steady.ts';
-import { storage } from './right/storage.ts';
 
 const unchanged = variantsOf({
   reference: { story: 'The unchanged reference.', edits: [] },

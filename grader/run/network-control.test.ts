@@ -26,7 +26,7 @@ describe('links', () => {
     chat((world) => expect(links(world)).toEqual(all));
   });
 
-  it('are cut and mended in one direction', () => {
+  it('are cut and restored in one direction', () => {
     chat((world) => {
       world.network.cut('s1', 's2');
       expect(links(world)).toEqual(all.filter((link) => link !== 's1>s2'));

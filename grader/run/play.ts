@@ -31,7 +31,7 @@ export interface PlayOptions extends FindOptions {
 export const TRIES = 10;
 /** The maximum number of events in a run. A run with more events is assumed to be endless. */
 const EVENTS_PER_RUN = 2_000_000;
-/** The same for a run that goes on after a harmless breach, which may be a flood of messages. */
+/** The same for a run that goes on after a harmless violation, which may be a flood of messages. */
 const EVENTS_PER_FAILED_RUN = 100_000;
 
 /** Plays a scenario. The submission cannot make this function throw an error. */

@@ -49,7 +49,7 @@ export interface ScenarioGrade {
 }
 
 /**
- * The maximum score for a lab in which a safety rule was broken: a rule whose breach can lose data.
+ * The maximum score for a lab in which a safety rule was broken: a rule whose violation can lose data.
  *
  * A Raft that loses data in one of forty scenarios is not safe in the other thirty-nine. Those scenarios just do not
  * test for this bug.
@@ -160,7 +160,8 @@ export function skipIfBasisFailed(
   earlier: readonly ScenarioGrade[],
 ): ScenarioGrade {
   const { id, violation, verdict, passed } = grade;
-  if (violation !== null || !(verdict === 'passed' || GOT_NOWHERE.has(verdict))) return grade;
+  if (violation !== null || !(verdict === 'passed' || NO_PROGRESS_VERDICTS.has(verdict)))
+    return grade;
   const reason = earlier.find(
     (one) => basis.includes(one.id) && one.passed === 0 && (passed === 0 || one.violation === null),
   );
@@ -175,7 +176,7 @@ export function skipIfBasisFailed(
   return { ...grade, verdict: 'not judged', earned: 0, failure, failedBasis: reason.id, ...own };
 }
 
-const GOT_NOWHERE: ReadonlySet<Verdict> = new Set([
+const NO_PROGRESS_VERDICTS: ReadonlySet<Verdict> = new Set([
   'no progress',
   'crashed',
   'endless loop',

@@ -100,12 +100,12 @@ describe('the reference', () => {
     expect(last).toMatchObject({ kind: 'fault', input: { type: 'clientRequest', command: 'b' } });
     expect(replay(failed, failing)).toEqual({ hash: hashOf(failed), divergence: null });
 
-    const mended = await referenceWith({
+    const fixed = await referenceWith({
       file: 'replication.ts',
       find: "if (s.role !== 'leader') return { state: s, effects: [rejected(s.leaderId)] };",
       replace: '',
     });
-    expect(replay(failed, mended).divergence).toEqual({ event: last, seen: null });
+    expect(replay(failed, fixed).divergence).toEqual({ event: last, seen: null });
   });
 });
 

@@ -159,15 +159,15 @@ export interface NetworkControl {
   linkWeather(from: ServerId, to: ServerId, change: Partial<Weather>): void;
   /** Cuts one direction of a link. */
   cut(from: ServerId, to: ServerId): void;
-  /** Mends one direction of a link. */
+  /** Restores one direction of a link. */
   mend(from: ServerId, to: ServerId): void;
   /** Partitions a server from all others. */
   isolate(server: ServerId): void;
-  /** Mends all links of a server in both directions. */
+  /** Restores all links of a server in both directions. */
   rejoin(server: ServerId): void;
   /** Only servers of the same group can communicate. A server in no group is isolated. */
   partition(...groups: readonly (readonly ServerId[])[]): void;
-  /** Mends every link. It changes nothing else. */
+  /** Restores every link. It changes nothing else. */
   heal(): void;
   /** True if messages can pass in this direction. */
   linked(from: ServerId, to: ServerId): boolean;

@@ -26,7 +26,7 @@ export interface Healing {
   readonly despite?: readonly Hindrance[];
 }
 
-/** A condition that makes a healing harder, but stops no right Raft. See `search/hindrances.ts`. */
+/** A condition that makes a healing harder, but stops no correct Raft. See `search/hindrances.ts`. */
 export type Hindrance = 'load' | 'slow-clock' | 'old-requests';
 
 /** The cluster and the seed of a schedule. */

@@ -3,11 +3,11 @@ import type { Client, Service } from '../../skeleton/contract/service.ts';
 import { playSchedule } from './play.ts';
 import { judgeRecording } from './properties/index.ts';
 import type { ServiceSchedule } from './schedule.ts';
-import { playOnThree, referenceWith, right, storm } from './storm.test-helper.ts';
+import { correct, playOnThree, referenceWith, storm } from './storm.test-helper.ts';
 import { readServiceTrace } from './trace/file.ts';
 import { isServiceTrace, readServiceRecording, serviceTraceText } from './trace/lines.ts';
 
-const { service, client } = right;
+const { service, client } = correct;
 const options = { subject: referenceWith(), record: true };
 
 describe('the reference on the ideal log', () => {

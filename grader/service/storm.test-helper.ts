@@ -5,7 +5,7 @@ import { playWith, serviceRunOf } from './play.ts';
 import type { ServiceOptions, ServiceResult, ServiceWorld } from './scenario.ts';
 import type { ServiceSubject } from './subject.ts';
 
-export const right = { service: service as Service, client: client as unknown as Client };
+export const correct = { service: service as Service, client: client as unknown as Client };
 
 /** The reference with some handlers replaced. */
 export function referenceWith(
@@ -13,8 +13,8 @@ export function referenceWith(
   ofClient: Partial<Client> = {},
 ): ServiceSubject {
   const handlers = {
-    service: { ...right.service, ...ofService },
-    client: { ...right.client, ...ofClient },
+    service: { ...correct.service, ...ofService },
+    client: { ...correct.client, ...ofClient },
   };
   return {
     boot: () => ({ ...handlers, beginCall: () => 0, endCall: () => {} }),

@@ -166,7 +166,7 @@ export interface Rule {
   readonly sentence: string;
   /** The place in the paper: `§5.2, Figure 3`. */
   readonly paper: string;
-  /** True for a safety rule: a breach can lose data, so it caps the points of a lab. */
+  /** True for a safety rule: a violation can lose data, so it caps the points of a lab. */
   readonly caps?: boolean;
   /** The reason why the labs demand a rule that does not cap, as a sentence. */
   readonly reason?: string;

@@ -4,7 +4,7 @@ import type { PersistentState } from '../../skeleton/contract/index.ts';
 import { entry, snapshotAt } from './events.test-helper.ts';
 import { SharedLogs, stateOfText, textOfState } from './state-changes.ts';
 
-/** Any disk, also one that no right Raft has. */
+/** Any disk, also one that no correct Raft has. */
 const disks = fc
   .record({
     terms: fc.array(fc.integer({ min: 1, max: 2 }), { maxLength: 5 }),

@@ -73,15 +73,15 @@ export const joint = scenarios(
         const servers = withLearners(world);
         const [a, , c, d, e] = servers;
         mustEnterJoint(world, a, [d, e]);
-        const mend = loseAcks(world);
+        const repair = loseAcks(world);
         haveJoint(world, servers);
         for (const server of servers) world.restart(server);
-        const mendRequests = world.seed % 2 === 0 ? loseRequestsOf(world, d, e) : null;
-        if (mendRequests) world.crash(c);
+        const repairRequests = world.seed % 2 === 0 ? loseRequestsOf(world, d, e) : null;
+        if (repairRequests) world.crash(c);
         world.expect('there is a leader', () => world.leader());
-        mendRequests?.();
+        repairRequests?.();
         world.run(THREE_HEARTBEATS);
-        mend();
+        repair();
         mustServe(world, [d, e]);
         world.expect(
           `${d} gets the new configuration without a request`,
@@ -121,7 +121,7 @@ export const joint = scenarios(
         const [a, b, c, d, e] = withLearners(world);
         mustEnterJoint(world, a, [a, d, e], [a, b, c, d]);
         const index = world.lastIndex(a);
-        const mend = world.network.lose(
+        const repair = world.network.lose(
           (m) => configurationsIn(m).some((one) => !isJoint(one)) && isJoint(newest(world, m.to)),
         );
         world.expect(
@@ -135,7 +135,7 @@ export const joint = scenarios(
         for (const server of [a, d]) world.crash(server);
         world.restart(e);
         world.run(TWO_TIMEOUTS);
-        mend();
+        repair();
         world.restart(d);
         if ([b, c, d].some((one) => world.lastIndex(one) > world.lastIndex(e))) {
           world.notReached(`the log of ${e} is up-to-date`);
@@ -157,10 +157,10 @@ export const joint = scenarios(
       play(world) {
         const [a, b, c, d] = withLearners(world);
         mustEnterJoint(world, a, [a, b, d]);
-        const mend = loseAcks(world);
+        const repair = loseAcks(world);
         haveJoint(world, [b, c, d]);
         for (const server of inTurns([[a], [b], [c, d]], world.seed)) world.crash(server);
-        mend();
+        repair();
         mustServe(
           world,
           [a, b, d].filter((server) => world.isUp(server)),
@@ -176,14 +176,17 @@ function playOneHalf(world: World, half: 'old' | 'new'): void {
   const [a, b, c, d, e] = servers;
   const side: readonly ServerId[] = half === 'old' ? [a, b, c] : [a, d, e];
   mustEnterJoint(world, a, [a, d, e], side);
-  const mendRequests = loseRequestsOf(world, ...servers.filter((server) => !side.includes(server)));
+  const repairRequests = loseRequestsOf(
+    world,
+    ...servers.filter((server) => !side.includes(server)),
+  );
   world.propose(a, 'with one half');
   mustStepDown(world, a);
   world.run(TWO_TIMEOUTS);
-  const mendVotes = onlyVotesOf(world, side);
+  const repairVotes = onlyVotesOf(world, side);
   world.network.heal();
   world.run(TWO_TIMEOUTS);
-  mendVotes();
-  mendRequests();
+  repairVotes();
+  repairRequests();
   mustReach(world, { voters: [a, d, e], learners: [] });
 }

@@ -76,10 +76,10 @@ export const learners = scenarios(defaults, {
     kind: 'safety',
     play(world) {
       const [a, b, c, d, e] = withLearners(world);
-      const mend = onlyVotesOf(world, [d, e]);
+      const repair = onlyVotesOf(world, [d, e]);
       world.crash(a);
       world.run(TWO_TIMEOUTS);
-      mend();
+      repair();
       mustServe(world, [b, c, d, e]);
     },
   },
@@ -91,12 +91,12 @@ export const learners = scenarios(defaults, {
     seeds: 3,
     play(world) {
       const [a, b, c, d, e] = withLearners(world);
-      const mend = loseRequestsOf(world, b, c);
+      const repair = loseRequestsOf(world, b, c);
       world.crash(a);
       world.takeSnapshot(e, world.state(e).lastApplied);
       world.restart(e);
       world.run(TWO_TIMEOUTS);
-      mend();
+      repair();
       mustServe(world, [b, c, d, e]);
     },
   },

@@ -86,7 +86,7 @@ export function mustEnterJoint(
 ): void {
   const others = real(world).filter((server) => !side.includes(server));
   const learners = real(world).filter((server) => !voters.includes(server));
-  const mend = world.network.lose(
+  const repair = world.network.lose(
     (m) => others.includes(m.to) && configurationsIn(m).some(isJoint),
   );
   const what = `${leader} appends a joint configuration with the new voters ${show(voters)}`;
@@ -94,7 +94,7 @@ export function mustEnterJoint(
     action: () => ask(world, leader, 'Reconfigure', { voters, learners }),
   });
   if (others.length > 0) world.network.partition(side, others);
-  mend();
+  repair();
 }
 
 /** Nothing is committed until the returned function is called. */

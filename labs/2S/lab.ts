@@ -33,7 +33,7 @@ function storyOf(row: ExerciseRow): string {
   const [definition] = row;
   return rules.includes(row)
     ? `Your ${definition} must have the same value as the specification's, on inputs from runs of Raft and on made-up inputs, small and large.`
-    : `Your ${definition} must be TRUE in runs of the right Raft, and FALSE in runs of weakened Rafts that violate it. In made-up states, it must have the value of its sentence.`;
+    : `Your ${definition} must be TRUE in runs of the correct Raft, and FALSE in runs of weakened Rafts that violate it. In made-up states, it must have the value of its sentence.`;
 }
 
 function scenarioOf(row: ExerciseRow, place: number): Scenario {

@@ -11,7 +11,7 @@ export const hints: readonly Hint[] = [
       'Exactly half counts as a majority. Try two of four servers.',
       'The majority is one of `Server`, which also has servers that are not in the cluster.',
       'A division rounds down, and the comparison does not allow for that. Try one of three, and two of three.',
-      'The formula lists the majorities of small clusters. It must be right for any number of servers.',
+      'The formula lists the majorities of small clusters. It must be correct for any number of servers.',
     ],
   },
   {

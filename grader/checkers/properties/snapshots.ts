@@ -16,7 +16,7 @@ import { HARMLESS } from '../harmless.ts';
 import { type Fault, harmless, type Property, type Rule } from '../property.ts';
 import { configurationAt, perServer } from '../servers.ts';
 
-/** A breach is harmless, because the snapshot of any leader has only committed entries. */
+/** A violation is harmless, because the snapshot of any leader has only committed entries. */
 export const oldLeaderInstallsNothing: Rule = {
   id: 'old-leader-installs-nothing',
   sentence:

@@ -1,4 +1,4 @@
-/** The shapes in which students hand in a Raft. Each is a function from a right Raft to the files that arrive. */
+/** The shapes in which students hand in a Raft. Each is a function from a correct Raft to the files that arrive. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';

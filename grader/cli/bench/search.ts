@@ -25,11 +25,11 @@ const WITH_CRASHES = firstLabWith(labs, ['crashes']);
 const SEEDS = 8;
 const WORLD: SmallWorld = { servers: 3, terms: 2, commands: 0, restarts: 0 };
 
-/** @param seconds - The processor time for all right Rafts together. */
+/** @param seconds - The processor time for all correct Rafts together. */
 export async function* measureSearch(seconds: number): AsyncGenerator<string> {
   yield* proveReference();
   yield* findFigure8();
-  yield* searchRightRafts(seconds);
+  yield* searchCorrectRafts(seconds);
   for (const lab of labs) yield* findMutants(lab);
 }
 
@@ -79,7 +79,7 @@ async function* findMutants(lab: Lab): AsyncGenerator<string> {
   if (missed.length > 0) yield `Not found: ${missed.join(', ')}`;
 }
 
-async function* searchRightRafts(seconds: number): AsyncGenerator<string> {
+async function* searchCorrectRafts(seconds: number): AsyncGenerator<string> {
   let [alarms, steps, spent] = [0, 0, 0];
   for (const variant of variants) {
     const lab = labsOf(variant).at(-1) ?? WITH_CRASHES;
@@ -91,7 +91,7 @@ async function* searchRightRafts(seconds: number): AsyncGenerator<string> {
     alarms += 1;
     yield `False alarm on ${variant.id}: ${failed.ended.message}`;
   }
-  const all = `${steps.toLocaleString('en-US')} steps of ${variants.length} right Rafts`;
+  const all = `${steps.toLocaleString('en-US')} steps of ${variants.length} correct Rafts`;
   yield `${alarms} false alarms in ${all}, ${Math.round(steps / spent).toLocaleString('en-US')} steps per second of processor time.`;
 }
 

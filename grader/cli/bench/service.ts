@@ -1,4 +1,4 @@
-/** Measures labs 3A to 3D: the cost of a grading, and the reference service on all right Rafts. */
+/** Measures labs 3A to 3D: the cost of a grading, and the reference service on all correct Rafts. */
 import { allLabs } from '../../../labs/optional.ts';
 import { bundle } from '../../grade/sandbox/bundle.ts';
 import { load } from '../../grade/sandbox/load.ts';
@@ -52,5 +52,5 @@ async function* playOnRafts(): AsyncGenerator<string> {
       yield `${scenario.id} with seed ${place + 1} on ${variant.id}: ${verdict}: ${text}`;
     }
   }
-  yield `${failures} of ${runs} runs of the reference service fail on ${rafts.length} right Rafts.`;
+  yield `${failures} of ${runs} runs of the reference service fail on ${rafts.length} correct Rafts.`;
 }

@@ -46,11 +46,11 @@ export async function* measureShrinking(): AsyncGenerator<string> {
   yield spreadLine('seconds of processor time to find it', seconds, 2);
   yield `The longest short runs: ${longestLine(steps)}`;
   yield `The slowest searches: ${longestLine(seconds, 2)}`;
-  yield* judgeRightRafts(found);
+  yield* judgeCorrectRafts(found);
 }
 
-/** Right Rafts must pass all short runs. */
-async function* judgeRightRafts(all: readonly ShortRunOf[]): AsyncGenerator<string> {
+/** Correct Rafts must pass all short runs. */
+async function* judgeCorrectRafts(all: readonly ShortRunOf[]): AsyncGenerator<string> {
   let [played, failures] = [0, 0];
   for (const variant of variants) {
     const subject = load(await codeOf(variant));
@@ -63,5 +63,5 @@ async function* judgeRightRafts(all: readonly ShortRunOf[]): AsyncGenerator<stri
       yield `${variant.id} fails the short run of ${mutant.id}: ${ended.message}`;
     }
   }
-  yield `${failures} of ${played} short runs fail on right Rafts.`;
+  yield `${failures} of ${played} short runs fail on correct Rafts.`;
 }

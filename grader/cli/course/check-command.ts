@@ -1,4 +1,4 @@
-/** `raft-lab course check`: validates a course file, and plays its private scenarios on right Rafts. */
+/** `raft-lab course check`: validates a course file, and plays its private scenarios on correct Rafts. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { UsageError } from '../command-line.ts';
 import { courseOption, upTo } from '../common/options.ts';
@@ -6,10 +6,10 @@ import { courseOption, upTo } from '../common/options.ts';
 export function addCourseCheck(group: CommandUnknownOpts): void {
   group
     .command('check')
-    .description('Show what the course gives, and play its private scenarios on right Rafts.')
+    .description('Show what the course gives, and play its private scenarios on correct Rafts.')
     .addOption(courseOption())
     .option('--seeds <count>', 'minimum number of seeds per scenario and Raft', upTo(10_000), 10)
-    .optionsGroup('Right Rafts (default in a clone: the reference and all variants):')
+    .optionsGroup('Correct Rafts (default in a clone: the reference and all variants):')
     .option('--subjects <file>', 'file from npx raft-lab kit subjects')
     .option('--raft <folder...>', 'folders with your own solutions')
     .addHelpText(
@@ -19,8 +19,8 @@ Examples:
   npx raft-lab course check
   npx raft-lab course check --raft my-solution --seeds 100
 
-Exit code: 0 if all is well, 1 if a right Raft fails a private scenario, 2 for a
-mistake in a file, 3 if there is no Raft to play the private scenarios on.`,
+Exit code: 0 if all is well, 1 if a correct Raft fails a private scenario, 2 for
+a mistake in a file, 3 if there is no Raft to play the private scenarios on.`,
     )
     .action(async ({ course: named, ...options }) => {
       const { openCourse } = await import('../common/course.ts');

@@ -3,15 +3,15 @@ import type { Course } from '../../grade/course/course.ts';
 import type { Lab } from '../../run/lab.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { print } from '../common/terminal.ts';
-import { fairnessLines, playOnRightRafts } from './fairness.ts';
+import { correctRafts, type RaftChoice } from './correct-rafts.ts';
+import { fairnessLines, playOnCorrectRafts } from './fairness.ts';
 import { overview } from './overview.ts';
-import { type RaftChoice, rightRafts } from './right-rafts.ts';
 
 const NO_RAFTS = [
-  'The private scenarios compile, but they were NOT PLAYED. The package has no right Raft, because students may have it.',
+  'The private scenarios compile, but they were NOT PLAYED. The package has no correct Raft, because students may have it.',
   'To play them, do one of these:',
   '  on the reference and all variants:  node <clone of the kit>/grader/cli/raft-lab.mjs course check',
-  '  on the right Rafts of lab 2T:       add --subjects <file>, which `kit subjects` writes in a clone',
+  '  on the correct Rafts of lab 2T:       add --subjects <file>, which `kit subjects` writes in a clone',
   '  on your own solution:               add --raft <folder>',
 ];
 
@@ -26,7 +26,7 @@ export async function checkCourse(
     print([`${course.file} is valid. It has no private scenarios.`]);
     return 0;
   }
-  const { rafts, origin } = await rightRafts(choice);
+  const { rafts, origin } = await correctRafts(choice);
   if (rafts.length === 0) {
     print(NO_RAFTS);
     return 3;
@@ -34,7 +34,7 @@ export async function checkCourse(
   print([`Playing the private scenarios on ${origin}.`]);
   const progress = new ProgressLine();
   const onProgress = (text: string): void => progress.show(text);
-  const all = await playOnRightRafts(labs, rafts, { seeds, onProgress }).finally(() =>
+  const all = await playOnCorrectRafts(labs, rafts, { seeds, onProgress }).finally(() =>
     progress.clear(),
   );
   const isFair = all.every(({ failed }) => failed.length === 0);
@@ -43,7 +43,7 @@ export async function checkCourse(
     '',
     isFair
       ? `${course.file} is valid. None of these Rafts fails a private scenario.`
-      : 'A right Raft would lose points. Demand only what the paper demands, or drop the scenario.',
+      : 'A correct Raft would lose points. Demand only what the paper demands, or drop the scenario.',
   ]);
   return isFair ? 0 : 1;
 }

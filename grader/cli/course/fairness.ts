@@ -1,4 +1,4 @@
-/** Plays private scenarios on right Rafts. A scenario is unfair if a right Raft loses points in it. */
+/** Plays private scenarios on correct Rafts. A scenario is unfair if a correct Raft loses points in it. */
 import { compiledOnce } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import { playScenario } from '../../grade/local/in-process.ts';
@@ -8,13 +8,13 @@ import { hasFeature, type Lab } from '../../run/lab.ts';
 import { plainly } from '../../run/report/terminal.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
-import type { RightRaft } from '../../student/own-scenarios/test-subjects.ts';
+import type { CorrectRaft } from '../../student/own-scenarios/test-subjects.ts';
 import { counted, paint } from '../common/terminal.ts';
 
 /** The number of failing Rafts that are described for one scenario. */
 const DESCRIBED = 3;
 
-/** The runs of one private scenario on all Rafts that are right for its lab. */
+/** The runs of one private scenario on all Rafts that are correct for its lab. */
 export interface Fairness {
   readonly lab: Lab;
   readonly scenario: Scenario;
@@ -30,9 +30,9 @@ interface FairnessOptions {
 }
 
 /** @throws PrivateScenarioError if a scenario throws. */
-export async function playOnRightRafts(
+export async function playOnCorrectRafts(
   labs: readonly Lab[],
-  rafts: readonly RightRaft[],
+  rafts: readonly CorrectRaft[],
   { seeds, onProgress }: FairnessOptions,
 ): Promise<readonly Fairness[]> {
   const all = labs.flatMap((lab) =>

@@ -10,7 +10,7 @@ import { type Printed, raftLab } from '../../testing/run.test-helper.ts';
 const folder = mkdtempSync(join(tmpdir(), 'raft-lab-2t-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** One right Raft and one wrong one, to save time. */
+/** One correct Raft and one wrong one, to save time. */
 const small = join(folder, 'panel.json');
 beforeAll(async () => {
   const { rafts } = await makeSubjects();

@@ -1,4 +1,4 @@
-/** Lab 2T: runs a student's scenarios on right and wrong Rafts. */
+/** Lab 2T: runs a student's scenarios on correct and wrong Rafts. */
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { buildFile, buildProgram } from '../../grade/build.ts';

@@ -192,7 +192,7 @@ describe('saved schedules', () => {
           s1      follower  1     s3    0            election  empty
         In terms of the specification:
           The specification does not allow event 5, a step of s1:
-          Differences from the closest right result of handleRequestVoteRequest:
+          Differences from the closest correct result of handleRequestVoteRequest:
             votedFor: expected s2, got s3
             RequestVoteResponse to s3, voteGranted: expected false, got true
           Cause: s1 treats this as true, but it is false:

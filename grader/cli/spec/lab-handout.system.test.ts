@@ -75,11 +75,11 @@ describe('the judge', { timeout: LONG_MS }, () => {
     expect(squeezed(report)).toBe(squeezed(`Verdict: wrong: ${text}${lines.join('')}`));
   });
 
-  it('can evaluate the worked rule, and finds the worked invariant true in the right Raft', async () => {
+  it('can evaluate the worked rule, and finds the worked invariant true in the correct Raft', async () => {
     const { judgedAlone } = await judge();
     const [rule, invariant] = blocksIn('Two formulas').map((block) => block.replace(/^.*\n */, ''));
     expect(judgedAlone('VoteFree', rule ?? '').verdict).toBe('wrong');
-    expect(judgedAlone('TermsRise', invariant ?? '').text).toContain('holds in the right Raft');
+    expect(judgedAlone('TermsRise', invariant ?? '').text).toContain('holds in the correct Raft');
   });
 });
 

@@ -4,7 +4,11 @@ import { cp, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { SpecError, ValueError } from '../../formal/tla/error.ts';
 import { tlaParser } from '../../formal/tla/load.ts';
-import { type MistakeFate, mistakeFates, RightSpecFails } from '../../formal/tla/mistakes/fates.ts';
+import {
+  CorrectSpecFails,
+  type MistakeFate,
+  mistakeFates,
+} from '../../formal/tla/mistakes/fates.ts';
 import {
   keyOf,
   mistakesOf,
@@ -77,7 +81,7 @@ export async function measureCheck(
       !(
         error instanceof SpecError ||
         error instanceof ValueError ||
-        error instanceof RightSpecFails
+        error instanceof CorrectSpecFails
       )
     )
       throw error;

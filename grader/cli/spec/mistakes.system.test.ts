@@ -35,20 +35,20 @@ describe('spec mistakes', () => {
     expect(text).toContain('HasRoom.4, line 5: is safe. Fewer people enter.');
     expect(text).toMatch(/has no reason[^\n]*\nUnused\.2, line 7\n/);
     expect(text).toMatch(
-      /calls these mistakes safe[^\n]*\nHasRoom\.3, line 5: falls in MCRoom\. Fits does not hold/,
+      /calls these mistakes safe[^\n]*\nHasRoom\.3, line 5: is caught by MCRoom\. Fits does not hold/,
     );
     expect(text).toMatch(/no longer exist[^\n]*\nHasRoom\n.*\n {2}\+ HasRoom\(n\) == n < 9/);
-    expect(text).toContain('Mistakes that fall: 3 of 5.');
+    expect(text).toContain('Mistakes caught: 3 of 5.');
     expect(code).toBe(1);
   });
 
   it('finds mistakes of Raft.tla that only stop progress, and knows a safe one', async () => {
     const names = ['Next.3', 'LogUpToDate.11', 'FollowerCommit.4', 'CommitTo.2'];
     const { code, text } = await mistakes(...names, '--model', 'MCTour', 'MCDuties', '--jobs', '1');
-    expect(text).toMatch(/Next\.3, .* falls in MCTour\. Spec does not hold/);
-    expect(text).toMatch(/LogUpToDate\.11, .* falls in MCDuties, seed 1\. DenialsHaveAReason/);
+    expect(text).toMatch(/Next\.3, .* is caught by MCTour\. Spec does not hold/);
+    expect(text).toMatch(/LogUpToDate\.11, .* is caught by MCDuties, seed 1\. DenialsHaveAReason/);
     expect(text).toMatch(/CommitTo\.2, .* is safe/);
-    expect(text).toContain('Mistakes that fall: 3 of 4.');
+    expect(text).toContain('Mistakes caught: 3 of 4.');
     expect(code).toBe(0);
   });
 

@@ -30,7 +30,7 @@ export function explanation(
 
 /**
  * Like {@link explanation}, for a run that has failed. A step that the specification does not have is called neither
- * harmless nor the cause, because right Rafts have such steps too.
+ * harmless nor the cause, because correct Rafts have such steps too.
  */
 export function failureExplanation(
   findings: TraceFindings,
@@ -88,7 +88,7 @@ function forbiddenLines(forbidden: ForbiddenStep, description: readonly string[]
   const closest = differenceText(differences, step);
   const handler = handlerOfAction(action);
   const heading = enabled
-    ? `Differences from the closest right result of ${handler}:`
+    ? `Differences from the closest correct result of ${handler}:`
     : `${handler} must change nothing here:`;
   return [
     `The specification does not allow event ${event.n}, a step of ${event.server}:`,

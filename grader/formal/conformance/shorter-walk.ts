@@ -1,7 +1,7 @@
 /**
  * Shortens the counterexample of a random walk through Raft.
  *
- * A walk throws dice, so it cannot be played again without a step. But a step reads only its server and one message.
+ * A walk is random, so it cannot be played again without a step. But a step reads only its server and one message.
  * It stays possible as long as these two are the same, whatever else is left out.
  */
 import type { Model } from '../tla/check/model.ts';

@@ -38,7 +38,7 @@ The specification does not allow event 6, a step of s3:
       votedFor: s3 → s2
       persists term 1, vote for s2, log empty; sets the election timer to 252 ms
       sends RequestVoteResponse to s2 (term 1, granted)
-Differences from the closest right result of handleRequestVoteRequest:
+Differences from the closest correct result of handleRequestVoteRequest:
   votedFor: expected s3, got s2
   RequestVoteResponse to s2, voteGranted: expected false, got true
 Cause: s3 treats this as true, but it is false:

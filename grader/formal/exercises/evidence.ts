@@ -50,7 +50,7 @@ interface MadeUpCase extends ShownState {
   readonly values: StageState;
 }
 
-interface RightRuns {
+interface CorrectRuns {
   readonly told: readonly SpecRun[];
   readonly walked: readonly SpecRun[];
   /** The arguments that each rule gets in these runs. */
@@ -71,7 +71,7 @@ export class Evidence {
   readonly #inputs = new Map<string, readonly RuleCase[]>();
   readonly #madeUp = new Map<string, MadeUpCase>();
   readonly #weakened = new Map<string, Replacements>();
-  #right: RightRuns | null = null;
+  #correct: CorrectRuns | null = null;
 
   constructor(source: JudgeSource) {
     const broken = source.weakenings.flatMap(({ breaks }) => Object.keys(breaks));
@@ -84,8 +84,8 @@ export class Evidence {
     return scopeOf(this.#source.modules, 'Raft', [], servers);
   }
 
-  /** Runs of the right Raft: the stories, and random walks. */
-  get rightRuns(): readonly SpecRun[] {
+  /** Runs of the correct Raft: the stories, and random walks. */
+  get correctRuns(): readonly SpecRun[] {
     return [...this.#played().told, ...this.walks];
   }
 
@@ -93,7 +93,7 @@ export class Evidence {
     return this.#played().walked;
   }
 
-  /** The inputs of a rule: listed ones, those of the right runs, and random ones. */
+  /** The inputs of a rule: listed ones, those of the correct runs, and random ones. */
   casesOf(name: string, { recipe, isListed }: RuleExercise, size: TrialSize): readonly RuleCase[] {
     const key = JSON.stringify([name, size]);
     const known = this.#inputs.get(key);
@@ -143,8 +143,8 @@ export class Evidence {
     return callableOf(compiler, operatorNamed(this.freshScope(servers), name));
   }
 
-  #played(): RightRuns {
-    if (this.#right !== null) return this.#right;
+  #played(): CorrectRuns {
+    if (this.#correct !== null) return this.#correct;
     const calls = new Map(Object.keys(rules).map((name) => [name, new Set<Func>()]));
     const recorded: Record<string, Callable> = {};
     for (const [name, inputs] of calls) {
@@ -154,7 +154,7 @@ export class Evidence {
       };
     }
     const told = allStories.map((script) => this.play(script, recorded));
-    this.#right = { told, walked: walks(this.stage, recorded), calls };
-    return this.#right;
+    this.#correct = { told, walked: walks(this.stage, recorded), calls };
+    return this.#correct;
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Compiles one definition of a student's module, with the definitions that it needs and no others. It sees the
- * standard modules and the right definitions of earlier rules, and nothing else of the specification.
+ * standard modules and the correct definitions of earlier rules, and nothing else of the specification.
  */
 import { evaluationError } from '../tla/check/outcome.ts';
 import { reasonFor, reasonText } from '../tla/check/reason.ts';

@@ -1,4 +1,4 @@
-/** Answers that say slightly less or more than their sentence, or are right only up to some size. */
+/** Answers that say slightly less or more than their sentence, or are correct only up to some size. */
 import { invariants } from './invariants.ts';
 import { SOLUTION } from './judged.test-helper.ts';
 
@@ -54,7 +54,7 @@ export const INEXACT_ANSWERS: readonly InexactAnswer[] = [
   ['MatchIndexIsTrue', tla`Right /\ ${COUNTED} matchIndex[i][j] = 0 \/ currentTerm[j] = currentTerm[i]`, MORE],
   ['LeaderCompleteness', tla`${LATER.replace('<', '<=')} n <= Len(WholeLog(i)) /\ WholeLog(i)[n] = committed[n]`, MORE],
   ...PAIRS.map(([name, other]): InexactAnswer => [name, tla`Right /\ ${other}`, MORE]),
-  // Right only up to some size.
+  // Correct only up to some size.
   ['ElectionSafety', tla`\A t \in 1..100 : Cardinality({i \in Server : role[i] = Leader /\ currentTerm[i] = t}) <= 1`, LESS],
   ['ElectionSafety', tla`Right \/ Cardinality({i \in Server : currentTerm[i] > 0}) > 5`, MANY],
   ['VotesAreKept', tla`Right /\ Cardinality(Server) <= 9`, MANY],

@@ -1,6 +1,6 @@
 /**
- * Judges a student's invariant: it must hold in all runs of the right Raft, catch each of its weakenings, and have the
- * value of its sentence in made-up states.
+ * Judges a student's invariant: it must hold in all runs of the correct Raft, catch each of its weakenings, and
+ * have the value of its sentence in made-up states.
  */
 import { brief } from '../tla/values/print.ts';
 import { idOf } from '../tla/values/table.ts';
@@ -77,7 +77,7 @@ function truthIn(formula: StudentFormula, state: StageState): boolean | Refusal 
 
 function tooStrong(attempt: ExerciseAttempt, watch: InvariantWatch): ExerciseFailure | null {
   const { name, evidence, record } = attempt;
-  for (const run of evidence.rightRuns) {
+  for (const run of evidence.correctRuns) {
     const first = watch.alarmIn(run);
     if (first === null) continue;
     const { refusal } = first;
@@ -89,11 +89,11 @@ function tooStrong(attempt: ExerciseAttempt, watch: InvariantWatch): ExerciseFai
       refusal === null
         ? {
             verdict: 'wrong',
-            text: `${name} is FALSE in a state of the right Raft, so it is not an invariant`,
+            text: `${name} is FALSE in a state of the correct Raft, so it is not an invariant`,
             lines: reasonLines(attempt, alarm.state),
           }
         : refused(attempt, refusal);
-    return withRun(attempt, failure, { run: shown, raft: 'the right Raft' });
+    return withRun(attempt, failure, { run: shown, raft: 'the correct Raft' });
   }
   return null;
 }
@@ -140,7 +140,7 @@ function tooWeak(
   const names = missed.map(({ weakening }) => weakening).join(', ');
   const failure: ExerciseFailure = {
     verdict: 'wrong',
-    text: `${name} holds in the right Raft, but catches ${caught} of ${all} weakenings: it misses ${names}`,
+    text: `${name} holds in the correct Raft, but catches ${caught} of ${all} weakenings: it misses ${names}`,
     lines: [
       `${first.weakening}: ${first.story}`,
       'Your formula is TRUE in every state of a run with this mistake, although the last state violates the sentence.',
@@ -165,7 +165,7 @@ function unlikeSentence(attempt: ExerciseAttempt, family: StateFamily): Exercise
     const state = evidence.madeUp(family, number);
     const value = truthIn(formula, state.values);
     if (value === (verdict === 'T')) continue;
-    // A right formula can be too costly for large states.
+    // A correct formula can be too costly for large states.
     if (value instanceof Refusal && value.verdict === 'out of budget') continue;
     const failure = differenceIn(attempt, state.values, value);
     const lines = [

@@ -1,4 +1,4 @@
-/** Compares a student's rule with the right one, input by input. */
+/** Compares a student's rule with the correct one, input by input. */
 import { field } from '../conformance/values.ts';
 import { show } from '../tla/values/print.ts';
 import type { Value } from '../tla/values/value.ts';
@@ -41,7 +41,7 @@ function failureAt(
       value = formula.call(args);
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
-      // A right formula can be too costly for large inputs.
+      // A correct formula can be too costly for large inputs.
       if (error.verdict === 'out of budget' && size !== USUAL) continue;
       const failure = refused(attempt, error);
       return { ...failure, lines: [...failure.lines, ...input()] };

@@ -1,4 +1,4 @@
-/** The points of right and wrong answers to lab 2S, and the feedback. */
+/** The points of correct and wrong answers to lab 2S, and the feedback. */
 import { describe, expect, test } from 'vitest';
 import { lab } from '../../../labs/2S/lab.ts';
 import { judge } from '../../checkers/index.ts';
@@ -24,7 +24,7 @@ import { solutionWith, WRONG_INVARIANTS, WRONG_RULES } from './wrong-answers.tes
 const tla = String.raw;
 const SLOW = { timeout: 300_000 };
 
-describe('right answers', SLOW, () => {
+describe('correct answers', SLOW, () => {
   // labs/2S/lab.test.ts grades the model solution.
   // Each module mixes the rewritings. RAFT_LAB_REWRITINGS=all grades enough modules to have every formula.
   const most = Math.max(...Object.values(REWRITINGS).map((all) => all.length));
@@ -37,14 +37,14 @@ describe('right answers', SLOW, () => {
     expect(failuresOf(moduleWith(Object.fromEntries(bodies)))).toEqual({});
   });
 
-  test('a rule gets the right definitions of earlier rules', () => {
+  test('a rule gets the correct definitions of earlier rules', () => {
     const text = SOLUTION.replace('> Cardinality(servers)', '> 0');
     expect(judged('IsQuorum', text).verdict).toBe('wrong');
     expect(judged('Committable', text).verdict).toBe('passed');
   });
 
-  test('the runs of the right Raft break no property, so no run blames a rule wrongly', () => {
-    const broken = evidenceOf(source).rightRuns.flatMap((one) => {
+  test('the runs of the correct Raft break no property, so no run blames a rule wrongly', () => {
+    const broken = evidenceOf(source).correctRuns.flatMap((one) => {
       const { run, events } = one.recording('2S.1');
       return judge(run, events, specifiedProperties)?.text ?? [];
     });

@@ -1,4 +1,4 @@
-/** The points of right and wrong answers to lab 2S, and the feedback. */
+/** The points of correct and wrong answers to lab 2S, and the feedback. */
 import { expect, test } from 'vitest';
 import { lab } from '../../../labs/2S/lab.ts';
 import { invariants } from './invariants.ts';

@@ -2,7 +2,7 @@
  * Judges one exercise of lab 2S: a rule by comparison with `Raft.tla`, an invariant by runs and by made-up
  * states. The same module always gets the same result.
  *
- * A rule must be right on all small inputs of its recipe, on its inputs in runs of the right Raft, and on random
+ * A rule must be correct on all small inputs of its recipe, on its inputs in runs of the correct Raft, and on random
  * ones of several sizes. An invariant must be TRUE in every state of these runs, and FALSE somewhere in the story of each of its
  * weakenings, both in a new cluster and in one with a history. In made-up states, it must have the value of its
  * sentence.

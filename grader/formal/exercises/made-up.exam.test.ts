@@ -1,5 +1,5 @@
 /**
- * Keeps `made-up.json` in step with the states and with the right answers. After a change of either, run
+ * Keeps `made-up.json` in step with the states and with the correct answers. After a change of either, run
  * `npx vitest run --mode all made-up --update`.
  */
 import { expect, test } from 'vitest';
@@ -54,7 +54,7 @@ function verdictsOf(formulas: readonly StudentFormula[], family: StateFamily): s
   return letters.replace(/\.+$/, '');
 }
 
-test('a made-up state counts only if all right answers agree on it', SLOW, async () => {
+test('a made-up state counts only if all correct answers agree on it', SLOW, async () => {
   const table: Record<string, unknown> = { ...recorded };
   for (const name of shard(Object.keys(invariants))) {
     const others = (REWRITINGS[name] ?? []).map((body) => moduleWith({ [name]: body }));

@@ -1,4 +1,7 @@
-/** Scripts for the specification. A script fits a weakened Raft as well as the right one: impossible moves are skipped. */
+/**
+ * Scripts for the specification. A script fits a weakened Raft as well as the correct one: impossible moves
+ * are skipped.
+ */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 
 /** The value of the constant `Server`. */

@@ -25,7 +25,7 @@ const ABOUT_STEPS: ReadonlySet<string> = new Set<Expr['type']>([
 ]);
 
 /**
- * @param given - The rules whose right definitions take the place of the student's.
+ * @param given - The rules whose correct definitions take the place of the student's.
  * @throws Refusal
  */
 export function needsOf(name: string, answers: Answers, given: readonly string[]): Needs {

@@ -1,6 +1,6 @@
 /**
- * More right answers to each exercise, in the format of `moduleWith`. Those of an invariant include every fair reading
- * of its sentence: a made-up state counts only if they all agree on it.
+ * More correct answers to each exercise, in the format of `moduleWith`. Those of an invariant include every
+ * fair reading of its sentence: a made-up state counts only if they all agree on it.
  */
 const tla = String.raw;
 

@@ -1,6 +1,6 @@
 /**
  * The rules of lab 2S, in the order of the module, each with a recipe for its inputs. A recipe obeys the conditions in
- * the rule's comment in `skeleton/Specify.tla`, so that no right formula is blamed.
+ * the rule's comment in `skeleton/Specify.tla`, so that no correct formula is blamed.
  */
 import { NIL, serversValue } from '../conformance/messages.ts';
 import { field, numberOf, sequence } from '../conformance/values.ts';

@@ -1,4 +1,4 @@
-/** The sizes of made-up inputs and states. A formula that is right only up to some size fails at a larger one. */
+/** The sizes of made-up inputs and states. A formula that is correct only up to some size fails at a larger one. */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { SERVERS } from './moves.ts';
 

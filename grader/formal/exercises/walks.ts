@@ -1,4 +1,4 @@
-/** Random runs of the right Raft, with crashes, late messages, snapshots and changes of the cluster. */
+/** Random runs of the correct Raft, with crashes, late messages, snapshots and changes of the cluster. */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { Stream } from '../../sim/random.ts';
 import { at, field, nameOf } from '../conformance/values.ts';

@@ -45,7 +45,7 @@ export const WRONG_RULES: readonly WrongAnswer[] = [
   ['DiffersByOne', tla`Cardinality((old \ new) \cup (new \ old)) = 1`, tla`Cardinality(old) - Cardinality(new) \in {-1, 1}`],
 ];
 
-const TOO_STRONG = 'is FALSE in a state of the right Raft';
+const TOO_STRONG = 'is FALSE in a state of the correct Raft';
 
 /** The last column is a part of the verdict's text. */
 // biome-ignore format: one answer per line

@@ -1,4 +1,7 @@
-/** The file of private scenarios that `course init` writes. `cli/course-check.system.test.ts` plays it on all right Rafts. */
+/**
+ * The file of private scenarios that `course init` writes. `cli/course-check.system.test.ts` plays it on all
+ * correct Rafts.
+ */
 
 export function examplePrivateScenarios(lab: string): string {
   return `/** Private scenarios of lab ${lab}. Test them with: npx raft-lab course check */

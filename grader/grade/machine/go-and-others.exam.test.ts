@@ -1,4 +1,4 @@
-/** On a machine that lacks something, a right Raft gets all points or exit code 2, and `doctor` says which. */
+/** On a machine that lacks something, a correct Raft gets all points or exit code 2, and `doctor` says which. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';

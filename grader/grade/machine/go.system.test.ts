@@ -16,7 +16,7 @@ import {
 const GRADE = ['grade', GO_SOLUTION, ...ONE_RUN];
 const onLinux = it.runIf(process.platform === 'linux');
 
-onLinux('a right Raft has all points in 16 GB of address space', async () => {
+onLinux('a correct Raft has all points in 16 GB of address space', async () => {
   expect(await raftLabOn(addressSpace(16), ...GRADE)).toMatchObject({ code: 0 });
 });
 

@@ -60,7 +60,7 @@ it('a module has a test Raft of its own', async () => {
   await expect(grade).rejects.toThrow(/a test Raft gets the verdict "crashed".*Out of memory/);
 });
 
-it('a right Raft starts no further worker', async () => {
+it('a correct Raft starts no further worker', async () => {
   const starts = fileWith('starts', '');
   const code = `(await import('node:fs')).appendFileSync(${JSON.stringify(starts)}, '.');
     await import(${JSON.stringify(programs.worker)});`;

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { posix } from 'node:path';
 
-/** The memory that the command itself and each job need for a right Raft, in megabytes. */
+/** The memory that the command itself and each job need for a correct Raft, in megabytes. */
 const MEMORY_MB = { command: 256, job: 320 } as const;
 
 const GROUPS = '/sys/fs/cgroup';

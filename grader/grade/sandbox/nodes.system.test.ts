@@ -89,7 +89,7 @@ const COUNT = 'servers.filter((server) => supporters.includes(server)).length';
 const RAFTS = [
   { name: 'the reference', count: COUNT, code: 0 },
   {
-    name: 'a right Raft with newer built-ins',
+    name: 'a correct Raft with newer built-ins',
     count:
       'new Set(supporters).intersection(new Set(servers)).values().reduce((sum) => sum + 1, 0)',
     code: 0,

@@ -15,7 +15,7 @@ export class Abort extends Error {
 
 const MESSAGE_MAX = 2_000;
 
-export function breach(message: string): Abort {
+export function protocolViolation(message: string): Abort {
   return new Abort('breaks the protocol', message);
 }
 

@@ -1,5 +1,5 @@
 /** One instance of a module, in Node.js or in a browser. Everything that it does is checked, because it may be hostile. */
-import { Abort, abortOf, breach } from './abort.ts';
+import { Abort, abortOf, protocolViolation } from './abort.ts';
 import { byteLength, WasmMemory } from './memory.ts';
 import type { HostFunctions, Instantiate, WasmExports } from './module.ts';
 import { Wasi } from './wasi.ts';
@@ -57,7 +57,7 @@ export class WasmInstance {
     } catch (error) {
       throw this.#abortOf(error);
     }
-    if (this.#reply === null) throw breach('`step` returned without a call of `output`');
+    if (this.#reply === null) throw protocolViolation('`step` returned without a call of `output`');
     return this.#reply;
   }
 
@@ -67,7 +67,8 @@ export class WasmInstance {
         this.#memory.write(to, this.#lineBytes, this.#line);
       },
       output: (from: number, length: number) => {
-        if (length > BYTES_MAX) throw breach(`its reply has more than ${BYTES_MAX / 1e6} MB`);
+        if (length > BYTES_MAX)
+          throw protocolViolation(`its reply has more than ${BYTES_MAX / 1e6} MB`);
         this.#reply = this.#memory.read(from, length);
       },
       random: () => this.#random(),

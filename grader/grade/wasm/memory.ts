@@ -1,5 +1,5 @@
 /** The memory of an instance. Each range is checked, because a module may be hostile. */
-import { breach } from './abort.ts';
+import { protocolViolation } from './abort.ts';
 
 /** A browser has no `Buffer`. In Node.js, it converts texts faster than the standard classes do. */
 const HAS_BUFFER = typeof Buffer !== 'undefined';
@@ -36,7 +36,7 @@ export class WasmMemory {
       this.#texts = HAS_BUFFER ? Buffer.from(this.#bytes.buffer) : null;
     }
     if (at >= 0 && length >= 0 && at + length <= this.#bytes.length) return this.#view;
-    throw breach(`it names ${length} bytes at ${at}, outside its memory`);
+    throw protocolViolation(`it names ${length} bytes at ${at}, outside its memory`);
   }
 
   /** Returns only this range, without a copy. */

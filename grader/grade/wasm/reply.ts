@@ -7,7 +7,7 @@ import type {
 } from '../../../skeleton/contract/index.ts';
 import { isRecord, sameJson } from '../../trace/json.ts';
 import { emptyDisk, type Log } from '../../trace/log.ts';
-import { Abort, breach } from './abort.ts';
+import { Abort, protocolViolation } from './abort.ts';
 
 type ReplyFields = Record<string, unknown>;
 
@@ -24,7 +24,7 @@ export function parseReply(text: string): ReplyFields {
   }
   if (!isRecord(reply)) {
     const advice = 'In Go, each value of the type JSON must be valid JSON';
-    throw breach(
+    throw protocolViolation(
       `its reply is not an object of JSON. ${advice}: ${JSON.stringify(text.slice(0, 300))}`,
     );
   }
@@ -38,7 +38,7 @@ export function parseReply(text: string): ReplyFields {
 export function stepOf(reply: ReplyFields, before: ServerState | PersistentState | null): Step {
   const { state, effects } = reply;
   if (!isRecord(state) || !Array.isArray(effects)) {
-    throw breach('its reply needs an object `state` and a list `effects`');
+    throw protocolViolation('its reply needs an object `state` and a list `effects`');
   }
   let known: Log = before ?? emptyDisk;
   for (const effect of effects) {
@@ -69,7 +69,7 @@ function addEntries(message: ReplyFields, known: Log): void {
   if (!isCount(count) || !isCount(prevLogIndex)) return;
   const from = prevLogIndex - (known.snapshot?.lastIncludedIndex ?? 0);
   if (!isCount(from) || from + count > known.log.length) {
-    throw breach(
+    throw protocolViolation(
       `it sends ${count} entries after index ${prevLogIndex}, which its log does not have`,
     );
   }
@@ -81,7 +81,9 @@ function addEntries(message: ReplyFields, known: Log): void {
 function changed(log: readonly LogEntry[], change: unknown): readonly LogEntry[] {
   const { drop, keep, add } = isRecord(change) ? change : ({} as ReplyFields);
   if (!isCount(drop) || !isCount(keep) || !Array.isArray(add) || drop + keep > log.length) {
-    throw breach(`\`log\` is neither a list nor a change of the last ${log.length} entries`);
+    throw protocolViolation(
+      `\`log\` is neither a list nor a change of the last ${log.length} entries`,
+    );
   }
   // V8 spreads a frozen array much faster than it slices one.
   const kept = [...log];

@@ -1,4 +1,4 @@
-/** The half of each row of `run/lab-kinds.ts` that runs a submission: how to load its file, and how to do jobs on it. */
+/** The loader for each kind of lab in `run/lab-kinds.ts`: how to load its file, and how to do jobs on it. */
 import type { MainFile } from '../../run/lab-kinds.ts';
 import { isWasm } from '../code.ts';
 import { loadService } from '../sandbox/load-service.ts';

@@ -1,4 +1,4 @@
-/** Generated mutants: all small changes to the reference and to the right Rafts that are written from scratch. */
+/** Generated mutants: all small changes to the reference and to the correct Rafts that are written from scratch. */
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { Stream } from '../../sim/random.ts';
@@ -7,7 +7,7 @@ import { folderOf } from '../mutation-test.ts';
 import { variants } from '../variants.ts';
 import { type Mutation, mutationsOf } from './mutations.ts';
 
-/** A right Raft with one change. Unlike a hand-written mutant, it may still be right. */
+/** A correct Raft with one change. Unlike a hand-written mutant, it may still be correct. */
 export interface GeneratedMutant extends Mutation {
   /** Host, file, line, column and number: `reference/log.ts:41:7:2`. */
   readonly id: string;

@@ -1,4 +1,4 @@
-/** Measures the search without any scenario: the mutants that it catches, and the right Rafts that it blames. */
+/** Measures the search without any scenario: the mutants that it catches, and the correct Rafts that it blames. */
 import type { Lab } from '../../run/lab.ts';
 import { labOf, labsOf } from '../labs.ts';
 import type { TestedRaft } from '../mutant.ts';
@@ -6,7 +6,7 @@ import { codeOf } from '../mutation-test.ts';
 import { mapInProcesses, type TrialProcess, type TrialProcessOptions } from './trial-process.ts';
 import { defaultSeeds } from './trials.ts';
 
-/** A mutant gets the budget of a grade. A right Raft gets this many steps in each of its labs. */
+/** A mutant gets the budget of a grade. A correct Raft gets this many steps in each of its labs. */
 const VARIANT_STEPS = 1_000_000;
 
 interface RaftInLab {
@@ -20,7 +20,7 @@ export interface SearchedRaft extends RaftInLab {
 }
 
 interface SearchAloneOptions extends TrialProcessOptions {
-  /** The labs in which right Rafts are searched. */
+  /** The labs in which correct Rafts are searched. */
   readonly labs: readonly string[];
   onResult?(result: SearchedRaft): void;
 }
@@ -71,14 +71,14 @@ export function searchedSummary(results: readonly SearchedRaft[]): readonly stri
   const share = (some: readonly SearchedRaft[]): string =>
     `${some.filter(({ finding }) => finding !== null).length} of ${some.length}`;
   const wrong = results.filter(({ raft }) => raft.kind === 'mutant');
-  const right = results.filter(({ raft }) => raft.kind === 'variant');
+  const correct = results.filter(({ raft }) => raft.kind === 'variant');
   const labs = [...new Set(wrong.map(({ lab }) => lab))];
   const steps = VARIANT_STEPS.toLocaleString('en-US');
   return [
     ...labs.map((lab) => `${lab.id}: ${share(wrong.filter((one) => one.lab === lab))}`),
     ...(wrong.length === 0 ? [] : [`The search alone catches ${share(wrong)} mutants.`]),
-    ...(right.length === 0
+    ...(correct.length === 0
       ? []
-      : [`${share(right)} searches of ${steps} steps blame a right Raft.`]),
+      : [`${share(correct)} searches of ${steps} steps blame a correct Raft.`]),
   ];
 }

@@ -26,7 +26,7 @@ export interface TrialProcessOptions {
   readonly limits?: { readonly heapMb: number; readonly ms: number };
 }
 
-/** Far more than a right Raft needs. The loop guard ends endless loops long before the time is up. */
+/** Far more than a correct Raft needs. The loop guard ends endless loops long before the time is up. */
 const LIMITS = { heapMb: 1_024, ms: 900_000 } as const;
 
 /** Runs a task for each item on several processes. Returns the results in the order of the items. */

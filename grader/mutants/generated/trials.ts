@@ -89,8 +89,9 @@ function refutingTrials(host: Variant): readonly MutantTrial[] {
 }
 
 /**
- * The models allow only the choices of the reference, and also fire timers that are not armed. Right Rafts differ from
- * them, among them the hosts that are written from scratch. So a difference does not prove that a mutant is wrong.
+ * The models allow only the choices of the reference, and also fire timers that are not armed. Correct Rafts
+ * differ from them, among them the hosts that are written from scratch. So a difference does not prove that a mutant
+ * is wrong.
  */
 function modelTrials(host: Variant): readonly MutantTrial[] {
   const models = host.folder === undefined ? MODELS : [];

@@ -1,6 +1,7 @@
 /** Mutants of lab 2A: election timers and heartbeats. */
+
+import { elections } from '../correct/elections.ts';
 import { change, mutantsOf } from '../mutant.ts';
-import { elections } from '../right/elections.ts';
 
 const FOLLOWS = "follows ? s : { ...s, role: 'follower', leaderId }";
 const LEADER_STARTS = 'matchIndex: forEach(others, 0),';

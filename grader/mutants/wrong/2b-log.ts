@@ -1,6 +1,7 @@
 /** Mutants of lab 2B: what followers store, and which logs can win an election. */
+
+import { elections } from '../correct/elections.ts';
 import { change, mutantsOf } from '../mutant.ts';
-import { elections } from '../right/elections.ts';
 
 const STORE = 'complete ? s.log : replaceFrom(s, firstMissing, m.entries.slice(present))';
 const LOG_OK = 'const logOk = agreesAt(follower, { index: m.prevLogIndex, term: m.prevLogTerm });';

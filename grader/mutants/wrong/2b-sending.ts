@@ -1,6 +1,7 @@
 /** Mutants of lab 2B: what a leader sends, and how it handles responses. */
+
+import { replication } from '../correct/replication.ts';
 import { change, mutantsOf } from '../mutant.ts';
-import { replication } from '../right/replication.ts';
 
 const LEADER_STARTS = 'matchIndex: forEach(others, 0),';
 

@@ -1,7 +1,8 @@
 /** Mutants of lab 2E: which configuration changes a leader accepts, and what happens to removed and added servers. */
+
+import { combined } from '../correct/combined.ts';
+import { membership } from '../correct/membership.ts';
 import { believesItsMatchIndex, change, importing, mutantsOf } from '../mutant.ts';
-import { combined } from '../right/combined.ts';
-import { membership } from '../right/membership.ts';
 
 const MAY_CHANGE = "s.role === 'leader' && isOneStep(current, servers) && !isUnderWay(s)";
 const ONE_STEP = 'eachOnce && next.length > 0 && added.length + removed.length === 1';

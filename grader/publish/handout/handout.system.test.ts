@@ -92,7 +92,7 @@ async function execute(
 describe("the students' folder", () => {
   it('contains the reference only as minified code for lab 2T', () => {
     expect(printed.replaceAll('<folder>', out)).toBe(
-      `The students' folder is ${out}. For lab 2T, it contains right and wrong Rafts as minified code. The reference service is in it as minified code, too.\nIn that folder, start with:\n  npm ci\n  npx raft-lab lab 2A\n`,
+      `The students' folder is ${out}. For lab 2T, it contains correct and wrong Rafts as minified code. The reference service is in it as minified code, too.\nIn that folder, start with:\n  npm ci\n  npx raft-lab lab 2A\n`,
     );
   });
 
@@ -291,7 +291,7 @@ describe("in the students' folder", () => {
     expect(lab.lines).toMatch(/1 scenario needs .*IsQuorum.*, which is not written yet/);
   });
 
-  it('lab 2A passes a right Raft', async () => {
+  it('lab 2A passes a correct Raft', async () => {
     const { code, lines } = await run('lab', '2A', '--folder', 'solution');
     const { length } = lab2A.scenarios;
     expect(lines).toContain(`${length} of ${length} scenarios passed.`);

@@ -1,5 +1,5 @@
 /**
- * The folders that no student may get. They contain right Rafts, or explain how the labs find wrong ones.
+ * The folders that no student may get. They contain correct Rafts, or explain how the labs find wrong ones.
  *
  * Students get `Raft.tla` only in its parsed form, without comments (`conformance/spec-source.ts`). They get no part of
  * the proof, which has the invariants of lab 2S.

@@ -132,7 +132,7 @@ function checkSaid({ message }: PuppetStep, puppets: readonly ServerId[], where:
   }
 }
 
-/** The servers that a request wants in the cluster. A malformed request would make a right Raft crash. */
+/** The servers that a request wants in the cluster. A malformed request would make a correct Raft crash. */
 function wantedBy({ name, body }: AdminRequest, where: string): readonly ServerId[] {
   const { to, voters, learners }: Record<string, unknown> = Object(body);
   if (name === 'TransferLeadership') {

@@ -3,7 +3,7 @@
 import type { Feature } from '../lab.ts';
 import type { ScenarioSearch } from '../scenario.ts';
 import { runOf } from '../schedule.ts';
-import { isFlood, isLesserFailure, LESSER_FAILURES_MAX } from '../unsafe-first.ts';
+import { isFlood, isNonSafetyFailure, NON_SAFETY_FAILURES_MAX } from '../unsafe-first.ts';
 import { type RunResult, resultOf } from '../verdict.ts';
 import { Explorer } from './explorer.ts';
 
@@ -30,7 +30,7 @@ export function searchOf(options: {
         ignoresStalls: onlySafety,
       });
       let first: RunResult | null = null;
-      for (let failures = 0, isLast = false; !isLast && failures < LESSER_FAILURES_MAX; ) {
+      for (let failures = 0, isLast = false; !isLast && failures < NON_SAFETY_FAILURES_MAX; ) {
         isLast = explorer.steps >= steps;
         // A small budget may never draw a cluster of one. Luck would then decide the points for a bug in it.
         const failed = explorer.next(isLast ? ['s1'] : undefined);
@@ -43,7 +43,7 @@ export function searchOf(options: {
           events: events.length,
           recording: record ? { run, events, schedule } : null,
         };
-        if (!isLesserFailure(result)) return result.rule?.caps ? result : (first ?? result);
+        if (!isNonSafetyFailure(result)) return result.rule?.caps ? result : (first ?? result);
         if (!onlySafety && first === null) {
           if (!isFlood(result)) return result;
           first = result;

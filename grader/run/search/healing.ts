@@ -88,7 +88,7 @@ export function heal(cluster: Cluster, options: HealingOptions): void {
 
 /**
  * The servers that can vote for somebody in the group. A learner with the newest log cannot, and starts no election
- * either. If a candidate's outdated configuration needs its vote, even a right Raft waits for the other servers.
+ * either. If a candidate's outdated configuration needs its vote, even a correct Raft waits for the other servers.
  */
 function electorate(group: readonly Machine[], run: RunInfo): readonly ServerId[] {
   const up = group.flatMap(({ id, state }) => (state === null ? [] : [{ id, state }]));
@@ -126,7 +126,7 @@ function lastDelay(events: readonly TraceEvent[], server: ServerId, timer: Timer
 
 /**
  * Returns a test for groups of servers: whether a group has a majority of every list of voters by which a server may
- * still count. Without that, even a right Raft may stall.
+ * still count. Without that, even a correct Raft may stall.
  */
 export function majorityTest(
   machines: readonly Machine[],

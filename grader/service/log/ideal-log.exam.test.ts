@@ -181,17 +181,17 @@ it.each(shard(rafts.filter(({ lacks }) => lacks !== 'snapshots')))(
 
 describe('a run on a Raft', () => {
   it('names the Raft if it breaks a rule or commits nothing', async () => {
-    const right = await subjectWith(variants[0]?.id ?? '');
+    const correct = await subjectWith(variants[0]?.id ?? '');
     const resultWith = (handler: 'clientRequest' | 'handleAppendEntriesResponse') => {
       const boot: Subject['boot'] = (server) => {
-        const booted = right.boot(server);
+        const booted = correct.boot(server);
         return {
           ...booted,
           raft: { ...booted.raft, [handler]: (state: ServerState) => ({ state, effects: [] }) },
         };
       };
       const subject = referenceWith();
-      return playOnThree({ subject, raft: { ...right, boot } }, 1, (world) => {
+      return playOnThree({ subject, raft: { ...correct, boot } }, 1, (world) => {
         world.take({
           does: 'call',
           client: 'c1',

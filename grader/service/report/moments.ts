@@ -36,7 +36,7 @@ export function momentsIn(events: readonly ServiceEvent[]): readonly ServiceMome
   const states = new Map<string | null, ServiceMoment['before']>();
   const logs = new Map<string | null, ServerLog>();
   const proposers = new Map<string, number>();
-  let isMended = true;
+  let isConnected = true;
   const arrived = new Set<string>();
   const owners = ownersOf(events);
   const parts = new Map<ServiceEvent, LogChangeEvent[]>();
@@ -61,8 +61,8 @@ export function momentsIn(events: readonly ServiceEvent[]): readonly ServiceMome
     const does = event.kind === 'world' ? event.action.does : null;
     const isNeedless =
       (event.kind === 'log' && !logs.has(node) && before === undefined) ||
-      (does === 'mend' && isMended);
-    if (does === 'mend' || does === 'link' || does === 'partition') isMended = does === 'mend';
+      (does === 'mend' && isConnected);
+    if (does === 'mend' || does === 'link' || does === 'partition') isConnected = does === 'mend';
     if (event.kind === 'log') logs.set(node, event.state);
     if (event.kind === 'crash') states.delete(node);
     if (event.kind === 'service' || event.kind === 'client') states.set(node, event.state);

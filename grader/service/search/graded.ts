@@ -1,5 +1,5 @@
 /** The search as a part of a scenario: random walks, until one fails or the budget is spent. */
-import { isLesserFailure, LESSER_FAILURES_MAX } from '../../run/unsafe-first.ts';
+import { isNonSafetyFailure, NON_SAFETY_FAILURES_MAX } from '../../run/unsafe-first.ts';
 import { Stream, seedOf } from '../../sim/random.ts';
 import { playWith, serviceRunOf } from '../play.ts';
 import type { ServiceScript } from '../scenario.ts';
@@ -15,12 +15,16 @@ export function serviceSearchOf(
     steps: budget,
     find({ scenario, seed, ...options }, steps) {
       let failures = 0;
-      for (let attempt = 1, spent = 0; spent < steps && failures < LESSER_FAILURES_MAX; attempt++) {
+      for (
+        let attempt = 1, spent = 0;
+        spent < steps && failures < NON_SAFETY_FAILURES_MAX;
+        attempt++
+      ) {
         const walk = { scenario: scenario.id, seed, attempt };
         const profile = drawProfile(new Stream(seedOf(walk), 'profile'), features);
         const run = serviceRunOf(walk, profile.setup);
         const result = playWith(options, run, (world) => playWalk(world, profile));
-        if (options.onlySafety && isLesserFailure(result)) failures++;
+        if (options.onlySafety && isNonSafetyFailure(result)) failures++;
         // A history that is too hard to check is a weakness of the walk, and says nothing about the service.
         else if (result.verdict !== 'passed' && result.verdict !== 'inconclusive') return result;
         spent += result.handlerCalls;

@@ -115,7 +115,7 @@ async function playAll(
   return (await Promise.all(workers.map(tasks, play))).flat();
 }
 
-/** Treats a scenario as endless if it exhausts the event or message budget on a right Raft. */
+/** Treats a scenario as endless if it exhausts the event or message budget on a correct Raft. */
 function endlessIsBroken(result: ScenarioResult, { kind }: TestSubject): ScenarioResult {
   const endless = result.kind === 'rejects' && result.verdict === 'out of budget';
   if (!endless || kind === 'wrong') return result;

@@ -30,18 +30,18 @@ describe('the points of a test run', () => {
     expect(scoreOf({ rafts: three })).toMatchObject({ wrong: 3, exposed: 2, points: 66.6 });
   });
 
-  it('are reduced by ten for each rejected right Raft', () => {
-    const right = [tested('r1', 'right', T1), tested('r2', 'right')];
-    expect(scoreOf({ rafts: [...right, ...three] })).toMatchObject({
-      right: 2,
+  it('are reduced by ten for each rejected correct Raft', () => {
+    const correct = [tested('r1', 'right', T1), tested('r2', 'right')];
+    expect(scoreOf({ rafts: [...correct, ...three] })).toMatchObject({
+      correct: 2,
       rejected: 1,
       points: 56.6,
     });
   });
 
   it('are never below 0', () => {
-    const right = Array.from({ length: 11 }, (_, at) => tested(`r${at}`, 'right', T1));
-    expect(scoreOf({ rafts: [...right, tested('w', 'wrong', T1)] }).points).toBe(0);
+    const correct = Array.from({ length: 11 }, (_, at) => tested(`r${at}`, 'right', T1));
+    expect(scoreOf({ rafts: [...correct, tested('w', 'wrong', T1)] }).points).toBe(0);
   });
 });
 
@@ -54,9 +54,9 @@ describe('the lines of a test run', () => {
     const plain: Painter = (_style, text) => text;
     const lines = [...testRunLines(run, plain), ...scoreLines(run, plain)];
     expect(lines).toEqual([
-      'REJECTED     right r1, by T.2',
+      'REJECTED     correct r1, by T.2',
       '             T.2 seed 3: wrong: a-rule: seen',
-      'accepted     right r2',
+      'accepted     correct r2',
       'exposed      wrong w1, by T.1',
       '             T.1 seed 3: wrong: a-rule: seen',
       'exposed      wrong w2, by T.1 T.2',
@@ -64,11 +64,11 @@ describe('the lines of a test run', () => {
       'not exposed  wrong w3',
       '             The story of w3.',
       '',
-      'T.1 first exposes 2 of the wrong Rafts (1 that no other scenario exposes), and rejects 0 of the right ones',
-      'T.2 second exposes 1 of the wrong Rafts (0 that no other scenario exposes), and rejects 1 of the right ones',
+      'T.1 first exposes 2 of the wrong Rafts (1 that no other scenario exposes), and rejects 0 of the correct ones',
+      'T.2 second exposes 1 of the wrong Rafts (0 that no other scenario exposes), and rejects 1 of the correct ones',
       'T.3 third is set aside and counts for nothing: on r1 it throws Error: up',
       '',
-      '2 of 3 wrong Rafts are exposed. 1 of 2 right Rafts are rejected, which costs 10 points.',
+      '2 of 3 wrong Rafts are exposed. 1 of 2 correct Rafts are rejected, which costs 10 points.',
       'Lab 2T: 56.6 of 100 points',
     ]);
   });

@@ -2,27 +2,27 @@
 import type { Painter } from '../../run/report/terminal.ts';
 import type { Rejection, TestedSubject, TestRun } from './run-tests.ts';
 
-/** The points that each rejected right Raft costs. */
+/** The points that each rejected correct Raft costs. */
 const REJECTION_COSTS = 10;
 
 export interface Score {
   readonly wrong: number;
   readonly exposed: number;
-  readonly right: number;
+  readonly correct: number;
   readonly rejected: number;
   /** Out of 100. */
   readonly points: number;
 }
 
-/** The percentage of wrong Rafts exposed, minus a penalty for each right Raft rejected. Never below 0. */
+/** The percentage of wrong Rafts exposed, minus a penalty for each correct Raft rejected. Never below 0. */
 export function scoreOf({ rafts }: Pick<TestRun, 'rafts'>): Score {
   const wrong = rafts.filter(({ raft }) => raft.kind === 'wrong');
-  const right = rafts.filter(({ raft }) => raft.kind === 'right');
+  const correct = rafts.filter(({ raft }) => raft.kind === 'right');
   const exposed = wrong.filter(isRejected).length;
-  const rejected = right.filter(isRejected).length;
+  const rejected = correct.filter(isRejected).length;
   const share = wrong.length === 0 ? 0 : Math.floor((1_000 * exposed) / wrong.length);
   const points = Math.max(0, share - 10 * REJECTION_COSTS * rejected) / 10;
-  return { wrong: wrong.length, exposed, right: right.length, rejected, points };
+  return { wrong: wrong.length, exposed, correct: correct.length, rejected, points };
 }
 
 /** The result: a line for each Raft, and a line for each scenario. */
@@ -32,11 +32,11 @@ export function testRunLines(run: TestRun, paint: Painter): string[] {
 
 /** The points of a run with all scenarios and all Rafts. */
 export function scoreLines(run: TestRun, paint: Painter): string[] {
-  const { wrong, exposed, right, rejected, points } = scoreOf(run);
+  const { wrong, exposed, correct, rejected, points } = scoreOf(run);
   const costs = REJECTION_COSTS * rejected;
   return [
     '',
-    `${exposed} of ${wrong} wrong Rafts are exposed. ${rejected} of ${right} right Rafts are rejected, which costs ${costs} points.`,
+    `${exposed} of ${wrong} wrong Rafts are exposed. ${rejected} of ${correct} correct Rafts are rejected, which costs ${costs} points.`,
     paint('bold', `Lab 2T: ${points} of 100 points`),
   ];
 }
@@ -46,15 +46,15 @@ function isRejected({ rejections }: TestedSubject): boolean {
 }
 
 const WORDS = {
-  wrong: { passed: 'not exposed', failed: 'exposed' },
-  right: { passed: 'accepted', failed: 'REJECTED' },
+  wrong: { kind: 'wrong', passed: 'not exposed', failed: 'exposed' },
+  right: { kind: 'correct', passed: 'accepted', failed: 'REJECTED' },
 } as const;
 
 function raftLines({ raft, rejections }: TestedSubject, paint: Painter): string[] {
   const [first] = rejections;
   const expected = (raft.kind === 'wrong') === (first !== undefined);
   const word = WORDS[raft.kind][first === undefined ? 'passed' : 'failed'];
-  const head = `${paint(expected ? 'green' : 'red', word.padEnd(12))} ${raft.kind} ${raft.id}`;
+  const head = `${paint(expected ? 'green' : 'red', word.padEnd(12))} ${WORDS[raft.kind].kind} ${raft.id}`;
   const below = (text: string): string => paint('dim', `             ${text}`);
   if (first === undefined) return expected ? [head] : [head, below(raft.story)];
   const by = rejections.map(({ scenario }) => scenario.id).join(' ');
@@ -84,7 +84,7 @@ function scenarioLines({ scenarios, setAside, rafts }: TestRun, paint: Painter):
     const alone = exposed.filter(({ rejections }) => rejections.length === 1).length;
     const rejected = failed.length - exposed.length;
     const text = `${head} exposes ${exposed.length} of the wrong Rafts (${alone} that no other scenario exposes)`;
-    const hasRight = rafts.some(({ raft }) => raft.kind !== 'wrong');
-    return hasRight ? `${text}, and rejects ${rejected} of the right ones` : text;
+    const hasCorrect = rafts.some(({ raft }) => raft.kind !== 'wrong');
+    return hasCorrect ? `${text}, and rejects ${rejected} of the correct ones` : text;
   });
 }

@@ -1,6 +1,6 @@
 /**
  * The test subjects of lab 2T: the Rafts on which students run their own scenarios. The scenarios should expose the wrong
- * ones and must not reject the right ones.
+ * ones and must not reject the correct ones.
  *
  * A subjects is plain data. `grader/mutants/test-subjects.ts` makes it from the reference. Students get it as one file of
  * minified code, without the source of the reference.
@@ -14,22 +14,22 @@ import { type FileContent, readJson } from '../../trace/saved-json.ts';
 export interface TestSubject {
   readonly id: string;
   readonly kind: 'right' | 'wrong';
-  /** Its bug, or how a right Raft differs from the reference. */
+  /** Its bug, or how a correct Raft differs from the reference. */
   readonly story: string;
   readonly bundle: Bundle;
 }
 
-/** A right Raft, whose code is compiled when it is needed. */
-export interface RightRaft {
+/** A correct Raft, whose code is compiled when it is needed. */
+export interface CorrectRaft {
   readonly id: string;
-  /** It is right only for the labs without this feature. */
+  /** It is correct only for the labs without this feature. */
   readonly lacks?: Feature | undefined;
   /** True if it plays only labs 2F and 2G, and false if it plays only the others. By default, it plays all. */
   readonly isExtended?: boolean;
   code(): Promise<CompiledCode>;
 }
 
-/** All Rafts, the right ones first. */
+/** All Rafts, the correct ones first. */
 export interface TestSubjects {
   readonly version: 1;
   readonly rafts: readonly TestSubject[];

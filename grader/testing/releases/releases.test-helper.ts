@@ -5,16 +5,16 @@
  * These include the files directly in `labs/`, which the handout of lab 2T lets a scenario file import. Left out are the
  * files that import whole labs or vitest, and the flags with which the kit starts its own processes.
  *
- * `<version>.zip` has files that this version wrote for lab 2A with one seed. In `submissions/`, ada is right, bob breaks
- * a safety rule, and cy has no Raft. `results/` and its shards `part-1/` and `part-2/` have the salt `pepper`.
- * `gradebook.csv` comes from `results/`, `policy.json` and `times.csv`. `grade.json` and `trace.jsonl` are bob's.
- * `panel.json` is cut down to two Rafts, and `scenarios.ts` is the example of lab 2T.
+ * `<version>.zip` has files that this version wrote for lab 2A with one seed. In `submissions/`, ada is correct,
+ * bob breaks a safety rule, and cy has no Raft. `results/` and its shards `part-1/` and `part-2/` have the
+ * salt `pepper`. `gradebook.csv` comes from `results/`, `policy.json` and `times.csv`. `grade.json` and `trace.jsonl`
+ * are bob's. `panel.json` is cut down to two Rafts, and `scenarios.ts` is the example of lab 2T.
  *
  * Since 0.4.0, `course/` has a course file with a private scenario, and its results and gradebook for three scenarios.
  * `cluster/` is the folder of `cluster --data` after two writes, `service-trace.jsonl` is a run of the reference service,
  * and `lab-page.json` has the items of the browser's storage. The results have no `pictures/`, which no command reads.
  *
- * Since 0.5.0, `go/` is a right Raft in Go with that release's contract, and `schedule.json` has version 3. In 0.6.0,
+ * Since 0.5.0, `go/` is a correct Raft in Go with that release's contract, and `schedule.json` has version 3. In 0.6.0,
  * the results have version 3, and the schedule has version 4, with two requests of the administrator.
  */
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';

@@ -63,7 +63,7 @@ describe('a picture', () => {
     expect((await pictureAfter(timesOut('s2'))).lanes[0]?.usesDisk).toBe(true);
   });
 
-  it('has no gap in the timers of a right Raft', async () => {
+  it('has no gap in the timers of a correct Raft', async () => {
     const { lanes } = await pictureAfter(...elects('s1', 's2'), timesOut('s2'));
     expect(lanes.flatMap(({ gaps }) => gaps)).toEqual([]);
   });

@@ -108,7 +108,7 @@ withBrowser('the playground', () => {
       await page.getByRole('heading', { name: 'Your Raft, step by step' }).waitFor();
     });
 
-    it('finds a way to break a wrong Raft, and nothing in a right one', async () => {
+    it('finds a way to break a wrong Raft, and nothing in a correct one', async () => {
       const file = join(folder, 'commit.ts');
       const code = readFileSync(file, 'utf8');
       expect(code).toContain(OWN_TERM);

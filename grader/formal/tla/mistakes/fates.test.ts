@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { tlaParser } from '../load.ts';
-import { mistakeFates, RightSpecFails, type VerdictStore } from './fates.ts';
+import { CorrectSpecFails, mistakeFates, type VerdictStore } from './fates.ts';
 import { mistakesOf } from './mistakes.ts';
 import { ROOM, ROOM_CONFIG, ROOM_MODEL } from './room.test-helper.ts';
 import { MistakeChecker, type ModelVerdict, type TrialModel } from './trial.ts';
@@ -85,6 +85,6 @@ describe('mistakeFates', () => {
 
   it('refuses a model that fails without a mistake', async () => {
     const modules = { Raft: ROOM, MCRoom: ROOM_MODEL.replace('0..2', '0..1') };
-    await expect(run([{ ...room, modules }])).rejects.toThrow(RightSpecFails);
+    await expect(run([{ ...room, modules }])).rejects.toThrow(CorrectSpecFails);
   });
 });

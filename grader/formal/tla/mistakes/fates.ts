@@ -27,7 +27,7 @@ export interface MistakeFateOptions {
 }
 
 /** A model fails without any mistake, so it would seem to find them all. */
-export class RightSpecFails extends Error {}
+export class CorrectSpecFails extends Error {}
 
 export async function mistakeFates(
   mistakes: readonly SpecMistake[],
@@ -67,7 +67,7 @@ async function storeHarmless(
   const { model, mistakes } = group;
   const { verdict, differing } = await trials.probe(group);
   if (verdict.kind !== 'holds') {
-    throw new RightSpecFails(`${model.title} fails without any mistake. ${verdict.reason}`);
+    throw new CorrectSpecFails(`${model.title} fails without any mistake. ${verdict.reason}`);
   }
   for (const mistake of mistakes)
     if (!differing.includes(mistake.id)) store.set(model, mistake, verdict);

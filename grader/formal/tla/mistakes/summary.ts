@@ -16,7 +16,7 @@ function diffLines({ right, wrong }: ChangedLine): string[] {
 
 export function fateText(fate: MistakeFate): string {
   if (fate === null) return 'survives.';
-  return `${fate.kind === 'crashed' ? 'crashes' : 'falls in'} ${fate.model}. ${fate.reason}`;
+  return `${fate.kind === 'crashed' ? 'crashes' : 'is caught by'} ${fate.model}. ${fate.reason}`;
 }
 
 const COLUMNS = [
@@ -48,13 +48,13 @@ export function fateTable(fates: ReadonlyMap<SpecMistake, MistakeFate>): string[
     ),
     row('all', total),
     '',
-    `Mistakes that fall: ${violated + vacuous} of ${all.length - crashed}. Not counted, because the checker has no verdict: ${crashed}.`,
+    `Mistakes caught: ${violated + vacuous} of ${all.length - crashed}. Not counted, because the checker has no verdict: ${crashed}.`,
   ];
 }
 
 /** Returns what is wrong with the list of survivors, and what to do; nothing if it is right. */
 export function faultLines(
-  { unlisted, fallen, outdated }: ListFaults,
+  { unlisted, caught, outdated }: ListFaults,
   fates: ReadonlyMap<SpecMistake, MistakeFate>,
   file: string,
 ): string[] {
@@ -67,7 +67,7 @@ export function faultLines(
     ),
     ...section(
       `${file} calls these mistakes safe, but a model fails with them. Remove them there:`,
-      fallen.flatMap((mistake) => mistakeLines(mistake, fateText(fates.get(mistake) ?? null))),
+      caught.flatMap((mistake) => mistakeLines(mistake, fateText(fates.get(mistake) ?? null))),
     ),
     ...section(
       `${file} lists mistakes that no longer exist. Update or remove them there:`,

@@ -34,7 +34,7 @@ export interface ListFaults {
   /** Survivors without an entry. */
   readonly unlisted: readonly SpecMistake[];
   /** Mistakes with an entry that a model finds. */
-  readonly fallen: readonly SpecMistake[];
+  readonly caught: readonly SpecMistake[];
   /** Entries for which the module has no mistake. */
   readonly outdated: readonly SafeSurvivor[];
 }
@@ -49,7 +49,7 @@ export function listFaults(
   const tried = [...fates.keys()];
   return {
     unlisted: tried.filter((one) => fates.get(one) === null && !survivors.has(keyOf(one))),
-    fallen: tried.filter((one) => fates.get(one) !== null && survivors.has(keyOf(one))),
+    caught: tried.filter((one) => fates.get(one) !== null && survivors.has(keyOf(one))),
     outdated: [...survivors.values()].filter((entry) => !keys.has(keyOf(entry))),
   };
 }

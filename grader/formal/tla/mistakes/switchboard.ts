@@ -1,16 +1,16 @@
 /**
  * One module that contains many mistakes, each behind a switch. It is compiled and optimized only once for all of them.
  *
- * The right expression `e` becomes `IF IsRight(e, wrong) THEN e ELSE wrong`. While all switches are off, `IsRight` also
- * compares the two values. A mistake whose value is always the right one changes no step and no property of the model,
- * so the model need not be checked with it.
+ * The correct expression `e` becomes `IF IsRight(e, wrong) THEN e ELSE wrong`. While all switches are off,
+ * `IsRight` also compares the two values. A mistake whose value is always the correct one changes no step and no
+ * property of the model, so the model need not be checked with it.
  */
 import { evaluationError } from '../check/outcome.ts';
 import type { Builtin, EvaluateNow } from '../semantics/builtin.ts';
 import type { Definition, Expr, Module } from '../syntax/ast.ts';
 import { actionTest, childrenOf, definitionsOf } from './expressions.ts';
 
-/** A wrong expression in place of a right one. */
+/** A wrong expression in place of a correct one. */
 interface Rival {
   readonly id: string;
   readonly wrong: Expr;
@@ -29,7 +29,7 @@ export class Switchboard {
 
   /**
    * @param mistakes - For the id of each mistake, the definition that contains it.
-   * @param replaced - The operators that the model replaces. They may throw dice, so they are never evaluated twice.
+   * @param replaced - The operators that the model replaces. They may be random, so they are never evaluated twice.
    */
   constructor(
     right: Module,

@@ -33,7 +33,7 @@ export type ModelVerdict =
   | { readonly kind: 'violated' | 'vacuous' | 'crashed'; readonly reason: string };
 
 export interface ProbeResult {
-  /** The verdict on the right specification. */
+  /** The verdict on the correct specification. */
   readonly verdict: ModelVerdict;
   /** The ids of the mistakes that make a difference in the model. */
   readonly differing: readonly string[];
@@ -62,7 +62,7 @@ export class MistakeChecker {
     this.#parse = parse;
   }
 
-  /** Checks the right specification, and finds the mistakes that would make a difference in that check. */
+  /** Checks the correct specification, and finds the mistakes that would make a difference in that check. */
   probe(group: MistakeGroup): ProbeResult {
     const { model, mistakes } = group;
     const wired = this.#wired(group);

@@ -111,7 +111,7 @@ export async function defaultModels(spec: string): Promise<readonly string[]> {
   return [...new Set((await defaultJobs(spec)).map(({ job }) => job.name))];
 }
 
-/** True if a job throws dice, so that only random walks can check it. */
+/** True if a job makes random choices, so that only random walks can check it. */
 export function needsWalks({ config }: Job): boolean {
   return /^SPECIFICATION \w*WideSpec\b/m.test(config);
 }

@@ -1,6 +1,6 @@
 /**
- * Makes the models follow `Next`. They list its actions again, to give each one a budget or dice. An action that a
- * modeller adds to `Next` is on no such list, so the kit copies it into `NewActions` of `MCRaft.tla`.
+ * Makes the models follow `Next`. They list its actions again, to give each one a budget or a probability. An action
+ * that a modeller adds to `Next` is on no such list, so the kit copies it into `NewActions` of `MCRaft.tla`.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { withParser } from '../load.ts';

@@ -16,7 +16,7 @@ async function resultAfter(made: string, expression: string): Promise<string> {
   for (const letter of made) textOf(prefix + letter);
   const text = `EXTENDS Integers, TLC
 S == {"_a", "_b", "_c", "_d"}
-Dice(n) == RandomElement(1..n)
+Rand(n) == RandomElement(1..n)
 VARIABLE result
 Init == result = (${expression})
 Next == FALSE /\\ UNCHANGED result`;
@@ -28,12 +28,12 @@ Next == FALSE /\\ UNCHANGED result`;
 
 describe('a result does not depend on the values that the process made before', () => {
   it.each([
-    ['{x \\in S : Dice(2) = 1}', /^\{"_/],
-    ['{<<x, Dice(1000)>> : x \\in S}', /^\{<<"_a", \d+>>/],
-    ['[x \\in S |-> Dice(1000)]', /^\[_a \|-> \d+/],
-    ['[x, y \\in S |-> Dice(1000)]', /<<"_a", "_a">> :> \d+/],
-    ['[_a |-> Dice(1000), _d |-> Dice(1000)]', /^\[_a \|-> \d+/],
-    ['<<\\E x \\in S : Dice(9) > 0 /\\ x = "_a", Dice(1000)>>', /^<<TRUE, \d+>>$/],
+    ['{x \\in S : Rand(2) = 1}', /^\{"_/],
+    ['{<<x, Rand(1000)>> : x \\in S}', /^\{<<"_a", \d+>>/],
+    ['[x \\in S |-> Rand(1000)]', /^\[_a \|-> \d+/],
+    ['[x, y \\in S |-> Rand(1000)]', /<<"_a", "_a">> :> \d+/],
+    ['[_a |-> Rand(1000), _d |-> Rand(1000)]', /^\[_a \|-> \d+/],
+    ['<<\\E x \\in S : Rand(9) > 0 /\\ x = "_a", Rand(1000)>>', /^<<TRUE, \d+>>$/],
     ['\\E x \\in S : [_a |-> TRUE][x]', /^TRUE$/],
     ['\\A x \\in S : [_d |-> FALSE][x]', /"_a" is not in the domain/],
     ['[_a |-> 1, _d |-> 1] = [_a |-> 2, _d |-> "x"]', /^FALSE$/],

@@ -54,7 +54,7 @@ class LossSearch {
   readonly #options: QuickLossOptions;
   readonly #random = new Stream('search/1', 'search');
   /** The ways to steps that break a rule, or that commit or elect after one was broken. */
-  readonly #breaches = new Archive();
+  readonly #violations = new Archive();
   readonly #others = new Archive();
   #runs = 0;
 
@@ -83,7 +83,7 @@ class LossSearch {
 
   #way(): Way {
     const random = this.#random;
-    const archive = [this.#breaches, this.#others].find(
+    const archive = [this.#violations, this.#others].find(
       ({ size }) => size > 0 && random.chance(AIMED),
     );
     return archive?.pick(random) ?? this.#start(clusterOf(this.#options.features, random));
@@ -106,17 +106,25 @@ class LossSearch {
     const reached = new Set<string>();
     for (const [at, event] of calls.entries()) {
       if (event === undefined || at + 1 < from) continue;
-      const breach = breachKey(event, info, broken);
-      const key = breach ?? keyOfStep(event, info);
+      const violation = violationKey(event, info, broken);
+      const key = violation ?? keyOfStep(event, info);
       if (reached.has(key)) continue;
       reached.add(key);
-      (breach === null ? this.#others : this.#breaches).visit(key, { info, steps, length: at + 1 });
+      (violation === null ? this.#others : this.#violations).visit(key, {
+        info,
+        steps,
+        length: at + 1,
+      });
     }
   }
 }
 
 /** The rules that are broken so far, and the kind of the step; `null` if the step brings a loss no closer. */
-function breachKey(event: StepEvent, info: RunInfo, broken: readonly Violation[]): string | null {
+function violationKey(
+  event: StepEvent,
+  info: RunInfo,
+  broken: readonly Violation[],
+): string | null {
   const { n, before, state } = event;
   const soFar = broken.filter((one) => one.event.n <= n);
   const head = `${soFar.map(({ property }) => property.id)} ${info.servers.length}`;

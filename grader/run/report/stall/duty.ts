@@ -9,7 +9,7 @@ import type { StepEvent } from '../../../trace/event.ts';
 import type { VoterLists } from '../../../trace/voters.ts';
 import type { RunEvents } from '../timers.ts';
 
-/** The time for which a right Raft may put off its work on the log, for example to send batches. */
+/** The time for which a correct Raft may put off its work on the log, for example to send batches. */
 export const DELAY_MAX_MS = 500;
 
 /** The way in which a step neglects a duty. */
@@ -20,7 +20,7 @@ export interface Shortfall {
   readonly effect?: Effect | undefined;
   /** A field of that effect or its message. Without an effect, a field of the state. */
   readonly field?: string;
-  /** The time for which a right Raft may do the same. The shortfall counts only if steps repeat it for longer. */
+  /** The time for which a correct Raft may do the same. The shortfall counts only if steps repeat it for longer. */
   readonly waitMs?: number;
   /** True if the step did its work but for one part. The condition of its `return` then explains nothing. */
   readonly isPartial?: true;

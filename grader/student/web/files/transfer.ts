@@ -1,4 +1,4 @@
-/** The way of the work into the page and out of it. It needs a zip library, so it loads late. */
+/** Import and export of the work. It needs a zip library, so it loads late. */
 import { strToU8, zipSync } from 'fflate';
 import type { SourceFiles } from '../lab-site.ts';
 

@@ -1,4 +1,4 @@
-/** Right services whose design differs from that of the reference. */
+/** Correct services whose design differs from that of the reference. */
 import { variantsOf } from '../mutant.ts';
 import { asInLab3B, asInLab3C, everyServerReplies, inService, LINES } from '../service-edits.ts';
 

@@ -1,9 +1,9 @@
-/** The right Rafts on which `raft-lab course check` plays private scenarios. */
+/** The correct Rafts on which `raft-lab course check` plays private scenarios. */
 import { existsSync } from 'node:fs';
 import { compile } from '../../grade/local/compile.ts';
 import { IS_PACKAGE } from '../../publish/handout/prebuilt.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { type RightRaft, readSubjects } from '../../student/own-scenarios/test-subjects.ts';
+import { type CorrectRaft, readSubjects } from '../../student/own-scenarios/test-subjects.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { whileBuilding } from '../common/building.ts';
 import { checkSubmission, read } from '../common/files.ts';
@@ -17,8 +17,8 @@ export interface RaftChoice {
   readonly raft?: readonly string[];
 }
 
-export interface RightRafts {
-  readonly rafts: readonly RightRaft[];
+export interface CorrectRafts {
+  readonly rafts: readonly CorrectRaft[];
   /** Says which Rafts these are, such as `the reference and its 60 variants`. */
   readonly origin: string;
 }
@@ -27,7 +27,7 @@ export interface RightRafts {
  * Returns the Rafts that the options name. By default, a clone has the reference and all variants. The package has no
  * Raft, because students may have it, but the students' folder around it may have those of lab 2T.
  */
-export async function rightRafts({ subjects, raft = [] }: RaftChoice): Promise<RightRafts> {
+export async function correctRafts({ subjects, raft = [] }: RaftChoice): Promise<CorrectRafts> {
   const named = [
     ...(subjects === undefined ? [] : [await inFile(subjects)]),
     ...raft.map(inFolder),
@@ -40,24 +40,26 @@ export async function rightRafts({ subjects, raft = [] }: RaftChoice): Promise<R
     const given = inProject('labs/2T/panel.json');
     return existsSync(given) ? inFile(given) : { rafts: [], origin: '' };
   }
-  const { allRightRafts } = await import('../../mutants/test-subjects.ts');
-  const rafts = allRightRafts();
+  const { allCorrectRafts } = await import('../../mutants/test-subjects.ts');
+  const rafts = allCorrectRafts();
   return { rafts, origin: `the reference and its ${rafts.length - 1} variants` };
 }
 
-async function inFile(file: string): Promise<RightRafts> {
+async function inFile(file: string): Promise<CorrectRafts> {
   const rafts = (readSubjects(await read(file))?.rafts ?? [])
     .filter(({ kind }) => kind === 'right')
-    .map(({ id, bundle: code }): RightRaft => ({ id, isExtended: false, code: async () => code }));
+    .map(
+      ({ id, bundle: code }): CorrectRaft => ({ id, isExtended: false, code: async () => code }),
+    );
   if (rafts.length === 0) {
     throw new UsageError(
-      `${file} contains no right Rafts. To make the file, run this in a clone: npx raft-lab kit subjects`,
+      `${file} contains no correct Rafts. To make the file, run this in a clone: npx raft-lab kit subjects`,
     );
   }
-  return { rafts, origin: `the ${counted(rafts.length, 'right Raft')} in ${file}` };
+  return { rafts, origin: `the ${counted(rafts.length, 'correct Raft')} in ${file}` };
 }
 
-function inFolder(folder: string): RightRafts {
+function inFolder(folder: string): CorrectRafts {
   checkSubmission(folder);
   const code = () =>
     whileBuilding(folder, () => compile(folder)).catch(refuseOn(SubmissionError, folder));
