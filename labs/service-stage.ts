@@ -96,7 +96,10 @@ export class Caller {
     for (const server of this.#world.servers) this.#link(server, this.id, state);
   }
 
-  /** The operation takes effect, but its reply is lost. Then the client reaches nobody, until `reaches` or a healing. */
+  /**
+   * The operation takes effect, but its reply is lost. Then the client reaches nobody, until `reaches` or a
+   * liveness check.
+   */
   missesReplyTo(operation: Operation): void {
     this.replies('cut');
     this.calls(operation);

@@ -10,7 +10,7 @@ import type { RunInfo } from '../trace/event.ts';
 /** All servers boot before the first step. */
 export interface Schedule extends RunInfo {
   readonly steps: readonly ScheduleStep[];
-  /** The healing after the last step. By default, the run ends there. */
+  /** The liveness check after the last step. By default, the run ends there. */
   readonly healing?: Healing;
 }
 
@@ -26,7 +26,7 @@ export interface Healing {
   readonly despite?: readonly Hindrance[];
 }
 
-/** A condition that makes a healing harder, but stops no correct Raft. See `search/hindrances.ts`. */
+/** A fault that continues during the liveness check, but stops no correct Raft. See `search/ongoing-faults.ts`. */
 export type Hindrance = 'load' | 'slow-clock' | 'old-requests';
 
 /** The cluster and the seed of a schedule. */

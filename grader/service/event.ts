@@ -93,7 +93,7 @@ export interface PacketLostEvent extends EventHead {
   readonly why: 'partition' | 'down' | 'network';
 }
 
-/** Links or pauses changed, a healing began, or the scenario made a remark. */
+/** Links or pauses changed, a liveness check began, or the scenario made a remark. */
 export interface SurroundingsEvent extends EventHead {
   readonly kind: 'world';
   readonly action:

@@ -29,7 +29,7 @@ describe('the reference on the ideal log', () => {
     });
   });
 
-  it('lists the single steps of a healing on request', () => {
+  it('lists the single steps of a liveness check on request', () => {
     const { schedule, handlerCalls } = playOnThree({ ...options, unfolds: true }, 1, storm);
     expect(schedule?.steps.map(({ action }) => action.does)).not.toContain('heal');
     expect(playSchedule(options, schedule as ServiceSchedule).handlerCalls).toBe(handlerCalls);

@@ -134,7 +134,9 @@ export interface ServiceOptions {
   readonly raft?: Subject | undefined;
   /** Keeps all events, for a trace or a report. */
   readonly record?: boolean;
-  /** The schedule gets the single steps of each healing in place of `heal`, so that they can be shortened too. */
+  /**
+   * The schedule gets the single steps of each liveness check in place of `heal`, so that they can be shortened too.
+   */
   readonly unfolds?: boolean;
   /** See `run/unsafe-first.ts`. */
   readonly onlySafety?: boolean;

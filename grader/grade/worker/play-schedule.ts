@@ -17,7 +17,7 @@ export function scheduleJob(
   const lab = labs.find(({ id }) => id === job.lab);
   if (lab === undefined) throw new Error(`there is no lab ${job.lab}`);
   const { properties, sampledRule } = searchRules(lab, specification);
-  // A plain rule is easier to read than the specification, which would also take too long for a healing.
+  // A plain rule is easier to read than the specification, which would also take too long for a liveness check.
   const { healing: _, ...schedule } = job.schedule;
   return (
     failureOf(job, { subject, calling, properties }, alive) ??

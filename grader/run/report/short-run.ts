@@ -38,14 +38,14 @@ export function describeShortRun(
   const fails = ended.verdict === 'no progress' ? 'stalls' : 'fails like this';
   const what = ended.blame.rule === undefined ? fails : 'breaks this rule';
   const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
-  const [, ...healing] = isTimed
+  const [, ...timedSteps] = isTimed
     ? describeLastSteps(ended.verdict, { run, events: all }, output, untimed)
     : [];
   const length = steps === 0 ? 'only the start' : counted(steps, 'step');
   return [
     `${name} that ${what}: ${length}`,
     ...indented(untimedLines(events, output, ended.blame.since)),
-    ...(isTimed ? ['Then time passes on a calm network:', ...healing] : []),
+    ...(isTimed ? ['Then time passes on a calm network:', ...timedSteps] : []),
     ...indented(verdictLines(all, ended)),
   ];
 }

@@ -77,7 +77,7 @@ describe('in a small world', () => {
       const options = await optionsFor(raft);
       const failed = failureIn(new ExhaustiveSearch(SMALL, { ...options, isShortest: true }));
       expect(failed?.schedule.steps.length).toBe(shortestByHand(options, 4));
-      // The proof takes other ways through the states.
+      // The proof takes other paths through the states.
       expect(failureIn(new ExhaustiveSearch(SMALL, options))).not.toBeNull();
     },
   );

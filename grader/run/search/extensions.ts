@@ -1,4 +1,4 @@
-/** The parts of a walk for labs 2F and 2G: the requests of the administrator, and a quick way through a pre-vote. */
+/** The parts of a walk for labs 2F and 2G: the requests of the administrator, and a quick path through a pre-vote. */
 import type { Bodies } from '../../../skeleton/contract/extensions.ts';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { configurationAt } from '../../checkers/servers.ts';

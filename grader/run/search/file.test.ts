@@ -80,7 +80,7 @@ function asking(name: string, body: Json): Schedule {
   };
 }
 
-it('a schedule with an administrator has version 4, and can end with a healing', () => {
+it('a schedule with an administrator has version 4, and can end with a liveness check', () => {
   const schedule = asking('Reconfigure', { voters: ['s2'], learners: [] });
   expect(scheduleText(schedule)).toContain('"version": 4');
   expect(readSchedule(scheduleText(schedule))).toEqual(schedule);

@@ -1,4 +1,4 @@
-/** The progress that the servers of a healing must make, and the client that gives their leader commands. */
+/** The progress that the servers of a liveness check must make, and the client that gives their leader commands. */
 import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts';
 import { configurationAt } from '../../checkers/servers.ts';
 import type { Cluster } from '../../sim/cluster.ts';

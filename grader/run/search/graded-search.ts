@@ -25,7 +25,7 @@ export function searchOf(options: {
         ...judged,
         scenario: scenario.id,
         features,
-        probes: 'hindered',
+        probes: 'with-faults',
         avoided,
         ignoresStalls: onlySafety,
       });

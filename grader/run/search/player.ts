@@ -22,7 +22,7 @@ import { ScheduledCluster } from '../scheduled-cluster.ts';
 import type { Subject } from '../subject.ts';
 import type { RunEnded } from '../verdict.ts';
 import { verdictOfError, verdictOfViolation } from '../verdict-of-error.ts';
-import { heal, majorityTest, startTimers } from './healing.ts';
+import { checkLiveness, majorityTest, startTimers } from './liveness-check.ts';
 
 export type { Judged };
 
@@ -45,7 +45,7 @@ export interface PlayedSchedule {
   /** The steps that took place. */
   readonly steps: readonly ScheduleStep[];
   readonly events: readonly TraceEvent[];
-  /** The number of events before the healing; all events if there was none. */
+  /** The number of events before the liveness check; all events if there was none. */
   readonly untimed: number;
   /** The broken rule, or the error of a handler; `null` if the Raft passed. */
   readonly ended: RunEnded | null;
@@ -54,7 +54,7 @@ export interface PlayedSchedule {
 /**
  * Plays a schedule until its end or the first failure.
  *
- * @param patienceMs - See {@link Player.heal}.
+ * @param patienceMs - See {@link Player.checkLiveness}.
  */
 export function playSchedule(
   schedule: Schedule,
@@ -64,7 +64,7 @@ export function playSchedule(
   const player = new Player(schedule, judged);
   const steps = schedule.steps.filter((step) => player.take(step));
   const untimed = player.events.length;
-  if (schedule.healing !== undefined) player.heal(schedule.healing, patienceMs);
+  if (schedule.healing !== undefined) player.checkLiveness(schedule.healing, patienceMs);
   return { steps, events: player.events, untimed, ended: player.ended };
 }
 
@@ -79,21 +79,21 @@ const STEP_TIME = 1;
 /** The id under which messages are kept that no step sent. No step can name them. */
 const NO_STEP = -1;
 
-/** A cluster in which only the given steps happen, unless it is told to heal. */
+/** A cluster in which only the given steps happen, except in a liveness check. */
 export class Player {
   readonly events: TraceEvent[] = [];
   /** The messages that the last step sent. */
   sent: readonly SentMessage[] = [];
   /** The first failure. Nothing happens after it. */
   ended: RunEnded | null = null;
-  /** The healing that failed, if that is the failure, and the number of events before it. */
+  /** The liveness check that failed, if that is the failure, and the number of events before it. */
   stall: { readonly healing: Healing; readonly after: number } | null = null;
   readonly #run: RunInfo;
   readonly #subject: Subject;
   readonly #cluster: Cluster;
   readonly #scheduled: ScheduledCluster;
   /** True while messages arrive without a step. */
-  #isHealing = false;
+  #isCheckingLiveness = false;
 
   constructor(run: RunInfo, { subject, properties, calling }: Judged) {
     const judge = watchAll(properties, run);
@@ -107,7 +107,7 @@ export class Player {
       observe: (event) => this.#observe(event, judge(event)),
       ...(calling === undefined ? {} : { calling }),
     });
-    this.#scheduled = new ScheduledCluster(this.#cluster, () => !this.#isHealing);
+    this.#scheduled = new ScheduledCluster(this.#cluster, () => !this.#isCheckingLiveness);
     this.#try(0, () => this.#cluster.start());
   }
 
@@ -134,7 +134,7 @@ export class Player {
     return this.events.length > before;
   }
 
-  /** Delivers a message that an earlier event sent, also during a healing. Its replies are lost. */
+  /** Delivers a message that an earlier event sent, also during a liveness check. Its replies are lost. */
   deliverAgain(message: Message, sentAt: number): void {
     if (this.ended !== null) return;
     const cluster = this.#cluster;
@@ -143,20 +143,21 @@ export class Player {
   }
 
   /**
-   * Lets time pass until some servers have made progress, see `healing.ts`. Does nothing if they have no majority.
+   * Lets time pass until some servers have made progress, see `liveness-check.ts`. Does nothing if they have
+   * no majority.
    *
    * @param patienceMs - A shorter time limit, for a quick guess.
    */
-  heal(healing: Healing, patienceMs?: number): void {
+  checkLiveness(healing: Healing, patienceMs?: number): void {
     const cluster = this.#cluster;
     const run = this.#run;
     if (this.ended !== null || !majorityTest(this.machines, run)(healing.servers)) return;
     const after = this.events.length;
     const ended = this.#try(NO_STEP, () => {
       startTimers(cluster, this.events);
-      this.#isHealing = true;
-      heal(cluster, { ...healing, run, events: this.events, patienceMs });
-      this.#isHealing = false;
+      this.#isCheckingLiveness = true;
+      checkLiveness(cluster, { ...healing, run, events: this.events, patienceMs });
+      this.#isCheckingLiveness = false;
       // The messages that are under way still arrive.
       const until = cluster.now + CALM.delay[1] * 1000;
       while (cluster.advance(until));

@@ -13,8 +13,8 @@ import { endingOf, type RunEnded } from '../verdict.ts';
 import { type Judged, type PlayedSchedule, playSchedule } from './player.ts';
 import {
   renumbered,
-  withoutHindrance,
   withoutLosses,
+  withoutOngoingFault,
   withoutServer,
   withShortCommands,
   withWholeSteps,
@@ -76,14 +76,14 @@ class Shrinker {
   }
 
   shrink(): Schedule {
-    for (const hindrance of this.#best.schedule.healing?.despite ?? [])
-      this.#try(withoutHindrance(this.#best.schedule, hindrance));
+    for (const fault of this.#best.schedule.healing?.despite ?? [])
+      this.#try(withoutOngoingFault(this.#best.schedule, fault));
     this.#leaveOutSteps();
     for (const server of this.#best.schedule.servers) {
       const smaller = withoutServer(this.#best.schedule, server);
       // Without the administrator, another Raft would play.
       if (isExtended(smaller) !== isExtended(this.#best.schedule)) continue;
-      // Without a server to heal, no Raft makes progress.
+      // Without a server in the liveness check, no Raft makes progress.
       if ((smaller.healing ?? smaller).servers.length > 0) this.#try(smaller);
     }
     this.#try(withWholeSteps(this.#best.schedule));

@@ -41,8 +41,8 @@ function withLists(
   return body.voters.length === 0 ? null : { ...step, message: { ...message, body } };
 }
 
-/** Leaves out a hindrance of the healing, and the whole list if it is then empty. */
-export function withoutHindrance(schedule: Schedule, gone: Hindrance): Schedule {
+/** Leaves out an ongoing fault of the liveness check, and the whole list if it is then empty. */
+export function withoutOngoingFault(schedule: Schedule, gone: Hindrance): Schedule {
   if (schedule.healing === undefined) return schedule;
   const { despite: all = [], ...plain } = schedule.healing;
   const despite = all.filter((one) => one !== gone);

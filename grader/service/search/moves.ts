@@ -1,8 +1,9 @@
 /**
- * The moves of a walk: single faults, and three plots.
+ * The moves of a walk: single faults, and three fault sequences.
  *
  * A mistake of a service reaches a client in few ways: a write runs twice, a request is left behind, or a read misses a
- * write. A plot is the outline of one such way, with random faults in its gaps. It aims at no particular mistake.
+ * write. A fault sequence is the outline of one of these, with random faults in its gaps. It aims at no
+ * particular mistake.
  */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Operation } from '../../../skeleton/contract/service.ts';

@@ -34,7 +34,8 @@ export function shortestServiceRun(
     record: false,
     onlySafety: isSafetyRule(result.rule),
   };
-  // A stall needs its healing. Any other failure gets the healing's single steps, so that they can be left out too.
+  // A stall needs its liveness check. Any other failure gets the check's single steps, so that they can be left
+  // out too.
   const unfolds = result.verdict !== 'no progress';
   const first = playSchedule({ ...judged, unfolds }, result.schedule);
   if (first.schedule === null || !isSameFailure(first, result)) return null;

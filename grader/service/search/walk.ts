@@ -1,4 +1,4 @@
-/** One random run: moves with ordinary work between them, then a healing and final reads. */
+/** One random run: moves with ordinary work between them, then a liveness check and final reads. */
 import type { ServiceWorld } from '../scenario.ts';
 import { readEveryKey } from './ending.ts';
 import { echo } from './faults.ts';

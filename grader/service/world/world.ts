@@ -44,7 +44,7 @@ export class SimulatedWorld implements ServiceWorld {
   /** The random numbers of the network and of the autopilot. */
   #chance: Stream;
   #network: PacketNetwork;
-  /** True inside a healing, whose steps the schedule leaves out. */
+  /** True inside a liveness check, whose steps the schedule leaves out. */
   #isFolded = false;
 
   constructor(run: ServiceRun, options: ServiceOptions, random: Stream) {

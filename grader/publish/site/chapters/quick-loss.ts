@@ -8,7 +8,7 @@
 import { judge, type Violation } from '../../../checkers/index.ts';
 import type { Feature } from '../../../run/lab.ts';
 import type { Schedule } from '../../../run/schedule.ts';
-import { Archive, type Way } from '../../../run/search/archive.ts';
+import { Corpus, type RunPrefix } from '../../../run/search/corpus.ts';
 import { keyOfStep } from '../../../run/search/keys.ts';
 import { makeMoves } from '../../../run/search/moves.ts';
 import type { Judged } from '../../../run/search/player.ts';
@@ -53,9 +53,9 @@ export function quickLoss(options: QuickLossOptions): FailedSchedule | null {
 class LossSearch {
   readonly #options: QuickLossOptions;
   readonly #random = new Stream('search/1', 'search');
-  /** The ways to steps that break a rule, or that commit or elect after one was broken. */
-  readonly #violations = new Archive();
-  readonly #others = new Archive();
+  /** The prefixes that end with steps that break a rule, or that commit or elect after one was broken. */
+  readonly #violations = new Corpus();
+  readonly #others = new Corpus();
   #runs = 0;
 
   constructor(options: QuickLossOptions) {
@@ -66,30 +66,30 @@ class LossSearch {
     const { subject, properties, features, openings } = this.#options;
     const random = this.#random;
     const opening = openings[this.#runs++];
-    const way = opening === undefined ? this.#way() : this.#start(opening);
-    const run = new SearchRun(way.info, { subject, properties: losses }, new Set());
+    const prefix = opening === undefined ? this.#prefix() : this.#start(opening);
+    const run = new SearchRun(prefix.info, { subject, properties: losses }, new Set());
     if (opening === undefined) {
-      run.repeat(way.steps.slice(0, way.length));
-      const length = way.length === 0 ? LENGTHS.fresh : random.pick(LENGTHS.continued);
+      run.repeat(prefix.steps.slice(0, prefix.length));
+      const length = prefix.length === 0 ? LENGTHS.fresh : random.pick(LENGTHS.continued);
       const profile = { ...walkProfileOf(features, random), burst: null, length };
       (this.#runs % 3 === 0 ? walk : makeMoves)(run, profile, random);
     } else follow(run, opening);
     if (run.hasFailed) return run;
     const broken = properties.flatMap((one) => judge(run.info, run.player.events, [one]) ?? []);
-    this.#learn(run, way.length, broken);
+    this.#learn(run, prefix.length, broken);
     if (broken.length > 0) electLaggards(run, features.includes('crashes') && random.chance(0.5));
     return run;
   }
 
-  #way(): Way {
+  #prefix(): RunPrefix {
     const random = this.#random;
-    const archive = [this.#violations, this.#others].find(
+    const corpus = [this.#violations, this.#others].find(
       ({ size }) => size > 0 && random.chance(AIMED),
     );
-    return archive?.pick(random) ?? this.#start(clusterOf(this.#options.features, random));
+    return corpus?.pick(random) ?? this.#start(clusterOf(this.#options.features, random));
   }
 
-  #start({ servers, initial }: Pick<RunInfo, 'servers' | 'initial'>): Way {
+  #start({ servers, initial }: Pick<RunInfo, 'servers' | 'initial'>): RunPrefix {
     const info = {
       scenario: 'search',
       seed: 1,
@@ -101,7 +101,7 @@ class LossSearch {
     return { info, steps: [], length: 0 };
   }
 
-  /** Puts the steps from a place on into the archives. */
+  /** Puts the steps from a place on into the corpora. */
   #learn({ info, steps, calls }: SearchRun, from: number, broken: readonly Violation[]): void {
     const reached = new Set<string>();
     for (const [at, event] of calls.entries()) {

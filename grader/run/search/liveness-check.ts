@@ -1,5 +1,5 @@
 /**
- * Healing: after any trouble, servers that are connected and have a majority must make progress.
+ * The liveness check: after any trouble, servers that are connected and have a majority must make progress.
  *
  * Time passes as in a scenario, on a calm network. So a stall does not depend on any guess about the timers of a Raft.
  */
@@ -24,16 +24,16 @@ import { controlOf } from '../network-control.ts';
 import type { Healing } from '../schedule.ts';
 import { RunEnded } from '../verdict.ts';
 import { Goal, leaderAmong } from './goal.ts';
-import { Hindrances, SLOWDOWN } from './hindrances.ts';
+import { OngoingFaults, SLOWDOWN } from './ongoing-faults.ts';
 
 /** The time for elections, in milliseconds: twenty times the longest election timeout that the handouts allow. */
 const LIMIT_MS = 20_000;
 /** More time for each entry of the longest log, since a leader may step back by only one entry per heartbeat. */
 const ENTRY_MS = 500;
-/** The most events of one healing. Servers that exceed it flood the network instead of making progress. */
+/** The most events of one liveness check. Servers that exceed it flood the network instead of making progress. */
 const EVENTS_MAX = 50_000;
 
-export interface HealingOptions extends Healing {
+export interface LivenessCheckOptions extends Healing {
   readonly run: RunInfo;
   /** The events of the run so far. */
   readonly events: readonly TraceEvent[];
@@ -47,7 +47,7 @@ export interface HealingOptions extends Healing {
  *
  * @throws RunEnded if they stall.
  */
-export function heal(cluster: Cluster, options: HealingOptions): void {
+export function checkLiveness(cluster: Cluster, options: LivenessCheckOptions): void {
   const { servers, patienceMs, run } = options;
   const group = cluster.machines.filter(({ id }) => servers.includes(id));
   const network = controlOf(cluster);
@@ -58,14 +58,14 @@ export function heal(cluster: Cluster, options: HealingOptions): void {
   const longest = Math.max(...group.map(({ state }) => (state === null ? 0 : lastIndex(state))));
   const limitMs = patienceMs ?? LIMIT_MS + Math.min(longest, cluster.events) * ENTRY_MS;
   const goal = new Goal(cluster, group, { ...options, initial: run.initial });
-  const hindrances = new Hindrances(cluster, group, options);
+  const faults = new OngoingFaults(cluster, group, options);
   const lastEvent = cluster.events + EVENTS_MAX;
   const wait = (ms: number, isDone: () => boolean): void => {
     const until = cluster.now + ms * 1000;
-    const missing = (): string => [goal.missing(), ...hindrances.sentences()].join('. ');
+    const missing = (): string => [goal.missing(), ...faults.sentences()].join('. ');
     while (!isDone()) {
       const isFlooded = cluster.events > lastEvent;
-      if (!isFlooded && hindrances.advance(until)) continue;
+      if (!isFlooded && faults.advance(until)) continue;
       const counted = (): readonly ServerId[] =>
         isWhole || leaderAmong(group) !== undefined ? servers : electorate(group, run);
       // A leader may remember a request, and move on to voters outside the group.
@@ -78,12 +78,12 @@ export function heal(cluster: Cluster, options: HealingOptions): void {
       throw new RunEnded('no progress', `${calm}, ${missing()}`);
     }
   };
-  if (hindrances.slowClocks()) {
+  if (faults.slowClocks()) {
     wait(SLOWDOWN * (patienceMs ?? LIMIT_MS), () => leaderAmong(group) !== undefined);
-    hindrances.resetClocks();
+    faults.resetClocks();
   }
   wait(limitMs, () => goal.isReached());
-  hindrances.end();
+  faults.end();
 }
 
 /**

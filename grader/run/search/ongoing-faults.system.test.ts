@@ -30,7 +30,7 @@ const AHEAD = [
 /** s3 then asks for votes in terms 1 and 2, and s2 gets the second request. */
 const ASKED = [timeout('s3'), timeout('s3'), arrives(10, 'RequestVoteRequest', 's3', 's2')];
 
-function healed(fields: Partial<Healing>): Schedule {
+function withLivenessCheck(fields: Partial<Healing>): Schedule {
   return { ...scheduleWith(...AHEAD, ...ASKED), healing: { ...PLAIN, ...fields } };
 }
 
@@ -43,21 +43,24 @@ describe.each<[Partial<Healing>, string, string]>([
   [{ despite: ['load'] }, 'commits-only-the-last-entry', 'gets another command every 10 ms'],
   [{ despite: ['slow-clock'] }, 'newer-term-restarts-the-timer', 'The newest log is on s2'],
   [{ despite: ['old-requests'] }, 'refused-vote-restarts-the-timer', 'Requests of older terms'],
-])('a healing with %j', (fields, mutant, text) => {
-  it(`stalls ${mutant}, which passes a plain healing`, async () => {
+])('a liveness check with %j', (fields, mutant, text) => {
+  it(`stalls ${mutant}, which passes a plain liveness check`, async () => {
     const judged = await judgedWith(mutant);
-    const { ended } = playSchedule(healed(fields), judged, PATIENCE_MS);
+    const { ended } = playSchedule(withLivenessCheck(fields), judged, PATIENCE_MS);
     expect(ended).toMatchObject({ verdict: 'no progress', message: expect.stringContaining(text) });
-    expect(playSchedule(healed({}), judged).ended).toBeNull();
+    expect(playSchedule(withLivenessCheck({}), judged).ended).toBeNull();
   });
 
   it('does not stall the reference', async () => {
-    expect(playSchedule(healed(fields), await judgedWith('reference')).ended).toBeNull();
+    expect(playSchedule(withLivenessCheck(fields), await judgedWith('reference')).ended).toBeNull();
   });
 
   it('is saved as version 3, and read without loss', () => {
-    const saved = scheduleText(healed(fields));
-    expect([JSON.parse(saved).version, readSchedule(saved)]).toEqual([3, healed(fields)]);
+    const saved = scheduleText(withLivenessCheck(fields));
+    expect([JSON.parse(saved).version, readSchedule(saved)]).toEqual([
+      3,
+      withLivenessCheck(fields),
+    ]);
   });
 });
 
@@ -94,8 +97,8 @@ it('old requests bring no replies to a candidate that waits longer after each de
   expect(playSchedule(schedule, await judgedReference(waits)).ended).toBeNull();
 });
 
-it('the shortest run keeps only the hindrance that causes the stall', async () => {
-  const schedule = healed({ despite: ['slow-clock', 'old-requests'] });
+it('the shortest run keeps only the ongoing fault that causes the stall', async () => {
+  const schedule = withLivenessCheck({ despite: ['slow-clock', 'old-requests'] });
   const shortest = shrink(schedule, await judgedWith('newer-term-restarts-the-timer'));
   expect(shortest?.schedule.healing?.despite).toEqual(['slow-clock']);
 });

@@ -1,5 +1,6 @@
 /**
- * The hindrances of a healing. They stall a Raft that needs a quiet moment, or whose timers others can keep from firing.
+ * Faults that continue during the liveness check. They stall a Raft that needs a quiet moment, or whose timers others
+ * can keep from firing.
  *
  * - `load`: the leader gets each command before the last one is acknowledged. Without a leader, clients ask all servers.
  * - `slow-clock`: until there is a leader, the servers that cannot win time out before those that can.
@@ -27,12 +28,12 @@ const LOAD_DELAY = [6, CALM.delay[1]] as const;
 /** The longest time between two checks for a command or noise that is due, in microseconds. */
 const TICK = 1_000;
 
-interface HindranceOptions extends Healing {
+interface OngoingFaultOptions extends Healing {
   /** The events of the run so far. */
   readonly events: readonly TraceEvent[];
 }
 
-export class Hindrances {
+export class OngoingFaults {
   readonly #cluster: Cluster;
   readonly #group: readonly Machine[];
   readonly #despite: readonly Hindrance[];
@@ -40,7 +41,7 @@ export class Hindrances {
   #slow: readonly Machine[] = [];
   #noiseAt = 0;
 
-  constructor(cluster: Cluster, group: readonly Machine[], options: HindranceOptions) {
+  constructor(cluster: Cluster, group: readonly Machine[], options: OngoingFaultOptions) {
     this.#cluster = cluster;
     this.#group = group;
     this.#despite = options.despite ?? [];
@@ -80,7 +81,7 @@ export class Hindrances {
     if (this.#has('load')) controlOf(this.#cluster).weather({ delay: CALM.delay });
   }
 
-  /** The hindrances that are at work now, for a verdict. */
+  /** The faults that are active now, for a verdict. */
   sentences(): string[] {
     const hasLeader = leaderAmong(this.#group) !== undefined;
     const slow = namesOf(this.#slow.map(({ id }) => id));
@@ -96,8 +97,8 @@ export class Hindrances {
     ];
   }
 
-  #has(hindrance: Hindrance): boolean {
-    return this.#despite.includes(hindrance);
+  #has(fault: Hindrance): boolean {
+    return this.#despite.includes(fault);
   }
 
   #makeNoise(): void {
@@ -135,8 +136,8 @@ function isNewer(one: Machine, other: Machine): boolean {
   return (lastTerm(log) - lastTerm(otherLog) || lastIndex(log) - lastIndex(otherLog)) > 0;
 }
 
-/** For each server of a healing, the first request of each type that another of them sent to it. */
-function firstRequests(cluster: Cluster, { servers, events }: HindranceOptions): Letter[] {
+/** For each server of a liveness check, the first request of each type that another of them sent to it. */
+function firstRequests(cluster: Cluster, { servers, events }: OngoingFaultOptions): Letter[] {
   const isMeant = ({ type, from, to }: Message): boolean =>
     type.endsWith('Request') && servers.includes(from) && servers.includes(to);
   const first = new Map<string, Letter>();

@@ -23,7 +23,7 @@ const neverReplicates = change.replication(
   '[]',
 );
 
-describe('a healing', () => {
+describe('a liveness check', () => {
   it('starts the servers that are down, and lets time pass until all have applied a command', async () => {
     const { events, untimed, ended } = playSchedule(
       { ...TROUBLE, healing: ALL },
