@@ -2,7 +2,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import type { GeneratedResult } from '../mutants/generated/fates.ts';
+import type { GeneratedResult } from '../mutants/generated/outcomes.ts';
 import type { TestedRaft } from '../mutants/mutant.ts';
 import type { MutationResult } from '../mutants/mutation-test.ts';
 import { type Lab, serviceLabs } from '../run/lab.ts';
@@ -137,8 +137,8 @@ async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions)
 
 /** Grades generated mutants, and tries to refute those that survive. */
 async function testGenerated(options: MutantsOptions): Promise<void> {
-  const { fatesOf } = await import('../mutants/generated/fates.ts');
-  const { fateLines, fateSummary, meetsTarget, progressText } = await import(
+  const { outcomesOf } = await import('../mutants/generated/outcomes.ts');
+  const { outcomeLines, outcomeSummary, meetsTarget, progressText } = await import(
     '../mutants/generated/report.ts'
   );
   const mutants = await selectGenerated(options);
@@ -146,15 +146,19 @@ async function testGenerated(options: MutantsOptions): Promise<void> {
   const known: GeneratedResult[] = [];
   const onResult = (result: GeneratedResult): void => {
     known.push(result);
-    if (result.fate !== 'caught' || options.mutant !== undefined) {
+    if (result.outcome !== 'caught' || options.mutant !== undefined) {
       progress.clear();
-      print(fateLines(result));
+      print(outcomeLines(result));
     }
     progress.show(progressText(known, mutants.length));
   };
-  const results = await fatesOf(mutants, { program: TRIAL_PROGRAM, jobs: options.jobs, onResult });
+  const results = await outcomesOf(mutants, {
+    program: TRIAL_PROGRAM,
+    jobs: options.jobs,
+    onResult,
+  });
   progress.clear();
-  print(['', ...fateSummary(results)]);
+  print(['', ...outcomeSummary(results)]);
   process.exitCode = meetsTarget(results) ? 0 : 1;
 }
 

@@ -1,4 +1,4 @@
-/** A submission's code as plain data, in any language, and the way to it for the languages that become a module. */
+/** A submission's code as plain data, in any language, and how to get it for the languages that become a module. */
 import { existsSync, statSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';

@@ -2,7 +2,7 @@
 import type { LabId } from '../../skeleton/contract/index.ts';
 import type { OpenSpecification } from '../formal/conformance/spec-query.ts';
 import type { Bundle } from '../grade/sandbox/bundle.ts';
-import type { JobWatch } from '../grade/worker/job-doer.ts';
+import type { JobWatch } from '../grade/worker/job-handler.ts';
 import { LOADERS } from '../grade/worker/loaders.ts';
 import { type Lab, mainFilesOf, RAFT_FILE } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { load } from '../grade/sandbox/load.ts';
 import { play } from '../run/play.ts';
-import { firstLapse } from '../run/report/stall/lapses.ts';
+import { firstNeglectedDuty } from '../run/report/stall/neglected-duties.ts';
 import { LONG_MS, shard } from '../testing/exam.test-helper.ts';
 import { labsOf } from './labs.ts';
 import { codeOf } from './mutation-test.ts';
@@ -45,8 +45,8 @@ it.each(shard(variants))('no step of $id is said to go wrong', async (variant) =
     .filter((_, at) => (at + place) % STRIDE === 0)
     .flatMap((scenario) => {
       const { recording } = play({ scenario, subject, seed: 1, properties: [], record: true });
-      const lapse = recording && firstLapse(recording);
-      return lapse === null ? [] : `${scenario.id} #${lapse.step.n} ${lapse.text}`;
+      const neglected = recording && firstNeglectedDuty(recording);
+      return neglected === null ? [] : `${scenario.id} #${neglected.step.n} ${neglected.text}`;
     });
   expect(blamed).toEqual([]);
 });

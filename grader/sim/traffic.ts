@@ -7,7 +7,7 @@ import type { Letter, Network } from './network.ts';
 const STEADY = 1000;
 
 /** The two outcomes for a message: delivery or loss. */
-interface Fate {
+interface Delivery {
   /** Delivers one copy after a delay. */
   carry(letter: Letter, microseconds: number): void;
   lose(letter: Letter, why: LostEvent['why']): void;
@@ -20,11 +20,11 @@ export class Traffic {
   /** The messages sent since bytes were last counted; `null` until the first count. */
   sentMessages: Message[] | null = null;
   readonly #network: Network;
-  readonly #fate: Fate;
+  readonly #delivery: Delivery;
 
-  constructor(network: Network, fate: Fate) {
+  constructor(network: Network, delivery: Delivery) {
     this.#network = network;
-    this.#fate = fate;
+    this.#delivery = delivery;
   }
 
   /** Sends a server's message: first through partitions and filters, then through the weather. */
@@ -38,37 +38,37 @@ export class Traffic {
   sendSteadily(letter: Letter): void {
     if (!this.#leaves(letter)) return;
     if (this.#network.hasLinkWeather(letter.from, letter.to)) this.#throughWeather(letter);
-    else this.#fate.carry(letter, STEADY);
+    else this.#delivery.carry(letter, STEADY);
   }
 
   /** Releases held messages in order, one millisecond apart. */
   sendOn(letters: readonly Letter[]): void {
     letters.forEach((letter, at) => {
-      if (this.passes(letter)) this.#fate.carry(letter, STEADY * (at + 1));
+      if (this.passes(letter)) this.#delivery.carry(letter, STEADY * (at + 1));
     });
   }
 
   /** Drops the message and returns false if its link is cut. Called both on sending and on arrival. */
   passes(letter: Letter): boolean {
     const cut = this.#network.isCut(letter.from, letter.to);
-    if (cut) this.#fate.lose(letter, 'partition');
+    if (cut) this.#delivery.lose(letter, 'partition');
     return !cut;
   }
 
   #throughWeather(letter: Letter): void {
     const { from, to } = letter;
     const copies = this.#network.copies(from, to);
-    if (copies === 0) this.#fate.lose(letter, 'weather');
+    if (copies === 0) this.#delivery.lose(letter, 'weather');
     if (copies === 2) this.duplicated++;
     for (let copy = 0; copy < copies; copy++) {
-      this.#fate.carry(letter, this.#network.delay(from, to));
+      this.#delivery.carry(letter, this.#network.delay(from, to));
     }
   }
 
   #leaves(letter: Letter): boolean {
     if (!this.passes(letter)) return false;
     const taken = this.#network.takenOut(letter);
-    if (taken === 'lost') this.#fate.lose(letter, 'scenario');
+    if (taken === 'lost') this.#delivery.lose(letter, 'scenario');
     return taken === null;
   }
 }

@@ -16,8 +16,8 @@ import { UnreadableError } from './unreadable.ts';
 
 export interface FoundClass extends ClassEntries {
   /** The names of the folders and archives that lead to the entries. */
-  readonly way: readonly string[];
-  /** The paths of the files and folders beside that way. */
+  readonly pathParts: readonly string[];
+  /** The paths of the files and folders beside that path. */
   readonly beside: readonly string[];
   /** Set if a list in the export names the owners of the entries. */
   readonly owned?: OwnedFiles;
@@ -49,9 +49,9 @@ export async function openClass(path: string, readsOwners: boolean): Promise<Fou
   if (found !== null) return found;
   // A folder can be a class of one student. An archive with at most one Raft is a single submission.
   const isClass = named.isFolder || (await hasSeveralRafts(top.entries));
-  if (isClass && !isKitProject(top.entries)) return { ...top, way: [], beside: [] };
+  if (isClass && !isKitProject(top.entries)) return { ...top, pathParts: [], beside: [] };
   top.close();
-  return { entries: [named], way: [], beside: [], close: () => {} };
+  return { entries: [named], pathParts: [], beside: [], close: () => {} };
 }
 
 async function hasSeveralRafts(entries: readonly ClassEntry[]): Promise<boolean> {
@@ -101,7 +101,7 @@ async function isSkeleton(holder: ClassEntry, skeleton: ReadonlySet<string>): Pr
 /** @returns `null` if there is no class. The level stays open then. */
 async function classIn(level: ClassEntries, descent: Descent): Promise<FoundClass | null> {
   const { depth, readsOwners } = descent;
-  const here: FoundClass = { ...level, way: [], beside: [] };
+  const here: FoundClass = { ...level, pathParts: [], beside: [] };
   const isPlain = !isExport(level.entries) && !isProject(level.entries);
   const place = { isPlain, isTop: depth === 0 };
   const owned = readsOwners ? await ownedFilesIn(level.entries, place) : null;
@@ -137,7 +137,7 @@ async function classBelow(entry: ClassEntry, descent: Descent): Promise<FoundCla
     return null;
   }
   const beside = found.beside.map((name) => `${entry.name}/${name}`);
-  return { ...found, way: [entry.name, ...found.way], beside };
+  return { ...found, pathParts: [entry.name, ...found.pathParts], beside };
 }
 
 /** Joins the exports of several sections. Returns `null` unless all entries are exports with different students. */
@@ -163,7 +163,7 @@ async function joinedExports(
     for (const id of ids) seen.add(id);
   }
   const entries = parts.flatMap((part) => part.entries);
-  return { entries, way: [], beside: parts.flatMap(({ beside }) => beside), close };
+  return { entries, pathParts: [], beside: parts.flatMap(({ beside }) => beside), close };
 }
 
 function opened(entry: ClassEntry): Promise<ClassEntries | null> {

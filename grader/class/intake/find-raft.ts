@@ -261,9 +261,9 @@ async function mainFilesIn(
     const isRaft =
       finder.faintMark.test(`${code.get(finder.main)}`) && !isUntouched(code, skeleton);
     for (const inner of below) {
-      const way = posix.relative(folder, inner.path);
-      const isBackup = isRaft && !MAY_BE_NEWER.test(way);
-      if (isBackup || code.has(way)) mains.delete(inner);
+      const relativePath = posix.relative(folder, inner.path);
+      const isBackup = isRaft && !MAY_BE_NEWER.test(relativePath);
+      if (isBackup || code.has(relativePath)) mains.delete(inner);
     }
   }
   return named.filter((file) => mains.has(file));
@@ -274,8 +274,12 @@ const MAY_BE_NEWER = /^(skeleton|final|solution)\/(raft\.ts|(go\/)?raft\.go)$/i;
 
 /** True for `skeleton` and `skeleton/old`, but not for `skeleton` and `skeleton/old.zip`. */
 function isBelow(outer: string, inner: string): boolean {
-  const way = posix.relative(outer, inner);
-  return way !== '' && !way.startsWith('..') && !way.split('/').some(isArchive);
+  const relativePath = posix.relative(outer, inner);
+  return (
+    relativePath !== '' &&
+    !relativePath.startsWith('..') &&
+    !relativePath.split('/').some(isArchive)
+  );
 }
 
 /** Returns the main files with another name, such as `Raft.ts`, `raft (1).go` and `raft.txt`. */

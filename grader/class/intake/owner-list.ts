@@ -58,7 +58,7 @@ export async function ownedFilesIn(
       throw error;
     });
     if (listed === null) continue;
-    const paths = await entriesOnTheWay(level, '', foldersOf([...listed.keys()]));
+    const paths = await expandFolders(level, '', foldersOf([...listed.keys()]));
     const work = [...paths].filter(([, { name, isFolder }]) => isFolder || isWork(name));
     const owned = work.flatMap(([path, entry]) => {
       const owner = listed.get(path);
@@ -133,7 +133,7 @@ function foldersOf(paths: readonly string[]): ReadonlySet<string> {
 }
 
 /** Returns the entries by their paths, with the content of these folders in place of the folders. */
-async function entriesOnTheWay(
+async function expandFolders(
   level: readonly ClassEntry[],
   above: string,
   folders: ReadonlySet<string>,
@@ -143,7 +143,7 @@ async function entriesOnTheWay(
     const path = `${above}${entry.name.normalize('NFC')}`;
     const inner = entry.isFolder && folders.has(path) ? await entry.open().catch(() => null) : null;
     if (inner === null) paths.set(path, entry);
-    for (const one of await entriesOnTheWay(inner?.entries ?? [], `${path}/`, folders))
+    for (const one of await expandFolders(inner?.entries ?? [], `${path}/`, folders))
       paths.set(...one);
   }
   return paths;

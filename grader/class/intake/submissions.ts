@@ -72,7 +72,7 @@ export async function findSubmissions(
   skeleton: ReadonlySet<string> = new Set(),
   readsOwners = true,
 ): Promise<HandedInClass> {
-  const { entries, way, beside, owned, close } = await openClass(path, readsOwners);
+  const { entries, pathParts, beside, owned, close } = await openClass(path, readsOwners);
   const metadata = await metadataIn(entries);
   // The other platforms put a number into the names.
   const mayBeBlackboard = !earlier.some(
@@ -118,7 +118,7 @@ export async function findSubmissions(
     };
   });
   submissions.sort((one, other) => (one.id < other.id ? -1 : 1));
-  const guessedPlace = isGuessed ? way.join('/') : '';
+  const guessedPlace = isGuessed ? pathParts.join('/') : '';
   const { list: ownerList = '', repeaters = [] } = owned ?? {};
   return { submissions, ignored, guessedPlace, nested, ownerList, repeaters, close };
 }

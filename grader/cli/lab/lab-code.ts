@@ -12,7 +12,7 @@ import { LOADERS } from '../../grade/worker/loaders.ts';
 import { fileOf, RAFT_FILE } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
 import type { Subject } from '../../run/subject.ts';
-import { type BatchDoer, batchDoer, labOf } from '../../student/round/batch.ts';
+import { type BatchHandler, batchHandler, labOf } from '../../student/round/batch.ts';
 
 /** The code behaves as in a grading, but without a sandbox. */
 const LOCAL = { copied: true } as const;
@@ -27,12 +27,12 @@ export async function bundlesOf(folder: string, mains: readonly MainFile[]): Pro
 }
 
 /** @throws SubmissionError with a message for the student. */
-export async function loadCode(folder: string, mains: readonly MainFile[]): Promise<BatchDoer> {
+export async function loadCode(folder: string, mains: readonly MainFile[]): Promise<BatchHandler> {
   return loadBundles(await bundlesOf(folder, mains), await readableSpec());
 }
 
 /** @throws SubmissionError if the code cannot be loaded. */
-export function loadBundles(bundles: LabBundles, source: SpecSource): BatchDoer {
+export function loadBundles(bundles: LabBundles, source: SpecSource): BatchHandler {
   // A specification keeps every value that it has computed, so each version gets a new one.
   const specification = compiledOnce(source);
   const loaded = bundles.map(([main, code]) => ({
@@ -47,6 +47,6 @@ export function loadBundles(bundles: LabBundles, source: SpecSource): BatchDoer 
     const own = batch.onOwnRaft ? new Map(bundles).get(RAFT_FILE) : undefined;
     ownRaft ??= own && quietly(() => loadRaft(own, LOCAL));
     const raft = own && ownRaft;
-    return batchDoer(work, { labs, specification, raft })(batch, ...callbacks);
+    return batchHandler(work, { labs, specification, raft })(batch, ...callbacks);
   };
 }

@@ -3,14 +3,14 @@
 import type { LoadedSubmission } from '../../grade/local/in-process.ts';
 import { raftJobs } from '../../grade/worker/raft-jobs.ts';
 import { allRaftLabs as labs } from '../../mutants/labs.ts';
-import { type BatchDoer, batchDoer } from '../../student/round/batch.ts';
+import { type BatchHandler, batchHandler } from '../../student/round/batch.ts';
 import type { JobRunner } from '../../student/round/runner.ts';
 import { localRunner } from './workers.ts';
 
-export function doerOn({ subject, specification }: LoadedSubmission): BatchDoer {
-  return batchDoer((setting) => raftJobs(subject, setting), { labs, specification });
+export function batchHandlerOn({ subject, specification }: LoadedSubmission): BatchHandler {
+  return batchHandler((setting) => raftJobs(subject, setting), { labs, specification });
 }
 
 export function runnerOn(submission: LoadedSubmission, signal: AbortSignal): JobRunner {
-  return localRunner(doerOn(submission), signal);
+  return localRunner(batchHandlerOn(submission), signal);
 }

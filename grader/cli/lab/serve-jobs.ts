@@ -12,7 +12,7 @@ import type { CallListener } from '../../grade/local/in-process.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../grade/process/frames.ts';
 import { KitFault } from '../../run/installation-error.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import type { BatchDoer, JobBatch } from '../../student/round/batch.ts';
+import type { BatchHandler, JobBatch } from '../../student/round/batch.ts';
 import { rememberBuiltIns } from '../../student/round/built-ins.ts';
 import { type LabBundles, loadBundles } from './lab-code.ts';
 
@@ -60,7 +60,7 @@ class JobServer {
   readonly #start: LabWorkerStart;
   readonly #restoreBuiltIns = rememberBuiltIns();
   #file = '';
-  #code: BatchDoer | null = null;
+  #code: BatchHandler | null = null;
   #looked = 0;
   #signed = 0;
   /** The seed of the last sign of life in this batch. */
@@ -99,7 +99,7 @@ class JobServer {
   readonly #announce: CallListener = (handler, seed) =>
     this.#send({ kind: 'calling', handler, seed });
 
-  #load(): BatchDoer {
+  #load(): BatchHandler {
     const bundles: LabBundles = JSON.parse(readFileSync(this.#file, 'utf8'));
     this.#restoreBuiltIns();
     return loadBundles(bundles, this.#start.specification);

@@ -36,7 +36,7 @@ import { briefly, failureReport } from '../../run/report/terminal.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { extensionsOf, newestLab } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import type { BatchDoer } from '../../student/round/batch.ts';
+import type { BatchHandler } from '../../student/round/batch.ts';
 import { LabRound } from '../../student/round/round.ts';
 import type { JobRunner } from '../../student/round/runner.ts';
 import { usualRaft } from '../places.ts';
@@ -156,7 +156,7 @@ export function exerciseTest(lab: Lab, file: string, isAsked: boolean): Scenario
  *   counts as started when its first scenario passes with all seeds.
  */
 export function serviceTest(lab: Lab, folder: string, isAsked: boolean): ScenarioTest {
-  let loading: Promise<BatchDoer> | undefined;
+  let loading: Promise<BatchHandler> | undefined;
   let first: ScenarioGrade | undefined;
   return async (id, skip) => {
     const notStarted = `You have not started lab ${lab.id}. To play it: npx raft-lab lab ${lab.id}`;

@@ -10,7 +10,7 @@ import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
 import { RAFT_FILE } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
-import type { BatchDoer, RoundBatch } from '../../student/round/batch.ts';
+import type { BatchHandler, RoundBatch } from '../../student/round/batch.ts';
 import { type JobRunner, pooledRunner, type Workers } from '../../student/round/runner.ts';
 import { bundlesOf, loadCode } from './lab-code.ts';
 import { LabWorker } from './lab-worker.ts';
@@ -22,7 +22,7 @@ export const inThisProcess: Workers = {
   close() {},
 };
 
-export function localRunner(doBatch: BatchDoer, signal: AbortSignal): JobRunner {
+export function localRunner(doBatch: BatchHandler, signal: AbortSignal): JobRunner {
   const queue = new WorkQueue({ size: 1, open: () => null });
   return {
     size: 1,

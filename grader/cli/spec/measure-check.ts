@@ -5,11 +5,6 @@ import { join, relative } from 'node:path';
 import { SpecError, ValueError } from '../../formal/tla/error.ts';
 import { tlaParser } from '../../formal/tla/load.ts';
 import {
-  CorrectSpecFails,
-  type MistakeFate,
-  mistakeFates,
-} from '../../formal/tla/mistakes/fates.ts';
-import {
   keyOf,
   mistakesOf,
   type SpecMistake,
@@ -17,10 +12,15 @@ import {
   textWith,
 } from '../../formal/tla/mistakes/mistakes.ts';
 import {
-  fateTable,
-  fateText,
+  CorrectSpecFails,
+  type MistakeOutcome,
+  mistakeOutcomes,
+} from '../../formal/tla/mistakes/outcomes.ts';
+import {
   faultLines,
   mistakeLines,
+  outcomeTable,
+  outcomeText,
 } from '../../formal/tla/mistakes/summary.ts';
 import {
   listFaults,
@@ -127,7 +127,7 @@ async function writeWrong(
 interface ChosenMistakes {
   readonly all: readonly SpecMistake[];
   readonly chosen: readonly SpecMistake[];
-  /** True if the command line names them. Then each fate is printed, and otherwise only the survivors. */
+  /** True if the command line names them. Then each outcome is printed, and otherwise only the survivors. */
   readonly isNamed: boolean;
 }
 
@@ -141,14 +141,15 @@ async function measure(
   print([
     `Trying ${chosen.length} of ${counted(all.length, 'mistake')} in ${counted(models.length, 'check')}.`,
   ]);
-  const fates = await fatesWithProgress(chosen, models, options.jobs ?? usableCores());
-  for (const [mistake, fate] of fates) {
+  const outcomes = await outcomesWithProgress(chosen, models, options.jobs ?? usableCores());
+  for (const [mistake, outcome] of outcomes) {
     const reason = survivors.get(keyOf(mistake))?.reason;
-    if (fate === null && reason !== undefined) print(mistakeLines(mistake, `is safe. ${reason}`));
-    else if (isNamed && fate !== null) print(mistakeLines(mistake, fateText(fate)));
+    if (outcome === null && reason !== undefined)
+      print(mistakeLines(mistake, `is safe. ${reason}`));
+    else if (isNamed && outcome !== null) print(mistakeLines(mistake, outcomeText(outcome)));
   }
-  const faults = faultLines(listFaults(survivors, fates, all), fates, file);
-  print([...faults, '', ...fateTable(fates)]);
+  const faults = faultLines(listFaults(survivors, outcomes, all), outcomes, file);
+  print([...faults, '', ...outcomeTable(outcomes)]);
   return faults.length === 0 ? 0 : 1;
 }
 
@@ -185,15 +186,15 @@ async function trialModels({ folder, model: only }: MeasureOptions): Promise<Tri
   return models;
 }
 
-async function fatesWithProgress(
+async function outcomesWithProgress(
   mistakes: readonly SpecMistake[],
   models: readonly TrialModel[],
   cores: number,
-): Promise<ReadonlyMap<SpecMistake, MistakeFate>> {
+): Promise<ReadonlyMap<SpecMistake, MistakeOutcome>> {
   const trials = new TrialsInProcesses(cores);
   const line = new ProgressLine();
   try {
-    return await mistakeFates(mistakes, models, {
+    return await mistakeOutcomes(mistakes, models, {
       trials,
       store: new VerdictFile(inKit('out/spec/mistakes.jsonl')),
       progress: (model, left) => {

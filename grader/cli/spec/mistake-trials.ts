@@ -1,8 +1,8 @@
 /** Checks and probes models for machine-made mistakes, in one process per core. */
 import { setFlagsFromString } from 'node:v8';
 import { tlaParser } from '../../formal/tla/load.ts';
-import type { MistakeTrials } from '../../formal/tla/mistakes/fates.ts';
 import type { SpecMistake } from '../../formal/tla/mistakes/mistakes.ts';
+import type { MistakeTrials } from '../../formal/tla/mistakes/outcomes.ts';
 import {
   MistakeChecker,
   type MistakeGroup,

@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { VerdictStore } from '../../formal/tla/mistakes/fates.ts';
 import { keyOf, type SpecMistake } from '../../formal/tla/mistakes/mistakes.ts';
+import type { VerdictStore } from '../../formal/tla/mistakes/outcomes.ts';
 import type { ModelVerdict, TrialModel } from '../../formal/tla/mistakes/trial.ts';
 import { inKit } from '../places.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Effect } from '../../../skeleton/contract/index.ts';
 import { wholeRuleOf } from '../../checkers/index.ts';
-import { firstLapse, type Lapse } from '../../run/report/stall/lapses.ts';
+import { firstNeglectedDuty, type NeglectedDuty } from '../../run/report/stall/neglected-duties.ts';
 import type { RunEvents } from '../../run/report/timers.ts';
 import type { RunEnding, StepEvent } from '../../trace/event.ts';
 import { sameJson } from '../../trace/json.ts';
@@ -62,7 +62,7 @@ export const PARTS: Readonly<Record<string, readonly string[]>> = {
 
 /** Returns `null` if no step stands out. */
 export function suspectOf(recording: RunEvents, ended: RunEnding): SuspectStep | null {
-  if (ended.verdict === 'no progress') return lapseIn(recording);
+  if (ended.verdict === 'no progress') return neglectedDutyIn(recording);
   const { events } = recording;
   const steps = events.filter((event) => event.kind === 'step');
   const event = events.findLast(isHandlerEvent);
@@ -142,15 +142,15 @@ function unpersistedIn(all: readonly StepEvent[], last: StepEvent): SuspectStep 
   return { event: last, path: sent < 0 ? null : ['effects', `${sent}`] };
 }
 
-function lapseIn(recording: RunEvents): SuspectStep | null {
-  const lapse = firstLapse(recording);
-  if (lapse === null) return null;
-  const { step: event, text } = lapse;
+function neglectedDutyIn(recording: RunEvents): SuspectStep | null {
+  const neglected = firstNeglectedDuty(recording);
+  if (neglected === null) return null;
+  const { step: event, text } = neglected;
   const remark = `on ${nameOf(event.server)} ${text}`;
-  return { event, path: pathOfLapse(lapse), remark, isOmission: !lapse.isPartial };
+  return { event, path: pathOfNeglectedDuty(neglected), remark, isOmission: !neglected.isPartial };
 }
 
-function pathOfLapse({ step, effect, field }: Lapse): StepPath | null {
+function pathOfNeglectedDuty({ step, effect, field }: NeglectedDuty): StepPath | null {
   if (effect === undefined) return field === undefined ? null : ['state', field];
   const path = ['effects', `${step.effects.indexOf(effect)}`];
   if (field === undefined) return path;

@@ -15,7 +15,7 @@ import { compile } from '../local/compile.ts';
 import { doJobs } from '../local/in-process.ts';
 import type { Edit } from '../sandbox/bundle.ts';
 import { loadRaft } from '../wasm/load-raft.ts';
-import { eavesdropper } from '../worker/console.ts';
+import { captureConsole } from '../worker/console.ts';
 import { raftRuns } from '../worker/raft-runs.ts';
 import { newerLibraryNotes } from './build.ts';
 import { findGo } from './toolchain.ts';
@@ -278,7 +278,7 @@ func (s *Server) HandleCustom(m contract.Custom) {
   });
 
   it('can print', () => {
-    expect(eavesdropper()(() => handle('print'))).toEqual(['term 0', 'b']);
+    expect(captureConsole()(() => handle('print'))).toEqual(['term 0', 'b']);
   });
 
   it('gets any name and any JSON unchanged', () => {

@@ -15,7 +15,7 @@ import {
   type TracedFailure,
 } from '../scenario-jobs.ts';
 import { quietly } from '../worker/console.ts';
-import type { JobDoer } from '../worker/job-doer.ts';
+import type { JobHandler } from '../worker/job-handler.ts';
 import { raftRuns } from '../worker/raft-runs.ts';
 
 /** The number of handler calls between two signs of life. */
@@ -36,7 +36,7 @@ export interface LoadedSubmission {
  * @param announce - Called before every handler call.
  */
 export function doJobs(
-  doJob: JobDoer,
+  doJob: JobHandler,
   jobs: readonly RunJob[],
   alive: (seed: number) => void = () => {},
   announce?: CallListener,

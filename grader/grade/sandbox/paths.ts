@@ -24,7 +24,7 @@ export function isInside(
   path: string,
   { relative, isAbsolute, sep }: PlatformPath = native,
 ): boolean {
-  const way = relative(folder, path);
-  // On Windows, the way to another drive is an absolute path.
-  return way.split(sep)[0] !== '..' && !isAbsolute(way);
+  const relativePath = relative(folder, path);
+  // On Windows, the path to another drive is an absolute path.
+  return relativePath.split(sep)[0] !== '..' && !isAbsolute(relativePath);
 }

@@ -5,7 +5,7 @@ import { scenarioIn } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { WasmBundle } from '../code.ts';
-import { eavesdropper } from '../worker/console.ts';
+import { captureConsole } from '../worker/console.ts';
 import { loadRaft } from './load-raft.ts';
 import {
   call,
@@ -122,6 +122,6 @@ describe('a module gets a verdict', () => {
 
 it('shows the prints of a module as text, except in a sandbox', () => {
   const code = tinyModule({ does: PRINT, data: '100%s\n' });
-  expect(eavesdropper()(() => verdictOf(code, false))).toEqual(['100%s']);
-  expect(eavesdropper()(() => verdictOf(code, true))).toEqual([]);
+  expect(captureConsole()(() => verdictOf(code, false))).toEqual(['100%s']);
+  expect(captureConsole()(() => verdictOf(code, true))).toEqual([]);
 });

@@ -43,7 +43,7 @@ export function overheard<T>(
 }
 
 /** Returns a function that calls `run`, and returns the lines that it has written with `console`. */
-export function eavesdropper(): (run: () => unknown) => readonly string[] {
+export function captureConsole(): (run: () => unknown) => readonly string[] {
   let text = '';
   const hearing = consoleFor((written) => {
     text += written;

@@ -16,7 +16,7 @@ import { traceText } from '../../trace/file.ts';
 import { serviceLines } from '../debug/service-lines.ts';
 import { descriptionOf, type RunDescription, shortLines, TRACE_MAX } from '../jobs.ts';
 import type { LoadedService } from '../sandbox/load-service.ts';
-import { eavesdropper, quietly } from './console.ts';
+import { captureConsole, quietly } from './console.ts';
 import { describeFailedRun } from './describe-run.ts';
 import { plainResult, type ServiceRunChoice } from './play-service.ts';
 
@@ -101,7 +101,7 @@ function outputIn(
   alive: () => void,
 ): ConsoleLines {
   const nodes = new ReplayedNodes(run);
-  const printedBy = eavesdropper();
+  const printedBy = captureConsole();
   const output = new Map<number, readonly string[]>();
   for (const event of events.filter(isNodeCall)) {
     alive();

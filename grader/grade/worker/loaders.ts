@@ -3,7 +3,7 @@ import type { MainFile } from '../../run/lab-kinds.ts';
 import { isWasm } from '../code.ts';
 import { loadService } from '../sandbox/load-service.ts';
 import { loadRaft } from '../wasm/load-raft.ts';
-import { type Loader, loaderOf } from './job-doer.ts';
+import { type Loader, loaderOf } from './job-handler.ts';
 import { raftJobs } from './raft-jobs.ts';
 import { serviceJobs } from './service-jobs.ts';
 

@@ -6,7 +6,7 @@ import { resultWithoutRun } from '../../run/verdict.ts';
 import { codeLines } from '../debug/code-lines.ts';
 import { descriptionOf, type RunDescription, type ScheduleJob } from '../jobs.ts';
 import { describeSchedule } from './describe-run.ts';
-import type { JobSignals } from './job-doer.ts';
+import type { JobSignals } from './job-handler.ts';
 import { type RaftContext, shortTraceOf } from './raft-runs.ts';
 
 export function scheduleJob(

@@ -8,13 +8,13 @@ import { toLines } from '../../trace/file.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { type JobOf, type JobReport, NOTHING_EXPLAINED, shortLines } from '../jobs.ts';
 import { explainRun } from './explain-run.ts';
-import type { JobDoer, JobSetting, JobWatch } from './job-doer.ts';
+import type { JobHandler, JobSetting, JobWatch } from './job-handler.ts';
 import { scheduleJob } from './play-schedule.ts';
 import { judgedIn, type RaftContext, raftRuns } from './raft-runs.ts';
 import { replayRun } from './replay-run.ts';
 import { Searching } from './searching.ts';
 
-export function raftJobs(own: Subject, { raft, ...setting }: JobSetting): JobDoer {
+export function raftJobs(own: Subject, { raft, ...setting }: JobSetting): JobHandler {
   const subject = raft === undefined ? own : mixed(own, raft);
   const context = { ...setting, subject };
   const doRun = raftRuns(subject, setting);

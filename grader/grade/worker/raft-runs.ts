@@ -15,13 +15,13 @@ import { type Recorded, readRecording } from '../../trace/lines.ts';
 import { descriptionOf, type JobOf, type RunDescription, shortLines, TRACE_MAX } from '../jobs.ts';
 import { overheard } from './console.ts';
 import { describeFailedRun } from './describe-run.ts';
-import type { JobDoer, JobSetting, JobSignals } from './job-doer.ts';
+import type { JobHandler, JobSetting, JobSignals } from './job-handler.ts';
 
 export interface RaftContext extends Omit<JobSetting, 'raft'> {
   readonly subject: Subject;
 }
 
-export function raftRuns(subject: Subject, { labs, specification }: JobSetting): JobDoer {
+export function raftRuns(subject: Subject, { labs, specification }: JobSetting): JobHandler {
   const context = { subject, labs, specification };
   return (job, { calling, alive }) => {
     switch (job.kind) {

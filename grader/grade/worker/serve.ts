@@ -25,7 +25,7 @@ import { type ScenarioLibrary, withScripts } from '../private/load.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../process/frames.ts';
 import { completeStack, lockDown } from '../sandbox/compartment.ts';
 import { loadRaft } from '../wasm/load-raft.ts';
-import type { JobDoer, JobWatch } from './job-doer.ts';
+import type { JobHandler, JobWatch } from './job-handler.ts';
 import { LOADERS } from './loaders.ts';
 
 /** The file descriptor of the pipe for reports. */
@@ -37,7 +37,7 @@ type SendToGrader = (message: WorkerMessage | TracePiece) => void;
 
 /** Shared by all runs of this worker. */
 interface WorkerContext {
-  readonly doJob: JobDoer;
+  readonly doJob: JobHandler;
   readonly send: SendToGrader;
   /** The rest of the trace that was recorded last. */
   pieces: Iterator<string>;
@@ -82,7 +82,7 @@ async function openContext(
     return { doJob, send, pieces: piecesOf([]) };
   } catch (error) {
     if (error instanceof SubmissionError) {
-      const doJob: JobDoer = (job) =>
+      const doJob: JobHandler = (job) =>
         reportOf(job, resultWithoutRun(job, error.verdict, error.message));
       return { doJob, send, pieces: piecesOf([]) };
     }

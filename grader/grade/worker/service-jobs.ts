@@ -11,11 +11,11 @@ import {
 import { type ReplayedRun, shortLines } from '../jobs.ts';
 import type { LoadedService } from '../sandbox/load-service.ts';
 import { describeService } from './describe-service.ts';
-import type { JobDoer, JobSetting, JobSignals } from './job-doer.ts';
+import type { JobHandler, JobSetting, JobSignals } from './job-handler.ts';
 import { plainResult, playServiceRun, serviceScenarioIn } from './play-service.ts';
 import { nowText } from './replay-run.ts';
 
-export function serviceJobs(subject: LoadedService, { labs, raft }: JobSetting): JobDoer {
+export function serviceJobs(subject: LoadedService, { labs, raft }: JobSetting): JobHandler {
   return (job, { calling, alive, keepTrace }) => {
     if (job.kind === 'replay') {
       const result = resultWithoutRun(job, 'passed', '');

@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { change } from '../mutant.ts';
-import type { GeneratedResult, MutantFate } from './fates.ts';
-import { fateLines, fateSummary, meetsTarget } from './report.ts';
+import type { GeneratedResult, MutantOutcome } from './outcomes.ts';
+import { meetsTarget, outcomeLines, outcomeSummary } from './report.ts';
 
-function resultOf(fate: MutantFate, text = ''): GeneratedResult {
+function resultOf(outcome: MutantOutcome, text = ''): GeneratedResult {
   const host = { kind: 'variant', id: 'reference', story: '', edits: [] } as const;
   const place = { id: 'reference/log.ts:41:7:2', key: '', line: 41, column: 7, number: 2 };
   const texts = { old: 'a <\n    b', new: 'a <= b', edit: change.log('<', '<=') };
-  return { mutant: { host, ...place, ...texts }, fate, text };
+  return { mutant: { host, ...place, ...texts }, outcome, text };
 }
 
-function resultsOf(counts: Partial<Record<MutantFate, number>>): readonly GeneratedResult[] {
-  return Object.entries(counts).flatMap(([fate, length]) =>
-    Array.from({ length }, () => resultOf(fate as MutantFate)),
+function resultsOf(counts: Partial<Record<MutantOutcome, number>>): readonly GeneratedResult[] {
+  return Object.entries(counts).flatMap(([outcome, length]) =>
+    Array.from({ length }, () => resultOf(outcome as MutantOutcome)),
   );
 }
 
 describe('the report on generated mutants', () => {
   it('shows the place of a survivor, its change, and what refuted it', () => {
-    expect(fateLines(resultOf('refuted', 'a search'))).toEqual([
+    expect(outcomeLines(resultOf('refuted', 'a search'))).toEqual([
       'reference/log.ts:41:7:2  survives and is refuted (wrong)',
       '  - a < b',
       '  + a <= b',
@@ -35,7 +35,7 @@ describe('the report on generated mutants', () => {
       unrefuted: 7,
       unloadable: 4,
     });
-    expect(fateSummary(results)).toEqual([
+    expect(outcomeSummary(results)).toEqual([
       'Refuted survivors: reference/log.ts:41:7:2',
       '',
       '    3  caught by a hand-written scenario',

@@ -1,12 +1,12 @@
-/** The fates of generated mutants, as lines for the terminal. */
-import type { GeneratedResult, MutantFate } from './fates.ts';
+/** The outcomes of generated mutants, as lines for the terminal. */
+import type { GeneratedResult, MutantOutcome } from './outcomes.ts';
 
 /** The grade must catch this many of 1,000 wrong mutants. */
 const TARGET_PER_MILLE = 995;
 /** The maximum number of characters of a quoted text. */
 const QUOTE_MAX = 600;
 
-const LABELS: Readonly<Record<MutantFate, string>> = {
+const LABELS: Readonly<Record<MutantOutcome, string>> = {
   caught: 'caught by a hand-written scenario',
   searched: 'caught only by the search scenario',
   refuted: 'survives and is refuted (wrong)',
@@ -28,25 +28,29 @@ export function progressText(results: readonly GeneratedResult[], total: number)
   return `${results.length} of ${total} mutants: ${caught} caught, ${survivors}`;
 }
 
-/** A mutant's place and fate, its change, and the failure that decided. */
-export function fateLines({ mutant, fate, text }: GeneratedResult): readonly string[] {
+/** A mutant's place and outcome, its change, and the failure that decided. */
+export function outcomeLines({ mutant, outcome, text }: GeneratedResult): readonly string[] {
   return [
-    `${mutant.id}  ${LABELS[fate]}`,
+    `${mutant.id}  ${LABELS[outcome]}`,
     `  - ${quoted(mutant.old)}`,
     `  + ${quoted(mutant.new)}`,
     ...(text === '' ? [] : [`  ${quoted(text)}`]),
   ];
 }
 
-/** The last lines of the output: the refuted survivors, the number of mutants with each fate, and the share. */
-export function fateSummary(results: readonly GeneratedResult[]): readonly string[] {
-  const refuted = results.filter(({ fate }) => fate === 'refuted').map(({ mutant }) => mutant.id);
-  const fates = (Object.keys(LABELS) as MutantFate[]).filter(
-    (fate) => fate !== 'unjudged' || countOf(results, fate) > 0,
+/** The last lines of the output: the refuted survivors, the number of mutants with each outcome, and the share. */
+export function outcomeSummary(results: readonly GeneratedResult[]): readonly string[] {
+  const refuted = results
+    .filter(({ outcome }) => outcome === 'refuted')
+    .map(({ mutant }) => mutant.id);
+  const outcomes = (Object.keys(LABELS) as MutantOutcome[]).filter(
+    (outcome) => outcome !== 'unjudged' || countOf(results, outcome) > 0,
   );
   return [
     ...(refuted.length === 0 ? [] : [`Refuted survivors: ${refuted.join(' ')}`, '']),
-    ...fates.map((fate) => `${String(countOf(results, fate)).padStart(5)}  ${LABELS[fate]}`),
+    ...outcomes.map(
+      (outcome) => `${String(countOf(results, outcome)).padStart(5)}  ${LABELS[outcome]}`,
+    ),
     '',
     ...shareLines(results),
   ];
@@ -74,8 +78,8 @@ function shareOf(results: readonly GeneratedResult[]): { caught: number; wrong: 
   return { caught, wrong: caught + countOf(results, 'refuted') };
 }
 
-function countOf(results: readonly GeneratedResult[], wanted: MutantFate): number {
-  return results.filter(({ fate }) => fate === wanted).length;
+function countOf(results: readonly GeneratedResult[], wanted: MutantOutcome): number {
+  return results.filter(({ outcome }) => outcome === wanted).length;
 }
 
 function quoted(text: string): string {

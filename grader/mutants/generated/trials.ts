@@ -1,4 +1,4 @@
-/** The trials of a generated mutant, in the order in which they are played. The first failure decides its fate. */
+/** The trials of a generated mutant, in the order in which they are played. The first failure decides its outcome. */
 import type { LabId } from '../../../skeleton/contract/index.ts';
 import type { ConformanceModel } from '../../formal/conformance/walk.ts';
 import type { Scenario } from '../../run/scenario.ts';
@@ -22,11 +22,11 @@ export type MutantTrial =
   /** Compares the Raft with the specification in the first states of a model. */
   | { readonly kind: 'model'; readonly model: ConformanceModel; readonly states: number };
 
-/** The fate of a mutant that fails a trial. */
-export type TrialFate = 'unloadable' | 'caught' | 'searched' | 'refuted' | 'differs';
+/** The outcome of a mutant that fails a trial. */
+export type TrialOutcome = 'unloadable' | 'caught' | 'searched' | 'refuted' | 'differs';
 
 export interface TrialStage {
-  readonly fate: TrialFate;
+  readonly outcome: TrialOutcome;
   readonly trials: readonly MutantTrial[];
 }
 
@@ -40,11 +40,11 @@ const STATES_PER_MODEL = 1_000;
 export function stagesOf(host: Variant): readonly TrialStage[] {
   const scenarios = inTurns(labsOf(host).map((lab) => lab.scenarios));
   return [
-    { fate: 'unloadable', trials: [{ kind: 'load' }] },
-    { fate: 'caught', trials: gradeTrials(scenarios.filter((one) => !hasSearch(one))) },
-    { fate: 'searched', trials: gradeTrials(scenarios.filter(hasSearch)) },
-    { fate: 'refuted', trials: refutingTrials(host) },
-    { fate: 'differs', trials: modelTrials(host) },
+    { outcome: 'unloadable', trials: [{ kind: 'load' }] },
+    { outcome: 'caught', trials: gradeTrials(scenarios.filter((one) => !hasSearch(one))) },
+    { outcome: 'searched', trials: gradeTrials(scenarios.filter(hasSearch)) },
+    { outcome: 'refuted', trials: refutingTrials(host) },
+    { outcome: 'differs', trials: modelTrials(host) },
   ];
 }
 

@@ -7,7 +7,7 @@ import { nameOf } from '../../trace/server-name.ts';
 import type { Verdict } from '../verdict.ts';
 import { type ConsoleLines, linesUnder } from './console-lines.ts';
 import { type Cycle, cycleAtEnd, newestOf, shapeOf, shapeOfAny } from './cycle.ts';
-import { firstLapse } from './stall/lapses.ts';
+import { firstNeglectedDuty } from './stall/neglected-duties.ts';
 import { describeEvent, isIdle, lastSteps } from './story.ts';
 import { type RunEvents, sleepers } from './timers.ts';
 
@@ -70,7 +70,10 @@ function stalledEnd(all: readonly TraceEvent[], from: number): StalledEnd {
   return { events, before, cycle, shown };
 }
 
-/** Describes the steps that led to the final cycle, one round of it, the servers without a timer, and the first lapse. */
+/**
+ * Describes the steps that led to the final cycle, one round of it, the servers without a timer, and the first
+ * neglected duty.
+ */
 function withoutRepetitions(
   recording: RunEvents,
   from: number,
@@ -79,7 +82,7 @@ function withoutRepetitions(
   const { events, before, cycle, shown } = stalledEnd(recording.events, from);
   const isShown = (event: TraceEvent): boolean => [...before, ...shown].includes(event);
   const asleep = sleepers(recording);
-  const first = firstLapse(recording)?.step;
+  const first = firstNeglectedDuty(recording)?.step;
   const isTold =
     first === undefined || isShown(first) || asleep.some(({ since }) => since === first);
   return [
@@ -105,9 +108,12 @@ export interface Stall {
  * @returns `null` if the run has no events.
  */
 export function stallOf(recording: RunEvents): Stall | null {
-  const lapse = firstLapse(recording);
-  if (lapse !== null) {
-    return { step: lapse.step, text: `This step on ${nameOf(lapse.step.server)} ${lapse.text}.` };
+  const neglected = firstNeglectedDuty(recording);
+  if (neglected !== null) {
+    return {
+      step: neglected.step,
+      text: `This step on ${nameOf(neglected.step.server)} ${neglected.text}.`,
+    };
   }
   const { events, before, cycle, shown } = stalledEnd(recording.events, 0);
   const step =

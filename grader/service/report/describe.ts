@@ -18,7 +18,7 @@ import { replyStepOf } from './cause.ts';
 import { rangeText } from './log-words.ts';
 import { wordsOf } from './moment-words.ts';
 import { lastIndexOf, momentsIn, type ServiceMoment } from './moments.ts';
-import { type ServiceThen, serversAt } from './servers.ts';
+import { type ServiceAtEvent, serversAt } from './servers.ts';
 import { stallIn } from './stall.ts';
 import { textLanes } from './text-lanes.ts';
 
@@ -144,7 +144,7 @@ function lanesOf(calls: readonly RecordedCall[], failed: FailedCall): string[] {
   return textLanes(relatedCalls(calls, failed), marks);
 }
 
-function serverTable(servers: readonly ServiceThen[]): string[] {
+function serverTable(servers: readonly ServiceAtEvent[]): string[] {
   if (servers.length === 0) return [];
   const rows = servers.map(({ id, log, state }) => [
     nameOf(id),

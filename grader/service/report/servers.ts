@@ -4,7 +4,7 @@ import type { ServiceState } from '../../../skeleton/contract/service.ts';
 import type { ServerLog } from '../event.ts';
 import { EMPTY_LOG, type ServiceMoment } from './moments.ts';
 
-export interface ServiceThen {
+export interface ServiceAtEvent {
   readonly id: ServerId;
   readonly log: ServerLog;
   /** `null` while the server is down. */
@@ -15,8 +15,8 @@ export interface ServiceThen {
 export function serversAt(
   moments: readonly ServiceMoment[],
   count: number,
-): readonly ServiceThen[] {
-  const servers = new Map<ServerId, ServiceThen>();
+): readonly ServiceAtEvent[] {
+  const servers = new Map<ServerId, ServiceAtEvent>();
   for (const { event } of moments.slice(0, count)) {
     if (!('node' in event)) continue;
     const id = event.node;

@@ -30,7 +30,7 @@ import { Recorder } from './recorder.ts';
 import { Reporter } from './reporter.ts';
 import type { ChosenService } from './service-choice.ts';
 
-/** The loaded code of a server, and the way to its parent. */
+/** The loaded code of a server, and the channel to its parent. */
 interface ServerProcess {
   readonly subject: Subject;
   readonly service: ChosenService;

@@ -2,7 +2,7 @@
 import { pastRules } from '../../checkers/property.ts';
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
 import { type CallListener, doJobs } from '../../grade/local/in-process.ts';
-import type { JobSetting, LoadedWork } from '../../grade/worker/job-doer.ts';
+import type { JobSetting, LoadedWork } from '../../grade/worker/job-handler.ts';
 import type { Lab } from '../../run/lab.ts';
 import type { PrivateScript } from '../../run/private-script.ts';
 
@@ -31,7 +31,7 @@ export interface Workload {
 }
 
 /** See `doJobs` for the callbacks. */
-export type BatchDoer = (
+export type BatchHandler = (
   batch: JobBatch,
   alive?: (seed: number) => void,
   announce?: CallListener,
@@ -43,7 +43,7 @@ export function labOf({ lab: id }: JobBatch, labs: readonly Lab[]): Lab {
   return lab;
 }
 
-export function batchDoer(work: LoadedWork, setting: JobSetting): BatchDoer {
+export function batchHandler(work: LoadedWork, setting: JobSetting): BatchHandler {
   return (batch, ...callbacks) => {
     const lab = labOf(batch, setting.labs);
     const properties = pastRules(lab.properties, batch.past ?? []);

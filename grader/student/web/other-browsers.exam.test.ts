@@ -15,7 +15,7 @@ import { bundle } from '../../grade/sandbox/bundle.ts';
 import { load } from '../../grade/sandbox/load.ts';
 import { loadService } from '../../grade/sandbox/load-service.ts';
 import { describeExercise } from '../../grade/worker/describe-exercise.ts';
-import { loaderOf } from '../../grade/worker/job-doer.ts';
+import { loaderOf } from '../../grade/worker/job-handler.ts';
 import { raftRuns } from '../../grade/worker/raft-runs.ts';
 import { serviceJobs } from '../../grade/worker/service-jobs.ts';
 import { zipped } from '../../publish/handout/files.ts';
@@ -32,7 +32,7 @@ import {
   provideBrowser,
   STEP_MS,
 } from '../../testing/other-browsers.test-helper.ts';
-import { batchDoer } from '../round/batch.ts';
+import { batchHandler } from '../round/batch.ts';
 import { LAB_FILES, type SourceFiles } from './lab-site.ts';
 import { filesIn } from './site.test-helper.ts';
 import type { TlaJobs } from './tla/protocol.ts';
@@ -218,7 +218,7 @@ describe.each(browsers)('$name', ({ name, open }) => {
     const jobs = someScenarios(kind.lab).map(({ id }) => hashBatch(kind.lab, id, kind.traceUpTo));
     const { specification } = await loadSubmission(REFERENCE);
     const work = kind.loader(await bundle(REFERENCE, { main: kind.main }), { copied: true });
-    const doBatch = batchDoer(work, { labs: allLabs, specification });
+    const doBatch = batchHandler(work, { labs: allLabs, specification });
     const inNode = jobs.map((batch) => doBatch(batch));
     expect(await outputsOfWorker(tab, FILES, jobs, kind.program)).toEqual(inNode);
     const hashes = inNode.flat().map(hashIn);

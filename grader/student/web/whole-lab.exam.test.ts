@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
-import { doerOn } from '../../cli/lab/runner.test-helper.ts';
+import { batchHandlerOn } from '../../cli/lab/runner.test-helper.ts';
 import type { JobReport } from '../../grade/jobs.ts';
 import { loadSubmission } from '../../grade/local/load-submission.ts';
 import { ROOT } from '../../grade/root.ts';
@@ -40,7 +40,7 @@ withBrowser('the labs in a browser', () => {
         .filter(({ search }) => search === undefined)
         .map((one) => hashBatch(id, one.id));
       const inBrowser = outputsOfWorker(page, files, jobs);
-      const doBatch = doerOn(await loadSubmission(folder));
+      const doBatch = batchHandlerOn(await loadSubmission(folder));
       const inNode = jobs.map((batch) => doBatch(batch));
       expect(await inBrowser).toEqual(inNode);
       expect(new Set(inNode.map(hashIn)).size).toBe(jobs.length);

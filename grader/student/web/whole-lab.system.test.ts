@@ -6,7 +6,7 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
-import { doerOn, runnerOn } from '../../cli/lab/runner.test-helper.ts';
+import { batchHandlerOn, runnerOn } from '../../cli/lab/runner.test-helper.ts';
 import { loadSubmission } from '../../grade/local/load-submission.ts';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { ROOT } from '../../grade/root.ts';
@@ -233,13 +233,13 @@ withBrowser('the labs in a browser', () => {
         .toContain('of: Map(1) { 1 => 2 }');
       const input = { scenario, result: scenario.failure ?? expect.fail() };
       const job = { lab: lab.id, jobs: [describeJob(input, PICTURED_EVENTS)] };
-      const inNode = doerOn(submission)(job);
+      const inNode = batchHandlerOn(submission)(job);
       const search = lab.scenarios.find((one) => one.search !== undefined)?.id ?? expect.fail();
       const finding = hashBatch(lab.id, search);
       expect(round.results.grades.get(search)?.verdict).not.toBe('passed');
       expect(await outputsOfWorker(page, files, [job, finding])).toEqual([
         inNode,
-        doerOn(submission)(finding),
+        batchHandlerOn(submission)(finding),
       ]);
       expect(code[0]).toContain('State outside the state: `seen` (election.ts:');
       expect(inNode[0]?.kind === 'described' && inNode[0].steps.join()).toContain(

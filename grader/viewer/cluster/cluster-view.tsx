@@ -7,7 +7,7 @@ import { Servers } from '../drawing/servers.tsx';
 import { Step } from '../drawing/step.tsx';
 import { ActionButtons } from '../ring/action-buttons.tsx';
 import type { RingAction, RingActions } from '../ring/actions.ts';
-import { type ClusterThen, groupsOf } from '../ring/cluster-at.ts';
+import { type ClusterAtEvent, groupsOf } from '../ring/cluster-at.ts';
 import { RING_DETAILS } from '../ring/details.ts';
 import { RingView } from '../ring/ring-view.tsx';
 import { situationText } from '../ring/texts.ts';
@@ -117,7 +117,7 @@ function LiveLanes({ live, actions }: { readonly live: Live; readonly actions: R
 }
 
 /** The actions on the process of each server. */
-function processActions(cluster: ClusterThen, onCommand: (text: string) => void): RingActions {
+function processActions(cluster: ClusterAtEvent, onCommand: (text: string) => void): RingActions {
   return {
     server(server) {
       const { state = null, isPaused } = cluster.servers.find((one) => one.server === server) ?? {};

@@ -2,7 +2,7 @@
 import type { ServerState } from '../../../skeleton/contract/index.ts';
 import { sameJson } from '../../trace/json.ts';
 import { entryAt, snapshotIndex } from '../../trace/log.ts';
-import type { DiskThen } from './disks.ts';
+import type { DiskAtEvent } from './disks.ts';
 import { Entry } from './entry.tsx';
 
 /** Values that differ from the server's memory are red, except those from before the step. */
@@ -11,7 +11,7 @@ export function DiskRow({
   state,
   indexes,
 }: {
-  readonly then: DiskThen;
+  readonly then: DiskAtEvent;
   /** The memory; `null` while the server is down. */
   readonly state: ServerState | null;
   readonly indexes: readonly number[];

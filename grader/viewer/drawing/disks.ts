@@ -3,7 +3,7 @@ import type { PersistentState } from '../../../skeleton/contract/index.ts';
 import { diskAfter } from '../../trace/log.ts';
 import { type Lane, type RunMoment, serverAt } from './picture.ts';
 
-export interface DiskThen {
+export interface DiskAtEvent {
   readonly label: 'disk' | 'disk before' | 'disk when it sends' | 'disk after';
   readonly disk: PersistentState;
 }
@@ -12,14 +12,14 @@ export interface DiskThen {
  * Returns the disk after an event. If the event wrote it, an earlier version comes first: a server that sends before
  * it persists has the right disk in the end.
  */
-export function disksAt(lane: Lane, { event, server }: RunMoment): readonly DiskThen[] {
+export function disksAt(lane: Lane, { event, server }: RunMoment): readonly DiskAtEvent[] {
   const { disk } = serverAt(lane, event.n);
   const effects = event.kind === 'step' && server === lane.server ? event.effects : [];
   const written = effects.findLastIndex(({ type }) => type === 'persist');
   if (written < 0) return [{ label: 'disk', disk }];
   const { disk: before } = serverAt(lane, event.n - 1);
   const sent = effects.findIndex(({ type }) => type === 'send');
-  const earlier: DiskThen =
+  const earlier: DiskAtEvent =
     sent >= 0 && sent < written
       ? { label: 'disk when it sends', disk: diskAfter(before, effects.slice(0, sent)) }
       : { label: 'disk before', disk: before };

@@ -4,7 +4,7 @@ import { payloadText } from '../../run/report/words.ts';
 import { entryAt, snapshotIndex, termAt } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { configurationLabel } from './labels.ts';
-import type { ServerThen } from './picture.ts';
+import type { ServerAtEvent } from './picture.ts';
 import { termColour } from './terms.ts';
 
 const PAYLOAD_LENGTH_MAX = 6;
@@ -16,7 +16,7 @@ export function Entry({
   isBehind = false,
 }: {
   readonly index: number;
-  readonly now: Pick<ServerThen, 'state' | 'disk' | 'usesDisk'>;
+  readonly now: Pick<ServerAtEvent, 'state' | 'disk' | 'usesDisk'>;
   readonly matchIndex: number | null;
   /** True for an entry on a disk that the server's memory does not have. */
   readonly isBehind?: boolean;

@@ -51,7 +51,7 @@ export interface Lane {
   readonly moments: readonly RunMoment[];
   readonly bands: readonly Band[];
   readonly gaps: readonly TimerGap[];
-  /** See {@link ServerThen.usesDisk}. */
+  /** See {@link ServerAtEvent.usesDisk}. */
   readonly usesDisk: boolean;
 }
 
@@ -79,7 +79,7 @@ export interface Picture {
 }
 
 /** A server at one moment. */
-export interface ServerThen {
+export interface ServerAtEvent {
   /** `null` while the server is down. */
   readonly state: ServerState | null;
   readonly disk: PersistentState;
@@ -150,7 +150,7 @@ export function messageOf({ event }: RunMoment): Message | null {
 }
 
 /** Returns a server's state, disk and timers as of event `n`. */
-export function serverAt({ moments, gaps, usesDisk }: Lane, n: number): ServerThen {
+export function serverAt({ moments, gaps, usesDisk }: Lane, n: number): ServerAtEvent {
   const last = moments[countWhile(moments, (one) => one.event.n <= n) - 1] ?? null;
   const gap = gaps[countWhile(gaps, ({ from }) => from <= n) - 1];
   const facts = {

@@ -10,12 +10,12 @@ import { DiskRow } from './disk-row.tsx';
 import { disksAt } from './disks.ts';
 import { Entry } from './entry.tsx';
 import { firstDifference } from './log-difference.ts';
-import { isAdministrator, leaderOf, type ServerThen, serverAt } from './picture.ts';
+import { isAdministrator, leaderOf, type ServerAtEvent, serverAt } from './picture.ts';
 import type { RunView } from './run-view.ts';
 import { termColour } from './terms.ts';
 import { TimerBars } from './timer-bars.tsx';
 
-interface ShownServer extends ServerThen {
+interface ShownServer extends ServerAtEvent {
   readonly server: ServerId;
 }
 
@@ -138,7 +138,7 @@ function Persistent({
   field,
   hasRow,
 }: {
-  readonly now: ServerThen;
+  readonly now: ServerAtEvent;
   readonly field: 'currentTerm' | 'votedFor';
   /** True if the disk has a row of its own. */
   readonly hasRow: boolean;
@@ -171,7 +171,7 @@ function Entries({
 }: {
   readonly first: number;
   readonly count: number;
-  readonly now: ServerThen;
+  readonly now: ServerAtEvent;
   readonly matchIndex: number | null;
 }) {
   const entries = useMemo(
@@ -209,7 +209,7 @@ function Legend({
   );
 }
 
-function isUnstored({ state, disk, usesDisk }: ServerThen): boolean {
+function isUnstored({ state, disk, usesDisk }: ServerAtEvent): boolean {
   return usesDisk && state !== null && firstDifference(state, disk) <= lastIndex(state);
 }
 

@@ -2,7 +2,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { TimerName } from '../../../skeleton/contract/index.ts';
 import type { TimerTimes } from '../../trace/timers.ts';
-import type { ServerThen } from './picture.ts';
+import type { ServerAtEvent } from './picture.ts';
 
 const TIMERS: readonly TimerName[] = ['election', 'heartbeat'];
 
@@ -18,7 +18,7 @@ export function TimerBars({
   onShow,
   ...scale
 }: TimerScale & {
-  readonly server: ServerThen;
+  readonly server: ServerAtEvent;
   /** Shows the event with this number. */
   onShow(n: number): void;
 }) {

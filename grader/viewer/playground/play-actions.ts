@@ -11,7 +11,7 @@ import {
   type RingAction,
   type RingActions,
 } from '../ring/actions.ts';
-import { type ClusterThen, clusterAt } from '../ring/cluster-at.ts';
+import { type ClusterAtEvent, clusterAt } from '../ring/cluster-at.ts';
 import type { Expected } from '../ring/traffic.ts';
 import type { PlaygroundState } from './playground-state.ts';
 import type { NewStep, TimedMessage } from './protocol.ts';
@@ -32,7 +32,7 @@ export function actionsOf(playground: PlaygroundState): RingActions {
 }
 
 /** The cluster after the newest event. */
-export function presentOf({ runView }: PlaygroundState): ClusterThen {
+export function presentOf({ runView }: PlaygroundState): ClusterAtEvent {
   return clusterAt(runView.selection.value.picture, Number.POSITIVE_INFINITY);
 }
 
@@ -64,7 +64,7 @@ function stepAction(playground: PlaygroundState) {
 
 function serverActions(
   playground: PlaygroundState,
-  { servers, members }: ClusterThen,
+  { servers, members }: ClusterAtEvent,
   server: ServerId,
 ): readonly RingAction[] {
   const schedule = playground.schedule.value;
@@ -109,7 +109,7 @@ function serverActions(
 
 function messageActions(
   playground: PlaygroundState,
-  { servers }: ClusterThen,
+  { servers }: ClusterAtEvent,
   clicked: ClickedMessage,
 ): readonly RingAction[] {
   const message = timetableOf(playground).find((one) => isSameMessage(one, clicked))?.origin;
@@ -135,7 +135,7 @@ function messageActions(
 /** The leader comes first. */
 function clientActions(
   playground: PlaygroundState,
-  { servers }: ClusterThen,
+  { servers }: ClusterAtEvent,
 ): readonly RingAction[] {
   const leads = ({ state }: (typeof servers)[number]): number => Number(state?.role === 'leader');
   return servers

@@ -2,7 +2,7 @@
 import { isExtended } from '../../trace/administrator.ts';
 import { leaderOf } from '../drawing/picture.ts';
 import { Cited } from '../paper.tsx';
-import { type ClusterThen, clusterAt } from '../ring/cluster-at.ts';
+import { type ClusterAtEvent, clusterAt } from '../ring/cluster-at.ts';
 import { situationText } from '../ring/texts.ts';
 import { pastEventOf } from './play-actions.ts';
 import type { PlaygroundState } from './playground-state.ts';
@@ -59,7 +59,7 @@ export function PlayHeading({
 }
 
 /** The next thing that a newcomer can try; empty while the cluster is busy with the last one. */
-function suggestion(playground: PlaygroundState, { servers }: ClusterThen): string {
+function suggestion(playground: PlaygroundState, { servers }: ClusterAtEvent): string {
   if (pastEventOf(playground) !== null) return '';
   const { steps } = playground.schedule.value;
   const leader = leaderOf(servers);

@@ -10,7 +10,7 @@ import type { Reading } from './reading.ts';
 
 interface PrimerProps {
   readonly reading: Reading;
-  /** The ways on from the last scene, the best one first. Without any, the primer offers to start again. */
+  /** The next steps after the last scene, the best one first. Without any, the primer offers to start again. */
   readonly exits: readonly RingAction[];
 }
 

@@ -1,4 +1,4 @@
-/** A reader's way through a primer: the scene, the choices so far, and the time on the screen. */
+/** A reader's path through a primer: the scene, the choices so far, and the time on the screen. */
 import { batch, computed, signal } from '@preact/signals';
 import type { TraceEvent } from '../../trace/event.ts';
 import { readRecording } from '../../trace/lines.ts';

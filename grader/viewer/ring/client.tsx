@@ -1,22 +1,22 @@
 /** The client beside the ring, with its newest request. */
 import { shortened } from '../../run/shortened.ts';
 import type { TraceEvent } from '../../trace/event.ts';
+import type { RingContext } from './context.ts';
 import { menuOwner } from './menu-content.ts';
 import { Pill } from './message-shape.tsx';
-import { type RequestThen, requestAt } from './request-at.ts';
-import { moveTo, type RingPoint, wayBetween } from './seating.ts';
-import type { RingStage } from './stage.ts';
+import { type RequestAtEvent, requestAt } from './request-at.ts';
+import { moveTo, type RingPoint, routeBetween } from './seating.ts';
 import { commandText } from './texts.ts';
 
 const OUTCOMES = { waiting: 'waits', done: '✓ done', refused: 'refused', unknown: 'no answer' };
 /** A request or an answer is drawn if it is at most this old, in virtual milliseconds. */
 const FRESH = { clock: 40, samples: 1_000 };
 
-export function ClientBox({ stage }: { readonly stage: RingStage }) {
-  const { picture, n, coming, seating } = stage.frame;
+export function ClientBox({ context }: { readonly context: RingContext }) {
+  const { picture, n, coming, seating } = context.frame;
   const isAsking = coming?.kind === 'step' && coming.input.type === 'clientRequest';
   const found = requestAt(picture, isAsking ? coming.n : n);
-  const request: RequestThen | null =
+  const request: RequestAtEvent | null =
     found !== null && isAsking ? { ...found, outcome: 'waiting', answered: null } : found;
   const command = request === null ? '' : shortened(commandText(request.command), 7);
   const status = request === null ? '' : OUTCOMES[request.outcome];
@@ -28,7 +28,7 @@ export function ClientBox({ stage }: { readonly stage: RingStage }) {
         data-client
         data-outcome={request?.outcome}
         style={{ '--place': moveTo(seating.client) }}
-        {...menuOwner({ kind: 'client' }, stage)}
+        {...menuOwner({ kind: 'client' }, context)}
       >
         <title>{title}</title>
         <rect class="ring-halo" x={-42} y={-36} width={84} height={74} rx={12} />
@@ -42,7 +42,7 @@ export function ClientBox({ stage }: { readonly stage: RingStage }) {
           {status}
         </text>
       </g>
-      {request !== null && <Exchange request={request} command={command} stage={stage} />}
+      {request !== null && <Exchange request={request} command={command} context={context} />}
     </>
   );
 }
@@ -51,11 +51,11 @@ export function ClientBox({ stage }: { readonly stage: RingStage }) {
 function Exchange({
   request: { server, asked, answered, outcome },
   command,
-  stage: { frame },
+  context: { frame },
 }: {
-  readonly request: RequestThen;
+  readonly request: RequestAtEvent;
   readonly command: string;
-  readonly stage: RingStage;
+  readonly context: RingContext;
 }) {
   const { n, at, coming, motion, seating } = frame;
   const { client, seats } = seating;
@@ -63,7 +63,7 @@ function Exchange({
   const isFresh = (event: TraceEvent, step: number | undefined): boolean =>
     motion === 'steps' ? event.n === step : at - event.at < FRESH[motion];
   const flight = (start: RingPoint, end: RingPoint) => {
-    const { from, to } = wayBetween(start, end, 0.75);
+    const { from, to } = routeBetween(start, end, 0.75);
     return { '--from': moveTo(from), '--to': moveTo(to) };
   };
   const isDone = outcome === 'done';

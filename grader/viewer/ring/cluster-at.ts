@@ -11,7 +11,7 @@ import {
   leaderOf,
   type Picture,
   type RunMoment,
-  type ServerThen,
+  type ServerAtEvent,
   serverAt,
 } from '../drawing/picture.ts';
 
@@ -22,7 +22,7 @@ export interface Countdown {
   readonly due: number;
 }
 
-export interface RingServer extends ServerThen {
+export interface RingServer extends ServerAtEvent {
   readonly server: ServerId;
   /** True if the scenario plays this server. It has no state. */
   readonly isPuppet: boolean;
@@ -33,7 +33,7 @@ export interface RingServer extends ServerThen {
   readonly applied: readonly Json[];
 }
 
-export interface ClusterThen {
+export interface ClusterAtEvent {
   readonly servers: readonly RingServer[];
   /** The newest configuration of the leader or, without one, of the longest log. */
   readonly members: readonly ServerId[];
@@ -43,16 +43,16 @@ export interface ClusterThen {
 }
 
 /** The cluster after the last event of each picture. Several parts of a page ask for it. */
-const newest = new WeakMap<Picture, ClusterThen>();
+const newest = new WeakMap<Picture, ClusterAtEvent>();
 
-export function clusterAt(picture: Picture, n: number): ClusterThen {
+export function clusterAt(picture: Picture, n: number): ClusterAtEvent {
   if (n < (picture.moments.at(-1)?.event.n ?? n)) return clusterAfter(picture, n);
   const cluster = newest.get(picture) ?? clusterAfter(picture, n);
   newest.set(picture, cluster);
   return cluster;
 }
 
-function clusterAfter({ run, lanes, moments }: Picture, n: number): ClusterThen {
+function clusterAfter({ run, lanes, moments }: Picture, n: number): ClusterAtEvent {
   const paused = new Set<ServerId>();
   let cut: readonly Link[] = [];
   for (const { event } of moments) {
@@ -121,7 +121,7 @@ function commandIn({ payload }: LogEntry): readonly Json[] {
 }
 
 /** The groups of servers between which no message passes in either direction. */
-export function groupsOf({ servers, cut }: ClusterThen): readonly (readonly ServerId[])[] {
+export function groupsOf({ servers, cut }: ClusterAtEvent): readonly (readonly ServerId[])[] {
   const left = new Set(servers.map(({ server }) => server));
   const groups: ServerId[][] = [];
   for (const first of left) {

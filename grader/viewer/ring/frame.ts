@@ -4,7 +4,7 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { prefersStill } from '../drawing/frames.ts';
 import type { Picture } from '../drawing/picture.ts';
 import type { RunView } from '../drawing/run-view.ts';
-import { type ClusterThen, clusterAt, groupsOf } from './cluster-at.ts';
+import { type ClusterAtEvent, clusterAt, groupsOf } from './cluster-at.ts';
 import { type Seating, seatingOf } from './seating.ts';
 
 /**
@@ -23,7 +23,7 @@ export interface RingFrame {
   /** The virtual time of the current event in milliseconds. */
   readonly at: number;
   readonly motion: RingMotion;
-  readonly cluster: ClusterThen;
+  readonly cluster: ClusterAtEvent;
   readonly seating: Seating;
 }
 

@@ -3,14 +3,14 @@
 import { showVoters } from '../../checkers/entry.ts';
 import { lastIndex, snapshotIndex } from '../../trace/log.ts';
 import { leaderOf } from '../drawing/picture.ts';
-import type { RingStage } from './stage.ts';
+import type { RingContext } from './context.ts';
 import { COMMIT_WORDS } from './texts.ts';
 import { transitsOf } from './traffic.ts';
 
 export function RingLegend({
-  stage: { frame, shows, timetable, script },
+  context: { frame, shows, timetable, script },
 }: {
-  readonly stage: RingStage;
+  readonly context: RingContext;
 }) {
   const { servers, members, voters } = frame.cluster;
   const configuration = showVoters({ servers: members, voters });

@@ -2,7 +2,7 @@
 import type { SVGAttributes } from 'preact';
 import { messageText } from '../../run/report/words.ts';
 import type { RingAction } from './actions.ts';
-import type { MenuSubject, RingStage } from './stage.ts';
+import type { MenuSubject, RingContext } from './context.ts';
 import { messageTitle, serverFacts, serverTitle } from './texts.ts';
 
 export interface MenuContent {
@@ -12,17 +12,17 @@ export interface MenuContent {
   readonly actions: readonly RingAction[];
 }
 
-export function menuOf(subject: MenuSubject, stage: RingStage): MenuContent {
-  const { title, facts, actions } = wholeMenuOf(subject, stage);
+export function menuOf(subject: MenuSubject, context: RingContext): MenuContent {
+  const { title, facts, actions } = wholeMenuOf(subject, context);
   return {
     title,
     // A view that hides the disks is for newcomers, who do not know the variables.
-    facts: stage.shows.includes('disks') ? facts : [],
+    facts: context.shows.includes('disks') ? facts : [],
     actions: actions.filter(({ isPossible = true }) => isPossible),
   };
 }
 
-function wholeMenuOf(subject: MenuSubject, { frame, shows, actions }: RingStage): MenuContent {
+function wholeMenuOf(subject: MenuSubject, { frame, shows, actions }: RingContext): MenuContent {
   switch (subject.kind) {
     case 'client':
       return { title: 'client', facts: [], actions: actions.client?.() ?? [] };
@@ -45,8 +45,8 @@ function wholeMenuOf(subject: MenuSubject, { frame, shows, actions }: RingStage)
 }
 
 /** The attributes of a shape that opens a menu. Without actions, it is only a picture. Its `<title>` names it. */
-export function menuOwner(subject: MenuSubject, stage: RingStage): SVGAttributes<SVGGElement> {
-  if (menuOf(subject, stage).actions.length === 0) return { role: 'img' };
+export function menuOwner(subject: MenuSubject, context: RingContext): SVGAttributes<SVGGElement> {
+  if (menuOf(subject, context).actions.length === 0) return { role: 'img' };
   // A message moves on before the mouse button is released.
   const opensOnPress = subject.kind === 'message';
   return {
@@ -55,16 +55,16 @@ export function menuOwner(subject: MenuSubject, stage: RingStage): SVGAttributes
     onPointerDown(event) {
       if (!opensOnPress || event.button !== 0) return;
       event.preventDefault();
-      stage.openMenu(event.currentTarget, subject);
+      context.openMenu(event.currentTarget, subject);
     },
     onClick({ currentTarget, detail }) {
       const hasPointer = detail > 0;
-      if (!(opensOnPress && hasPointer)) stage.openMenu(currentTarget, subject);
+      if (!(opensOnPress && hasPointer)) context.openMenu(currentTarget, subject);
     },
     onKeyDown(event) {
       if (event.key !== 'Enter' && event.key !== ' ') return;
       event.preventDefault();
-      stage.openMenu(event.currentTarget, subject);
+      context.openMenu(event.currentTarget, subject);
     },
   };
 }

@@ -3,75 +3,77 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { prefersStill } from '../drawing/frames.ts';
 import { arrowClass } from '../drawing/labels.ts';
+import type { RingContext } from './context.ts';
 import { TRAVEL } from './frame.ts';
 import { isReply, type Journey } from './journeys.ts';
 import { menuOwner } from './menu-content.ts';
 import { MessageShape } from './message-shape.tsx';
-import { along, moveTo, type RingWay } from './seating.ts';
-import type { RingStage } from './stage.ts';
+import { along, moveTo, type RingRoute } from './seating.ts';
 import { messageTitle } from './texts.ts';
-import { lossOf, progressOf, samplesOf, type Transit, transitsOf, wayOf } from './traffic.ts';
+import { lossOf, progressOf, routeOf, samplesOf, type Transit, transitsOf } from './traffic.ts';
 
-export function MessagesInFlight({ stage }: { readonly stage: RingStage }) {
-  const transits = transitsOf(stage.frame, stage.timetable, stage.script).toReversed();
+export function MessagesInFlight({ context }: { readonly context: RingContext }) {
+  const transits = transitsOf(context.frame, context.timetable, context.script).toReversed();
   return (
     <g>
       {transits.map(
         (transit) =>
-          transit.isStill && <Route key={transit.journey.key} transit={transit} stage={stage} />,
+          transit.isStill && (
+            <Route key={transit.journey.key} transit={transit} context={context} />
+          ),
       )}
       {transits.map((transit) => (
         <MessageInFlight
           key={`${transit.journey.key} ${transit.isStill}`}
           transit={transit}
-          stage={stage}
+          context={context}
         />
       ))}
     </g>
   );
 }
 
-/** The way that a message in a still has behind it. It is an arrow if the message has arrived. */
-function Route({ transit, stage }: { readonly transit: Transit; readonly stage: RingStage }) {
-  const { journey, way } = transit;
+/** The part of its route that a message in a still has covered. It is an arrow if the message has arrived. */
+function Route({ transit, context }: { readonly transit: Transit; readonly context: RingContext }) {
+  const { journey, route } = transit;
   const hasArrived = journey.end?.kind === 'step';
-  const part = hasArrived ? 1 : progressOf(transit, stage.frame, undefined).part;
-  const length = Math.hypot(way.to.x - way.from.x, way.to.y - way.from.y) * part;
+  const part = hasArrived ? 1 : progressOf(transit, context.frame, undefined).part;
+  const length = Math.hypot(route.to.x - route.from.x, route.to.y - route.from.y) * part;
   return (
     <path
       class={`ring-route ${colourOf(journey)}`}
       d={`M0 0H${length}${hasArrived ? 'm-7-4 7 4-7 4' : ''}`}
-      transform={`translate(${way.from.x} ${way.from.y}) rotate(${degreesOf(way)})`}
+      transform={`translate(${route.from.x} ${route.from.y}) rotate(${degreesOf(route)})`}
     />
   );
 }
 
-function degreesOf({ from, to }: RingWay): number {
+function degreesOf({ from, to }: RingRoute): number {
   return (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
 }
 
 function MessageInFlight({
   transit,
-  stage,
+  context,
 }: {
   readonly transit: Transit;
-  readonly stage: RingStage;
+  readonly context: RingContext;
 }) {
-  const { frame, now } = stage;
-  const { journey, way, expected, isStill = false } = transit;
+  const { frame, now } = context;
+  const { journey, route, expected, isStill = false } = transit;
   const { part, isLost } = progressOf(transit, frame, now?.value);
   // A message that appeared while the clock ran must not set out again when the clock stops.
   const setsOut = useRef(frame.motion === 'steps' && !isStill).current;
   const [owner, shape] = useMemo(() => {
     const body = (
-      <Body key="body" journey={journey} way={way} stage={stage} isStill={isStill}>
+      <Body key="body" journey={journey} route={route} context={context} isStill={isStill}>
         {expected?.isHeld && <text y={-19}>held</text>}
       </Body>
     );
-    return [menuOwner({ kind: 'message', journey }, stage), body] as const;
+    return [menuOwner({ kind: 'message', journey }, context), body] as const;
   }, [transit]);
   const spot = along(
-    way,
+    route,
     frame.motion === 'clock' && prefersStill() && !isStill
       ? Math.min(0.3, transit.lostAfter ?? 1)
       : part,
@@ -80,10 +82,10 @@ function MessageInFlight({
     <g
       class={`ring-message ${colourOf(journey)}${isLost ? ' is-lost' : ''}${setsOut ? ' sets-out' : ''}`}
       data-still={isStill || undefined}
-      style={{ transform: moveTo(spot), '--from': moveTo(way.from) }}
+      style={{ transform: moveTo(spot), '--from': moveTo(route.from) }}
       {...owner}
     >
-      <title>{messageTitle(journey, stage.shows)}</title>
+      <title>{messageTitle(journey, context.shows)}</title>
       {shape}
     </g>
   );
@@ -91,14 +93,14 @@ function MessageInFlight({
 
 function Body({
   journey,
-  way,
-  stage,
+  route,
+  context,
   isStill = false,
   children,
 }: {
   readonly journey: Journey;
-  readonly way: RingWay;
-  readonly stage: RingStage;
+  readonly route: RingRoute;
+  readonly context: RingContext;
   readonly isStill?: boolean;
   readonly children?: ComponentChildren;
 }) {
@@ -109,9 +111,9 @@ function Body({
         <path
           class="ring-tail"
           d={journey.isIdle ? 'M0-4-22 0 0 4Z' : 'M0-7-38 0 0 7Z'}
-          transform={`rotate(${degreesOf(way)})`}
+          transform={`rotate(${degreesOf(route)})`}
         />
-        <MessageShape journey={journey} shows={stage.shows} isStill={isStill} />
+        <MessageShape journey={journey} shows={context.shows} isStill={isStill} />
       </g>
       <path class="ring-cross" d="M-6-6 6 6M6-6-6 6" />
       {children}
@@ -120,10 +122,10 @@ function Body({
 }
 
 /** Repeats some of the newest messages slowly: first the requests, then the replies. */
-export function MessageSamples({ stage }: { readonly stage: RingStage }) {
+export function MessageSamples({ context }: { readonly context: RingContext }) {
   const [samples, setSamples] = useState<readonly Journey[]>([]);
-  const newest = useRef(stage.frame);
-  newest.current = stage.frame;
+  const newest = useRef(context.frame);
+  newest.current = context.frame;
   useLayoutEffect(() => {
     let since = newest.current.n;
     let timer: ReturnType<typeof setTimeout>;
@@ -139,16 +141,16 @@ export function MessageSamples({ stage }: { readonly stage: RingStage }) {
   return (
     <g>
       {samples.map((journey) => {
-        const way = wayOf(journey, stage.frame);
-        if (way === null) return null;
-        const to = along(way, lossOf(journey, way, stage.frame) ?? 1);
+        const route = routeOf(journey, context.frame);
+        if (route === null) return null;
+        const to = along(route, lossOf(journey, route, context.frame) ?? 1);
         return (
           <g
             key={journey.key}
             class={`ring-flyer ${colourOf(journey)}${isReply(journey.message) ? ' is-late' : ''}`}
-            style={{ '--from': moveTo(way.from), '--to': moveTo(to) }}
+            style={{ '--from': moveTo(route.from), '--to': moveTo(to) }}
           >
-            <Body journey={journey} way={way} stage={stage} />
+            <Body journey={journey} route={route} context={context} />
           </g>
         );
       })}

@@ -4,7 +4,7 @@ import type { StepEvent, TraceEvent } from '../../trace/event.ts';
 import { countWhile, type Picture } from '../drawing/picture.ts';
 import { membersText } from './texts.ts';
 
-export interface RequestThen {
+export interface RequestAtEvent {
   readonly command: Json;
   readonly server: ServerId;
   readonly asked: TraceEvent;
@@ -15,7 +15,7 @@ export interface RequestThen {
 }
 
 /** Returns the newest request up to event `n`, or `null` if there is none. */
-export function requestAt({ moments }: Picture, n: number): RequestThen | null {
+export function requestAt({ moments }: Picture, n: number): RequestAtEvent | null {
   const count = countWhile(moments, ({ event }) => event.n <= n);
   for (let place = count - 1; place >= 0; place--) {
     const asked = moments[place]?.event;
@@ -38,7 +38,7 @@ function commandOf({ input }: StepEvent): Json | undefined {
   return input.type === 'clientRequest' ? input.command : undefined;
 }
 
-function outcomeIn(event: TraceEvent, asked: StepEvent): RequestThen['outcome'] | null {
+function outcomeIn(event: TraceEvent, asked: StepEvent): RequestAtEvent['outcome'] | null {
   if (event.kind !== 'step') return event.kind === 'crash' ? 'unknown' : null;
   const accepted = asked.effects.find((effect) => effect.type === 'accepted');
   if (accepted === undefined) return asked.crashed ? 'unknown' : 'refused';

@@ -3,6 +3,7 @@ import type { ReadonlySignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { RunView } from '../drawing/run-view.ts';
 import type { RingActions } from './actions.ts';
+import type { MenuSubject, RingContext } from './context.ts';
 import { RING_DETAILS, type RingDetail } from './details.ts';
 import { type RingMotion, useFrame } from './frame.ts';
 import { RingLegend } from './legend.tsx';
@@ -12,7 +13,6 @@ import { Menu } from './menu.tsx';
 import { menuOf } from './menu-content.ts';
 import { Ring } from './ring.tsx';
 import { remOf } from './size.ts';
-import type { MenuSubject, RingStage } from './stage.ts';
 import type { MessageScript, Timetable } from './traffic.ts';
 
 export interface RingViewProps {
@@ -52,13 +52,13 @@ export function RingView({
   const frame = useFrame(runView, motion);
   const [open, setOpen] = useState<{ owner: SVGElement; subject: MenuSubject } | null>(null);
   const script = useMemo(() => scriptAt?.(frame.n), [scriptAt, frame]);
-  const stage: RingStage = { frame, now, timetable, script, shows, actions, openMenu };
+  const context: RingContext = { frame, now, timetable, script, shows, actions, openMenu };
   function openMenu(owner: SVGElement, subject: MenuSubject): void {
-    const [only, second] = menuOf(subject, stage).actions;
+    const [only, second] = menuOf(subject, context).actions;
     if (invites && second === undefined) only?.run();
     else setOpen({ owner, subject });
   }
-  const menu = open === null ? null : menuOf(open.subject, stage);
+  const menu = open === null ? null : menuOf(open.subject, context);
   const isOpen = menu !== null && menu.actions.length > 0;
   useLayoutEffect(() => (isOpen ? actions.whileOpen?.() : setOpen(null)), [isOpen]);
   const hasStarted = frame.picture.moments.length > 0;
@@ -75,7 +75,7 @@ export function RingView({
       }}
     >
       <div class="ring-parts" data-focus={hasTable ? focus : undefined}>
-        {hasStarted && <Ring stage={stage} />}
+        {hasStarted && <Ring context={context} />}
         {hasStarted && hasTable && (
           <div class="ring-logs">
             <LogTable
@@ -85,7 +85,7 @@ export function RingView({
               longest={longest}
               shows={shows}
             />
-            <RingLegend stage={stage} />
+            <RingLegend context={context} />
           </div>
         )}
       </div>

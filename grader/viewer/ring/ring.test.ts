@@ -13,7 +13,7 @@ import type { RingFrame } from './frame.ts';
 import { journeysBetween } from './journeys.ts';
 import { logLayout } from './log-columns.ts';
 import { requestAt } from './request-at.ts';
-import { along, partBeforeFence, seatingOf, wayBetween } from './seating.ts';
+import { along, partBeforeFence, routeBetween, seatingOf } from './seating.ts';
 import { machineText, membersText, situationText } from './texts.ts';
 import { progressOf, samplesOf, transitsOf } from './traffic.ts';
 
@@ -154,7 +154,7 @@ describe('messages', () => {
     expect(blocked?.(0.9)).toEqual({ part: expect.closeTo(0.6, 0), isLost: true });
   });
 
-  it('are sampled one for each way, and entries win over newer heartbeats', () => {
+  it('are sampled one for each route, and entries win over newer heartbeats', () => {
     const picture = played(3, ...ELECTION, send('a'), 300);
     const samples = samplesOf(frameOf(picture, picture.moments.length), 0);
     expect(samples.map(({ message }) => message.type.replace('AppendEntries', '')).sort()).toEqual([
@@ -178,11 +178,11 @@ describe('the ring', () => {
         const { seats, fences, scale } = seatingOf(servers, [side, others]);
         const spots = (group: readonly string[]) =>
           group.flatMap((server) => seats.get(server) ?? []);
-        const ways = spots(side).flatMap((from) => spots(others).map((to) => ({ from, to })));
+        const routes = spots(side).flatMap((from) => spots(others).map((to) => ({ from, to })));
         // Without a crossing, the result is exactly one half.
-        expect(ways.filter((way) => partBeforeFence(way, fences) === 0.5)).toEqual([]);
-        const [{ from, to }] = ways as [(typeof ways)[number]];
-        const start = along(wayBetween(from, to, scale), 0);
+        expect(routes.filter((route) => partBeforeFence(route, fences) === 0.5)).toEqual([]);
+        const [{ from, to }] = routes as [(typeof routes)[number]];
+        const start = along(routeBetween(from, to, scale), 0);
         expect(Math.hypot(start.x - from.x, start.y - from.y)).toBeLessThan(
           Math.hypot(start.x - to.x, start.y - to.y),
         );

@@ -1,18 +1,18 @@
 /** The drawing of the ring: the network at the back, then the servers, then everything that moves. */
 import { ClientBox } from './client.tsx';
 import { groupsOf, isCut } from './cluster-at.ts';
+import type { RingContext } from './context.ts';
 import type { RingFrame } from './frame.ts';
 import { MessageSamples, MessagesInFlight } from './messages.tsx';
 import { RING_RADIUS } from './seating.ts';
 import { ServerDisc } from './server-disc.tsx';
 import { useSize } from './size.ts';
-import type { RingStage } from './stage.ts';
 
 /** The least size of a label in pixels, and its greatest size in the drawing, beyond which labels would collide. */
 const [LABEL_PIXELS, LABEL_MAX] = [11.2, 24];
 
-export function Ring({ stage }: { readonly stage: RingStage }) {
-  const { frame, shows } = stage;
+export function Ring({ context }: { readonly context: RingContext }) {
+  const { frame, shows } = context;
   const { box, scale } = frame.seating;
   const [svg, width, height] = useSize<SVGSVGElement>();
   const label = Math.min(LABEL_MAX, LABEL_PIXELS * Math.max(box[2] / width, box[3] / height));
@@ -28,13 +28,13 @@ export function Ring({ stage }: { readonly stage: RingStage }) {
     >
       <Network frame={frame} />
       {frame.cluster.servers.map((one) => (
-        <ServerDisc key={one.server} one={one} stage={stage} />
+        <ServerDisc key={one.server} one={one} context={context} />
       ))}
-      {shows.includes('client') && <ClientBox stage={stage} />}
+      {shows.includes('client') && <ClientBox context={context} />}
       {frame.motion === 'samples' ? (
-        <MessageSamples stage={stage} />
+        <MessageSamples context={context} />
       ) : (
-        <MessagesInFlight stage={stage} />
+        <MessagesInFlight context={context} />
       )}
     </svg>
   );

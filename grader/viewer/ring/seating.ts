@@ -20,15 +20,15 @@ export interface Seating {
   readonly box: readonly [left: number, top: number, width: number, height: number];
 }
 
-/** The straight way of a message. */
-export interface RingWay {
+/** The straight route of a message. */
+export interface RingRoute {
   readonly from: RingPoint;
   readonly to: RingPoint;
 }
 
 export const RING_RADIUS = 150;
 const FENCE_RADIUS = 200;
-/** The distance from the centre of a server to the end of a way, and to the far edge of its role, at scale 1. */
+/** The distance from the centre of a server to the end of a route, and to the far edge of its role, at scale 1. */
 const DOOR = 48;
 const LABEL = 74;
 /** Messages keep to the right, so that a request and a reply pass each other. */
@@ -70,8 +70,8 @@ function firstsOf(group: readonly ServerId[], order: readonly ServerId[]): reado
   return isIn.flatMap((is, place) => (is && !isIn.at(place - 1) ? [place] : []));
 }
 
-/** The way from the edge of one server to the edge of another. */
-export function wayBetween(from: RingPoint, to: RingPoint, scale: number): RingWay {
+/** The route from the edge of one server to the edge of another. */
+export function routeBetween(from: RingPoint, to: RingPoint, scale: number): RingRoute {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
   const at = (distance: number): RingPoint => ({
@@ -81,16 +81,16 @@ export function wayBetween(from: RingPoint, to: RingPoint, scale: number): RingW
   return { from: at(DOOR * scale), to: at(length - DOOR * scale) };
 }
 
-/** The place after a part of a way, from 0 to 1. */
-export function along({ from, to }: RingWay, part: number): RingPoint {
+/** The place after a part of a route, from 0 to 1. */
+export function along({ from, to }: RingRoute, part: number): RingPoint {
   return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
 }
 
-/** The part of a way before its first fence; half of it if there is none. */
-export function partBeforeFence(way: RingWay, fences: readonly Fence[]): number {
+/** The part of a route before its first fence; half of it if there is none. */
+export function partBeforeFence(route: RingRoute, fences: readonly Fence[]): number {
   for (let part = 0; part < 1; part += 0.04) {
-    const spot = along(way, part);
-    if (fences.some((fence) => isBehind(fence, spot) !== isBehind(fence, way.from))) return part;
+    const spot = along(route, part);
+    if (fences.some((fence) => isBehind(fence, spot) !== isBehind(fence, route.from))) return part;
   }
   return 0.5;
 }

@@ -9,9 +9,9 @@ import { standingOf, votersOf } from '../../trace/voters.ts';
 import { prefersStill } from '../drawing/frames.ts';
 import { termColour } from '../drawing/terms.ts';
 import type { Countdown, RingServer } from './cluster-at.ts';
+import type { RingContext } from './context.ts';
 import { menuOwner } from './menu-content.ts';
 import { moveTo } from './seating.ts';
-import type { RingStage } from './stage.ts';
 import { machineText, roleText, serverTitle } from './texts.ts';
 
 const [DISC, ARC] = [34, 41];
@@ -19,12 +19,12 @@ const CROWN = 'M-6 4.5-7.5-4-3.2-.8 0-6 3.2-.8 7.5-4 6 4.5Z';
 
 export function ServerDisc({
   one,
-  stage,
+  context,
 }: {
   readonly one: RingServer;
-  readonly stage: RingStage;
+  readonly context: RingContext;
 }) {
-  const { frame, shows } = stage;
+  const { frame, shows } = context;
   const { server, state, disk, countdown, isPuppet } = one;
   const { seats, scale } = frame.seating;
   const seat = seats.get(server) ?? { x: 0, y: 0 };
@@ -43,7 +43,7 @@ export function ServerDisc({
       data-server={server}
       data-role={role}
       style={{ transform: `${moveTo(seat)} scale(${scale})` }}
-      {...menuOwner({ kind: 'server', server }, stage)}
+      {...menuOwner({ kind: 'server', server }, context)}
     >
       <title>{serverTitle(one, shows)}</title>
       <circle class="ring-base" r={ARC + 3} />
@@ -55,7 +55,7 @@ export function ServerDisc({
         style={{ '--term': hasTerm ? termColour(currentTerm) : 'var(--timer)' }}
       />
       {shows.includes('timers') && countdown !== null && (
-        <TimerArc key={countdown.timer} one={one} countdown={countdown} stage={stage} />
+        <TimerArc key={countdown.timer} one={one} countdown={countdown} context={context} />
       )}
       <text class="ring-name" y={caption === null ? 0 : -7}>
         {shortened(server, 5)}
@@ -90,7 +90,7 @@ function RoleTag({ role }: { readonly role: string }) {
 /** For each vote that a candidate needs, whether it has arrived. `null` parts the halves of a joint configuration. */
 type Dots = readonly (boolean | null)[];
 
-function dotsOf(state: ServerState, { picture: { run }, cluster }: RingStage['frame']): Dots {
+function dotsOf(state: ServerState, { picture: { run }, cluster }: RingContext['frame']): Dots {
   const dots = (list: readonly string[], got: readonly string[]): Dots =>
     Array.from({ length: majority(list) }, (_, place) => place < got.length);
   if (!isExtended(run)) return dots(cluster.members, state.votesGranted);
@@ -126,11 +126,11 @@ function Votes({ dots }: { readonly dots: Dots }) {
 function TimerArc({
   one,
   countdown: { timer, setAt, due },
-  stage: { frame, now },
+  context: { frame, now },
 }: {
   readonly one: RingServer;
   readonly countdown: Countdown;
-  readonly stage: RingStage;
+  readonly context: RingContext;
 }) {
   const { coming } = frame;
   const isFiring =

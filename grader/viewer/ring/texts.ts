@@ -14,7 +14,7 @@ import { arrowLabel, configurationLabel } from '../drawing/labels.ts';
 import { leaderOf, type Picture } from '../drawing/picture.ts';
 import { valueAfter } from '../primer/calculator.ts';
 import type { ClickedMessage } from './actions.ts';
-import { type ClusterThen, groupsOf, type RingServer } from './cluster-at.ts';
+import { type ClusterAtEvent, groupsOf, type RingServer } from './cluster-at.ts';
 import { RING_DETAILS, type RingDetail } from './details.ts';
 
 /** The border of an entry shows what its server knows. An entry can be committed before any server knows that. */
@@ -115,7 +115,7 @@ export function membersText(servers: readonly ServerId[]): string {
 }
 
 /** The state of the cluster in one or two sentences. */
-export function situationText(cluster: ClusterThen): string {
+export function situationText(cluster: ClusterAtEvent): string {
   const { servers, members, voters } = cluster;
   const active = servers.filter(({ state, isPaused }) => state !== null && !isPaused);
   const isActive = (name: string): boolean => active.some(({ server }) => server === name);

@@ -6,7 +6,7 @@ import { type ClickedMessage, isSameMessage } from './actions.ts';
 import { isCut } from './cluster-at.ts';
 import type { RingFrame } from './frame.ts';
 import { isReply, type Journey, journeysBetween } from './journeys.ts';
-import { partBeforeFence, type RingWay, wayBetween } from './seating.ts';
+import { partBeforeFence, type RingRoute, routeBetween } from './seating.ts';
 
 /** A message whose arrival the run does not record yet. */
 export interface Expected extends ClickedMessage {
@@ -27,26 +27,26 @@ export interface MessageScript {
 /** A message on its way. */
 export interface Transit {
   readonly journey: Journey;
-  readonly way: RingWay;
+  readonly route: RingRoute;
   readonly expected: Expected | undefined;
-  /** The part of the way after which it is lost; `null` if it is not. */
+  /** The part of the route after which it is lost; `null` if it is not. */
   readonly lostAfter: number | null;
-  /** The number of newer messages on the same way. */
+  /** The number of newer messages on the same route. */
   readonly newer: number;
   readonly isStill?: boolean;
 }
 
-/** The parts of a way at which the newest message waits for its step, and a held one for its release. */
+/** The parts of a route at which the newest message waits for its step, and a held one for its release. */
 const [WAITING, HELD] = [0.32, 0.8];
-/** The parts of a way at which a request and a reply stay in a still: beside the server that is not common to all. */
+/** The parts of a route at which a request and a reply stay in a still: beside the server that is not common to all. */
 const STILL = { request: 0.66, reply: 0.34 };
-/** The distance between waiting messages, and their greatest number on one way. */
+/** The distance between waiting messages, and their greatest number on one route. */
 const [GAP, QUEUE_MAX] = [0.27, 3];
 /** The number of events before and after the current one in which messages are followed. */
 const SEARCHED = 100;
 /** The virtual milliseconds for which a lost message fades. */
 const FADING = 15;
-/** A partition loses a message when it is sent. It is drawn as if its way took this many virtual milliseconds. */
+/** A partition loses a message when it is sent. It is drawn as if its route took this many virtual milliseconds. */
 const DELAY_MIN = 20;
 
 /** The messages to draw in a frame, newest first. */
@@ -72,10 +72,10 @@ export function transitsOf(
     const isForgotten =
       end === null && expected === undefined && (newer > 0 || isStale(journey, frame));
     const isComing = coming !== null && end?.n === coming.n;
-    const way = wayOf(journey, frame);
-    if (way === null || isForgotten || (newer >= QUEUE_MAX && !isComing)) return [];
+    const route = routeOf(journey, frame);
+    if (route === null || isForgotten || (newer >= QUEUE_MAX && !isComing)) return [];
     counts.set(link, newer + 1);
-    return [{ journey, way, expected, lostAfter: lossOf(journey, way, frame), newer }];
+    return [{ journey, route, expected, lostAfter: lossOf(journey, route, frame), newer }];
   });
 }
 
@@ -84,13 +84,13 @@ function scriptedTransits(
   { journeys, isStill }: MessageScript,
 ): readonly Transit[] {
   return journeys.flatMap((journey) => {
-    const way = wayOf(journey, frame);
-    if (way === null) return [];
+    const route = routeOf(journey, frame);
+    if (route === null) return [];
     return {
       journey,
-      way,
+      route,
       expected: undefined,
-      lostAfter: lossOf(journey, way, frame),
+      lostAfter: lossOf(journey, route, frame),
       newer: 0,
       isStill,
     };
@@ -119,23 +119,27 @@ function isPresent({ start, end }: Journey, { n, at, motion, cluster }: RingFram
 }
 
 /** `null` if the message is addressed to a server that does not exist. */
-export function wayOf({ message }: Journey, { seating }: RingFrame): RingWay | null {
+export function routeOf({ message }: Journey, { seating }: RingFrame): RingRoute | null {
   // The administrator has no seat. Its requests come from outside, like those of the client.
   const from = isAdminRequest(message) ? seating.client : seating.seats.get(message.from);
   const to = seating.seats.get(message.to);
-  return from === undefined || to === undefined ? null : wayBetween(from, to, seating.scale);
+  return from === undefined || to === undefined ? null : routeBetween(from, to, seating.scale);
 }
 
-export function lossOf({ message, end }: Journey, way: RingWay, frame: RingFrame): number | null {
+export function lossOf(
+  { message, end }: Journey,
+  route: RingRoute,
+  frame: RingFrame,
+): number | null {
   const isBlocked = end === null && isCut(frame.cluster.cut, message.from, message.to);
   const why = end?.kind === 'lost' ? end.why : null;
-  if (isBlocked || why === 'partition') return partBeforeFence(way, frame.seating.fences);
+  if (isBlocked || why === 'partition') return partBeforeFence(route, frame.seating.fences);
   if (why === null) return null;
   return why === 'down' ? 1 : 0.55;
 }
 
 /**
- * The part of its way that a message has behind it, and whether it has been lost there.
+ * The part of its route that a message has covered, and whether it has been lost there.
  *
  * @param now - The virtual time in milliseconds, if the run has a clock.
  */
@@ -161,7 +165,7 @@ export function progressOf(
   return { part: Math.min(part, last), isLost: isClock && lostAfter !== null && part >= last };
 }
 
-/** One message for each way among those after event `since`: the newest, or the newest that is no heartbeat. */
+/** One message for each route among those after event `since`: the newest, or the newest that is no heartbeat. */
 export function samplesOf({ picture }: RingFrame, since: number): readonly Journey[] {
   const samples = new Map<string, Journey>();
   for (const journey of journeysBetween(picture, since + 1, Number.POSITIVE_INFINITY)) {

@@ -5,7 +5,7 @@ import { operationText } from '../../service/report/call-words.ts';
 import { dataText, operationsIn } from '../../service/report/json-words.ts';
 import { entryText } from '../../service/report/moment-words.ts';
 import { lastIndexOf } from '../../service/report/moments.ts';
-import { type ServiceThen, serversAt } from '../../service/report/servers.ts';
+import { type ServiceAtEvent, serversAt } from '../../service/report/servers.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { termColour } from '../drawing/terms.ts';
 import type { ServiceCursor } from './service-cursor.ts';
@@ -75,7 +75,7 @@ function LogCell({
   server: { log },
   index,
 }: {
-  readonly server: ServiceThen;
+  readonly server: ServiceAtEvent;
   readonly index: number;
 }) {
   if (index <= log.snapshotIndex) return <td class="entry snapshot">snapshot</td>;

@@ -17,7 +17,7 @@ interface LitScene {
 }
 
 /**
- * Returns the newest message on each way among those that arrive in a scene. If none arrives, it chooses among those
+ * Returns the newest message on each route among those that arrive in a scene. If none arrives, it chooses among those
  * that are sent. A scene without steps continues the one before it.
  */
 export function spotlitIn(
@@ -33,6 +33,6 @@ export function spotlitIn(
   );
   const arrived = matches.filter(({ end }) => end?.kind === 'step');
   const chosen = arrived.length > 0 ? arrived : matches.filter(({ sentAt }) => sentAt > since);
-  const byWay = new Map(chosen.map((one) => [`${one.message.from} ${one.message.to}`, one]));
-  return [...byWay.values()];
+  const byRoute = new Map(chosen.map((one) => [`${one.message.from} ${one.message.to}`, one]));
+  return [...byRoute.values()];
 }

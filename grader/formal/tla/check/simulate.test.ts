@@ -58,11 +58,11 @@ describe('random walks', () => {
   it('find a state that breaks an invariant, with all steps that lead to it', async () => {
     const report = await walk('INVARIANT Near');
     expect(report.outcome).toMatchObject({ kind: 'invariant', property: 'Near' });
-    const way = places(report) as number[];
-    expect(way[0]).toBeLessThan(3);
-    expect(way.at(-1)).toBe(8);
-    way.slice(1).forEach((place, index) => {
-      const step = Math.abs(place - (way[index] ?? 0));
+    const path = places(report) as number[];
+    expect(path[0]).toBeLessThan(3);
+    expect(path.at(-1)).toBe(8);
+    path.slice(1).forEach((place, index) => {
+      const step = Math.abs(place - (path[index] ?? 0));
       expect([1, 9]).toContain(step);
     });
   });

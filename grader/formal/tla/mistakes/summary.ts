@@ -1,7 +1,7 @@
-/** The fates of machine-made mistakes in words. */
+/** The outcomes of machine-made mistakes in words. */
 import { MISTAKE_KINDS } from './edits.ts';
-import type { MistakeFate } from './fates.ts';
 import type { ChangedLine, SpecMistake } from './mistakes.ts';
+import type { MistakeOutcome } from './outcomes.ts';
 import type { ListFaults } from './survivors.ts';
 
 /** Returns a mistake as a small diff, and a remark on it. */
@@ -14,9 +14,9 @@ function diffLines({ right, wrong }: ChangedLine): string[] {
   return [`  - ${right}`, `  + ${wrong}`];
 }
 
-export function fateText(fate: MistakeFate): string {
-  if (fate === null) return 'survives.';
-  return `${fate.kind === 'crashed' ? 'crashes' : 'is caught by'} ${fate.model}. ${fate.reason}`;
+export function outcomeText(outcome: MistakeOutcome): string {
+  if (outcome === null) return 'survives.';
+  return `${outcome.kind === 'crashed' ? 'crashes' : 'is caught by'} ${outcome.model}. ${outcome.reason}`;
 }
 
 const COLUMNS = [
@@ -26,11 +26,11 @@ const COLUMNS = [
   ['crashed', 'crash'],
 ] as const;
 
-/** Returns a table of the fates by kind of mistake, and their sum in a sentence. */
-export function fateTable(fates: ReadonlyMap<SpecMistake, MistakeFate>): string[] {
-  const all = [...fates];
+/** Returns a table of the outcomes by kind of mistake, and their sum in a sentence. */
+export function outcomeTable(outcomes: ReadonlyMap<SpecMistake, MistakeOutcome>): string[] {
+  const all = [...outcomes];
   const countsOf = (some: typeof all) =>
-    COLUMNS.map(([kind]) => some.filter(([, fate]) => fate?.kind === kind).length);
+    COLUMNS.map(([kind]) => some.filter(([, outcome]) => outcome?.kind === kind).length);
   const row = (name: string, cells: readonly (string | number)[]): string =>
     [
       name.padEnd(10),
@@ -55,7 +55,7 @@ export function fateTable(fates: ReadonlyMap<SpecMistake, MistakeFate>): string[
 /** Returns what is wrong with the list of survivors, and what to do; nothing if it is right. */
 export function faultLines(
   { unlisted, caught, outdated }: ListFaults,
-  fates: ReadonlyMap<SpecMistake, MistakeFate>,
+  outcomes: ReadonlyMap<SpecMistake, MistakeOutcome>,
   file: string,
 ): string[] {
   const section = (title: string, lines: readonly string[]) =>
@@ -67,7 +67,9 @@ export function faultLines(
     ),
     ...section(
       `${file} calls these mistakes safe, but a model fails with them. Remove them there:`,
-      caught.flatMap((mistake) => mistakeLines(mistake, fateText(fates.get(mistake) ?? null))),
+      caught.flatMap((mistake) =>
+        mistakeLines(mistake, outcomeText(outcomes.get(mistake) ?? null)),
+      ),
     ),
     ...section(
       `${file} lists mistakes that no longer exist. Update or remove them there:`,

@@ -1,6 +1,7 @@
-/** The list of mistakes that no model finds because they are safe, and its comparison with the fates. */
-import type { MistakeFate } from './fates.ts';
+/** The list of mistakes that no model finds because they are safe, and its comparison with the outcomes. */
+
 import { type ChangedLine, keyOf, type SpecMistake } from './mistakes.ts';
+import type { MistakeOutcome } from './outcomes.ts';
 
 /** An entry of `survivors.json`. */
 export interface SafeSurvivor extends ChangedLine {
@@ -39,17 +40,17 @@ export interface ListFaults {
   readonly outdated: readonly SafeSurvivor[];
 }
 
-/** @param all - All mistakes of the module, including those without a fate. */
+/** @param all - All mistakes of the module, including those without an outcome. */
 export function listFaults(
   survivors: ReadonlyMap<string, SafeSurvivor>,
-  fates: ReadonlyMap<SpecMistake, MistakeFate>,
+  outcomes: ReadonlyMap<SpecMistake, MistakeOutcome>,
   all: readonly SpecMistake[],
 ): ListFaults {
   const keys = new Set(all.map(keyOf));
-  const tried = [...fates.keys()];
+  const tried = [...outcomes.keys()];
   return {
-    unlisted: tried.filter((one) => fates.get(one) === null && !survivors.has(keyOf(one))),
-    caught: tried.filter((one) => fates.get(one) !== null && survivors.has(keyOf(one))),
+    unlisted: tried.filter((one) => outcomes.get(one) === null && !survivors.has(keyOf(one))),
+    caught: tried.filter((one) => outcomes.get(one) !== null && survivors.has(keyOf(one))),
     outdated: [...survivors.values()].filter((entry) => !keys.has(keyOf(entry))),
   };
 }

@@ -5,7 +5,7 @@ import { hasFeature, raftLabs } from '../../lab.ts';
 import { play } from '../../play.ts';
 import { judgedReference } from '../../search/schedules.test-helper.ts';
 import { messageName, messageText, payloadText } from '../words.ts';
-import { firstLapse } from './lapses.ts';
+import { firstNeglectedDuty } from './neglected-duties.ts';
 
 const { subject } = await judgedReference();
 const scenarios = raftLabs(allLabs)
@@ -13,12 +13,12 @@ const scenarios = raftLabs(allLabs)
   .flatMap((lab) => lab.scenarios)
   .filter(({ search, isSpecified }) => search === undefined && !isSpecified);
 
-it.each(scenarios)('no step of the reference in $id is a lapse', (scenario) => {
+it.each(scenarios)('no step of the reference in $id neglects a duty', (scenario) => {
   const { recording } = play({ subject, properties: [], scenario, seed: 1, record: true });
   if (recording === null) expect.fail('the run is recorded');
   for (const share of [0.4, 0.7, 1]) {
     const events = recording.events.slice(0, share * Math.min(recording.events.length, 1_500));
-    expect(firstLapse({ run: recording.run, events })?.text).toBeUndefined();
+    expect(firstNeglectedDuty({ run: recording.run, events })?.text).toBeUndefined();
   }
 });
 

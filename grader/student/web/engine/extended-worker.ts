@@ -3,7 +3,7 @@ import { lab as lab2F } from '../../../../labs/2F/lab.ts';
 import { lab as lab2G } from '../../../../labs/2G/lab.ts';
 import { labs } from '../../../../labs/index.ts';
 import { load } from '../../../grade/sandbox/load.ts';
-import { loaderOf } from '../../../grade/worker/job-doer.ts';
+import { loaderOf } from '../../../grade/worker/job-handler.ts';
 import { raftRuns } from '../../../grade/worker/raft-runs.ts';
 import { serveJobs } from './serve-jobs.ts';
 

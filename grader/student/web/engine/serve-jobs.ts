@@ -2,11 +2,11 @@
 import { compiledOnce, type SpecSource } from '../../../formal/conformance/spec-query.ts';
 import type { Bundle } from '../../../grade/sandbox/bundle.ts';
 import { quietly } from '../../../grade/worker/console.ts';
-import type { Loader } from '../../../grade/worker/job-doer.ts';
+import type { Loader } from '../../../grade/worker/job-handler.ts';
 import type { Lab } from '../../../run/lab.ts';
 import type { MainFile } from '../../../run/lab-kinds.ts';
 import { SubmissionError } from '../../../run/submission-error.ts';
-import { type BatchDoer, batchDoer } from '../../round/batch.ts';
+import { type BatchHandler, batchHandler } from '../../round/batch.ts';
 import { rememberBuiltIns } from '../../round/built-ins.ts';
 import { compile } from '../compiler/compile.ts';
 import { loadInspector } from './node-parts.ts';
@@ -23,7 +23,7 @@ let signedSeed: number | null = null;
 export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly Lab[]): void {
   const restoreBuiltIns = rememberBuiltIns();
   let source: SpecSource | null = null;
-  let doBatch: BatchDoer | null = null;
+  let doBatch: BatchHandler | null = null;
   function outputOf(request: WebRequest): unknown {
     switch (request.kind) {
       case 'start':
@@ -40,7 +40,7 @@ export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly L
           if (inspector !== undefined) loadInspector(inspector);
           const work = quietly(() => load(bundle, { copied: true }));
           // A specification keeps every value that it has computed, so each bundle gets a new one.
-          doBatch = batchDoer(work, { labs, specification: compiledOnce(source) });
+          doBatch = batchHandler(work, { labs, specification: compiledOnce(source) });
         }
         if (doBatch === null) throw new Error('there is no code yet');
         signedSeed = null;

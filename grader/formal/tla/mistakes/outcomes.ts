@@ -3,7 +3,7 @@ import type { SpecMistake } from './mistakes.ts';
 import type { MistakeGroup, ModelVerdict, ProbeResult, TrialModel } from './trial.ts';
 
 /** The first model that fails with a mistake, and its verdict; `null` for a survivor. */
-export type MistakeFate =
+export type MistakeOutcome =
   | (Exclude<ModelVerdict, { kind: 'holds' }> & { readonly model: string })
   | null;
 
@@ -19,7 +19,7 @@ export interface VerdictStore {
   set(model: TrialModel, mistake: SpecMistake, verdict: ModelVerdict): void;
 }
 
-export interface MistakeFateOptions {
+export interface MistakeOutcomeOptions {
   readonly trials: MistakeTrials;
   readonly store: VerdictStore;
   /** Called before each model and after each verdict, with the number of mistakes that no model has found yet. */
@@ -29,13 +29,13 @@ export interface MistakeFateOptions {
 /** A model fails without any mistake, so it would seem to find them all. */
 export class CorrectSpecFails extends Error {}
 
-export async function mistakeFates(
+export async function mistakeOutcomes(
   mistakes: readonly SpecMistake[],
   models: readonly TrialModel[],
-  options: MistakeFateOptions,
-): Promise<ReadonlyMap<SpecMistake, MistakeFate>> {
+  options: MistakeOutcomeOptions,
+): Promise<ReadonlyMap<SpecMistake, MistakeOutcome>> {
   const { trials, store, progress } = options;
-  const fates = new Map<SpecMistake, MistakeFate>(mistakes.map((mistake) => [mistake, null]));
+  const outcomes = new Map<SpecMistake, MistakeOutcome>(mistakes.map((mistake) => [mistake, null]));
   const left = new Set(mistakes);
   for (const model of models) {
     if (left.size === 0) break;
@@ -49,20 +49,20 @@ export async function mistakeFates(
       const verdict = store.get(model, mistake) ?? (await trials.check(group, mistake));
       store.set(model, mistake, verdict);
       if (verdict.kind !== 'holds') {
-        fates.set(mistake, { ...verdict, model: model.title });
+        outcomes.set(mistake, { ...verdict, model: model.title });
         left.delete(mistake);
       }
       progress?.(model, left.size);
     };
     await Promise.all([...left].map(settle));
   }
-  return fates;
+  return outcomes;
 }
 
 /** Probes a model. It holds with each mistake that makes no difference in it. */
 async function storeHarmless(
   group: MistakeGroup,
-  { trials, store }: MistakeFateOptions,
+  { trials, store }: MistakeOutcomeOptions,
 ): Promise<void> {
   const { model, mistakes } = group;
   const { verdict, differing } = await trials.probe(group);

@@ -13,7 +13,7 @@ export type MenuSubject =
   | { readonly kind: 'message'; readonly journey: Journey }
   | { readonly kind: 'client' };
 
-export interface RingStage {
+export interface RingContext {
   readonly frame: RingFrame;
   /** Changes before each frame of the screen. Only timers and messages read it, so nothing else is drawn that often. */
   readonly now: ReadonlySignal<number> | undefined;

@@ -19,7 +19,7 @@ export interface JobWatch extends JobSignals {
   keepTrace(lines: Iterable<string>): void;
 }
 
-export type JobDoer = (job: RunJob, watch: JobWatch) => JobReport;
+export type JobHandler = (job: RunJob, watch: JobWatch) => JobReport;
 
 /** Everything that jobs need beside the submission's code. */
 export interface JobSetting {
@@ -30,14 +30,14 @@ export interface JobSetting {
 }
 
 /** A submission's code in memory. */
-export type LoadedWork = (setting: JobSetting) => JobDoer;
+export type LoadedWork = (setting: JobSetting) => JobHandler;
 
 /** @throws SubmissionError if the code cannot be loaded. */
 export type Loader<Given = CompiledCode> = (bundle: Given, options: LoadOptions) => LoadedWork;
 
 export function loaderOf<Given, Loaded>(
   load: (bundle: Given, options: LoadOptions) => Loaded,
-  jobs: (code: Loaded, setting: JobSetting) => JobDoer,
+  jobs: (code: Loaded, setting: JobSetting) => JobHandler,
 ): Loader<Given> {
   return (bundle, options) => {
     const code = load(bundle, options);

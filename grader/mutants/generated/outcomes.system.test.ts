@@ -7,8 +7,8 @@ import { labsOf } from '../labs.ts';
 import { change, type Variant, withoutAssertions } from '../mutant.ts';
 import { codeOf } from '../mutation-test.ts';
 import { testedRaft } from '../tested-rafts.ts';
-import { type FateOptions, fatesOf } from './fates.ts';
 import { hosts } from './generate.ts';
+import { type OutcomeOptions, outcomesOf } from './outcomes.ts';
 import { TrialProcess } from './trial-process.ts';
 import { defaultSeeds, hasSearch, type MutantTrial, stagesOf, type TrialStage } from './trials.ts';
 
@@ -38,16 +38,16 @@ function startingWith(code: string): Edit {
   );
 }
 
-/** The fate and its reason for each edit. One process plays them all. */
-async function fates(
+/** The outcome and its reason for each edit. One process plays them all. */
+async function outcomes(
   edits: readonly Edit[],
   stages: readonly TrialStage[],
-  { host = reference, ...options }: Partial<FateOptions> & { readonly host?: Variant } = {},
+  { host = reference, ...options }: Partial<OutcomeOptions> & { readonly host?: Variant } = {},
 ): Promise<readonly string[]> {
   const place = { id: '', key: '', line: 1, column: 1, number: 1, old: '', new: '' };
   const mutants = edits.map((edit) => ({ ...place, host, edit }));
-  const results = await fatesOf(mutants, { program, jobs: 1, stages: () => stages, ...options });
-  return results.map(({ fate, text }) => `${fate}: ${text}`);
+  const results = await outcomesOf(mutants, { program, jobs: 1, stages: () => stages, ...options });
+  return results.map(({ outcome, text }) => `${outcome}: ${text}`);
 }
 
 describe.each(hosts)('the trials of $id', (host) => {
@@ -57,9 +57,9 @@ describe.each(hosts)('the trials of $id', (host) => {
   it.each([
     ['caught', scenarios.filter((one) => !hasSearch(one))],
     ['searched', scenarios.filter(hasSearch)],
-  ])('have every run of the grade once: %s', (fate, own) => {
+  ])('have every run of the grade once: %s', (outcome, own) => {
     const played = stages
-      .flatMap((stage) => (stage.fate === fate ? stage.trials : []))
+      .flatMap((stage) => (stage.outcome === outcome ? stage.trials : []))
       .flatMap((one) => ('seeds' in one ? one.seeds.map((seed) => `${one.scenario} ${seed}`) : []));
     const graded = own.flatMap((one) => defaultSeeds(one).map((seed) => `${one.id} ${seed}`));
     expect(played.sort()).toEqual(graded.sort());
@@ -67,7 +67,7 @@ describe.each(hosts)('the trials of $id', (host) => {
 
   it('refute with a longer search in the last lab, with a new seed', () => {
     const last = labsOf(host).at(-1)?.scenarios.find(hasSearch);
-    expect(stages.map(({ fate }) => fate)).toEqual([
+    expect(stages.map(({ outcome }) => outcome)).toEqual([
       'unloadable',
       'caught',
       'searched',
@@ -79,12 +79,12 @@ describe.each(hosts)('the trials of $id', (host) => {
   });
 });
 
-describe('the fate of a mutant', () => {
+describe('the outcome of a mutant', () => {
   it('is that of its first failure, also if it loops or uses up the memory', async () => {
     const stages: readonly TrialStage[] = [
-      { fate: 'unloadable', trials: [{ kind: 'load' }] },
-      { fate: 'caught', trials: [first] },
-      { fate: 'refuted', trials: [{ kind: 'steps', labs: ['2A'], events: 40 }] },
+      { outcome: 'unloadable', trials: [{ kind: 'load' }] },
+      { outcome: 'caught', trials: [first] },
+      { outcome: 'refuted', trials: [{ kind: 'steps', labs: ['2A'], events: 40 }] },
     ];
     const edits = [
       change.raft('export const raft', 'export const const raft'),
@@ -94,7 +94,7 @@ describe('the fate of a mutant', () => {
       votesForEverybody,
       harmless,
     ];
-    expect(await fates(edits, stages, { limits: { heapMb: 200, ms: 100_000 } })).toEqual([
+    expect(await outcomes(edits, stages, { limits: { heapMb: 200, ms: 100_000 } })).toEqual([
       expect.stringMatching(/^unloadable: raft.ts:\d+: Expected identifier/),
       expect.stringMatching(/^unloadable: .*restart/),
       expect.stringMatching(/^caught: 2A.1 seed 1: endless loop/),
@@ -106,7 +106,7 @@ describe('the fate of a mutant', () => {
 
   it('is "differs" if it differs from the specification in a model', async () => {
     const trials = [{ kind: 'model', model: 'Conflicts', states: 300 }] as const;
-    expect(await fates([votesForEverybody], [{ fate: 'differs', trials }])).toEqual([
+    expect(await outcomes([votesForEverybody], [{ outcome: 'differs', trials }])).toEqual([
       expect.stringMatching(
         /^differs: .* Conflicts: HandleRequestVoteRequest.*: expected .*, got /,
       ),
@@ -118,7 +118,7 @@ describe('the fate of a mutant', () => {
       ...reference,
       edits: [change.timing('export const heartbeat', 'throw 1; export const heartbeat')],
     };
-    expect(await fates([harmless], [{ fate: 'caught', trials: [first] }], { host })).toEqual([
+    expect(await outcomes([harmless], [{ outcome: 'caught', trials: [first] }], { host })).toEqual([
       expect.stringMatching(/^unjudged: the unchanged host fails too: /),
     ]);
   });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { tlaParser } from '../load.ts';
-import { CorrectSpecFails, mistakeFates, type VerdictStore } from './fates.ts';
 import { mistakesOf } from './mistakes.ts';
+import { CorrectSpecFails, mistakeOutcomes, type VerdictStore } from './outcomes.ts';
 import { ROOM, ROOM_CONFIG, ROOM_MODEL } from './room.test-helper.ts';
 import { MistakeChecker, type ModelVerdict, type TrialModel } from './trial.ts';
 
@@ -26,10 +26,10 @@ function newStore(): VerdictStore {
   };
 }
 
-/** Returns the fates, and the wrong lines that were checked with their models. */
+/** Returns the outcomes, and the wrong lines that were checked with their models. */
 async function run(models: readonly TrialModel[], store = newStore()) {
   const checked: string[] = [];
-  const fates = await mistakeFates(all, models, {
+  const outcomes = await mistakeOutcomes(all, models, {
     store,
     trials: {
       probe: async (group) => checker.probe(group),
@@ -39,13 +39,13 @@ async function run(models: readonly TrialModel[], store = newStore()) {
       },
     },
   });
-  return { fates, checked };
+  return { outcomes, checked };
 }
 
-describe('mistakeFates', () => {
+describe('mistakeOutcomes', () => {
   it('gives each mistake the verdict of a check without switches', async () => {
-    const { fates } = await run([room]);
-    const kinds = all.map((mistake) => fates.get(mistake)?.kind ?? 'holds');
+    const { outcomes } = await run([room]);
+    const kinds = all.map((mistake) => outcomes.get(mistake)?.kind ?? 'holds');
     expect(kinds).toEqual(all.map((mistake) => checker.checkAlone(room, mistake).kind));
     expect(new Set(kinds)).toEqual(new Set(['holds', 'violated']));
   });
@@ -65,8 +65,8 @@ describe('mistakeFates', () => {
 
   it('counts endless states and an expression without a value as crashes', async () => {
     const reasons = async (model: TrialModel) =>
-      [...(await run([model])).fates.values()].flatMap((fate) =>
-        fate?.kind === 'crashed' ? [fate.reason] : [],
+      [...(await run([model])).outcomes.values()].flatMap((outcome) =>
+        outcome?.kind === 'crashed' ? [outcome.reason] : [],
       );
     expect(await reasons({ ...room, config: 'INIT Init\nNEXT Next\n' })).toContainEqual(
       expect.stringContaining('limit of 100 states'),
@@ -80,7 +80,7 @@ describe('mistakeFates', () => {
   it('checks nothing twice', async () => {
     const store = newStore();
     const first = await run([room], store);
-    expect(await run([room], store)).toEqual({ fates: first.fates, checked: [] });
+    expect(await run([room], store)).toEqual({ outcomes: first.outcomes, checked: [] });
   });
 
   it('refuses a model that fails without a mistake', async () => {

@@ -23,11 +23,11 @@ import { followerDuties } from './follower-duties.ts';
 import { leaderDuties, replicationDuties } from './leader-duties.ts';
 
 /** A shortfall, and the step with which it began. */
-export interface Lapse extends Shortfall {
+export interface NeglectedDuty extends Shortfall {
   readonly step: StepEvent;
 }
 
-interface OpenLapse extends Lapse {
+interface OpenNeglectedDuty extends NeglectedDuty {
   /** The time of the latest shortfall. */
   until: number;
 }
@@ -40,30 +40,32 @@ const PEER_DUTIES = [...candidateDuties, ...replicationDuties];
 const OWN_DUTIES = [...electionDuties, ...followerDuties, ...leaderDuties];
 
 /** Returns `null` if the run supports no guess. */
-export function firstLapse(recording: RunEvents): Lapse | null {
+export function firstNeglectedDuty(recording: RunEvents): NeglectedDuty | null {
   const asleep = sleepers(recording).map(({ since: step }) => ({
     step,
     isPartial: true as const,
     text: `left the server without the ${step.state.role === 'leader' ? 'heartbeat' : 'election'} timer that it needs`,
     effect: step.effects.find(({ type }) => type === 'cancelTimer'),
   }));
-  const open = openLapses(recording);
-  const lasting = open.filter((lapse) => lasts(lapse, lapse.until));
+  const open = openNeglectedDuties(recording);
+  const lasting = open.filter((neglected) => lasts(neglected, neglected.until));
   // A follower may never get a second request that could show the shortfall again.
   const end = recording.events.at(-1)?.at ?? 0;
-  const uncommitted = open.filter((lapse) => lapse.field === 'commitIndex' && lasts(lapse, end));
+  const uncommitted = open.filter(
+    (neglected) => neglected.field === 'commitIndex' && lasts(neglected, end),
+  );
   return earliest([...lasting, ...asleep]) ?? earliest(uncommitted);
 }
 
-function lasts({ step, waitMs = 0 }: Lapse, until: number): boolean {
+function lasts({ step, waitMs = 0 }: NeglectedDuty, until: number): boolean {
   return until - step.at >= waitMs;
 }
 
-function earliest(lapses: Lapse[]): Lapse | null {
-  return lapses.sort((one, other) => one.step.n - other.step.n)[0] ?? null;
+function earliest(neglectedDuties: NeglectedDuty[]): NeglectedDuty | null {
+  return neglectedDuties.sort((one, other) => one.step.n - other.step.n)[0] ?? null;
 }
 
-function openLapses({ run, events }: RunEvents): readonly OpenLapse[] {
+function openNeglectedDuties({ run, events }: RunEvents): readonly OpenNeglectedDuty[] {
   const servers = new Map<ServerId, ServerDuties>();
   const members = watchMembers(run);
   for (const event of events) {
@@ -74,7 +76,7 @@ function openLapses({ run, events }: RunEvents): readonly OpenLapse[] {
     servers.set(event.server, server);
     server.judge(event, members.of(event.state), members.voters(event.state));
   }
-  return [...servers.values()].flatMap((server) => server.lapses());
+  return [...servers.values()].flatMap((server) => server.neglectedDuties());
 }
 
 /** The duties of one server, from its start to its crash. */
@@ -83,7 +85,7 @@ class ServerDuties {
   readonly #votes = new Map<ServerId, boolean>();
   readonly #acks = new Map<ServerId, PeerResponse>();
   /** By duty and peer. */
-  readonly #open = new Map<string, OpenLapse>();
+  readonly #open = new Map<string, OpenNeglectedDuty>();
   #heardAt: number;
   #hasTimedOut = false;
   #extensions = NEW_TERM;
@@ -123,7 +125,7 @@ class ServerDuties {
     for (const [place, duty] of OWN_DUTIES.entries()) this.#note(`${place}`, duty(step), event);
   }
 
-  lapses(): readonly OpenLapse[] {
+  neglectedDuties(): readonly OpenNeglectedDuty[] {
     return [...this.#open.values()];
   }
 

@@ -11,19 +11,19 @@ import {
   type TrialProcessOptions,
   type TrialResult,
 } from './trial-process.ts';
-import { type MutantTrial, stagesOf, type TrialFate, type TrialStage } from './trials.ts';
+import { type MutantTrial, stagesOf, type TrialOutcome, type TrialStage } from './trials.ts';
 
 /** A mutant is `unrefuted` if it passes all trials, and `unjudged` after a fault of the kit or the machine. */
-export type MutantFate = TrialFate | 'unrefuted' | 'unjudged';
+export type MutantOutcome = TrialOutcome | 'unrefuted' | 'unjudged';
 
 export interface GeneratedResult {
   readonly mutant: GeneratedMutant;
-  readonly fate: MutantFate;
-  /** The failure that decided the fate; empty if there is none. */
+  readonly outcome: MutantOutcome;
+  /** The failure that decided the outcome; empty if there is none. */
   readonly text: string;
 }
 
-export interface FateOptions extends TrialProcessOptions {
+export interface OutcomeOptions extends TrialProcessOptions {
   /** Default: {@link stagesOf}. */
   stages?(host: Variant): readonly TrialStage[];
   /** Called with each result as soon as it is known. */
@@ -31,49 +31,49 @@ export interface FateOptions extends TrialProcessOptions {
 }
 
 /** Returns the results in the order of the mutants. */
-export function fatesOf(
+export function outcomesOf(
   mutants: readonly GeneratedMutant[],
-  options: FateOptions,
+  options: OutcomeOptions,
 ): Promise<readonly GeneratedResult[]> {
   const { stages = stagesOf, onResult } = options;
   const controls = new HostControls();
   const decide = async (mutant: GeneratedMutant, player: TrialProcess) => {
-    const fate = await fateOf(mutant, { stages: stages(mutant.host), player, controls });
-    const result = { mutant, ...fate };
+    const outcome = await outcomeOf(mutant, { stages: stages(mutant.host), player, controls });
+    const result = { mutant, ...outcome };
     onResult?.(result);
     return result;
   };
   return mapInProcesses(mutants, decide, options);
 }
 
-interface FateTools {
+interface OutcomeTools {
   readonly stages: readonly TrialStage[];
   readonly player: TrialProcess;
   readonly controls: HostControls;
 }
 
-async function fateOf(
+async function outcomeOf(
   mutant: GeneratedMutant,
-  { stages, player, controls }: FateTools,
+  { stages, player, controls }: OutcomeTools,
 ): Promise<Omit<GeneratedResult, 'mutant'>> {
   let code: Bundle;
   try {
     code = await mutantCode(mutant);
   } catch (error) {
     if (!(error instanceof SubmissionError)) throw error;
-    return { fate: 'unloadable', text: error.message };
+    return { outcome: 'unloadable', text: error.message };
   }
-  for (const { fate, trials } of stages) {
+  for (const { outcome, trials } of stages) {
     for (const trial of trials) {
       const result = await player.play(code, trial);
       if (result.kind === 'passed') continue;
-      if (result.kind === 'fault') return { fate: 'unjudged', text: result.text };
+      if (result.kind === 'fault') return { outcome: 'unjudged', text: result.text };
       const control = await controls.resultOf(mutant.host, trial, player);
-      if (control.kind === 'passed') return { fate, text: result.text };
-      return { fate: 'unjudged', text: `the unchanged host fails too: ${control.text}` };
+      if (control.kind === 'passed') return { outcome, text: result.text };
+      return { outcome: 'unjudged', text: `the unchanged host fails too: ${control.text}` };
     }
   }
-  return { fate: 'unrefuted', text: '' };
+  return { outcome: 'unrefuted', text: '' };
 }
 
 async function mutantCode({ host, edit }: GeneratedMutant): Promise<Bundle> {
