@@ -195,7 +195,7 @@ export class ResultsDirectory {
   }
 
   /** Returns the text of a submission's file; `null` if there is none. */
-  async textOf(id: string, name: string): Promise<string | null> {
+  async readText(id: string, name: string): Promise<string | null> {
     return readFile(this.#pathOf(id, name), 'utf8').catch(() => null);
   }
 

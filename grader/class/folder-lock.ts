@@ -124,10 +124,10 @@ function isRunning({ system, pid, start }: Partial<FolderClaim>): boolean | null
 
 /** Watches the content of a file, because a network disk caches its times. */
 async function changes(file: string): Promise<boolean> {
-  const first = textOf(file);
+  const first = readOrNull(file);
   for (let waited = 0; waited < SILENCE_MS && first !== null; waited += 100) {
     await wait(100);
-    const text = textOf(file);
+    const text = readOrNull(file);
     if (text !== first) return text !== null;
   }
   return false;
@@ -135,16 +135,16 @@ async function changes(file: string): Promise<boolean> {
 
 function thisSystem(): string {
   const namespace = orNull(() => readlinkSync('/proc/self/ns/pid'));
-  return [hostname(), textOf('/proc/sys/kernel/random/boot_id')?.trim(), namespace].join(' ');
+  return [hostname(), readOrNull('/proc/sys/kernel/random/boot_id')?.trim(), namespace].join(' ');
 }
 
 /** The start time of a process on Linux, which tells it from a later one with the same id; otherwise `null`. */
 function startOf(pid: number): string | null {
-  const fields = textOf(`/proc/${pid}/stat`)?.split(') ').at(-1)?.split(' ');
+  const fields = readOrNull(`/proc/${pid}/stat`)?.split(') ').at(-1)?.split(' ');
   return fields?.[0] === 'Z' ? 'ended' : (fields?.[19] ?? null);
 }
 
-function textOf(file: string): string | null {
+function readOrNull(file: string): string | null {
   return orNull(() => readFileSync(file, 'utf8'));
 }
 

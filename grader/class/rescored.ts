@@ -54,8 +54,8 @@ class RescoredDirectory extends ResultsDirectory {
     return { ...stored, results: this.#course.rescore(stored.results, this.path) };
   }
 
-  override async textOf(id: string, name: string): Promise<string | null> {
-    const text = await super.textOf(id, name);
+  override async readText(id: string, name: string): Promise<string | null> {
+    const text = await super.readText(id, name);
     const audience = AUDIENCES.find((one) => name === `${one}.txt`);
     if (text === null || audience === undefined) return text;
     const change = await this.#changeOf(id);

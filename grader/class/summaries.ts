@@ -54,7 +54,7 @@ export async function writeSummaries(
   const hours: Hours[] = [];
   for (const { id } of all) {
     const texts = await Promise.all(
-      [...MAIN_CODE, GO_FILE].map((name) => directory.textOf(id, `code/${name}`)),
+      [...MAIN_CODE, GO_FILE].map((name) => directory.readText(id, `code/${name}`)),
     );
     hours.push(new Map(texts.flatMap((text) => [...hoursIn(text ?? '', labs)])));
   }

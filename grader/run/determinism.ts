@@ -54,14 +54,14 @@ interface DifferingCall extends Pick<Divergence, 'seen'> {
 /** Replaces the verdict of a run. */
 export function nondeterministic(result: RunResult, call: DifferingCall): RunResult {
   const { server, handler } = call;
-  const text = textOf(call);
+  const text = describeDifferingCall(call);
   return { ...result, verdict: 'nondeterministic', rule: null, text, server, handler, since: null };
 }
 
 /** The maximum length of a value in the text, in characters. */
 const VALUE_MAX = 1_000;
 
-function textOf({ n, server, handler, seen }: DifferingCall): string {
+function describeDifferingCall({ n, server, handler, seen }: DifferingCall): string {
   const call = `${handler} on ${nameOf(server)} (event #${n})`;
   const again = `${call} got the same input twice`;
   if (seen === null) return `${again}, but it failed only the first time`;

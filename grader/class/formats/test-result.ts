@@ -76,7 +76,7 @@ export function testResultsOfLab(lab: LabGrade, { folder, audience }: FormatCont
       run,
       replay,
       reason: withoutEscapes(reasonOf(scenario, run)),
-      text: withoutEscapes(textOf(scenario, run, replay).join('\n')).trim(),
+      text: withoutEscapes(describeResult(scenario, run, replay).join('\n')).trim(),
     };
   });
 }
@@ -201,7 +201,11 @@ function reasonOf(scenario: ScenarioGrade, run: RunVerdict | null): string {
   return `${run.verdict}: ${run.rule.id} (${run.rule.paper}): ${run.text}`;
 }
 
-function textOf(scenario: ScenarioGrade, run: RunVerdict | null, replay: string | null): string[] {
+function describeResult(
+  scenario: ScenarioGrade,
+  run: RunVerdict | null,
+  replay: string | null,
+): string[] {
   if (run !== null && isOfModule(run)) {
     const [lab] = scenario.id.split('.');
     const command = `npx raft-lab lab ${lab} --test ${scenario.id}`;

@@ -12,8 +12,9 @@ import { type Files, onDisk, raft, under, zip } from './shapes.test-helper.ts';
 import { findSubmissions } from './submissions.ts';
 
 const NAME = 'Specify.tla';
-const textOf = (answer: string): string => `---- MODULE Specify ----\nIsQuorum == ${answer}\n====`;
-const [STUB, MINE, OLD] = [textOf('NotWrittenYet'), textOf('TRUE'), textOf('FALSE')];
+const moduleWith = (answer: string): string =>
+  `---- MODULE Specify ----\nIsQuorum == ${answer}\n====`;
+const [STUB, MINE, OLD] = [moduleWith('NotWrittenYet'), moduleWith('TRUE'), moduleWith('FALSE')];
 const mine = fileOf(NAME, MINE);
 
 const ONLY_MODULE: WantedWork = { hasRaft: false, others: [NAME] };

@@ -31,7 +31,7 @@ const SEPARATORS = ['\t', ';', ',', '|'];
 
 /** @throws ClassError if the file is not a table in a known encoding. */
 export function readTable(bytes: Buffer, file: string): CsvTable {
-  const text = textOf(bytes, file).replace(/\r\n?/g, '\n');
+  const text = decodeTable(bytes, file).replace(/\r\n?/g, '\n');
   const [first = '', named] = /^"?sep=(.)"?[,;\t]*$/im.exec(text.slice(0, 200)) ?? [];
   const body = text.replace(first, '');
   const { rows, brokenLine } = parse(body, named ?? separatorOf(body));
@@ -56,7 +56,7 @@ const OTHER_FORMATS: readonly (readonly [start: RegExp, name: string])[] = [
 const GARBLED =
   /[\x80-\x9F\xA1-\xFF]{4}|[a-z][\x86-\x8F\x9F³¹¿]|[A-Z][\x86-\x8F\x9F³¹¿][a-z]|Ã[¡-¿]/;
 
-function textOf(bytes: Buffer, file: string): string {
+function decodeTable(bytes: Buffer, file: string): string {
   const refuse = (problem: string): never => {
     throw new ClassError(`${file} ${problem}; open it in a spreadsheet and save it as "CSV UTF-8"`);
   };

@@ -71,7 +71,7 @@ export async function writeResults(graded: string, folder: string, size: number)
   let prints: readonly CodeFingerprint[] = [];
   for (let at = 0; at < size; at += 1) {
     const sample = random.pick(begun);
-    const real = readFingerprints((await directory.textOf(sample.id, 'syntax.txt')) ?? '');
+    const real = readFingerprints((await directory.readText(sample.id, 'syntax.txt')) ?? '');
     // Students share idioms: a few fingerprints are in most Rafts of a kind, and many are in some.
     prints =
       at % COPIER === COPIER - 1

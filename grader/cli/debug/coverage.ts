@@ -67,7 +67,7 @@ async function printUnrun(
   const width = Math.max(...places.map(({ length }) => length));
   const lines = unrun.map(async (code, at) => {
     const head = `  ${places[at]?.padEnd(width)}  `;
-    const text = await textOf(code, folder);
+    const text = await quoteUnrunCode(code, folder);
     const room = Math.max(30, WIDTH - head.length);
     return plainly(head + (text.length > room ? `${text.slice(0, room - 1)}…` : text));
   });
@@ -86,7 +86,7 @@ function placeOf({ place: { file, line }, lastLine }: UnrunCode, folder: string)
   return `${join(folder, file)}:${line}${lastLine > line ? `-${lastLine}` : ''}`;
 }
 
-async function textOf({ place, uncalled }: UnrunCode, folder: string): Promise<string> {
+async function quoteUnrunCode({ place, uncalled }: UnrunCode, folder: string): Promise<string> {
   if (uncalled !== null) return `all of ${uncalled}`;
   const lines = (await readFile(join(folder, place.file), 'utf8'))
     .replace(/^\uFEFF/, '')

@@ -52,18 +52,18 @@ withBrowser('site --serve', () => {
       await page.addInitScript(
         'if (self === top) navigator.storage.persist = async () => { self.isKept = true; }',
       );
-      const textOf = (selector: string) => page.locator(selector).textContent();
+      const readText = (selector: string) => page.locator(selector).textContent();
 
       const port = await freePort();
       const first = await serve(kit, port);
       await page.goto(`${first.address}lab.html`);
-      expect(await textOf('[data-points]')).toBe('0 of 8 steps');
+      expect(await readText('[data-points]')).toBe('0 of 8 steps');
       await typeFirstStep(page);
       await page.keyboard.press('Control+Enter');
       await page.locator('[data-points]', { hasText: '1 of 8 steps' }).waitFor();
-      expect(await textOf('.good-news')).toContain('You get 2 points, once 2A.1 passes.');
-      expect(await textOf('[data-scenario="2A.6"]')).toMatch(/^✓.*2 points, once 2A\.1 passes$/);
-      expect(await textOf('.work-status')).toContain('Not downloaded yet. Save a copy');
+      expect(await readText('.good-news')).toContain('You get 2 points, once 2A.1 passes.');
+      expect(await readText('[data-scenario="2A.6"]')).toMatch(/^✓.*2 points, once 2A\.1 passes$/);
+      expect(await readText('.work-status')).toContain('Not downloaded yet. Save a copy');
       expect(await page.evaluate('self.isKept')).toBe(true);
       await downloadWork(page, `${kit}/raft.zip`);
       expect(await raftLab(`site --port ${port}`)).toMatch(/Port \d+ is in use.*\nexit code 2$/s);
@@ -73,10 +73,10 @@ withBrowser('site --serve', () => {
       const second = await serve(kit, port);
       expect(second.address).toBe(first.address);
       await page.goto(`${second.address}lab.html`);
-      expect(await textOf('[data-points]')).toBe('1 of 8 steps');
+      expect(await readText('[data-points]')).toBe('1 of 8 steps');
       await page.getByRole('tab', { name: 'restart.ts', exact: true }).click();
-      expect(await textOf('.cm-content')).toContain('150 + 150 * _env.random()');
-      expect(await textOf('.work-status')).toContain('Downloaded on');
+      expect(await readText('.cm-content')).toContain('150 + 150 * _env.random()');
+      expect(await readText('.work-status')).toContain('Downloaded on');
     },
     LONG_MS,
   );

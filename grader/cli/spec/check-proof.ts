@@ -77,7 +77,7 @@ export async function writeObligations(folder: string, file: string): Promise<vo
 }
 
 function planOf(folder: string): Promise<ProofPlan> {
-  const textOf = (file: string): string => {
+  const readModuleText = (file: string): string => {
     const path = join(folder, file);
     if (existsSync(path) && statSync(path).isFile()) return readFileSync(path, 'utf8');
     throw new UsageError(
@@ -85,7 +85,7 @@ function planOf(folder: string): Promise<ProofPlan> {
     );
   };
   return tlaParser()
-    .then((parse) => planProof(readModules(parse, textOf)))
+    .then((parse) => planProof(readModules(parse, readModuleText)))
     .catch(refuseOn(SpecError));
 }
 

@@ -9,7 +9,7 @@
  */
 import type { Raft } from '../../../skeleton/contract/index.ts';
 import { show } from '../tla/values/print.ts';
-import { modelValueOf, textOf } from '../tla/values/table.ts';
+import { internText, modelValueOf } from '../tla/values/table.ts';
 import { Func, type Value } from '../tla/values/value.ts';
 import {
   type ActionInput,
@@ -190,7 +190,7 @@ export class Conformance {
     this.#keys.set(name, keys);
     const known = keys.get(input);
     if (known !== undefined) return known;
-    const key = record({ action: textOf(action), server: modelValueOf(id), input });
+    const key = record({ action: internText(action), server: modelValueOf(id), input });
     keys.set(input, key);
     return key;
   }

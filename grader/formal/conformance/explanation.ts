@@ -1,5 +1,5 @@
 /** Explains a run in terms of the specification, for students. They read TypeScript, so it uses no syntax of TLA+. */
-import { textOf } from '../tla/values/table.ts';
+import { internText } from '../tla/values/table.ts';
 import { Func, type Value } from '../tla/values/value.ts';
 import { codeText, handlerOfAction } from './code-text.ts';
 import { isTest, meaningOf, moduleOf } from './operators.ts';
@@ -244,10 +244,10 @@ function votersText(configuration: Value): string | null {
 const SNAPSHOT_HEAD = ['lastIncludedIndex', 'lastIncludedTerm', 'servers'];
 
 function isSnapshot(value: Value | null): value is Func {
-  return value instanceof Func && value.domain.elements.includes(textOf('lastIncludedIndex'));
+  return value instanceof Func && value.domain.elements.includes(internText('lastIncludedIndex'));
 }
 
-const ENTRY = set([textOf('term'), textOf('payload')]);
+const ENTRY = set([internText('term'), internText('payload')]);
 
 function isEntry(value: Value): boolean {
   return value instanceof Func && value.domain === ENTRY;

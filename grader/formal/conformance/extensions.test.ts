@@ -13,7 +13,7 @@ import type { Environment, ServerId, Step } from '../../../skeleton/contract/ind
 import { subjectOf } from '../../run/scenarios.test-helper.ts';
 import { eager, obedientLearner, recordedTour, whole } from './extensions.test-helper.ts';
 import { entriesValue } from './messages.ts';
-import { spec, textOf } from './trace-check.test-helper.ts';
+import { formatFindings, spec } from './trace-check.test-helper.ts';
 import { checkTrace, type TraceFindings } from './trace-check.ts';
 
 function findingsOf(handlers: Partial<Layered>): TraceFindings {
@@ -64,7 +64,7 @@ it('a learner must not obey TimeoutNow', () => {
     server: 's4',
     input: { message: { name: 'TimeoutNow' } },
   });
-  expect(textOf(findings)).toContain('(JointBelongs in RaftJoint.tla)');
+  expect(formatFindings(findings)).toContain('(JointBelongs in RaftJoint.tla)');
 });
 
 const wrong: Readonly<Record<string, Partial<Layered>>> = {
@@ -86,7 +86,7 @@ const wrong: Readonly<Record<string, Partial<Layered>>> = {
 };
 
 it.each(Object.entries(wrong))('a step that breaks %s is explained by it', (name, handlers) => {
-  expect(textOf(findingsOf(handlers))).toContain(`(${name} in Raft`);
+  expect(formatFindings(findingsOf(handlers))).toContain(`(${name} in Raft`);
 });
 
 it('`voters` counts only in a run with an administrator, and only if some server does not vote', () => {

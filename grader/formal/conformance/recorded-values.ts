@@ -13,7 +13,7 @@ import type {
   Snapshot,
 } from '../../../skeleton/contract/index.ts';
 import type { StepEvent } from '../../trace/event.ts';
-import { modelValueOf, textOf } from '../tla/values/table.ts';
+import { internText, modelValueOf } from '../tla/values/table.ts';
 import type { Func, Value } from '../tla/values/value.ts';
 import {
   commandValue,
@@ -90,7 +90,7 @@ export class RecordedValues {
     }
     if (message.type !== 'Custom') return messageValue(message, this.#run);
     const [from, to] = [modelValueOf(message.from), modelValueOf(message.to)];
-    return record({ type: textOf('Custom'), from, to, term: message.term });
+    return record({ type: internText('Custom'), from, to, term: message.term });
   }
 
   /** The input of a step, and the data if it takes a snapshot. */

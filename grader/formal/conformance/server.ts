@@ -15,7 +15,7 @@ import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts'
 import { lastIndex } from '../../trace/log.ts';
 import { functionOf } from '../tla/values/functions.ts';
 import { NOWHERE } from '../tla/values/sets.ts';
-import { modelValueOf, textOf } from '../tla/values/table.ts';
+import { internText, modelValueOf } from '../tla/values/table.ts';
 import type { Func, Value } from '../tla/values/value.ts';
 import {
   entriesOf,
@@ -145,7 +145,7 @@ export function serverValue(
       votedFor: votedFor === null ? NIL : modelValueOf(votedFor),
       log: entriesValue(state.log, run),
       snapshot: snapshotValue(snapshot, identity.firstServers, run),
-      role: textOf(role),
+      role: internText(role),
       commitIndex,
       applied,
       votesGranted: serversValue(state.votesGranted),

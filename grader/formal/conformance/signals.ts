@@ -3,7 +3,7 @@ import type { Bodies } from '../../../skeleton/contract/extensions.ts';
 import type { Message } from '../../../skeleton/contract/index.ts';
 import { perServer } from '../../checkers/servers.ts';
 import type { StepEvent } from '../../trace/event.ts';
-import { modelValueOf, textOf } from '../tla/values/table.ts';
+import { internText, modelValueOf } from '../tla/values/table.ts';
 import type { Value } from '../tla/values/value.ts';
 import { actionOf } from './recorded-values.ts';
 import { field, numberOf, record, set } from './values.ts';
@@ -62,7 +62,7 @@ export class Signals {
     const matters = this.#fresh.length > 0 || event.state.currentTerm > oldest + 1;
     const arrived = matters ? [...this.#arrivedAt(event.server)] : [];
     return record({
-      action: textOf(extendedActionOf(event) ?? ''),
+      action: internText(extendedActionOf(event) ?? ''),
       arrived: set(arrived.filter((m) => numberOf(field(m, 'term')) >= oldest)),
       sent: set(this.#fresh),
     });
@@ -78,7 +78,7 @@ function signalValues(m: Message): readonly Value[] {
   const names = m.type === 'Custom' ? BODIES.get(m.name) : null;
   if (m.type !== 'Custom' || !names) return [];
   const [from, to] = [modelValueOf(m.from), modelValueOf(m.to)];
-  const fields: Record<string, Value> = { type: textOf(m.name), from, to, term: m.term };
+  const fields: Record<string, Value> = { type: internText(m.name), from, to, term: m.term };
   for (const name of names) {
     const value: unknown = Object(m.body)[name];
     if (typeof value !== 'number' && typeof value !== 'boolean') return [];

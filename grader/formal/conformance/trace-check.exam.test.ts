@@ -4,7 +4,7 @@ import { raft } from '../../../reference/raft.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
 import { subjectOf } from '../../run/scenarios.test-helper.ts';
 import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
-import { recorded, spec, textOf } from './trace-check.test-helper.ts';
+import { formatFindings, recorded, spec } from './trace-check.test-helper.ts';
 import { checkTrace } from './trace-check.ts';
 
 /** Mutants, a scenario in which each breaks a rule, and the action and operator that explain it. */
@@ -69,7 +69,7 @@ describe('the runs of the reference', { timeout: LONG_MS }, () => {
     const subject = subjectOf(raft);
     for (const { id } of lab.scenarios) {
       const findings = checkTrace(spec, recorded(id, subject), { labs });
-      if (findings.forbidden !== null) forbidden.push(`${id}: ${textOf(findings)}`);
+      if (findings.forbidden !== null) forbidden.push(`${id}: ${formatFindings(findings)}`);
       for (const [name, n] of findings.actions) actions.set(name, (actions.get(name) ?? 0) + n);
       for (const what of findings.beyond.keys()) others.add(what);
     }
@@ -99,7 +99,7 @@ describe('the run of a mutant', () => {
 describe('the run of a variant', () => {
   it.each(shard(Object.entries(beyond)))('%s', async (id, [scenario, what]) => {
     const findings = checkTrace(spec, recorded(scenario, await subjectWith(id)), { labs });
-    expect(findings.forbidden === null ? '' : textOf(findings)).toBe('');
+    expect(findings.forbidden === null ? '' : formatFindings(findings)).toBe('');
     if (what !== null) expect([...findings.beyond.keys()]).toContain(what);
   });
 });

@@ -19,6 +19,6 @@ export function recorded(id: string, subject: Subject): RecordedRun {
   return recording;
 }
 
-export function textOf(findings: TraceFindings): string {
+export function formatFindings(findings: TraceFindings): string {
   return explanation(findings, describeEvent).join('\n');
 }

@@ -3,7 +3,7 @@ import { labs } from '../../../labs/index.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
 import { describeEvent } from '../../run/report/story.ts';
 import { failureExplanation } from './explanation.ts';
-import { recorded, spec, textOf } from './trace-check.test-helper.ts';
+import { formatFindings, recorded, spec } from './trace-check.test-helper.ts';
 import { checkTrace } from './trace-check.ts';
 
 /** Mutants, a scenario, and a difference from the specification. */
@@ -25,14 +25,14 @@ const different: Readonly<Record<string, readonly [string, string]>> = {
 
 describe('the run of a mutant', () => {
   it.each(Object.entries(different))('%s', async (id, [scenario, says]) => {
-    expect(textOf(checkTrace(spec, recorded(scenario, await subjectWith(id)), { labs }))).toContain(
-      says,
-    );
+    expect(
+      formatFindings(checkTrace(spec, recorded(scenario, await subjectWith(id)), { labs })),
+    ).toContain(says);
   });
 
   it('has a readable explanation', async () => {
     const run = recorded('2A.12', await subjectWith('votes-for-everybody'));
-    expect(`${textOf(checkTrace(spec, run, { labs }))}\n`).toBe(`\
+    expect(`${formatFindings(checkTrace(spec, run, { labs }))}\n`).toBe(`\
 The specification does not allow event 6, a step of s3:
   #6 at 210.826 ms: s3 (candidate, term 1) gets RequestVoteRequest from s2 (term 1, last entry 0)
       votedFor: s3 → s2
@@ -50,14 +50,16 @@ Cause: s3 treats this as true, but it is false:
   it('is explained without the syntax of TLA+', async () => {
     const run = recorded('2B.37', await subjectWith('commits-older-terms-by-counting'));
     const other = recorded('2B.33', await subjectWith('match-index-outlives-the-term'));
-    const text = [run, other].map((one) => textOf(checkTrace(spec, one, { labs }))).join('\n');
+    const text = [run, other]
+      .map((one) => formatFindings(checkTrace(spec, one, { labs })))
+      .join('\n');
     expect(text).toMatch(/matchIndex: expected \{ s1: 0, s2: 0/);
     expect(text).not.toMatch(/:>|@@|<<|\|->|TRUE|FALSE|Nil/);
   });
 
   it('names the last step if it is not in the specification', async () => {
     const run = recorded('2A.23', await subjectWith('deaf-to-a-newer-leader'));
-    const text = textOf(checkTrace(spec, run, { labs }));
+    const text = formatFindings(checkTrace(spec, run, { labs }));
     expect(text).toContain('The specification forbids none of the 7 steps.');
     expect(text).toContain('This includes the last step, event 16: it ignores its input.');
     expect(text).toContain('Cause: s1 breaks this rule:\n  a server adopts a newer term');

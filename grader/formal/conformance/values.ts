@@ -5,7 +5,7 @@
  */
 import { show } from '../tla/values/print.ts';
 import { NOWHERE, setOf, tupleOf } from '../tla/values/sets.ts';
-import { funcOf, textOf } from '../tla/values/table.ts';
+import { funcOf, internText } from '../tla/values/table.ts';
 import { FiniteSet, Func, ModelValue, Text, type Value } from '../tla/values/value.ts';
 
 /** The states of a model do not have the form of a run of Raft. */
@@ -23,7 +23,7 @@ export function at(func: Value, key: Value): Value {
 
 /** A field of a record. */
 export function field(record: Value, name: string): Value {
-  return at(record, textOf(name));
+  return at(record, internText(name));
 }
 
 /** The elements of a set, or the items of a sequence. */
@@ -48,7 +48,7 @@ export function nameOf(value: Value): string {
 export function record(fields: Readonly<Record<string, Value>>): Func {
   const names = Object.keys(fields);
   const key = names.join(' ');
-  const domain = domains.get(key) ?? setOf(names.map(textOf), NOWHERE);
+  const domain = domains.get(key) ?? setOf(names.map(internText), NOWHERE);
   domains.set(key, domain);
   return funcOf(
     domain,

@@ -7,7 +7,7 @@ import { Stream } from '../../sim/random.ts';
 import { NIL, serversValue } from '../conformance/messages.ts';
 import { indexesValue } from '../conformance/server.ts';
 import { record, sequence } from '../conformance/values.ts';
-import { modelValueOf, textOf } from '../tla/values/table.ts';
+import { internText, modelValueOf } from '../tla/values/table.ts';
 import type { Value } from '../tla/values/value.ts';
 import { type TrialSize, USUAL } from './sizes.ts';
 
@@ -94,11 +94,11 @@ export function entriesWith(terms: readonly number[]): Value[] {
     // The entries of a long term repeat, so that a report can abbreviate them.
     if (terms[place - 4] === term) return entry;
     const command = {
-      kind: textOf('command'),
+      kind: internText('command'),
       command: modelValueOf(`${String.fromCharCode(97 + (place % 26))}${term}`),
     };
     const isNoop = term === 2 && terms[place - 1] !== term;
-    entry = record({ term, payload: record(isNoop ? { kind: textOf('noop') } : command) });
+    entry = record({ term, payload: record(isNoop ? { kind: internText('noop') } : command) });
     return entry;
   });
 }
@@ -142,7 +142,7 @@ export function serverWith({ any, servers: all }: Chooser, sketch: ServerSketch)
   const { votedFor = currentTerm === 0 ? NIL : (votes[any(0, 3)] ?? NIL) } = sketch;
   const entries = entriesWith(terms);
   if (changesTo !== undefined) {
-    const payload = record({ kind: textOf('config'), servers: serversValue(changesTo) });
+    const payload = record({ kind: internText('config'), servers: serversValue(changesTo) });
     entries.splice(-1, 1, record({ term: terms.at(-1) ?? 0, payload }));
   }
   const leads = role === 'leader';
@@ -151,7 +151,7 @@ export function serverWith({ any, servers: all }: Chooser, sketch: ServerSketch)
   const voters = [id, ...all.slice(2, any(2, 3))];
   return record({
     currentTerm,
-    role: textOf(role),
+    role: internText(role),
     votedFor: role === 'follower' ? votedFor : modelValueOf(id),
     log: sequence(entries.slice(base)),
     snapshot: snapshotWith(terms.slice(0, base), sketch.servers ?? all),
@@ -166,7 +166,7 @@ export function serverWith({ any, servers: all }: Chooser, sketch: ServerSketch)
 /** A message from s2 to {@link SELF}, unless the fields name another sender. */
 export function messageWith(type: string, fields: Readonly<Record<string, Value>>): Value {
   return record({
-    type: textOf(type),
+    type: internText(type),
     from: modelValueOf('s2'),
     to: modelValueOf(SELF),
     ...fields,

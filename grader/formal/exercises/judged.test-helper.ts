@@ -6,10 +6,10 @@ import { readAnswers } from './answers.ts';
 import { type ExerciseResult, judgeExercise } from './judge.ts';
 import { judgeSource } from './source.ts';
 
-const textOf = (file: string): string => readFileSync(new URL(file, import.meta.url), 'utf8');
+const readText = (file: string): string => readFileSync(new URL(file, import.meta.url), 'utf8');
 
-export const STUBS = textOf('../../../skeleton/Specify.tla');
-export const SOLUTION = textOf('../../../labs/solutions/2S/Specify.tla');
+export const STUBS = readText('../../../skeleton/Specify.tla');
+export const SOLUTION = readText('../../../labs/solutions/2S/Specify.tla');
 export const EXERCISES = lab.scenarios.map(({ definition = '' }) => definition);
 
 export const parse = await tlaParser();

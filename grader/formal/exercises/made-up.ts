@@ -6,7 +6,7 @@ import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { Stream } from '../../sim/random.ts';
 import { NIL, serversValue } from '../conformance/messages.ts';
 import { items, nameOf, record, sequence, set } from '../conformance/values.ts';
-import { funcOf, modelValueOf, textOf } from '../tla/values/table.ts';
+import { funcOf, internText, modelValueOf } from '../tla/values/table.ts';
 import type { Value } from '../tla/values/value.ts';
 import {
   type ClusterDraft,
@@ -111,7 +111,7 @@ function fieldsOf(
     role === 'leader' && other !== id ? Math.min(matchIndex.get(other) ?? 0, entries.length) : 0;
   return {
     currentTerm: term,
-    role: textOf(role),
+    role: internText(role),
     votedFor: votedFor === null ? NIL : modelValueOf(votedFor),
     log: entriesValue(entries.slice(base)),
     snapshot: record({
@@ -144,8 +144,8 @@ function entryValue(entry: DraftEntry): Value {
   const { term, command } = entry;
   const payload =
     command === null
-      ? record({ kind: textOf('noop') })
-      : record({ kind: textOf('command'), command: modelValueOf(command) });
+      ? record({ kind: internText('noop') })
+      : record({ kind: internText('command'), command: modelValueOf(command) });
   const value = record({ term, payload });
   entryValues.set(entry, value);
   return value;

@@ -6,7 +6,7 @@ import { at, field, nameOf } from '../conformance/values.ts';
 import type { Place } from '../tla/error.ts';
 import { inOrder } from '../tla/values/order.ts';
 import { show } from '../tla/values/print.ts';
-import { modelValueOf, textOf } from '../tla/values/table.ts';
+import { internText, modelValueOf } from '../tla/values/table.ts';
 import { FiniteSet, Func, isTuple, type Value } from '../tla/values/value.ts';
 import { type TrialSize, USUAL } from './sizes.ts';
 
@@ -60,7 +60,7 @@ function entryText(value: Func): string | null {
   if (fieldNames(value).join() !== 'payload,term') return null;
   const payload = field(value, 'payload');
   if (!isRecord(payload)) return null;
-  const content = ['command', 'servers'].find((name) => payload.domain.has(textOf(name)));
+  const content = ['command', 'servers'].find((name) => payload.domain.has(internText(name)));
   const text = content === undefined ? 'no-op' : show(field(payload, content));
   return `(term ${show(field(value, 'term'))}: ${text})`;
 }

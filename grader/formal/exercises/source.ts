@@ -15,9 +15,12 @@ export function judgeSource(): Promise<JudgeSource> {
 }
 
 function sourceBy(parse: Parse): JudgeSource {
-  const moduleOf = (file: string): Module => ({ ...parse(textOf(file), basename(file)), text: '' });
+  const moduleOf = (file: string): Module => ({
+    ...parse(readText(file), basename(file)),
+    text: '',
+  });
   const used = Object.values(invariants).flatMap(({ stories }) => Object.keys(stories));
-  const rows: WeakeningRow[] = JSON.parse(textOf(join(SPEC, 'weakenings/weakenings.json')));
+  const rows: WeakeningRow[] = JSON.parse(readText(join(SPEC, 'weakenings/weakenings.json')));
   const weakenings = rows
     .filter(({ name }) => used.includes(name))
     .map(({ name, breaks, story }) => ({ name, breaks, story }));
@@ -34,6 +37,6 @@ function sourceBy(parse: Parse): JudgeSource {
   };
 }
 
-function textOf(file: string): string {
+function readText(file: string): string {
   return readFileSync(file, 'utf8');
 }

@@ -8,7 +8,7 @@ import { at, field, items, nameOf, record } from '../conformance/values.ts';
 import { functionOf } from '../tla/values/functions.ts';
 import { compare } from '../tla/values/order.ts';
 import { NOWHERE } from '../tla/values/sets.ts';
-import { modelValueOf, textOf } from '../tla/values/table.ts';
+import { internText, modelValueOf } from '../tla/values/table.ts';
 import type { Value } from '../tla/values/value.ts';
 import { type MoveScript, type ScriptedMove, SERVERS } from './moves.ts';
 import type { Replacements, SpecStage, StageState } from './stage.ts';
@@ -79,7 +79,7 @@ export class SpecRun implements MoveScript {
     const { action, server, isCopy = false, hasNoop = false, batch = ALL } = move;
     const input = this.#inputOf(move);
     if (input === undefined) return;
-    const head = { action: textOf(action), server: modelValueOf(server) };
+    const head = { action: internText(action), server: modelValueOf(server) };
     const value = record({ ...head, input, isCopy, hasNoop, batch });
     const state = this.#stage.step(this.states.at(-1) ?? [], value, this.#replaced);
     if (state === null) return;

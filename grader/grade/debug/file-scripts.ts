@@ -69,18 +69,18 @@ interface TokenContext {
 
 function writeTokens(layout: LineLayout, context: TokenContext, tokens: readonly Token[]): void {
   const { parsed, file, stops } = context;
-  const textOf = ({ start, end }: Token): string => parsed.script.slice(start, end);
+  const sliceToken = ({ start, end }: Token): string => parsed.script.slice(start, end);
   for (const [at, token] of tokens.entries()) {
     const before = tokens[at - 1];
     const found = parsed.placeOf(token);
     const place = found?.file === file ? found : null;
     const isBound =
       before !== undefined &&
-      (NO_BREAK_AFTER.test(textOf(before)) ||
+      (NO_BREAK_AFTER.test(sliceToken(before)) ||
         [before, token].some(({ type }) => TEMPLATE_TEXT.includes(type)));
     if (before !== undefined && before.end < token.start) layout.write(' ');
     if (place !== null && !isBound) layout.advance(place);
-    layout.write(textOf(token), place);
+    layout.write(sliceToken(token), place);
     if (token.end > token.start) layout.write(stops.get(token.end) ?? '');
   }
 }

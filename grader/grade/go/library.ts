@@ -22,9 +22,9 @@ export function goLibrary(): Readonly<Record<string, string>> {
       /(?<!_test)\.go$/.test(name),
     );
     const paths = ['go.mod', ...names.sort().map((name) => `contract/${name}`)];
-    const textOf = (path: string): string =>
+    const readText = (path: string): string =>
       readFileSync(join(folder, path), 'utf8').replaceAll('\r\n', '\n');
-    return Object.fromEntries(paths.map((path) => [path, textOf(path)]));
+    return Object.fromEntries(paths.map((path) => [path, readText(path)]));
   } catch (cause) {
     throw new InstallationError(`the contract for Go cannot be read. ${REINSTALL}`, { cause });
   }

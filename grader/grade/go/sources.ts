@@ -36,7 +36,7 @@ export async function goSources(
     );
     const texts = new Map<string, string>();
     for (const name of names.filter((one) => GO_SOURCE.test(one)).sort()) {
-      const text = await textOf(root, posix.join(inner, name));
+      const text = await readGoFile(root, posix.join(inner, name));
       length += text.length;
       if (++count > FILES_MAX || length > OUTPUT_MAX) {
         throw new SubmissionError(
@@ -70,11 +70,11 @@ export async function goNotes(folder: string): Promise<readonly string[]> {
   await goSources(folder, (note) => notes.push(note)).catch(unlessRefused);
   return [
     ...notes,
-    ...moduleNotes(await textOf(realFolder(folder), 'go.mod').catch(unlessRefused)),
+    ...moduleNotes(await readGoFile(realFolder(folder), 'go.mod').catch(unlessRefused)),
   ];
 }
 
-async function textOf(root: string, file: string): Promise<string> {
+async function readGoFile(root: string, file: string): Promise<string> {
   const path = await realpath(join(root, file)).catch(() => null);
   if (path === null || !isInside(root, path)) {
     throw new SubmissionError('this is a link to no file in the folder. Copy the file.', file);

@@ -16,7 +16,10 @@ const GROUPS = '/sys/fs/cgroup';
 type ReadSetting = (path: string) => string;
 
 /** Returns one job per core, but no more than the CPU quota and the memory limit allow, and at least one. */
-export function defaultJobs(cores = availableParallelism(), read: ReadSetting = textOf): number {
+export function defaultJobs(
+  cores = availableParallelism(),
+  read: ReadSetting = readOrEmpty,
+): number {
   const limits = groupFolders(read).flatMap((folder) => {
     const setting = (name: string): string => read(`${folder}/${name}`);
     const cpu =
@@ -48,7 +51,7 @@ function groupFolders(read: ReadSetting): readonly string[] {
   });
 }
 
-function textOf(path: string): string {
+function readOrEmpty(path: string): string {
   try {
     return readFileSync(path, 'utf8');
   } catch {

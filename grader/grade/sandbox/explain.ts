@@ -34,9 +34,9 @@ export function explainError(error: unknown, bundle: Bundle): Explanation {
     return { kind: 'bad-return', name: 'Refused', message: error.message, where: null };
   }
   const text: ErrorText = {
-    name: textOf(error, 'name') ?? 'a value',
-    message: commonText(textOf(error, 'message') ?? display(error)),
-    where: placeOf(textOf(error, 'stack') ?? '', bundle),
+    name: readStringField(error, 'name') ?? 'a value',
+    message: commonText(readStringField(error, 'message') ?? display(error)),
+    where: placeOf(readStringField(error, 'stack') ?? '', bundle),
   };
   switch (text.name) {
     case 'NotWrittenYet': {
@@ -71,7 +71,7 @@ function commonText(message: string): string {
 const LENGTH_MAX = { name: 100, message: 2_000, stack: 20_000 } as const;
 
 /** A field of a thrown value if it is a string. */
-function textOf(error: unknown, field: 'name' | 'message' | 'stack'): string | null {
+function readStringField(error: unknown, field: 'name' | 'message' | 'stack'): string | null {
   if (typeof error !== 'object' || error === null) return null;
   try {
     const value: unknown = Reflect.get(error, field);

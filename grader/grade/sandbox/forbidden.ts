@@ -141,7 +141,7 @@ function nameUsedBy(node: Node): string | null {
   }
   if (node.type !== 'MemberExpression') return null;
   const { object, property } = node as MemberExpression;
-  const field = textOf(property);
+  const field = getPropertyName(property);
   if (object.type !== 'Identifier' || field === null) return null;
   const name = `${object.name}.${field}`;
   return Object.hasOwn(FIELDS, name) ? name : null;
@@ -152,7 +152,7 @@ function isFunction(node: Node): node is AnyFunction {
 }
 
 /** The field of `Math.random` and of `Math['random']`. */
-function textOf(property: Node): string | null {
+function getPropertyName(property: Node): string | null {
   if (property.type === 'Identifier') return (property as Identifier).name;
   const { value } = property as { value?: unknown };
   return property.type === 'Literal' && typeof value === 'string' ? value : null;

@@ -166,7 +166,7 @@ labs:
         ]),
       );
       const kitRuns = (...args: readonly string[]) => must(folder, [local.bin, ...args]);
-      const textOf = (path: string): string => readFileSync(join(folder, path), 'utf8');
+      const readText = (path: string): string => readFileSync(join(folder, path), 'utf8');
       expect(await run(folder, [local.bin, 'course', 'check'])).toMatchObject({
         code: 3,
         text: expect.stringContaining('NOT PLAYED'),
@@ -175,7 +175,7 @@ labs:
 
       cpSync(wrong, join(folder, 'class/wrong'), { recursive: true });
       await kitRuns('class', 'grade', 'class', '--seeds', '1', '--traces', '1');
-      const stored: Grade = JSON.parse(textOf('results/submissions/wrong/result.json'));
+      const stored: Grade = JSON.parse(readText('results/submissions/wrong/result.json'));
       const scenarios = stored.labs.flatMap((lab) => lab.scenarios);
       const share = (id: string, all: readonly { id: string; points: number }[]): number =>
         (all.find((one) => one.id === id)?.points ?? 0) / (all[0]?.points ?? 0);
@@ -183,7 +183,7 @@ labs:
       expect([stored.points, share('2A.5', scenarios)]).toEqual([100, 0]);
       expect(share('2A.3', scenarios) / share('2A.3', usual)).toBeCloseTo(2, 0);
       expect(scenarios.at(-1)).toMatchObject({ id: '2A.P1', verdict: 'wrong', earned: 0 });
-      expect(textOf('results/submissions/wrong/student.txt')).not.toMatch(PRIVATE_WORDS);
+      expect(readText('results/submissions/wrong/student.txt')).not.toMatch(PRIVATE_WORDS);
 
       await kitRuns('kit', 'gradescope', '--out', 'autograder.zip', '--seeds', '1');
       const root = join(top, 'gradescope');
@@ -213,8 +213,8 @@ labs:
       const words = /secret-(name|title|story|rule|sentence|paper|remark)|votes\.ts/;
       const leaked = handedOut.filter(([path, content]) => words.test(path + Buffer.from(content)));
       expect(leaked.map(([path]) => path)).toEqual([]);
-      expect(textOf('students/course.yaml')).toMatch(/withheld: 10\n/);
-      expect(textOf('students/course.yaml')).not.toMatch(PRIVATE_WORDS);
+      expect(readText('students/course.yaml')).toMatch(/withheld: 10\n/);
+      expect(readText('students/course.yaml')).not.toMatch(PRIVATE_WORDS);
     },
     LONG_MS,
   );

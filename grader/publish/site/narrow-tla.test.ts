@@ -6,7 +6,7 @@ import { ROOT } from '../../grade/root.ts';
 import { definitionsIn } from '../../viewer/spec/definitions.ts';
 import { narrowTla } from './narrow-tla.ts';
 
-const textOf = (file: string): string => readFileSync(join(ROOT, 'spec', file), 'utf8');
+const readModuleText = (file: string): string => readFileSync(join(ROOT, 'spec', file), 'utf8');
 
 it('moves the lines of a list together', () => {
   expect(narrowTla('LongName(s) == /\\ s.first\n               /\\ s.second', 20)).toBe(
@@ -19,7 +19,7 @@ it('leaves a line that cannot be broken', () => {
 });
 
 it('fits all of Raft.tla into the column of a chapter', () => {
-  const definitions = [...definitionsIn(textOf('Raft.tla')).values()];
+  const definitions = [...definitionsIn(readModuleText('Raft.tla')).values()];
   const lines = definitions.flatMap(({ text }) => narrowTla(text, 58).split('\n'));
   expect(lines.filter(({ length }) => length > 58)).toEqual([]);
 });
@@ -31,7 +31,7 @@ it.each([
   const parse = await tlaParser();
   const treeOf = (text: string): string =>
     JSON.stringify(parse(text, file).units, (key, value) => (key === 'at' ? undefined : value));
-  const original = textOf(file);
+  const original = readModuleText(file);
   for (const width of widths) {
     const narrow = [...definitionsIn(original).values()].reduce(
       (module, { text }) => module.replace(`\n${text}`, () => `\n${narrowTla(text, width)}`),

@@ -37,8 +37,8 @@ export async function specification(weakenings: readonly Weakening[]): Promise<S
   const cards = weakenings.map((weakening) => ({
     weakening,
     rules: Object.entries(weakening.breaks).map(([rule, replacement]) => ({
-      rule: textOf(rule, definitions),
-      replacement: textOf(replacement, mistakes),
+      rule: quoteDefinition(rule, definitions),
+      replacement: quoteDefinition(replacement, mistakes),
     })),
     finding: awaitedFinding(`without/${weakening.name}`),
   }));
@@ -56,7 +56,7 @@ export async function specification(weakenings: readonly Weakening[]): Promise<S
   };
 }
 
-function textOf(name: string, definitions: Definitions): string {
+function quoteDefinition(name: string, definitions: Definitions): string {
   const definition = definitions.get(name);
   if (definition === undefined) throw new Error(`no module defines ${name}`);
   return definition.text;

@@ -120,11 +120,11 @@ function indexChanges(name: string, before: Indexes, after: Indexes): string[] {
 export function indexTexts(
   name: string,
   servers: readonly ServerId[],
-  textOf: (server: ServerId) => string,
+  formatIndex: (server: ServerId) => string,
 ): string[] {
   const groups = new Map<string, ServerId[]>();
   for (const server of servers) {
-    const text = textOf(server);
+    const text = formatIndex(server);
     groups.set(text, [...(groups.get(text) ?? []), server]);
   }
   return [...groups].map(([text, ids]) => `${name}[${ids.map(nameOf).join(',')}]: ${text}`);

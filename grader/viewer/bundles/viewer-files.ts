@@ -76,9 +76,9 @@ export async function buildViewerScript(source: string): Promise<ViewerScript> {
   const { files, inputs } = await browserBundle({
     entryPoints: [source, 'grader/viewer/style.css'],
   });
-  const textOf = (end: string): string =>
+  const findOutput = (end: string): string =>
     [...files].find(([name]) => name.endsWith(end))?.[1].trim() ?? '';
-  return { script: textOf('.js'), style: textOf('.css'), inputs };
+  return { script: findOutput('.js'), style: findOutput('.css'), inputs };
 }
 
 /** The page's content security policy allows only this script and this style, and requests to the page's own server. */

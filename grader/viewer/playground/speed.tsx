@@ -13,12 +13,12 @@ export function Speed({ playground }: { readonly playground: PlaygroundState }) 
         type="range"
         max={SPEEDS.length - 1}
         value={placeOf(speed)}
-        aria-valuetext={textOf(speed)}
+        aria-valuetext={formatSpeed(speed)}
         onInput={({ currentTarget }) => {
           changeSpeed(playground, currentTarget.valueAsNumber - placeOf(speed));
         }}
       />
-      <span aria-hidden="true">{textOf(speed)}</span>
+      <span aria-hidden="true">{formatSpeed(speed)}</span>
     </label>
   );
 }
@@ -32,7 +32,7 @@ function placeOf(speed: number): number {
   return SPEEDS.findIndex((one) => one >= speed);
 }
 
-function textOf(speed: number): string {
+function formatSpeed(speed: number): string {
   if (speed === 1) return 'real time';
   return speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed} ×`;
 }

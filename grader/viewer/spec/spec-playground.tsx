@@ -122,7 +122,7 @@ function Result({ check, original }: { readonly check: SpecCheck; readonly origi
   return (
     <>
       <p class={`result ${isFault ? 'fault' : ''}`} role="status" ref={headline}>
-        {textOf(response)}
+        {describeResponse(response)}
       </p>
       {isBroken && (
         <Counterexample result={response} texts={{ original, checked, read: checked }} />
@@ -131,7 +131,7 @@ function Result({ check, original }: { readonly check: SpecCheck; readonly origi
   );
 }
 
-function textOf(response: CheckResponse | null): string {
+function describeResponse(response: CheckResponse | null): string {
   switch (response?.does) {
     case 'search':
       return `Checking: ${response.distinct} distinct states`;

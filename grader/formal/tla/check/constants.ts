@@ -4,7 +4,7 @@ import type { Binding, ReplacementOf, Scope } from '../semantics/scope.ts';
 import { uses } from '../semantics/usage.ts';
 import type { Config, ConfigName, Setting } from '../syntax/config.ts';
 import { NOWHERE, setOf } from '../values/sets.ts';
-import { modelValueOf, textOf } from '../values/table.ts';
+import { internText, modelValueOf } from '../values/table.ts';
 import type { Value } from '../values/value.ts';
 
 /** Returns the value of a constant. For `Name <- Definition`, {@link applyReplacements} sets it later. */
@@ -80,7 +80,7 @@ function settingOf(setting: Setting): Value {
     case 'boolean':
       return setting.value;
     case 'string':
-      return textOf(setting.value);
+      return internText(setting.value);
     case 'model':
       return modelValueOf(setting.value);
     case 'set':

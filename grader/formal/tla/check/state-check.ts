@@ -1,7 +1,7 @@
 /** Checks each generated state, which is in `machine.next`. */
 import { ValueError } from '../error.ts';
 import { NOWHERE } from '../values/sets.ts';
-import { textOf } from '../values/table.ts';
+import { internText } from '../values/table.ts';
 import type { Value } from '../values/value.ts';
 import type { CheckedFormula, Model } from './model.ts';
 import {
@@ -12,8 +12,8 @@ import {
 } from './outcome.ts';
 import { unreached } from './unreached.ts';
 
-const LEVEL = textOf('level');
-const DISTINCT = textOf('distinct');
+const LEVEL = internText('level');
+const DISTINCT = internText('distinct');
 
 /** Checks the states of a model, and counts them for each action. */
 export class StateCheck {

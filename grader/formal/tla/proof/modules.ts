@@ -15,9 +15,9 @@ export interface ProofModules {
 }
 
 /** Reads the modules. Afterwards no name has two meanings, and no definition uses itself. */
-export function readModules(parse: Parse, textOf: (file: string) => string): ProofModules {
+export function readModules(parse: Parse, readModuleText: (file: string) => string): ProofModules {
   const read = (name: string, bases: readonly string[], own: Unit['type']): Module => {
-    const module = parse(textOf(`${name}.tla`), `${name}.tla`);
+    const module = parse(readModuleText(`${name}.tla`), `${name}.tla`);
     checkExtends(module, bases);
     for (const unit of module.units) {
       const isPlain = unit.type === 'definition' && !unit.local && !unit.isFunction;

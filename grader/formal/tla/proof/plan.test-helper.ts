@@ -18,7 +18,7 @@ function parseOnce(text: string, file: string): Module {
 
 /** Replaces the first `right` in each module. */
 export function planWith(right: string | RegExp = '', wrong = ''): ProofPlan {
-  const textOf = (file: string): string =>
+  const readModuleText = (file: string): string =>
     readFileSync(join(SPEC, file), 'utf8').replace(right, wrong);
-  return planProof(readModules(parseOnce, textOf));
+  return planProof(readModules(parseOnce, readModuleText));
 }

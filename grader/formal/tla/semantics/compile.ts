@@ -1,7 +1,7 @@
 /** Compiles expressions to JavaScript. */
 import { type Complaint, SpecError } from '../error.ts';
 import type { Expr } from '../syntax/ast.ts';
-import { textOf } from '../values/table.ts';
+import { internText } from '../values/table.ts';
 import { compileAction } from './action.ts';
 import type { EvaluateNow } from './builtin.ts';
 import {
@@ -157,7 +157,7 @@ class ExpressionCompiler implements Compiler {
       case 'boolean':
         return constant(this, expr.value);
       case 'string':
-        return constant(this, textOf(expr.value));
+        return constant(this, internText(expr.value));
       case 'apply':
         return named(this, expr, env);
       case 'and':

@@ -4,7 +4,7 @@ import type { Expr, ExprOf, Update } from '../syntax/ast.ts';
 import { recordSet } from '../values/lazy-sets.ts';
 import { inOrder } from '../values/order.ts';
 import { NOWHERE, setOf } from '../values/sets.ts';
-import { textOf } from '../values/table.ts';
+import { internText } from '../values/table.ts';
 import type { Result } from '../values/value.ts';
 import { type Code, type Compiler, closed, combine, type Env } from './code.ts';
 import type { FieldAccess } from './library.ts';
@@ -91,13 +91,13 @@ export function record(
   env: Env,
 ): Code {
   const domain = setOf(
-    fields.map(({ name }) => textOf(name)),
+    fields.map(({ name }) => internText(name)),
     NOWHERE,
   );
   if (domain.size !== fields.length)
     return compiler.refuse({ at, message: 'a record cannot have two fields with the same name' });
   const codes = inOrder(domain).map((key) => {
-    const field = fields.find(({ name }) => textOf(name) === key);
+    const field = fields.find(({ name }) => internText(name) === key);
     return field === undefined
       ? compiler.refuse({ at, message: 'a field has no value' })
       : compiler.value(field.value, env);
@@ -126,7 +126,7 @@ export function records(
 export function fieldOf(compiler: Compiler, { of, name, at }: ExprOf<'field'>, env: Env): Code {
   const { program } = compiler;
   const target = compiler.code(of, env);
-  const field: FieldAccess = { key: textOf(name), seen: null, place: -1 };
+  const field: FieldAccess = { key: internText(name), seen: null, place: -1 };
   const text = `field(${target.text}, ${program.constant(field)}, ${program.constant(at)})`;
   return combine(compiler, [target], text);
 }

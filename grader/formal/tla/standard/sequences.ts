@@ -5,12 +5,12 @@ import { integer, sequence, truth } from '../values/kinds.ts';
 import { sequences } from '../values/lazy-sets.ts';
 import { brief } from '../values/print.ts';
 import { listed, tupleOf } from '../values/sets.ts';
-import { textOf } from '../values/table.ts';
+import { internText } from '../values/table.ts';
 import { type Result, Text, type Value } from '../values/value.ts';
 import { argument, binary, ternary, unary } from './define.ts';
 
 function itemsOf(value: Result, at: Place): readonly Value[] {
-  return value instanceof Text ? [...value.text].map(textOf) : sequence(value, at).values;
+  return value instanceof Text ? [...value.text].map(internText) : sequence(value, at).values;
 }
 
 /** Returns items as a string if they come from one, and otherwise as a sequence. */
@@ -20,7 +20,7 @@ function likewise(whole: Result, items: readonly Value[], at: Place): Value {
     if (item instanceof Text) return item.text;
     throw new ValueError(at, `${brief(item)} cannot be a part of the string ${brief(whole)}`);
   });
-  return textOf(characters.join(''));
+  return internText(characters.join(''));
 }
 
 function concatenate(one: Result, other: Result, at: Place): Value {

@@ -7,7 +7,7 @@ import { func, sequence, truth } from '../values/kinds.ts';
 import { inOrder } from '../values/order.ts';
 import { brief, show } from '../values/print.ts';
 import { finiteSet, listed, setOf, tupleOf } from '../values/sets.ts';
-import { textOf } from '../values/table.ts';
+import { internText } from '../values/table.ts';
 import { type FiniteSet, LazySet, type Result, type Text, type Value } from '../values/value.ts';
 import { argument, binary, nullary, unary } from './define.ts';
 
@@ -134,7 +134,7 @@ const everything = new LazySet(
 );
 
 function text(value: Result): Text {
-  return textOf(show(value));
+  return internText(show(value));
 }
 
 export const tlcOperators: readonly Builtin[] = [

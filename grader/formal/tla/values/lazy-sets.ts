@@ -2,7 +2,7 @@
 import type { Place } from '../error.ts';
 import { brief } from './print.ts';
 import { checkSize, emptySet, finiteSet, indexes, isElement, isSubset, setOf } from './sets.ts';
-import { funcOf, textOf } from './table.ts';
+import { funcOf, internText } from './table.ts';
 import { FiniteSet, Func, isTuple, LazySet, type Result, Text, type Value } from './value.ts';
 
 export const integers = new LazySet(
@@ -76,7 +76,7 @@ export function functionSet(from: Result, to: Result, at: Place): LazySet {
 /** `[a : S, b : T]` */
 export function recordSet(fields: ReadonlyMap<string, Result>, at: Place): LazySet {
   const name = () => `[${[...fields].map(([field, set]) => `${field}: ${brief(set)}`).join(', ')}]`;
-  const keys = [...fields.keys()].map(textOf);
+  const keys = [...fields.keys()].map(internText);
   const domain = setOf(keys, at);
   const sets = domain.elements.map(
     (key) => fields.get(key instanceof Text ? key.text : '') ?? emptySet,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { checkModel } from '../check/check.ts';
 import { modelOf } from '../model.test-helper.ts';
 import { show } from './print.ts';
-import { textOf } from './table.ts';
+import { internText } from './table.ts';
 
 let uses = 0;
 
@@ -13,7 +13,7 @@ let uses = 0;
 async function resultAfter(made: string, expression: string): Promise<string> {
   uses += 1;
   const prefix = `fresh${uses}_`;
-  for (const letter of made) textOf(prefix + letter);
+  for (const letter of made) internText(prefix + letter);
   const text = `EXTENDS Integers, TLC
 S == {"_a", "_b", "_c", "_d"}
 Rand(n) == RandomElement(1..n)

@@ -1,7 +1,7 @@
 /** Parses values that TLC or `show` has printed. A bare name is a model value. */
 import { functionOf } from './functions.ts';
 import { NOWHERE, setOf, tupleOf } from './sets.ts';
-import { modelValueOf, textOf } from './table.ts';
+import { internText, modelValueOf } from './table.ts';
 import type { Value } from './value.ts';
 
 /** A text that is not a printed value. The message shows the first unexpected part. */
@@ -51,7 +51,7 @@ class ValueReader {
 
   #simple(token: string): Value {
     if (/^-?\d/.test(token)) return Number(token);
-    if (token.startsWith('"')) return textOf(token.slice(1, -1).replace(/\\(.)/g, '$1'));
+    if (token.startsWith('"')) return internText(token.slice(1, -1).replace(/\\(.)/g, '$1'));
     if (token === 'TRUE' || token === 'FALSE') return token === 'TRUE';
     if (!/^\w/.test(token)) this.#fail();
     return modelValueOf(token);
@@ -75,7 +75,7 @@ class ValueReader {
     this.expect(open);
     while (this.#token !== close) {
       if (pairs.size > 0) this.expect(between);
-      const key = arrow === '|->' ? textOf(this.#take()) : this.value();
+      const key = arrow === '|->' ? internText(this.#take()) : this.value();
       this.expect(arrow);
       pairs.set(key, this.value());
     }

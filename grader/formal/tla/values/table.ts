@@ -106,7 +106,7 @@ function hashOfText(text: string, start: number): number {
 }
 
 /** Returns the value of a string. */
-export function textOf(text: string): Text {
+export function internText(text: string): Text {
   const hash = hashOfText(text, 0x811c9dc5);
   for (let known = table.chain(hash); known !== null; known = known.chain) {
     if (known instanceof Text && known.text === text) return known;

@@ -60,7 +60,7 @@ function namedExports(module: GraphModule): ReadonlyMap<string, ExportSearch> {
   };
   for (const node of module.program.body) {
     if (node.type === 'ExportAllDeclaration' && node.exported) {
-      found.set(textOf(node.exported), () => importedBy(module, node.source));
+      found.set(getName(node.exported), () => importedBy(module, node.source));
     } else if (node.type === 'ExportDefaultDeclaration') {
       const name = declaredName(node.declaration);
       found.set('default', name === null ? () => node : local(name));
@@ -68,9 +68,9 @@ function namedExports(module: GraphModule): ReadonlyMap<string, ExportSearch> {
       const { source, specifiers } = node;
       for (const { name } of variablesIn(node, module)) found.set(name, local(name));
       for (const one of specifiers) {
-        const name = textOf(one.local);
+        const name = getName(one.local);
         const passedOn: ExportSearch = (seen) => exported(importedBy(module, source), name, seen);
-        found.set(textOf(one.exported), source ? passedOn : local(name));
+        found.set(getName(one.exported), source ? passedOn : local(name));
       }
     }
   }
@@ -116,7 +116,7 @@ function importOf(
   if (definition?.type !== 'ImportBinding') return null;
   const from = importedBy(module, definition.parent.source as Literal);
   const node = definition.node as AnyNode;
-  if (node.type === 'ImportSpecifier') return { from, name: textOf(node.imported), node };
+  if (node.type === 'ImportSpecifier') return { from, name: getName(node.imported), node };
   return { from, name: node.type === 'ImportDefaultSpecifier' ? 'default' : null, node };
 }
 
@@ -126,7 +126,7 @@ function importedBy(module: GraphModule, source: Literal | null | undefined): Gr
   return found;
 }
 
-function textOf(name: Identifier | Literal): string {
+function getName(name: Identifier | Literal): string {
   return name.type === 'Identifier' ? name.name : `${name.value}`;
 }
 

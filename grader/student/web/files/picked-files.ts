@@ -47,7 +47,7 @@ export async function looseFiles(
       );
     if (files.has(path)) refuse(`two files are versions of ${path}. Pick one of them.`);
     check(path, file.size);
-    files.set(path, textOf(path, await bytesOf(file)));
+    files.set(path, decodeFile(path, await bytesOf(file)));
   }
   return Object.fromEntries(files);
 }
@@ -168,7 +168,7 @@ class ZipArchive {
     const names = new Set(entries.map(({ name }) => name));
     const unpacked = this.#unzip((name) => names.has(name));
     return Object.fromEntries(
-      entries.map(({ name, path }) => [path, textOf(path, unpacked[name] ?? new Uint8Array())]),
+      entries.map(({ name, path }) => [path, decodeFile(path, unpacked[name] ?? new Uint8Array())]),
     );
   }
 
@@ -198,7 +198,7 @@ async function bytesOf(file: File): Promise<Uint8Array> {
   return new Uint8Array(content);
 }
 
-function textOf(path: string, bytes: Uint8Array): string {
+function decodeFile(path: string, bytes: Uint8Array): string {
   const text = decodedText(bytes);
   if (text === null || text.includes('\0')) refuse(`${path} is not text. Save the file as UTF-8.`);
   return text.replace(/\r\n?/g, '\n');
