@@ -34,6 +34,10 @@ const forbidden: readonly { readonly what: string; readonly text: RegExp }[] = [
     what: 'commands joined by &&, which Windows PowerShell 5.1 lacks: write one command a line',
     text: /^(?! *"[\w:]+": ).*&& (cd|npm|npx|pnpm|raft-lab) /,
   },
+  {
+    what: 'retired word: write correct Raft, fix, violation, non-safety failure, ongoing faults, handler, random',
+    text: /\b[Rr]ight (Raft|service)|\bMend\b|\b[Aa] breach\b|\blesser\b|\bhindrances\b|[Dd]oer\b|\bdice\b/,
+  },
   { what: 'test that keeps others from running', text: /\b(it|test|describe)\.only\b/ },
   { what: 'tab or space at the end of a line', text: /[ \t]$/m },
 ];
