@@ -1,18 +1,21 @@
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { beforeAll, describe, expect, it } from 'vitest';
-import { buildPrograms, type Programs } from '../grade/build.ts';
-import { PLAIN } from '../mutants/mutant.ts';
+import { describe, expect, it } from 'vitest';
 import { readTrace } from '../trace/file.ts';
 import { flightIn } from '../viewer/pictures.test-helper.ts';
-import { ClassError } from './class-error.ts';
-import { compare, type Grading } from './compare.ts';
+import {
+  folder,
+  graded,
+  gradeOnce,
+  grading,
+  programs,
+  refusal,
+  whole,
+} from './class.test-helper.ts';
+import { compare } from './compare.ts';
 import { ResultsDirectory } from './directory.ts';
 import { type ClassGrading, gradeClass } from './grade-class.ts';
-import { saltHash } from './manifest.ts';
-import { merge } from './merge.ts';
-import { seedChoiceOf } from './regrade.ts';
 import { failureGroups } from './report/failure-groups.ts';
 import {
   addUnreadable,
@@ -21,31 +24,9 @@ import {
   newFolder,
   writeBroken,
   writeClass,
-  writeMutant,
 } from './samples.test-helper.ts';
 
-let programs: Programs;
-let folder = '';
-/** The results of the class. */
-let whole = '';
-beforeAll(async () => {
-  programs = await buildPrograms();
-  folder = writeClass();
-  whole = await graded({});
-});
-
-/** Grades the class, and returns the new results folder. */
-async function graded(change: Partial<ClassGrading>): Promise<string> {
-  const out = join(newFolder(), 'results');
-  await gradeClass(gradingOf({ folder, out, programs, ...change }));
-  return out;
-}
-
-async function refusal(run: Promise<unknown>): Promise<string> {
-  const error: unknown = await run.catch((thrown) => thrown);
-  expect(error).toBeInstanceOf(ClassError);
-  return String(error).replace('ClassError: ', '');
-}
+gradeOnce();
 
 describe('a class', () => {
   it('has a group of submissions that broke the same rule in the same handler', async () => {
@@ -167,41 +148,6 @@ it('an unreadable submission gets its problem as verdict, and changes no other g
   }
 });
 
-it('the last or the best of several attempts counts', async () => {
-  const attempts = newFolder();
-  // Loose files have no folder `extensions`.
-  const whole = readFileSync(join(folder, 'ada/raft.ts'), 'utf8');
-  const plain = PLAIN.reduce((text, { find, replace }) => text.replace(find, replace), whole);
-  writeFileSync(join(attempts, 'ada_1_10_raft.ts'), plain);
-  for (const name of readdirSync(join(folder, 'ada')).filter((one) => one.endsWith('.ts'))) {
-    if (name !== 'raft.ts') cpSync(join(folder, 'ada', name), join(attempts, `ada_1_11_${name}`));
-  }
-  writeFileSync(join(attempts, 'ada_1_12_raft-1.ts'), 'export const raft = {');
-  const earned = async (attempt: 'last' | 'best'): Promise<readonly number[]> => {
-    const directory = await ResultsDirectory.open(await graded({ folder: attempts, attempt }));
-    return (await directory.readAll()).map(({ results }) => results.earned);
-  };
-  expect(await earned('last')).toEqual([0]);
-  expect(await earned('best')).toEqual([7]);
-});
-
-it('a grading that was interrupted at its start can be resumed', async () => {
-  const broken = writeBroken();
-  const first = await graded({ folder: broken });
-  for (const names of [[], ['.unfinished-file'], ['manifest.json']]) {
-    const out = newFolder();
-    for (const name of names) cpSync(join(first, 'manifest.json'), join(out, name));
-    await gradeClass(gradingOf({ folder: broken, out, programs, resume: true }));
-    expect(filesOf(out)).toEqual(filesOf(first));
-  }
-  // The manifest is written first. Without it, the folder could not be resumed.
-  const out = newFolder();
-  mkdirSync(join(out, '.unfinished-file'));
-  const begun = gradeClass(gradingOf({ folder: broken, out, programs }));
-  await expect(begun).rejects.toThrow('EISDIR');
-  expect(readdirSync(out)).toEqual(['.unfinished-file']);
-});
-
 describe('a grading refuses', () => {
   const begin = (change: Partial<ClassGrading>): Promise<string> =>
     refusal(gradeClass(gradingOf({ folder, out: whole, programs, ...change })));
@@ -245,116 +191,7 @@ describe('a grading refuses', () => {
   });
 });
 
-describe('shards', () => {
-  const shards = (of: number): Promise<readonly string[]> =>
-    Promise.all(
-      Array.from({ length: of }, (_, at) => graded({ shard: { index: at + 1, of }, jobs: 1 })),
-    );
-
-  it.each([3, 1])('of %s merge into the results of the whole class', async (of) => {
-    const out = join(newFolder(), 'merged');
-    expect(await merge([...(await shards(of))].reverse(), out)).toBe(5);
-    expect(filesOf(out)).toEqual(filesOf(whole));
-  });
-
-  it('are refused if one is missing, unfinished, duplicated, the whole class, or from another grading', async () => {
-    const broken = writeBroken();
-    const shard = (index: number, firstSeed: number): Promise<string> =>
-      graded({ folder: broken, shard: { index, of: 2 }, seedChoice: { firstSeed, seeds: 1 } });
-    const [first, second, other] = [await shard(1, 1), await shard(2, 1), await shard(2, 2)];
-    const out = join(newFolder(), 'merged');
-    const refused = (...paths: string[]): Promise<string> => refusal(merge(paths, out));
-    expect(await refused(first)).toBe(
-      'no results for shard 2/2; grade each shard with --shard, then name all 2 results folders',
-    );
-    expect(await refused(first, first)).toMatch(/are both shard 1\/2$/);
-    expect(await refused(whole)).toMatch(/is not a shard; it has the whole class$/);
-    expect(await refused(first, other)).toMatch(
-      /are not shards of the same grading: first seed \(1 → 2\)$/,
-    );
-    mkdirSync(out);
-    writeFileSync(join(out, 'x'), '');
-    expect(await refused(first, second)).toMatch(/is not empty; name another folder$/);
-    rmSync(join(second, 'grades.csv'));
-    expect(await refused(first, second)).toMatch(/is not finished; continue it with --resume$/);
-  });
-});
-
-it('copies are found in the results of an earlier class', async () => {
-  const earlierClasses = [await ResultsDirectory.open(whole)];
-  const copied = newFolder();
-  writeMutant(copied, { id: 'fay', mutant: 'none' });
-  const out = await graded({ folder: copied, earlierClasses });
-  const report = readFileSync(join(out, 'report.html'), 'utf8').replace(/<[^>]*>/g, '');
-  expect(report).toContain(`Similar to an earlier class fay and ada in ${whole} 100 %`);
-  const sides = readFileSync(join(out, 'similar/1.html'), 'utf8');
-  expect(sides).toContain(`<h1>fay and ada in ${whole}</h1>`);
-  expect(sides.match(/<mark/g)?.length).toBeGreaterThan(10);
-});
-
-describe('a regrade', () => {
-  const kit = { version: '1', hash: 'fixed', node: 'v1' };
-
-  it('of failed submissions reuses the grades with all points', async () => {
-    const from = await ResultsDirectory.open(whole);
-    const out = join(newFolder(), 'results');
-    const again = gradingOf({ folder, out, programs, kit, earlier: { from, only: 'failed' } });
-    expect(await gradeClass(again)).toMatchObject({ graded: 4, before: 1, faults: [] });
-    const { manifest } = await ResultsDirectory.open(out);
-    expect(manifest).toMatchObject({
-      kitHash: 'fixed',
-      regrade: { only: 'failed', kitHash: 'k' },
-    });
-    expect(filesOf(out)['submissions/ada/result.json']).toBe(
-      filesOf(whole)['submissions/ada/result.json'],
-    );
-  });
-
-  it('of the latest submissions grades changed and new ones', async () => {
-    const from = await ResultsDirectory.open(whole);
-    const changed = writeClass();
-    writeMutant(changed, { id: 'ada', mutant: 'votes-for-everybody' });
-    writeMutant(changed, { id: 'fay', mutant: 'none' });
-    const printed: string[] = [];
-    const out = join(newFolder(), 'results');
-    const again = gradingOf({
-      folder: changed,
-      out,
-      programs,
-      kit,
-      earlier: { from, only: 'latest' },
-      print: (line) => void printed.push(line),
-    });
-    expect(await gradeClass(again)).toMatchObject({ graded: 2, before: 4, faults: [] });
-    expect(printed[0]).toBe(`Reused the unchanged grades of ${whole}: 4 of 6.`);
-    expect(
-      printed
-        .slice(1)
-        .map((line) => line.split(' ')[1])
-        .sort(),
-    ).toEqual(['ada', 'fay']);
-  });
-
-  it('uses the earlier seeds', async () => {
-    const from = await ResultsDirectory.open(whole);
-    expect(seedChoiceOf(from, undefined)).toEqual({ firstSeed: 1, seeds: 1 });
-    const salted = { ...from.manifest, firstSeed: null, saltHash: saltHash('pepper') };
-    const directory = { path: 'there', manifest: salted };
-    expect(seedChoiceOf(directory, 'pepper')).toEqual({ firstSeed: 1, seeds: 1, salt: 'pepper' });
-    expect(() => seedChoiceOf(from, 'pepper')).toThrow(/was graded without a salt/);
-    expect(() => seedChoiceOf(directory, undefined)).toThrow(/was graded with a salt; add --salt/);
-    expect(() => seedChoiceOf(directory, 'salt')).toThrow(/was graded with a different salt/);
-    const shard = { ...from.manifest, shard: { index: 1, of: 2, class: '' } };
-    expect(() => seedChoiceOf({ path: 'there', manifest: shard }, undefined)).toThrow(/is a shard/);
-  });
-});
-
 describe('compare', () => {
-  const grading = async (name: string, path: string): Promise<Grading> => {
-    const directory = await ResultsDirectory.open(path);
-    return { name, manifest: directory.manifest, all: await directory.readAll() };
-  };
-
   it('finds no difference between equal gradings', async () => {
     const one = await grading('before', whole);
     expect(compare(one, { ...one, name: 'after' })).toEqual({
@@ -376,21 +213,5 @@ describe('compare', () => {
       'Unchanged grades: 4. Changed: 1.',
     ]);
     expect(compare(after, before).lines[1]).toMatch(/^ {2}cannot be graded now: raft\.ts:1: /);
-  });
-
-  it('explains each grade that differs', async () => {
-    const changed = writeClass();
-    writeMutant(changed, { id: 'ada', mutant: 'votes-for-everybody' });
-    writeMutant(changed, { id: 'fay', mutant: 'none' });
-    const before = await grading('before', whole);
-    const other = await graded({ folder: changed, seedChoice: { firstSeed: 1, seeds: 2 } });
-    const { moved, lines } = compare(before, await grading('after', other));
-    expect(moved).toBe(2);
-    expect(lines[0]).toBe('Different settings: number of seeds (1 → 2).');
-    expect(lines).toContain('fay is only in after.');
-    const at = lines.indexOf('ada: 7 of 7 → 4 of 7 points; the code has changed');
-    expect(lines[at + 1]).toMatch(
-      /^ {2}2A\.11 .*: 3\/3 \(1\/1 seeds, passed\) → 0\/3 \(0\/2 seeds, one-vote-per-term, seed 1: /,
-    );
   });
 });

@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
@@ -8,15 +8,7 @@ import { writePublicCourse } from '../publish/handout/students.ts';
 import { filesOfRelease } from '../testing/releases/releases.test-helper.ts';
 import { printed, raftLab } from '../testing/run.test-helper.ts';
 import { courseFileIn, openCourse } from './common/course.ts';
-
-const text = (path: string): string => readFileSync(path, 'utf8');
-
-/** Writes a course file, and returns the option that names it. */
-function courseWith(lab: string, others = ''): readonly [string, string] {
-  const file = join(newFolder(), 'course.yaml');
-  writeFileSync(file, `version: 1\nlabs:\n  2A: {${lab}}\n${others}`);
-  return ['--course', file];
-}
+import { courseWith, text } from './course.test-helper.ts';
 
 describe('course init', () => {
   it('writes the example and its schema, and never overwrites', async () => {
@@ -139,40 +131,6 @@ describe('the gradebook', () => {
     const args = [at('results'), ...course, ...options, '--submitted', at('times.csv')];
     expect((await raftLab('class', 'gradebook', ...args)).text).toContain(row);
   });
-});
-
-it('resume, merge and regrade never mix two courses', async () => {
-  const folder = newFolder();
-  const at = (name: string): string => join(folder, name);
-  for (const name of ['one', 'two']) {
-    mkdirSync(at(`class/${name}`), { recursive: true });
-    writeFileSync(at(`class/${name}/raft.ts`), `export const ${name} = 1;`);
-  }
-  const [first, second] = [courseWith('weight: 2'), courseWith('weight: 3')];
-  const grade = ['class', 'grade', at('class'), '--scenario', '2A.1'];
-  const different = 'titles, weights or cap of the course file';
-  await raftLab(...grade, ...first, '--shard', '1/2', '--out', at('1'));
-  const resume = [...grade, ...second, '--resume', '--shard'];
-  expect((await raftLab(...resume, '1/2', '--out', at('1'))).text).toContain(different);
-  await raftLab(...resume, '2/2', '--out', at('2'));
-  const merge = ['class', 'merge', at('1'), at('2'), '--out', at('merged')];
-  expect((await raftLab(...merge)).text).toContain(different);
-
-  await raftLab(...grade, ...first, '--out', at('all'));
-  writeFileSync(at('class/two/raft.ts'), 'export const changed = 1;');
-  const regrade = [
-    'class',
-    'regrade',
-    at('all'),
-    at('class'),
-    '--only',
-    'latest',
-    '--out',
-    at('new'),
-  ];
-  expect((await raftLab(...regrade)).text).toContain('add --course');
-  expect((await raftLab(...regrade, ...second)).text).toContain('Graded 1 submission, reused 1.');
-  expect(text(at('new/grades.csv')).match(/^\w+,12,0,/gm)).toHaveLength(2);
 });
 
 it('a course file beside a Raft runs no code unless it is named', async () => {

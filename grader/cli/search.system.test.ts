@@ -1,19 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { raftText, writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
+import { writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
 import { readSchedule } from '../run/search/file.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
-import { freshState } from '../trace/events.test-helper.ts';
-
-/** A server that becomes leader without votes. */
-const USURPER = raftText({
-  top: `const start = ${JSON.stringify(freshState)};`,
-  restart: `return { state: start, effects: [{ type: 'setTimer', timer: 'election', ms: 200 }] };`,
-}).replace(
-  'electionTimeout: (state) => ({ state, effects: [] })',
-  "electionTimeout: (state) => ({ state: { ...state, currentTerm: 1, role: 'leader' }, effects: [] })",
-);
+import { USURPER } from './search.test-helper.ts';
 
 describe('search', () => {
   it('saves a run once, and says so', async () => {
@@ -116,16 +107,6 @@ describe('search', () => {
     const folder = await writeSubmission({ 'raft.ts': 'export const raft = {' });
     const { code, text } = await raftLab('search', folder);
     expect(text).toContain(`${folder} cannot be loaded.`);
-    expect(code).toBe(1);
-  });
-
-  it('ends a Raft that hangs or fills the memory', async () => {
-    const hang = "/^(a+)+$/.test('a'.repeat(60) + 'b')";
-    const folder = await writeSubmission({
-      'raft.ts': USURPER.replace('state: { ...state,', `state: ${hang} ? state : { ...state,`),
-    });
-    const { code, text } = await raftLab('search', folder);
-    expect(text).toContain('endless loop: electionTimeout never returns');
     expect(code).toBe(1);
   });
 });

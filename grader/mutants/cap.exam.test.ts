@@ -4,7 +4,7 @@ import { gradeLab } from '../run/points.ts';
 import { shard } from '../testing/exam.test-helper.ts';
 import { graderOf, safeHabits } from './cap.test-helper.ts';
 import { mutants } from './mutants.ts';
-import { cappingRule, isUnsafe, pairs } from './pairs.test-helper.ts';
+import { cappingRule, isUnsafe, paired, pairs } from './pairs.test-helper.ts';
 
 const habitsInLabs = Object.values(safeHabits).flatMap((raft) =>
   labs.map((lab) => ({ raft, lab })),
@@ -26,6 +26,17 @@ it.each(shard(capped))('$id is capped', async (mutant) => {
 it.each(shard(harmlessMutants))('$id is not capped', async (mutant) => {
   expect(await cappingRule(mutant), 'add `breaksSafety: true` if the bug is unsafe').toBe(null);
 });
+
+const mutantWith = (id: string) => mutants.find((one) => one.id === id) ?? expect.fail(id);
+
+it.each(shard(['term-of-an-append-answer-not-persisted', 'no-timer-after-a-restart'], []))(
+  'a search finds the falling term behind %s, which alone is not capped',
+  async (id) => {
+    const both = paired(mutantWith('stored-term-in-sixteen-bits'), mutantWith(id));
+    expect(await cappingRule(both, ['2C.42'])).toBe('monotonic');
+    expect(await cappingRule(mutantWith(id))).toBe(null);
+  },
+);
 
 it('each pair has an unsafe and a harmless mutant', () => {
   expect(pairs.filter(({ unsafe, harmless }) => !isUnsafe(unsafe) || isUnsafe(harmless))).toEqual(

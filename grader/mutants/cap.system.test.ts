@@ -42,13 +42,11 @@ it('a lost command caps the lab, also in a scenario of liveness', async () => {
   expect(await cappingRule(mutant('equal-commands-are-one'))).toBe('commands-are-data');
 });
 
-it.each([
-  ['stored-term-in-sixteen-bits', 'term-of-an-append-answer-not-persisted', '2C.42', 'monotonic'],
-  ['stored-term-in-sixteen-bits', 'no-timer-after-a-restart', '2C.42', 'monotonic'],
-  ['equal-commands-are-one', 'command-postpones-the-heartbeats', '2B.61', 'commands-are-data'],
-])('%s is capped, also with %s, which alone is not', async (unsafe, harmless, id, rule) => {
-  expect(await cappingRule(paired(mutant(unsafe), mutant(harmless)), [id])).toBe(rule);
-  expect(await cappingRule(mutant(harmless))).toBe(null);
+it('a harmless bug does not hide a lost command, and alone is not capped', async () => {
+  const harmless = mutant('command-postpones-the-heartbeats');
+  const both = paired(mutant('equal-commands-are-one'), harmless);
+  expect(await cappingRule(both, ['2B.61'])).toBe('commands-are-data');
+  expect(await cappingRule(harmless)).toBe(null);
 });
 
 it('a scenario that is not judged shows its own failure, after that of the basis', async () => {

@@ -1,43 +1,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { beforeAll, describe, expect, it } from 'vitest';
-import { lab as lab2A } from '../../labs/2A/lab.ts';
-import { lab as lab2B } from '../../labs/2B/lab.ts';
+import { describe, expect, it } from 'vitest';
 import { buildFile, buildProgram } from '../grade/build.ts';
 import { load } from '../grade/sandbox/load.ts';
-import { play } from '../run/play.ts';
 import { runStudentTests } from '../student/own-scenarios/run-tests.ts';
-import {
-  readSubjects,
-  subjectsText,
-  type TestSubjects,
-} from '../student/own-scenarios/test-subjects.ts';
-import { makeSubjects } from './test-subjects.ts';
+import { readSubjects, subjectsText } from '../student/own-scenarios/test-subjects.ts';
+import { buildSubjects, ofKind, subjects } from './test-subjects.test-helper.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
 const EXAMPLE = fileURLToPath(new URL('../../labs/2T/scenarios.ts', import.meta.url));
 
-let subjects: TestSubjects = { version: 1, rafts: [] };
-
-beforeAll(async () => {
-  subjects = await makeSubjects();
-});
-
-function ofKind(kind: 'right' | 'wrong'): TestSubjects['rafts'] {
-  return subjects.rafts.filter((raft) => raft.kind === kind);
-}
-
-/** The first scenario of labs 2A and 2B that fails on a Raft without the properties of the grader. */
-function exposedBy({ bundle }: TestSubjects['rafts'][number]): string | null {
-  const subject = load(bundle);
-  for (const scenario of [...lab2B.scenarios, ...lab2A.scenarios]) {
-    for (let seed = 1; seed <= scenario.seeds; seed += 1) {
-      const { verdict } = play({ scenario, seed, subject, properties: [] });
-      if (verdict !== 'passed') return scenario.id;
-    }
-  }
-  return null;
-}
+buildSubjects();
 
 describe('the subjects', () => {
   it('is one file that can be read again', () => {
@@ -68,11 +41,6 @@ describe('the subjects', () => {
       expect(bundle.sourceMap).not.toMatch(/reference|\.ts/);
       expect(own.filter((name) => new RegExp(`\\b${name}\\(`).test(bundle.code))).toEqual([]);
     }
-  });
-
-  it('has only wrong Rafts that a scenario can expose by itself', () => {
-    const hidden = ofKind('wrong').filter((raft) => exposedBy(raft) === null);
-    expect(hidden.map(({ id }) => id)).toEqual([]);
   });
 });
 

@@ -9,7 +9,10 @@ const chosen = process.env['RAFT_LAB_SHARD'] ?? '1/1';
  *
  * @param sample - The cases that `.ci/run` plays on every commit.
  */
-export function shard<T>(cases: readonly T[], sample: readonly T[] = cases.slice(0, 1)): readonly T[] {
+export function shard<T>(
+  cases: readonly T[],
+  sample: readonly T[] = cases.slice(0, 1),
+): readonly T[] {
   if (chosen === 'sample') return sample;
   const [part = 1, parts = 1] = chosen.split('/').map(Number);
   // The length spreads the first cases of short catalogues over the shards.
@@ -17,7 +20,7 @@ export function shard<T>(cases: readonly T[], sample: readonly T[] = cases.slice
 }
 
 /** Declares a suite that runs in one shard, and not in the sample. */
-export function describeSlow(title: string, suite: () => void): void {
+export function describeSlow(title: string, suite: () => void | Promise<void>): void {
   describe.each(shard([title], []))('%s', suite);
 }
 

@@ -2,11 +2,13 @@
  * Creates one temporary folder for all tests, and removes it after the last test. The folder also holds the prebuilt
  * programs that run submissions.
  */
-import { copyFile, mkdtemp, realpath, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestProject } from 'vitest/node';
-import { buildPrograms, builtName } from '../grade/build.ts';
+import { buildProgram, builtName } from '../grade/build.ts';
+
+const SOURCE_MAP = /^\/\/# sourceMappingURL=/m;
 
 /** Vitest calls this before the first test, and the returned function after the last one. */
 export default async function setup({ vitest }: TestProject): Promise<() => Promise<void>> {
@@ -15,9 +17,11 @@ export default async function setup({ vitest }: TestProject): Promise<() => Prom
   for (const name of ['TMPDIR', 'TEMP', 'TMP']) process.env[name] = folder;
   // In watch mode the sources can change, so each test file builds the programs itself.
   if (!vitest.config.watch) {
-    const { worker, reader } = await buildPrograms();
-    await copyFile(worker, join(folder, builtName('grader/cli/entries/worker.ts')));
-    await copyFile(reader, join(folder, builtName('grader/cli/entries/reader.ts')));
+    for (const entry of ['grader/cli/entries/worker.ts', 'grader/cli/entries/reader.ts']) {
+      // Users' programs have no source map, and it would slow the start of each process.
+      const [code = ''] = (await readFile(await buildProgram(entry), 'utf8')).split(SOURCE_MAP);
+      await writeFile(join(folder, builtName(entry)), code);
+    }
     process.env['RAFT_LAB_BUILT'] = folder;
   }
   return () => rm(folder, { recursive: true, force: true });

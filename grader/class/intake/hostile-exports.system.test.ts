@@ -1,11 +1,11 @@
-import { mkdirSync, symlinkSync } from 'node:fs';
+import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { buildPrograms } from '../../grade/build.ts';
 import { fileOf, read, zipped } from './exports.test-helper.ts';
-import { FILES_MAX } from './handed-in.ts';
+import { both } from './hostile-exports.test-helper.ts';
 import { withOpen } from './open-submission.ts';
-import { type Files, onDisk, raft, under, zip } from './shapes.test-helper.ts';
+import { onDisk, raft, under, zip } from './shapes.test-helper.ts';
 
 /** The start of the file names of two students on each platform. The students choose the rest. */
 const PLATFORMS = {
@@ -80,20 +80,6 @@ it('only the last 100 attempts of a student are graded', async () => {
 });
 
 describe('a folder', () => {
-  const both = (files: Files): string =>
-    onDisk({ ...under('ada', raft('ada')), ...under('mal', files) });
-
-  it('cannot make a billion paths out of links', async () => {
-    const folder = both(raft('mal'));
-    for (let at = 0; at < 30; at += 1) {
-      mkdirSync(join(folder, `mal/${at}`));
-      for (const name of 'ab') symlinkSync(`../${at + 1}`, join(folder, `mal/${at}/${name}`));
-    }
-    mkdirSync(join(folder, 'mal/30'));
-    const { all } = await read(folder);
-    expect(all).toMatchObject([{ rafts: ['ada'] }, { rafts: ['too many files'] }]);
-  });
-
   it('cannot make the grader list hidden files again and again', async () => {
     const hidden = Array.from({ length: 300 }, (_, at) => fileOf(`dots/.${at}`, ''));
     const folder = both(Object.assign(raft('mal'), ...hidden));
@@ -108,18 +94,6 @@ describe('a folder', () => {
     const { all } = await read(folder);
     expect(all).toMatchObject([{ rafts: ['ada'] }, { rafts: ['a link or a device'] }]);
   });
-
-  it.each(['mal', 'mal_102_assignsubmission_file_'])(
-    'in the archive of a class has a limit of files: %s',
-    async (name) => {
-      const names = Array.from({ length: 2 * FILES_MAX }, (_, at) => `${name}/${at}`);
-      const many = Object.fromEntries(names.map((one) => [one, new Uint8Array()]));
-      const { all } = await read(
-        zipped('class.zip', { ...under('ada', raft('ada')), ...under('bo', raft('bo')), ...many }),
-      );
-      expect(all).toMatchObject([{ rafts: ['ada'] }, {}, { rafts: ['too many files'] }]);
-    },
-  );
 });
 
 it('a reader gets a limited amount of files, so that it cannot fill the disk', async () => {

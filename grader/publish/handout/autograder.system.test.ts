@@ -1,37 +1,30 @@
-import {
-  chmodSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { chmodSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { execa } from 'execa';
 import { unzipSync } from 'fflate';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { SPEC_FILE, specSource } from '../../formal/conformance/spec-source.ts';
 import { ROOT } from '../../grade/root.ts';
-import { GO_SOLUTION, HAS_GO } from '../../testing/go.test-helper.ts';
-import { type AutograderOptions, autograderZip } from './autograder.ts';
+import {
+  graded,
+  handIn,
+  OPTIONS,
+  PATH,
+  results,
+  root,
+  runAutograder,
+  set,
+  source,
+  submission,
+  tools,
+  unpackAutograder,
+} from './autograder.test-helper.ts';
+import { autograderZip } from './autograder.ts';
 import { leaksIn } from './leaks.ts';
 
-/** The folders as the platform has them. */
-const root = mkdtempSync(join(tmpdir(), 'raft-autograder-'));
-const source = join(root, 'source');
-const submission = join(root, 'submission');
-afterAll(() => rmSync(root, { recursive: true }));
-
-/** Programs that stand in for those of the system. */
-const tools = join(root, 'tools');
-const PATH = `${tools}:${process.env['PATH']}`;
-mkdirSync(tools);
+unpackAutograder();
 
 function tool(name: string, script: string): void {
   writeFileSync(join(tools, name), `#!/bin/sh\n${script}\n`);
@@ -45,75 +38,9 @@ function grader(script: string): void {
     `case "$1" in *raft-lab.mjs) ${script} ;; *) exec '${process.execPath}' "$@" ;; esac`,
   );
 }
-afterEach(() => rmSync(join(tools, 'node'), { force: true }));
 
 /** The scripts recognize unfinished results by this text. */
 const UNFINISHED = 'the grading was stopped before this scenario';
-
-const OPTIONS: AutograderOptions = { labs: ['2A'], salt: `it's`, minutes: 10, leaderboard: false };
-
-let archive: Uint8Array = new Uint8Array();
-beforeAll(async () => {
-  archive = await autograderZip(OPTIONS);
-  for (const [path, bytes] of Object.entries(unzipSync(archive))) {
-    mkdirSync(dirname(join(source, path)), { recursive: true });
-    writeFileSync(join(source, path), bytes);
-  }
-  chmodSync(join(source, 'run_autograder'), 0o755);
-  // As npm ci would leave it.
-  const installed = join(source, 'node_modules');
-  mkdirSync(installed);
-  for (const name of ['esbuild', '@esbuild']) {
-    symlinkSync(join(ROOT, 'node_modules', name), join(installed, name));
-  }
-});
-
-beforeEach(() => {
-  rmSync(submission, { recursive: true, force: true });
-  mkdirSync(submission);
-  set(`--scenario 2A.1 2A.11`, 60);
-});
-
-function set(options: string, seconds: number): void {
-  writeFileSync(
-    join(source, 'settings.sh'),
-    `GRADE_OPTIONS=(${options})\nSECONDS_MAX=${seconds}\nLEADERBOARD=1\n`,
-  );
-}
-
-/** Puts a Raft into the submission, with a bug when there is one. */
-function handIn(folder: string, bug: (election: string) => string = (text) => text): void {
-  const to = join(submission, folder);
-  cpSync(join(ROOT, 'reference'), to, { recursive: true });
-  writeFileSync(join(to, 'election.ts'), bug(readFileSync(join(to, 'election.ts'), 'utf8')));
-}
-
-interface Document {
-  readonly score: number;
-  readonly output: string;
-  readonly leaderboard?: readonly { readonly name: string; readonly value: number }[];
-  readonly tests?: readonly {
-    readonly number: string;
-    readonly status: string;
-    readonly score: number;
-    readonly visibility: string;
-  }[];
-}
-
-const results = join(root, 'results/results.json');
-
-function runAutograder(env: Readonly<Record<string, string>> = {}) {
-  return execa(join(source, 'run_autograder'), {
-    cwd: root,
-    env: { AUTOGRADER_ROOT: root, PATH, ...env },
-    reject: false,
-  });
-}
-
-async function graded(): Promise<Document> {
-  expect((await runAutograder()).exitCode).toBe(0);
-  return JSON.parse(readFileSync(results, 'utf8'));
-}
 
 /** Without results, Gradescope reports that the autograder failed. Returns what the instructor sees. */
 async function notGraded(env: Readonly<Record<string, string>> = {}): Promise<string> {
@@ -147,15 +74,6 @@ describe('the archive', () => {
     expect(engine('grader-cli-entries-worker.mjs')).not.toContain('"esbuild"');
   });
 
-  it('is the same each time, and its programs are executable', async () => {
-    expect(archive).toEqual(await autograderZip(OPTIONS));
-    const bytes = Buffer.from(archive);
-    // In the directory at the end of a zip file, 38 bytes into an entry, stand the permissions; 46 bytes into it, the name.
-    const modeOf = (name: string): number => bytes.readUInt32LE(bytes.lastIndexOf(name) - 8) >>> 16;
-    expect(modeOf('run_autograder')).toBe(0o100755);
-    expect(modeOf('settings.sh')).toBe(0o100644);
-  });
-
   it('passes its arguments through the shell unchanged', async () => {
     const files = unzipSync(await autograderZip({ ...OPTIONS, seeds: 3, minutes: 20 }));
     writeFileSync(join(source, 'settings.sh'), files['settings.sh'] ?? '');
@@ -166,12 +84,6 @@ describe('the archive', () => {
 });
 
 describe('run_autograder', () => {
-  it.each(HAS_GO ? ['Go'] : [])('grades a Raft in %s beside the untouched skeletons', async () => {
-    cpSync(GO_SOLUTION, join(submission, 'mine'), { recursive: true });
-    cpSync(join(ROOT, 'skeleton'), join(submission, 'skeleton'), { recursive: true });
-    expect((await graded()).score).toBe(7);
-  });
-
   it.each(['labs of ada\nand bob/skeleton', '.'])('grades a Raft in %o', async (folder) => {
     handIn(folder);
     const { score, tests } = await graded();
@@ -186,43 +98,6 @@ describe('run_autograder', () => {
     handIn('solution', (election) => election.replace("'./term.ts'", "'./Term.ts'"));
     cpSync(join(ROOT, 'skeleton'), join(submission, 'skeleton'), { recursive: true });
     expect((await graded()).score).toBe(7);
-  });
-
-  it('prefers skeleton/ to a backup, and says so', async () => {
-    handIn('skeleton');
-    handIn('backup', (election) => `${election}\nthrow new Error();`);
-    const { score, output } = await graded();
-    expect(score).toBe(7);
-    expect(output).toContain('This is the grade of skeleton/raft.ts.');
-  });
-
-  it('does not choose between two folders, or follow a link called skeleton', async () => {
-    handIn('mine');
-    handIn('backup', (election) => `${election}\nthrow new Error();`);
-    symlinkSync(join(ROOT, 'reference'), join(submission, 'skeleton'));
-    expect(await graded()).toMatchObject({
-      score: 0,
-      output: expect.stringContaining('found 2 Rafts'),
-    });
-  });
-
-  it('does not choose between raft.ts and skeleton/raft.ts', async () => {
-    handIn('skeleton');
-    writeFileSync(join(root, 'submission/raft.ts'), 'export const raft = {};');
-    expect((await graded()).output).toContain('found 2 Rafts: raft.ts and skeleton/raft.ts');
-  });
-
-  it('shows a leaderboard and earlier submissions', async () => {
-    handIn('.');
-    const previous = [{ submission_time: '2026-11-01T10:00:00Z', score: '4.5', results: {} }];
-    const metadata = join(root, 'submission_metadata.json');
-    writeFileSync(metadata, JSON.stringify({ id: 1, previous_submissions: previous }));
-    const { output, leaderboard } = await graded();
-    rmSync(metadata);
-    expect(output).toContain('The best one had 4.5 points, on 2026-11-01T10:00:00Z.');
-    expect(leaderboard?.map(({ name }) => name)).toEqual(['Points', 'Messages']);
-    expect(leaderboard?.[0]?.value).toBe(7);
-    expect(leaderboard?.[1]?.value).toBeGreaterThan(0);
   });
 
   it('takes points from a wrong Raft', async () => {

@@ -1,20 +1,8 @@
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { lab as lab2A } from '../../../labs/2A/lab.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import { ROOT } from '../../grade/root.ts';
@@ -23,71 +11,20 @@ import { resultsText } from '../../run/report/results.ts';
 import { readSubjects, subjectsText } from '../../student/own-scenarios/test-subjects.ts';
 import { inLanguage } from '../../student/round/in-language.ts';
 import { deadMarkdownLinks } from '../../testing/dead-links.test-helper.ts';
-import { copyStudentsFolder } from '../../testing/fixtures.test-helper.ts';
-import { raftLab } from '../../testing/run.test-helper.ts';
-import { studentsReadme } from './students.ts';
+import {
+  execute,
+  files,
+  filesOf,
+  type Json,
+  json,
+  out,
+  printed,
+  run,
+  text,
+  writeStudentsFolder,
+} from './handout.test-helper.ts';
 
-const out = join(mkdtempSync(join(tmpdir(), 'raft-handout-')), 'handout');
-afterAll(() => rmSync(dirname(out), { recursive: true }));
-
-let printed = '';
-let files: readonly string[] = [];
-beforeAll(async () => {
-  printed = await copyStudentsFolder(out);
-  files = filesOf(out);
-  // As npm ci would leave it.
-  for (const [place, { dev }] of Object.entries(json('package-lock.json').packages)) {
-    if (!dev && /^node_modules\/(?!raft-lab$)/.test(place) && existsSync(join(ROOT, place))) {
-      cpSync(join(ROOT, place), join(out, place), { recursive: true });
-    }
-  }
-  symlinkSync(join(ROOT, 'node_modules/vitest'), join(out, 'node_modules/vitest'));
-  mkdirSync(join(out, 'node_modules/.bin'));
-  await execa({ cwd: out })`tar -xzf grader/engine/raft-lab.tgz -C node_modules`;
-  renameSync(join(out, 'node_modules/package'), join(out, 'node_modules/raft-lab'));
-  symlinkSync('../raft-lab/raft-lab.mjs', join(out, 'node_modules/.bin/raft-lab'));
-  cpSync(join(ROOT, 'reference'), join(out, 'solution'), { recursive: true });
-});
-
-function text(path: string): string {
-  return readFileSync(join(out, path), 'utf8');
-}
-
-interface Json {
-  readonly packages: Readonly<
-    Record<string, { readonly version?: string; readonly dev?: boolean }>
-  >;
-  readonly scripts: Readonly<Record<string, string>>;
-  readonly dependencies: Readonly<Record<string, string>>;
-}
-
-function json(path: string): Json {
-  return JSON.parse(text(path));
-}
-
-function filesOf(folder: string): string[] {
-  const entries = readdirSync(folder, { recursive: true, withFileTypes: true });
-  const found = entries.filter((entry) => entry.isFile());
-  return found.map(({ parentPath, name }) => relative(folder, join(parentPath, name))).sort();
-}
-
-/** Runs `raft-lab` in the folder. */
-async function run(...args: readonly string[]): Promise<{ code: number; lines: string }> {
-  return await execute('node_modules/.bin/raft-lab', args);
-}
-
-async function execute(
-  program: string,
-  args: readonly string[],
-): Promise<{ code: number; lines: string }> {
-  const { exitCode = -1, all } = await execa(program, args, {
-    cwd: out,
-    reject: false,
-    all: true,
-    env: { NO_COLOR: '1', npm_config_offline: 'true', npm_config_cache: join(out, 'no-cache') },
-  });
-  return { code: exitCode, lines: all };
-}
+writeStudentsFolder();
 
 describe("the students' folder", () => {
   it('contains the reference only as minified code for lab 2T', () => {
@@ -207,12 +144,6 @@ describe("the students' folder", () => {
     });
     expect([...broken, ...deadMarkdownLinks(out, pages)]).toEqual([]);
     expect(pages).toContain('README.md');
-  });
-
-  it('mentions lab 2T only if it contains it', async () => {
-    expect(text('README.md')).toBe(await studentsReadme({ lab2T: true, language: 'typescript' }));
-    expect(text('README.md')).toContain('npx raft-lab lab 2T');
-    expect(await studentsReadme({ lab2T: false, language: 'typescript' })).not.toContain('2T');
   });
 });
 
@@ -334,34 +265,6 @@ describe("in the students' folder", () => {
     }
   });
 
-  it('explain names the step of a wrong Raft that the specification forbids', async () => {
-    cpSync(join(out, 'solution'), join(out, 'votes-twice'), { recursive: true });
-    const election = text('solution/election.ts').replace(
-      /const voteFree = .*;/,
-      'const voteFree = true;',
-    );
-    writeFileSync(join(out, 'votes-twice/election.ts'), election);
-    const { code, lines } = await run(
-      'explain',
-      'votes-twice',
-      '--scenario',
-      '2A.11',
-      '--seeds',
-      '1',
-    );
-    expect(lines).toContain('voteGranted: expected false, got true');
-    expect(lines).toContain('The specification forbids a step in 1 run.');
-    expect(code).toBe(1);
-  });
-
-  it('a trace can be recorded and replayed', async () => {
-    const one = ['--scenario', '2A.1', '--seed', '3', '--seeds', '1', '--trace', 'trace.jsonl'];
-    await run('grade', 'solution', ...one);
-    const { code, lines } = await run('replay', 'trace.jsonl', 'solution');
-    expect(lines).toMatch(/^All \d+ events are the same\. Hash: [0-9a-f]{64}$/);
-    expect(code).toBe(0);
-  });
-
   it('a changed contract is reported', async () => {
     cpSync(join(out, 'skeleton'), join(out, 'changed'), { recursive: true });
     rmSync(join(out, 'changed/contract/data.ts'));
@@ -394,37 +297,5 @@ describe("in the students' folder", () => {
     const { exitCode, all } = await execa('node', [tsc, '--noEmit'], options);
     expect(all).toBe('');
     expect(exitCode).toBe(0);
-  });
-});
-
-describe('an update', () => {
-  it('replaces all files but those that students change', async () => {
-    const own = ['skeleton/raft.ts', 'skeleton/mine.ts', 'labs/2T/scenarios.ts', 'labs/2S/Toy.tla'];
-    const ofTheKit = [
-      'skeleton/contract/data.ts',
-      'labs/2A/README.md',
-      'grader/engine/raft-lab.mjs',
-    ];
-    // Only the files of the kit, without those of the other tests.
-    for (const name of readdirSync(out)) {
-      if (!files.some((file) => file.startsWith(name)))
-        rmSync(join(out, name), { recursive: true });
-    }
-    const before = ofTheKit.map(text);
-    for (const file of [...own, ...ofTheKit]) writeFileSync(join(out, file), 'changed');
-    const old = ['grader/engine/old.mjs', 'docs/glossary.md'].map((path) => join(out, path));
-    for (const path of old) writeFileSync(path, 'of an earlier version');
-    // The folder of an earlier version has no module and no service.
-    const added = ['Specify.tla', 'kv.ts', 'service'].map((name) => join(out, 'skeleton', name));
-    for (const path of added) rmSync(path, { recursive: true });
-    await execa({ cwd: out })`git init`;
-    const { code, text: said } = await raftLab('kit', 'students', '--out', out, '--update');
-    expect(said).toContain('For lab 2T, it contains');
-    expect(code).toBe(0);
-    expect(own.map(text)).toEqual(own.map(() => 'changed'));
-    expect(ofTheKit.map(text)).toEqual(before);
-    expect(old.filter(existsSync)).toEqual([]);
-    expect(text('skeleton/Specify.tla')).toContain('NotWrittenYet');
-    expect(added.filter(existsSync)).toEqual(added);
   });
 });

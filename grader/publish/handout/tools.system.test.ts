@@ -1,15 +1,9 @@
-import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { execa } from 'execa';
-import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { labs } from '../../../labs/index.ts';
-import { ROOT } from '../../grade/root.ts';
-import { studentRaft } from '../../mutants/student.test-helper.ts';
-import { copyStudentsFolder } from '../../testing/fixtures.test-helper.ts';
-import { writeStudentsFolder } from './students.ts';
+import { copyFolder, install, npm, out } from './tools.test-helper.ts';
 import { toolFiles } from './tools.ts';
 
 it('each scenario is a test whose name an editor can read in the file', () => {
@@ -23,24 +17,7 @@ it('each scenario is a test whose name an editor can read in the file', () => {
 });
 
 describe("in the students' folder", () => {
-  let out = '';
-  beforeAll(async () => {
-    out = await mkdtemp(join(tmpdir(), 'my labs '));
-    await copyStudentsFolder(out);
-    await install('esbuild');
-  });
-
-  async function install(name: string): Promise<void> {
-    const place = join(out, 'node_modules', name);
-    await mkdir(dirname(place), { recursive: true });
-    await symlink(join(ROOT, 'node_modules', name), place, 'junction');
-  }
-
-  async function npm(...args: readonly string[]): Promise<{ code: number; text: string }> {
-    const options = { cwd: out, reject: false, all: true, env: { NO_COLOR: '1' } } as const;
-    const { exitCode = -1, all } = await execa('npm', ['--silent', ...args], options);
-    return { code: exitCode, text: all };
-  }
+  copyFolder();
 
   it('lab needs neither vitest nor TypeScript, and npm test says what to install', async () => {
     const played = await npm('run', 'lab', '--', '2A', '--test', '2A.1');
@@ -70,23 +47,6 @@ describe("in the students' folder", () => {
     expect(code).toBe(1);
   });
 
-  it('npm test runs own tests and scenarios, and shows the report of a failure', async () => {
-    await studentRaft('fig8', join(out, 'skeleton'));
-    await writeFile(join(out, 'skeleton/mine.test.ts'), OWN_TEST);
-    const { code, text } = await npm(
-      'test',
-      '--',
-      '-t',
-      '2B.(1|37) |has not voted|mine',
-      '2B',
-      'skeleton',
-    );
-    expect(text).toMatch(/Error: 2B\.37 figure-8: .*\n {2}Rule broken: /);
-    expect(text).toContain('npx raft-lab grade skeleton --scenario 2B.37');
-    expect(text).toMatch(/Tests +1 failed \| 3 passed/);
-    expect(code).toBe(1);
-  });
-
   it('a specification that does not compile is no verdict', async () => {
     const file = join(out, 'grader/engine/specification.json.gz');
     const whole = await readFile(file);
@@ -98,30 +58,4 @@ describe("in the students' folder", () => {
       text: expect.stringContaining('the specification is missing or damaged'),
     });
   });
-
-  it('an update keeps tests and settings, and adds those that are missing', async () => {
-    const own = [
-      'skeleton/mine.test.ts',
-      'skeleton/election.test.ts',
-      'vitest.config.ts',
-      '.vscode/launch.json',
-    ];
-    for (const path of own) await writeFile(join(out, path), '// Mine.');
-    await rm(join(out, 'skeleton/server.test-helper.ts'));
-    await writeStudentsFolder(out, { lab2T: false, language: 'typescript' });
-    for (const path of own) expect(await readFile(join(out, path), 'utf8')).toBe('// Mine.');
-    expect(existsSync(join(out, 'skeleton/server.test-helper.ts'))).toBe(true);
-  });
 });
-
-const OWN_TEST = `import { expect, test } from 'vitest';
-import { raft } from './raft';
-import { envWith, logOf, stateWith, timersSetBy } from './server.test-helper';
-
-test('mine', () => {
-  const state = stateWith({ currentTerm: 2, log: logOf(1, 2) });
-  expect(() => state.log.pop()).toThrow();
-  expect(timersSetBy(raft.electionTimeout(state, envWith()))).toEqual(['election']);
-  expect(new Set([1, 2]).intersection(new Set([2])).size).toBe(1);
-});
-`;

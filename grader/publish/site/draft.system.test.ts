@@ -1,33 +1,15 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import type { Server } from 'node:http';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
-import { startSiteServer } from '../../cli/servers/site-server.ts';
 import { openPage, withBrowser } from '../../testing/browser.test-helper.ts';
 import { LONG_MS } from '../../testing/exam.test-helper.ts';
 import { filesOf } from '../handout/files.ts';
-import { makeSite, SiteMaker } from './make.ts';
-
-const SOME = { mutants: 3, weakenings: 2, hasApi: false };
+import { draft, serveDraft, server } from './draft.test-helper.ts';
 
 describe('a served draft of the site', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-lab-site-'));
-  const draft = join(folder, 'draft');
-  let maker: SiteMaker;
-  let server: Server;
-  beforeAll(async () => {
-    maker = await SiteMaker.open(draft, 'everybody', { ...SOME, jobs: 1 });
-    await maker.draft();
-    server = await startSiteServer(draft, maker);
-  }, LONG_MS);
-  afterAll(async () => {
-    server.close().closeAllConnections();
-    await maker.close();
-    rmSync(folder, { recursive: true });
-  });
+  serveDraft();
   const get = (path: string) => fetch(`${addressOf(server)}${path}`);
 
   it('has its pages before any run is recorded', async () => {
@@ -99,22 +81,4 @@ describe('a served draft of the site', () => {
       LONG_MS,
     );
   });
-
-  it(
-    'is finished with a count, and then has the bytes of a build on more threads',
-    async () => {
-      const counts: string[] = [];
-      await maker.finish((done, all) => counts.push(`${done} of ${all}`));
-      expect(counts).toEqual(counts.map((_, at) => `${at + 1} of ${counts.length}`));
-      expect(counts.length).toBeGreaterThan(SOME.mutants);
-      const built = join(folder, 'built');
-      await makeSite(built, 'everybody', { ...SOME, jobs: 3 });
-      const files = await filesOf(built);
-      expect(await filesOf(draft)).toEqual(files);
-      const differs = (path: string): boolean =>
-        !readFileSync(join(draft, path)).equals(readFileSync(join(built, path)));
-      expect(files.filter(differs)).toEqual([]);
-    },
-    LONG_MS,
-  );
 });

@@ -1,124 +1,37 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import type { Server } from 'node:http';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Browser, Locator, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openBrowser } from '../../cli/common/browser.ts';
-import { addressOf } from '../../cli/servers/page-server.ts';
-import { startSiteServer } from '../../cli/servers/site-server.ts';
-import { brokenRules, openPage, withBrowser } from '../../testing/browser.test-helper.ts';
-import { tenMinutes } from '../../viewer/primer/ten-minutes.ts';
+import { describe, expect, it } from 'vitest';
+import { withBrowser } from '../../testing/browser.test-helper.ts';
 import { undefinedWords } from '../../viewer/primer/words.test-helper.ts';
-import { stories } from '../../viewer/stories/index.ts';
-import { homeFor } from './home.tsx';
-import { buildSite } from './site.ts';
-import { storiesFor } from './stories.tsx';
-
-const AUDIENCES = ['everybody', 'students'] as const;
-const LAPTOP = { width: 1366, height: 768 };
-const PHONE = { width: 390, height: 800 };
-const PROJECTOR = { width: 1920, height: 1080 };
-const URL_OF_SITE = 'https://example.org/raft/';
-const PRIMER = `stories/${tenMinutes.id}`;
-/** Each page with its number of servers. */
-const PAGES: readonly (readonly [string, number])[] = [
-  ['index', 5],
-  [PRIMER, 5],
-  ...stories.map(({ id, servers }) => [`stories/${id}`, servers.length] as const),
-];
-
-/** The number of elements that lie wholly in the window. */
-function countOnScreen(elements: Locator): Promise<number> {
-  return elements.evaluateAll((all) => {
-    return all.filter((element) => {
-      const { top, bottom, left, right, width } = element.getBoundingClientRect();
-      const frame = frameElement?.getBoundingClientRect().top ?? 0;
-      const end = Math.min(innerHeight, parent.innerHeight - frame);
-      return width > 0 && top >= 0 && left >= 0 && bottom <= end && right <= innerWidth;
-    }).length;
-  });
-}
-
-/** The texts in an element that are drawn with fewer pixels than `least`, or outside the window. */
-function unreadable(root: Locator, least: number): Promise<readonly string[]> {
-  return root.evaluate(async (element, least) => {
-    // A new size of the picture takes effect in the next frame.
-    for (const _ of [1, 2]) await new Promise(requestAnimationFrame);
-    return [...element.querySelectorAll(':not(title, option, h1)')].flatMap((one) => {
-      const hasText = [...one.childNodes].some((node) => node instanceof Text && node.data.trim());
-      if (!(hasText || one.matches('select')) || !one.checkVisibility()) return [];
-      const { a = 1, b = 0 } = (one instanceof SVGGraphicsElement && one.getScreenCTM()) || {};
-      const size = Number.parseFloat(getComputedStyle(one).fontSize) * Math.hypot(a, b);
-      const { left, right, bottom } = one.getBoundingClientRect();
-      const isInside = left >= 0 && right <= innerWidth && bottom <= innerHeight;
-      return size >= least && isInside
-        ? []
-        : `${one.textContent}: ${size} px at ${left}, ${bottom}`;
-    });
-  }, least);
-}
+import {
+  AUDIENCES,
+  expectAccessible,
+  expectOnScreen,
+  folder,
+  inFrame,
+  open,
+  PHONE,
+  PRIMER,
+  PROJECTOR,
+  page,
+  present,
+  serveFirstScreens,
+  URL_OF_SITE,
+} from './first-screens.test-helper.ts';
 
 withBrowser('the first screens of the site', () => {
   describe('the home page and the stories', () => {
-    const folder = mkdtempSync(join(tmpdir(), 'raft-lab-first-'));
-    let server: Server;
-    let browser: Browser;
-    let page: Page;
-    beforeAll(async () => {
-      for (const audience of AUDIENCES) {
-        const out = join(folder, audience);
-        const [home, parts] = [await homeFor(audience), [await storiesFor(audience, out)]];
-        const url = audience === 'everybody' ? URL_OF_SITE : undefined;
-        await buildSite(out, { home, parts, hasApi: false, url });
-      }
-      server = await startSiteServer(folder);
-      browser = await openBrowser();
-      page = await openPage(browser, { bypassCSP: true, reducedMotion: 'reduce' });
-    });
-    afterAll(async () => {
-      await browser.close();
-      server.closeAllConnections();
-      server.close();
-      rmSync(folder, { recursive: true });
-    });
-    const inFrame = (selector: string): Locator => page.frameLocator('iframe').locator(selector);
-    async function open(path: string): Promise<void> {
-      await page.goto(`${addressOf(server)}${path}.html`);
-      await inFrame('[data-server]').first().waitFor();
-    }
+    serveFirstScreens();
 
-    it.each(AUDIENCES)(
-      'show all servers and logs, and at most eight buttons, to %s',
-      async (to) => {
-        for (const [path, servers] of PAGES) {
-          await open(`${to}/${path}`);
-          for (const size of [PHONE, LAPTOP]) {
-            await page.setViewportSize(size);
-            const message = `${path} at ${size.width}`;
-            for (const part of ['[data-server]', '[aria-label=Logs] tbody tr']) {
-              const count = () => countOnScreen(inFrame(part));
-              await expect.poll(count, { message, timeout: 240_000 }).toBe(servers);
-            }
-            const controls = ':is(button, select):visible';
-            const buttons =
-              (await page.locator(controls).count()) + (await inFrame(controls).count());
-            expect(buttons, message).toBeLessThanOrEqual(8);
-            expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(size.width);
-          }
-        }
-      },
+    it.each(AUDIENCES)('show all servers and logs, and at most eight buttons, to %s', (to) =>
+      expectOnScreen([
+        [`${to}/index`, 5],
+        [`${to}/${PRIMER}`, 5],
+      ]),
     );
 
-    it('break no rule of accessibility', async () => {
-      const paths = ['students/index', ...PAGES.map(([path]) => `everybody/${path}`)];
-      for (const [at, path] of paths.entries()) {
-        await page.setViewportSize(at % 2 === 0 ? PHONE : LAPTOP);
-        await page.emulateMedia({ colorScheme: at % 4 < 2 ? 'light' : 'dark' });
-        await open(path);
-        expect(await brokenRules(page), path).toEqual([]);
-      }
-    });
+    it('break no rule of accessibility', () =>
+      expectAccessible(['students/index', 'everybody/index', `everybody/${PRIMER}`]));
 
     it('let a student read the primer by keyboard, and draw no word before it is defined', async () => {
       await page.setViewportSize(PHONE);
@@ -139,15 +52,6 @@ withBrowser('the first screens of the site', () => {
       await page.waitForURL(/stories\/split-vote/);
     });
 
-    /** Presses PageDown up to the last scene, which has this button. Returns the number of scenes. */
-    async function present(last: string, least: number): Promise<number> {
-      for (let scenes = 1; ; scenes++) {
-        expect(await unreadable(inFrame('main'), least), `${page.url()}, ${scenes}`).toEqual([]);
-        if (await inFrame(`button:text-is("${last}")`).isVisible()) return scenes;
-        await page.keyboard.press('PageDown');
-      }
-    }
-
     it('take PageDown without a click, and lead from a full screen of large text to the lab', async () => {
       await page.setViewportSize(PROJECTOR);
       await open(`students/${PRIMER}`);
@@ -160,26 +64,6 @@ withBrowser('the first screens of the site', () => {
       await page.route('**/lab.html', (route) => route.fulfill({ contentType: 'text/html' }));
       await inFrame('button.main').click();
       await page.waitForURL(/students\/lab\.html$/);
-    });
-
-    it('have large text in the full screen of the story with the most servers', async () => {
-      await page.setViewportSize(PROJECTOR);
-      await open('students/stories/figure-7');
-      await inFrame('[aria-label="Full screen"]').click();
-      await inFrame('[aria-label="Exit full screen"]').waitFor();
-      expect(await present('End', 20)).toBe(6);
-      await page.keyboard.press('f');
-      await inFrame('[aria-label="Full screen"]').waitFor();
-    });
-
-    it('have no text under 11 px in any scene on a phone', async () => {
-      await page.setViewportSize(PHONE);
-      for (const { id, scenes } of stories) {
-        await open(`students/stories/${id}`);
-        expect(await present('End', 11)).toBe(scenes.length);
-      }
-      await open(`students/${PRIMER}`);
-      await present('Build it yourself', 11);
     });
 
     it('let a student crash the leader on the home page, and watch a command get lost', async () => {

@@ -1,65 +1,7 @@
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { beforeAll, describe, expect, it } from 'vitest';
-import { buildFile, buildProgram } from '../../grade/build.ts';
-import { bundle } from '../../grade/sandbox/bundle.ts';
-import { writeSubmission } from '../../grade/sandbox/submissions.test-helper.ts';
-import { runStudentTests, type TestRun, type TestRunOptions } from './run-tests.ts';
-import type { TestSubject, TestSubjects } from './test-subjects.ts';
+import { describe, expect, it } from 'vitest';
+import { KEEPS_ITS_LEADER, prepareRuns, run, runFiles, scenario } from './run-tests.test-helper.ts';
 
-const REFERENCE = fileURLToPath(new URL('../../../reference/', import.meta.url));
-
-/** A leader that sends heartbeats too rarely, so that no server stays leader for long. */
-const silent = {
-  file: 'timing.ts',
-  find: "setTimer('heartbeat', heartbeatIntervalMs)",
-  replace: "setTimer('heartbeat', 100 * heartbeatIntervalMs)",
-};
-
-let program = '';
-let subjects: TestSubjects = { version: 1, rafts: [] };
-
-beforeAll(async () => {
-  program = await buildProgram('grader/student/own-scenarios/worker.ts');
-  const right = { id: 'right', kind: 'right', story: 'Right.', bundle: await bundle(REFERENCE) };
-  const wrong = {
-    id: 'wrong',
-    kind: 'wrong',
-    story: 'Wrong.',
-    bundle: await bundle(REFERENCE, { edits: [silent] }),
-  };
-  subjects = { version: 1, rafts: [right, wrong] as readonly TestSubject[] };
-});
-
-/** The text of a scenario. */
-function scenario(id: string, play: string, others = ''): string {
-  return `{ id: '${id}', name: 'name-of-${id}', seeds: 2, sometimes: [], setup: () => ({ servers: ['a', 'b', 'c'] }),
-    play(world) { ${play} }, ${others} }`;
-}
-
-const KEEPS_ITS_LEADER = scenario(
-  'keeps',
-  `const leader = world.expect('a leader', () => world.leader());
-   const rule = { id: 'keeps-its-leader', sentence: 'A leader stays.', paper: '§5.2' };
-   world.watch(3000, rule, () => world.state(leader).role === 'leader' ? null : leader + ' fell');`,
-);
-
-async function run(
-  scenarios: readonly string[],
-  change: Partial<TestRunOptions> = {},
-): Promise<TestRun> {
-  const text = `export const scenarios = [\n${scenarios.join(',\n')}\n];\n`;
-  return runFiles({ 'mine.ts': text }, change);
-}
-
-async function runFiles(
-  files: Readonly<Record<string, string>>,
-  change: Partial<TestRunOptions> = {},
-): Promise<TestRun> {
-  const source = join(await writeSubmission(files), 'mine.ts');
-  const { path: tests } = await buildFile(source);
-  return runStudentTests({ subjects, program, tests, source, jobs: 2, ...change });
-}
+prepareRuns();
 
 describe('a test run', () => {
   it('names the scenario that rejects a Raft, and the reason', async () => {
@@ -92,49 +34,6 @@ describe('a test run', () => {
   it('counts an undecided run neither as exposed nor as rejected', async () => {
     const { rafts } = await run([scenario('unsure', "world.inconclusive('who knows');")]);
     expect(rafts.flatMap(({ rejections }) => rejections)).toEqual([]);
-  });
-});
-
-describe('a scenario is set aside, and the others count,', () => {
-  async function fault(
-    play: string,
-    change: Partial<TestRunOptions> = {},
-    others = '',
-  ): Promise<string | undefined> {
-    const { setAside, rafts } = await run(
-      [scenario('bad', play, others), KEEPS_ITS_LEADER],
-      change,
-    );
-    expect(rafts.map(({ rejections }) => rejections.length)).toEqual([0, 1]);
-    expect(setAside).toMatchObject([{ id: 'bad', raft: 'right' }]);
-    return setAside[0]?.text;
-  }
-
-  it('when it throws', async () => {
-    expect(await fault('world.nothing();')).toBe(
-      'throws TypeError: world.nothing is not a function (mine.ts:3)',
-    );
-  });
-
-  it('when its setup throws', async () => {
-    const text = await fault('', {}, "setup() { throw new RangeError('no servers'); }");
-    expect(text).toBe('throws RangeError: no servers (mine.ts:3)');
-  });
-
-  it('when it throws no error', async () => {
-    expect(await fault("throw 'up';")).toBe('throws up');
-  });
-
-  it('when it loops', async () => {
-    expect(await fault('for (;;);', { silentMs: 5_000 })).toBe('does not end');
-  });
-
-  it('when it runs the clock forever', async () => {
-    expect(await fault('for (;;) world.run(60_000);')).toMatch(/^does not end: /);
-  });
-
-  it('when it ends its thread', async () => {
-    expect(await fault('process.exit();')).toBe('ends its thread');
   });
 });
 

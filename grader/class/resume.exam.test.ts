@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, vi } from 'vitest';
 import { Stream } from '../sim/random.ts';
-import { LONG_MS } from '../testing/exam.test-helper.ts';
+import { describeSlow, LONG_MS } from '../testing/exam.test-helper.ts';
 import { filesOf, newFolder, SCENARIOS, writeClass, writeMutant } from './samples.test-helper.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -60,28 +60,32 @@ async function grade(
   return { code, graded };
 }
 
-it('a grading that is killed at random moments and resumed loses nothing and repeats nothing', async () => {
-  const folder = writeClass();
-  for (const id of ['fay', 'gus', 'hal'])
-    writeMutant(folder, { id, mutant: 'votes-for-everybody' });
-  const uninterrupted = join(newFolder(), 'results');
-  expect((await grade({ folder, out: uninterrupted }, null)).code).toBe(0);
-  const whole = filesOf(uninterrupted);
-  const out = join(newFolder(), 'results');
-  const random = new Stream('1', 'kills');
-  // The first kill comes before the folder has a manifest.
-  const moments = [1, ...Array.from({ length: 5 }, () => random.int(2, 40))];
-  const graded: string[] = [];
-  for (const moment of moments) {
-    const killed = await grade({ folder, out }, moment);
-    expect(killed.code, `killed after change ${moment}`).toBeNull();
-    graded.push(...killed.graded);
-  }
-  const last = await grade({ folder, out }, null);
-  graded.push(...last.graded);
-  const context = JSON.stringify(moments);
-  expect(last.code, context).toBe(0);
-  expect(filesOf(out), context).toEqual(whole);
-  expect(new Set(graded).size, `graded twice: ${graded.join(' ')}, ${context}`).toBe(graded.length);
-  expect(existsSync(join(out, 'timings.csv'))).toBe(true);
+describeSlow('a class', () => {
+  it('a grading that is killed at random moments and resumed loses nothing and repeats nothing', async () => {
+    const folder = writeClass();
+    for (const id of ['fay', 'gus', 'hal'])
+      writeMutant(folder, { id, mutant: 'votes-for-everybody' });
+    const uninterrupted = join(newFolder(), 'results');
+    expect((await grade({ folder, out: uninterrupted }, null)).code).toBe(0);
+    const whole = filesOf(uninterrupted);
+    const out = join(newFolder(), 'results');
+    const random = new Stream('1', 'kills');
+    // The first kill comes before the folder has a manifest.
+    const moments = [1, ...Array.from({ length: 5 }, () => random.int(2, 40))];
+    const graded: string[] = [];
+    for (const moment of moments) {
+      const killed = await grade({ folder, out }, moment);
+      expect(killed.code, `killed after change ${moment}`).toBeNull();
+      graded.push(...killed.graded);
+    }
+    const last = await grade({ folder, out }, null);
+    graded.push(...last.graded);
+    const context = JSON.stringify(moments);
+    expect(last.code, context).toBe(0);
+    expect(filesOf(out), context).toEqual(whole);
+    expect(new Set(graded).size, `graded twice: ${graded.join(' ')}, ${context}`).toBe(
+      graded.length,
+    );
+    expect(existsSync(join(out, 'timings.csv'))).toBe(true);
+  });
 });

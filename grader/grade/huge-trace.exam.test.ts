@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { variants } from '../mutants/variants.ts';
+import { describeSlow } from '../testing/exam.test-helper.ts';
 import { buildPrograms, type Programs } from './build.ts';
 import { readerOf } from './bundle-task.ts';
 import { Pool } from './pool.ts';
@@ -35,14 +36,6 @@ export const raft = Object.fromEntries(
 let programs: Programs;
 let reader: Reader;
 const pools: Pool[] = [];
-beforeAll(async () => {
-  programs = await buildPrograms();
-  reader = readerOf(REFERENCE, { programs, sandbox: 'process' });
-});
-afterAll(() => {
-  reader.close();
-  for (const pool of pools) pool.close();
-});
 
 /** Plays a passed run, verifies it, and returns the verdict before and after. */
 async function verified(edits: readonly Edit[], wanted = '2A.4'): Promise<readonly string[]> {
@@ -70,26 +63,38 @@ async function verified(edits: readonly Edit[], wanted = '2A.4'): Promise<readon
   return [report.result.verdict, verdict, text];
 }
 
-it('a passed run with a trace of more than 300 MB counts as out of budget', async () => {
-  expect(await verified(HUGE)).toEqual([
-    'passed',
-    'out of budget',
-    'it passed, but its trace cannot be verified: it is larger than 300 MB.',
-  ]);
-  // The reader works for the next run.
-  expect(await verified([])).toEqual(['passed', 'passed', '']);
-});
-
-it('a correct Raft that always sends its whole log stays passed, with a trace of 80 MB', async () => {
-  const { edits } = variants.find(({ id }) => id === 'whole-log') ?? expect.fail('no such variant');
-  expect(await verified(edits, '2B.61')).toEqual(['passed', 'passed', '']);
-});
-
-it('a run stays passed if the reader is ended in the middle of its trace', async () => {
-  vi.spyOn(reader, 'do').mockImplementationOnce(async (task, input) => {
-    const output = await reader.do(task, input);
-    reader.close();
-    return output;
+describeSlow('a huge trace', () => {
+  beforeAll(async () => {
+    programs = await buildPrograms();
+    reader = readerOf(REFERENCE, { programs, sandbox: 'process' });
   });
-  expect(await verified([])).toEqual(['passed', 'passed', '']);
+  afterAll(() => {
+    reader.close();
+    for (const pool of pools) pool.close();
+  });
+
+  it('a passed run with a trace of more than 300 MB counts as out of budget', async () => {
+    expect(await verified(HUGE)).toEqual([
+      'passed',
+      'out of budget',
+      'it passed, but its trace cannot be verified: it is larger than 300 MB.',
+    ]);
+    // The reader works for the next run.
+    expect(await verified([])).toEqual(['passed', 'passed', '']);
+  });
+
+  it('a correct Raft that always sends its whole log stays passed, with a trace of 80 MB', async () => {
+    const { edits } =
+      variants.find(({ id }) => id === 'whole-log') ?? expect.fail('no such variant');
+    expect(await verified(edits, '2B.61')).toEqual(['passed', 'passed', '']);
+  });
+
+  it('a run stays passed if the reader is ended in the middle of its trace', async () => {
+    vi.spyOn(reader, 'do').mockImplementationOnce(async (task, input) => {
+      const output = await reader.do(task, input);
+      reader.close();
+      return output;
+    });
+    expect(await verified([])).toEqual(['passed', 'passed', '']);
+  });
 });

@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
+import { describeSlow } from '../testing/exam.test-helper.ts';
+import { raftLab } from '../testing/run.test-helper.ts';
+import { USURPER } from './search.test-helper.ts';
+
+describeSlow('search', () => {
+  it('ends a Raft that hangs or fills the memory', async () => {
+    const hang = "/^(a+)+$/.test('a'.repeat(60) + 'b')";
+    const folder = await writeSubmission({
+      'raft.ts': USURPER.replace('state: { ...state,', `state: ${hang} ? state : { ...state,`),
+    });
+    const { code, text } = await raftLab('search', folder);
+    expect(text).toContain('endless loop: electionTimeout never returns');
+    expect(code).toBe(1);
+  });
+});

@@ -1,0 +1,31 @@
+import { describe, expect, it } from 'vitest';
+import { lab as lab2A } from '../../labs/2A/lab.ts';
+import { lab as lab2B } from '../../labs/2B/lab.ts';
+import { load } from '../grade/sandbox/load.ts';
+import { play } from '../run/play.ts';
+import type { TestSubjects } from '../student/own-scenarios/test-subjects.ts';
+import { describeSlow } from '../testing/exam.test-helper.ts';
+import { buildSubjects, ofKind } from './test-subjects.test-helper.ts';
+
+/** The first scenario of labs 2A and 2B that fails on a Raft without the properties of the grader. */
+function exposedBy({ bundle }: TestSubjects['rafts'][number]): string | null {
+  const subject = load(bundle);
+  for (const scenario of [...lab2B.scenarios, ...lab2A.scenarios]) {
+    for (let seed = 1; seed <= scenario.seeds; seed += 1) {
+      const { verdict } = play({ scenario, seed, subject, properties: [] });
+      if (verdict !== 'passed') return scenario.id;
+    }
+  }
+  return null;
+}
+
+describeSlow('lab 2T', () => {
+  buildSubjects();
+
+  describe('the subjects', () => {
+    it('has only wrong Rafts that a scenario can expose by itself', () => {
+      const hidden = ofKind('wrong').filter((raft) => exposedBy(raft) === null);
+      expect(hidden.map(({ id }) => id)).toEqual([]);
+    });
+  });
+});

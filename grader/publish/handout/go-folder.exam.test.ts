@@ -1,0 +1,59 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { allLabs } from '../../../labs/optional.ts';
+import { describeSlow } from '../../testing/exam.test-helper.ts';
+import { raftLab } from '../../testing/run.test-helper.ts';
+import { unzipped, writeFiles } from './files.ts';
+import { out, run, text, writeGoFolder } from './go-folder.test-helper.ts';
+import { skeletonIn, writeStudentsFolder } from './students.ts';
+
+describeSlow("the students' folder of a course in Go", () => {
+  writeGoFolder();
+
+  it('keeps its language and its Raft in an update, and gets the new contract', async () => {
+    const refused = await raftLab('init', out, '--update', '--language', 'typescript');
+    expect(refused.text).toContain('is in Go, and --update cannot change that.');
+    expect(refused.code).toBe(2);
+    const own = ['skeleton/log.go', 'skeleton/election_test.go', 'skeleton/go.mod'].map(
+      (path) => [path, `${text(path)}// Mine.\n`] as const,
+    );
+    for (const [path, content] of own) writeFileSync(join(out, path), content);
+    for (const name of ['data.go', 'old.go'])
+      writeFileSync(join(out, 'skeleton/contract', name), '');
+    await writeStudentsFolder(out, { lab2T: false, language: 'go' });
+    for (const [path, content] of own) expect(text(path)).toBe(content);
+    const { configurations } = JSON.parse(text('.vscode/launch.json'));
+    expect(configurations).toMatchObject([{ type: 'go' }, { type: 'node' }, { type: 'node' }]);
+    expect(text('skeleton/contract/data.go')).toContain('type ServerState struct');
+    expect(existsSync(join(out, 'skeleton/contract/old.go'))).toBe(false);
+  });
+
+  it('gets lab 3 when the student plays it, and packs it once it is changed', async () => {
+    const command = (...args: readonly string[]) =>
+      run(process.execPath, 'grader/engine/raft-lab.mjs', ...args);
+    const packed = async (): Promise<readonly string[]> => {
+      await command('pack', '--lab', '2A');
+      const names = [...unzipped(readFileSync(join(out, 'out/raft.zip'))).keys()];
+      return names.filter((name) => !name.endsWith('.go'));
+    };
+    const { all } = await command('lab', '3A', '--test', '3A.1');
+    expect(all).toMatch(/^Added skeleton\/kv\.ts$.*not written/ims);
+    expect(existsSync(join(out, 'skeleton/Specify.tla'))).toBe(false);
+    // The stubs are graded at once.
+    await writeFiles(out, await skeletonIn('go'));
+    expect(await packed()).toEqual([]);
+    const file = 'skeleton/service/server.ts';
+    writeFileSync(join(out, file), `${text(file)}// Mine.\n`);
+    expect(await packed()).toEqual(expect.arrayContaining(['kv.ts', 'service/server.ts']));
+  });
+
+  it('gets the labs that the course has added in an update, and keeps the others', async () => {
+    const course = allLabs.filter(({ id }) => id === '2S');
+    writeFileSync(join(out, 'skeleton/contract/service.ts'), '');
+    await writeStudentsFolder(out, { lab2T: false, language: 'go', course });
+    expect(text('skeleton/Specify.tla')).toContain('MODULE Specify');
+    expect(text('skeleton/service/server.ts')).toContain('// Mine.');
+    expect(text('skeleton/contract/service.ts')).toContain('export');
+  });
+});

@@ -1,0 +1,28 @@
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { beforeAll, expect } from 'vitest';
+import { raftLab } from '../../testing/run.test-helper.ts';
+
+export const top = mkdtempSync(join(tmpdir(), 'go labs '));
+
+export const out = join(top, 'labs');
+
+export const text = (path: string): string => readFileSync(join(out, path), 'utf8');
+
+export const run = (program: string, ...args: readonly string[]) =>
+  execa(program, args, { cwd: out, reject: false, all: true, env: { NO_COLOR: '1' } });
+
+export function courseWith(language: string): string {
+  const file = join(mkdtempSync(join(top, 'course-')), 'course.yaml');
+  writeFileSync(file, `version: 1\nlanguage: ${language}\n`);
+  return file;
+}
+
+export function writeGoFolder(): void {
+  beforeAll(async () => {
+    const printed = await raftLab('init', out, '--course', courseWith('go'));
+    expect(printed).toMatchObject({ code: 0 });
+  });
+}

@@ -1,0 +1,29 @@
+import { mkdir, mkdtemp, symlink } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { execa } from 'execa';
+import { beforeAll } from 'vitest';
+import { ROOT } from '../../grade/root.ts';
+import { copyStudentsFolder } from '../../testing/fixtures.test-helper.ts';
+
+export let out = '';
+
+export async function install(name: string): Promise<void> {
+  const place = join(out, 'node_modules', name);
+  await mkdir(dirname(place), { recursive: true });
+  await symlink(join(ROOT, 'node_modules', name), place, 'junction');
+}
+
+export async function npm(...args: readonly string[]): Promise<{ code: number; text: string }> {
+  const options = { cwd: out, reject: false, all: true, env: { NO_COLOR: '1' } } as const;
+  const { exitCode = -1, all } = await execa('npm', ['--silent', ...args], options);
+  return { code: exitCode, text: all };
+}
+
+export function copyFolder(): void {
+  beforeAll(async () => {
+    out = await mkdtemp(join(tmpdir(), 'my labs '));
+    await copyStudentsFolder(out);
+    await install('esbuild');
+  });
+}
