@@ -44,6 +44,8 @@ const WRONG: readonly (readonly [string, string | RegExp, string, string])[] = [
 
 it.each(WRONG)('refuses %s, with its place', (_, right, wrong, message) => {
   const place = expect.objectContaining({ file: expect.stringMatching(/^\w+\.tla$/) });
-  const complaints = [{ at: place, message: expect.stringContaining(message) }];
+  const complaints = [
+    expect.objectContaining({ at: place, message: expect.stringContaining(message) }),
+  ];
   expect(() => planWith(right, wrong)).toThrow(expect.objectContaining({ complaints }));
 });
