@@ -67,8 +67,8 @@ export function keysOf(person: Person): PersonKeys {
  * @param id - The name of the submission. If it was named by hand, it can contain any field of the person.
  */
 export function findPerson(id: string, person: Person, all: readonly Person[]): Person | undefined {
-  const known = all.find((one) => isSamePerson(person, one));
-  if (known !== undefined) return known;
+  const [known, other] = identifiedBy(person, all);
+  if (known !== undefined) return other === undefined ? known : undefined;
   const named = Object.keys(person).length === 0 ? findNamed(id, all) : undefined;
   if (named !== undefined) return named;
   const similar = namesakesOf(person.name ?? id, all).filter(
@@ -76,6 +76,18 @@ export function findPerson(id: string, person: Person, all: readonly Person[]): 
     ({ canvas }) => canvas === undefined || person.canvas === undefined,
   );
   return similar.length === 1 ? similar[0] : undefined;
+}
+
+/**
+ * Returns the people who share an id with a record, and those who have its name if these are other people. So a record
+ * with a typing error can give several people, and then it belongs to none of them.
+ */
+export function identifiedBy(record: Person, all: readonly Person[]): readonly Person[] {
+  const [first, ...others] = all.filter((one) => isSamePerson(record, one));
+  if (first === undefined) return [];
+  const named = first.name === undefined ? [] : namesakesOf(record.name ?? '', all);
+  const rivals = [...others, ...(named.includes(first) ? [] : named)];
+  return [first, ...new Set(rivals.filter((one) => !isSamePerson(one, first)))];
 }
 
 /** Returns the people who have this name, in either order of its parts. */
