@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { newFolder } from '../class/samples.test-helper.ts';
 import { describeSlow } from '../testing/exam.test-helper.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
-import { courseWith, text } from './course.test-helper.ts';
+import { courseWith, text } from './course/course.test-helper.ts';
 
 describeSlow('a course', () => {
   it('resume, merge and regrade never mix two courses', async () => {

@@ -8,7 +8,7 @@ import { writePublicCourse } from '../publish/handout/students.ts';
 import { filesOfRelease } from '../testing/releases/releases.test-helper.ts';
 import { printed, raftLab } from '../testing/run.test-helper.ts';
 import { courseFileIn, openCourse } from './common/course.ts';
-import { courseWith, text } from './course.test-helper.ts';
+import { courseWith, text } from './course/course.test-helper.ts';
 
 describe('course init', () => {
   it('writes the example and its schema, and never overwrites', async () => {

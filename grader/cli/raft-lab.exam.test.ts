@@ -11,7 +11,7 @@ import {
   kit,
   raftLab,
   removeAtEnd,
-} from './raft-lab.test-helper.ts';
+} from '../testing/launcher.test-helper.ts';
 
 describeSlow('raft-lab', () => {
   removeAtEnd();

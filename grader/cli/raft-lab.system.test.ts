@@ -12,7 +12,7 @@ import {
   kit,
   raftLab,
   removeAtEnd,
-} from './raft-lab.test-helper.ts';
+} from '../testing/launcher.test-helper.ts';
 
 removeAtEnd();
 

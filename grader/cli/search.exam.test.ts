@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
 import { describeSlow } from '../testing/exam.test-helper.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
-import { USURPER } from './search.test-helper.ts';
+import { USURPER } from './search/usurper.test-helper.ts';
 
 describeSlow('search', () => {
   it('ends a Raft that hangs or fills the memory', async () => {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
 import { readSchedule } from '../run/search/file.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
-import { USURPER } from './search.test-helper.ts';
+import { USURPER } from './search/usurper.test-helper.ts';
 
 describe('search', () => {
   it('saves a run once, and says so', async () => {

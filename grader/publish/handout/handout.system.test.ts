@@ -15,7 +15,7 @@ import {
   execute,
   files,
   filesOf,
-  type Json,
+  type JsonFile,
   json,
   out,
   printed,
@@ -96,7 +96,7 @@ describe("the students' folder", () => {
   });
 
   it('installs the same packages as the kit, and few without the development packages', () => {
-    const kit: Json = JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8'));
+    const kit: JsonFile = JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8'));
     const { '': root, ...packages } = json('package-lock.json').packages;
     const { dependencies } = json('package.json');
     expect(root).toMatchObject({ dependencies });

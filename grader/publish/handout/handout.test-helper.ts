@@ -26,7 +26,7 @@ export function text(path: string): string {
   return readFileSync(join(out, path), 'utf8');
 }
 
-export interface Json {
+export interface JsonFile {
   readonly packages: Readonly<
     Record<string, { readonly version?: string; readonly dev?: boolean }>
   >;
@@ -34,7 +34,7 @@ export interface Json {
   readonly dependencies: Readonly<Record<string, string>>;
 }
 
-export function json(path: string): Json {
+export function json(path: string): JsonFile {
   return JSON.parse(text(path));
 }
 

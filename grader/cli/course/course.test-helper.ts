@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { newFolder } from '../class/samples.test-helper.ts';
+import { newFolder } from '../../class/samples.test-helper.ts';
 
 export const text = (path: string): string => readFileSync(path, 'utf8');
 

@@ -1,5 +1,5 @@
-import { raftText } from '../grade/sandbox/submissions.test-helper.ts';
-import { freshState } from '../trace/events.test-helper.ts';
+import { raftText } from '../../grade/sandbox/submissions.test-helper.ts';
+import { freshState } from '../../trace/events.test-helper.ts';
 
 /** A server that becomes leader without votes. */
 export const USURPER = raftText({
