@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { ROOT } from '../../grade/root.ts';
+import { filesOf } from './files.ts';
 
 function page(name: string): string {
   return readFileSync(join(ROOT, 'docs', name), 'utf8');
@@ -27,6 +28,18 @@ describe('docs/teachers/instructor-guide.md', () => {
       return [id, title, scenarios.length, ...points, sum].map(String);
     });
     expect(rows).toEqual(expected);
+  });
+});
+
+describe('docs/contributors/contributing.md', () => {
+  it('names only words that `npm run exam` accepts', async () => {
+    const [table = ''] =
+      /^\| you changed .*?\n\n/ms.exec(page('contributors/contributing.md')) ?? [];
+    const words = [...table.matchAll(/.\| `([^`]+)`/g)].flatMap(([, row = '']) => row.split(' '));
+    const files = await filesOf(join(ROOT, 'grader'));
+    const names = files.flatMap((path) => /^.*(?=\.exam\.test\.ts$)/.exec(path) ?? []);
+    expect(words).toContain('conformance');
+    expect(words.filter((word) => !names.some((name) => name.includes(word)))).toEqual([]);
   });
 });
 
