@@ -13,15 +13,18 @@ export function shard<T>(
   cases: readonly T[],
   sample: readonly T[] = cases.slice(0, 1),
 ): readonly T[] {
-  if (chosen === 'sample') return sample;
-  const [part = 1, parts = 1] = chosen.split('/').map(Number);
   // The length spreads the first cases of short catalogues over the shards.
-  return cases.filter((_, at) => (cases.length + at) % parts === part - 1);
+  return chosen === 'sample' ? sample : cases.filter((_, at) => isInShard(cases.length + at));
+}
+
+function isInShard(place: number): boolean {
+  const [part = 1, parts = 1] = chosen.split('/').map(Number);
+  return place % parts === part - 1;
 }
 
 /** Declares a suite that runs in one shard, and not in the sample. */
 export function describeSlow(title: string, suite: () => void | Promise<void>): void {
-  describe.each(shard([title], []))('%s', suite);
+  if (chosen !== 'sample' && isInShard(title.length)) describe(title, suite);
 }
 
 /** The time limit of the few tests that play a whole catalogue, or install the package. */
