@@ -5,8 +5,10 @@ import { execa } from 'execa';
 import { unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { interrupted } from '../../class/formats/samples.test-helper.ts';
 import { SPEC_FILE, specSource } from '../../formal/conformance/spec-source.ts';
 import { ROOT } from '../../grade/root.ts';
+import { resultsText } from '../../run/report/results.ts';
 import {
   graded,
   handIn,
@@ -39,7 +41,7 @@ function grader(script: string): void {
   );
 }
 
-/** The scripts recognize unfinished results by this text. */
+/** `run_autograder` recognizes unfinished results by this text: the format of Gradescope has no field for it. */
 const UNFINISHED = 'the grading was stopped before this scenario';
 
 /** Without results, Gradescope reports that the autograder failed. Returns what the instructor sees. */
@@ -251,7 +253,9 @@ describe('the action for GitHub', () => {
   });
 
   it('gives no points if the grader crashes halfway', async () => {
-    grader(`[ $2 = grade ] || exit 0; echo '${UNFINISHED}' > "$5"; exit 1`);
+    const unfinished = join(root, 'unfinished.json');
+    writeFileSync(unfinished, resultsText(interrupted()));
+    grader(`[ $2 = grade ] || exit 0; cp '${unfinished}' "$5"; exit 1`);
     expect(await step(join(ROOT, 'skeleton'))).toMatchObject({ code: 2, output: '' });
   });
 

@@ -62,7 +62,7 @@ runs:
         node grader/engine/raft-lab.mjs grade "$FOLDER" --json "$grade" --lab $LABS >&3 || [ $? -eq 1 ] || exit 2
         echo "::$end::"
         # A grader that crashed halfway also ends with exit code 1.
-        if grep -qs 'the grading was stopped before' "$grade"; then exit 2; fi
+        if grep -qs '"unfinished": "interrupted"' "$grade"; then exit 2; fi
         node grader/engine/raft-lab.mjs convert "$grade" --folder "${SHOWN:-skeleton}" --to step-summary >> "$GITHUB_STEP_SUMMARY"
         # Variables, because a command that fails within echo does not fail the step.
         result="$(node grader/engine/raft-lab.mjs convert "$grade" --to github-classroom)"
