@@ -67,6 +67,9 @@ export interface BundleOptions {
   readonly contract?: string;
 }
 
+/** An edit changes a file that the main file never imports. */
+export class UnusedEdit extends Error {}
+
 /**
  * @throws {@link SubmissionError} for a missing main file, a syntax error, and forbidden imports or names.
  * @throws InstallationError if the compiler cannot start.
@@ -101,7 +104,8 @@ export async function scriptOf(
     throw compileError(error.errors.filter(isOwn).map(problemOf));
   });
   for (const { path, file } of texts) {
-    if (!loaded.has(path)) throw new Error(`an edit names ${file}, but ${main} never imports it`);
+    if (!loaded.has(path))
+      throw new UnusedEdit(`an edit names ${file}, but ${main} never imports it`);
   }
   return { script: outputText(result, '.js'), sourceMap: outputText(result, '.map') };
 }

@@ -1,6 +1,6 @@
 /** Decides for each generated mutant whether the grade catches it, and whether a survivor is wrong. */
 
-import { type Bundle, bundle } from '../../grade/sandbox/bundle.ts';
+import { type Bundle, bundle, UnusedEdit } from '../../grade/sandbox/bundle.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { Variant } from '../mutant.ts';
 import { codeOf, folderOf } from '../mutation-test.ts';
@@ -79,8 +79,8 @@ async function outcomeOf(
 async function mutantCode({ host, edit }: GeneratedMutant): Promise<Bundle> {
   const folder = folderOf(host);
   // A change can leave no import of `assert.ts`. The bundler then refuses the edit that switches assertions off.
-  return bundle(folder, { edits: [...host.edits, edit] }).catch((error: Error) => {
-    if (!error.message.endsWith('never imports it')) throw error;
+  return bundle(folder, { edits: [...host.edits, edit] }).catch((error: unknown) => {
+    if (!(error instanceof UnusedEdit)) throw error;
     return bundle(folder, { edits: [edit] });
   });
 }
