@@ -22,7 +22,7 @@ export function parseWorkerMessage(value: unknown, job: RunJob): WorkerMessage |
   if (kind === 'alive') return { kind };
   if (kind === 'calling' && isText(handler)) return { kind, handler };
   if (kind === 'fault' && isText(text, PIECE_MAX))
-    return { kind, text, isKit: value['isKit'] === true };
+    return { kind, text, isKit: value['isKit'] === true, isEndless: value['isEndless'] === true };
   return parseReport(value, job);
 }
 

@@ -14,7 +14,6 @@
  */
 
 import type { SpecSource } from '../formal/conformance/spec-query.ts';
-import { KitFault } from '../run/installation-error.ts';
 import type { PrivateScript } from '../run/private-script.ts';
 import {
   type JobReport,
@@ -25,7 +24,9 @@ import {
   type Rafts,
   type RunJob,
   reportOfLostWorker,
+  restoreError,
   type TracePiece,
+  type WorkerFault,
   type WorkerMessage,
   type WorkerStart,
 } from './jobs.ts';
@@ -106,7 +107,7 @@ export class WorkerProcess {
         throw cannotStart('a worker', program, end.text);
       case 'fault':
         checkUserLimits(OF_A_PROCESS);
-        throw end.isKit ? new KitFault(end.text) : new Error(end.text);
+        throw restoreError(end);
       case 'silent':
         return hung(job, end.handler);
       case 'memory':
@@ -135,10 +136,8 @@ export class WorkerProcess {
         const message: WorkerMessage | null = parseWorkerMessage(value, request.job);
         if (message === null) throw new ForeignMessage();
         if (message.kind === 'alive') return null;
-        if (message.kind === 'fault') {
-          const { text, isKit = false } = message;
-          return { kind: 'ended', why: 'fault', text, code: null, handler, isKit };
-        }
+        if (message.kind === 'fault')
+          return { ...message, kind: 'ended', why: 'fault', code: null, handler };
         if (message.kind !== 'calling') return message;
         handler = message.handler;
         return null;
@@ -166,10 +165,8 @@ export class WorkerProcess {
 }
 
 /** How a worker ended, and the last handler that it announced. */
-interface LostWorker extends ProcessEnd {
+interface LostWorker extends ProcessEnd, Omit<WorkerFault, 'kind'> {
   readonly handler: string | null;
-  /** See `WorkerMessage`. */
-  readonly isKit?: boolean;
 }
 
 function crashed(job: RunJob, text: string): JobReport {

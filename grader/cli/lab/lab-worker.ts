@@ -1,12 +1,11 @@
 /** One worker of `raft-lab lab`, as the command sees it. `serve-jobs.ts` is its program. */
 
 import type { SpecSource } from '../../formal/conformance/spec-query.ts';
-import type { JobReport } from '../../grade/jobs.ts';
+import { type JobReport, restoreError } from '../../grade/jobs.ts';
 import { BESIDE_HEAP_MB, MEMORY_MB, SILENT_MS } from '../../grade/process/limits.ts';
 import { cannotStart } from '../../grade/process/startup.ts';
 import { ABORTED, type ProcessEnd, WatchedProcess } from '../../grade/process/watched-process.ts';
 import { launch } from '../../grade/sandbox/launch.ts';
-import { KitFault } from '../../run/installation-error.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { type BatchTime, KilledJob } from '../../student/round/runner.ts';
 import type { LabAnswer, LabRequest } from './serve-jobs.ts';
@@ -58,7 +57,7 @@ export class LabWorker {
       case 'unloadable':
         throw new SubmissionError(answer.text);
       case 'fault':
-        throw answer.isKit ? new KitFault(answer.text) : new Error(answer.text);
+        throw restoreError(answer);
       case 'outdated':
         throw new Error(`${request.file} was removed while it was in use`);
       case 'ended':

@@ -7,7 +7,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import type { SpecSource } from '../../formal/conformance/spec-query.ts';
-import type { JobReport } from '../../grade/jobs.ts';
+import { isEndlessLoop, type JobReport, type WorkerFault } from '../../grade/jobs.ts';
 import type { CallListener } from '../../grade/local/in-process.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../grade/process/frames.ts';
 import { KitFault } from '../../run/installation-error.ts';
@@ -40,8 +40,8 @@ export type LabAnswer =
   | { readonly kind: 'alive'; readonly seed: number }
   | { readonly kind: 'calling'; readonly handler: string; readonly seed: number }
   | { readonly kind: 'outdated' }
-  /** The submission cannot be loaded, or the kit has a bug. */
-  | { readonly kind: 'unloadable' | 'fault'; readonly text: string; readonly isKit?: boolean };
+  | { readonly kind: 'unloadable'; readonly text: string }
+  | WorkerFault;
 
 /** Serves jobs until standard input ends. */
 export function serveLabJobs(): void {
@@ -92,6 +92,7 @@ class JobServer {
           kind: 'fault',
           text: (error instanceof Error && error.stack) || `${error}`,
           isKit: error instanceof KitFault,
+          isEndless: isEndlessLoop(error),
         });
     }
   }

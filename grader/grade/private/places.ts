@@ -4,6 +4,7 @@ import { InstallationError, KitFault } from '../../run/installation-error.ts';
 import { PrivateScenarioError, type PrivateScript } from '../../run/private-script.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { isEndlessLoop } from '../jobs.ts';
 import { columnBefore } from '../sandbox/insertions.ts';
 
 /** The name of a private script in stack traces. */
@@ -67,9 +68,8 @@ export function thrownIn(
       const [line = 1, column = 1] = frame.split(/\D/, 2).map(Number);
       return placeAt(script, { line, column: column - 1 });
     });
-  const isEndless = /^\w+: a handler took more than/.test(text);
   return {
     place: places.find((place) => place !== null) ?? null,
-    what: isEndless ? 'has an endless loop' : `throws ${text}`,
+    what: isEndlessLoop(error) ? 'has an endless loop' : `throws ${text}`,
   };
 }

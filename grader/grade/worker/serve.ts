@@ -13,6 +13,7 @@ import { SubmissionError } from '../../run/submission-error.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
 import { RunHash } from '../../trace/hash.ts';
 import {
+  isEndlessLoop,
   type JobRequest,
   type NEXT_PIECE,
   PIECE_MAX,
@@ -113,7 +114,8 @@ function answer(context: WorkerContext, request: JobRequest | typeof NEXT_PIECE)
 function faultOf(error: unknown): WorkerMessage {
   const stack = (one: unknown): string =>
     one instanceof Error ? (completeStack(one) ?? one.message) : String(one);
-  if (!(error instanceof KitFault)) return { kind: 'fault', text: stack(error) };
+  if (!(error instanceof KitFault))
+    return { kind: 'fault', text: stack(error), isEndless: isEndlessLoop(error) };
   return { kind: 'fault', text: `${error.message}\n${stack(error.cause)}`, isKit: true };
 }
 
