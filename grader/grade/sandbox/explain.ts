@@ -7,8 +7,8 @@
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import type { ErrorText, Explanation } from '../../run/subject.ts';
 import type { Bundle } from './bundle.ts';
+import { Refused } from './copy/refused-error.ts';
 import { columnBefore } from './insertions.ts';
-import { Refused } from './refused-error.ts';
 
 /** The name of the bundled code in stack traces. */
 export const SCRIPT_NAME = 'submission.bundle.js';

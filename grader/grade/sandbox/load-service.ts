@@ -7,7 +7,7 @@
 import type { Client, Service } from '../../../skeleton/contract/service.ts';
 import { SERVICE_FILE } from '../../run/lab.ts';
 import type { Bundle } from './bundle.ts';
-import { Copier, frozen } from './copy-out.ts';
+import { Copier, frozen } from './copy/copy-out.ts';
 import { exportedHandlers, type WantedExport } from './exports/handlers.ts';
 import type { Guarded } from './instrument.ts';
 import { type LoadedCode, type LoadOptions, loadWith } from './load.ts';

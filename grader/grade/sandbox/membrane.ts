@@ -5,10 +5,10 @@
  * engine reads the result after the handler has returned, when no submission code is on the stack.
  */
 import type { Raft } from '../../../skeleton/contract/index.ts';
-import { Copier, frozen } from './copy-out.ts';
+import { Copier, frozen } from './copy/copy-out.ts';
+import { type AnyState, copyOf, FIELDS, sameFields } from './copy/state.ts';
 import { HANDLERS } from './exports/handlers.ts';
 import type { Guarded } from './instrument.ts';
-import { type AnyState, copyOf, FIELDS, sameFields } from './state.ts';
 
 /** Shared by all servers of this process, because a message from one is an argument of the next. */
 const copier = new Copier();

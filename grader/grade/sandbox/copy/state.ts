@@ -4,7 +4,7 @@
  * Most submissions have no other fields. V8 copies such a state ten times faster with an object literal than with a
  * loop over the names, so these functions name every field.
  */
-import type { ServerState } from '../../../skeleton/contract/index.ts';
+import type { ServerState } from '../../../../skeleton/contract/index.ts';
 
 /** A state before its fields are checked. */
 export type AnyState = Record<keyof ServerState, unknown>;
