@@ -7,6 +7,7 @@ import { isKnownTime } from './folder-times.ts';
 import {
   GROUP_MAX,
   idFor,
+  type MatchConflict,
   tidied,
   tutorialsIn,
   withClassList,
@@ -40,11 +41,13 @@ export interface Cohort {
 
 /**
  * @param earlier - The submissions of an earlier grading. Each stays, unless its students have a new one.
+ * @param begun - The submissions that a resumed grading has left ungraded. They stay in the same way.
  * @throws ClassError if there are no submissions.
  */
 export async function findCohort(
   source: ClassSource,
   earlier: readonly ClassSubmission[] = [],
+  begun: readonly ClassSubmission[] = [],
 ): Promise<Cohort> {
   const { folder, attempt } = source;
   const list = source.list === null ? null : tidied(source.list);
@@ -52,10 +55,13 @@ export async function findCohort(
   const { ignored, close } = handedIn;
   const found = handedIn.submissions.map((one) => withListedLogin(one, list ?? []));
   const current = new Map(found.flatMap((one) => idsOf(one, earlier).map((id) => [id, one])));
-  const all = [...found, ...earlier.filter(({ id }) => !current.has(id))];
+  const kept = new Map([...begun, ...earlier].map((one) => [one.id, one]));
+  const all = [...found, ...[...kept.values()].filter(({ id }) => !current.has(id))];
   all.sort((one, other) => (one.id < other.id ? -1 : 1));
-  const { submissions, partners } =
-    list === null ? { submissions: withoutReplaced(all), partners: [] } : withClassList(all, list);
+  const { submissions, partners, conflicts } =
+    list === null
+      ? { submissions: withoutReplaced(all), partners: [], conflicts: [] }
+      : withClassList(all, list);
   if (found.length === 0) {
     close();
     throw new ClassError(
@@ -76,7 +82,8 @@ export async function findCohort(
     const time = attempts.find(({ submitted }) => submitted !== null && !isKnownTime(submitted));
     return time === undefined ? [] : `${id} (${time.submitted})`;
   });
-  const strangers = submissions.filter(({ match }) => match === 'none').map(({ id }) => id);
+  const clear = submissions.filter(({ id }) => !conflicts.some((one) => one.id === id));
+  const strangers = clear.filter(({ match }) => match === 'none').map(({ id }) => id);
   const guesses = submissions
     .filter(({ match }) => match === 'partial')
     .map(({ id, people }) => `${id} → ${people.map((one) => one.name ?? idFor(one)).join(' + ')}`);
@@ -89,8 +96,11 @@ export async function findCohort(
     ...remark('Ignored, because it is not a submission', ignored),
     ...remark(
       'Kept from the earlier grading; --whole-class drops them',
-      submissions.filter(({ isEarlier }) => isEarlier).map(({ id }) => id),
+      submissions
+        .filter(({ isEarlier, isUngraded }) => isEarlier && !isUngraded)
+        .map(({ id }) => id),
     ),
+    ...conflicts.map(describeConflict),
     ...remark('Not on the class list', strangers),
     ...remark(
       'Several students have the name of these; rename each submission to the login of its student',
@@ -102,9 +112,15 @@ export async function findCohort(
       `Groups with more than ${GROUP_MAX} members share no points`,
       tutorialsIn(list ?? []),
     ),
-    ...remark('Several submissions from the same student; keep only one', doublesIn(submissions)),
+    ...remark('Several submissions from the same student; keep only one', doublesIn(clear)),
   ];
   return { submissions: graded, remarks, close };
+}
+
+function describeConflict({ id, record, people }: MatchConflict): string {
+  const fieldsOf = ({ group: _, ...person }: Person): string =>
+    printable(Object.values(person).join(' | '));
+  return `${printable(id)} (${fieldsOf(record)}) names several students on the class list: ${people.map(fieldsOf).join(' and ')}. It counts for none of them, so they may appear to have handed in nothing. Correct the list or the export.`;
 }
 
 /** The lines about the places of the submissions in the export, and about their owners. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readClassList } from '../lists/read-list.ts';
 import { findCohort } from './cohort.ts';
+import { withClassList } from './list-match.ts';
 import { type Files, onDisk, raft, under, zip } from './shapes.test-helper.ts';
 
 /** Returns the logins of each submission with the number of its attempts, and the remarks. */
@@ -233,5 +234,25 @@ Gus,7,gus,
     const { logins, remarks } = await loginsIn(files, 'name,login,group\nBo,bo,Red\n');
     expect(logins).toEqual({ 'Anna Red_99': [undefined, 1], bo: ['bo', 0] });
     expect(remarks).toEqual(['Not on the class list: Anna Red_99.']);
+  });
+});
+
+describe('a record that names two students', () => {
+  it('counts for neither, and the remarks name both', async () => {
+    const files = { 'libo_7_10_raft.zip': zip(raft('b')) };
+    const { remarks } = await loginsIn(files, 'Student,ID\n"Li, Bo",2\n"Ames, Ann",7');
+    expect(remarks).toEqual([
+      expect.stringMatching(
+        /^libo_7 .* names several students .*: Ames, Ann \| 7 and Li, Bo \| 2\. /,
+      ),
+    ]);
+  });
+
+  it.each([[[]], [[{ login: 'cy' }]]])('marks both as contested, beside %j', (partners) => {
+    const list = [{ login: 'ada', student: '1' }, { login: 'bob', student: '2' }, ...partners];
+    const people = [{ login: 'bob', student: '1' }, ...partners];
+    const { submissions } = withClassList([{ id: 'work', people, attempts: [] }], list);
+    const contested = submissions.filter(({ match }) => match === 'contested');
+    expect(contested.map(({ id }) => id)).toEqual(['ada', 'bob']);
   });
 });

@@ -4,6 +4,7 @@ import {
   contains,
   defined,
   findPerson,
+  identifiedBy,
   isSamePerson,
   isWeakMatch,
   namesakesOf,
@@ -18,15 +19,25 @@ export function tidied(list: readonly Person[]): readonly Person[] {
   return withSameGroupNames(distinct(list));
 }
 
-/** Removes duplicate rows, such as those for a student in two sections. Rows with different names are never merged. */
 function distinct(list: readonly Person[]): readonly Person[] {
+  const repeated = repeatedIn(list);
+  return list.filter((person) => !repeated.has(person));
+}
+
+/**
+ * Maps each duplicate row, such as that of a student in two sections, to the first one. Rows with different names are
+ * never duplicates.
+ */
+export function repeatedIn(list: readonly Person[]): ReadonlyMap<Person, Person> {
   const index = new PeopleIndex(list);
-  return list.filter((person) => {
-    const first = index
-      .near(person)
-      .find((one) => one.name === person.name && isSamePerson(one, person));
-    return (first ?? person) === person;
-  });
+  return new Map(
+    list.flatMap((person) => {
+      const first = index
+        .near(person)
+        .find((one) => one.name === person.name && isSamePerson(one, person));
+      return first === undefined || first === person ? [] : [[person, first]];
+    }),
+  );
 }
 
 /** Gives each group its first spelling in the list, so that `Team 1` and `team1` are one group. */
@@ -63,6 +74,14 @@ function moreOftenThan(most: number, texts: readonly string[]): readonly string[
   return [...counts].flatMap(([text, count]) => (count > most ? text : []));
 }
 
+/** A record in a submission whose fields name several people on the class list. */
+export interface MatchConflict {
+  /** The name of the submission. */
+  readonly id: string;
+  readonly record: Person;
+  readonly people: readonly Person[];
+}
+
 /** Adds the people who handed in nothing, and fills in everybody else's details from the class list. */
 export function withClassList(
   submissions: readonly ClassSubmission[],
@@ -70,6 +89,7 @@ export function withClassList(
 ): {
   readonly submissions: readonly ClassSubmission[];
   readonly partners: readonly string[];
+  readonly conflicts: readonly MatchConflict[];
 } {
   const tutorials = tutorialsIn(list);
   const inTeams = list.filter(({ group }) => group !== undefined && !tutorials.includes(group));
@@ -92,8 +112,18 @@ export function withClassList(
   };
   const filled = submissions.map((one) => ({ ...matched(one, context), exported: one.people }));
   const known = withoutReplaced(filled, isListedAs);
+  const conflicts = known.flatMap(({ id, exported = [] }) =>
+    exported.flatMap((record) => {
+      const people = identifiedBy(record, candidatesFor(record, id, context.list));
+      return people.length > 1 ? { id, record, people } : [];
+    }),
+  );
+  const records = new Set(conflicts.map(({ record }) => record));
+  const contested = new Set(conflicts.flatMap(({ people }) => people));
   const present = new PeopleIndex(
-    known.flatMap(({ people, match }) => (match === 'none' ? [] : people)),
+    known.flatMap(({ people, match }) =>
+      match === 'none' ? [] : people.filter((one) => !records.has(one)),
+    ),
   );
   const missing = listed.filter(
     (person) => !present.near(person).some((one) => isListedAs(one, person)),
@@ -107,9 +137,12 @@ export function withClassList(
   const ids = new Set(known.map(({ id }) => id));
   const absent = emptySubmissions(
     missing.filter((person) => !people.has(person) && !ids.has(idOf(idFor(person)))),
+  ).map(
+    (one): ClassSubmission =>
+      one.people.some((person) => contested.has(person)) ? { ...one, match: 'contested' } : one,
   );
   const all = [...shared, ...absent].sort((one, other) => (one.id < other.id ? -1 : 1));
-  return { submissions: all, partners: partners.map(idFor) };
+  return { submissions: all, partners: partners.map(idFor), conflicts };
 }
 
 /** Returns a submission without attempts for each person. If two have the same id, the second gets a number. */
@@ -144,6 +177,14 @@ interface MatchContext {
   readonly common: ReadonlySet<string>;
 }
 
+/** Returns the people on the list who can match a record, in a submission with this name. */
+function candidatesFor(record: Person, name: string, list: PeopleIndex): readonly Person[] {
+  const { moodle } = record;
+  return list
+    .near(record, name)
+    .filter((one) => moodle === undefined || (one.moodle ?? moodle) === moodle);
+}
+
 /** Returns a submission with its people as the class list describes them. */
 function matched(
   submission: ClassSubmission,
@@ -156,11 +197,7 @@ function matched(
     .map((name) => ({ name, person: defined({}) }));
   const named = people.length === 0 ? typed : people.map((person) => ({ name: id, person }));
   const matches = named.map(({ name, person }) => {
-    const { moodle } = person;
-    const possible = list
-      .near(person, name)
-      .filter((one) => moodle === undefined || (one.moodle ?? moodle) === moodle);
-    const listed = findPerson(name, person, possible);
+    const listed = findPerson(name, person, candidatesFor(person, name, list));
     // A name that two people in the export have does not say which of them is on the list.
     const isGuess =
       listed !== undefined &&
@@ -172,7 +209,9 @@ function matched(
     const members = inTeams.filter(({ group = '' }) => isNamed(submission, group));
     return { ...submission, ...(members.length > 0 ? { people: members } : { match: 'none' }) };
   }
-  const all = matches.map(({ person, listed }) => ({ ...person, ...listed }));
+  const all = matches.map(({ person, listed }) =>
+    listed === undefined ? person : { ...person, ...listed },
+  );
   const filled = { ...submission, people: all.filter((person) => Object.keys(person).length > 0) };
   return people.length === 0 && isDoubtful(filled, common)
     ? { ...filled, match: 'partial' }

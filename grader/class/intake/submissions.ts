@@ -24,12 +24,17 @@ export interface ClassSubmission {
   readonly match?: DoubtfulMatch;
   /** Set in a regrade, if the submission is from the earlier grading and not from the new export. */
   readonly isEarlier?: true;
+  /** Set if the earlier grading has neither a grade nor the code of the submission. It then has no attempts. */
+  readonly isUngraded?: true;
   /** Oldest first; empty if nothing was handed in. */
   readonly attempts: readonly Attempt[];
 }
 
-/** `none`: nobody on the class list matches. `partial`: somebody matches only a part of a name that was typed by hand. */
-export type DoubtfulMatch = 'none' | 'partial';
+/**
+ * `none`: nobody on the class list matches. `partial`: somebody matches only a part of a name that was typed by hand.
+ * `contested`: the student has no submission, but is one of several people whom the fields of a submission name.
+ */
+export type DoubtfulMatch = 'none' | 'partial' | 'contested';
 
 export interface Attempt {
   /** The time of the submission, if the export has it. Some platforms leave out the time zone. */

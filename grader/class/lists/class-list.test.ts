@@ -114,8 +114,28 @@ it('says how it read a list', () => {
     'Read 1 student from list.csv.',
     '  Columns: name = "Student", canvas = "ID", login = "SIS Login ID"',
     '  Ignored columns: "Section", "Lab 2A (99)"',
-    '  Skipped lines: 2 ("Manual Posting"), 3 ("Points Possible"), 5 ("Student, Test")',
+    '  Skipped lines (about the assignments): 2 ("Manual Posting"), 3 ("Points Possible")',
+    '  Skipped lines (test student): 5 ("Student, Test")',
     '  First student: Lovelace, Ada | al | 7',
+  ]);
+});
+
+it('names each row that it does not use, with the reason', () => {
+  const lines: string[] = [];
+  const staff = Array.from({ length: 13 }, (_, at) => `ta${at},TA,`);
+  const head = 'Login,Role,Group';
+  const rows = ['al,,Red', 'al,,Red', 'AL,,Blue', ',,Red', head, 'Total,1,', 'Exported: today'];
+  const text = ['Raft', head, ...rows, ...staff].join('\n');
+  readClassList(Buffer.from(text), 'list.csv', { print: (line) => lines.push(line) });
+  expect(lines.filter((line) => /^Read|Skipped/.test(line))).toEqual([
+    'Read 1 student from list.csv.',
+    '  Skipped lines (above the headings): 1 ("Raft")',
+    '  Skipped lines (no name or id): 6 ("Red")',
+    '  Skipped lines (repeated headings): 7 ("Login")',
+    '  Skipped lines (total or average): 8 ("Total")',
+    '  Skipped lines (title or note): 9 ("Exported: today")',
+    expect.stringMatching(/\(staff\): 10 \("ta0"\), .* 22 \("ta12"\)$/),
+    '  Skipped lines (repeated student): 4 (see line 3), 5 (see line 3; login "AL" is ignored; group "Blue" is ignored)',
   ]);
 });
 

@@ -4,7 +4,7 @@ import { ClassError } from '../class-error.ts';
 import type { Person } from '../formats/person.ts';
 import { defined, ID_FIELDS } from '../intake/people.ts';
 import { EMAIL, mostMatch, valueAt } from './cells.ts';
-import { withClock } from './clock-column.ts';
+import { isHeadedAsClock, withClock } from './clock-column.ts';
 import {
   type ColumnChoice,
   columnName,
@@ -12,9 +12,10 @@ import {
   type FieldColumns,
   fieldsOf,
 } from './columns.ts';
-import { folded, type ListField } from './headings.ts';
-import { type ListLayout, layoutOf } from './layout.ts';
+import { folded, type ListField, meaningOf } from './headings.ts';
+import { type ListLayout, layoutOf, reasonForNote } from './layout.ts';
 import { type CsvTable, cellName, inQuotes, type TableRow } from './table.ts';
+import { refuseUncalculated } from './uncalculated.ts';
 
 /** A person on a list. */
 export interface ListedPerson {
@@ -32,6 +33,13 @@ export interface ClassList {
   readonly fields: FieldColumns;
   /** All rows of the body, except staff, test students and rows that name nobody. */
   readonly students: readonly ListedRow[];
+  /** All other rows, except the headings, in the order of the file. */
+  readonly skipped: readonly SkippedRow[];
+}
+
+export interface SkippedRow {
+  readonly row: TableRow;
+  readonly reason: string;
 }
 
 /** @throws ClassError if the list names nobody, or can be read in several ways. */
@@ -41,8 +49,14 @@ export function classListOf(table: CsvTable, choice: ColumnChoice = new Map()): 
     [...choice.values()].filter((text) => text !== 'none'),
   );
   const fields = fieldsOf(layout, choice);
-  const students = layout.body.flatMap((row) => studentIn(row, fields) ?? []);
-  const list = { layout, fields, students };
+  checkUncalculated(layout, fields, choice);
+  const rows = layout.body.map((row) => studentIn(row, fields));
+  const students = rows.filter((one) => 'person' in one);
+  const skipped = [
+    ...layout.notes.map((row) => ({ row, reason: reasonForNote(row, layout.head) })),
+    ...rows.filter((one) => 'reason' in one),
+  ].sort((one, other) => one.row.line - other.row.line);
+  const list = { layout, fields, students, skipped };
   if (students.length === 0) throw new ClassError(whyEmpty(list));
   checkFormulas(list);
   checkAddresses(list);
@@ -69,7 +83,7 @@ const TEST_STUDENT =
 const NO_GROUP =
   /^(no groups?|no team|default group|keine?( gruppen?)?|standardgruppe|(aucun|pas de|sans) groupes?|(sin|no hay|sem|nenhum) grupos?|nessun gruppo|geen groep(en)?)$/i;
 
-function studentIn(row: TableRow, fields: FieldColumns): ListedRow | null {
+function studentIn(row: TableRow, fields: FieldColumns): ListedRow | SkippedRow {
   const cell = (field: ListField): string | undefined =>
     valueAt(row, fields.get(field)?.at ?? -1) || undefined;
   const particle = cell('last')?.startsWith(`${cell('particle')} `) ? undefined : cell('particle');
@@ -86,7 +100,9 @@ function studentIn(row: TableRow, fields: FieldColumns): ListedRow | null {
   const isTest =
     TEST_STUDENT.test(ids.name ?? '') || /^[\da-f]{40}$|_previewuser$/.test(ids.login ?? '');
   const isStaff = (cell('role') ?? '').split(/, ?/).every((role) => STAFF.test(role));
-  if (isTest || isStaff || Object.keys(ids).length === 0) return null;
+  if (isTest) return { row, reason: 'test student' };
+  if (isStaff) return { row, reason: 'staff' };
+  if (Object.keys(ids).length === 0) return { row, reason: 'no name or id' };
   const group = NO_GROUP.test(cell('group') ?? '') ? undefined : cell('group');
   return {
     row,
@@ -99,6 +115,21 @@ function studentIn(row: TableRow, fields: FieldColumns): ListedRow | null {
 function plainId(id: string | undefined): string | undefined {
   if (id !== undefined && /^\d{1,3}(,\d{3})+$/.test(id)) return id.replace(/\D/g, '');
   return id?.replace(/(?<=^\d+)[.,]00?$/, '');
+}
+
+/** Refuses formulas without a result in the columns that are read, or that would be read if they had values. */
+function checkUncalculated(layout: ListLayout, fields: FieldColumns, choice: ColumnChoice): void {
+  const { file, head, body, notes } = layout;
+  refuseUncalculated(file, head === null ? [...notes, ...body] : [head]);
+  const settled = new Set<string>(['other', ...choice.keys()]);
+  if (fields.has('first') && fields.has('last')) settled.add('name');
+  if (choice.has('student')) settled.add('id');
+  const wanted = columnsOf(layout).filter((column) => {
+    const { kind = isHeadedAsClock(column) ? 'clock' : 'other' } = meaningOf(column.heading) ?? {};
+    return !settled.has(kind);
+  });
+  const read = new Set([...fields.values(), ...wanted].map(({ at }) => at));
+  refuseUncalculated(file, body, (at) => read.has(at));
 }
 
 /** A failed formula, such as `#REF!` or `#NAME?`. A lookup that finds nothing gives `#N/A`, which counts as empty. */

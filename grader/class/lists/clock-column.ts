@@ -42,7 +42,7 @@ export function clockColumnOf(
   return clocks.length === 1 ? clocks[0] : clocks.find(({ at }) => at === dates.at + 1);
 }
 
-function isHeadedAsClock({ heading, values }: ListColumn): boolean {
+export function isHeadedAsClock({ heading, values }: ListColumn): boolean {
   if (heading === '') return mostMatch(values, /:/);
   const kind = meaningOf(heading)?.kind;
   return (

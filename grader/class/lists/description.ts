@@ -1,29 +1,30 @@
 /** Says how a list was read, so that the instructor sees a misreading before it changes a grade. */
 import { counted } from '../../run/report/words.ts';
+import { PERSON_FIELDS } from '../formats/person.ts';
+import { repeatedIn } from '../intake/list-match.ts';
 import { printable } from '../intake/unreadable.ts';
 import { allMatch, filledCells, NAME_WORDS } from './cells.ts';
 import type { ClassList } from './class-list.ts';
 import { columnName, columnsOf } from './columns.ts';
 import { inQuotes, type TableRow } from './table.ts';
+import { refuseUncalculated } from './uncalculated.ts';
 
 const SHOWN_MAX = 12;
 
-/** @param isExport - True for a gradebook that gets grades, whose other columns are not ignored. */
+/**
+ * @param isExport - True for a gradebook that gets grades, whose other columns are not ignored.
+ * @throws ClassError if such a gradebook has a formula without a result.
+ */
 export function describeList(
-  { layout, fields, students }: ClassList,
+  { layout, fields, students, skipped }: ClassList,
   isExport = false,
 ): readonly string[] {
+  if (isExport) refuseUncalculated(layout.file, [...layout.notes, ...layout.body]);
   const used = [...fields].sort(([, one], [, other]) => one.at - other.at);
   const ignored = columnsOf(layout)
     .filter(({ at }) => !used.some(([, column]) => column.at === at))
     .filter(({ heading, values }) => heading !== '' || values.length > 0);
-  const kept = new Set(students.map(({ row }) => row));
-  const skipped = [...layout.notes, ...layout.body.filter((row) => !kept.has(row))];
-  const count = new Set(
-    students.map(({ person }, at) =>
-      Object.keys(person).join() === 'name' ? at : JSON.stringify(person),
-    ),
-  ).size;
+  const count = students.length - repeatedIn(students.map(({ person }) => person)).size;
   const first = Object.values(students[0]?.person ?? {}).map(printable);
   return [
     `Read ${counted(count, 'student')} from ${layout.file}${layout.head === null ? ', which has no headings' : ''}.`,
@@ -32,10 +33,27 @@ export function describeList(
       used.map(([field, column]) => `${field} = ${columnName(column)}`),
     ),
     ...detail('Ignored columns', isExport ? [] : ignored.map(columnName)),
-    ...detail('Skipped lines', skipped.sort((one, other) => one.line - other.line).map(rowName)),
+    ...[...new Set(skipped.map(({ reason }) => reason))].flatMap((reason) =>
+      detail(
+        `Skipped lines (${reason})`,
+        skipped.filter((one) => one.reason === reason).map(({ row }) => rowName(row)),
+        Number.POSITIVE_INFINITY,
+      ),
+    ),
     `  First student: ${first.join(' | ')}`,
     ...(layout.head === null ? doubtAbout(students[0]?.row, used[0]?.[0]) : []),
   ];
+}
+
+/** Names the rows of a class list that repeat a student, and the cells that are lost with them. */
+export function describeRepeats({ students }: ClassList): readonly string[] {
+  const lines = new Map(students.map(({ person, row }) => [person, row.line]));
+  const repeats = [...repeatedIn([...lines.keys()])].map(([person, first]) => {
+    const lost = PERSON_FIELDS.filter((field) => (person[field] ?? first[field]) !== first[field]);
+    const cells = lost.map((field) => `; ${field} ${inQuotes(person[field] ?? '')} is ignored`);
+    return `${lines.get(person)} (see line ${lines.get(first)}${cells.join('')})`;
+  });
+  return detail('Skipped lines (repeated student)', repeats, Number.POSITIVE_INFINITY);
 }
 
 /** A first row of capitalized words can have headings in an unknown language. */

@@ -157,6 +157,14 @@ function isNote(row: TableRow, head: TableRow | null): boolean {
   );
 }
 
+/** Says why one of the `notes` is not a student. */
+export function reasonForNote(row: TableRow, head: TableRow | null): string {
+  if (isSummary(row)) return 'total or average';
+  if (isPointsRow(row) || allMatch(filledCells(row), POSTING)) return 'about the assignments';
+  if (head !== null && row.line < head.line) return 'above the headings';
+  return `${row.cells}` === `${head?.cells}` ? 'repeated headings' : 'title or note';
+}
+
 /** In a list with one column, the comma of `Lovelace, Ada` separates no cells. */
 function withWholeNames(layout: ListLayout): ListLayout {
   const { head, body } = layout;

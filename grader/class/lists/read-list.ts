@@ -2,7 +2,7 @@
 import type { ClassSubmission } from '../intake/submissions.ts';
 import { type ClassList, classListOf, type ListedPerson } from './class-list.ts';
 import type { ColumnChoice } from './columns.ts';
-import { describeList } from './description.ts';
+import { describeList, describeRepeats } from './description.ts';
 import { listMatching } from './matching-column.ts';
 import { readTable } from './table.ts';
 
@@ -35,6 +35,6 @@ export async function readListOfClass(
 }
 
 function peopleOn(list: ClassList, { print }: ListOptions): readonly ListedPerson[] {
-  for (const line of describeList(list)) print?.(line);
+  for (const line of [...describeList(list), ...describeRepeats(list)]) print?.(line);
   return list.students.map(({ person, submitted }) => ({ person, submitted }));
 }

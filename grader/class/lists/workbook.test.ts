@@ -1,8 +1,12 @@
 import { strToU8, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
+import { classListOf } from './class-list.ts';
+import { describeList } from './description.ts';
 import { asCsv } from './list-file.ts';
 import { readClassList } from './read-list.ts';
 import { readTable } from './table.ts';
+import { readTimeList } from './time-list.ts';
+import { readWorksheet } from './worksheet.ts';
 
 const SHEET = 'xl/worksheet.xml';
 
@@ -64,8 +68,50 @@ it.each([
   [46356.75, '14', '2026-11-30 18:00:00'],
   [0.75, 'h:mm AM/PM', '18:00:00'],
   [1.5, '46', '36:00:00'],
+  [1.5, '79', '36:00:00'],
 ])('reads %d in the format %s as %s', async (value, format, text) => {
   expect(await rowsOf(workbook([`<c><v>${value}</v></c>`], { format }))).toEqual([[1, text]]);
+});
+
+it('reads the built-in dates and times of all languages', async () => {
+  const shown = async (value: number, format: number) =>
+    (await rowsOf(workbook([`<c><v>${value}</v></c>`], { format: `${format}` })))[0]?.[1];
+  const asian = [27, 28, 29, 30, 31, 34, 35, 36, 50, 51, 52, 53, 54, 55, 56, 57, 58];
+  for (const id of [14, 15, 16, 17, 22, ...asian, 71, 72, 73, 74, 77, 81]) {
+    expect(await shown(46356.75, id), `${id}`).toBe('2026-11-30 18:00:00');
+  }
+  for (const id of [18, 19, 20, 21, 32, 33, 34, 35, 45, 47, 52, 53, 55, 56, 75, 76, 78, 80]) {
+    expect(await shown(0.75, id), `${id}`).toBe('18:00:00');
+  }
+});
+
+const FORMULA = '<c><f>A1</f><v/></c>';
+
+it('accepts a formula without a result in a column that nothing reads', async () => {
+  const rows = [
+    texts('Username', 'Submitted', 'Days late'),
+    texts('ada', '2026-11-30 22:15') + FORMULA,
+  ];
+  const csv = await asCsv(workbook(rows), 'list');
+  expect(readTimeList(csv, 'list')).toMatchObject([{ person: { login: 'ada' } }]);
+  // An import copies the other columns.
+  const table = readTable(csv, 'list');
+  expect(() => describeList(classListOf(table), true)).toThrow('never calculated');
+  expect(() => readWorksheet(table)).toThrow('never calculated');
+});
+
+it.each<readonly [string, readonly string[]]>([
+  ...['Submitted', 'Heure', 'Group', 'Role', 'Email', 'ID'].map(
+    (heading) => [heading, [texts('Username', heading), texts('ada') + FORMULA]] as const,
+  ),
+  ['a stored 0', [texts('Username', 'Group'), `${texts('ada')}<c><f>B1</f><v>0</v></c>`]],
+  ['a heading', ['', texts('Username') + FORMULA, texts('ada', 'Red')]],
+  ['no headings', [texts('ada'), texts('bob') + FORMULA]],
+])('refuses a formula without a result that may be read: %s', async (_, rows) => {
+  const csv = await asCsv(workbook(rows, { settings: '<calcPr fullCalcOnLoad="1"/>' }), 'list');
+  expect(() => readClassList(csv, 'list')).toThrow(
+    'list, line 2, column 2 has a formula that was never calculated',
+  );
 });
 
 it.each([
@@ -111,11 +157,6 @@ function withStatedSize(zip: Buffer, size: number): Buffer {
 }
 
 it.each([
-  ['never calculated, in cell AB7', workbook(['<c r="AB7"><f>A1</f><v/></c>'])],
-  [
-    'never calculated, in cell A1',
-    workbook(['<c><f>B1</f><v>0</v></c>'], { settings: '<calcPr fullCalcOnLoad="1"/>' }),
-  ],
   ['a text that is missing, in cell B1', workbook(['<c/><c t="s"><v>9</v></c>'])],
   ['larger than 20 MB when it is unpacked', withStatedSize(workbook([]), 1e9)],
   ['too many bytes', withStatedSize(workbook([' '.repeat(100_000)]), 100)],

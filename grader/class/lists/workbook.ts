@@ -16,7 +16,7 @@ export interface WorkbookSheet extends SheetGrid {
 /**
  * Reads the first visible sheet.
  *
- * @throws ClassError if the zip file is no workbook, is broken or too large, or lacks the value of a cell.
+ * @throws ClassError if the zip file is no workbook, is broken or too large, or lacks the text of a cell.
  */
 export async function readWorkbook(bytes: Buffer, file: string): Promise<WorkbookSheet> {
   const refuse = (problem: string): never => {

@@ -3,6 +3,7 @@ import { ClassError } from '../class-error.ts';
 import { areParticipants, filledCells, isSummary, mostMatch, widthOf } from './cells.ts';
 import { numbersIn } from './numbers.ts';
 import { type CsvTable, cellName, inQuotes, type TableRow } from './table.ts';
+import { refuseUncalculated } from './uncalculated.ts';
 
 /** The parts of a worksheet. Columns count from 0. */
 export interface Worksheet {
@@ -20,6 +21,7 @@ export interface Worksheet {
 
 /** @throws ClassError if the table is not a worksheet. */
 export function readWorksheet(table: CsvTable): Worksheet {
+  refuseUncalculated(table.file, table.rows);
   const found = examine(table);
   if (typeof found !== 'string') return found;
   throw new ClassError(`${found}; download the grading worksheet from the assignment in Moodle`);

@@ -1,6 +1,7 @@
 /** Writes a cell of a workbook as text (ECMA-376, part 1, §18.3.1.4). */
 import type { XmlElement } from '@rgrove/parse-xml';
 import { format, getFormatFromId, getFormatInfo, isValidFormat } from 'numfmt';
+import { UNCALCULATED } from '../uncalculated.ts';
 import { below } from './parts.ts';
 
 /** The data that all cells of a workbook share. */
@@ -27,7 +28,7 @@ export function cellText(
   const value = below(cell, 'v')[0]?.text.trim();
   const isMissing = value === undefined || (value === '' && type !== 'str');
   if (below(cell, 'f').length > 0 && (isMissing || (isUncalculated && value === '0'))) {
-    refuse('has a formula that was never calculated');
+    return UNCALCULATED;
   }
   if (isMissing) return '';
   if (type === 's') return strings[Number(value)] ?? refuse('refers to a text that is missing');
@@ -48,11 +49,25 @@ function unescaped(text: string): string {
   return text.replace(/_x([\dA-Fa-f]{4})_/g, (_, code) => String.fromCharCode(Number(`0x${code}`)));
 }
 
+/**
+ * The built-in formats of dates and times (§18.8.30) that numfmt takes for something else: 34 and 35 in Korean, and the
+ * others in Thai. A value below 1 is a time of day in any of them.
+ */
+const REGIONAL_FORMATS: Readonly<Record<number, string>> = {
+  34: 'yyyy-mm-dd',
+  35: 'yyyy-mm-dd',
+  71: 'd/m/yyyy',
+  77: 'd/m/yyyy h:mm',
+  79: '[h]:mm:ss',
+  81: 'd/m/yy',
+};
+
 export function formatsOf(styles: XmlElement | null): readonly string[] {
   const own = below(styles, 'numFmts', 'numFmt').map(({ attributes }) => attributes);
   const codes = new Map(own.map(({ numFmtId, formatCode }) => [numFmtId, formatCode]));
   return below(styles, 'cellXfs', 'xf').map(({ attributes: { numFmtId = '0' } }) => {
-    const code = codes.get(numFmtId) ?? getFormatFromId(Number(numFmtId));
+    const id = Number(numFmtId);
+    const code = codes.get(numFmtId) ?? REGIONAL_FORMATS[id] ?? getFormatFromId(id);
     return code && isValidFormat(code) ? code : 'General';
   });
 }
