@@ -34,3 +34,11 @@ it.each([
   const { lines } = compare(before, gradingOf(kit, code, 'passed'));
   expect(lines).toContain(`ada: 0 of 10 → 10 of 10 points; ${cause}`);
 });
+
+it('tells a submission without a grade from one that is gone', () => {
+  const graded = gradingOf('kit', 'code', 'passed');
+  const waiting = { ...graded, name: 'other', all: [], ungraded: ['ada'] };
+  const line = 'ada has a grade in kit, but is not graded in other.';
+  expect(compare(graded, waiting).lines).toContain(line);
+  expect(compare(waiting, graded).lines).toContain(line);
+});

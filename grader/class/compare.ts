@@ -13,6 +13,8 @@ export interface Grading {
   readonly name: string;
   readonly manifest: Manifest;
   readonly all: readonly StoredSubmission[];
+  /** The names of the submissions that wait for a grade. */
+  readonly ungraded?: readonly string[];
 }
 
 /** Returns the explanations, and the number of grades that changed. */
@@ -27,18 +29,20 @@ export function compare(
   const lines = settings.length === 0 ? [] : [`Different settings: ${settings.join('; ')}.`];
   const others = new Map(after.all.map((stored) => [stored.id, stored]));
   const isSameKit = before.manifest.kitHash === after.manifest.kitHash;
+  const absence = (id: string, present: Grading, absent: Grading): string =>
+    absent.ungraded?.includes(id)
+      ? `${id} has a grade in ${present.name}, but is not graded in ${absent.name}.`
+      : `${id} is only in ${present.name}.`;
   let moved = 0;
   for (const one of before.all) {
     const other = others.get(one.id);
     others.delete(one.id);
     const changes =
-      other === undefined
-        ? [`${one.id} is only in ${before.name}.`]
-        : changesOf(one, other, isSameKit);
+      other === undefined ? [absence(one.id, before, after)] : changesOf(one, other, isSameKit);
     if (changes.length > 0) moved += 1;
     lines.push(...changes);
   }
-  for (const id of others.keys()) lines.push(`${id} is only in ${after.name}.`);
+  for (const id of others.keys()) lines.push(absence(id, after, before));
   lines.push(`Unchanged grades: ${before.all.length - moved}. Changed: ${moved + others.size}.`);
   return { moved: moved + others.size, lines: lines.map(visible) };
 }

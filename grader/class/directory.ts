@@ -11,6 +11,7 @@
  *     timings.csv                         the time that each submission took
  *     earlier-classes.txt                 the earlier classes to search for copies, see earlier-classes.ts
  *     base.txt                            the released solutions, see remembered-folders.ts
+ *     ungraded.txt, ungraded.json         the submissions without a grade, see ungraded.ts
  *     grades.csv, report.html, similar/   summaries, rewritten after each grading
  *     scenarios-<n>.html                  further pages of the report's heat map, for a large class
  *     .lock-<random>                      only while a command writes, see folder-lock.ts
@@ -252,6 +253,12 @@ export class ResultsDirectory {
   async writeSummary(name: string, content: string): Promise<void> {
     this.#checkOwner();
     writeDurably(this.path, name, content);
+  }
+
+  async removeSummary(name: string): Promise<void> {
+    this.#checkOwner();
+    const file = join(this.path, name);
+    await rm(file, { force: true }).catch((error: unknown) => refuseOpenFile(file, error));
   }
 
   /** Replaces a folder of summaries. Generates the pages one at a time. */

@@ -26,6 +26,7 @@ import { BASE_FILE, rememberedBase, rememberFolders } from './remembered-folders
 import { classHash, type Shard, shardOf } from './shard.ts';
 import { skeletonRuns } from './similar/fingerprints.ts';
 import { writeSummaries } from './summaries.ts';
+import { asUngraded, UNGRADED, ungradedWork, writeUngraded } from './ungraded.ts';
 import { unreadableSummary } from './unreadable-summary.ts';
 
 export interface ClassGrading extends GradingSettings, ClassSource {
@@ -72,6 +73,8 @@ export interface ClassOutcome {
   readonly faults: readonly string[];
   /** The submissions left ungraded by a fault of the machine. */
   readonly postponed: readonly string[];
+  /** The submissions that an earlier call left ungraded, and that the export lacks now. */
+  readonly absent: readonly string[];
   /** The number of submissions in which the grader found no Raft. */
   readonly unreadable: number;
   /** Lines about all submissions without a regular grade. */
@@ -85,7 +88,9 @@ export async function gradeClass(grading: ClassGrading): Promise<ClassOutcome> {
   }
   const { earlier } = grading;
   const kept = earlier === null || earlier.isWholeClass ? [] : await submissionsOf(earlier.from);
-  const found = await findCohort(grading, kept).catch(blameMachine);
+  const isContinued = grading.resume && existsSync(join(out, UNGRADED));
+  const begun = isContinued ? await ungradedWork(await ResultsDirectory.open(out)) : [];
+  const found = await findCohort(grading, kept, begun).catch(blameMachine);
   try {
     return await owning(out, (checkOwner) => gradeCohort(grading, found, checkOwner));
   } finally {
@@ -120,7 +125,6 @@ async function gradeCohort(
   // `--resume` needs these folders if this grading is interrupted.
   await rememberEarlierClasses(directory, grading.earlierClasses);
   await rememberFolders(directory, BASE_FILE, base);
-  await removeAbsent(directory, submissions);
   const done = new Set(await directory.ids());
   const opener: OpeningOptions = { ...grading, skeleton: known.files };
   await refuseChanged(
@@ -128,8 +132,13 @@ async function gradeCohort(
     submissions.filter(({ id, isEarlier }) => done.has(id) && !isEarlier),
     opener,
   );
-  const missing = submissions.filter(({ id }) => !done.has(id));
-  const before = submissions.length - missing.length;
+  const ungraded = submissions.filter(({ id }) => !done.has(id));
+  // An interruption must leave these on record, and no table that lacks them.
+  await writeUngraded(directory, ungraded.map(asUngraded));
+  if (ungraded.length > 0) await directory.removeSummary('grades.csv');
+  await removeAbsent(directory, submissions);
+  const missing = ungraded.filter(({ isUngraded }) => !isUngraded);
+  const before = submissions.length - ungraded.length;
   const total = submissions.length;
   if (before > 0) print(`Already graded: ${before} of ${total}.`);
   const isMixed = earlier !== null && earlier.from.manifest.privateHash !== manifest.privateHash;
@@ -144,13 +153,17 @@ async function gradeCohort(
     print(`Reused the unchanged grades of ${earlier?.from.path}: ${reused} of ${total}.`);
   }
   const { faults, postponed } = await gradeAll(grading, directory, { waiting, total, known });
-  await writeSummaries(directory, grading, [...faults, ...postponed]);
+  await writeSummaries(directory, grading);
+  const absent = ungraded.filter(({ isUngraded }) => isUngraded).map(({ id }) => id);
+  const left = new Set([...faults, ...postponed, ...absent]);
+  await writeUngraded(directory, ungraded.filter(({ id }) => left.has(id)).map(asUngraded));
   const { unreadable, lines } = unreadableSummary(await directory.readAll());
   return {
     graded: waiting.length - faults.length - postponed.length,
     before: before + reused,
     faults,
     postponed,
+    absent,
     unreadable,
     remarks: [...lines, ...found.remarks],
   };

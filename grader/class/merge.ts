@@ -12,6 +12,7 @@ import { differences, type Manifest } from './manifest.ts';
 import { BASE_FILE, rememberedFolders, rememberFolders } from './remembered-folders.ts';
 import { asScoredBy } from './rescored.ts';
 import { type OtherGradings, writeSummaries } from './summaries.ts';
+import { readUngraded, writeUngraded } from './ungraded.ts';
 
 /**
  * Writes the results of all shards into the folder `out`. Returns the number of submissions.
@@ -74,6 +75,11 @@ async function writeAll(
       }
       const paths = parts.map(({ path }) => path);
       await rememberFolders(merged, BASE_FILE, await rememberedFolders(paths, BASE_FILE));
+      const ungraded = (await Promise.all(parts.map(readUngraded))).flat();
+      await writeUngraded(
+        merged,
+        ungraded.sort((one, other) => (one.id < other.id ? -1 : 1)),
+      );
       await writeSummaries(merged, others);
     } catch (error) {
       checkOwner();

@@ -1,6 +1,7 @@
 /** The parts of an earlier grading that a regrade reuses: its seeds, its class list and its submissions. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { Lab } from '../run/lab.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { ClassError } from './class-error.ts';
@@ -8,8 +9,11 @@ import { type ResultsDirectory, submissionFolder } from './directory.ts';
 import type { Person } from './formats/person.ts';
 import { filesInFolder } from './intake/handed-in.ts';
 import { NOTHING } from './intake/open-submission.ts';
+import { identifiedBy } from './intake/people.ts';
+import { PeopleIndex } from './intake/people-index.ts';
 import type { ClassSubmission } from './intake/submissions.ts';
 import { saltHash } from './manifest.ts';
+import { readUngraded, ungradedWork } from './ungraded.ts';
 
 /**
  * Returns the seeds of an earlier grading.
@@ -54,13 +58,26 @@ export async function classListOf(from: ResultsDirectory): Promise<readonly Pers
   // The manifests of older kits do not say whether there was a list.
   const { hasClassList = all.some(({ unreadable }) => unreadable === NOTHING) } = from.manifest;
   if (!hasClassList) return null;
+  const matched = [...all, ...(await readUngraded(from))].filter(({ match }) => match !== 'none');
+  const listed = matched.flatMap(({ people }) => people);
+  const index = new PeopleIndex(listed);
+  // An export's record of a partner was not on the list if it names two others.
+  const people = matched.flatMap(({ people: own, exported = [] }) =>
+    own.filter(
+      (person) =>
+        !exported.some((one) => isDeepStrictEqual(one, person)) ||
+        identifiedBy(
+          person,
+          index.near(person).filter((one) => one !== person),
+        ).length < 2,
+    ),
+  );
   // A student with two submissions is listed only once.
-  const people = all.flatMap((stored) => (stored.match === 'none' ? [] : stored.people));
   return [...new Map(people.map((person) => [JSON.stringify(person), person])).values()];
 }
 
 /**
- * Returns the submissions of an earlier grading, with their stored code as their files.
+ * Returns the submissions of an earlier grading, with their stored code as their files. Ungraded ones have none.
  *
  * @throws ClassError if that grading was interrupted.
  */
@@ -71,10 +88,11 @@ export async function submissionsOf(from: ResultsDirectory): Promise<readonly Cl
     );
   }
   const all = await from.readAll();
-  return all
+  const graded = all
     .filter(({ unreadable }) => unreadable !== NOTHING)
-    .map(({ id, people, exported = people, submitted, isLate }) => {
+    .map(({ id, people, exported = people, submitted, isLate }): ClassSubmission => {
       const files = () => filesInFolder(join(submissionFolder(from.path, id), 'code'));
       return { id, people: exported, attempts: [{ submitted, isLate, files }], isEarlier: true };
     });
+  return [...graded, ...(await ungradedWork(from))];
 }

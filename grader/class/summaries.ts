@@ -1,6 +1,5 @@
 /** Writes the table of grades and the report of a class. Both are made from the stored results. */
-import { existsSync } from 'node:fs';
-import { readFile, rm } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { MAIN_CODE } from '../run/lab-kinds.ts';
 import { CUT_SHORT, isCutShort } from './cut-short.ts';
@@ -14,15 +13,14 @@ import { readBrief } from './report/brief-results.ts';
 import { furtherMaps } from './report/heat-map.tsx';
 import { type Hours, hoursIn } from './report/hours.ts';
 import { reportHtml } from './report/report.tsx';
-import { labsOf, playedOf, withDistinctNames } from './report/report-data.ts';
+import { CONTESTED, labsOf, playedOf, withDistinctNames } from './report/report-data.ts';
 import type { ComparedCode } from './report/shared-parts.ts';
 import { sideBySide } from './report/side-by-side.tsx';
 import { nameWithClass, type ReportedCode, similarCode } from './report/similar-code.ts';
 import type { SimilarPair } from './similar/similar.ts';
 import { readFingerprints } from './similar/syntax-file.ts';
 import { textsIn } from './similar/texts.ts';
-
-const UNGRADED = 'ungraded.txt';
+import { readUngraded, type UngradedSubmission } from './ungraded.ts';
 
 /** Other results that the report of a class refers to. */
 export interface OtherGradings {
@@ -32,13 +30,14 @@ export interface OtherGradings {
   readonly earlierClasses?: readonly ResultsDirectory[];
 }
 
+/** @param hasGaps - See `hasUnknownGaps`. Such a folder gets no grades.csv, which would mark it as finished. */
 export async function writeSummaries(
   directory: ResultsDirectory,
   { before: gradings = [], earlierClasses = [] }: OtherGradings = {},
-  leftOut?: readonly string[],
+  hasGaps = false,
 ): Promise<void> {
   const all = await readBrief(directory);
-  const ungraded = await remembered(directory, leftOut);
+  const ungraded = await readUngraded(directory);
   const before = await Promise.all(
     gradings.map(async (one) => ({ name: basename(one.path), all: await readBrief(one) })),
   );
@@ -59,10 +58,16 @@ export async function writeSummaries(
     hours.push(new Map(texts.flatMap((text) => [...hoursIn(text ?? '', labs)])));
   }
   await rememberEarlierClasses(directory, earlierClasses);
-  await directory.writeSummary('grades.csv', gradesCsv(all));
+  if (!hasGaps) await directory.writeSummary('grades.csv', gradesCsv(all, ungraded));
   await directory.writeSummary(
     'report.html',
-    reportHtml(directory.manifest, shown, { before, similar, hours, ungraded }),
+    reportHtml(directory.manifest, shown, {
+      before,
+      similar,
+      hours,
+      ungraded: ungraded.map(({ id }) => id),
+      hasGaps,
+    }),
   );
   for (const [file, content] of furtherMaps(playedOf(shown))) {
     await directory.writeSummary(file, content());
@@ -71,19 +76,6 @@ export async function writeSummaries(
     (pair, at) => [`${at + 1}.html`, () => pairPage(directory, pair)] as const,
   );
   await directory.replaceFolder('similar', pages);
-}
-
-/** Stores the ids that a grading has left ungraded. Without any list, returns that of the last grading. */
-async function remembered(
-  directory: ResultsDirectory,
-  ids?: readonly string[],
-): Promise<readonly string[]> {
-  const file = join(directory.path, UNGRADED);
-  if (ids === undefined) return existsSync(file) ? (await readFile(file, 'utf8')).split('\n') : [];
-  await (ids.length === 0
-    ? rm(file, { force: true })
-    : directory.writeSummary(UNGRADED, ids.join('\n')));
-  return ids;
 }
 
 async function pairPage(
@@ -103,23 +95,37 @@ async function pairPage(
  * Returns a table with a row for each submission, and columns for the people, the points of each lab and a remark. A
  * remark is a single line, so that tools such as grep can read the table.
  */
-function gradesCsv(all: readonly StoredSubmission[]): string {
+function gradesCsv(
+  all: readonly StoredSubmission[],
+  ungraded: readonly UngradedSubmission[],
+): string {
   const labs = all[0]?.results.labs.map(({ id }) => id) ?? [];
+  const rows = [...all, ...ungraded].sort((one, other) => (one.id < other.id ? -1 : 1));
   const fields = PERSON_FIELDS.filter((field) =>
-    all.some(({ people }) => people.some((person) => field in person)),
+    rows.some(({ people }) => people.some((person) => field in person)),
   );
   return csv([
     ['submission', ...fields, 'points', 'earned', ...labs.map((id) => `lab ${id}`), 'remark'],
-    ...all.map(({ id, people, results }) => {
-      const { points, earned } = results;
+    ...rows.map((row) => {
+      const { id, people, match } = row;
       const known = fields.map((field) =>
         people.flatMap((person) => person[field] ?? []).join('; '),
       );
+      if (!('results' in row))
+        return [id, ...known, '', '', ...labs.map(() => ''), 'not graded yet'];
+      const { results } = row;
       const scores = results.labs.map((lab) => lab.earned);
       const [remark = ''] = (unplayable(results) ?? (isCutShort(results) ? CUT_SHORT : '')).split(
         '\n',
       );
-      return [id, ...known, points, earned, ...scores, remark];
+      return [
+        id,
+        ...known,
+        results.points,
+        results.earned,
+        ...scores,
+        match === 'contested' ? CONTESTED : remark,
+      ];
     }),
   ]);
 }

@@ -8,6 +8,7 @@ import { defaultJobs } from '../grade/process/capacity.ts';
 import { CLASS_LEVEL } from '../grade/sandbox/level.ts';
 import { shellWord } from '../run/report/replay-hint.ts';
 import { plainly } from '../run/report/terminal.ts';
+import { printGaps } from './class/gaps.ts';
 import { addGradebook } from './class/gradebook.ts';
 import { UsageError } from './command-line.ts';
 import { columnsOption, encodingOption, listOption, readRoster } from './common/list-options.ts';
@@ -59,7 +60,9 @@ async function openEarlier(
   results: readonly string[],
 ): Promise<readonly ResultsDirectory[]> {
   const { openEarlierClasses } = await import('../class/earlier-classes.ts');
-  return openEarlierClasses(named, results);
+  const classes = await openEarlierClasses(named, results);
+  await printGaps(classes.map(({ path }) => path));
+  return classes;
 }
 
 /** The exit code if some submissions could not be read or, with `--check`, cannot run. */
@@ -243,7 +246,7 @@ async function gradeAll(grading: GradeAll): Promise<void> {
   const { referenceFingerprints } = await import('../publish/handout/fingerprints.ts');
   await checkGrading(grading.sandbox);
   const kit = await thisKit();
-  const { graded, before, faults, postponed, unreadable, remarks } = await gradeClass({
+  const { graded, before, faults, postponed, absent, unreadable, remarks } = await gradeClass({
     jobs: defaultJobs(),
     ...grading,
     programs: await buildPrograms(),
@@ -273,6 +276,14 @@ async function gradeAll(grading: GradeAll): Promise<void> {
     ]);
     process.exitCode = 2;
   }
+  if (absent.length > 0) {
+    const names = plainly(absent.join(', '));
+    const folders = grading.earlier === null ? out : `${grading.earlier.from.path} and ${out}`;
+    print([
+      `NOT GRADED earlier, and not in ${grading.folder}: ${names}. Add them, or remove them from ungraded.txt in ${folders}. Then run again with --resume.`,
+    ]);
+    process.exitCode = 2;
+  }
   print([kitLine(kit)]);
 }
 
@@ -297,6 +308,7 @@ function addRescore(group: CommandUnknownOpts): void {
       print([
         `Rescored ${counted(count, 'submission')}. See ${out}/report.html and ${out}/grades.csv.`,
       ]);
+      await printGaps([out]);
     });
 }
 
@@ -323,6 +335,7 @@ function addMerge(group: CommandUnknownOpts): void {
       print([
         `Merged ${counted(count, 'submission')}. See ${out}/report.html and ${out}/grades.csv.`,
       ]);
+      await printGaps([out]);
     });
 }
 
@@ -374,7 +387,9 @@ Examples:
       const earlierClasses = await openEarlier(earlier, [last.path]);
       const { owning } = await import('../class/folder-lock.ts');
       const others = { before: directories.slice(0, -1), earlierClasses };
-      await owning(last.path, () => writeSummaries(last, others));
+      const { hasUnknownGaps } = await import('../class/ungraded.ts');
+      await owning(last.path, async () => writeSummaries(last, others, await hasUnknownGaps(last)));
+      await printGaps(paths);
       print([`See ${last.path}/report.html.`]);
       if (!isRescored(last)) return;
       const command = `npx raft-lab class rescore ${shellWord(last.path)} --out <folder>`;
@@ -388,12 +403,15 @@ async function compareResults(before: string, after: string, file?: string): Pro
   const { ResultsDirectory } = await import('../class/directory.ts');
   const { asScoredBy } = await import('../class/rescored.ts');
   const { openWholeCourse } = await import('./common/course.ts');
+  const { readUngraded } = await import('../class/ungraded.ts');
   const course = file === undefined ? null : await openWholeCourse(file);
   const grading = async (name: string) => {
     const directory = asScoredBy(course, await ResultsDirectory.open(name));
-    return { name, manifest: directory.manifest, all: await directory.readAll() };
+    const ungraded = (await readUngraded(directory)).map(({ id }) => id);
+    return { name, manifest: directory.manifest, all: await directory.readAll(), ungraded };
   };
   const { moved, lines } = compare(await grading(before), await grading(after));
   print(lines);
+  await printGaps([before, after]);
   return moved;
 }

@@ -11,6 +11,9 @@ import { findPerson, isSamePerson } from '../intake/people.ts';
 /** The page with all failures of a submission, in its folder. */
 export const FAILURES_PAGE = 'failures.html';
 
+/** The remark for a student whose match is `contested`. */
+export const CONTESTED = 'may have handed in a submission that names two students';
+
 /** An earlier grading of the same class, used to show progress since then. */
 export interface EarlierResults {
   /** The name of its folder. */
@@ -79,6 +82,7 @@ export function concernsOf(one: StoredSubmission): readonly string[] {
     ),
     isCutShort(results) && CUT_SHORT,
     one.hasSkippedUpload && 'an earlier upload was graded, because the last one has no Raft',
+    match === 'contested' && CONTESTED,
     match === 'none' && 'not on the class list',
     match === 'partial' && 'matched to the class list by a part of the name',
     hasUnusedFiles && results.earned < results.points && 'another version of a file was not graded',

@@ -19,12 +19,20 @@ export interface OtherResults {
   readonly hours?: readonly Hours[];
   /** The submissions that a fault of the machine or the kit left without a grade. */
   readonly ungraded?: readonly string[];
+  /** See `hasUnknownGaps`. */
+  readonly hasGaps?: boolean;
 }
 
 export function reportHtml(
   manifest: Manifest,
   all: readonly StoredSubmission[],
-  { before = [], similar = similarCode(all), hours = [], ungraded = [] }: OtherResults = {},
+  {
+    before = [],
+    similar = similarCode(all),
+    hours = [],
+    ungraded = [],
+    hasGaps = false,
+  }: OtherResults = {},
 ): string {
   const played = playedOf(all);
   return renderPage(
@@ -40,6 +48,11 @@ export function reportHtml(
           <a href="#similar">Similar code</a>
         </Separated>
       </nav>
+      {hasGaps && (
+        <p>
+          <b>This grading is not finished, and may lack students. Add --resume.</b>
+        </p>
+      )}
       <Tiles all={all} ungraded={ungraded} />
       <Attention all={all} ungraded={ungraded} />
       <Grades all={all} before={before} />

@@ -45,7 +45,7 @@ it('a damaged package in the cache gives no grade, until --resume', async () => 
 
   const { code, text } = await raftLabOn(machine, ...grade);
   expect([code, text]).toEqual([2, expect.stringMatching(/ada {2}NOT GRADED.*go clean -cache/)]);
-  expect(read('grades.csv').match(/^(ada|bob)/gm)).toEqual(['bob']);
+  expect(read('grades.csv')).toMatch(/\nada,,,,not graded yet\r\nbob,\d/);
   expect(read('ungraded.txt')).toBe('ada');
   expect(read('report.html')).toContain('not graded yet, add --resume</b>: ada');
 
