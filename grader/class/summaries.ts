@@ -1,4 +1,5 @@
 /** Writes the table of grades and the report of a class. Both are made from the stored results. */
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { MAIN_CODE } from '../run/lab-kinds.ts';
@@ -84,7 +85,7 @@ async function pairPage(
 ): Promise<string> {
   const read = async (code: ReportedCode): Promise<ComparedCode> => {
     const folder = submissionFolder(code.earlierClass ?? path, code.id);
-    const texts = code.isOld ? [] : await textsIn(join(folder, 'code'));
+    const texts = existsSync(join(folder, 'code')) ? await textsIn(join(folder, 'code')) : [];
     const fingerprints = readFingerprints(await readFile(join(folder, 'syntax.txt'), 'utf8'));
     return { name: nameWithClass(code), texts, fingerprints };
   };
