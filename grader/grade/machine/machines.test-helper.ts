@@ -25,6 +25,11 @@ export const addressSpace = (gigabytes: number): string[] => [
   `--as=${gigabytes * 2 ** 30}`,
 ];
 export const openFiles = (count: number): string[] => ['prlimit', `--nofile=${count}`];
+export const stackSize = (kilobytes: number): string[] => [
+  'prlimit',
+  '--core=0',
+  `--stack=${kilobytes * 1_024}`,
+];
 export const fileSize = (kilobytes: number): string[] => [
   'prlimit',
   `--fsize=${kilobytes * 1_024}`,

@@ -8,6 +8,8 @@ const LIST = '/proc/self/limits';
 const NEEDED = {
   'address space': { least: 4 * 2 ** 30, text: '4 GB', flag: '-v' },
   'data size': { least: 2 * 2 ** 30, text: '2 GB', flag: '-d' },
+  // V8 assumes a stack of 1 MB. With less, an endless recursion ends the process instead of throwing.
+  'stack size': { least: 2 * 2 ** 20, text: '2 MB', flag: '-s' },
   'cpu time': { least: 120, text: '120 s', flag: '-t' },
   processes: { least: 256, text: '256', flag: '-u' },
   'open files': { least: 256, text: '256', flag: '-n' },
@@ -20,6 +22,7 @@ export type UserLimit = keyof typeof NEEDED;
 export const OF_A_PROCESS: readonly UserLimit[] = [
   'address space',
   'data size',
+  'stack size',
   'cpu time',
   'processes',
   'open files',
