@@ -115,6 +115,12 @@ export function interrupted(points: number = again.points): Results {
   return stored([gradeLab(lab('2A', 'Leader election'), [graded(election, 'passed'), unplayed])]);
 }
 
+/** Results with all points in lab 2A, and a lab 2G that was not judged for a reason. */
+export function withUnjudgedLab(text: string): Results {
+  const unjudged = graded({ ...election, id: '2G.1' }, 'not judged', { text });
+  return stored([...perfect().labs, gradeLab(lab('2G', 'Joint consensus'), [unjudged])]);
+}
+
 function stored(labs: readonly LabGrade[], submission = 'ada'): Results {
   return readResults(resultsText(gradeAll(submission, 1, labs)));
 }

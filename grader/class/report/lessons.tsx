@@ -48,12 +48,15 @@ export function Mistakes({ all }: ClassProps) {
   const labs = labsOf(all)
     .map((lab) => ({ lab, groups: groups.filter((group) => group.lab === lab.id) }))
     .filter((one) => one.groups.length > 0);
+  const withoutMistakes = all.every(({ results }) => results.earned === results.points)
+    ? 'Nobody failed a scenario.'
+    : 'No run shows a mistake, but some scenarios were not played or are not written yet.';
   return (
     <>
       <h2 id="mistakes">Mistakes</h2>
       <p>
         {labs.length === 0
-          ? 'Nobody failed a scenario.'
+          ? withoutMistakes
           : 'This part names nobody, so you can show it in class. Mistakes made by the same students are grouped, because they often have one cause.'}
       </p>
       {labs.map((one) => (

@@ -1,5 +1,7 @@
 /** Facts about submissions that several parts of a class report use. */
 
+import { MAIN_CODE } from '../../run/lab-kinds.ts';
+import { refusedLanguage } from '../../run/languages.ts';
 import type { LabGrade } from '../../run/points.ts';
 import { capText } from '../../run/report/failure-text.ts';
 import { CUT_SHORT, isCutShort } from '../cut-short.ts';
@@ -80,6 +82,7 @@ export function concernsOf(one: StoredSubmission): readonly string[] {
     ...unplayableLabs(results).map(
       ([lab, error]) => one.unreadable === null && `lab ${lab} cannot run: ${reasonOf(error)}`,
     ),
+    ...results.labs.map((lab) => one.unreadable === null && unplayedRemark(lab)),
     isCutShort(results) && CUT_SHORT,
     one.hasSkippedUpload && 'an earlier upload was graded, because the last one has no Raft',
     match === 'contested' && CONTESTED,
@@ -88,6 +91,15 @@ export function concernsOf(one: StoredSubmission): readonly string[] {
     hasUnusedFiles && results.earned < results.points && 'another version of a file was not graded',
   ];
   return concerns.filter((concern) => typeof concern === 'string');
+}
+
+/** Returns a remark if the language of the Raft lacks a lab, or if its code was not handed in. */
+function unplayedRemark({ id, scenarios }: LabGrade): string | null {
+  const { verdict, text = '' } = scenarios[0]?.failure ?? {};
+  const language = verdict === 'not judged' ? refusedLanguage(text) : undefined;
+  if (language !== undefined) return `lab ${id} does not work in ${language}`;
+  const isMissing = verdict === 'not written yet' && MAIN_CODE.some((file) => file === text);
+  return isMissing ? `lab ${id} has no ${text}` : null;
 }
 
 /** Returns a remark such as `0 points: 2A.1 failed (no progress)` for a Raft that runs. */

@@ -1,14 +1,22 @@
 import { createHash } from 'node:crypto';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { optionalLabs } from '../../../labs/optional.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
+import { refusalOfAll } from '../../run/languages.ts';
 import {
   brokenRulesInLightAndDark,
   openPage,
   withBrowser,
 } from '../../testing/browser.test-helper.ts';
 import type { StoredSubmission } from '../directory.ts';
-import { NASTY, perfect, sample, unloaded } from '../formats/samples.test-helper.ts';
+import {
+  NASTY,
+  perfect,
+  sample,
+  unloaded,
+  withUnjudgedLab,
+} from '../formats/samples.test-helper.ts';
 import type { Manifest } from '../manifest.ts';
 import { stored } from '../samples.test-helper.ts';
 import { failureGroups } from './failure-groups.ts';
@@ -65,6 +73,14 @@ it('0 points and a skipped upload need attention', () => {
   expect(html).toContain('<b>2</b>need attention');
   expect(html).toContain('<td class="remark">0 points: 2A.1 failed (no progress)');
   expect(html).toContain('<td class="remark">an earlier upload was graded');
+});
+
+it('a lab that the language of a Raft lacks needs attention', () => {
+  const joint = optionalLabs.filter(({ id }) => id === '2G');
+  const results = withUnjudgedLab(refusalOfAll(joint, 'go') ?? '');
+  const html = reportHtml(manifest, [stored('ada', results)]);
+  expect(html).toContain('1 × lab 2G does not work in Go');
+  expect(html).not.toContain('Nobody failed');
 });
 
 it('the heat map of a large class continues on further pages', () => {
