@@ -1,15 +1,16 @@
-/** Looks for the work in every submission of a class, and builds it. Runs no scenarios. */
+/** Looks for the work in every submission of a class, builds it, and loads it in the sandbox. Gives no points. */
 import { posix } from 'node:path';
 import type { Programs } from '../grade/build.ts';
-import { bundleIn } from '../grade/bundle-task.ts';
-import { wasmOf } from '../grade/code.ts';
+import { PlayedCode } from '../grade/played-code.ts';
+import { Pool } from '../grade/pool.ts';
 import { WorkQueue } from '../grade/process/work-queue.ts';
-import { CLASS_LEVEL, type SandboxLevel } from '../grade/sandbox/level.ts';
-import { type Lab, otherFilesOf, RAFT_FILE } from '../run/lab.ts';
+import { atLeast, CLASS_LEVEL, type SandboxLevel } from '../grade/sandbox/level.ts';
+import { fileOf, isRaftLab, type Lab, otherFilesOf, RAFT_FILE } from '../run/lab.ts';
 import { kindOfFile, MAIN_CODE, type MainFile } from '../run/lab-kinds.ts';
-import { LANGUAGES } from '../run/languages.ts';
+import { LANGUAGES, worksIn } from '../run/languages.ts';
+import { isUnloaded } from '../run/report/failure-text.ts';
 import { plainly } from '../run/report/terminal.ts';
-import { SubmissionError } from '../run/submission-error.ts';
+import { isKilled } from '../run/verdict.ts';
 import { type ClassSource, findCohort } from './intake/cohort.ts';
 import { skeletonFiles } from './intake/find-raft.ts';
 import {
@@ -26,6 +27,8 @@ export interface ClassCheck extends ClassSource {
   readonly programs: Programs;
   /** See `OpeningOptions`. */
   readonly labs?: readonly Lab[];
+  /** The check never uses a level below {@link CLASS_LEVEL}. */
+  readonly sandbox?: SandboxLevel;
   /** The folder of the skeleton. */
   readonly skeleton: string;
   /** The number of submissions to check at the same time. */
@@ -41,7 +44,9 @@ const BATCH_MAX = 25;
  */
 export async function checkClass(check: ClassCheck): Promise<number> {
   const skeleton = await skeletonFiles(check.skeleton);
-  const opener: OpeningOptions = { ...check, sandbox: CLASS_LEVEL, skeleton };
+  const { sandbox: chosen = CLASS_LEVEL } = check;
+  const sandbox = atLeast(chosen, CLASS_LEVEL) ? chosen : CLASS_LEVEL;
+  const opener: OpeningOptions = { ...check, sandbox, skeleton };
   const { submissions, remarks, close } = await findCohort(check);
   const queue = new WorkQueue({ size: check.jobs, open: () => null });
   try {
@@ -65,7 +70,8 @@ export async function checkClass(check: ClassCheck): Promise<number> {
       check.print(plainly(`${id}: ${line}`));
     }
     const { unreadable, lines } = unreadableSummary(all);
-    for (const line of ['', ...lines, ...brokenLines(all, check.labs ?? []), ...remarks]) {
+    const losses = [...brokenLines(all, check.labs ?? []), ...lostLabLines(all)];
+    for (const line of ['', ...lines, ...losses, ...remarks]) {
       check.print(plainly(line));
     }
     check.print(`Ready to grade: ${ready.length} of ${all.length}.`);
@@ -80,8 +86,10 @@ interface CheckedSubmission {
   readonly line: string;
   /** See `SubmissionRecord`. */
   readonly unreadable: string | null;
-  /** The main files that were found, but cannot be built. */
+  /** The main files that were found, but cannot be built or loaded. */
   readonly broken: readonly string[];
+  /** The labs that cannot be played for another reason, each as `lab 3A, because kv.ts is missing`. */
+  readonly lostLabs: readonly string[];
   /** See `FoundRaft`. */
   readonly hasSkippedUpload?: boolean;
 }
@@ -90,13 +98,20 @@ function isReady({ unreadable, broken }: CheckedSubmission): boolean {
   return unreadable === null && broken.length === 0;
 }
 
-/** A line for each kind of code that cannot be built. */
+/** A line for each kind of code that cannot be built or loaded. */
 function brokenLines(all: readonly CheckedSubmission[], labs: readonly Lab[]): readonly string[] {
   return MAIN_CODE.flatMap((main) => {
     const ids = all.filter(({ broken }) => broken.includes(main)).map(({ id }) => id);
     const part = ` for the ${kindOfFile(main).noun}`;
     const points = `0 points${otherFilesOf(labs).length === 0 ? '' : part}`;
     return ids.length === 0 ? [] : [`Cannot run, and will get ${points}: ${ids.join(', ')}.`];
+  });
+}
+
+function lostLabLines(all: readonly CheckedSubmission[]): readonly string[] {
+  return [...new Set(all.flatMap(({ lostLabs }) => lostLabs))].sort().map((loss) => {
+    const ids = all.filter(({ lostLabs }) => lostLabs.includes(loss)).map(({ id }) => id);
+    return `Will get 0 points in ${loss}: ${ids.join(', ')}.`;
   });
 }
 
@@ -123,45 +138,53 @@ function checkOne(
 ): Promise<CheckedSubmission> {
   return withOpen(attempts.at(-1) ?? null, opener, async (open) => {
     const { folder, code, notes, problem, hasSkippedUpload } = open;
-    const raft = LANGUAGES.find(({ file }) => code.has(file))?.file ?? RAFT_FILE;
-    const fileOf = (part: string): string => (part === RAFT_FILE ? raft : part);
-    const parts = [RAFT_FILE, ...otherFilesOf(opener.labs ?? [])].filter((name) =>
-      code.has(fileOf(name)),
-    );
-    const errors = new Map<string, SubmissionError>();
+    const { labs = [] } = opener;
+    const language = LANGUAGES.find(({ file }) => code.has(file)) ?? LANGUAGES[0];
+    const nameOf = (part: string): string => (part === RAFT_FILE ? language.file : part);
+    const parts = [RAFT_FILE, ...otherFilesOf(labs)].filter((name) => code.has(nameOf(name)));
+    const errors = new Map<string, string>();
     for (const main of MAIN_CODE.filter((name) => parts.includes(name))) {
-      const error = await buildError(open, main, opener.sandbox);
+      const lab = labs.find((one) => fileOf(one) === main && worksIn(one, language.id));
+      const error = await loadingError(open, main, lab, opener);
       if (error !== null) errors.set(main, error);
     }
-    const faults = [...(problem === null ? [] : [problem]), ...errors.values()];
-    const rest = parts.filter((name) => !errors.has(name)).map(fileOf);
+    const faults = [...(problem === null ? [] : [problem.message]), ...errors.values()];
+    const rest = parts.filter((name) => !errors.has(name)).map(nameOf);
     const [first = '', ...others] = rest;
     const sentences =
       faults.length === 0
         ? [`found ${[posix.join(folder, first), ...others].join(' and ')}.`, ...notes]
-        : [
-            ...faults.map(({ message }) => message),
-            ...rest.map((name) => `(${name} is still graded.)`),
-          ];
+        : [...faults, ...rest.map((name) => `(${name} is still graded.)`)];
     const line = sentences.join(' ');
-    if (problem !== null) return { id, line, unreadable: problem.reason, broken: [] };
-    return { id, line, unreadable: null, broken: [...errors.keys()], hasSkippedUpload };
+    const lostLabs = labs.flatMap((lab) => {
+      if (!worksIn(lab, language.id))
+        return `lab ${lab.id}, which does not work in ${language.name}`;
+      const isMissing = code.size > 0 && !isRaftLab(lab) && !code.has(fileOf(lab));
+      return isMissing ? `lab ${lab.id}, because ${fileOf(lab)} is missing` : [];
+    });
+    if (problem !== null) return { id, line, unreadable: problem.reason, broken: [], lostLabs };
+    return { id, line, unreadable: null, broken: [...errors.keys()], lostLabs, hasSkippedUpload };
   });
 }
 
-function buildError(
-  { reader, path }: OpenSubmission,
+/** Builds a file as a grading does. Only a worker can load it, so one plays the first scenario of the lab. */
+async function loadingError(
+  { reader, path: folder }: OpenSubmission,
   main: MainFile,
-  sandbox: SandboxLevel,
-): Promise<SubmissionError | null> {
-  const built = wasmOf(path, main, sandbox).then(
-    async (module) => module ?? bundleIn(reader, path, { main }),
-  );
-  return built.then(
-    () => null,
-    (thrown: unknown) => {
-      if (thrown instanceof SubmissionError) return thrown;
-      throw thrown;
-    },
-  );
+  lab: Lab | undefined,
+  options: OpeningOptions,
+): Promise<string | null> {
+  const { programs, sandbox } = options;
+  const { worker: program, specification } = programs;
+  const source = { folder, file: main, edits: [], unreadable: undefined };
+  const code = await PlayedCode.open(reader, source, options, (bundle) => {
+    const rafts = { main, bundle, beside: null, sandbox };
+    return new Pool({ program, rafts, specification, size: 1 });
+  });
+  if (code.broken !== null || lab === undefined) return code.broken?.message ?? null;
+  const { result } = await code
+    .do({ kind: 'play', scenario: `${lab.id}.1`, seed: 1, checkDeterminism: false })
+    .finally(() => code.close());
+  const hangs = isKilled(result) && result.verdict === 'endless loop' && result.handler === null;
+  return isUnloaded(result) || hangs ? result.text.replace(/\.?$/, '.') : null;
 }

@@ -47,8 +47,9 @@ it('reports the hours, and shows copied Go side by side', () => {
 });
 
 it('--check builds each Raft', async () => {
-  const { text } = await raftLab(...GRADE, '--check');
+  const { text } = await raftLab(...GRADE, '--scenario', '2G.1', '--check');
   expect(text).toContain('bob: found skeleton/go/raft.go.');
   for (const [id, reason] of Object.entries(REASONS)) expect(text).toContain(`${id}: ${reason}`);
   expect(text).toContain('Cannot run, and will get 0 points: dan, eve.');
+  expect(text).toContain('0 points in lab 2G, which does not work in Go: bob, cleo, dan, eve.');
 });

@@ -1,8 +1,9 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import openPage from 'open';
 import { expect, it, vi } from 'vitest';
-import { newFolder, writeBroken } from '../class/samples.test-helper.ts';
+import { folderOf, newFolder, writeBroken } from '../class/samples.test-helper.ts';
+import { IN_TYPESCRIPT } from '../grade/machine/test-rafts.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
 
 vi.mock('open', () => ({ default: vi.fn(async () => {}) }));
@@ -56,7 +57,7 @@ it('class grade --check looks at everybody, and its exit code says that some can
   const submissions = writeBroken();
   writeFileSync(join(submissions, 'ben.7z'), Buffer.from('377abcaf271c', 'hex'));
   writeFileSync(join(submissions, 'list.csv'), 'ben\none\nzoe\n');
-  writeFileSync(join(submissions, 'yes.ts'), 'export const raft = {};');
+  writeFileSync(join(submissions, 'yes.ts'), IN_TYPESCRIPT);
   const list = join(submissions, 'list.csv');
   const { code, text } = await raftLab('class', 'grade', submissions, '--check', '--roster', list);
   expect(text.split('\n')).toEqual([
@@ -84,6 +85,39 @@ it('class grade --check ends with exit code 3 if a submission has a syntax error
   const { code, text } = await raftLab('class', 'grade', writeBroken(), '--check');
   expect(text).toContain('Cannot run, and will get 0 points: one, two.');
   expect(text).not.toContain('could not be read');
+  expect(code).toBe(3);
+});
+
+it('class grade --check names code that builds but cannot be loaded, and missing files', async () => {
+  const submissions = newFolder();
+  cpSync(folderOf('skeleton'), join(submissions, 'ada'), { recursive: true });
+  writeFileSync(join(submissions, 'ada/raft.ts'), 'export const extended = withPreVote(raft);', {
+    flag: 'a',
+  });
+  writeFileSync(join(submissions, 'ada/kv.ts'), 'export const client = {};');
+  mkdirSync(join(submissions, 'bob'));
+  writeFileSync(
+    join(submissions, 'bob/raft.ts'),
+    IN_TYPESCRIPT.replace('const raft', 'const mine'),
+  );
+  const { code, text } = await raftLab(
+    'class',
+    'grade',
+    submissions,
+    '--check',
+    '--lab',
+    '2A',
+    '2S',
+    '3A',
+  );
+  expect(text).toMatch(
+    /^ada: raft\.ts:\d+: the submission cannot be loaded.*withPreVote.*kv\.ts must have/m,
+  );
+  expect(text).toMatch(/^bob: raft\.ts must have `export const raft/m);
+  expect(text).toContain('Cannot run, and will get 0 points for the Raft: ada, bob.');
+  expect(text).toContain('Cannot run, and will get 0 points for the service: ada.');
+  expect(text).toContain('Will get 0 points in lab 2S, because Specify.tla is missing: bob.');
+  expect(text).toContain('Will get 0 points in lab 3A, because kv.ts is missing: bob.');
   expect(code).toBe(3);
 });
 

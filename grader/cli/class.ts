@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
+import type { ClassCheck } from '../class/check-class.ts';
 import type { ResultsDirectory } from '../class/directory.ts';
 import type { ClassGrading } from '../class/grade-class.ts';
 import { defaultJobs } from '../grade/process/capacity.ts';
@@ -74,7 +75,7 @@ function addGrade(group: CommandUnknownOpts): void {
     .description('Grade all submissions, as a course platform exports them.')
     .argument('<submissions>', 'folder or zip file that a course platform exports')
     .option('--out <folder>', 'new folder for the results', 'results')
-    .option('--check', 'only find and build the Raft of each submission, which takes seconds')
+    .option('--check', 'only find, build and load the code of each submission')
     .addOption(listOption())
     .addOption(columnsOption())
     .addOption(encodingOption())
@@ -114,6 +115,7 @@ that some cannot run and will get 0 points.`,
       const { readShard } = await import('../class/shard.ts');
       const { selectLabs } = await import('./common/selection.ts');
       const { courseFileFrom, openWholeCourse, refuseDropped } = await import('./common/course.ts');
+      const { dueDateWarning } = await import('./course/warnings.ts');
       if (isSubmission(folder)) {
         const command = `npx raft-lab grade ${shellWord(folder)}`;
         throw new UsageError(`${folder} is a single submission. To grade it: ${command}`);
@@ -123,14 +125,10 @@ that some cannot run and will get 0 points.`,
       const labs = selectLabs({ ...selection, ...(course && { from: course.labs }) });
       const list = await readRoster({ roster, columns, encoding }, folder);
       const source = { folder, attempt, list };
+      const warning = dueDateWarning(course?.course, labs);
       if (check) {
-        const { checkClass } = await import('../class/check-class.ts');
-        const { buildPrograms } = await import('../grade/build.ts');
-        await checkGrading(sandbox);
-        const programs = await buildPrograms();
-        const size = { jobs: jobs ?? defaultJobs(), skeleton: inKit('skeleton') };
-        const failed = await checkClass({ ...source, ...size, labs, programs, print: console.log });
-        process.exitCode = failed === 0 ? 0 : UNREADABLE;
+        await checkAll({ ...source, labs, sandbox, jobs: jobs ?? defaultJobs() });
+        print(warning);
         return;
       }
       await gradeAll({
@@ -148,8 +146,21 @@ that some cannot run and will get 0 points.`,
         base: options.base,
         earlierClasses: await openEarlier(earlier, resume ? [out] : []),
       });
+      print(warning);
       if (open) await openInBrowser(join(out, 'report.html'));
     });
+}
+
+/** Checks and sets the exit code. */
+async function checkAll(
+  check: Omit<ClassCheck, 'programs' | 'skeleton' | 'print'> & Pick<ClassGrading, 'sandbox'>,
+): Promise<void> {
+  const { checkClass } = await import('../class/check-class.ts');
+  const { buildPrograms } = await import('../grade/build.ts');
+  await checkGrading(check.sandbox);
+  const [programs, skeleton] = [await buildPrograms(), inKit('skeleton')];
+  const failed = await checkClass({ ...check, programs, skeleton, print: console.log });
+  process.exitCode = failed === 0 ? 0 : UNREADABLE;
 }
 
 function addRegrade(group: CommandUnknownOpts): void {

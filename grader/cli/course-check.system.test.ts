@@ -43,6 +43,20 @@ gradebook: [{ column: Project 1, points: 20 }]
     expect(code).toBe(0);
   });
 
+  it('warns of a lab that Go lacks, and the file stays valid', async () => {
+    const folder = folderWith({ 'course.yaml': 'version: 1\nlanguage: go\nlabs: [2A, 2G]' });
+    const { code, text } = await raftLab(
+      'course',
+      'check',
+      '--course',
+      join(folder, 'course.yaml'),
+    );
+    expect([code, text]).toEqual([
+      0,
+      expect.stringMatching(/lab 2G does not work in Go.*\n.*valid/),
+    ]);
+  });
+
   it('names the line of the course file for a missing file of scenarios', async () => {
     const file = join(folderWith({ 'course.yaml': COURSE }), 'course.yaml');
     const { code, text } = await raftLab('course', 'check', '--course', file);

@@ -1,11 +1,13 @@
 /** Prints what a course gives, and finds its unfair private scenarios. */
 import type { Course } from '../../grade/course/course.ts';
 import type { Lab } from '../../run/lab.ts';
+import { plainly } from '../../run/report/terminal.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { print } from '../common/terminal.ts';
 import { correctRafts, type RaftChoice } from './correct-rafts.ts';
 import { fairnessLines, playOnCorrectRafts } from './fairness.ts';
 import { overview } from './overview.ts';
+import { courseWarnings } from './warnings.ts';
 
 const NO_RAFTS = [
   'The private scenarios compile, but they were NOT PLAYED. The package has no correct Raft, because students may have it.',
@@ -21,7 +23,7 @@ export async function checkCourse(
   labs: readonly Lab[],
   { seeds, ...choice }: RaftChoice & { readonly seeds: number },
 ): Promise<0 | 1 | 3> {
-  print([...overview(course, labs), '']);
+  print([...overview(course, labs), '', ...courseWarnings(course, labs).map(plainly)]);
   if (!labs.some(({ scenarios }) => scenarios.some(({ isPrivate }) => isPrivate))) {
     print([`${course.file} is valid. It has no private scenarios.`]);
     return 0;

@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest';
+import { allLabs } from '../../../labs/optional.ts';
+import { parseCourse } from '../../grade/course/read.ts';
+import { courseWarnings, dueDateWarning } from './warnings.ts';
+
+const LATE = 'late: { percentPerDay: 10 }';
+const DATES = `labs:
+  2A: { due: 2026-11-30 23:59 Europe/Berlin }
+  2B: { due: 2026-11-30T22:59:00Z }
+  2C: { due: 2026-12-14 23:59 Europe/Berlin }
+`;
+
+const courseOf = (text: string) => parseCourse(`version: 1\n${text}`, 'course.yaml', allLabs);
+const warningsOf = (text: string) => courseWarnings(courseOf(text), allLabs);
+
+it('warns of a lab that a language of the course lacks', () => {
+  for (const language of ['go', '[typescript, go]']) {
+    expect(warningsOf(`language: ${language}\nlabs: [2A, 2G]`)).toEqual([
+      'Warning: course.yaml:3: lab 2G does not work in Go, so a Raft in Go gets 0 points in it.',
+    ]);
+  }
+  expect(warningsOf('labs: [2A, 2G]')).toEqual([]);
+});
+
+it('warns of a late policy for a lab without a due date', () => {
+  expect(warningsOf(`${DATES}  2D:\n${LATE}`)).toEqual([
+    expect.stringMatching(/^Warning: course.yaml:\d+: lab 2D has no due date/),
+  ]);
+});
+
+it('says how to grade each due date by itself', () => {
+  expect(dueDateWarning(courseOf(DATES + LATE), allLabs).slice(2)).toEqual([
+    '  npx raft-lab class grade <submissions> --lab 2A 2B --out results-2A',
+    '  npx raft-lab class grade <submissions> --lab 2C --out results-2C',
+    '  npx raft-lab class gradebook results-2A results-2C',
+  ]);
+});
+
+it('accepts one due date in two notations, and several without a late policy', () => {
+  expect(dueDateWarning(courseOf(DATES + LATE), allLabs.slice(0, 2))).toEqual([]);
+  expect(dueDateWarning(courseOf(DATES), allLabs)).toEqual([]);
+});

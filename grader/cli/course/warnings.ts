@@ -1,0 +1,50 @@
+/** Warnings of what will cost a student points in a valid course, for a reason other than their Raft. */
+import { readDue } from '../../class/intake/times.ts';
+import type { Course } from '../../grade/course/course.ts';
+import type { Lab } from '../../run/lab.ts';
+import { LANGUAGES, worksIn } from '../../run/languages.ts';
+
+/** @param labs - The labs that the course makes. */
+export function courseWarnings(course: Course, labs: readonly Lab[]): readonly string[] {
+  const languages = LANGUAGES.filter(({ id }) => course.languages.some((one) => one === id));
+  return course.labs.flatMap(({ id, due, place }) => {
+    const lacking = languages.filter((language) =>
+      labs.some((lab) => lab.id === id && !worksIn(lab, language.id)),
+    );
+    const isUndated = course.late !== null && due === null;
+    return [
+      ...lacking.map(
+        ({ name }) => `does not work in ${name}, so a Raft in ${name} gets 0 points in it.`,
+      ),
+      ...(isUndated
+        ? ['has no due date, which "late" needs. Add "due", or give class gradebook --due.']
+        : []),
+    ].map((text) => `Warning: ${place}: lab ${id} ${text}`);
+  });
+}
+
+/** An upload has one time, which would also count for a lab that was due earlier. */
+export function dueDateWarning(
+  course: Course | undefined,
+  graded: readonly Lab[],
+): readonly string[] {
+  if (!course?.late) return [];
+  const byDate = new Map<number, readonly string[]>();
+  for (const { id, due } of course.labs) {
+    if (due === null || !graded.some((lab) => lab.id === id)) continue;
+    const date = readDue(due);
+    byDate.set(date, [...(byDate.get(date) ?? []), id]);
+  }
+  if (byDate.size < 2) return [];
+  const groups = [...byDate.values()];
+  const folderOf = ([first]: readonly string[]): string => `results-${first}`;
+  return [
+    'Warning: one upload is graded for labs with different due dates. If it is on time for the last, it can still lose points as late for the others.',
+    'Grade the uploads of each due date by themselves:',
+    ...groups.map(
+      (ids) =>
+        `  npx raft-lab class grade <submissions> --lab ${ids.join(' ')} --out ${folderOf(ids)}`,
+    ),
+    `  npx raft-lab class gradebook ${groups.map(folderOf).join(' ')}`,
+  ];
+}
