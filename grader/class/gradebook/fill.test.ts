@@ -1,35 +1,35 @@
 import { describe, expect, it } from 'vitest';
+import type { StoredSubmission } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
 import { sample } from '../formats/samples.test-helper.ts';
+import { NOTHING } from '../intake/open-submission.ts';
 import { classListOf } from '../lists/class-list.ts';
 import { readTable } from '../lists/table.ts';
+import { stored } from '../samples.test-helper.ts';
+import { accountsFor } from './accounts.test-helper.ts';
 import { type FillOptions, fillExport } from './fill.ts';
-import type { KeptStudent } from './late.ts';
 import { withOwnColumns } from './own-columns.ts';
 
 /** A student with these points, of 100, in labs 2A and 2B. `null` if nothing was handed in. */
-function student(person: Person, ...points: readonly (number | null)[]): KeptStudent {
-  const id = person.login ?? person.name ?? '';
+function student(person: Person, ...points: readonly (number | null)[]): StoredSubmission {
   const labs = sample()
     .labs.slice(0, points.length)
-    .map((lab, at) => {
-      const earned = points[at] ?? 0;
-      const handedIn = {
-        submission: id,
-        submitted: null,
-        isLate: null,
-        isMissing: points[at] === null,
-      };
-      return { ...handedIn, grade: { ...lab, points: 100, earned }, earned, days: 0, percent: 100 };
-    });
-  return { id, person, labs };
+    .map((lab, at) => ({ ...lab, points: 100, earned: points[at] ?? 0 }));
+  const submission = stored(person.login ?? person.name ?? '', { ...sample(), labs });
+  return { ...submission, people: [person], unreadable: points[0] === null ? NOTHING : null };
 }
 
-function fill(all: readonly KeptStudent[], text: string, options: Partial<FillOptions> = {}) {
+function fill(all: readonly StoredSubmission[], text: string, options: Partial<FillOptions> = {}) {
   const lines: string[] = [];
   const list = classListOf(readTable(Buffer.from(text), 'export.csv'));
   const print = (line: string): void => void lines.push(line);
-  const file = fillExport(all, list, { wanted: [], outOf: null, to: undefined, print, ...options });
+  const file = fillExport(accountsFor([all]), list, {
+    wanted: [],
+    outOf: null,
+    to: undefined,
+    print,
+    ...options,
+  });
   return { file: file.replaceAll('\r\n', '\n').trimEnd(), lines };
 }
 
@@ -81,7 +81,7 @@ Lovelace\tal\tYes\t\tNeeds Grading`;
 
   it('a course, without an export', () => {
     const wanted = [{ ...into('98', '2A'), points: 20 }, into('Later', '2D')];
-    expect(withOwnColumns([ada], 'canvas', { wanted, outOf: null })).toBe(
+    expect(withOwnColumns(accountsFor([[ada]]), 'canvas', { wanted, outOf: null })).toBe(
       'Student,ID,SIS User ID,SIS Login ID,Section,Lab 2A (98)\r\nPoints Possible,,,,,20\r\nal,,,al,,12.5\r\n',
     );
   });

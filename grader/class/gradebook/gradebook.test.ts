@@ -1,24 +1,18 @@
 import { strFromU8, unzipSync } from 'fflate';
-import { describe, expect, it } from 'vitest';
-import type { ResultsDirectory } from '../directory.ts';
+import { describe, expect, it, vi } from 'vitest';
 import { canvas } from '../formats/csv.ts';
 import type { Person } from '../formats/person.ts';
 import { sample } from '../formats/samples.test-helper.ts';
+import { NOTHING } from '../intake/open-submission.ts';
 import { readClassList } from '../lists/read-list.ts';
 import { readTable } from '../lists/table.ts';
 import { stored } from '../samples.test-helper.ts';
-import { gradebookCsv, gradingsOf, missingIds, onlyLabs, readGradebook } from './gradebook.ts';
-import type { KeptStudent } from './late.ts';
+import { resultsOf } from './account.ts';
+import { accountsFor } from './accounts.test-helper.ts';
+import { gradebookCsv, gradingsOf, missingIds, onlyLabs } from './gradebook.ts';
 import { feedbackZip, fillWorksheet } from './moodle.ts';
-import { resultsOf, studentsOf } from './students.ts';
 
-/** Students with all their points. */
-function kept(...gradings: Parameters<typeof studentsOf>[0]): readonly KeptStudent[] {
-  return studentsOf(gradings).map((student) => ({
-    ...student,
-    labs: student.labs.map((lab) => ({ ...lab, earned: lab.grade.earned, days: 0, percent: 100 })),
-  }));
-}
+const kept = (...gradings: Parameters<typeof accountsFor>[0]) => accountsFor(gradings);
 
 function submission(id: string, people: readonly Person[], labs = sample().labs) {
   return { ...stored(id, { ...sample(), labs }), people };
@@ -57,31 +51,30 @@ describe('a gradebook', () => {
   });
 
   /** Returns the late days of each student. */
-  async function daysLate(list: string): Promise<readonly (number | undefined)[]> {
+  function daysLate(list: string, warn?: (line: string) => void): readonly (number | undefined)[] {
     const ames = { name: 'amesann', canvas: '11' };
     const team = [{ login: 'cy' }, { login: 'di' }];
-    const grading: Partial<ResultsDirectory> = {
-      readAll: async () => [submission('amesann_11', [ames]), submission('team', team)],
-    };
-    const students = await readGradebook({
-      gradings: [grading as ResultsDirectory],
-      audience: 'staff',
-      safetyCap: 70,
-      policy: { version: 1, graceMinutes: 0, freeDays: 0, percentPerDay: 10, daysMax: 5 },
-      due: '2026-11-30T23:59:00Z',
-      times: [readClassList(Buffer.from(list), '')],
-    });
+    const grading = [submission('amesann_11', [ames]), submission('team', team)];
+    const students = accountsFor([grading], { times: [list], warn });
     return students.map((student) => student.labs[0]?.days);
   }
 
-  it.each(['11', 'amesann', 'amesann_11'])('finds a time by %s, and by a partner', async (key) => {
-    expect(await daysLate(`${key},2026-12-01T10:00Z\ndi,2026-12-02T10:00Z`)).toEqual([1, 2, 2]);
+  it.each(['11', 'amesann', 'amesann_11'])('finds a time by %s, and by a partner', (key) => {
+    expect(daysLate(`${key},2026-12-01T10:00Z\ndi,2026-12-02T10:00Z`)).toEqual([1, 2, 2]);
   });
 
-  it('names the rows of a list of times that match nobody', async () => {
-    await expect(daysLate('ann,2026-12-01T10:00Z\ndi,2026-12-02T10:00Z')).rejects.toThrow(
-      'no submission time found for amesann_11; these rows of --submitted match nobody: ann.',
+  it("takes the latest time of a student, also from a row with the name of the group's submission", () => {
+    const list = '11,2026-12-03T10:00Z\n11,2026-12-01T10:00Z\nteam,2026-12-02T10:00Z';
+    expect(daysLate(list)).toEqual([3, 2, 2]);
+  });
+
+  it('names the rows of a list of times that match nobody', () => {
+    const lines: string[] = [];
+    const list = 'ann,2026-12-01T10:00Z\ndi,2026-12-02T10:00Z';
+    expect(() => daysLate(list, (line) => lines.push(line))).toThrow(
+      'no submission time found for amesann_11;',
     );
+    expect(lines).toEqual(['Lines of times.csv that match nobody, and are not used: 1 ("ann").']);
   });
 
   it('warns if an import will not recognize a student', () => {
@@ -91,22 +84,10 @@ describe('a gradebook', () => {
     }
   });
 
-  it('takes the time of each grading from its own list, also by the name of the submission', async () => {
-    const gradings = labs.map(
-      (lab): Partial<ResultsDirectory> => ({
-        readAll: async () => [submission('ada_101', [ada], [lab])],
-      }),
-    );
-    const [student] = await readGradebook({
-      gradings: gradings as ResultsDirectory[],
-      audience: 'staff',
-      safetyCap: 70,
-      policy: { version: 1, graceMinutes: 0, freeDays: 0, percentPerDay: 10, daysMax: 5 },
-      due: '2026-11-30T23:59:00Z',
-      times: ['Ada Lovelace,2026-11-30T10:00Z', 'ada_101,2026-12-02T10:00Z'].map((line) =>
-        readClassList(Buffer.from(line), ''),
-      ),
-    });
+  it('takes the time of each grading from its own list, also by the name of the submission', () => {
+    const gradings = labs.map((lab) => [submission('ada_101', [ada], [lab])]);
+    const times = ['Ada Lovelace,2026-11-30T10:00Z', 'ada_101,2026-12-02T10:00Z'];
+    const [student] = accountsFor(gradings, { times });
     expect(student?.labs.map(({ days }) => days)).toEqual([0, 2]);
   });
 
@@ -133,7 +114,7 @@ describe('students with the same name', () => {
     );
     const people = kept(...gradings).filter(({ person }) => person.name === 'Ada Li');
     expect(people.map(({ person }) => person.login)).toEqual(['al1', 'al2']);
-    expect(people.map((each) => each.labs.length)).toEqual([2, 2]);
+    expect(people.map((each) => resultsOf(each).labs.length)).toEqual([2, 2]);
     expect(new Set(people.map(({ id }) => id)).size).toBe(2);
   });
 
@@ -146,11 +127,11 @@ describe('students with the same name', () => {
 
 it('gives an earlier lab to neither of two namesakes without ids', () => {
   const wei = { name: 'Wei Chen' };
-  const students = studentsOf([
+  const students = accountsFor([
     [submission('Wei Chen_2-8', [wei], labs.slice(0, 1))],
     ['Wei Chen_1-9', 'Wei Chen_2-9'].map((id) => submission(id, [wei], labs.slice(1))),
   ]);
-  expect(students.map((one) => one.labs.length)).toEqual([1, 1, 1]);
+  expect(students.map((one) => resultsOf(one).labs.length)).toEqual([1, 1, 1]);
 });
 
 describe('the grading worksheet of Moodle', () => {
@@ -212,10 +193,7 @@ describe('the grading worksheet of Moodle', () => {
     const lines: string[] = [];
     const warn = (line: string): void => void lines.push(line);
     const ann = all.slice(0, 1);
-    const absent = ann.map((one) => ({
-      ...one,
-      labs: one.labs.map((lab) => ({ ...lab, isMissing: true })),
-    }));
+    const absent = kept([{ ...submission('Ada Lovelace_101', [ada]), unreadable: NOTHING }]);
     fillWorksheet(ann, sheetOf('12,00', '20'), warn);
     expect(fillWorksheet(absent, sheetOf('12,00', '20'), warn)).toContain('101,12,20');
     expect(lines).toEqual([
@@ -271,10 +249,12 @@ describe('the grading worksheet of Moodle', () => {
   });
 
   it('has feedback files in folders with the names of the export', () => {
-    const zip = unzipSync(feedbackZip(all, new Map([['Ada Lovelace_101', 'Well done.']])));
+    const warn = vi.fn();
+    const zip = unzipSync(feedbackZip(all, new Map([['Ada Lovelace_101', 'Well done.']]), warn));
     expect(Object.entries(zip).map(([path, text]) => [path, strFromU8(text)])).toEqual([
       ['Ada Lovelace_101_assignsubmission_file_/raft-labs.txt', 'Well done.'],
     ]);
+    expect(warn).toHaveBeenCalledWith('No participant number; send this feedback by hand: eve.');
   });
 });
 

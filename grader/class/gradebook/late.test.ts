@@ -1,28 +1,22 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ClassError } from '../class-error.ts';
+import type { StoredSubmission } from '../directory.ts';
 import { sample } from '../formats/samples.test-helper.ts';
 import { stored } from '../samples.test-helper.ts';
+import { accountsFor, POLICY } from './accounts.test-helper.ts';
 import {
-  afterPolicy,
   daysLate,
   type LatePolicy,
-  type LateRules,
-  lateNotes,
-  offsetLines,
   percentKept,
   pointsKept,
-  readPolicy,
-} from './late.ts';
-import { type Student, studentsOf } from './students.ts';
+  readPolicy as readPolicyFile,
+} from './late-policy.ts';
+import { feedbackNote } from './reasons.ts';
 
-const policy: LatePolicy = {
-  version: 1,
-  graceMinutes: 15,
-  freeDays: 1,
-  percentPerDay: 10,
-  daysMax: 5,
-};
+const written = { version: 1, graceMinutes: 15, freeDays: 1, percentPerDay: 10, daysMax: 5 };
+const policy: LatePolicy = { ...POLICY, ...written };
+const readPolicy = (text: string) => readPolicyFile(text, 'policy.json', ['2A', '2B']);
 const HOUR = 3_600_000;
 
 describe('a late policy', () => {
@@ -55,7 +49,7 @@ describe('a late policy', () => {
   });
 
   it('can begin with a byte order mark', () => {
-    expect(readPolicy(`\uFEFF${JSON.stringify(policy)}`)).toEqual(policy);
+    expect(readPolicy(`\uFEFF${JSON.stringify(written)}`)).toEqual(policy);
   });
 
   it.each([
@@ -63,33 +57,29 @@ describe('a late policy', () => {
     [{ due: { 'Lab 2A': '' } }, '"Lab 2A" is not a lab'],
     [{ extension: {} }, '"extension" is unknown'],
   ])('is refused with the misspelled name in %j', (change, says) => {
-    expect(() => readPolicy(JSON.stringify({ ...policy, ...change }))).toThrow(says);
+    expect(() => readPolicy(JSON.stringify({ ...written, ...change }))).toThrow(says);
   });
 
   it('is read from valid JSON only', () => {
-    expect(readPolicy(JSON.stringify(policy))).toEqual(policy);
-    const wrong = ['{', '{}', JSON.stringify({ ...policy, percentPerDay: 101 })];
+    expect(readPolicy(JSON.stringify(written))).toEqual(policy);
+    const wrong = ['{', '{}', JSON.stringify({ ...written, percentPerDay: 101 })];
     for (const text of wrong) expect(() => readPolicy(text)).toThrow(ClassError);
   });
 });
 
 describe('late days', () => {
   const due = '2026-11-30T23:59:00+01:00';
-  const students = studentsOf([[stored('ada', sample()), stored('bob', sample())]]);
+  const students = [stored('ada', sample()), stored('bob', sample())];
+  const allAt = (submitted: string, all = students) => [all.map((one) => ({ ...one, submitted }))];
 
   /** Applies a policy to two students with the same submission time. Returns days and percent of each lab. */
   function apply(
     submitted: string,
     change: Partial<LatePolicy> = {},
-    all: readonly Student[] = students,
+    all: StoredSubmission[] = students,
   ): readonly string[] {
-    const rules: LateRules = {
-      policy: { ...policy, ...change },
-      due,
-      submittedBy: () => submitted,
-    };
-    return afterPolicy(all, rules).map(({ id, labs }) =>
-      [id, ...labs.map(({ days, percent }) => `${days}:${percent}`)].join(' '),
+    return accountsFor(allAt(submitted, all), { policy: { ...policy, ...change }, due }).map(
+      ({ id, labs }) => [id, ...labs.map(({ days, percent }) => `${days}:${percent}`)].join(' '),
     );
   }
 
@@ -112,23 +102,18 @@ describe('late days', () => {
 
   it('use a budget in the order of the due dates', () => {
     const change = { freeDays: 0, budgetDays: 3, due: { '2A': '2026-12-01T12:00:00Z' } };
-    expect(apply('2026-12-02T22:00:00Z', change)[0]).toBe('ada 2:100 2:90');
-    const [lab = { grade: { earned: 0 } }, ...labs] = students[0]?.labs ?? [];
-    const empty = {
-      id: 'eve',
-      person: {},
-      labs: [{ ...lab, grade: { ...lab.grade, earned: 0 } }, ...labs],
-    };
+    expect(apply('2026-12-02T22:00:00Z', change)[0]).toBe('ada 2:90 2:100');
+    const labs = sample().labs.map((lab, at) => (at === 0 ? { ...lab, earned: 0 } : lab));
+    const empty = stored('eve', { ...sample(), labs });
     // A lab without points uses nothing of the budget.
-    expect(
-      apply('2026-12-02T22:00:00Z', { freeDays: 0, budgetDays: 2 }, [empty as Student]),
-    ).toEqual(['eve 2:80 2:100']);
+    expect(apply('2026-12-02T22:00:00Z', { freeDays: 0, budgetDays: 2 }, [empty])).toEqual([
+      'eve 2:80 2:100',
+    ]);
   });
 
   it('are explained to late students only', () => {
-    const notesFor = (submitted: string): readonly string[] => [
-      ...lateNotes(afterPolicy(students, { policy, due, submittedBy: () => submitted })).values(),
-    ];
+    const notesFor = (submitted: string): readonly string[] =>
+      accountsFor(allAt(submitted), { policy, due }).map(feedbackNote).filter(Boolean);
     const [note] = notesFor('2026-12-02T22:00:00Z');
     expect(note).toBe(
       'Lab 2A: 2 days late, so you keep 90 % of your points, 5.4 of 6. Lab 2B: 2 days late, so you keep 90 % of your points, 1.3 of 1.5. The points for individual tests are shown without the deduction.',
@@ -137,29 +122,34 @@ describe('late days', () => {
   });
 
   it('need a time, unless the platform says that a submission is on time', () => {
-    const rules: LateRules = { policy, due, submittedBy: () => null };
-    expect(() => afterPolicy(students, rules)).toThrow('no submission time found for ada, bob');
-    const dated = studentsOf([
-      [
-        { ...stored('ada', sample()), isLate: false },
-        { ...stored('bob', sample()), submitted: '2026-12-01T01:00:00' },
-      ],
-    ]);
-    expect(afterPolicy(dated, rules).map(({ labs }) => labs[0]?.days)).toEqual([0, 1]);
-    expect(() => afterPolicy(dated, { ...rules, due: null })).toThrow('lab 2A has no due date');
+    expect(() => accountsFor([students], { policy, due })).toThrow(
+      'no submission time found for ada, bob',
+    );
+    const dated = [
+      { ...stored('ada', sample()), isLate: false },
+      { ...stored('bob', sample()), submitted: '2026-12-01T01:00:00' },
+    ];
+    expect(accountsFor([dated], { policy, due }).map(({ labs }) => labs[0]?.days)).toEqual([0, 1]);
+    expect(() => accountsFor([dated], { policy, due: null })).toThrow('lab 2A has no due date');
   });
 });
 
 describe('the days after a due date', () => {
-  const students = studentsOf([[stored('ada', { ...sample(), labs: sample().labs.slice(0, 1) })]]);
+  const students = [[stored('ada', { ...sample(), labs: sample().labs.slice(0, 1) })]];
+
+  function linesAbout(due: string): readonly string[] {
+    const lines: string[] = [];
+    accountsFor(students, { due, times: [`ada,${due}`], warn: (line) => lines.push(line) });
+    return lines;
+  }
 
   function count(due: string, submitted: string, change: Partial<LatePolicy> = {}) {
     const lines: string[] = [];
-    const [ada] = afterPolicy(students, {
+    const [ada] = accountsFor(students, {
       policy: { ...policy, ...change },
       due,
-      submittedBy: () => submitted,
-      warn: (line) => lines.push(line),
+      times: [`ada,${submitted}`],
+      warn: (line) => line.includes('at the offset') || lines.push(line),
     });
     return { days: ada?.labs[0]?.days, lines };
   }
@@ -215,10 +205,10 @@ describe('the days after a due date', () => {
   });
 
   it('begin at an offset that a line names', () => {
-    expect(offsetLines(students, { policy, due: '2025-12-01 23:59 America/Vancouver' })).toEqual([
+    expect(linesAbout('2025-12-01 23:59 America/Vancouver')).toEqual([
       expect.stringContaining('2A is due 2025-12-01 23:59 America/Vancouver, at the offset -08:00'),
     ]);
-    expect(offsetLines(students, { policy, due: '2025-12-01T23:59Z' })).toEqual([]);
+    expect(linesAbout('2025-12-01T23:59Z')).toEqual([]);
   });
 
   it('need a due date that occurs once', () => {

@@ -3,18 +3,17 @@
 import { ClassError } from '../class-error.ts';
 import { csv } from '../formats/csv.ts';
 import { inQuotes } from '../lists/table.ts';
-import type { KeptStudent } from './late.ts';
-import { gradedLabs, scaledPoints } from './students.ts';
+import { type Account, scaledPoints } from './account.ts';
+import { labIdsOf } from './gradebook.ts';
 import { dueColumns, type TargetChoice } from './targets.ts';
 
 /** @throws ClassError if the points of a column are unknown: Canvas would take wrong ones from the file. */
 export function withOwnColumns(
-  all: readonly KeptStudent[],
+  all: readonly Account[],
   to: 'canvas' | 'moodle',
   { wanted, outOf }: TargetChoice,
 ): string {
-  const graded = gradedLabs(all);
-  const targets = dueColumns(wanted, [...graded.keys()]).map(({ column, labs, points }) => {
+  const targets = dueColumns(wanted, labIdsOf(all)).map(({ column, labs, points }) => {
     const scale = outOf ?? points;
     if (scale === null) {
       throw new ClassError(
@@ -26,11 +25,7 @@ export function withOwnColumns(
     return { heading, labs, points: scale };
   });
   const rows = all.flatMap((student) => {
-    const grades = targets.map((target) =>
-      student.labs.some(({ grade }) => target.labs.includes(grade.id))
-        ? scaledPoints(student, target, graded)
-        : '',
-    );
+    const grades = targets.map((target) => scaledPoints(student, target) ?? '');
     const person = Object.keys(student.person).length > 0 ? student.person : { login: student.id };
     const { name = student.id, canvas = '', student: number = '', login } = person;
     const who = to === 'canvas' ? [name, canvas, number, login ?? '', ''] : [login ?? student.id];

@@ -1,25 +1,32 @@
-/** The labs of each student, from one or several gradings. */
-
-import { gradeAll, type LabGrade } from '../../run/points.ts';
+/** The submissions of each student, from one or several gradings. */
 import { ClassError } from '../class-error.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
-import type { Results } from '../formats/results.ts';
 import { NOTHING } from '../intake/open-submission.ts';
-import { findPerson, isSamePerson } from '../intake/people.ts';
+import { identifiedBy, keysOf } from '../intake/people.ts';
+import { printable } from '../intake/unreadable.ts';
+import { grouped, matchRows, type NamedPerson } from '../lists/match-rows.ts';
+import type { TimeList } from '../lists/time-list.ts';
+import type { UngradedSubmission } from '../ungraded.ts';
 
-/** A lab that a student handed in. */
-export interface StudentLab {
-  readonly grade: LabGrade;
-  /** The name of the submission. */
-  readonly submission: string;
-  /** The student's participant number in Moodle, which differs from assignment to assignment. */
-  readonly moodle?: string | undefined;
-  /** See `Attempt`. */
-  readonly submitted: string | null;
-  readonly isLate: boolean | null;
-  /** True if the student is on the class list, and handed in nothing. */
-  readonly isMissing?: boolean;
+/** The content of a results folder, and the list of times that belongs to it. */
+export interface GradedClass {
+  readonly path: string;
+  /** The labs that count. */
+  readonly labs: readonly string[];
+  readonly submissions: readonly StoredSubmission[];
+  readonly ungraded: readonly UngradedSubmission[];
+  /** False for a shard, and for a grading that has not reached its end. */
+  readonly isWhole: boolean;
+  readonly times: TimeList | null;
+}
+
+/** A student's submission in one grading. */
+export interface StudentWork {
+  readonly grading: GradedClass;
+  readonly submission: StoredSubmission | UngradedSubmission;
+  /** The student as this grading knows them. Moodle's participant numbers differ between assignments. */
+  readonly person: Person;
 }
 
 export interface Student {
@@ -27,126 +34,114 @@ export interface Student {
   readonly id: string;
   /** Empty if only the name of the submission is known. */
   readonly person: Person;
-  readonly labs: readonly StudentLab[];
+  readonly works: readonly StudentWork[];
 }
 
-interface GrowingStudent {
+interface GrowingStudent extends Student {
   person: Person;
-  readonly labs: StudentLab[];
+  readonly works: StudentWork[];
 }
 
-/** Combines gradings of different labs. Platforms can give a student a different number in each lab. */
-export function studentsOf(gradings: readonly (readonly StoredSubmission[])[]): readonly Student[] {
+/** @throws ClassError if a submission can belong to two students, or a student has two in one grading. */
+export function studentsOf(
+  gradings: readonly GradedClass[],
+  warn: (line: string) => void,
+): readonly Student[] {
   const students = new Map<string, GrowingStudent>();
-  for (const grading of gradings) {
-    const present = new Map<GrowingStudent, string>();
-    const all = grading.flatMap(peopleBehind);
-    for (const { id, person, stored } of all) {
-      // Two submissions in one grading can be from students with the same name. Then only an id tells who is who.
-      const { name } = person;
-      const hasNamesake =
-        name !== undefined && all.filter((one) => one.person.name === name).length > 1;
-      const possible = [...students].filter(
-        ([key, one]) =>
-          isSamePerson(one.person, person) || (!present.has(one) && (!hasNamesake || key === id)),
-      );
-      // Do not match a group member by id: that id is only a name, and may not be unique.
-      const named = stored.people.length < 2 ? new Map(possible).get(id) : undefined;
-      const known =
-        named ??
-        findStudent(
-          id,
-          person,
-          possible.map(([, one]) => one),
+  const byName: string[] = [];
+  // Ungraded submissions come last, because less may be known about their people.
+  const parts = [
+    ...gradings.map((grading) => worksOf(grading, grading.submissions)),
+    ...gradings.map((grading) => worksOf(grading, withKnownPeople(grading.ungraded, gradings))),
+  ];
+  for (const works of parts) {
+    const matches = matchRows(works, [...students.values()]);
+    refuseTwice(works);
+    for (const [at, work] of works.entries()) {
+      const { students: found = [], isByName = false } = matches[at] ?? {};
+      if (found.length > 1 && !isByName) {
+        throw new ClassError(
+          `the submission "${printable(work.submission.id)}" in ${work.grading.path} has the ids of ${found.map(({ id }) => printable(id)).join(' and ')}; correct the class list, and run \`npx raft-lab class regrade\` with it`,
         );
-      const student = known ?? { person, labs: [] };
-      if (known === undefined)
-        students.set(students.has(id) ? `${id} (${stored.id})` : id, student);
-      refuseSecond(present.get(student), stored.id);
-      present.set(student, stored.id);
-      student.person = { ...person, ...student.person };
-      addLabs(student, stored, id, person);
+      }
+      const known = found.length === 1 ? found[0] : undefined;
+      const name = work.id || nameOf(work);
+      const id = students.has(name) ? `${name} (${work.submission.id})` : name;
+      const student = known ?? { id, person: {}, works: [] };
+      students.set(student.id, student);
+      student.person = { ...work.person, ...student.person };
+      student.works.push(work);
+      if (known !== undefined && isByName) {
+        byName.push(`${printable(work.submission.id)} = ${printable(known.id)}`);
+      }
     }
   }
-  return [...students].map(([id, student]) => ({ id, ...student }));
+  if (byName.length > 0) warn(`The same student by name only; check these: ${byName.join(', ')}.`);
+  return [...students.values()];
 }
 
-function refuseSecond(first: string | undefined, second: string): void {
-  if (first === undefined) return;
-  throw new ClassError(
-    `the submissions "${first}" and "${second}" belong to the same student; remove one, and run \`npx raft-lab class regrade\``,
-  );
+/** True if the student is on the class list, and handed in nothing. */
+export function isMissing({ submission }: StudentWork): boolean {
+  return 'results' in submission && submission.unreadable === NOTHING;
 }
 
-function addLabs(
-  { labs }: GrowingStudent,
-  stored: StoredSubmission,
-  id: string,
-  { moodle }: Person,
-): void {
-  const { submitted, unreadable, results } = stored;
-  const isMissing = unreadable === NOTHING;
-  const isLate = isMissing ? false : stored.isLate;
-  for (const grade of results.labs) {
-    if (labs.some((lab) => lab.grade.id === grade.id)) {
-      throw new ClassError(
-        `${id} has two grades for lab ${grade.id}; name only one of the results`,
-      );
-    }
-    labs.push({ grade, submission: stored.id, moodle, submitted, isLate, isMissing });
-  }
+/** The path of a file in the folder of a graded submission. */
+export function fileOf({ grading, submission }: StudentWork, name: string): string {
+  const folder = ('folder' in submission && submission.folder) || submission.id;
+  return `${grading.path.replace(/[\\/]$/, '')}/submissions/${folder}/${name}`;
 }
 
-function peopleBehind(
-  stored: StoredSubmission,
-): readonly { readonly id: string; readonly person: Person; readonly stored: StoredSubmission }[] {
-  const { id, people } = stored;
-  if (people.length < 2) return [{ id, person: people[0] ?? {}, stored }];
-  return people.map((person) => {
-    const { name, email, login, student } = person;
-    return { id: name ?? email ?? login ?? student ?? id, person, stored };
+type NamedWork = StudentWork & NamedPerson;
+
+function worksOf(
+  grading: GradedClass,
+  submissions: readonly StudentWork['submission'][],
+): readonly NamedWork[] {
+  const listed = submissions.flatMap(({ match, people }) => (match === 'none' ? [] : people));
+  return submissions.flatMap((submission) => {
+    const { id, match } = submission;
+    // A record that names two students of the class list belongs to neither.
+    const people = submission.people.filter(
+      (one) => match !== 'none' || identifiedBy(one, listed).length < 2,
+    );
+    // The name of a group's submission is not the name of each member.
+    if (people.length > 1) return people.map((person) => ({ id: '', person, grading, submission }));
+    return { id, person: people[0] ?? {}, grading, submission };
   });
 }
 
-function findStudent<T extends { readonly person: Person }>(
-  id: string,
-  person: Person,
-  all: readonly T[],
-): T | undefined {
-  const found = findPerson(
-    id,
-    person,
-    all.map((one) => one.person),
+function nameOf({ person, submission }: StudentWork): string {
+  return person.name ?? person.email ?? person.login ?? person.student ?? submission.id;
+}
+
+/** Older folders list only the names of ungraded submissions. Another grading may know who is behind one. */
+function withKnownPeople(
+  ungraded: readonly UngradedSubmission[],
+  gradings: readonly GradedClass[],
+): readonly UngradedSubmission[] {
+  const named = grouped(
+    gradings.flatMap(({ submissions }) => submissions),
+    ({ id }) => [id],
   );
-  return all.find((one) => one.person === found);
-}
-
-/** The labs as the results of one submission, for the formats of course platforms. */
-export function resultsOf({ id, labs }: Student): Results {
-  const grades = labs.map(({ grade }) => grade).sort((one, other) => (one.id < other.id ? -1 : 1));
-  return gradeAll(id, null, grades);
-}
-
-/** Returns the possible points of each lab in which anybody was graded, sorted by id. */
-export function gradedLabs(all: readonly Student[]): ReadonlyMap<string, number> {
-  const grades = all.flatMap(({ labs }) =>
-    labs.map(({ grade }) => [grade.id, grade.points] as const),
+  return ungraded.map((one) =>
+    one.people.length > 0 ? one : { ...one, people: named(one.id)[0]?.people ?? [] },
   );
-  return new Map(grades.sort(([one], [other]) => one.localeCompare(other, 'en')));
 }
 
-/**
- * Returns a student's points in these labs on another scale, rounded to two decimals. A missing lab earns 0.
- *
- * @param graded - See `gradedLabs`.
- */
-export function scaledPoints(
-  student: Student,
-  { labs, points }: { readonly labs: readonly string[]; readonly points: number },
-  graded: ReadonlyMap<string, number>,
-): number {
-  const sum = (of: (lab: string) => number | undefined): number =>
-    labs.reduce((total, lab) => total + (of(lab) ?? 0), 0);
-  const earned = sum((lab) => student.labs.find(({ grade }) => grade.id === lab)?.grade.earned);
-  return Math.round((100 * points * earned) / (sum((lab) => graded.get(lab)) || 1)) / 100;
+function refuseTwice(works: readonly NamedWork[]): void {
+  const withId = grouped(works, ({ person }) => idKeysOf(person));
+  for (const { person } of works) {
+    const [first, second] =
+      idKeysOf(person)
+        .map(withId)
+        .find(({ length }) => length > 1) ?? [];
+    if (first === undefined || second === undefined) continue;
+    throw new ClassError(
+      `the submissions "${first.submission.id}" and "${second.submission.id}" belong to the same student; remove one, and run \`npx raft-lab class regrade\``,
+    );
+  }
+}
+
+function idKeysOf(person: Person): readonly string[] {
+  return keysOf(person).ids.flatMap((id, field) => (id ? `${field} ${id}` : []));
 }

@@ -4,6 +4,7 @@ import { contains } from '../intake/people.ts';
 import { folded } from '../lists/headings.ts';
 import { inQuotes } from '../lists/table.ts';
 import type { GradeColumn, StatedPoints } from './platforms.ts';
+import { sentence } from './reasons.ts';
 
 /** A column as `--into` or the course file names it. */
 export interface WantedColumn {
@@ -80,6 +81,17 @@ export function dueColumns(
     );
   }
   return due;
+}
+
+/** Returns a line about the graded labs that go into no column, or no line. */
+export function labsWithoutColumn(
+  graded: readonly string[],
+  columns: readonly Pick<WantedColumn, 'labs'>[],
+): readonly string[] {
+  return sentence(
+    'Labs without a column',
+    graded.filter((lab) => !columns.some(({ labs }) => labs.includes(lab))),
+  );
 }
 
 /** Finds the one column that has the id of each lab in its name. */

@@ -4,7 +4,7 @@ import { readTimeList } from './time-list.ts';
 
 /** Returns the times of a list in UTC, to the minute. */
 function timesIn(text: string, dateOrder?: DateOrder): readonly (string | null)[] {
-  return readTimeList(Buffer.from(text), 'times.csv', { dateOrder }).map(({ submitted }) =>
+  return readTimeList(Buffer.from(text), 'times.csv', { dateOrder }).rows.map(({ submitted }) =>
     submitted === null ? null : new Date(readTime(submitted, 'Z')).toISOString().slice(0, 16),
   );
 }
@@ -24,9 +24,9 @@ it('takes the order by option', () => {
   expect(() => timesIn('al,30.11.2026', 'mdy')).toThrow('does not have the order mdy');
 });
 
-it('takes the latest time of a student, and no time from a remark', () => {
+it('takes the time of each attempt, and no time from a remark', () => {
   const text = 'username,datetime\nal,2026-12-02T08:00Z\nal,2026-11-30T22:15Z\nbl,not submitted';
-  expect(timesIn(text)).toEqual([BOTH[0], BOTH[0], null]);
+  expect(timesIn(text)).toEqual([...BOTH, null]);
 });
 
 it.each([
@@ -83,7 +83,8 @@ it.each([
 it('takes the column of the time of day by option', () => {
   const bytes = Buffer.from('Login,Date,Saa\nal,2026-11-30,22:15');
   const times = ['Saa', 'none'].map(
-    (clock) => readTimeList(bytes, 'list', { columns: new Map([['clock', clock]]) })[0]?.submitted,
+    (clock) =>
+      readTimeList(bytes, 'list', { columns: new Map([['clock', clock]]) }).rows[0]?.submitted,
   );
   expect(times).toEqual(['2026-11-30 22:15', '2026-11-30']);
 });

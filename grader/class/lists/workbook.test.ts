@@ -93,7 +93,7 @@ it('accepts a formula without a result in a column that nothing reads', async ()
     texts('ada', '2026-11-30 22:15') + FORMULA,
   ];
   const csv = await asCsv(workbook(rows), 'list');
-  expect(readTimeList(csv, 'list')).toMatchObject([{ person: { login: 'ada' } }]);
+  expect(readTimeList(csv, 'list').rows).toMatchObject([{ person: { login: 'ada' } }]);
   // An import copies the other columns.
   const table = readTable(csv, 'list');
   expect(() => describeList(classListOf(table), true)).toThrow('never calculated');

@@ -1,3 +1,4 @@
+/** The lines about submissions that still wait for their grades. */
 import { plainly } from '../../run/report/terminal.ts';
 import { print } from '../common/terminal.ts';
 

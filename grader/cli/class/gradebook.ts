@@ -1,13 +1,11 @@
 /** `raft-lab class gradebook`: subtracts late days, and writes the file that a course platform imports. */
-import { writeFile } from 'node:fs/promises';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { formatsOfMany } from '../../class/formats/index.ts';
-import { UsageError } from '../command-line.ts';
-import { columnChoice, columnsOption, encodingOption, readList } from '../common/list-options.ts';
+import { columnsOption, encodingOption } from '../common/list-options.ts';
 import { audienceOption, courseOption, labOption, safetyCapOption } from '../common/options.ts';
 
-const WORKSHEET = 'moodle-worksheet';
-const FEEDBACK = 'moodle-feedback';
+export const WORKSHEET = 'moodle-worksheet';
+export const FEEDBACK = 'moodle-feedback';
 
 const HELP = `
 A policy for late submissions is a file such as
@@ -29,6 +27,7 @@ Examples:
   npx raft-lab class gradebook results --export gradebook.csv --into "2A=Raft 1" \\
     --out import.csv
   npx raft-lab class gradebook results --to canvas --out canvas.csv
+  npx raft-lab class gradebook results --student ada
   npx raft-lab class gradebook results --to moodle-worksheet --worksheet grades.csv \\
     --out import.csv
   npx raft-lab class gradebook results --late policy.json \\
@@ -49,6 +48,8 @@ const gradebookCommand = (group: CommandUnknownOpts) =>
       ]),
     )
     .option('--out <file>', 'write to this file instead of the terminal')
+    .option('--student <name>', "write one student's account in words, and no gradebook")
+    .option('--reasons <file>', 'write the reasons for all changed and missing grades to this file')
     .option('--worksheet <csv>', 'grading worksheet from Moodle, to be filled in')
     .addOption(labOption())
     .addOption(audienceOption())
@@ -76,97 +77,11 @@ const gradebookCommand = (group: CommandUnknownOpts) =>
     )
     .addHelpText('after', HELP);
 
+export type GradebookOptions = ReturnType<ReturnType<typeof gradebookCommand>['opts']>;
+
 export function addGradebook(group: CommandUnknownOpts): void {
   gradebookCommand(group).action(async (results, options) => {
-    const { to, out, worksheet, lab, audience, safetyCap = null, late, due, encoding } = options;
-    const { checkOutput, read } = await import('../common/files.ts');
-    const { readTimeList } = await import('../../class/lists/time-list.ts');
-    const { readTable } = await import('../../class/lists/table.ts');
-    const { inOwnColumns, pointsOf } = await import('../common/grade-columns.ts');
-    const { openWholeCourse } = await import('../common/course.ts');
-    const { openResults } = await import('../common/stored-results.ts');
-    const { policyOf } = await import('../../class/gradebook/course-policy.ts');
-    const gradebooks = await import('../../class/gradebook/gradebook.ts');
-    const policies = await import('../../class/gradebook/late.ts');
-    if (out !== undefined) checkOutput(out);
-    checkListCount(options.submitted, results);
-    const applied = await openWholeCourse(options.course);
-    const course = applied?.course ?? null;
-    const named = late === undefined ? null : policies.readPolicy(await read(late));
-    const policy = policyOf(course, { policy: named, due });
-    const lateOptions = { ...options, hasPolicy: policy !== null };
-    if (policy === null && (due ?? options.submitted) !== undefined) {
-      throw new UsageError('--due and --submitted need a policy. Add --late <file>');
-    }
-    const reading = {
-      columns: columnChoice(options.columns),
-      dateOrder: options.dateOrder,
-      print: console.error,
-    };
-    const book = {
-      gradings: await Promise.all(results.map((path) => openResults(path, applied))),
-      audience,
-      safetyCap,
-      policy,
-      due: due ?? null,
-      warn: console.error,
-      times: await Promise.all(
-        listsOfTimes(lateOptions, results).map(async (path) =>
-          readTimeList(await readList(path, encoding), path, reading),
-        ),
-      ),
-    };
-    const whole = await gradebooks.readGradebook(book);
-    const all = lab === undefined ? whole : gradebooks.onlyLabs(lab, whole);
-    const notes = policies.lateNotes(all);
-    const document = async (): Promise<string | Uint8Array> => {
-      const filled = await inOwnColumns(all, options, course);
-      if (filled !== null) return filled;
-      if (to === undefined) return gradebooks.gradebookCsv(all);
-      if (to === WORKSHEET) {
-        const { fillWorksheet } = await import('../../class/gradebook/moodle.ts');
-        const rows =
-          worksheet === undefined
-            ? null
-            : readTable(await readList(worksheet, encoding), worksheet);
-        return fillWorksheet(all, rows, console.error, pointsOf(options.outOf));
-      }
-      if (to === FEEDBACK) {
-        const { feedbackZip } = await import('../../class/gradebook/moodle.ts');
-        const gradings =
-          lab === undefined ? book.gradings : gradebooks.gradingsOf(lab, book.gradings);
-        return feedbackZip(all, await gradebooks.feedbackTexts(all, { ...book, gradings }, notes));
-      }
-      const { resultsOf } = await import('../../class/gradebook/students.ts');
-      const { convert } = await import('../common/formats.ts');
-      for (const line of gradebooks.missingIds(to, all)) console.error(line);
-      console.error('This file has new columns. To fill your own, add --export <csv>.');
-      const people = new Map(all.map(({ id, person }) => [id, [person]]));
-      return convert(all.map(resultsOf), { to, audience, notes, people });
-    };
-    if (out !== undefined) await writeFile(out, await document());
-    else if (to !== FEEDBACK) process.stdout.write(await document());
-    else throw new UsageError(`--to ${FEEDBACK} makes a zip file. Name it: --out <file>`);
+    const { writeGradebook } = await import('./write-gradebook.ts');
+    await writeGradebook(results, options);
   });
-}
-
-/** The files with submission times. The default is Moodle's worksheet, which contains the times. */
-function listsOfTimes(
-  {
-    hasPolicy,
-    submitted,
-    worksheet,
-  }: { hasPolicy: boolean; submitted?: readonly string[]; worksheet?: string },
-  results: readonly string[],
-): readonly string[] {
-  const isEnough = hasPolicy && worksheet !== undefined && results.length === 1;
-  return submitted ?? (isEnough ? [worksheet] : []);
-}
-
-function checkListCount(
-  submitted: readonly string[] | undefined,
-  results: readonly string[],
-): void {
-  if (submitted === undefined || submitted.length === results.length) return;
-  throw new UsageError('--submitted needs one list for each folder of results, in the same order');
 }

@@ -61,6 +61,8 @@ export interface CourseLatePolicy {
   readonly daysMax: number;
   readonly budgetDays?: number;
   readonly extensions?: Readonly<Record<string, number | Readonly<Record<string, number>>>>;
+  /** The file and line of each extension, by its name. */
+  readonly places: ReadonlyMap<string, string>;
 }
 
 /** A column in the gradebook of a course platform. */

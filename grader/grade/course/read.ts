@@ -141,7 +141,10 @@ function lateIn(
     ] as const;
   });
   const defaults = { graceMinutes: 0, freeDays: 0, daysMax: Number.MAX_SAFE_INTEGER };
-  return { ...defaults, ...late, extensions: Object.fromEntries(extensions) };
+  const places = new Map(
+    extensions.map(([name]) => [name, source.placeOf(['late', 'extensions', name])]),
+  );
+  return { ...defaults, ...late, extensions: Object.fromEntries(extensions), places };
 }
 
 function columnsIn(

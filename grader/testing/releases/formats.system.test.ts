@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
 import { readResults } from '../../class/formats/read-results.ts';
-import { readPolicy } from '../../class/gradebook/late.ts';
+import { readPolicy } from '../../class/gradebook/late-policy.ts';
 import { manifestText, readManifest } from '../../class/manifest.ts';
 import { prepareSubmission, withDisks } from '../../cli/cluster/prepare-submission.ts';
 import { readCourse } from '../../grade/course/read.ts';
@@ -45,7 +45,22 @@ describe.each([
     ['course/results/submissions/bob/result.json', grades, results],
     ['results/manifest.json', 1, manifest],
     ['course/results/manifest.json', 2, manifest],
-    ['policy.json', 1, (stored) => JSON.stringify(readPolicy(stored))],
+    [
+      'policy.json',
+      1,
+      (stored) => {
+        const {
+          file: _file,
+          places: _places,
+          ...policy
+        } = readPolicy(
+          stored,
+          '',
+          allLabs.map(({ id }) => id),
+        );
+        return JSON.stringify(policy);
+      },
+    ],
     ['panel.json', 1, (stored) => subjectsText(readSubjects(stored) ?? expect.fail('no Rafts'))],
   ])('%s has version %i, and is read and written without loss', (file, version, again) => {
     const stored = valuesIn(text(file), file);

@@ -128,7 +128,7 @@ it('--safety-cap does not change a grade of 0.1.0, which had no cap', async () =
   const results = filesOfRelease('0.1.0')('results');
   for (const cap of ['10', '100']) {
     const { text: table } = await raftLab('class', 'gradebook', results, '--safety-cap', cap);
-    expect(column(table, 'counts')).toEqual(['100', '53', '0']);
+    expect(column(table.slice(table.indexOf('submission,')), 'counts')).toEqual(['100', '53', '0']);
   }
 });
 

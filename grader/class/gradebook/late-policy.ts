@@ -1,0 +1,158 @@
+/** The late policy: its file, and the points that a late submission keeps. */
+import { parse, type ValueNode } from '@humanwhocodes/momoa';
+import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
+import type { Course, CourseLatePolicy } from '../../grade/course/course.ts';
+import { DAY_MS } from '../../grade/course/zones.ts';
+import { type FileContent, JsonError, jsonTextOf, readJson } from '../../trace/saved-json.ts';
+import { OWN_SCHEMA } from '../../trace/schemas.ts';
+import { ClassError } from '../class-error.ts';
+import { printable } from '../intake/unreadable.ts';
+import type { Deadline } from './deadline.ts';
+
+const DAYS = { type: 'number', minimum: 0 } as const;
+
+const BY_LAB = { type: 'object', propertyNames: { pattern: '^[0-9A-Z]+$' } } as const;
+
+const POLICY = {
+  version: { const: 1 },
+  /** Minutes after the deadline in which a submission is still on time. */
+  graceMinutes: { type: 'number', minimum: 0 },
+  /** Late days without penalty, per lab. */
+  freeDays: { type: 'integer', minimum: 0 },
+  /** The percentage that each started late day deducts from the points. */
+  percentPerDay: { type: 'number', minimum: 0, maximum: 100 },
+  /** A submission that is later than this earns 0 points. */
+  daysMax: { type: 'integer', minimum: 0 },
+} as const;
+
+const OPTIONAL = {
+  /** Additional late days without penalty, for all labs together. */
+  budgetDays: { type: 'integer', minimum: 0 },
+  /** The due date of each lab. */
+  due: { ...BY_LAB, additionalProperties: { type: 'string' } },
+  /** Additional days for individual students: one number for all labs, or a number for each lab. */
+  extensions: {
+    type: 'object',
+    additionalProperties: {
+      ...BY_LAB,
+      ...DAYS,
+      type: ['number', 'object'],
+      additionalProperties: DAYS,
+    },
+  },
+} as const;
+
+interface PolicyFile extends Omit<CourseLatePolicy, 'places'> {
+  readonly due?: Readonly<Record<string, string>>;
+}
+
+export interface LatePolicy extends PolicyFile, CourseLatePolicy {
+  readonly file: string;
+}
+
+const isPolicy = new Ajv2020({ ...OWN_SCHEMA, allowUnionTypes: true }).compile<PolicyFile>({
+  type: 'object',
+  properties: { ...POLICY, ...OPTIONAL },
+  required: Object.keys(POLICY),
+  additionalProperties: false,
+});
+
+/**
+ * @param labs - The ids of all labs of the kit.
+ * @throws ClassError if the content is no policy, or if a part of it could have no effect.
+ */
+export function readPolicy(
+  content: FileContent,
+  file: string,
+  labs: readonly string[],
+): LatePolicy {
+  const policy = validPolicy(content);
+  const places = new Map<string, string>();
+  const { body } = parse(jsonTextOf(content), { mode: 'jsonc', allowTrailingCommas: true });
+  const visit = (node: ValueNode, path: readonly string[]): void => {
+    const seen = new Set<string>();
+    for (const { name, value, loc } of node.type === 'Object' ? node.members : []) {
+      const key = name.type === 'String' ? name.value : name.name;
+      const place = `${file}:${loc.start.line}`;
+      if (seen.has(key))
+        throw new ClassError(`${place}: "${printable(key)}" appears twice; keep one`);
+      seen.add(key);
+      if (path.join() === 'extensions') places.set(key, place);
+      else if (path.length > 0 && !labs.includes(key)) {
+        throw new ClassError(`${place}: there is no lab "${key}"; write one of ${labs.join(', ')}`);
+      }
+      visit(value, [...path, key]);
+    }
+  };
+  visit(body, []);
+  return { ...policy, file, places };
+}
+
+function validPolicy(content: FileContent): PolicyFile {
+  let problem: string;
+  try {
+    const document = readJson(content);
+    if (isPolicy(document)) return document;
+    [problem = ''] = (isPolicy.errors ?? []).map(problemOf);
+  } catch (error) {
+    if (!(error instanceof JsonError)) throw error;
+    problem = `it is not JSON: ${error.message}`;
+  }
+  const example =
+    '{"version": 1, "graceMinutes": 15, "freeDays": 0, "percentPerDay": 10, "daysMax": 5}';
+  throw new ClassError(
+    `the late policy is not valid (${problem.trim()}); write it like this: ${example}`,
+  );
+}
+
+function problemOf({ instancePath, message, propertyName, params }: ErrorObject): string {
+  const { additionalProperty } = params;
+  if (additionalProperty !== undefined) return `the field "${additionalProperty}" is unknown`;
+  if (propertyName !== undefined) return `"${propertyName}" is not a lab such as "2A"`;
+  return `${instancePath} ${message}`;
+}
+
+/**
+ * Returns the policy that applies; `null` if there is none. A policy from `--late` replaces that of the course. The
+ * course's due dates apply where neither that policy nor `--due` gives one.
+ */
+export function policyOf(
+  course: Course | null,
+  flags: { readonly policy: LatePolicy | null; readonly due: string | undefined },
+): LatePolicy | null {
+  const policy = flags.policy ?? (course?.late ? { ...course.late, file: course.file } : null);
+  if (policy === null || course === null || flags.due !== undefined) return policy;
+  const dates = course.labs.flatMap(({ id, due }) => (due === null ? [] : [[id, due] as const]));
+  return { ...policy, due: { ...Object.fromEntries(dates), ...policy.due } };
+}
+
+export const MINUTE_MS = 60_000;
+
+/** Returns the number of started late days, free days included. By default, the time counts from the due date. */
+export function daysLate(
+  policy: LatePolicy,
+  time: number,
+  deadline: Deadline = (days) => days * DAY_MS,
+): number {
+  const lateMs = time - deadline(0);
+  if (lateMs <= policy.graceMinutes * MINUTE_MS) return 0;
+  // A change of the clocks moves the end of a day by less than a day.
+  let days = Math.max(1, Math.ceil(lateMs / DAY_MS) - 1);
+  while (deadline(days) < time) days += 1;
+  return days;
+}
+
+/**
+ * Returns the percentage of the points that a submission keeps.
+ *
+ * @param budget - Additional late days without penalty.
+ */
+export function percentKept(policy: LatePolicy, days: number, budget = 0): number {
+  if (days > policy.daysMax) return 0;
+  return Math.max(0, 100 - Math.max(0, days - policy.freeDays - budget) * policy.percentPerDay);
+}
+
+/** Rounds down to a tenth, like all points. */
+export function pointsKept(earned: number, percent: number): number {
+  return Math.floor(Math.round(earned * 10 * percent) / 100) / 10;
+}

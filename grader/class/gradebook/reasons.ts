@@ -1,0 +1,113 @@
+/** The accounts in words, for the instructor and for one student. */
+import { visible } from '../../run/report/visible.ts';
+import { counted } from '../../run/report/words.ts';
+import { ClassError } from '../class-error.ts';
+import { printable } from '../intake/unreadable.ts';
+import { matchRows } from '../lists/match-rows.ts';
+import { type Account, type AccountStep, type LabAccount, scaledPoints } from './account.ts';
+
+/** A column of the gradebook with its labs. */
+export interface ScaledColumn {
+  readonly title: string;
+  readonly labs: readonly string[];
+  readonly points: number;
+}
+
+/** The reasons that the instructor must see, as a summary calls them. */
+const REASONS: Readonly<Partial<Record<AccountStep['kind'], string>>> = {
+  'not graded': 'not graded',
+  missing: 'without a submission',
+  unreadable: 'unreadable',
+  cap: 'capped',
+  course: 'changed by the course file',
+  late: 'late',
+};
+
+/** True for a step that changes the points, or explains why there are none. */
+function matters({ kind, points }: AccountStep): boolean {
+  return points !== undefined || ['not graded', 'missing', 'unreadable'].includes(kind);
+}
+
+/** Returns the accounts in which a grade differs from the earned points, or is missing. */
+export function differing(all: readonly Account[]): readonly Account[] {
+  return all.filter(({ labs }) => labs.some(({ steps }) => steps.some(matters)));
+}
+
+/** Returns the differences of one student, with the source of each step. */
+export function reasonLines({ id, labs }: Account): readonly string[] {
+  return labs
+    .filter(({ steps }) => steps.some(matters))
+    .flatMap((lab) => [
+      `${printable(id)}, lab ${lab.id}: ${outcomeText(lab)}`,
+      ...lab.steps.map((step) => visible(`  ${stepText(step)} (${step.source})`)),
+    ]);
+}
+
+/** Returns a line such as `3 late, 1 capped`, which counts students. */
+export function reasonSummary(all: readonly Account[]): string {
+  const counts = Object.entries(REASONS).flatMap(([kind, name]) => {
+    const { length } = all.filter(({ labs }) =>
+      labs.some(({ steps }) => steps.some((step) => step.kind === kind && matters(step))),
+    );
+    return length === 0 ? [] : `${length} ${name}`;
+  });
+  return counts.join(', ');
+}
+
+/**
+ * Returns the account of the student whom an id or a name points to.
+ *
+ * @throws ClassError unless there is exactly one.
+ */
+export function accountOf(name: string, all: readonly Account[]): Account {
+  const [account, other] = matchRows([{ id: name, person: {} }], all)[0]?.students ?? [];
+  if (account !== undefined && other === undefined) return account;
+  throw new ClassError(
+    `"${printable(name)}" matches ${account === undefined ? 'no' : 'more than one'} student; use a login, or the name from the first column of the gradebook`,
+  );
+}
+
+/** Returns an account for the student to read. It names no file, and no hidden scenario. */
+export function accountText(account: Account, columns: readonly ScaledColumn[]): string {
+  const { id, person, labs } = account;
+  const lines = [
+    `Points of ${printable(person.name ?? id)}`,
+    ...labs.flatMap((lab) => [
+      '',
+      `Lab ${lab.id}: ${outcomeText(lab)}`,
+      ...lab.steps.map((step) => `  ${stepText(step)}`),
+    ]),
+    ...columns.flatMap((column) => {
+      const grade = scaledPoints(account, column);
+      const result = grade === null ? 'no grade' : `${grade} of ${counted(column.points, 'point')}`;
+      return ['', `${column.title} (lab ${column.labs.join(' + ')}): ${result}`];
+    }),
+  ];
+  return lines.map((line) => `${visible(line)}\n`).join('');
+}
+
+/** Returns the remarks that go before a student's feedback, because the stored feedback lacks them. */
+export function feedbackNote({ labs }: Account): string {
+  const texts = labs.flatMap(({ id, steps, grade, points, days, percent }) => {
+    if (grade === null) return steps.map(({ text }) => `Lab ${id}: ${text}`);
+    if (days === 0) return [];
+    return `Lab ${id}: ${counted(days, 'day')} late, so you keep ${percent} % of your points, ${points} of ${grade.earned}.`;
+  });
+  const isLate = labs.some(({ days }) => days > 0);
+  const rest = isLate ? ['The points for individual tests are shown without the deduction.'] : [];
+  return [...texts, ...rest].join(' ');
+}
+
+function outcomeText({ earned, points, possible }: LabAccount): string {
+  if (points === null) return 'no grade yet';
+  return `${points} of ${counted(possible, 'point')}${points === earned ? '' : `; the scenarios earned ${earned}`}`;
+}
+
+function stepText({ text, points }: AccountStep): string {
+  return points === undefined ? text : `${text} This leaves ${counted(points, 'point')}.`;
+}
+
+/** Returns a line that lists all of these names, or no line if there are none. */
+export function sentence(label: string, names: readonly string[]): readonly string[] {
+  return names.length === 0 ? [] : [`${label}: ${names.map(printable).join(', ')}.`];
+}

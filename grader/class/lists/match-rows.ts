@@ -1,0 +1,123 @@
+/**
+ * Matches the rows of a list to graded students. It serves lists of times, extensions, exports, worksheets, and the
+ * submissions of a further grading.
+ */
+import type { Person } from '../formats/person.ts';
+import { findPerson, ID_FIELDS, identifiedBy, idKey, namesakesOf } from '../intake/people.ts';
+import { PeopleIndex } from '../intake/people-index.ts';
+
+/** A student or a row. */
+export interface NamedPerson {
+  /** A text that can be any id or name, such as the name of a submission. Empty if there is none. */
+  readonly id: string;
+  readonly person: Person;
+  /** Further names of a student's submissions. */
+  readonly aliases?: readonly string[];
+}
+
+export interface RowMatch<Student> {
+  /** Everybody whom the row's fields point to. The row belongs to a student only if there is exactly one. */
+  readonly students: readonly Student[];
+  /** True if they share only a name with the row. */
+  readonly isByName: boolean;
+}
+
+/** Returns a match for each row. An id counts before a text, and a text before a name. */
+export function matchRows<Student extends NamedPerson>(
+  rows: readonly NamedPerson[],
+  students: readonly Student[],
+): readonly RowMatch<Student>[] {
+  const graded = new NamedIndex(students);
+  const listed = new NamedIndex(rows);
+  const exact = grouped(students, ({ id, aliases = [] }) => [id, ...aliases]);
+  const byAnyId = grouped(students, ({ id, person }) => [id, ...idsOf(person)].map(idKey));
+  const unknown = students.filter(({ person }) => Object.keys(person).length === 0);
+  const byOnlyId = grouped(unknown, ({ id }) => [idKey(id)]);
+  const inText = grouped(students, (student) => listed.find(student));
+
+  const byName = (row: NamedPerson): readonly Student[] => {
+    const namesakes = graded.namesakesOf(row);
+    if (namesakes.length > 1) return namesakes;
+    return listed.namesakesOf(row).length > 1 ? [] : [...graded.find(row), ...inText(row)];
+  };
+  const rules: readonly ((row: NamedPerson) => readonly Student[])[] = [
+    (row) => graded.identifiedBy(row),
+    ({ id }) => exact(id),
+    (row) =>
+      [
+        ...byAnyId(idKey(row.id)),
+        // If nothing is known about a student, the name of the submission can be any id of the university.
+        ...idsOf(row.person, ['login', 'email', 'student']).flatMap((id) => byOnlyId(idKey(id))),
+      ].filter((student) => !hasOtherNumber(student, row)),
+    (row) => byName(row).filter((student) => !hasOtherNumber(student, row)),
+  ];
+
+  const matches = new Map<NamedPerson, RowMatch<Student>>();
+  for (const [at, rule] of rules.entries()) {
+    const taken = new Set([...matches.values()].flatMap((match) => match.students));
+    for (const row of rows.filter((one) => !matches.has(one))) {
+      const found = [...new Set(rule(row))];
+      if (found.some((student) => !taken.has(student))) {
+        matches.set(row, { students: found, isByName: at === rules.length - 1 });
+      }
+    }
+  }
+  return rows.map((row) => matches.get(row) ?? { students: [], isByName: false });
+}
+
+/** True if two records have different student numbers. Logins and addresses can differ between platforms. */
+export function hasOtherNumber(one: NamedPerson, other: NamedPerson): boolean {
+  // Spreadsheets drop leading zeros.
+  const [first, second] = [one, other].map(({ person: { student } }) =>
+    student === undefined ? undefined : idKey(student).replace(/^0+/, ''),
+  );
+  return first !== undefined && second !== undefined && first !== second;
+}
+
+function idsOf(person: Person, fields = ID_FIELDS): readonly string[] {
+  return fields.flatMap((field) => person[field] ?? []);
+}
+
+/** Returns a function that finds the items with a key. The empty text is no key. */
+export function grouped<Item, Key>(
+  items: readonly Item[],
+  keysOf: (item: Item) => readonly Key[],
+): (key: Key) => readonly Item[] {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    for (const key of new Set(keysOf(item))) {
+      const group = groups.get(key) ?? [];
+      group.push(item);
+      groups.set(key, group);
+    }
+  }
+  return (key) => (key === '' ? [] : (groups.get(key) ?? []));
+}
+
+/** The searches of `people.ts` among students or rows. */
+class NamedIndex<Entry extends NamedPerson> {
+  readonly #entries: ReadonlyMap<Person, Entry>;
+  readonly #people: PeopleIndex;
+
+  constructor(entries: readonly Entry[]) {
+    this.#entries = new Map(entries.map((entry) => [{ ...entry.person }, entry]));
+    this.#people = new PeopleIndex([...this.#entries.keys()]);
+  }
+
+  identifiedBy({ person }: NamedPerson): readonly Entry[] {
+    return this.#entriesOf(identifiedBy(person, this.#people.near(person)));
+  }
+
+  namesakesOf({ id, person: { name = id } }: NamedPerson): readonly Entry[] {
+    return this.#entriesOf(namesakesOf(name, this.#people.near({ name })));
+  }
+
+  find({ id, person }: NamedPerson): readonly Entry[] {
+    const found = findPerson(id, person, this.#people.near(person, id));
+    return this.#entriesOf(found === undefined ? [] : [found]);
+  }
+
+  #entriesOf(people: readonly Person[]): readonly Entry[] {
+    return people.flatMap((person) => this.#entries.get(person) ?? []);
+  }
+}

@@ -1,0 +1,252 @@
+import { readFileSync, rmSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { NOTHING } from '../../class/intake/open-submission.ts';
+import { Term } from './term.test-helper.ts';
+
+const ada = { name: 'Ada Quill', login: 'ada', student: '4101' };
+const bob = { name: 'Bob Marsh', login: 'bob', student: '4102' };
+const alone = [ada, bob].map((person) => ({ id: person.login, people: [person] }));
+const POLICY = { version: 1, graceMinutes: 0, freeDays: 0, percentPerDay: 10, daysMax: 5 };
+const DUE = '2026-11-30 23:59 Europe/Berlin';
+
+describe('a term with two due dates', () => {
+  const guide = readFileSync('docs/teachers/instructor-guide.md', 'utf8');
+  const example = guide.slice(guide.indexOf('## A term with two due dates'));
+  const [course = '', reasons = '', account = ''] = [...example.matchAll(/```\w+\n(.*?)```/gs)].map(
+    ([, text]) => text,
+  );
+  const handedIn = (...times: readonly string[]) =>
+    alone.map((one, at) => ({ ...one, submitted: times[at] ?? null }));
+
+  it('gives the output that the guide shows', async () => {
+    const term = new Term();
+    const commands =
+      example.match(/(?<=^ {4}npx raft-lab ).*/gm)?.map((line) => line.split(' ')) ?? [];
+    const times = [
+      handedIn('2026-11-30 21:10', '2026-12-02 09:30'),
+      handedIn('2026-12-16 20:00', '2026-12-14 22:45'),
+    ];
+    for (const [at, words] of commands.filter(([, name]) => name === 'grade').entries()) {
+      const after = (option: string): string => words[words.indexOf(option) + 1] ?? '';
+      term.results(after('--out'), [after('--lab')], times[at] ?? []);
+    }
+    term.write('gradebook.csv', readFileSync(term.export([ada, bob]), 'utf8'));
+    const [filled, told] = commands
+      .filter(([, name]) => name === 'gradebook')
+      .map((words) => [
+        ...words.slice(2).map((word) => (/^results|\.csv$/.test(word) ? term.at(word) : word)),
+        ...['--course', term.write('course.yaml', course)],
+      ]);
+    const { text, grades } = await term.gradebook(...(filled ?? []));
+    expect(text).toContain(reasons);
+    expect(text).not.toContain('Warning');
+    expect(grades).toEqual({ ada: 20, bob: 18 });
+    expect((await term.gradebook(...(told ?? []))).file).toBe(account);
+  });
+
+  it('warns if one upload meets both, and names each deduction', async () => {
+    const term = new Term();
+    const results = term.results(
+      'results',
+      ['2A', '2B'],
+      handedIn('2026-12-14 20:00', '2026-12-14 21:00'),
+    );
+    const options = [
+      '--course',
+      term.write('course.yaml', course),
+      '--export',
+      term.export([ada, bob]),
+    ];
+    const { text } = await term.gradebook(results, ...options);
+    expect(text).toMatch(/Warning: results has one upload .* --lab 2A --out results-2A/);
+    expect(text.match(/^\w+, lab 2A: 0 of 100 points.*\n.* 14 days late/gm)).toHaveLength(2);
+  });
+
+  it('names the students whose points a changed course file changes', async () => {
+    const term = new Term();
+    const results = term.results('results', ['2A'], [{ id: 'ada', isUnsafe: true }, { id: 'bob' }]);
+    const changed = term.write('course.yaml', 'version: 1\nsafetyCap: 60');
+    const { text } = await term.gradebook(results, '--course', changed, '--safety-cap', '50');
+    expect(text).toMatch(
+      /leaves 70 points\. \(results\/submissions\/ada\/result.json, scenario 2A.1\)\n.*leaves 60 points\. \(course.yaml\)\n.*leaves 50 points\. \(--safety-cap\)/,
+    );
+    expect(text).not.toContain('bob');
+  });
+});
+
+describe('a student without results in one lab', () => {
+  function termWith(second: Parameters<Term['results']>[2]) {
+    const term = new Term();
+    const first = alone.map((one, at) => ({
+      ...one,
+      people: [{ ...one.people[0], moodle: `${at}1` }],
+    }));
+    const folders = [term.results('2A', ['2A'], first, 1), term.results('2B', ['2B'], second, 1)];
+    const fill = () =>
+      term.gradebook(...folders, '--export', term.export([ada, bob]), '--into', 'Raft');
+    return { term, folders, fill };
+  }
+  const onlyAda = alone.slice(0, 1);
+
+  it.each(['bob', 'Bob Marsh_202', 'team-red'])('has no grade while %s is ungraded', async (id) => {
+    const { code, text, grades } = await termWith([...onlyAda, { id, isUngraded: true }]).fill();
+    expect({ code, grades }).toEqual({ code: 0, grades: { ada: 20 } });
+    expect(text).toMatch(/^bob, lab 2B: no grade yet\n.*\(2B/m);
+  });
+
+  it.each([
+    [[], /^bob,.*,100,0,100,100,,,,not graded,200,not graded\r$/m],
+    [['--to', 'canvas'], /^Bob Marsh,.*,100,\r$/m],
+    [['--to', 'moodle'], /^bob,100,"Lab 2B: The submission is not graded yet.*,,\r$/m],
+    [['--to', 'moodle', '--into', 'Raft', '--out-of', '20'], /^Username,Raft\r\nada,20\r\n$/],
+    [['--to', 'moodle-worksheet'], /^Participant 11,Bob Marsh,,200/m],
+    [['--student', 'Bob Marsh'], /^Lab 2B: no grade yet$/m],
+  ])('is not graded in the format %j', async (options, row) => {
+    const { term, folders } = termWith([...onlyAda, { id: 'bob', isUngraded: true }]);
+    const { text, file } = await term.gradebook(...folders, ...options);
+    expect(file).toMatch(row);
+    expect(text).toContain('bob, lab 2B: no grade yet');
+  });
+
+  it('has no grade if the grading did not reach its end', async () => {
+    const { term, fill } = termWith(onlyAda);
+    rmSync(term.at('2B/grades.csv'));
+    expect(await fill()).toMatchObject({
+      grades: { ada: 20 },
+      text: expect.stringMatching(/NOT GRADED.*: bob\./),
+    });
+  });
+
+  it.each([
+    [onlyAda, 'No submission was found'],
+    [[...onlyAda, { id: 'bob', people: [bob], unreadable: NOTHING }], 'Nothing was handed in'],
+    [
+      [...onlyAda, { id: 'bob', people: [bob], unreadable: 'no raft.ts' }],
+      'could not read the Raft: no raft.ts',
+    ],
+  ])('gets 0 for it if the grading is complete, and is named: %#', async (second, reason) => {
+    const { term, folders, fill } = termWith(second);
+    expect(await fill()).toMatchObject({
+      grades: { ada: 20, bob: 10 },
+      text: expect.stringContaining(reason),
+    });
+    const { file } = await term.gradebook(...folders, '--to', 'moodle-worksheet', '--out-of', '20');
+    expect(file).toContain('Bob Marsh,10,20');
+  });
+});
+
+describe('late days', () => {
+  function gradebook(submissions: Parameters<Term['results']>[2], times: string, policy = '') {
+    const term = new Term();
+    const file = term.write('policy.json', JSON.stringify(POLICY).replace(/}$/, `${policy}}`));
+    const late = ['--late', file, '--due', DUE, '--submitted', term.write('times.csv', times)];
+    return term.gradebook(term.results('results', ['2A'], submissions, 1), ...late);
+  }
+  const onTime = alone.map((one) => ({ ...one, isLate: false }));
+  const together = [{ id: 'ada', people: [ada, bob] }];
+
+  it.each([
+    'Username,SIS User ID,Submitted\nbob,4101',
+    'Name,SIS User ID,Submitted\nBob Marsh,4101',
+  ])('refuse a row that names two students: %j', async (start) => {
+    const { code, text, file } = await gradebook(onTime, `${start},2026-12-04 10:00`);
+    expect(text).toMatch(
+      /error: times.csv, line 2 names more than one student: (ada and bob|bob and ada)/,
+    );
+    expect([code, file]).toEqual([2, '']);
+  });
+
+  it('name a student whom only the list calls late', async () => {
+    const { text } = await gradebook(onTime, 'bob,2026-12-04 10:00');
+    expect(text).toContain(
+      'the platform says otherwise for these students: bob (lab 2A: 4 or 0 days late)',
+    );
+  });
+
+  it("warn of a deduction during a partner's extension", async () => {
+    const { text } = await gradebook(
+      together,
+      'ada,2026-12-02 10:00',
+      ',\n"extensions": {\n"ada": 2}',
+    );
+    expect(text).toMatch(
+      /Warning: the same code .* on time for Ada Quill .*policy.json:3\), and 2 days late for Bob Marsh/,
+    );
+  });
+
+  it('warn of two times for the same code', async () => {
+    const { text } = await gradebook(together, 'ada,2026-12-03 10:00\nbob,2026-11-20 10:00');
+    expect(text).toMatch(
+      /Warning: .*2026-12-03 10:00 in times.csv, line 1.*2026-11-20 10:00 in times.csv, line 2/,
+    );
+  });
+
+  it.each([
+    ['"extensions": {"bob": {"2": 2}}', 'policy.json:1: there is no lab "2"'],
+    ['"due": {"2Z": "2026-11-01 10:00 UTC"}', 'there is no lab "2Z"'],
+    ['"extensions": {"bob": 2, "bob": 1}', '"bob" appears twice'],
+    ['"extensions": {"bob": 2, "4102": 1}', 'one who has another extension'],
+  ])('refuse a policy with %s', async (more, says) => {
+    const { code, text } = await gradebook(onTime, 'bob,2026-12-02 10:00', `,${more}`);
+    expect([code, text]).toEqual([2, expect.stringContaining(says)]);
+  });
+});
+
+it('a row of an export that names two students gets no grade, and takes none from others', async () => {
+  const term = new Term();
+  const file = term.export([
+    { ...ada, student: bob.student },
+    { ...bob, student: '' },
+  ]);
+  const { text, grades } = await term.gradebook(
+    term.results('results', ['2A'], alone, 1),
+    '--export',
+    file,
+    '--into',
+    'Raft',
+  );
+  expect(grades).toEqual({ bob: 20 });
+  expect(text).toContain(
+    'export.csv, line 3 names more than one student, and gets no grade: ada and bob.',
+  );
+});
+
+it('a submission that names two students gives neither of them a grade', async () => {
+  const term = new Term();
+  const cy = { name: 'Cy Fern', login: 'cy', student: '4103' };
+  const contested = alone.map((one) => ({
+    ...one,
+    unreadable: NOTHING,
+    match: 'contested' as const,
+  }));
+  const mixed = {
+    id: 'upload',
+    people: [{ login: 'ada', student: '4102' }],
+    match: 'none',
+  } as const;
+  const results = term.results(
+    'results',
+    ['2A'],
+    [...contested, mixed, { id: 'cy', people: [cy] }],
+    1,
+  );
+  const { text, grades } = await term.gradebook(
+    results,
+    '--export',
+    term.export([ada, bob, cy]),
+    '--into',
+    'Raft',
+  );
+  expect(grades).toEqual({ cy: 20 });
+  expect(text).toMatch(/enter these by hand: upload\..*NOT GRADED.*: ada, bob\./s);
+});
+
+it('a long list of reasons becomes a summary and a file', async () => {
+  const term = new Term();
+  const unsafe = Array.from({ length: 21 }, (_, at) => ({ id: `s${at}`, isUnsafe: true }));
+  const { text } = await term.gradebook(term.results('results', ['2A'], unsafe, 5));
+  expect(text).toContain('for 21 students: 21 capped.\nThe reasons are in import-reasons.txt.');
+  expect(
+    readFileSync(term.at('import-reasons.txt'), 'utf8').match(/lab 2A: 70 of 100/g),
+  ).toHaveLength(21);
+});

@@ -1,0 +1,111 @@
+/** Writes the results folders and lists of a made-up class, and runs `class gradebook` on them. */
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { allLabs } from '../../../labs/optional.ts';
+import type { SubmissionRecord } from '../../class/directory.ts';
+import type { Person } from '../../class/formats/person.ts';
+import { manifestOf, manifestText } from '../../class/manifest.ts';
+import { gradeAll, gradeLab, gradeScenario } from '../../run/points.ts';
+import { resultsText } from '../../run/report/results.ts';
+import { resultWithoutRun } from '../../run/verdict.ts';
+import { raftLab } from '../../testing/run.test-helper.ts';
+
+export interface MadeUpSubmission extends Partial<SubmissionRecord> {
+  readonly id: string;
+  /** The first run of each lab breaks a safety rule. */
+  readonly isUnsafe?: boolean | undefined;
+  readonly isUngraded?: boolean;
+}
+
+const RULE = { id: 'one-vote', sentence: 'Vote once.', paper: '§5.2', caps: true };
+
+export class Term {
+  readonly #folder = mkdtempSync(join(tmpdir(), 'term-'));
+
+  at(name: string): string {
+    return join(this.#folder, name);
+  }
+
+  write(name: string, text: string): string {
+    mkdirSync(dirname(this.at(name)), { recursive: true });
+    writeFileSync(this.at(name), text);
+    return this.at(name);
+  }
+
+  /** Stores submissions that pass every run. With `scenarios`, a lab has only its first N, which share 100 points. */
+  results(
+    name: string,
+    ids: readonly string[],
+    all: readonly MadeUpSubmission[],
+    scenarios?: number,
+  ): string {
+    const labs = allLabs
+      .filter(({ id }) => ids.includes(id))
+      .map((lab) => {
+        if (scenarios === undefined) return lab;
+        const some = lab.scenarios.slice(0, scenarios);
+        return { ...lab, scenarios: some.map((one) => ({ ...one, points: 100 / scenarios })) };
+      });
+    const kit = { version: '1', hash: 'k', node: 'v1' };
+    const settings = { seedChoice: { firstSeed: 1 }, shard: null, regrade: null };
+    this.write(
+      `${name}/manifest.json`,
+      manifestText(manifestOf({ kit, labs, sandbox: 'none', ...settings })),
+    );
+    this.write(`${name}/grades.csv`, '');
+    mkdirSync(this.at(`${name}/submissions`));
+    const ungraded = all.filter(({ isUngraded }) => isUngraded);
+    if (ungraded.length > 0)
+      this.write(`${name}/ungraded.txt`, ungraded.map(({ id }) => id).join('\n'));
+    for (const { id, isUnsafe, isUngraded, ...record } of all) {
+      if (isUngraded) continue;
+      const grades = labs.map((lab) =>
+        gradeLab(
+          lab,
+          lab.scenarios.map((scenario, at) => {
+            const passed = resultWithoutRun(
+              { scenario: scenario.id, seed: 1 },
+              record.unreadable ? 'crashed' : 'passed',
+              '',
+            );
+            const run =
+              isUnsafe && at === 0 ? { ...passed, verdict: 'wrong' as const, rule: RULE } : passed;
+            return gradeScenario(scenario, [run]);
+          }),
+        ),
+      );
+      const folder = `${name}/submissions/${id}`;
+      this.write(`${folder}/result.json`, resultsText(gradeAll(id, 1, grades, 'v1')));
+      this.write(`${folder}/submission.json`, JSON.stringify({ unreadable: null, ...record }));
+      this.write(`${folder}/syntax.txt`, '');
+    }
+    return this.at(name);
+  }
+
+  /** Writes a Canvas export with one assignment of 20 points. */
+  export(people: readonly Person[]): string {
+    const rows = people.map(({ name, student, login }) => `${name},,${student},${login},A,`);
+    const head = [
+      'Student,ID,SIS User ID,SIS Login ID,Section,Raft (501)',
+      'Points Possible,,,,,20',
+    ];
+    return this.write('export.csv', [...head, ...rows].join('\n'));
+  }
+
+  /** Returns the exit code, the messages without the folder's path, and the written file. */
+  async gradebook(...args: readonly string[]) {
+    const out = this.at('import.csv');
+    rmSync(out, { force: true });
+    const { code, text } = await raftLab('class', 'gradebook', ...args, '--out', out);
+    const file = existsSync(out) ? readFileSync(out, 'utf8') : '';
+    // The grades in a file for Canvas, by login.
+    const rows = file
+      .trim()
+      .split('\r\n')
+      .slice(2)
+      .map((row) => row.split(','));
+    const grades = Object.fromEntries(rows.map((cells) => [cells[3], Number(cells[5])]));
+    return { code, text: text.replaceAll(`${this.#folder}/`, ''), file, grades };
+  }
+}
