@@ -1,11 +1,11 @@
 /** The submissions of each student, from one or several gradings. */
 import { ClassError } from '../class-error.ts';
 import type { StoredSubmission } from '../directory.ts';
-import type { Person } from '../formats/person.ts';
+import type { Person, PersonField } from '../formats/person.ts';
 import { NOTHING } from '../intake/open-submission.ts';
-import { identifiedBy, keysOf } from '../intake/people.ts';
+import { identifiedBy, idKey, isSamePerson, keysOf, namesakesOf } from '../intake/people.ts';
 import { printable } from '../intake/unreadable.ts';
-import { grouped, matchRows, type NamedPerson } from '../lists/match-rows.ts';
+import { grouped, hasOtherNumber, matchRows, type NamedPerson } from '../lists/match-rows.ts';
 import type { TimeList } from '../lists/time-list.ts';
 import type { UngradedSubmission } from '../ungraded.ts';
 
@@ -64,9 +64,10 @@ export function studentsOf(
           `the submission "${printable(work.submission.id)}" in ${work.grading.path} has the ids of ${found.map(({ id }) => printable(id)).join(' and ')}; correct the class list, and run \`npx raft-lab class regrade\` with it`,
         );
       }
-      const known = found.length === 1 ? found[0] : undefined;
-      const name = work.id || nameOf(work);
-      const id = students.has(name) ? `${name} (${work.submission.id})` : name;
+      const known = found.length === 1 ? found.find((one) => !isOther(one, work)) : undefined;
+      let id = work.id || nameOf(work);
+      if (students.has(id)) id = nameOf(work);
+      while (students.has(id)) id += ` (${work.submission.id})`;
       const student = known ?? { id, person: {}, works: [] };
       students.set(student.id, student);
       student.person = { ...work.person, ...student.person };
@@ -78,6 +79,28 @@ export function studentsOf(
   }
   if (byName.length > 0) warn(`The same student by name only; check these: ${byName.join(', ')}.`);
   return [...students.values()];
+}
+
+/** True if the ids show two people. The name of a submission, such as `team-1`, can pass from one to another. */
+function isOther(one: NamedPerson, other: NamedPerson): boolean {
+  const differs = (field: PersonField): boolean => {
+    const [first, second] = [one.person[field], other.person[field]];
+    return first !== undefined && second !== undefined && idKey(first) !== idKey(second);
+  };
+  if (isSamePerson(one.person, other.person)) return false;
+  if (hasOtherNumber(one, other) || differs('canvas')) return true;
+  // Logins and addresses can differ between platforms.
+  const isNamesake = namesakesOf(one.person.name ?? '', [other.person]).length > 0;
+  return (differs('login') || differs('email')) && !isNamesake;
+}
+
+/** Returns a function that finds the namesakes whom no id tells from a student. */
+export function possibleDoubles(all: readonly Student[]): (student: Student) => readonly Student[] {
+  const named = grouped(all, ({ person }) => keysOf(person).names);
+  return (student) =>
+    keysOf(student.person)
+      .names.flatMap(named)
+      .filter((one) => !isOther(one, student));
 }
 
 /** True if the student is on the class list, and handed in nothing. */

@@ -250,3 +250,29 @@ it('a long list of reasons becomes a summary and a file', async () => {
     readFileSync(term.at('import-reasons.txt'), 'utf8').match(/lab 2A: 70 of 100/g),
   ).toHaveLength(21);
 });
+
+describe('two gradings', () => {
+  function gradebook(...all: readonly Parameters<Term['results']>[2][]) {
+    const term = new Term();
+    const folders = ['2A', '2B'].map((lab, at) => term.results(lab, [lab], all[at] ?? [], 1));
+    return term.gradebook(...folders);
+  }
+
+  it.each([
+    [ada, bob],
+    [{ login: 'ada' }, { login: 'bob' }],
+    [
+      { name: 'chenwei', canvas: '1' },
+      { name: 'chenwei', canvas: '2' },
+    ],
+  ])('keep apart two people whose submissions have one name: %j', async (...people) => {
+    const { text } = await gradebook(...people.map((one) => [{ id: 'team-1', people: [one] }]));
+    expect(text).toContain('2 students: 2 without a submission');
+  });
+
+  it('give no 0 to namesakes whom no id tells apart', async () => {
+    const namesake = (moodle: string) => ({ id: moodle, people: [{ name: 'Chen Wei', moodle }] });
+    const { text } = await gradebook(['11', '12'].map(namesake), ['21', '22'].map(namesake));
+    expect(text).toContain('4 students: 4 not graded.');
+  });
+});
