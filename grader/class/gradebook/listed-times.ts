@@ -2,7 +2,13 @@
 import { ClassError } from '../class-error.ts';
 import { readTime } from '../intake/times.ts';
 import { printable } from '../intake/unreadable.ts';
-import { grouped, hasOtherNumber, matchRows } from '../lists/match-rows.ts';
+import {
+  grouped,
+  hasOtherNumber,
+  matchRows,
+  type NamedPerson,
+  type RowMatch,
+} from '../lists/match-rows.ts';
 import type { TimeRow } from '../lists/time-list.ts';
 import { type GradedClass, isMissing, type Student, type StudentWork } from './students.ts';
 
@@ -13,7 +19,7 @@ export interface ListedTime {
 }
 
 /**
- * Returns the latest time in each student's own rows, or else that of a partner.
+ * Returns the latest time in each student's own rows, or else that of the group or of a partner.
  *
  * @throws ClassError if a row with a time names two students.
  */
@@ -24,31 +30,22 @@ export function listedTimes(
 ): ReadonlyMap<StudentWork, ListedTime> {
   if (grading.times === null) return new Map();
   const { file, rows } = grading.times;
-  const workOf = ({ works }: Student): StudentWork | undefined =>
-    works.find((work) => work.grading === grading);
-  const works = students.flatMap((student) => workOf(student) ?? []);
+  const entries = entriesOf(grading, students);
+  const works = entries.flatMap(({ work }) => work ?? []);
   const partners = grouped(works, ({ submission }) => [submission]);
-  const entries = students.map((student) => {
-    const work = workOf(student);
-    // The first member of a group answers to the name of its submission.
-    const aliases = work && partners(work.submission)[0] === work ? [work.submission.id] : [];
-    return { id: student.id, person: { ...student.person, ...work?.person }, aliases, work };
-  });
-
-  // Some platforms write a row for each attempt.
-  const keyOf = ({ person }: TimeRow): string => JSON.stringify(person);
-  const distinct = [...new Map(rows.map((row) => [keyOf(row), row])).values()];
-  const found = matchRows(
-    distinct.map((row) => ({ id: labelOf(row), person: row.person })),
-    entries,
+  // The row of a whole group is filed under a copy of one member's work.
+  const groups = new Map(
+    works
+      .filter(({ submission }) => partners(submission).length > 1)
+      .map((work) => [work.submission.id, { ...work }]),
   );
-  const matches = new Map(distinct.map((row, at) => [keyOf(row), found[at]]));
+  const matchOf = matchTimes(rows, entries, groups);
 
   const own = new Map<StudentWork, ListedTime>();
   const remarks: (readonly [remark: string, row: TimeRow])[] = [];
   const timeOf = ({ submitted }: TimeRow): number => (submitted ? readTime(submitted, 'Z') : 0);
   for (const row of [...rows].sort((one, other) => timeOf(other) - timeOf(one))) {
-    const { students: named = [], isByName = false } = matches.get(keyOf(row)) ?? {};
+    const { students: named = [], isByName = false } = matchOf(row) ?? {};
     const [student] = named;
     const source = `${file}, line ${row.line}`;
     const remark = (text: string): void => void remarks.push([text, row]);
@@ -82,10 +79,54 @@ export function listedTimes(
   }
   return new Map(
     works.flatMap((work) => {
-      const time = [work, ...partners(work.submission)].map((one) => own.get(one)).find(Boolean);
+      const sources = [work, groups.get(work.submission.id) ?? work, ...partners(work.submission)];
+      const time = sources.map((one) => own.get(one)).find(Boolean);
       return time === undefined ? [] : [[work, time] as const];
     }),
   );
+}
+
+interface StudentEntry extends NamedPerson {
+  readonly work: StudentWork | undefined;
+}
+
+function entriesOf(grading: GradedClass, students: readonly Student[]): readonly StudentEntry[] {
+  const names = new Set(grading.submissions.map(({ id }) => id));
+  return students.map(({ id, person, works }) => {
+    const work = works.find((one) => one.grading === grading);
+    const own = work?.submission;
+    return {
+      // The name of the student's earlier submission can be somebody else's in this grading.
+      id: names.has(id) && own?.id !== id ? `${id} (earlier)` : id,
+      person: { ...person, ...work?.person },
+      aliases: own !== undefined && own.people.length < 2 ? [own.id] : [],
+      work,
+    };
+  });
+}
+
+/** Returns a function that finds the students of a row. A student can have several rows, as for several attempts. */
+function matchTimes(
+  rows: readonly TimeRow[],
+  entries: readonly StudentEntry[],
+  groups: ReadonlyMap<string, StudentWork>,
+): (row: TimeRow) => RowMatch<StudentEntry> | undefined {
+  const keyOf = ({ person }: Pick<TimeRow, 'person'>): string => JSON.stringify(person);
+  const match = (some: readonly NamedPerson[]) =>
+    new Map(matchRows(some, entries).map((found, at) => [keyOf(some[at] as NamedPerson), found]));
+  const distinct = [...new Map(rows.map((row) => [keyOf(row), row])).values()].map((row) => ({
+    id: labelOf(row),
+    person: row.person,
+  }));
+  const first = match(distinct);
+  // A further row can name a student by another id.
+  const second = match(distinct.filter((row) => first.get(keyOf(row))?.students.length === 0));
+  return (row) => {
+    const id = labelOf(row);
+    const [found, work] = [first.get(keyOf(row)), groups.get(id)];
+    const byId = [found, second.get(keyOf(row))].find((one) => one?.students[0] && !one.isByName);
+    return byId ?? (work ? { students: [{ id, person: {}, work }], isByName: false } : found);
+  };
 }
 
 /** A list has the time of the last upload, which says nothing about an earlier one. */

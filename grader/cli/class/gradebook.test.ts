@@ -174,6 +174,29 @@ describe('late days', () => {
     );
   });
 
+  it("count a group's row for the members without their own", async () => {
+    const team = [{ id: 'team-red', people: [ada, bob] }];
+    const { text } = await gradebook(team, 'team-red,2026-11-30 10:00\nada,2026-12-02 10:00');
+    expect(text).toMatch(/2 days late for Ada Quill .*, and on time for Bob Marsh .*line 1/);
+  });
+
+  it('count a later row that names a student by another id', async () => {
+    const { text } = await gradebook(onTime, 'ada,2026-11-30 10:00\n4101,2026-12-02 10:00');
+    expect(text).toMatch(/give way to a later time.*: 1 .*ada, lab 2A: 80 of 100/s);
+  });
+
+  it.each([[[bob, ada]], [[bob]]])('follow a team name to its new members: %#', async (people) => {
+    const term = new Term();
+    const { text } = await term.gradebook(
+      term.results('2A', ['2A'], [{ id: 'team-1', people: [ada] }], 1),
+      term.results('2B', ['2B'], [{ id: 'team-1', people }], 1),
+      ...['--late', term.write('policy.json', JSON.stringify(POLICY)), '--due', DUE, '--submitted'],
+      term.write('2A.csv', 'team-1,2026-11-30 10:00'),
+      term.write('2B.csv', 'team-1,2026-12-01 10:00'),
+    );
+    expect(text).toContain('Bob Marsh, lab 2B: 90 of 100');
+  });
+
   it('warn of two times for the same code', async () => {
     const { text } = await gradebook(together, 'ada,2026-12-03 10:00\nbob,2026-11-20 10:00');
     expect(text).toMatch(
