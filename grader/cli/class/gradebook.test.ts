@@ -299,3 +299,17 @@ describe('two gradings', () => {
     expect(text).toContain('4 students: 4 not graded.');
   });
 });
+
+it.each([
+  [{ submitted: '2026-12-02 10:00' }, 'Earlier labs used 2 days of the budget. This leaves 80'],
+  [{ isUngraded: true }, 'bob in lab 2B may still drop. Lab 2A is not graded yet'],
+])('--lab says how another lab affects the budget of late days: %j', async (first, line) => {
+  const term = new Term();
+  const { text } = await term.gradebook(
+    term.results('2A', ['2A'], [{ id: 'bob', ...first }], 1),
+    term.results('2B', ['2B'], [{ id: 'bob', submitted: '2026-12-02 10:00' }], 1),
+    ...['--late', term.write('policy.json', JSON.stringify({ ...POLICY, budgetDays: 2 }))],
+    ...['--due', DUE, '--lab', '2B'],
+  );
+  expect(text).toContain(line);
+});
