@@ -108,6 +108,18 @@ describe('a student without results in one lab', () => {
     expect(text).toContain('bob, lab 2B: no grade yet');
   });
 
+  it('brings a warning if an import file can erase an earlier grade', async () => {
+    const { term, folders } = termWith([...onlyAda, { id: 'bob', isUngraded: true }]);
+    const { text } = await term.gradebook(...folders, '--to', 'canvas');
+    expect(text).toContain('an empty cell erases an earlier grade');
+  });
+
+  it('is in the file of --reasons, also with --student', async () => {
+    const { term, folders } = termWith(onlyAda);
+    await term.gradebook(...folders, '--student', 'bob', '--reasons', term.at('why.txt'));
+    expect(readFileSync(term.at('why.txt'), 'utf8')).toContain('bob, lab 2B: 0 of 100');
+  });
+
   it('has no grade if the grading did not reach its end', async () => {
     const { term, fill } = termWith(onlyAda);
     rmSync(term.at('2B/grades.csv'));

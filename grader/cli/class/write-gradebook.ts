@@ -68,8 +68,7 @@ export async function writeGradebook(
       ? await documentOf(all, options, { course, directories })
       : accountText(shown, await scaledColumns(all, options, course));
   if (out !== undefined) await writeFile(out, document);
-  if (shown === null) await reportDifferences(all, options);
-  else for (const line of reasonLines(shown)) warn(line);
+  await reportDifferences(shown === null ? all : [shown], options);
   if (out === undefined) process.stdout.write(document);
 }
 
@@ -166,7 +165,7 @@ async function documentOf(
 /** Lists each student whose grade differs from the earned points, or is missing. */
 async function reportDifferences(
   all: readonly Account[],
-  { out, reasons }: GradebookOptions,
+  { out, reasons, to, export: exported }: GradebookOptions,
 ): Promise<void> {
   const changed = differing(all);
   const lines = changed.flatMap(reasonLines);
@@ -179,11 +178,12 @@ async function reportDifferences(
     `\nGrades that differ from the earned points, or are missing, for ${counted(changed.length, 'student')}: ${reasonSummary(changed)}.`,
   );
   for (const line of isLong ? [`The reasons are in ${file}.`] : lines) warn(line);
-  const waiting = changed.filter(({ labs }) => labs.some(({ points }) => points === null));
+  const waiting = changed
+    .filter(({ labs }) => labs.some(({ points }) => points === null))
+    .map(({ id }) => id);
   const label = 'NOT GRADED; complete their grading, and run this command again';
-  for (const line of sentence(
-    label,
-    waiting.map(({ id }) => id),
-  ))
-    warn(line);
+  for (const line of sentence(label, waiting)) warn(line);
+  if (waiting.length > 0 && exported === undefined && (to === 'canvas' || to === 'moodle')) {
+    warn('Warning: an empty cell erases an earlier grade. To keep it, add --export <csv>.');
+  }
 }
