@@ -3,6 +3,7 @@ import { parse, type ValueNode } from '@humanwhocodes/momoa';
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
 import type { Course, CourseLatePolicy } from '../../grade/course/course.ts';
 import { DAY_MS } from '../../grade/course/zones.ts';
+import { visible } from '../../run/report/visible.ts';
 import { type FileContent, JsonError, jsonTextOf, readJson } from '../../trace/saved-json.ts';
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import { ClassError } from '../class-error.ts';
@@ -101,7 +102,7 @@ function validPolicy(content: FileContent): PolicyFile {
   const example =
     '{"version": 1, "graceMinutes": 15, "freeDays": 0, "percentPerDay": 10, "daysMax": 5}';
   throw new ClassError(
-    `the late policy is not valid (${problem.trim()}); write it like this: ${example}`,
+    `the late policy is not valid (${visible(problem.trim())}); write it like this: ${example}`,
   );
 }
 

@@ -160,7 +160,7 @@ function refuseTwice(works: readonly NamedWork[]): void {
         .find(({ length }) => length > 1) ?? [];
     if (first === undefined || second === undefined) continue;
     throw new ClassError(
-      `the submissions "${first.submission.id}" and "${second.submission.id}" belong to the same student; remove one, and run \`npx raft-lab class regrade\``,
+      `the submissions "${printable(first.submission.id)}" and "${printable(second.submission.id)}" belong to the same student; remove one, and run \`npx raft-lab class regrade\``,
     );
   }
 }

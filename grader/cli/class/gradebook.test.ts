@@ -325,3 +325,18 @@ it.each([
   );
   expect(text).toContain(line);
 });
+
+it('errors pass no control character to the terminal', async () => {
+  const term = new Term();
+  const id = 'a\u009b31m';
+  const results = term.results('results', ['2A'], [{ id }], 1);
+  const twice = [id, 'b'].map((one) => ({ id: one, people: [ada] }));
+  for (const args of [
+    [results, results],
+    [term.results('twice', ['2A'], twice, 1)],
+    [results, '--late', term.write('policy.json', JSON.stringify({ ...POLICY, [id]: 1 }))],
+  ]) {
+    const { code, text } = await term.gradebook(...args);
+    expect([code, text.includes('\u009b')]).toEqual([2, false]);
+  }
+});
