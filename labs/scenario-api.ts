@@ -6,14 +6,18 @@
  */
 export type * from '../grader/index.ts';
 export {
+  ADMINISTRATOR,
   checkLinearizable,
   durability,
   entryAt,
+  hasName,
   lastIndex,
   nameOf,
   safetyProperties,
   snapshotIndex,
 } from '../grader/index.ts';
+export { haveJoint, isJoint, mustEnterJoint, mustServe, withLearners } from './2G/stage.ts';
+export * from './admin.ts';
 export * from './clusters.ts';
 export * from './puppet.ts';
 export { Puppet } from './puppet.ts';
@@ -29,3 +33,15 @@ export {
   OFTEN,
   RealServer,
 } from './stage.ts';
+export {
+  askForTransfer,
+  breakLink,
+  isGrant,
+  keepsLeading,
+  leads,
+  loseRequestsOf,
+  mustStepDown,
+  mustTransfer,
+  THREE_HEARTBEATS,
+  THREE_TIMEOUTS,
+} from './steady.ts';

@@ -53,6 +53,11 @@ export function hasFeature({ features = [] }: Pick<Lab, 'features'>, feature: Fe
   return features.includes(feature);
 }
 
+/** Returns scenarios that play the export of a lab: `extended` with the feature `steady`, and otherwise `raft`. */
+export function playedIn(lab: Pick<Lab, 'features'>, scenarios: readonly Scenario[]): Scenario[] {
+  return scenarios.map((scenario) => ({ ...scenario, isExtended: hasFeature(lab, 'steady') }));
+}
+
 export function fileOf({ file = RAFT_FILE }: Pick<Lab, 'file'>): string {
   return file;
 }

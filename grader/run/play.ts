@@ -12,7 +12,7 @@ import { environmentOf } from '../sim/machine.ts';
 import { CALM } from '../sim/network.ts';
 import { Stream, seedOf } from '../sim/random.ts';
 import type { ServicePlan, StateMachine } from '../sim/service.ts';
-import { isExtended } from '../trace/administrator.ts';
+import { isExtended, withExport } from '../trace/administrator.ts';
 import type { RunInfo, TraceEvent } from '../trace/event.ts';
 import { Milestones, milestoneClauses } from './milestones.ts';
 import { PuppetServer } from './puppet.ts';
@@ -82,7 +82,8 @@ class Run {
     this.#random = new Stream(this.#seed, 'scenario');
     this.#setup = runAs('scenario', () => scenario.setup(this.#random, seed));
     const { servers, puppets = [], initial = servers } = this.#setup;
-    this.#info = { scenario: scenario.id, seed, attempt, servers, puppets, initial };
+    const info = { scenario: scenario.id, seed, attempt, servers, puppets, initial };
+    this.#info = withExport(info, scenario.isExtended);
     this.#judge = watchAll(options.properties, this.#info);
   }
 

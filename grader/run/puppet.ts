@@ -16,7 +16,7 @@ import type { Cluster } from '../sim/cluster.ts';
 import { freezeJson } from '../sim/json.ts';
 import { type Booted, Machine } from '../sim/machine.ts';
 import { checkMessage } from '../sim/shape.ts';
-import { ADMINISTRATOR } from '../trace/administrator.ts';
+import { ADMINISTRATOR, hasAdministrator, isExtended } from '../trace/administrator.ts';
 import { emptyDisk } from '../trace/log.ts';
 import type { ScriptedServer, Unsent } from './scenario.ts';
 import { runAs } from './unsafe-first.ts';
@@ -58,7 +58,12 @@ export class PuppetServer implements ScriptedServer {
   }
 
   #answerCustom(message: Custom): void {
-    if (this.id === ADMINISTRATOR && !this.#env.servers.includes(this.id)) return;
+    if (
+      this.id === ADMINISTRATOR &&
+      isExtended(this.#cluster.run) &&
+      hasAdministrator(this.#cluster.run)
+    )
+      return;
     const machine = new Machine(this.id, 0);
     machine.booted = this.#boot();
     if (machine.booted.raft.handleCustom === undefined) return;

@@ -96,6 +96,8 @@ export interface Scenario {
   readonly sometimes: readonly Milestone[];
   /** Only the specification judges the runs, see `conformance/judged-scenario.ts`. */
   readonly isSpecified?: true;
+  /** Plays the export `extended` in place of `raft`. The lab sets it. Without a lab, a run with an administrator does. */
+  readonly isExtended?: boolean;
   /** The definition in a student's TLA+ module that `formal/exercises/judge.ts` judges. Such a scenario is not played. */
   readonly definition?: string;
   /** Runs before `setup` and `play`. If it finds a run that fails, that run is the result. */

@@ -5,15 +5,23 @@ import type { RunInfo } from './event.ts';
 
 export const ADMINISTRATOR: ServerId = 'admin';
 
+type RunRoles = Pick<RunInfo, 'puppets'> & Partial<RunInfo>;
+
 /**
- * True for a run with an administrator. Only such a run plays the export `extended` of a submission, and gives the names
- * in `contract/extensions.ts` their meaning. In other runs, a submission may use these names for its own purposes.
+ * True for a run that plays the export `extended` of a submission, and gives the names in `contract/extensions.ts` their
+ * meaning. In other runs, a submission may use these names for its own purposes.
  */
-export function isExtended({
-  puppets,
-  initial,
-}: Pick<RunInfo, 'puppets'> & Partial<RunInfo>): boolean {
+export function isExtended(run: RunRoles): boolean {
+  return run.extended ?? hasAdministrator(run);
+}
+
+export function hasAdministrator({ puppets, initial }: RunRoles): boolean {
   return puppets.includes(ADMINISTRATOR) && !initial?.includes(ADMINISTRATOR);
+}
+
+/** Selects the export of a run. It leaves out a field that has its default, so that earlier kits can read the run. */
+export function withExport(run: RunInfo, extended: boolean | undefined): RunInfo {
+  return extended === undefined || extended === isExtended(run) ? run : { ...run, extended };
 }
 
 /** A request of the administrator, without its envelope. */

@@ -144,6 +144,8 @@ export interface RunInfo {
   readonly puppets: readonly ServerId[];
   /** The initial configuration. Other servers start with an empty one and wait to be added (lab 2E). */
   readonly initial: readonly ServerId[];
+  /** True if the run plays the export `extended`. By default, exactly the runs with an administrator do. */
+  readonly extended?: boolean;
 }
 
 /** The end of a run: the last line of a trace. */

@@ -263,8 +263,8 @@ describe('a file that is not a trace', () => {
     ['two headers', [lines[0], ...lines].join('\n'), 'trace line 2: line 1 must be the header'],
     [
       'another version',
-      withLine(1, (line) => ({ ...line, version: 3 })),
-      'trace line 1: `version` must be one of [1,2]',
+      withLine(1, (line) => ({ ...line, version: 4 })),
+      'trace line 1: `version` must be one of [1,2,3]',
     ],
     ['no end', lines.slice(0, -1).join('\n'), 'trace line 14: the file is incomplete'],
     [

@@ -24,7 +24,7 @@ export interface Recorded {
   readonly ended: RunEnding | null;
 }
 
-export type Header = RunInfo & { readonly kind: 'header'; readonly version: 1 | 2 };
+export type Header = RunInfo & { readonly kind: 'header'; readonly version: 1 | 2 | 3 };
 
 export interface EndLine extends Partial<Omit<RunEnding, 'rule'>> {
   readonly kind: 'end';
@@ -56,8 +56,13 @@ export type TraceLine = Header | EventLine | EndLine;
 
 /** The first line of a trace. */
 export function headerOf(run: RunInfo): Header {
-  const { scenario, seed, attempt, servers, puppets, initial } = run;
-  return { kind: 'header', version: 2, scenario, seed, attempt, servers, puppets, initial };
+  return { kind: 'header', version: run.extended === undefined ? 2 : 3, ...runOf(run) };
+}
+
+/** Leaves out all other fields. */
+function runOf({ scenario, seed, attempt, servers, puppets, initial, extended }: RunInfo): RunInfo {
+  const run = { scenario, seed, attempt, servers, puppets, initial };
+  return extended === undefined ? run : { ...run, extended };
 }
 
 /** Turns the events of a run into lines. */
@@ -120,10 +125,9 @@ export class LineReader {
   /** The run that the lines describe. */
   recorded(): Recorded {
     if (this.header === null) throw new Error('there is no header');
-    const { scenario, seed, attempt, servers, puppets, initial } = this.header;
     const { verdict, rule = null, text = '', since = null } = this.end ?? {};
     return {
-      run: { scenario, seed, attempt, servers, puppets, initial },
+      run: runOf(this.header),
       events: this.events,
       ended: verdict === undefined ? null : { verdict, rule, text, since },
     };

@@ -62,7 +62,8 @@ export const follower = scenarios(defaults, {
       sends B for index 2. Now b, c and d must be deleted. If only b were replaced, c and d would stay after an entry
       that they never followed. Then two logs could have the same entry at index 4 and different ones before it (Log
       Matching). Later, a third leader sends an entry that the follower has, followed by one that conflicts. So the
-      follower must compare every entry in a request.`,
+      follower must compare every entry in a request. In the end, a leader replaces an entry by one of an older term, as
+      in Figure 8: the leader’s log always wins.`,
     play: amongPuppets((world, server, old, next, last) => {
       old.lead({ term: 1, entries: 5 });
       old.appendEntries({ prevLogIndex: 0, count: 5, leaderCommit: 1 });
@@ -74,6 +75,13 @@ export const follower = scenarios(defaults, {
       next.appendEntries({ prevLogIndex: shared + 1, count: 3, leaderCommit: shared + 1 });
       last.lead({ term: 3, log: next.log.slice(0, shared + 2), entries: 1 });
       last.appendEntries({ prevLogIndex: shared + 1, count: 2, leaderCommit: shared + 3 });
+      server.mustHaveLogOf(last);
+      last.addEntries(1);
+      old.lead({ term: 4, log: last.log.slice(0, -1), entries: 1 });
+      old.appendEntries({ prevLogIndex: shared + 3, count: 1, leaderCommit: shared + 3 });
+      last.lead({ term: 5, entries: 1 });
+      last.appendEntries({ prevLogIndex: shared + 3, count: 1, leaderCommit: shared + 3 });
+      last.appendEntries({ prevLogIndex: shared + 4, count: 1, leaderCommit: shared + 5 });
       server.mustHaveLogOf(last);
     }),
   },

@@ -69,7 +69,7 @@ export const lease = scenarios(defaults, {
     title: 'A follower that hears the leader denies pre-votes',
     story: `Only the link between the leader and one follower breaks, as at Cloudflare in November 2020. That follower
       has the whole log, and asks the third server for pre-votes. The leader must stay.`,
-    points: 5,
+    points: 4,
     play(world) {
       const [leader, b, c] = settled(world);
       breakLink(world, leader, b);

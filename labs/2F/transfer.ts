@@ -69,7 +69,7 @@ export const transfer = scenarios(defaults, {
     title: 'The target of a transfer becomes the next leader',
     story: `The administrator transfers the leadership to a follower, and back again. Each target must win its first
       election, although all servers still hear the old leader. Then it must stay leader and commit a command.`,
-    points: 5,
+    points: 4,
     setup: (_, seed) => administered(inTurns([3, 5, 2], seed))(),
     play(world) {
       const [a, b] = settled(world);

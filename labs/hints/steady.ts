@@ -18,6 +18,16 @@ export const steadyHints: readonly Hint[] = [
     ],
   },
   {
+    about: ['2F.40', '2F.41', '2F.42', '2G.40'],
+    read: 'the story of the earlier scenario that the failed seed plays',
+    lookAt: ['requestPreVotes', 'handlePreVoteRequest'],
+    mistakes: [
+      'New code drops an effect of the old code, or sets a timer that the old code leaves alone.',
+      'New code counts servers by itself, and forgets an even number, a lone server or a changed configuration.',
+      'New code acts on a message of an older term.',
+    ],
+  },
+  {
     about: ['well-formed-bodies'],
     read: '"The messages" in the handout of lab 2F',
     lookAt: ['requestPreVotes', 'handlePreVoteRequest', 'sendTimeoutNow'],

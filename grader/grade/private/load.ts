@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import { Script } from 'node:vm';
-import { type Lab, privateScriptsOf } from '../../run/lab.ts';
+import { type Lab, playedIn, privateScriptsOf } from '../../run/lab.ts';
 import { PrivateScenarioError, type PrivateScript } from '../../run/private-script.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { RunEnded } from '../../run/verdict.ts';
@@ -33,7 +33,7 @@ export function withScripts(
   return labs.map((lab) => {
     const scenarios = [...lab.scenarios];
     for (const script of scripts.filter((one) => one.lab === lab.id)) {
-      for (const scenario of scenariosOf(script, library)) {
+      for (const scenario of playedIn(lab, scenariosOf(script, library))) {
         refuseTwin(scenario, script, scenarios);
         scenarios.push(scenario);
       }

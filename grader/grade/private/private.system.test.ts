@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
+import { allLabs } from '../../../labs/optional.ts';
 import * as library from '../../../labs/scenario-api.ts';
 import { ResultsDirectory } from '../../class/directory.ts';
 import { gradeClass } from '../../class/grade-class.ts';
@@ -48,6 +49,26 @@ async function gradeOn(lab: Lab, sandbox: SandboxLevel = 'ses') {
 }
 
 describe('a file of private scenarios', () => {
+  it.each(['cluster(3)', 'administered(3)'])(
+    'of lab 2F plays the export `extended` in %s',
+    async (setup) => {
+      const text = privateFile(
+        `setup: ${setup}, play: (world) => keepsLeading(world, aLeader(world))`,
+        '2F.P1',
+      );
+      const path = join(
+        folderWith({ 'mine.ts': text.replace('aLeader,', 'administered, aLeader, keepsLeading,') }),
+        'mine.ts',
+      );
+      const script = await compilePrivate({ lab: '2F', path }, library);
+      const lab =
+        withScripts(allLabs, [script], library).find(({ id }) => id === '2F') ?? expect.fail();
+      expect(await gradeOn({ ...lab, scenarios: lab.scenarios.slice(-1) })).toMatchObject({
+        earned: 10,
+      });
+    },
+  );
+
   it.each([
     ['a syntax error', privateFile('play( {'), /mine\.ts:10: /],
     [

@@ -14,6 +14,16 @@ export const mutants2BLog = mutantsOf('2B', {
     losesData: true,
     edits: change.replication(STORE, 'replaceFrom(s, m.prevLogIndex + 1, m.entries)'),
   },
+  'keeps-the-more-up-to-date-log': {
+    story: `A follower keeps a conflicting entry if its log is more up-to-date than the request's entries, and replies
+      with success. The leader counts an entry that the follower does not have.`,
+    source: '§5.3, against the rule of §5.4.1',
+    breaksSafety: true,
+    edits: change.replication(
+      STORE,
+      'complete || (s.log.at(-1)?.term ?? 0) > m.entries.at(-1).term ? s.log : replaceFrom(s, firstMissing, m.entries.slice(present))',
+    ),
+  },
   'every-entry-cuts-the-log': {
     story: `A follower truncates its log after the last entry in a message, even without a conflict. It acknowledges
       entries 1 and 2, and then a late message with entry 1 alone deletes entry 2.`,

@@ -37,7 +37,8 @@ export function scheduleText(schedule: Schedule): string {
   return ['{', ...head, `  "steps": [${lines === '' ? '' : `\n${lines}\n  `}]`, '}', ''].join('\n');
 }
 
-function versionOf({ healing, puppets }: Schedule): number {
+function versionOf({ healing, puppets, extended }: Schedule): number {
+  if (extended !== undefined) return 5;
   if (isExtended({ puppets })) return 4;
   if (healing === undefined) return 1;
   return healing.until === 'caught-up' || healing.despite !== undefined ? 3 : 2;
@@ -55,7 +56,7 @@ export function readSchedule(content: FileContent): Schedule {
 }
 
 type ScheduleFile = Omit<Schedule, 'initial'> &
-  Partial<Schedule> & { readonly version?: 1 | 2 | 3 | 4 };
+  Partial<Schedule> & { readonly version?: 1 | 2 | 3 | 4 | 5 };
 let compiled: ValidateFunction<ScheduleFile> | null = null;
 
 /** The schema, compiled when the first schedule is read, because this takes a moment. */

@@ -2,7 +2,7 @@
 
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { keyOf } from '../../run/in-flight.ts';
-import { isExtended, requestTo } from '../../trace/administrator.ts';
+import { hasAdministrator, isExtended, requestTo } from '../../trace/administrator.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { leaderOf } from '../drawing/picture.ts';
 import {
@@ -103,7 +103,7 @@ function serverActions(
       { does: 'changeServers', server: leader?.server ?? server, servers: changed },
       leader !== null && changed.length > 0,
     ),
-    ...(isExtended(schedule) ? [transfer] : []),
+    ...(hasAdministrator(schedule) ? [transfer] : []),
   ];
 }
 

@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { configurationAt } from '../../checkers/servers.ts';
-import { isExtended, requestTo } from '../../trace/administrator.ts';
+import { hasAdministrator, requestTo } from '../../trace/administrator.ts';
 import { emptyDisk, lastIndex } from '../../trace/log.ts';
 import { votersOf } from '../../trace/voters.ts';
 import { leaderOf } from '../drawing/picture.ts';
@@ -17,7 +17,7 @@ export function ReconfigureButton({ playground }: { readonly playground: Playgro
   /** The leader at the time when the dialog opened; `null` while it is closed. */
   const asked = useSignal<ServerId | null>(null);
   const { schedule, extensions, failure } = playground;
-  if (!isExtended(schedule.value) || !extensions.value.includes('joint')) return null;
+  if (!hasAdministrator(schedule.value) || !extensions.value.includes('joint')) return null;
   const leader = leaderOf(presentOf(playground).servers)?.server ?? null;
   const ask = (server: ServerId | null): void => {
     asked.value = server;

@@ -1,0 +1,51 @@
+/** Mutants of labs 2F and 2G: a layer breaks a rule of an earlier lab. */
+import { editsOf, mutantsOf } from '../mutant.ts';
+
+const preVote = editsOf('extensions/pre-vote.ts');
+const learners = editsOf('extensions/learners.ts');
+
+export const mutants2FLayers = mutantsOf('2F', {
+  'vote-request-postpones-the-pre-vote': {
+    story: `A server that denies a real vote restarts its election timer, to let that election end. A candidate that
+      cannot win keeps it from asking.`,
+    source: 'Figure 2 "Followers"',
+    edits: preVote(
+      '    handleRequestVoteResponse: (s, m, env) =>',
+      `    handleRequestVoteRequest: (s, m, env) =>
+      andThen(inner.handleRequestVoteRequest(s, m, env), (t) => (t.role === 'leader' ? only(t) : only(t, armElectionTimer(env)))),
+    handleRequestVoteResponse: (s, m, env) =>`,
+    ),
+  },
+  'old-snapshot-postpones-the-pre-vote': {
+    story: `Each snapshot restarts the election timer of a follower, also one from a deposed leader. The followers of
+      such a leader elect no other.`,
+    source: 'Figure 13, receiver 1',
+    edits: preVote(
+      'renewLease(inner.handleInstallSnapshotRequest(s, m, env), m)',
+      'andThen(renewLease(inner.handleInstallSnapshotRequest(s, m, env), m), (t) => only(t, armElectionTimer(env)))',
+    ),
+  },
+  'removed-server-asks-for-no-pre-vote': {
+    story: `A server asks for pre-votes only if its latest configuration has it. A leader that crashes while it removes
+      itself can have the only log that wins.`,
+    source: 'dissertation §4.2.2',
+    edits: [
+      preVote('belongs, hasQuorum', 'belongs, configuration, hasQuorum'),
+      preVote(
+        '  const mustAsk =',
+        "  if (s.role !== 'leader' && !configuration(s, env).includes(env.id)) return only({ ...s, leaderId: null }, armElectionTimer(env));\n  const mustAsk =",
+      ),
+    ],
+  },
+});
+
+export const mutants2GLayers = mutantsOf('2G', {
+  'stranger-counts-as-a-voter': {
+    story: `A server that knows no configuration takes itself for a voter, and starts elections before it is added.`,
+    source: 'dissertation §4.1',
+    edits: learners(
+      'mayLead(s, env) ? inner.electionTimeout(startRound(s), env)',
+      'mayLead(s, env) || env.servers.length + s.log.length === 0 ? inner.electionTimeout(startRound(s), s.snapshot || s.log.length > 0 || env.servers.length > 0 ? env : { ...env, servers: [env.id] })',
+    ),
+  },
+});
