@@ -22,6 +22,7 @@ describeSlow('raft-lab', () => {
     it('builds again after a change, also of a file with a time in the future', async () => {
       const source = join(kit, 'grader/cli/doctor.ts');
       const text = await readFile(source, 'utf8');
+      await raftLab('--help');
       for (const name of ['NODE.JS', 'Node']) {
         await writeFile(source, text.replace('`Node.js ', `\`${name} `));
         await utimes(source, new Date('2100-01-01'), new Date('2100-01-01'));

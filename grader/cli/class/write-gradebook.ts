@@ -1,4 +1,5 @@
 /** The work of `class gradebook`: reads the inputs, computes the accounts, and writes them with their reasons. */
+import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
@@ -170,9 +171,10 @@ async function reportDifferences(
   const changed = differing(all);
   const lines = changed.flatMap(reasonLines);
   const isLong = changed.length > STUDENTS_SHOWN_MAX;
-  const file =
-    reasons ?? (isLong ? `${out?.replace(/\.\w+$/, '') ?? 'gradebook'}-reasons.txt` : null);
-  if (file !== null) await writeFile(file, lines.map((line) => `${line}\n`).join(''));
+  const file = reasons ?? `${out?.replace(/\.\w+$/, '') ?? 'gradebook'}-reasons.txt`;
+  // The file of an earlier run must not outlive its gradebook.
+  if (isLong || reasons !== undefined || existsSync(file))
+    await writeFile(file, lines.map((line) => `${line}\n`).join(''));
   if (changed.length === 0) return;
   warn(
     `\nGrades that differ from the earned points, or are missing, for ${counted(changed.length, 'student')}: ${reasonSummary(changed)}.`,

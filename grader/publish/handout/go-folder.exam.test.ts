@@ -1,15 +1,16 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
 import { describeSlow } from '../../testing/exam.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { unzipped, writeFiles } from './files.ts';
-import { out, run, text, writeGoFolder } from './go-folder.test-helper.ts';
+import { installSolution, out, run, text, writeGoFolder } from './go-folder.test-helper.ts';
 import { skeletonIn, writeStudentsFolder } from './students.ts';
 
 describeSlow("the students' folder of a course in Go", () => {
   writeGoFolder();
+  beforeAll(installSolution);
 
   it('keeps its language and its Raft in an update, and gets the new contract', async () => {
     const refused = await raftLab('init', out, '--update', '--language', 'typescript');

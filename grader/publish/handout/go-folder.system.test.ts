@@ -1,13 +1,19 @@
-import { cpSync, existsSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
-import { ROOT } from '../../grade/root.ts';
 import { deadMarkdownLinks } from '../../testing/dead-links.test-helper.ts';
-import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { filesOf, readFiles } from './files.ts';
-import { courseWith, out, run, text, top, writeGoFolder } from './go-folder.test-helper.ts';
+import {
+  courseWith,
+  installSolution,
+  out,
+  run,
+  text,
+  top,
+  writeGoFolder,
+} from './go-folder.test-helper.ts';
 import { addStarters } from './starters.ts';
 
 it('a course in two languages leaves the choice to --language', async () => {
@@ -48,13 +54,7 @@ describe("the students' folder of a course in Go", () => {
   });
 
   it('passes a scenario and the example test with the solution', async () => {
-    const filter = (path: string): boolean => !path.endsWith('go.mod');
-    cpSync(GO_SOLUTION, join(out, 'skeleton'), { recursive: true, filter });
-    for (const name of ['esbuild', '@esbuild']) {
-      cpSync(join(ROOT, 'node_modules', name), join(out, 'node_modules', name), {
-        recursive: true,
-      });
-    }
+    installSolution();
     const grade = ['grader/engine/raft-lab.mjs', 'grade', 'skeleton', '--scenario', '2A.1'];
     const graded = await run(process.execPath, ...grade);
     expect(graded.all).toMatch(/2A\.1 +initial-election +4\/4/);

@@ -1,8 +1,10 @@
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect } from 'vitest';
+import { ROOT } from '../../grade/root.ts';
+import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 
 export const top = mkdtempSync(join(tmpdir(), 'go labs '));
@@ -25,4 +27,15 @@ export function writeGoFolder(): void {
     const printed = await raftLab('init', out, '--course', courseWith('go'));
     expect(printed).toMatchObject({ code: 0 });
   });
+}
+
+/** Puts the solution into the folder, and the packages that grade it. */
+export function installSolution(): void {
+  const filter = (path: string): boolean => !path.endsWith('go.mod');
+  cpSync(GO_SOLUTION, join(out, 'skeleton'), { recursive: true, filter });
+  for (const name of ['esbuild', '@esbuild']) {
+    cpSync(join(ROOT, 'node_modules', name), join(out, 'node_modules', name), {
+      recursive: true,
+    });
+  }
 }

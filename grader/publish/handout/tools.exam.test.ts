@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { studentRaft } from '../../mutants/student.test-helper.ts';
 import { describeSlow } from '../../testing/exam.test-helper.ts';
 import { writeStudentsFolder } from './students.ts';
-import { copyFolder, npm, out } from './tools.test-helper.ts';
+import { copyFolder, install, npm, out } from './tools.test-helper.ts';
 
 const OWN_TEST = `import { expect, test } from 'vitest';
 import { raft } from './raft';
@@ -23,6 +23,7 @@ describeSlow("in the students' folder", () => {
   copyFolder();
 
   it('npm test runs own tests and scenarios, and shows the report of a failure', async () => {
+    await install('vitest');
     await studentRaft('fig8', join(out, 'skeleton'));
     await writeFile(join(out, 'skeleton/mine.test.ts'), OWN_TEST);
     const { code, text } = await npm(
