@@ -46,5 +46,6 @@ export function search(id: string, features: readonly Feature[]): readonly Scena
 function requestsOf(features: readonly Feature[]): string {
   if (!features.includes('steady')) return '';
   const more = features.includes('joint') ? ', and for any voters and learners' : '';
-  return ` During the faults, the administrator asks any server for transfers to any target${more}.`;
+  return ` During the faults, the administrator asks any server for transfers to any target${more}.
+    The bare majority may have missed changes of the configuration, and the other servers keep random one-way links.`;
 }

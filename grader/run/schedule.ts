@@ -24,7 +24,15 @@ export interface Healing {
   readonly until: 'elected' | 'caught-up' | 'applied';
   /** By default none. */
   readonly despite?: readonly Hindrance[];
+  /**
+   * The other links that work. With this field, even if it is empty, the check demands what pre-vote and check-quorum
+   * promise: the servers need no majority of an outdated configuration, and a server outside them may be the leader.
+   */
+  readonly links?: readonly OneWayLink[];
 }
+
+/** One direction of a link. */
+export type OneWayLink = readonly [from: ServerId, to: ServerId];
 
 /** A fault that continues during the liveness check, but stops no correct Raft. See `search/ongoing-faults.ts`. */
 export type Hindrance = 'load' | 'slow-clock' | 'old-requests';

@@ -86,6 +86,17 @@ it('a schedule with an administrator has version 4, and can end with a liveness 
   expect(readSchedule(scheduleText(schedule))).toEqual(schedule);
 });
 
+it('a liveness check with links has version 5, and names only servers', () => {
+  const withLink = (to: string): Schedule => ({
+    ...asking('TransferLeadership', { to: 's2' }),
+    healing: { servers: ['s2'], until: 'applied', links: [['s1', to]] },
+  });
+  expect(scheduleText(withLink('s2'))).toContain('"version": 5');
+  expect(readSchedule(scheduleText(withLink('s2')))).toEqual(withLink('s2'));
+  expect(() => readSchedule(scheduleText(withLink('s9')))).toThrow('`healing` names s9');
+  expect(() => readSchedule(scheduleText(withLink('admin')))).toThrow('without `puppets`');
+});
+
 function voteOfTerm(term: number): Message {
   return { type: 'RequestVoteResponse', from: 's3', to: 's1', term, voteGranted: true };
 }

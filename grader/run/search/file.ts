@@ -38,7 +38,7 @@ export function scheduleText(schedule: Schedule): string {
 }
 
 function versionOf({ healing, puppets, extended }: Schedule): number {
-  if (extended !== undefined) return 5;
+  if (extended !== undefined || healing?.links !== undefined) return 5;
   if (isExtended({ puppets })) return 4;
   if (healing === undefined) return 1;
   return healing.until === 'caught-up' || healing.despite !== undefined ? 3 : 2;
@@ -85,8 +85,9 @@ function checkReferences({ servers, puppets, initial, steps, healing }: Schedule
   };
   requireKnown(puppets, '`puppets`');
   requireKnown(initial, '`initial`');
-  requireKnown(healing?.servers ?? [], '`healing`');
-  if (healing && puppets.some((one) => one !== ADMINISTRATOR || healing.servers.includes(one))) {
+  const linked = [...(healing?.servers ?? []), ...(healing?.links?.flat() ?? [])];
+  requireKnown(linked, '`healing`');
+  if (healing && puppets.some((one) => one !== ADMINISTRATOR || linked.includes(one))) {
     throw new ScheduleError(
       '`healing` needs a cluster without `puppets`, because puppets do not act on their own',
     );

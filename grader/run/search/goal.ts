@@ -83,16 +83,20 @@ export class Goal {
     return lastTerm(leader) === leader.currentTerm ? lastIndex(leader) : leader.commitIndex;
   }
 
-  /** The first member of the leader's configuration that has not caught up. */
-  #laggard({ state: leader }: Machine): Machine | undefined {
+  /** The first member of the leader's configuration that has not caught up, and is sure to be connected to it. */
+  #laggard({ id, state: leader }: Machine): Machine | undefined {
     if (leader === null) return undefined;
     const index = this.#dueIndex(leader);
     const isBehind = ({ state, service }: Machine): boolean =>
       state?.currentTerm !== leader.currentTerm ||
       state.role === 'candidate' ||
       (service?.index ?? 0) < index;
+    const { servers: connected } = this.#options;
+    if (!connected.includes(id)) return this.#group.find((one) => one.id === id && isBehind(one));
     const servers = this.#membersOf(leader);
-    return this.#group.find((machine) => servers.includes(machine.id) && isBehind(machine));
+    return this.#group.find(
+      (one) => servers.includes(one.id) && connected.includes(one.id) && isBehind(one),
+    );
   }
 
   #membersOf(leader: ServerState): readonly ServerId[] {

@@ -119,7 +119,7 @@ describe('a liveness check', () => {
     [{ healing: ALL, puppets: ['s1'] }, '`healing` needs a cluster without `puppets`'],
     [{ healing: { ...ALL, until: 'never' } }, 'until'],
     [{ healing: { ...ALL, despite: ['rain'] } }, 'despite'],
-    [{ version: 5 }, 'version'],
+    [{ version: 6 }, 'version'],
   ])('is refused in a file with %j', (fields, message) => {
     expect(() => readSchedule(JSON.stringify({ ...TROUBLE, ...fields }))).toThrow(message);
   });

@@ -2,6 +2,11 @@
  * The liveness check: after any trouble, servers that are connected and have a majority must make progress.
  *
  * Time passes as in a scenario, on a calm network. So a stall does not depend on any guess about the timers of a Raft.
+ *
+ * With pre-vote and check-quorum, other servers cannot prevent that, whichever of their links work (`links`). A leader
+ * that a majority answers commits, and its followers deny all pre-votes. Any other leader steps down, the leases of its
+ * followers end, and it raises no term. A server with an outdated configuration lacks a committed entry, and wins no
+ * pre-vote.
  */
 
 import type { Configuration } from '../../../skeleton/contract/extensions.ts';
@@ -9,19 +14,21 @@ import type {
   LogEntry,
   PersistentState,
   ServerId,
+  ServerState,
   TimerName,
 } from '../../../skeleton/contract/index.ts';
 import { mayStand } from '../../checkers/extensions/joint.ts';
+import { configurationAt } from '../../checkers/servers.ts';
 import type { Cluster } from '../../sim/cluster.ts';
 import type { Machine } from '../../sim/machine.ts';
 import { isExtended } from '../../trace/administrator.ts';
 import type { RunInfo, TraceEvent } from '../../trace/event.ts';
-import { type Log, lastIndex, lastTerm } from '../../trace/log.ts';
-import { namesOf } from '../../trace/server-name.ts';
+import { emptyDisk, type Log, lastIndex, lastTerm, snapshotIndex } from '../../trace/log.ts';
+import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { timerDelay } from '../../trace/timers.ts';
 import { unconvinced, votersOf } from '../../trace/voters.ts';
 import { controlOf } from '../network-control.ts';
-import type { Healing } from '../schedule.ts';
+import type { Healing, OneWayLink } from '../schedule.ts';
 import { RunEnded } from '../verdict.ts';
 import { Goal, leaderAmong } from './goal.ts';
 import { OngoingFaults, SLOWDOWN } from './ongoing-faults.ts';
@@ -48,12 +55,14 @@ export interface LivenessCheckOptions extends Healing {
  * @throws RunEnded if they stall.
  */
 export function checkLiveness(cluster: Cluster, options: LivenessCheckOptions): void {
-  const { servers, patienceMs, run } = options;
-  const group = cluster.machines.filter(({ id }) => servers.includes(id));
+  const { servers, links = [], patienceMs, run } = options;
+  const linked = [...servers, ...links.flat()];
+  const group = cluster.machines.filter(({ id }) => linked.includes(id));
   const network = controlOf(cluster);
-  const isWhole = group.length === run.servers.length - run.puppets.length;
+  const isWhole = servers.length === run.servers.length - run.puppets.length;
   if (isWhole) network.heal();
   else network.partition(servers);
+  for (const [from, to] of links) network.mend(from, to);
   for (const machine of group) if (machine.booted === null) cluster.restart(machine);
   const longest = Math.max(...group.map(({ state }) => (state === null ? 0 : lastIndex(state))));
   const limitMs = patienceMs ?? LIMIT_MS + Math.min(longest, cluster.events) * ENTRY_MS;
@@ -62,14 +71,16 @@ export function checkLiveness(cluster: Cluster, options: LivenessCheckOptions): 
   const lastEvent = cluster.events + EVENTS_MAX;
   const wait = (ms: number, isDone: () => boolean): void => {
     const until = cluster.now + ms * 1000;
-    const missing = (): string => [goal.missing(), ...faults.sentences()].join('. ');
+    const missing = (): string =>
+      [goal.missing(), ...describeLinks(links), ...faults.sentences()].join('. ');
     while (!isDone()) {
       const isFlooded = cluster.events > lastEvent;
       if (!isFlooded && faults.advance(until)) continue;
+      const connected = group.filter(({ id }) => servers.includes(id));
       const counted = (): readonly ServerId[] =>
-        isWhole || leaderAmong(group) !== undefined ? servers : electorate(group, run);
+        isWhole || leaderAmong(group) !== undefined ? servers : electorate(connected, run);
       // A leader may remember a request, and move on to voters outside the group.
-      if (isExtended(run) && !majorityTest(cluster.machines, run)(counted())) return;
+      if (isExtended(run) && !majorityTest(cluster.machines, run, options)(counted())) return;
       if (isFlooded) {
         const flood = `after ${EVENTS_MAX.toLocaleString('en-US')} events between ${namesOf(servers)}`;
         throw new RunEnded('out of budget', `${flood}, ${missing()}`);
@@ -84,6 +95,11 @@ export function checkLiveness(cluster: Cluster, options: LivenessCheckOptions): 
   }
   wait(limitMs, () => goal.isReached());
   faults.end();
+}
+
+function describeLinks(links: readonly OneWayLink[]): string[] {
+  const heard = links.map(([from, to]) => `${nameOf(to)} hears ${nameOf(from)}`);
+  return heard.length === 0 ? [] : [`Of the other links, only these work: ${heard.join(', ')}`];
 }
 
 /**
@@ -127,21 +143,37 @@ function lastDelay(events: readonly TraceEvent[], server: ServerId, timer: Timer
 /**
  * Returns a test for groups of servers: whether a group has a majority of every list of voters by which a server may
  * still count. Without that, even a correct Raft may stall.
+ *
+ * With `links`, the configurations before the last committed one do not count.
  */
 export function majorityTest(
   machines: readonly Machine[],
   run: RunInfo,
+  { links }: Pick<Healing, 'links'> = {},
 ): (group: readonly ServerId[]) => boolean {
   const configurations = new Set<Configuration>();
+  const committed = links === undefined ? undefined : mostCommitted(machines);
+  if (committed !== undefined)
+    configurations.add(configurationAt(committed, committed.commitIndex, run.initial));
+  const outdated = committed?.commitIndex ?? -1;
   for (const { id, booted, state, disk } of machines) {
     if (run.puppets.includes(id)) continue;
     const held: PersistentState | null = booted === null ? disk : state;
-    configurations.add(held?.snapshot ?? { servers: run.initial });
+    const base = snapshotIndex(held ?? emptyDisk);
+    if (base > outdated) configurations.add(held?.snapshot ?? { servers: run.initial });
     // The log of a wrong Raft can have holes.
     const log: readonly (LogEntry | undefined)[] = held?.log ?? [];
-    for (const entry of log)
-      if (entry?.payload.kind === 'config') configurations.add(entry.payload);
+    for (const [place, entry] of log.entries())
+      if (entry?.payload.kind === 'config' && base + place >= outdated)
+        configurations.add(entry.payload);
   }
   const voters = [...configurations].flatMap((one) => votersOf(one, run));
   return (group) => unconvinced(voters, group) === undefined;
+}
+
+/** The state of the running server with the highest `commitIndex`, if any has committed an entry. */
+function mostCommitted(machines: readonly Machine[]): ServerState | undefined {
+  return machines
+    .flatMap(({ booted, state }) => (booted !== null && state?.commitIndex ? [state] : []))
+    .sort((a, b) => b.commitIndex - a.commitIndex)[0];
 }

@@ -151,7 +151,7 @@ export class Player {
   checkLiveness(healing: Healing, patienceMs?: number): void {
     const cluster = this.#cluster;
     const run = this.#run;
-    if (this.ended !== null || !majorityTest(this.machines, run)(healing.servers)) return;
+    if (this.ended !== null || !majorityTest(this.machines, run, healing)(healing.servers)) return;
     const after = this.events.length;
     const ended = this.#try(NO_STEP, () => {
       startTimers(cluster, this.events);

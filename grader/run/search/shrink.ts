@@ -13,6 +13,7 @@ import { endingOf, type RunEnded } from '../verdict.ts';
 import { type Judged, type PlayedSchedule, playSchedule } from './player.ts';
 import {
   renumbered,
+  withoutLink,
   withoutLosses,
   withoutOngoingFault,
   withoutServer,
@@ -86,6 +87,8 @@ class Shrinker {
       // Without a server in the liveness check, no Raft makes progress.
       if ((smaller.healing ?? smaller).servers.length > 0) this.#try(smaller);
     }
+    for (const link of this.#best.schedule.healing?.links ?? [])
+      this.#try(withoutLink(this.#best.schedule, link));
     this.#try(withWholeSteps(this.#best.schedule));
     this.#leaveOutSteps();
     this.#try(withShortCommands(this.#best.schedule));

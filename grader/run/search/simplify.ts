@@ -3,7 +3,7 @@
 import type { Json, LogEntry, ServerId } from '../../../skeleton/contract/index.ts';
 import { isAdminRequest, requestTo } from '../../trace/administrator.ts';
 import { canonical } from '../../trace/json.ts';
-import type { Hindrance, Schedule, ScheduleStep } from '../schedule.ts';
+import type { Healing, Hindrance, OneWayLink, Schedule, ScheduleStep } from '../schedule.ts';
 
 /** Leaves out `lose` steps, because never delivering a message has the same effect. */
 export function withoutLosses(schedule: Schedule): Schedule {
@@ -24,8 +24,28 @@ export function withoutServer(schedule: Schedule, gone: ServerId): Schedule {
     puppets: without(puppets),
     initial: without(initial),
     steps,
-    ...(healing && { healing: { ...healing, servers: without(healing.servers) } }),
+    ...(healing && { healing: withServers(healing, without) }),
   };
+}
+
+/** Changes the servers of a liveness check. A link that loses an end is left out. */
+function withServers(
+  { links, ...healing }: Healing,
+  change: (servers: readonly ServerId[]) => readonly ServerId[],
+): Healing {
+  const changed = links?.flatMap((link): OneWayLink[] => {
+    const [from, to] = change(link);
+    return from === undefined || to === undefined ? [] : [[from, to]];
+  });
+  return { ...healing, servers: change(healing.servers), ...(changed && { links: changed }) };
+}
+
+/** Breaks a link of the liveness check. */
+export function withoutLink(schedule: Schedule, gone: OneWayLink): Schedule {
+  const { healing } = schedule;
+  if (healing?.links === undefined) return schedule;
+  const links = healing.links.filter((link) => link !== gone);
+  return { ...schedule, healing: { ...healing, links } };
 }
 
 /** Changes the lists of servers in a request for a configuration. Returns `null` if a `Reconfigure` loses all voters. */
@@ -91,7 +111,7 @@ export function withPlainNames({ servers, initial, steps, healing, ...run }: Sch
     ...run,
     servers: servers.map(plain),
     initial: initial.map(plain),
-    ...(healing && { healing: { ...healing, servers: healing.servers.map(plain) } }),
+    ...(healing && { healing: withServers(healing, (list) => list.map(plain)) }),
     steps: steps.map((old): ScheduleStep => {
       const step = withLists(old, (list) => list.map(plain)) ?? old;
       if (step.does === 'say') {
