@@ -24,6 +24,7 @@ import { mutants2ETimers } from './wrong/2e-timers.ts';
 import { mutants2FLayers, mutants2GLayers } from './wrong/2f-layers.ts';
 import { mutants2FLeaders } from './wrong/2f-leaders.ts';
 import { mutants2FPreVote } from './wrong/2f-pre-vote.ts';
+import { mutants2FProgress, mutants2GProgress } from './wrong/2f-progress.ts';
 import { mutants2GVoters } from './wrong/2g-voters.ts';
 
 /** All mutants, in the order in which the kit examines and shows them. */
@@ -51,7 +52,9 @@ export const mutants: readonly Mutant[] = [
   ...mutants2ETimers,
   ...mutants2FPreVote,
   ...mutants2FLeaders,
+  ...mutants2FProgress,
   ...mutants2FLayers,
   ...mutants2GLayers,
   ...mutants2GVoters,
+  ...mutants2GProgress,
 ];

@@ -62,7 +62,7 @@ export const checkQuorum = scenarios(defaults, {
     title: 'A leader that can send but not receive steps down',
     story: `No message reaches the leader, but its heartbeats still arrive and prevent every election. It must step
       down, so that the other two servers can commit a command.`,
-    points: 5,
+    points: 4,
     play(world) {
       const [leader, b, c] = settled(world);
       for (const follower of [b, c]) world.network.cut(follower, leader);
@@ -93,6 +93,7 @@ export const checkQuorum = scenarios(defaults, {
     story: `One of five servers is down, and the leader reaches only one follower. The other two need that follower's
       pre-vote, which it denies while it hears the leader. The leader must step down, so that the three can go on.`,
     setup: administered(5),
+    points: 2,
     play(world) {
       const [leader, b, c, d, e] = settled(world);
       world.crash(e);
@@ -108,6 +109,7 @@ export const checkQuorum = scenarios(defaults, {
       When one more follower crashes, it must step down.`,
     seeds: 5,
     setup: (_, seed) => administered(inTurns([3, 4, 5, 2, 1], seed))(),
+    points: 2,
     play(world) {
       const [leader] = settled(world);
       const followers = real(world).filter((server) => server !== leader);

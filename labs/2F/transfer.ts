@@ -88,7 +88,6 @@ export const transfer = scenarios(defaults, {
     title: 'A target that is behind gets the whole log first',
     story: `The target has missed some commands or a snapshot, and clients keep proposing. The leader must reject their
       commands, and send TimeoutNow only when the target has acknowledged the whole log.`,
-    points: 4,
     seeds: 4,
     play(world) {
       const [leader, target] = settled(world);

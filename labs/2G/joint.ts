@@ -1,10 +1,20 @@
 /** Partitions and crashes while the configuration is joint (§6). */
-import type { World } from '../../grader/index.ts';
+import type { HeldMessages, World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { mustReach, newest } from '../admin.ts';
+import { leaderAmong } from '../changes.ts';
 import { inTurns } from '../clusters.ts';
+import { MISSED_CHANGE_SEEDS, MISSED_CHANGE_STORY, mustDoWithAbsent } from '../missed-change.ts';
 import { scenarios } from '../scenarios.ts';
-import { leads, loseRequestsOf, mustStepDown, THREE_HEARTBEATS } from '../steady.ts';
+import { OFTEN } from '../stage.ts';
+import {
+  keepsLeading,
+  leads,
+  loseRequestsOf,
+  mustStepDown,
+  THREE_HEARTBEATS,
+  THREE_TIMEOUTS,
+} from '../steady.ts';
 import {
   configurationsIn,
   countsOn,
@@ -27,8 +37,8 @@ export const joint = scenarios(
       title: 'The old voters of a joint configuration decide nothing alone',
       story: `The leader replaces both other voters, and is partitioned with the old ones. It must commit nothing, and step
       down. Its side must win no pre-vote. Later only pre-votes cross the partition, and it must win no election.`,
-      points: 5,
       seeds: 3,
+      points: 4,
       play: (world) => playOneHalf(world, 'old'),
     },
     '2G.18': {
@@ -36,8 +46,8 @@ export const joint = scenarios(
       title: 'The new voters of a joint configuration decide nothing alone',
       story: `The leader replaces both other voters, and is partitioned with the new ones. It must commit nothing, and step
       down. Its side must win no pre-vote. Later only pre-votes cross the partition, and it must win no election.`,
-      points: 5,
       seeds: 3,
+      points: 4,
       play: (world) => playOneHalf(world, 'new'),
     },
     '2G.19': {
@@ -67,7 +77,6 @@ export const joint = scenarios(
       story: `All servers restart with an uncommitted joint configuration. The next leader gets no acknowledgements at
       first, and must wait. Once a command is committed, the change must finish without the administrator. In half of
       the runs, only an old voter can win, and it needs its own vote.`,
-      points: 4,
       seeds: 6,
       play(world) {
         const servers = withLearners(world);
@@ -165,6 +174,56 @@ export const joint = scenarios(
           world,
           [a, b, d].filter((server) => world.isUp(server)),
         );
+      },
+    },
+    '2G.29': {
+      name: 'joint-stays',
+      title: 'A leader stays while its configuration is joint for a long time',
+      story: `The leader needs an old voter that is leaving, and a new one. The new one gets no more entries, so the joint
+      configuration stays uncommitted. Copies of its last response keep arriving, and the leader must stay.`,
+      kind: 'liveness',
+      points: 2,
+      seeds: 3,
+      play(world) {
+        const [a, b, c, d, e] = withLearners(world);
+        const held: HeldMessages = world.network.hold(
+          (m) => m.from === d && m.type === 'AppendEntriesResponse' && held.messages.length === 0,
+        );
+        const response = world.expect(`${d} answers a heartbeat`, () => held.messages[0]);
+        mustEnterJoint(world, a, [a, d], [a, b, c, e]);
+        const repair = world.network.lose((m) => m.to === d);
+        world.record(`the network loses all messages to ${d}`);
+        world.network.heal();
+        for (let ms = 0; ms < THREE_TIMEOUTS; ms += OFTEN) {
+          held.deliver(response, true);
+          keepsLeading(world, a, OFTEN);
+        }
+        held.release();
+        repair();
+        mustServe(world, [a, d]);
+      },
+    },
+    '2G.30': {
+      name: 'voter-missed-a-change',
+      title: 'A majority can rely on a voter that has missed a whole change',
+      story: `Two learners become voters while one server is partitioned. That server takes the next candidate for a learner.
+      It is an old voter, or a learner, or a leader that had become a learner. ${MISSED_CHANGE_STORY}`,
+      kind: 'liveness',
+      points: 2,
+      seeds: MISSED_CHANGE_SEEDS,
+      play(world) {
+        const servers = withLearners(world);
+        const [a, b, c, d, e] = servers;
+        const absent = inTurns([c, e, a], world.seed);
+        const present = servers.filter((server) => server !== absent);
+        if (absent === a) mustReach(world, { voters: [b, c, e], learners: [a, d] });
+        const leader = world.expect('there is a leader', () => leaderAmong(world, present));
+        mustEnterJoint(world, leader, servers, present);
+        world.expect(
+          `${d} gets the new configuration`,
+          () => countsOn(world, d, d) && !isJoint(newest(world, d)),
+        );
+        mustDoWithAbsent(world, absent, d);
       },
     },
   },

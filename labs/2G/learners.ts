@@ -13,7 +13,6 @@ export const learners = scenarios(defaults, {
     title: 'A cluster adds two learners, which get the log, and drops them again',
     story: `The administrator asks for two learners, then for one, then for none. The voters stay the same. All servers
       of each configuration must apply a command.`,
-    points: 4,
     play(world) {
       const [a, b, c, d, e] = settled(world);
       for (const wanted of [[d, e], [e], []]) {

@@ -86,33 +86,36 @@ export const jointHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['2G.14', '2G.15', '2G.16', 'learner-catches-up'],
+    about: ['2G.14', '2G.15', '2G.16', '2G.27', '2G.28', 'learner-catches-up'],
     read: 'dissertation §4.2.1, Figure 4.5',
     lookAt: ['hasCaughtUp', 'enterJoint'],
     mistakes: [
       'The leader waits only for the commit of the entry that adds the learner.',
       'One acknowledgement is enough, or one of several learners.',
       'The learner must reach the end of the log, which moves on under load.',
+      'A new leader notes a commitIndex that is too low, or an added learner keeps its old matchIndex.',
     ],
   },
   {
-    about: ['2G.17', '2G.18', '2G.23'],
+    about: ['2G.17', '2G.18', '2G.23', '2G.29'],
     read: '§6',
     lookAt: ['isQuorum', 'commitIndexOfLeader', 'checkQuorum'],
     mistakes: [
       'The two lists are merged into one, or only one is counted.',
       'The leader commits the higher of the two indexes that the majorities have reached.',
       'Votes and commits need both majorities, but pre-votes or check-quorum do not.',
+      'Check-quorum ignores the responses of a voter that is in only one list.',
     ],
   },
   {
-    about: ['2G.19'],
+    about: ['2G.19', '2G.30'],
     read: '"Learners" in the handout of lab 2G',
     lookAt: ['withLearners', 'handleRequestVoteRequest'],
     mistakes: [
       'A learner denies votes or pre-votes. Only the candidate knows whether they count.',
       'A learner never forgets its leader, so its lease never ends.',
       'A server denies its vote to a candidate that it takes for a learner.',
+      'A learner ignores a pre-vote of another term, so the two terms never meet.',
     ],
   },
   {

@@ -40,13 +40,14 @@ export const steadyHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['2F.4', '2F.5', 'up-to-date-pre-votes', 'pre-vote-promises-nothing'],
+    about: ['2F.4', '2F.5', '2F.29', 'up-to-date-pre-votes', 'pre-vote-promises-nothing'],
     read: 'dissertation §9.6',
     lookAt: ['handlePreVoteRequest', 'handlePreVoteResponse'],
     mistakes: [
       'The code is a copy of the real vote: it reads or sets votedFor, or restarts the election timer.',
       'The server does not compare the logs, or compares only their lengths.',
       'A request of an older term gets no response, or the sender ignores the term of a denial.',
+      'A request gets no response because its sender or its receiver is not in the receiver’s configuration.',
     ],
   },
   {
@@ -80,13 +81,14 @@ export const steadyHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['2F.16', '2F.17', '2F.18'],
+    about: ['2F.16', '2F.17', '2F.18', '2F.28'],
     read: 'dissertation §6.2, and step 3 in the handout of lab 2F',
     lookAt: ['listen', 'hear', 'renewLease'],
     mistakes: [
       'Only a successful AppendEntries response counts, or only one that raises matchIndex.',
       'A snapshot, or a request that the follower rejects, does not renew its lease.',
       'A server that was added during a round must answer before that round ends.',
+      'A PreVoteRequest counts as a response.',
     ],
   },
   {

@@ -54,7 +54,7 @@ export const steady = variantsOf({
       ),
       check(
         "only({ ...s, silent }, setTimer('election', electionTimeoutMaxMs))",
-        'only({ ...s, silent, ticks: 0, round: { term: s.currentTerm, index: s.commitIndex } })',
+        'only({ ...s, silent, ticks: 0, round: s.silent?.term === s.currentTerm ? { term: s.currentTerm, index: s.commitIndex } : null })',
       ),
       transfer('!transferOf(s) &&', 'transferOf(s)?.to !== to &&'),
       transfer(
@@ -62,6 +62,26 @@ export const steady = variantsOf({
         `if (s.role === 'follower' && s.leaderId !== null)
           return only(s, tell(s, { to: s.leaderId, name: 'TransferLeadership', body: { to } }, env));
         if (!mayBegin)`,
+      ),
+    ],
+  },
+  'pre-vote-always-tells-the-term': {
+    story: `A server adopts the newer term of a PreVoteRequest even if it leads or has a lease.`,
+    isExtended: true,
+    edits: preVote(
+      'state.leaderId !== null;',
+      'state.leaderId !== null && m.term <= state.currentTerm;',
+    ),
+  },
+  'pre-vote-never-tells-the-term': {
+    story: `A server adopts no term from a PreVoteRequest. A grant carries the term of its request, as in etcd.`,
+    isExtended: true,
+    edits: [
+      preVote('hasLeader ? only(state) : inner.handleCustom(state, m, env)', 'only(state)'),
+      preVote('m.term === s.currentTerm && logOk', 'm.term >= s.currentTerm && logOk'),
+      preVote(
+        'tell(s, { to: m.from,',
+        'tell(granted ? { ...s, currentTerm: m.term } : s, { to: m.from,',
       ),
     ],
   },

@@ -44,8 +44,8 @@ export const mutants2GLayers = mutantsOf('2G', {
     story: `A server that knows no configuration takes itself for a voter, and starts elections before it is added.`,
     source: 'dissertation §4.1',
     edits: learners(
-      'mayLead(s, env) ? inner.electionTimeout(startRound(s), env)',
-      'mayLead(s, env) || env.servers.length + s.log.length === 0 ? inner.electionTimeout(startRound(s), s.snapshot || s.log.length > 0 || env.servers.length > 0 ? env : { ...env, servers: [env.id] })',
+      'mayLead(s, env) ? inner.electionTimeout(endRound(s), env)',
+      'mayLead(s, env) || env.servers.length + s.log.length === 0 ? inner.electionTimeout(endRound(s), s.snapshot || s.log.length > 0 || env.servers.length > 0 ? env : { ...env, servers: [env.id] })',
     ),
   },
 });

@@ -54,6 +54,25 @@ it('blames nobody if a majority needs the vote of a learner with the newest log'
   expect(ended).toBeNull();
 });
 
+it('finds a stall that needs one-way links', async () => {
+  const { properties, features = [] } = lab2F;
+  const subject = await subjectWith('pre-vote-request-counts-as-answer');
+  const search = new RandomSearch({
+    subject,
+    properties,
+    features,
+    harmOnly: false,
+    seed: 1,
+    part: 1,
+  });
+  let failed: FailedSchedule | null = null;
+  while (failed === null && !search.isDone) failed = search.advance();
+  const saved = readSchedule(scheduleText(failed?.schedule ?? expect.fail('no run failed')));
+  expect(saved.healing?.links?.length).toBeGreaterThan(0);
+  expect(playSchedule(saved, { subject, properties }).ended?.verdict).toBe('no progress');
+  expect(playSchedule(saved, { ...reference, properties }).ended).toBeNull();
+});
+
 it('tells which extensions a Raft has', async () => {
   const steady = await judgedReference({
     file: 'extensions/index.ts',
