@@ -15,6 +15,7 @@ import { summaryText } from '../../student/round/first-steps.ts';
 import {
   brokenLabLines,
   choiceOptions,
+  doneLabs,
   doneLines,
   gradesOf,
   intactLabLines,
@@ -33,6 +34,8 @@ import { handoutOf, usualRaft } from '../places.ts';
 const LINES_MAX = 46;
 /** The rows that a report gets even in a terminal that is too low for the whole output. */
 const REPORT_ROWS_MIN = 10;
+/** The rows for the other failures, or for a saved finding of the search. */
+const OTHERS_ROWS = 2;
 const TYPE_ERRORS_MAX = 5;
 /** A rule hides other failures if one scenario and at least this many others break it. */
 const HIDING_SCENARIOS = 5;
@@ -70,35 +73,47 @@ export function typeErrorLines({ typeErrors }: LabResults, output: PlainOutput):
   return ['', ...rowsOf(lines, output, 'red')];
 }
 
-/** The lines after the heading. They begin with the type errors that are known. */
-export function resultLines(results: LabResults, output: PlainOutput): readonly string[] {
-  const { problem, folder, next } = results;
+/** The lines after the heading, which do not wait for the other scenarios: the type errors that are known, and the failure. */
+export function openingLines(results: LabResults, output: PlainOutput): readonly string[] {
+  const { problem, next, labs, earlier } = results;
+  if (problem !== null) return [];
+  const before = [...rowsOf(savedLines(results), output), ...typeErrorLines(results, output)];
+  if (next?.failure == null || doneLabs(results).length > 0) return before;
+  // The closing lines are not known yet, so they get the rows that they can need.
+  const advice = adviceLines(next, { ...results, grades: new Map(), kept: null }, output);
+  const closing = rowsOf(advice, output).length + OTHERS_ROWS + labs.length + earlier.length;
+  const { length: warnings } = rowsOf(results.saved.problems, output);
+  // The heading, three empty lines and the shell's prompt need rows too.
+  const room = (output.size?.rows ?? LINES_MAX) - before.length - warnings - closing - 5;
+  return [...before, '', ...reportLines(next.lab, next.failure, room, output)];
+}
+
+/** The lines after the {@link openingLines}, when the round has ended: the next step, and the points. */
+export function closingLines(results: LabResults, output: PlainOutput): readonly string[] {
+  const { problem, folder, next, stopped } = results;
   if (problem !== null) {
     return rowsOf(visible(`${folder} cannot be loaded. ${problem}`).split('\n'), output);
   }
   const done = doneLines(results, usualRaft());
-  const before = [
-    ...rowsOf(savedLines(results), output),
-    ...rowsOf(warningLines(results), output, 'yellow'),
-    ...typeErrorLines(results, output),
-  ];
+  const warnings = rowsOf(warningLines(results), output, 'yellow');
   const points = [
     '',
-    ...results.labs.flatMap((lab) => pointsLines(lab, results, output)),
-    ...rowsOf(brokenLabLines(results), output, 'yellow'),
-    ...rowsOf(intactLabLines(results), output),
+    ...(stopped === null
+      ? [
+          ...results.labs.flatMap((lab) => pointsLines(lab, results, output)),
+          ...rowsOf(brokenLabLines(results), output, 'yellow'),
+          ...rowsOf(intactLabLines(results), output),
+        ]
+      : rowsOf([`${stopped} Fix it to see your points.`], output, 'yellow')),
   ];
-  if (done.length > 0) return [...before, ...points, '', ...rowsOf(done, output)];
-  if (next === null) return [...before, ...results.printed.map((line) => plainly(line)), ...points];
-  const advice = rowsOf(adviceLines(next, results, output), output);
-  const after = [...(advice.length === 0 ? [] : ['', ...advice]), ...points];
-  // The heading, an empty line and the shell's prompt need rows too.
-  const room = (output.size?.rows ?? LINES_MAX) - before.length - after.length - 3;
-  const report =
-    next.failure === null
-      ? rowsOf(stubLines(stubGradesOf(next, results)), output)
-      : reportLines(next.lab, next.failure, room, output);
-  return [...before, ...(report.length === 0 ? [] : ['', ...report]), ...after];
+  if (done.length > 0) return [...warnings, ...points, '', ...rowsOf(done, output)];
+  if (next === null)
+    return [...warnings, ...results.printed.map((line) => plainly(line)), ...points];
+  const stubs = next.failure === null ? stubLines(stubGradesOf(next, results)) : [];
+  const paragraphs = [stubs, adviceLines(next, results, output)].flatMap((lines) =>
+    lines.length === 0 ? [] : ['', ...rowsOf(lines, output)],
+  );
+  return [...warnings, ...paragraphs, ...points];
 }
 
 function reportLines(
@@ -139,7 +154,7 @@ function adviceLines(
   const isScenario = failure !== null && (failure.replay !== null || kindOf(lab).form === 'module');
   const isCut = size !== null && isScenario && lab.scenarios.length > 1;
   const without = choiceOptions(results);
-  const others = otherFailureLines(results);
+  const others = results.stopped === null ? otherFailureLines(results) : [];
   const all = ` To see all: npx raft-lab grade ${folder} --lab ${lab.id}`;
   return [
     ...(isCut ? [`The full report: ${command} --test ${grade.id}${without}${option}`] : []),

@@ -5,7 +5,7 @@ import type { LabRound } from '../../student/round/round.ts';
 import { openInBrowser } from '../common/picture.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { paint, print } from '../common/terminal.ts';
-import { headingLines, resultLines, typeErrorLines } from './plain-output.ts';
+import { closingLines, headingLines, openingLines, typeErrorLines } from './plain-output.ts';
 
 /** Prints the rounds of a command. */
 export class PlainPrinter {
@@ -23,7 +23,7 @@ export class PlainPrinter {
   };
 
   /**
-   * Plays a round, and prints it.
+   * Plays a round. Prints its failure as soon as it is known, and the points at the end.
    *
    * @param first - The id of the scenario to play first.
    * @returns Whether all scenarios and all saved schedules passed.
@@ -31,13 +31,19 @@ export class PlainPrinter {
   async play(round: LabRound, first?: string): Promise<boolean> {
     const output = { size: terminalSize(), paint };
     print(headingLines(round.results, output));
-    await round.play(first).finally(() => this.progress.clear());
-    const { results } = round;
-    print(resultLines(results, output));
-    const picture = results.next?.failure?.picture;
+    const played = round.play(first).finally(() => this.progress.clear());
+    // A type error often causes the failure, so it comes first, unless its check outlasts the round.
+    await Promise.race([played, round.reported.then(() => round.typesChecked())]);
+    const early = round.results;
+    this.progress.clear();
+    print(openingLines(early, output));
+    const picture = early.next?.failure?.picture;
     if (this.#open && picture !== undefined) await openInBrowser(picture);
+    await played;
+    const { results } = round;
+    print(closingLines(results, output));
     await round.typesChecked();
-    if (results.typeErrors.length === 0) print(typeErrorLines(round.results, output));
+    if (early.typeErrors.length === 0) print(typeErrorLines(round.results, output));
     const { labs, saved, problem } = results;
     return (
       problem === null && saved.failed.length === 0 && labs.every((lab) => isPassed(lab, results))

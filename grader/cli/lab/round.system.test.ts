@@ -7,7 +7,7 @@ import { LabRound, type RoundOptions } from '../../student/round/round.ts';
 import type { Workers } from '../../student/round/runner.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
 import { inFiles } from './in-files.ts';
-import { resultLines } from './plain-output.ts';
+import { closingLines } from './plain-output.ts';
 import { inThisProcess, inWorkers } from './workers.ts';
 
 function choiceOf(folder: string, ...scenario: string[]): LabChoice {
@@ -51,7 +51,7 @@ it('the last failure is played first, and its verdict comes before any other', a
 it('finished labs end in "done", and not in a report about a lab that is not begun', async () => {
   const choice = choiceOf(await studentRaft(), '2A.6', '2B.1', '2C.1', '2D.1', '2E.1', '2E.8');
   const results = await played({ ...choice, isWhole: true }, {});
-  const lines = resultLines(results, { size: null, paint: (_, text) => text });
+  const lines = closingLines(results, { size: null, paint: (_, text) => text });
   expect(lines.at(-5)).toMatch(/^Labs 2A to 2D are done: (\d+) of \1 points\. What to try next:$/);
   expect(lines.at(-4)).toContain('npx raft-lab lab 2E --watch');
   expect(lines).toHaveLength(12);

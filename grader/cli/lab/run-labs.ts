@@ -68,6 +68,7 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
         workers: announced(workers, printer.progress),
         ...localOptions(folder),
         signal: running.signal,
+        mayStop: true,
         onResults,
       }),
     );

@@ -13,7 +13,7 @@ import { LabRound } from '../../student/round/round.ts';
 import type { Workers } from '../../student/round/runner.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
 import { inFiles } from '../lab/in-files.ts';
-import { resultLines } from '../lab/plain-output.ts';
+import { closingLines, openingLines } from '../lab/plain-output.ts';
 import { inThisProcess, inWorkers } from '../lab/workers.ts';
 import { afterKey } from './keys.ts';
 import { screenRows } from './screen.ts';
@@ -165,7 +165,9 @@ describe('in 80 columns and 24 rows', () => {
         problem ?? `Verdict: ${next?.failure?.run.verdict}: ${next?.failure?.run.text}`,
       ]);
       const screen = screenRows(stateOf(results), USUAL, paint);
-      const plain = resultLines(results, { size: USUAL, paint }).slice(-(USUAL.rows - 1));
+      const plain = [openingLines, closingLines]
+        .flatMap((lines) => lines(results, { size: USUAL, paint }))
+        .slice(-(USUAL.rows - 1));
       for (const rows of [screen, plain]) {
         expect(wordsOf(rows)).toContain(verdict);
         expect(wordsOf(rows)).toContain(failingStepOf(results) ?? verdict);

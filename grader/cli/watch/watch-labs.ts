@@ -111,7 +111,8 @@ class WatchScreen {
   #show(results: LabResults): void {
     const isProgress = results.isPlaying && results.next === this.#state.results.next;
     this.#state = { ...this.#state, results };
-    if (this.#wantsPicture && !results.isPlaying) this.#openPicture();
+    const isPictured = !results.isPlaying || results.next?.failure?.picture !== undefined;
+    if (this.#wantsPicture && isPictured) this.#openPicture();
     if (this.#wantsNextLab && !results.isPlaying) this.#goOn();
     if (isProgress) this.#frame ??= setTimeout(() => this.#draw(), FRAME_MS);
     else this.#draw();
@@ -154,9 +155,7 @@ class WatchScreen {
     this.#wantsPicture = isPlaying;
     if (next?.failure == null) return;
     const { picture } = next.failure;
-    const missing = isPlaying
-      ? 'The picture opens when all is played.'
-      : 'This run has no picture.';
+    const missing = isPlaying ? 'The picture opens when it is ready.' : 'This run has no picture.';
     this.#state = {
       ...this.#state,
       notice: picture === undefined ? missing : `The picture is in ${picture}.`,

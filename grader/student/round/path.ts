@@ -41,6 +41,11 @@ export function plainestOf(grades: readonly ScenarioGrade[]): ScenarioGrade | un
   return failed.sort((one, other) => vagueness(one) - vagueness(other))[0];
 }
 
+/** True if no later scenario of the step can be plainer than this one. */
+export function isPlainest(grade: ScenarioGrade): boolean {
+  return grade.verdict !== 'passed' && vagueness(grade) === 0;
+}
+
 /** A broken rule is often the cause of "no progress", and a plain rule is easier to read than the specification. */
 function vagueness({ verdict, violation }: ScenarioGrade): number {
   if (violation !== null) return violation.rule?.id === 'allowed-steps' ? 1 : 0;

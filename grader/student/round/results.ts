@@ -1,7 +1,7 @@
 /** Everything that is known about one version of the student's code, and the sentences that both outputs say about it. */
 import { labs as allLabs } from '../../../labs/index.ts';
-import type { TracedFailure } from '../../grade/scenario-jobs.ts';
-import { hasFeature, kindOf, type Lab, supports } from '../../run/lab.ts';
+import { playJobs, type TracedFailure } from '../../grade/scenario-jobs.ts';
+import { fileOf, hasFeature, kindOf, type Lab, supports } from '../../run/lab.ts';
 import {
   earnedBy,
   gradeLab,
@@ -17,6 +17,8 @@ import { type PathStep, pathOf } from './path.ts';
 
 /** The maximum number of scenarios that a line names. */
 const NAMES_MAX = 4;
+/** A round may stop when an endless loop has ended this many scenarios. Each such run is slow, and shows nothing new. */
+const LOOPS_MAX = 5;
 
 /** The command line of `lab`. */
 export interface LabChoice {
@@ -40,6 +42,15 @@ export interface LabChoice {
 /** The options of `lab` that change how a run is played, each after a space. */
 export function choiceOptions({ past, onOwnRaft }: LabChoice): string {
   return `${past.length === 0 ? '' : ` --past ${past.join(' ')}`}${onOwnRaft ? ' --raft own' : ''}`;
+}
+
+/** The number of runs that a round plays on a file. */
+export function runCount(file: string, { labs, earlier }: LabChoice): number {
+  const count = (some: readonly Lab[], isBrief: boolean): number =>
+    some
+      .flatMap((one) => (fileOf(one) === file ? one.scenarios : []))
+      .flatMap((scenario) => playJobs(scenario, { isBrief })).length;
+  return count(labs, false) + count(earlier, true);
 }
 
 /** The one thing to work on next. */
@@ -70,6 +81,8 @@ export interface LabResults extends LabChoice {
   readonly passedBefore: ReadonlySet<string>;
   readonly saved: SavedResults;
   readonly next: NextThing | null;
+  /** Says why the round has ended before all scenarios were played. */
+  readonly stopped: string | null;
   /** Says where the run that a search has found is saved. */
   readonly kept: string | null;
   /** The lines for {@link LabChoice.showsOutput}, with a heading; none if the code prints nothing. */
@@ -88,6 +101,7 @@ export function noResults(choice: LabChoice): LabResults {
     passedBefore: new Set(),
     saved: { passed: 0, failed: [], problems: [] },
     next: null,
+    stopped: null,
     kept: null,
     printed: [],
   };
@@ -196,6 +210,17 @@ export function otherFailureLines(results: LabResults): readonly string[] {
   const same = sameRuleCount(results);
   const who = same === length ? '' : `, ${same} of them`;
   return [same === 0 ? `${fail}.` : `${fail}${who} with ${next.failure.run.rule?.id}.`];
+}
+
+/** The reason to stop a round whose next thing is an endless loop; `null` if the round must go on. */
+export function stopText({ next, grades }: LabResults): string | null {
+  const run = next?.failure?.run;
+  if (run?.verdict !== 'endless loop' || run.handler === null) return null;
+  const same = [...grades.values()].filter(
+    ({ failure }) => failure?.verdict === run.verdict && failure.handler === run.handler,
+  );
+  if (same.length < LOOPS_MAX) return null;
+  return `Stopped, because ${plainly(run.handler)} never returns in ${LOOPS_MAX} scenarios.`;
 }
 
 /** The labs at the start that pass in full. There are none while a later lab, which is begun, needs attention. */

@@ -19,6 +19,7 @@ import {
 } from '../../grade/scenario-jobs.ts';
 import {
   fileOf,
+  hasFeature,
   kindOf,
   type Lab,
   labsFor,
@@ -27,17 +28,16 @@ import {
   RAFT_FILE,
 } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
-import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
+import type { ScenarioGrade } from '../../run/points.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
 import { type Failure, failuresOf } from '../../run/report/failures.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { labsOfSchedule } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { resultWithoutRun } from '../../run/verdict.ts';
 import { type FlightTraces, PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
 import type { Workload } from './batch.ts';
-import { type PathStep, pathOf, plainestOf } from './path.ts';
+import { isPlainest, type PathStep, pathOf, plainestOf } from './path.ts';
 import {
   choiceOptions,
   doneLabs,
@@ -45,8 +45,10 @@ import {
   type LabChoice,
   type LabResults,
   noResults,
+  runCount,
+  stopText,
 } from './results.ts';
-import { type JobRunner, KilledJob, type Workers } from './runner.ts';
+import { ifKilled, type JobRunner, killedGrade, type Workers } from './runner.ts';
 
 /** Stores the failure that a round ends with, and has those of earlier rounds. */
 export interface FailureKeeper {
@@ -75,6 +77,8 @@ export interface RoundOptions {
   ): Promise<readonly string[]>;
   /** Repeats the first run of each scenario, as a grading does, see `run/determinism.ts`. */
   readonly checksDeterminism?: boolean;
+  /** Lets `play` end early, see {@link stopText}. The other jobs go on until the signal ends them. */
+  readonly mayStop?: boolean;
   onResults?(results: LabResults): void;
 }
 
@@ -89,6 +93,12 @@ export class LabRound {
   #runner: JobRunner | null = null;
   #traced: TracedFailure | null = null;
   #typeCheck: Promise<void> | null = null;
+  #onReport = (): void => {};
+  #onUpdate = (): void => {};
+  /** Resolves when the report of the next thing is final, while other scenarios still play. Without a failure, it never does. */
+  readonly reported = new Promise<void>((resolve) => {
+    this.#onReport = resolve;
+  });
 
   constructor(choice: LabChoice, options: RoundOptions) {
     const { before, changed = null } = options;
@@ -152,9 +162,26 @@ export class LabRound {
     const files = await this.#options.keeper?.saved?.(this.#results.folder);
     const saved = this.#playSaved(runner, files);
     const all = Promise.all([saved, ...this.#startAll(runner)]);
-    await Promise.all([all, this.#findNext(runner, saved)]);
-    await this.#finishReport(runner);
+    const reported = this.#findNext(runner, saved).then(() => this.#finishReport(runner));
+    const stopped = await Promise.race([
+      Promise.all([all, reported]).then(() => null),
+      reported.then(() => this.#stopped()),
+    ]);
+    if (stopped !== null) return this.#update({ stopped });
+    await this.#keepFinding();
     if (this.#results.showsOutput && this.#results.next === null) await this.#listen(runner);
+  }
+
+  /** Resolves with the reason to stop, as soon as there is one. */
+  #stopped(): Promise<string> {
+    return new Promise((resolve) => {
+      if (!this.#options.mayStop) return;
+      this.#onUpdate = () => {
+        const text = stopText(this.#results);
+        if (text !== null) resolve(text);
+      };
+      this.#onUpdate();
+    });
   }
 
   /** Plays the first run again, for its output. */
@@ -207,7 +234,12 @@ export class LabRound {
       this.#plays.get(id) ??
       this.#do(runner, lab, playJobs(scenario, { isBrief, checksDeterminism }))
         .then((reports) => gradeOf(scenario, reports))
-        .catch(ifKilled((killed) => this.#killedGrade(scenario, killed)))
+        .catch(
+          ifKilled((killed) => {
+            this.#killed.add(id);
+            return killedGrade(scenario, killed);
+          }),
+        )
         .catch((error: unknown) => {
           if (this.#options.signal.aborted) throw error;
           return blameScenario(scenario, `on ${this.#results.folder}`)(error);
@@ -218,22 +250,6 @@ export class LabRound {
         });
     this.#plays.set(id, played);
     return played;
-  }
-
-  #killedGrade(
-    scenario: Scenario,
-    { verdict, message, seed, unfinished }: KilledJob,
-  ): ScenarioGrade {
-    this.#killed.add(scenario.id);
-    const runs = Array.from({ length: seed ? 1 : scenario.seeds }, (_, at) =>
-      resultWithoutRun(
-        { scenario: scenario.id, seed: seed ?? at + 1 },
-        verdict,
-        message,
-        unfinished,
-      ),
-    );
-    return gradeScenario(scenario, runs);
   }
 
   async #playSaved(runner: JobRunner, files?: SavedSchedules): Promise<void> {
@@ -264,8 +280,12 @@ export class LabRound {
     const [saved] = this.#results.saved.failed;
     let lab = labsFor('schedules', this.#results.labs).at(-1);
     for (const step of this.#path) {
-      const grades = step.scenarios.map((scenario) => this.#grade(runner, step.lab, scenario));
-      const grade = plainestOf(await Promise.all(grades));
+      const grades: ScenarioGrade[] = [];
+      for (const scenario of step.scenarios) {
+        grades.push(await this.#grade(runner, step.lab, scenario));
+        if (grades.some(isPlainest)) break;
+      }
+      const grade = plainestOf(grades);
       if (grade === undefined) continue;
       const isSearch = step.scenarios.some(({ id, search }) => id === grade.id && search);
       const isVague = isSearch || failuresOf([grade]).length === 0;
@@ -321,16 +341,32 @@ export class LabRound {
     return { ...failure, replay: `${command} --folder ${shellWord(this.#results.folder)}` };
   }
 
-  /** Adds the explanation and the picture, and saves a finding of the search as a test. */
+  /** Adds the explanation and the picture. */
   async #finishReport(runner: JobRunner): Promise<void> {
+    const [{ next, labs }, traced] = [this.#results, this.#traced];
+    if (next?.failure == null) return;
+    const { lab } = next;
+    // Any scenario of such a lab can show that it is not begun, see `doneLabs`.
+    if (lab !== labs[0] && hasFeature(lab, 'membership')) {
+      await Promise.all(lab.scenarios.map((scenario) => this.#grade(runner, lab, scenario)));
+    }
+    if (doneLabs(this.#results).length > 0) return;
+    if (traced !== null) {
+      const specification = await this.#explain(runner, lab, traced);
+      const { keeper, signal } = this.#options;
+      const explained = { ...next.failure, specification };
+      signal.throwIfAborted();
+      const failure = (await keeper?.withPicture(explained, traced.traces)) ?? explained;
+      this.#update({ next: { ...next, failure } });
+    }
+    this.#onReport();
+  }
+
+  /** Saves a finding of the search as a test. */
+  async #keepFinding(): Promise<void> {
     const [{ next, saved, folder }, traced] = [this.#results, this.#traced];
-    if (next?.failure == null || traced === null || doneLabs(this.#results).length > 0) return;
-    const specification = await this.#explain(runner, next.lab, traced);
+    if (next === null || traced === null || doneLabs(this.#results).length > 0) return;
     const { keeper, signal } = this.#options;
-    const explained = { ...next.failure, specification };
-    signal.throwIfAborted();
-    const failure = (await keeper?.withPicture(explained, traced.traces)) ?? explained;
-    this.#update({ next: { ...next, failure } });
     // While other scenarios fail, the search finds the same bugs, and each save would add a file.
     const isNews = failedOf(next.lab, this.#results).length === 1 && saved.failed.length === 0;
     signal.throwIfAborted();
@@ -348,14 +384,7 @@ export class LabRound {
 
   #workload(lab: Lab): Workload {
     const file = fileOf(lab);
-    const count = (labs: readonly Lab[], isBrief: boolean): number =>
-      labs
-        .flatMap((one) => (fileOf(one) === file ? one.scenarios : []))
-        .flatMap((scenario) => playJobs(scenario, { isBrief })).length;
-    const workload = this.#workloads.get(file) ?? {
-      file,
-      runs: count(this.#results.labs, false) + count(this.#results.earlier, true),
-    };
+    const workload = this.#workloads.get(file) ?? { file, runs: runCount(file, this.#results) };
     this.#workloads.set(file, workload);
     return workload;
   }
@@ -364,13 +393,6 @@ export class LabRound {
     if (this.#options.signal.aborted) return;
     this.#results = { ...this.#results, ...change };
     this.#options.onResults?.(this.#results);
+    this.#onUpdate();
   }
-}
-
-/** Returns a handler for `catch` that replaces the output of a killed job. */
-function ifKilled<Output>(instead: (killed: KilledJob) => Output): (error: unknown) => Output {
-  return (error) => {
-    if (!(error instanceof KilledJob)) throw error;
-    return instead(error);
-  };
 }

@@ -5,7 +5,9 @@ import { KILLS_MAX } from '../../grade/kill-limit.ts';
 import { ProcessorTime, slowRunText, timeLimits, usedUpText } from '../../grade/process/limits.ts';
 import type { WorkQueue } from '../../grade/process/work-queue.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
-import type { RunResult, Verdict } from '../../run/verdict.ts';
+import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { type RunResult, resultWithoutRun, type Verdict } from '../../run/verdict.ts';
 import type { RoundBatch, Workload } from './batch.ts';
 
 /** Runs jobs on one version of the student's code. */
@@ -55,6 +57,26 @@ export class KilledJob extends Error {
   static silent(handler = 'a handler', seed?: number): KilledJob {
     return new KilledJob('endless loop', `${handler} never returns`, seed);
   }
+}
+
+/** Returns a handler for `catch` that replaces the output of a killed job. */
+export function ifKilled<Output>(
+  instead: (killed: KilledJob) => Output,
+): (error: unknown) => Output {
+  return (error) => {
+    if (!(error instanceof KilledJob)) throw error;
+    return instead(error);
+  };
+}
+
+export function killedGrade(
+  scenario: Scenario,
+  { verdict, message, seed, unfinished }: KilledJob,
+): ScenarioGrade {
+  const runs = Array.from({ length: seed ? 1 : scenario.seeds }, (_, at) =>
+    resultWithoutRun({ scenario: scenario.id, seed: seed ?? at + 1 }, verdict, message, unfinished),
+  );
+  return gradeScenario(scenario, runs);
 }
 
 /** Gives each job of a batch to a function that has its own queue, such as the judge of a module. */
