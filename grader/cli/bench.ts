@@ -26,6 +26,10 @@ export function addBench(program: CommandUnknownOpts): void {
       '--site <folder>',
       'instead, time site --serve, and compare the processor time of a whole site with that in another installed clone; needs Linux, replaces out/site and empties the caches of both clones',
     )
+    .option(
+      '--wait <folder>',
+      'instead, compare the time until lab reports the failure of a wrong Raft with that in another installed clone; needs Linux',
+    )
     .addOption(
       new Option(
         '--class [part]',
@@ -73,6 +77,8 @@ Examples:
         await measureGrading(grading);
       } else if (site !== undefined) {
         await measureSite(site);
+      } else if (others.wait !== undefined) {
+        await measureWaits(others.wait);
       } else if (others.class !== undefined) {
         await measureClasses(others.class === true ? ['check', 'report'] : [others.class]);
       } else if (others.go !== undefined) {
@@ -128,6 +134,16 @@ async function measureSite(other: string): Promise<void> {
   requireClone(other);
   print(['Measuring. Each clone builds its whole site without a cache, which takes minutes.', '']);
   for await (const line of compareSites(inKit('.'), other)) print([line]);
+}
+
+async function measureWaits(other: string): Promise<void> {
+  const { canMeasure } = await import('./bench/cost.ts');
+  const { requireClone } = await import('./bench/grading.ts');
+  const { compareWaits } = await import('./bench/wait.ts');
+  if (!canMeasure) throw new UsageError('bench --wait needs Linux.');
+  requireClone(other);
+  print(['Measuring, which takes minutes. The two clones take turns.', '']);
+  for await (const line of compareWaits(inKit('.'), other)) print([line]);
 }
 
 async function measureClasses(parts: readonly string[]): Promise<void> {

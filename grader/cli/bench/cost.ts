@@ -24,11 +24,22 @@ const KB_A_MB = 1_024;
 /** True if the system shows the costs of a running process. Only Linux does. */
 export const canMeasure = existsSync('/proc/self/stat');
 
-/** Runs a program and measures its costs. */
-export async function costOf(command: string, args: readonly string[], cwd: string): Promise<Cost> {
+/**
+ * Runs a program and measures its costs.
+ *
+ * @param until - Ends the program as soon as it prints this text.
+ */
+export async function costOf(
+  command: string,
+  args: readonly string[],
+  cwd: string,
+  until?: string,
+): Promise<Cost> {
   const began = performance.now();
   const running = execa(command, args, { cwd, reject: false, all: true });
   const { pid = -1 } = running;
+  if (until !== undefined)
+    running.stdout.on('data', (text) => `${text}`.includes(until) && running.kill());
   const seen = { processor: 0, memory: 0 };
   const looking = setInterval(() => {
     // A sample misses a child that is just ending, so the largest one counts.

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { defaultJobs } from '../../grade/process/capacity.ts';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
+import type { Mutant } from '../../mutants/mutant.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import {
   isPassed,
@@ -95,20 +96,29 @@ export async function* measureSaves(wrong: FailingFolder): AsyncGenerator<string
   }
 }
 
-/** Writes the mutant into a temporary folder. */
 function wrongRaft(): FailingFolder {
   const mutant = mutants.find(({ id }) => id === MUTANT);
   if (mutant === undefined) throw new Error(`there is no mutant ${MUTANT}`);
+  return {
+    folder: writeRaft(mutant),
+    lab: mutant.lab,
+    file: 'raft.ts',
+    name: `the mutant ${MUTANT}`,
+  };
+}
+
+/** Writes the edited reference into a temporary folder, and returns that. */
+export function writeRaft({ edits }: Pick<Mutant, 'edits'>): string {
   const root = temporaryFolder();
   for (const part of ['reference', 'skeleton/contract']) {
     cpSync(inKit(part), join(root, part), { recursive: true });
   }
   const folder = join(root, 'reference');
-  for (const { file, find, replace } of mutant.edits) {
+  for (const { file, find, replace } of edits) {
     const text = readFileSync(join(folder, file), 'utf8').replaceAll('\r\n', '\n');
     writeFileSync(join(folder, file), text.split(find).join(replace));
   }
-  return { folder, lab: mutant.lab, file: 'raft.ts', name: `the mutant ${MUTANT}` };
+  return folder;
 }
 
 async function* measureCores(): AsyncGenerator<string> {

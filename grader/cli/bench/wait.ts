@@ -1,0 +1,67 @@
+/** Compares the wait for the failure report of `lab` with that in another clone of the kit. The two take turns. */
+import { change } from '../../mutants/mutant.ts';
+import { mutants } from '../../mutants/mutants.ts';
+import { UsageError } from '../command-line.ts';
+import { type Cost, costOf } from './cost.ts';
+import { COMMAND, line } from './grading.ts';
+import { median } from './median.ts';
+import { writeRaft } from './watch.ts';
+
+const REPORT = 'Verdict: ';
+
+/** Three common mistakes that make runs slow, and every sixteenth mutant of labs 2A to 2E. */
+const RAFTS = [
+  {
+    id: 'equal-timeouts',
+    lab: '2A',
+    edits: [change.timing('Math.floor(env.random() * spreadMs)', '0 * spreadMs')],
+  },
+  { id: 'heartbeat-1ms', lab: '2A', edits: [change.timing('IntervalMs = 50;', 'IntervalMs = 1;')] },
+  {
+    id: 'endless-loop',
+    lab: '2B',
+    edits: [change.commit('<= commitIndex; index += 1', '<= commitIndex; index += 0')],
+  },
+  ...mutants.filter(({ lab }) => lab <= '2E').filter((_, at) => at % 16 === 0),
+];
+
+/** Yields a line for each Raft, and then the ratios of the medians and of the longest waits. */
+export async function* compareWaits(own: string, other: string): AsyncGenerator<string> {
+  const waits: { readonly theirs: Cost; readonly ours: Cost }[] = [];
+  for (const raft of RAFTS) {
+    const args = ['lab', raft.lab, '--folder', writeRaft(raft)];
+    // A clone builds its commands at their first use.
+    if (waits.length === 0)
+      for (const clone of [other, own]) await waitIn(clone, [...args, '--test', '2A.1']);
+    const [theirs, ours] = [await waitIn(other, args), await waitIn(own, args)];
+    waits.push({ theirs, ours });
+    yield ratioLine(ours.processor, theirs.processor, `${raft.lab} ${raft.id}, processor time`);
+  }
+  for (const [of, name] of [
+    ['seconds', 'by the clock'],
+    ['processor', 'in processor time'],
+  ] as const) {
+    const [ours, theirs] = [
+      waits.map(({ ours }) => ours[of]),
+      waits.map(({ theirs }) => theirs[of]),
+    ];
+    yield ratioLine(
+      median(ours, Number),
+      median(theirs, Number),
+      `the median wait ${name}, this clone / ${other}`,
+    );
+    yield ratioLine(Math.max(...ours), Math.max(...theirs), `the longest wait ${name}`);
+  }
+}
+
+function ratioLine(ours: number, theirs: number, what: string): string {
+  return line(ours / theirs, `${what} (${ours.toFixed(1)} s / ${theirs.toFixed(1)} s)`);
+}
+
+async function waitIn(clone: string, args: readonly string[]): Promise<Cost> {
+  const cost = await costOf(process.execPath, [COMMAND, ...args], clone, REPORT);
+  if (cost.output.includes(REPORT)) return cost;
+  throw new UsageError(
+    `raft-lab ${args.join(' ')} reports no failure in ${clone}:\n${cost.output}`,
+  );
+}
