@@ -1,12 +1,11 @@
 import { expect, it } from 'vitest';
 import { shard } from '../testing/exam.test-helper.ts';
-import { combined } from './correct/combined.ts';
 import { allRaftLabs as labs } from './labs.ts';
 import { mutationTest } from './mutation-test.ts';
 import { variants } from './variants.ts';
 
-/** These differ from the reference in several ways at once. */
-const sample = [combined['pre-vote-noop-pipelining'], combined['slow-in-everything']];
+/** One for labs 2A to 2E that differs from the reference in many ways, and one for labs 2F and 2G. */
+const sample = variants.filter(({ id }) => id === 'slow-in-everything' || id === 'unlayered');
 
 it.concurrent.each(shard(variants, sample))('no lab blames $id', async (variant) => {
   const ids = labs.map(({ id }) => id);

@@ -37,7 +37,12 @@ export function gradescope(results: Results, context: FormatContext): string {
     test_output_format: 'text',
     visibility: 'visible',
     stdout_visibility: 'hidden',
-    extra_data: { version: results.version, firstSeed: results.firstSeed },
+    extra_data: {
+      version: results.version,
+      firstSeed: results.firstSeed,
+      // `run_autograder` reads this field.
+      ...(interruptionText(results) !== '' && { interrupted: true }),
+    },
     ...(context.environment['LEADERBOARD'] === '1' ? { leaderboard: leaderboard(results) } : {}),
     tests: testResults(results, context).map((test) => ({
       ...testOf(test),

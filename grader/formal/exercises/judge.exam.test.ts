@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { lab } from '../../../labs/2S/lab.ts';
 import { judge } from '../../checkers/index.ts';
-import { shard } from '../../testing/exam.test-helper.ts';
+import { describeSlow, shard } from '../../testing/exam.test-helper.ts';
 import { readAnswers } from './answers.ts';
 import { specifiedProperties } from './breaking-run.ts';
 import { evidenceOf } from './evidence.ts';
@@ -29,7 +29,7 @@ describe('correct answers', SLOW, () => {
   // Each module mixes the rewritings. RAFT_LAB_REWRITINGS=all grades enough modules to have every formula.
   const most = Math.max(...Object.values(REWRITINGS).map((all) => all.length));
   const shifts = process.env['RAFT_LAB_REWRITINGS'] === 'all' ? [...Array(most).keys()] : [0];
-  test.each(shifts)('rewritten module %i passes every exercise', (shift) => {
+  test.each(shard(shifts, []))('rewritten module %i passes every exercise', (shift) => {
     const bodies = Object.entries(REWRITINGS).map(([name, all], at) => [
       name,
       all[(at + shift) % all.length],
@@ -99,36 +99,38 @@ describe('wrong answers', SLOW, () => {
     expect(recording?.events.length).toBeLessThan(20);
   });
 
-  test('every small change of an answer is wrong, unless it is equivalent', () => {
-    const answers = readAnswers(SOLUTION, parse);
-    const passing = lab.scenarios.flatMap((scenario) => {
-      const at = answers.units.findIndex(
-        (unit) => 'body' in unit && 'name' in unit && unit.name === scenario.definition,
-      );
-      const unit = answers.units[at];
-      if (unit?.type !== 'definition') return [];
-      const passes = changesOf(unit.body).filter(({ expr }) => {
-        const units = answers.units.with(at, { ...unit, body: expr });
-        return (
-          judgeExercise({ scenario, seed: 1 }, { ...answers, units }, source).verdict === 'passed'
+  describeSlow('machine-made changes', () => {
+    test('every small change of an answer is wrong, unless it is equivalent', () => {
+      const answers = readAnswers(SOLUTION, parse);
+      const passing = lab.scenarios.flatMap((scenario) => {
+        const at = answers.units.findIndex(
+          (unit) => 'body' in unit && 'name' in unit && unit.name === scenario.definition,
         );
+        const unit = answers.units[at];
+        if (unit?.type !== 'definition') return [];
+        const passes = changesOf(unit.body).filter(({ expr }) => {
+          const units = answers.units.with(at, { ...unit, body: expr });
+          return (
+            judgeExercise({ scenario, seed: 1 }, { ...answers, units }, source).verdict === 'passed'
+          );
+        });
+        return passes.map(({ change }) => `${unit.name}: ${change.replace(/^\S+ /, '')}`);
       });
-      return passes.map(({ change }) => `${unit.name}: ${change.replace(/^\S+ /, '')}`);
+      expect(passing).toEqual([
+        'LogUpToDate: = to >=', // The other disjunct covers higher terms.
+        'VoteCounts: = to >=', // After UpdateTerm, no message has a higher term.
+        'StoreEntries: operand 1 - 1', // The maximum is at least 0 anyway.
+        'Committable: = to >=', // No entry is of a later term than its leader.
+        'VotesAreKept: = to >=', // The other disjunct covers higher terms.
+        'MatchIndexIsTrue: without part 1', // Only a leader has a matchIndex above 0,
+        'MatchIndexIsTrue: without part 2', // and only for other servers.
+        // These four loosen the test that a matchIndex is within the leader's own log, which it always is.
+        'MatchIndexIsTrue: without part 1',
+        'MatchIndexIsTrue: operand 1 - 1',
+        'MatchIndexIsTrue: operand 2 + 1',
+        'MatchIndexIsTrue: i to j',
+      ]);
     });
-    expect(passing).toEqual([
-      'LogUpToDate: = to >=', // The other disjunct covers higher terms.
-      'VoteCounts: = to >=', // After UpdateTerm, no message has a higher term.
-      'StoreEntries: operand 1 - 1', // The maximum is at least 0 anyway.
-      'Committable: = to >=', // No entry is of a later term than its leader.
-      'VotesAreKept: = to >=', // The other disjunct covers higher terms.
-      'MatchIndexIsTrue: without part 1', // Only a leader has a matchIndex above 0,
-      'MatchIndexIsTrue: without part 2', // and only for other servers.
-      // These four loosen the test that a matchIndex is within the leader's own log, which it always is.
-      'MatchIndexIsTrue: without part 1',
-      'MatchIndexIsTrue: operand 1 - 1',
-      'MatchIndexIsTrue: operand 2 + 1',
-      'MatchIndexIsTrue: i to j',
-    ]);
   });
 });
 

@@ -41,8 +41,8 @@ function grader(script: string): void {
   );
 }
 
-/** `run_autograder` recognizes unfinished results by this text: the format of Gradescope has no field for it. */
-const UNFINISHED = 'the grading was stopped before this scenario';
+/** `run_autograder` recognizes unfinished results by this field. In a student's text, the quotes are escaped. */
+const UNFINISHED = '"interrupted": true';
 
 /** Without results, Gradescope reports that the autograder failed. Returns what the instructor sees. */
 async function notGraded(env: Readonly<Record<string, string>> = {}): Promise<string> {
@@ -137,7 +137,8 @@ describe('run_autograder', () => {
     rmSync(join(tools, 'timeout'));
     expect(score).toBeGreaterThan(0);
     expect(tests?.[0]?.status).toBe('passed');
-    expect(JSON.stringify(tests?.at(-1))).toContain(UNFINISHED);
+    expect(JSON.stringify(tests?.at(-1))).toContain('the grading was stopped before this scenario');
+    expect(readFileSync(results, 'utf8')).toContain(UNFINISHED);
   });
 
   it('gives no score if its settings are wrong', async () => {
