@@ -144,7 +144,7 @@ const MEANINGS: Readonly<Record<string, OperatorMeaning>> = {
     'term',
   ),
   OwnVote: meaning('a candidate votes for itself'),
-  EnterTerm: meaning('a server enters a newer term without a vote', 'currentTerm votedFor'),
+  EnterTerm: meaning('a newer term clears the vote', 'currentTerm votedFor'),
   BecomeFollower: meaning(
     'a server that becomes a follower keeps its vote and its log',
     'currentTerm role votedFor log',
