@@ -85,7 +85,10 @@ function runAlone(cwd: string): void {
 }
 
 function runInDelve(delve: string, cwd: string): void {
-  print(['Starting Delve. Useful commands: args, print s, next, step, continue, quit.']);
+  print([
+    'Starting Delve. Useful commands: args, print s, next, step, continue, quit.',
+    "Compiling the test. The first start is slow, because it also compiles Go's library for debugging.",
+  ]);
   const work = temporaryFolder();
   writeFileSync(join(work, 'init'), 'continue\nstep\n');
   const args = [
