@@ -24,6 +24,8 @@ export interface Shortfall {
   readonly waitMs?: number;
   /** True if the step did its work but for one part. The condition of its `return` then explains nothing. */
   readonly isPartial?: true;
+  /** True if no `return` explains the shortfall, because the missing work could be in any layer. */
+  readonly hasNoDecision?: true;
   /** A shortfall of another kind starts the wait again. */
   readonly kind?: string | number;
 }

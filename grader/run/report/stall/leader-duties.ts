@@ -1,5 +1,6 @@
 /** The duties of a leader (Figure 2, §5.3, dissertation §4). They end with its term. */
 import type { ServerId } from '../../../../skeleton/contract/index.ts';
+import { hasName } from '../../../checkers/extensions/bodies.ts';
 import { configurationAt, majority } from '../../../checkers/servers.ts';
 import { isExtended } from '../../../trace/administrator.ts';
 import { lastIndex, lastTerm, snapshotIndex, termAt } from '../../../trace/log.ts';
@@ -12,16 +13,25 @@ import {
   type DutyOutcome,
   type DutyStep,
   type PeerDuty,
+  type Shortfall,
   sentIn,
 } from './duty.ts';
+
+/** The time for which a leader may doubt that a learner has caught up, as in the handout of lab 2G. */
+const CATCH_UP_MS = 3_000;
 
 export const replicationDuties: readonly PeerDuty[] = [recordsAck, goesBack, sendsWhatIsDue].map(
   whileLeader,
 );
 
-export const leaderDuties: readonly Duty[] = [commits, acceptsCommand, acceptsChange, leaves].map(
-  whileLeader<[]>,
-);
+export const leaderDuties: readonly Duty[] = [
+  commits,
+  acceptsCommand,
+  acceptsChange,
+  leaves,
+  reconfigures,
+  leavesJoint,
+].map(whileLeader<[]>);
 
 /** A leader may put off each of its duties. */
 function whileLeader<Rest extends readonly unknown[]>(
@@ -29,7 +39,7 @@ function whileLeader<Rest extends readonly unknown[]>(
 ): typeof duty {
   return (step, ...rest) => {
     const outcome = step.state.role === 'leader' ? duty(step, ...rest) : 'met';
-    return outcome === null || outcome === 'met' ? outcome : { ...outcome, waitMs: DELAY_MAX_MS };
+    return outcome === null || outcome === 'met' ? outcome : { waitMs: DELAY_MAX_MS, ...outcome };
   };
 }
 
@@ -144,4 +154,50 @@ function leaves({ server, state, members, voters, run: { initial } }: DutyStep):
   if (configurationAt(state, lastIndex(state), initial).at > state.commitIndex) return 'met';
   const change = members.includes(server) ? 'change to a learner' : 'removal';
   return { text: `stayed leader, although its ${change} is committed`, field: 'role' };
+}
+
+/** The three moves of lab 2G. */
+function reconfigures(step: DutyStep): DutyOutcome {
+  const { got, run, state, members, voters, acks, server, changedFrom } = step;
+  if (isWaiting(step) || voters.length > 1) return 'met';
+  if (got === null || !isExtended(run) || !hasName(got, 'Reconfigure')) return null;
+  const { voters: next, learners } = got.body;
+  if (changedFrom !== null || next.length === 0) return 'met';
+  const due = (text: string): Shortfall => ({ text: `did not ${text}`, kind: text });
+  if (lastTerm(state) !== state.currentTerm)
+    return due('append a noop, although it has no entry of its term');
+  const [old = []] = voters;
+  const missing = without([...next, ...learners], members);
+  if (missing.length > 0) return due(`add ${namesOf(missing)} to its configuration`);
+  const promoted = without(next, old);
+  const move = `change the voters to ${namesOf(next)}`;
+  if (promoted.length > 0) {
+    const reached = Math.min(
+      ...promoted.map((one) =>
+        one === server ? lastIndex(state) : (acks.get(one)?.acknowledged ?? 0),
+      ),
+    );
+    if (reached < Math.max(state.commitIndex, 1)) return 'met';
+    const text = `did not ${move}. It still waits for ${namesOf(promoted)}, which ${promoted.length === 1 ? 'has' : 'have'} acknowledged index ${reached} of ${lastIndex(state)}`;
+    return { text, kind: move, waitMs: CATCH_UP_MS };
+  }
+  if (without(old, next).length > 0) return due(move);
+  const unwanted = without(members, [...next, ...learners]);
+  return unwanted.length > 0 ? due(`drop ${namesOf(unwanted)} from its configuration`) : 'met';
+}
+
+function leavesJoint(step: DutyStep): DutyOutcome {
+  const { input, state, voters, run } = step;
+  const isCommitted = configurationAt(state, lastIndex(state), run.initial).at <= state.commitIndex;
+  if (voters.length < 2 || !isCommitted || isWaiting(step)) return 'met';
+  if (input.type !== 'heartbeatTimeout') return null;
+  return { text: 'did not leave the joint configuration, which is committed', hasNoDecision: true };
+}
+
+function without(servers: readonly ServerId[], others: readonly ServerId[]): readonly ServerId[] {
+  return servers.filter((server) => !others.includes(server));
+}
+
+function namesOf(servers: readonly ServerId[]): string {
+  return servers.map(nameOf).join(', ');
 }
