@@ -29,7 +29,7 @@ function withService(folder: string): string {
 
 inShard('lab names the handler of an endless loop', async () => {
   const { code, text } = await raftLab('lab', '2A', '--test', '2A.6', '--folder', goCopy([LOOP]));
-  expect(text).toMatch(/endless loop: electionTimeout on \w+ never returns\s+\(election.go:\d+\)/);
+  expect(text).toMatch(/endless loop: ElectionTimeout on \w+ never returns\s+\(election.go:\d+\)/);
   expect(code).toBe(1);
 });
 

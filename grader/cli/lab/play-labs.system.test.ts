@@ -29,7 +29,8 @@ describe('a lab', () => {
         (index 3, term 1).
         Event #5 made its RequestVoteResponse at election.ts:101.
         Its field \`voteGranted\` comes from election.ts:93.
-        The event ran election.ts:86-106 term.ts:32-91 …
+        The event ran election.ts:86-106 term.ts:32-91 configuration.ts:33-49,120-122 log.ts:32-48,141-144
+        arrays.ts:39-42,64 timing.ts:27-28
         Seed 1 failed after 0.003 s of virtual time, in handleRequestVoteRequest on s1.
         Failed with all 3 seeds.
         The shortest run that breaks this rule: 4 steps
@@ -175,7 +176,8 @@ describe('saved schedules', () => {
         Verdict: wrong: s1 voted for s3 in term 1, but had already voted for s2 in that term
         Event #5 made its RequestVoteResponse at election.ts:101.
         Its field \`voteGranted\` comes from election.ts:93.
-        The event ran election.ts:86-106 term.ts:32,59-91 …
+        The event ran election.ts:86-106 term.ts:32,59-91 configuration.ts:33-49,120-122
+        log.ts:32-48,141-149 arrays.ts:39-42 timing.ts:27-28
         The saved run that breaks this rule: 4 steps
           #1: s1 starts
           #2: s2 (played by the test) sends RequestVoteRequest to s1 (term 1, last entry 0)

@@ -4,7 +4,16 @@
  */
 import type { AnyNode, Node } from 'acorn';
 import { full } from 'acorn-walk';
-import { binds, fieldOf, isCopy, lastBefore, type StepPath, settingIn } from './origin.ts';
+import {
+  binds,
+  fieldOf,
+  isCopy,
+  isMath,
+  isOwn,
+  lastBefore,
+  type StepPath,
+  settingIn,
+} from './origin.ts';
 import type { ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 
@@ -88,7 +97,10 @@ function decisionAt(hits: readonly ProbeHit[], at: number, cause: number): CodeD
   });
   const isNew = ({ place }: ProbeSite): boolean =>
     place.file !== site.place.file || place.line !== site.place.line;
-  const reasons = places.slice(0, REASONS_MAX + 1).filter(isNew);
+  const reasons = places
+    .filter(isOwn)
+    .slice(0, REASONS_MAX + 1)
+    .filter(isNew);
   return { site, reasons: reasons.slice(-REASONS_MAX) };
 }
 
@@ -138,6 +150,11 @@ function sourceOf(hits: readonly ProbeHit[], at: number, node: AnyNode): number 
           (hit) => hit.value === value && node.arguments.some((one) => one === hit.site.node),
         );
       }
+      // The last call of its callback decides `every` and `some`.
+      const [callback] = node.arguments;
+      if (typeof value === 'boolean' && callback?.type === 'ArrowFunctionExpression') {
+        return before((one) => one.node === callback.body);
+      }
       if (callee.type !== 'Identifier') return -1;
       const result = before(
         (one) => one.use.kind === 'return' && one.within?.id.name === callee.name,
@@ -181,21 +198,16 @@ function resultOf(hits: readonly ProbeHit[]): unknown {
 }
 
 function placesOf(hits: readonly ProbeHit[], test: (hit: ProbeHit) => boolean): readonly number[] {
-  return hits.flatMap((hit, at) => (test(hit) ? [at] : []));
+  return hits.flatMap((hit, at) => (isOwn(hit.site) && test(hit) ? [at] : []));
 }
 
 function isTest({ site }: ProbeHit): boolean {
-  return site.use.kind === 'test';
+  return site.use.kind === 'test' && isOwn(site);
 }
 
 function isOneLiner(site: ProbeSite | undefined): boolean {
   const body = site?.within?.node.body;
   return body?.type !== 'BlockStatement' || body.body.length === 1;
-}
-
-function isMath(callee: AnyNode): boolean {
-  const owner = callee.type === 'MemberExpression' ? callee.object : null;
-  return owner?.type === 'Identifier' && owner.name === 'Math';
 }
 
 /** True if some code uses one of these names. */

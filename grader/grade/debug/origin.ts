@@ -4,6 +4,7 @@
  */
 import type { AnyNode } from 'acorn';
 import { isRecord } from '../../trace/json.ts';
+import { isGivenFile } from './given-files.ts';
 import type { ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 
@@ -28,10 +29,17 @@ export function originOf(hits: readonly ProbeHit[], path: StepPath): ValueOrigin
   }
   const effect = valueAt(2);
   if (!isRecord(effect)) return null;
-  const made = hits.find(({ site, value }) => value === effect && !isConstructor(site))?.site;
+  const made = hits.find(
+    ({ site, value }) => value === effect && isOwn(site) && !isConstructor(site),
+  )?.site;
   if (made === undefined) return null;
   const at = settingIn(hits, valueAt(path.length - 1), path.at(-1) ?? '');
   return { made, sources: sourcesOf(hits, at, made) };
+}
+
+/** True for a site that the student has written. */
+export function isOwn({ place }: ProbeSite): boolean {
+  return !isGivenFile(place.file);
 }
 
 /** Reads a field without calling a getter. */
@@ -80,8 +88,9 @@ function sourcesOf(
 ): readonly ProbeSite[] {
   const chain: ProbeSite[] = [];
   for (let at = start; at >= 0; at = previous(hits, at)) chain.push((hits[at] as ProbeHit).site);
-  const returns = chain.filter(({ use }) => use.kind === 'return');
-  const shown = returns.length > 0 ? returns : chain.slice(-1);
+  const own = chain.filter(isOwn);
+  const returns = own.filter(({ use }) => use.kind === 'return');
+  const shown = returns.length > 0 ? returns : own.slice(-1);
   const lineOf = ({ place }: ProbeSite): string => `${place.file}:${place.line}`;
   return shown.filter(
     (site, at) => ![made, ...shown.slice(0, at)].map(lineOf).includes(lineOf(site)),
@@ -96,6 +105,17 @@ function previous(hits: readonly ProbeHit[], at: number): number {
     const last = lastBefore(hits, at, (hit) => binds(hit.site, node.name, site));
     // `index++` has no probe.
     return Object.is(hits[last]?.value, value) ? last : -1;
+  }
+  if (node.type === 'CallExpression' && isMath(node.callee)) {
+    // `Math.min(...lists.map(callback))` chooses one result of a callback in its function.
+    const isChosen = ({ site: { use, within }, value: one }: ProbeHit): boolean =>
+      use.kind === 'return' && within?.node === site.within?.node && one === value;
+    if (node.arguments[0]?.type === 'SpreadElement') return lastBefore(hits, at, isChosen);
+    if (site.use.kind !== 'field') return -1;
+    // `commitIndex: Math.max(s.commitIndex, index)` only passes `index` on.
+    const { name } = site.use;
+    const [only, ...others] = node.arguments.filter((one) => !isCopy(one, name));
+    return others.length > 0 ? -1 : lastBefore(hits, at, (hit) => hit.site.node === only);
   }
   const before = hits[at - 1]?.site;
   if (node.type === 'ConditionalExpression') return before?.use.kind === 'branch' ? at - 1 : -1;
@@ -118,6 +138,10 @@ function calleeOf(node: AnyNode): string | null {
   return node.type === 'CallExpression' && node.callee.type === 'Identifier'
     ? node.callee.name
     : null;
+}
+
+export function isMath(callee: AnyNode): boolean {
+  return callee.type === 'MemberExpression' && isNamed(callee.object, 'Math');
 }
 
 function isNamed(node: AnyNode | undefined, name: string): boolean {

@@ -1,24 +1,16 @@
 /** Names the lines of the student's code behind a step. Each sentence says what the code did, not that it is wrong. */
 import type { LoadedCode } from '../sandbox/load.ts';
 import { type CodeDecision, choiceOf, keeperOf, mentions, returnOf } from './decision.ts';
-import { originOf, type StepPath } from './origin.ts';
+import { isGivenFile } from './given-files.ts';
+import { fieldOf, originOf, type StepPath } from './origin.ts';
 import { ProbedCode, type ProbeHit } from './probed-code.ts';
 import type { ModuleVariable, ProbeSite } from './probes.ts';
 import { type CodePlace, placeText } from './program.ts';
 import { type OutsideState, type RepeatableCall, repeatStep } from './repeat-step.ts';
 
 const LINES_MAX = 3;
-/** The width of a list of lines. With the indentation of a report, it fits into 80 columns. */
-const WIDTH = 76;
-/** The skeleton has these files complete, so their lines are left out of the list. */
-export const GIVEN_FILES = [
-  'assert.go',
-  'effects.go',
-  'assert.ts',
-  'effects.ts',
-  'service/effects.ts',
-  'service/map.ts',
-];
+/** The length of a brief list of lines. With the indentation of a report, it fits into 80 columns. */
+const BRIEF_MAX = 74;
 
 /** The verdicts that a step of the code can explain. */
 export const EXPLAINED_VERDICTS: readonly string[] = ['wrong', 'crashed', 'no progress'];
@@ -36,6 +28,12 @@ export interface StepToExplain {
   readonly remark?: string | undefined;
   /** True if the step has left something undone. The lines then name the conditions behind that. */
   readonly isOmission?: boolean | undefined;
+  /** True if only the path can single out a line. The `return` of such a step says nothing about its oddity. */
+  readonly hasNoDecision?: boolean | undefined;
+  /** A field of the state that the effect lacks. The effect may be too early, or a later one may be missing. */
+  readonly lacks?: string | undefined;
+  /** True if only the order of the effects is wrong. The handler chooses it, so the list of lines may be cut. */
+  readonly isBrief?: boolean | undefined;
 }
 
 interface NodeHistory<Handlers> {
@@ -95,18 +93,42 @@ function stepLines(
   hits: readonly ProbeHit[],
 ): readonly string[] {
   if (hits.length === 0) return [];
-  const ran = [...new Set(hits.map(({ site }) => site.place))];
+  const ran = innermostFirst(code, suspect, hits).map(({ site }) => site.place);
   const all = code.sites.map(({ place }) => place);
-  return sentencesAbout(suspect, originLines(code, suspect, hits), { ran, all });
+  return sentencesAbout(suspect, originLines(code, suspect, hits), {
+    ran,
+    all,
+    isBrief: suspect.isBrief,
+  });
+}
+
+/** Each layer has its own handler. The innermost one comes first, and those that only pass a result on come last. */
+function innermostFirst(
+  { parsed }: ProbedCode,
+  { handler }: StepToExplain,
+  hits: readonly ProbeHit[],
+): readonly ProbeHit[] {
+  const results = hits.filter(
+    ({ site: { use, within } }) =>
+      use.kind === 'return' && within !== null && parsed.nameOf(within.id) === handler,
+  );
+  const layers = new Map(results.map((hit) => [hit.site.place.file, hit]));
+  const content = (hit: ProbeHit | undefined): readonly unknown[] => [
+    fieldOf(hit?.value, 'state'),
+    fieldOf(fieldOf(hit?.value, 'effects'), 'length'),
+  ];
+  const working = results
+    .filter((hit) => layers.get(hit.site.place.file) === hit)
+    .filter((hit, at, all) => content(hit).some((part, one) => part !== content(all[at - 1])[one]));
+  return [...working, ...hits.filter(({ site }) => !layers.has(site.place.file)), ...hits];
 }
 
 interface RanLines {
-  /** The lines that ran in a step, in their order. */
+  /** The lines that ran in a step. Their files are listed in this order. */
   readonly ran: readonly Omit<CodePlace, 'column'>[];
   /** All lines with code. */
   readonly all: RanLines['ran'];
-  /** The number of rows that the list may fill. */
-  readonly rows?: number;
+  readonly isBrief?: boolean | undefined;
 }
 
 /** @param origin - Sentences about the step. One that begins in lower case has no subject yet. */
@@ -129,12 +151,12 @@ function originLines(
   suspect: StepToExplain,
   hits: readonly ProbeHit[],
 ): readonly string[] {
-  const { handler, path, remark, effect } = suspect;
+  const { handler, path, remark, effect, lacks } = suspect;
   const text = (site: ProbeSite): string => siteText(code, site, handler);
   const isChoice = suspect.isOmission === true && path?.[0] === 'effects';
   const origin = path === null || isChoice ? null : originOf(hits, path);
   if (path === null || origin === null) {
-    return remark === undefined ? [] : decisionLines(code, suspect, hits);
+    return remark === undefined || suspect.hasNoDecision ? [] : decisionLines(code, suspect, hits);
   }
   // The nearest source, and the last one, which computed the value.
   const sources = origin.sources.filter((_, at, all) => at === 0 || at === all.length - 1);
@@ -144,6 +166,7 @@ function originLines(
   return [
     `${deed} at ${text(origin.made)}.`,
     ...(sources.length === 0 ? [] : [`${value} comes from ${sources.map(text).join(' and ')}.`]),
+    ...(lacks ? originLines(code, { n: suspect.n, handler, path: ['state', lacks] }, hits) : []),
   ];
 }
 
@@ -177,15 +200,15 @@ function siteText({ parsed }: ProbedCode, { place, within }: ProbeSite, handler 
   return name === handler ? placeText(place) : `${placeText(place)} (${name})`;
 }
 
-/** `Event #7 ran election.ts:32-35,39-40 term.ts:5 …`, with the files in the order in which it entered them. */
-function ranLine(head: string, { ran, all, rows = 1 }: RanLines): string {
+/** `Event #7 ran election.ts:32-35,39-40 term.ts:5`. It has all files, because any of them can have the mistake. */
+function ranLine(head: string, { ran, all, isBrief }: RanLines): string {
   let text = head;
   for (const file of new Set(ran.map((place) => place.file))) {
-    if (GIVEN_FILES.includes(file)) continue;
+    if (isGivenFile(file)) continue;
     const linesIn = (some: RanLines['all']): number[] =>
       some.flatMap((place) => (place.file === file ? [place.line] : []));
     const more = ` ${file}:${rangesOf(new Set(linesIn(ran)), linesIn(all))}`;
-    if (text !== head && text.length + more.length > rows * WIDTH - 2) return `${text} …`;
+    if (isBrief && text !== head && text.length + more.length > BRIEF_MAX) return `${text} …`;
     text += more;
   }
   return text;

@@ -1,18 +1,20 @@
 /** Chooses the step of a failed run to look at, and the part of its result that the broken rule is about. */
 
-import type { Effect } from '../../../skeleton/contract/index.ts';
+import type { Effect, PersistentState } from '../../../skeleton/contract/index.ts';
 import { wholeRuleOf } from '../../checkers/index.ts';
 import { firstNeglectedDuty, type NeglectedDuty } from '../../run/report/stall/neglected-duties.ts';
 import type { RunEvents } from '../../run/report/timers.ts';
 import type { RunEnding, StepEvent } from '../../trace/event.ts';
+import { handlerOf } from '../../trace/handler.ts';
 import { sameJson } from '../../trace/json.ts';
 import { diskAfter, emptyDisk } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { StepPath } from './origin.ts';
 import { type HandlerEvent, isHandlerEvent } from './repeat-step.ts';
 import type { StepToExplain } from './step-lines.ts';
+import { wrongValueBefore } from './wrong-value.ts';
 
-export interface SuspectStep extends Pick<StepToExplain, 'path' | 'remark' | 'isOmission'> {
+export interface SuspectStep extends Omit<StepToExplain, 'n' | 'handler' | 'effect'> {
   readonly event: HandlerEvent;
 }
 
@@ -67,8 +69,14 @@ export function suspectOf(recording: RunEvents, ended: RunEnding): SuspectStep |
   const steps = events.filter((event) => event.kind === 'step');
   const event = events.findLast(isHandlerEvent);
   if (event === undefined || !['wrong', 'crashed'].includes(ended.verdict)) return null;
-  if (event.kind === 'fault') return { event, path: invalidPartIn(ended.text) };
   const rule = wholeRuleOf(ended.rule?.id ?? '');
+  const earlier = wrongValueBefore(event, steps, rule);
+  if (earlier !== null) {
+    const { step, field, text, isSet } = earlier;
+    const remark = `(${handlerOf(step.input)}) on ${nameOf(step.server)} ${text}`;
+    return { event: step, path: isSet ? ['state', field] : null, remark, hasNoDecision: true };
+  }
+  if (event.kind === 'fault') return { event, path: invalidPartIn(ended.text) };
   if (rule === 'durability') return unpersistedIn(steps, event);
   if (ended.verdict === 'crashed') return { event, path: strayMessage(event, recording) };
   if (rule === 'message-term') return { event, path: otherTerm(event) };
@@ -127,27 +135,65 @@ function otherTerm({ effects, state }: StepEvent): StepPath | null {
   return at < 0 ? null : ['effects', `${at}`, 'message', 'term'];
 }
 
-/** The step that changed a field which is still not on the disk. If it got there too late, the first message. */
+const PERSISTENT = ['currentTerm', 'votedFor', 'snapshot', 'log'] as const;
+
+/**
+ * The `persist` that takes a promise back, or else the step that changed a field which is still not on the disk. If the
+ * field got there too late, the first message.
+ */
 function unpersistedIn(all: readonly StepEvent[], last: StepEvent): SuspectStep {
   const steps = all.filter(({ server }) => server === last.server);
-  const disk = diskAfter(
-    emptyDisk,
-    steps.flatMap(({ effects }) => effects),
+  const diskBefore = (step: StepEvent, at: number): PersistentState =>
+    diskAfter(
+      emptyDisk,
+      steps.flatMap(({ n, effects }) =>
+        n < step.n ? effects : n === step.n ? effects.slice(0, at) : [],
+      ),
+    );
+  const outdated = (event: StepEvent, at: number, lacks: string): SuspectStep => {
+    const remark = `on ${nameOf(event.server)} persisted an outdated ${lacks}`;
+    return { event, path: ['effects', `${at}`], remark, lacks };
+  };
+  const isPersist = ({ type }: Effect): boolean => type === 'persist';
+  const back = last.effects.findIndex(
+    (one, at) => isPersist(one) && takenBack(diskBefore(last, at), diskBefore(last, at + 1)),
   );
-  const fields = ['currentTerm', 'votedFor', 'snapshot', 'log'] as const;
-  const field = fields.find((name) => !sameJson(disk[name], last.state[name]));
+  const disk = diskBefore(last, back < 0 ? last.effects.length : back + 1);
+  const lacks = PERSISTENT.find((name) => !sameJson(disk[name], last.state[name]));
+  if (lacks && back >= 0) return outdated(last, back, lacks);
+  // A `persist` that has the whole state is correct, even if that state is wrong.
+  const field = back < 0 ? lacks : takenBack(diskBefore(last, back), disk);
   const event = field && steps.findLast((step) => pathOf(`state.${field}`, step) !== null);
-  if (event && field) return { event, path: ['state', field] };
+  if (event && field) {
+    const at = lacks ? event.effects.findLastIndex(isPersist) : -1;
+    // A `persist` that stores a new term is correct, even if a second one is missing.
+    const isEarly =
+      at >= 0 && diskBefore(event, at).currentTerm === diskBefore(event, at + 1).currentTerm;
+    return isEarly ? outdated(event, at, field) : { event, path: ['state', field] };
+  }
   const sent = last.effects.findIndex(({ type }) => type === 'send');
-  return { event: last, path: sent < 0 ? null : ['effects', `${sent}`] };
+  return { event: last, path: sent < 0 ? null : ['effects', `${sent}`], isBrief: sent >= 0 };
+}
+
+/** The field in which a `persist` takes back a term or a vote. */
+function takenBack(disk: PersistentState, next: PersistentState): string | undefined {
+  if (next.currentTerm < disk.currentTerm) return 'currentTerm';
+  const keepsVote = disk.votedFor === null || next.votedFor === disk.votedFor;
+  return next.currentTerm > disk.currentTerm || keepsVote ? undefined : 'votedFor';
 }
 
 function neglectedDutyIn(recording: RunEvents): SuspectStep | null {
   const neglected = firstNeglectedDuty(recording);
   if (neglected === null) return null;
-  const { step: event, text } = neglected;
+  const { step: event, text, isPartial, hasNoDecision } = neglected;
   const remark = `on ${nameOf(event.server)} ${text}`;
-  return { event, path: pathOfNeglectedDuty(neglected), remark, isOmission: !neglected.isPartial };
+  return {
+    event,
+    path: pathOfNeglectedDuty(neglected),
+    remark,
+    isOmission: !isPartial,
+    hasNoDecision,
+  };
 }
 
 function pathOfNeglectedDuty({ step, effect, field }: NeglectedDuty): StepPath | null {

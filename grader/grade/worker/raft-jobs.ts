@@ -10,7 +10,7 @@ import { type JobOf, type JobReport, NOTHING_EXPLAINED, shortLines } from '../jo
 import { explainRun } from './explain-run.ts';
 import type { JobHandler, JobSetting, JobWatch } from './job-handler.ts';
 import { scheduleJob } from './play-schedule.ts';
-import { judgedIn, type RaftContext, raftRuns } from './raft-runs.ts';
+import { judgedIn, type RaftContext, raftRuns, withOwnHandlers } from './raft-runs.ts';
 import { replayRun } from './replay-run.ts';
 import { Searching } from './searching.ts';
 
@@ -19,7 +19,7 @@ export function raftJobs(own: Subject, { raft, ...setting }: JobSetting): JobHan
   const context = { ...setting, subject };
   const doRun = raftRuns(subject, setting);
   let searching: Searching | undefined;
-  return (job, watch) => {
+  return withOwnHandlers(own, (job, watch) => {
     switch (job.kind) {
       case 'record':
         return recordJob(context, job, watch);
@@ -38,7 +38,7 @@ export function raftJobs(own: Subject, { raft, ...setting }: JobSetting): JobHan
       default:
         return doRun(job, watch);
     }
-  };
+  });
 }
 
 function recordJob(

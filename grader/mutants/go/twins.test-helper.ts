@@ -7,6 +7,7 @@ const election = editsOf('election.go');
 const log = editsOf('log.go');
 const quorum = editsOf('quorum.go');
 const replication = editsOf('replication.go');
+const restart = editsOf('restart.go');
 const snapshot = editsOf('snapshot.go');
 const term = editsOf('term.go');
 
@@ -92,7 +93,7 @@ interface GoSlip {
   readonly report: string;
 }
 
-/** Wrong Rafts without a twin. Most of these mistakes are possible only in Go. */
+/** Wrong Rafts without a twin among the mutants. Many of these mistakes are possible only in Go. */
 export const goSlips: Readonly<Record<string, GoSlip>> = {
   'denial-has-term-zero': {
     scenario: '2A.3',
@@ -179,6 +180,70 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
       ),
     ],
     report: 'The step loops over a map at @',
+  },
+  'commits-before-the-check': {
+    scenario: '2B.10',
+    edits: [
+      replication('s.commitTo(max(s.CommitIndex, min(m.LeaderCommit, response.MatchIndex)))', ''),
+      replication(
+        '// Rule 2.',
+        's.commitTo(max(s.CommitIndex, min(m.LeaderCommit, s.lastIndex())))\n// Rule 2.',
+      ),
+    ],
+    report: 'It passed the value for `CommitIndex` to commitTo at @',
+  },
+  'persists-before-the-new-term': {
+    scenario: '2C.23',
+    edits: [
+      term(
+        's.CurrentTerm, s.VotedFor, s.Role',
+        's.VotedFor = ""\ns.persist()\ns.CurrentTerm, s.VotedFor, s.Role',
+      ),
+    ],
+    report: 'persisted an outdated currentTerm. It made its Persist at @',
+  },
+  'restart-forgets-last-applied': {
+    scenario: '2D.19',
+    edits: [
+      restart(
+        's.CommitIndex, s.LastApplied = s.baseIndex(), s.baseIndex()',
+        's.CommitIndex = s.baseIndex()',
+      ),
+    ],
+    report:
+      '.restart. on s\\d left lastApplied at 0, but its state machine is at index \\d+. The event ran @',
+  },
+  'inner-loop-uses-the-outer-index': {
+    scenario: '2B.1',
+    edits: [
+      quorum(
+        'slices.Sort(reached)',
+        `slices.Sort(reached)
+for i := range reached {
+have := 0
+for range reached {
+if reached[i] >= reached[i] {
+have++
+\t}
+\t}
+if 2*have > len(reached) && reached[i] > 0 {
+return reached[i]
+\t}
+\t}`,
+      ),
+    ],
+    report: 'Event #\\d+ ran (configuration.go:\\S+ )?@',
+  },
+  'votes-for-the-replier': {
+    scenario: '2A.41',
+    edits: [
+      term(
+        '\ts.updateTerm(m)\n',
+        '\ts.updateTerm(m)\nif m.Term > before.CurrentTerm && role == contract.Candidate {\ns.VotedFor = m.From\n\t}\n',
+      ),
+    ],
+    report:
+      'HandleRequestVoteResponse on .* a newer term clears the vote .* ran election.go:\\S+ term.go:',
   },
   'endless-loop': {
     scenario: '2A.1',

@@ -1,6 +1,6 @@
 /** The code in Go that has not run. */
 import type { CodeCoverage, UnrunCode } from '../coverage.ts';
-import { GIVEN_FILES } from '../step-lines.ts';
+import { isGivenFile } from '../given-files.ts';
 import { functionOf, type GoCode } from './go-code.ts';
 
 /** @param ran - The numbers of the blocks that have run. */
@@ -8,7 +8,7 @@ export function goCoverage(code: GoCode, ran: ReadonlySet<number>): CodeCoverage
   const blocks = code.blocks
     .flatMap(({ file, lines, statements }, at) => {
       const [first, last] = [lines[0], lines.at(-1)];
-      if (!first || !last || GIVEN_FILES.includes(file)) return [];
+      if (!first || !last || isGivenFile(file)) return [];
       return [{ first, last, statements, owner: `${file} ${first.within}`, hasRun: ran.has(at) }];
     })
     .sort(

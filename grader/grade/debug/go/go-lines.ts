@@ -6,11 +6,20 @@ import type { Recording } from '../../../run/verdict.ts';
 import { handlerOf } from '../../../trace/handler.ts';
 import { diskAfter, emptyDisk, lastIndex } from '../../../trace/log.ts';
 import { parseReply, stepOf } from '../../wasm/reply.ts';
-import { GIVEN_FILES, sentencesAbout } from '../step-lines.ts';
+import { isGivenFile } from '../given-files.ts';
+import { sentencesAbout } from '../step-lines.ts';
 import { kindOfEffect, type SuspectStep } from '../suspect.ts';
-import { assignedIn, functionOf, type GoLine, goName, placeOf } from './go-code.ts';
+import {
+  functionOf,
+  type GoCode,
+  type GoLine,
+  goName,
+  placeOf,
+  withGoHandlers,
+} from './go-code.ts';
 import type { GoSubject, ProbedCall } from './probed-go.ts';
 import { lostChanges, zeroValues } from './traps.ts';
+import { callsOf, computersOf, isPassedOn, setsField } from './value-source.ts';
 
 /** It lies here because an import from `probed-go.ts` would bring the host of modules into the lab page. */
 export function isGo(subject: Subject): subject is GoSubject {
@@ -39,15 +48,17 @@ export function goLines(
   const { event } = suspect;
   const step = event.kind === 'step' ? event : refusedStep(call, suspect, events);
   const about = event.kind === 'fault' && step !== null ? beyondLog(suspect, step) : suspect;
-  const facts = step === null ? [] : factsOf(about, { ...call, ...step });
+  const facts = step === null ? [] : factsOf(about, { ...call, ...step }, probed.code);
   const all = probed.code.blocks.flatMap(({ lines }) => lines);
-  // The list may be cut short, so it begins with the files that the facts name.
+  const [part, field = ''] = about.path ?? [];
+  const inner = part === 'state' ? computersOf(goName(field), call.ran, probed.code) : [];
   const named = call.ran.filter(({ file }) => facts.some((fact) => fact.includes(` ${file}:`)));
-  const ran = { ran: [...named, ...call.ran], all, rows: 2 };
+  const ran = { ran: [...inner, ...named, ...call.ran], all };
+  const remark = about.remark && withGoHandlers(about.remark);
   return [
     ...traps,
     ...(step === null ? [] : zeroValues(step, call.ran)),
-    ...sentencesAbout({ ...about, n: event.n }, facts, ran),
+    ...sentencesAbout({ n: event.n, remark }, facts, ran),
   ];
 }
 
@@ -92,10 +103,12 @@ function beyondLog(suspect: SuspectStep, { state, effects }: Step): SuspectStep 
 
 /** The first sentence has no subject yet. */
 function factsOf(
-  { event, path, remark }: SuspectStep,
-  { ran, stacks, effects }: ProbedCall & Step,
+  { event, path, remark, lacks, hasNoDecision }: SuspectStep,
+  call: ProbedCall & Step,
+  code: GoCode,
 ): readonly string[] {
-  const handler = goName(handlerOf(event.input));
+  const { ran, stacks, effects } = call;
+  const handler = withGoHandlers(handlerOf(event.input));
   const text = (line: GoLine): string => {
     const name = functionOf(line) ?? handler;
     return name === handler ? placeOf(line) : `${placeOf(line)} (${name})`;
@@ -103,12 +116,10 @@ function factsOf(
   const both = (lines: readonly GoLine[]): string => lines.slice(-2).map(text).join(' and ');
   const [part, key = ''] = path ?? [];
   const field = goName(part === 'state' ? key : (path?.at(-1) ?? ''));
-  const sets = (line: GoLine): boolean =>
-    assignedIn(line).some((target) => target.replace(/\[\]$/, '').endsWith(`.${field}`));
+  const sets = (line: GoLine): boolean => setsField(line, field);
 
   const effect = effects[Number(key)];
-  const [made, caller] =
-    stacks[Number(key)]?.filter(({ file }) => !GIVEN_FILES.includes(file)) ?? [];
+  const [made, caller] = stacks[Number(key)]?.filter(({ file }) => !isGivenFile(file)) ?? [];
   if (part === 'effects' && effect !== undefined && made !== undefined) {
     const deed = `made its ${goName(kindOfEffect(effect))}`;
     // A deferred call has the line at which its function ends.
@@ -121,17 +132,31 @@ function factsOf(
       ];
     }
     const from = caller === undefined ? '' : `, called at ${text(caller)}`;
-    const fills = ({ code }: GoLine): boolean =>
-      code.includes(`${kindOfEffect(effect)}{`) && code.split(/[\s{,]/).includes(`${field}:`);
+    const fills = (line: GoLine): boolean =>
+      line.code.includes(`${kindOfEffect(effect)}{`) &&
+      line.code.split(/[\s{,]/).includes(`${field}:`);
     const sources = ran.filter(
       (line) => line.within === made.within && line.line < made.line && (sets(line) || fills(line)),
     );
     return [
       `${deed} at ${text(made)}${from}.`,
       ...(sources.length === 0 ? [] : [`\`${field}\` is set at ${both(sources)}.`]),
+      ...(lacks ? factsOf({ event, path: ['state', lacks] }, call, code) : []),
     ];
   }
-  if (part === 'state' && ran.some(sets)) return [`set \`${field}\` at ${both(ran.filter(sets))}.`];
+  const setters = part === 'state' ? ran.filter(sets) : [];
+  const [setter] = setters;
+  if (setter !== undefined) {
+    // Any line of the functions that compute the value can be wrong.
+    if (computersOf(field, ran, code).length > 0) return [];
+    const isOne = setters.every(({ within }) => within === setter.within);
+    const callers = isOne ? callsOf(setter, ran) : [];
+    if (callers.length === 0) return [`set \`${field}\` at ${both(setters)}.`];
+    return setters.every((line) => isPassedOn(line, field))
+      ? [`passed the value for \`${field}\` to ${functionOf(setter)} at ${both(callers)}.`]
+      : [`set \`${field}\` at ${both(setters)}, called at ${both(callers)}.`];
+  }
+  if (hasNoDecision) return [];
   const returned = ran.find(
     (line) => /^\s+return$/.test(line.code) && functionOf(line) === handler,
   );

@@ -5,7 +5,7 @@ import { Abort } from '../../wasm/abort.ts';
 import { MAP_LOOP, type ModuleSubject } from '../../wasm/module-subject.ts';
 import { parseReply } from '../../wasm/reply.ts';
 import type { Slots } from '../../wasm/slots.ts';
-import { GoCode, type GoLine, goName } from './go-code.ts';
+import { GoCode, type GoLine, goName, withGoHandlers } from './go-code.ts';
 import { globalUses, mapLoops } from './traps.ts';
 
 export interface ProbedCall {
@@ -40,6 +40,7 @@ export class ProbedGo {
     return {
       probed: this,
       explain: plain.explain,
+      withOwnHandlers: withGoHandlers,
       boot: (server) => ({ ...plain.boot(server), inOwnWords }),
       forRun: () => this.subject(plain.forRun?.()),
       apart: () => {

@@ -1,0 +1,86 @@
+/** Finds the earlier step that left a value on which correct code then fails. No rule judges these values by themselves. */
+import type { ServerState } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { lastIndex } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import type { HandlerEvent } from './repeat-step.ts';
+
+export interface WrongValue {
+  readonly step: StepEvent;
+  readonly field: keyof ServerState;
+  /** Completes "Event #7 on s1 …". */
+  readonly text: string;
+  /** False if the value may be right, and something else is missing. */
+  readonly isSet: boolean;
+}
+
+interface StateInvariant {
+  readonly field: keyof ServerState;
+  /** The rules that a step can break because of this field. Any handler can crash because of it. */
+  readonly rules: readonly string[];
+  /** @param applied - The last index that the state machine has. */
+  violation(state: ServerState, applied: number): Pick<WrongValue, 'text' | 'isSet'> | null;
+}
+
+const INVARIANTS: readonly StateInvariant[] = [
+  {
+    field: 'lastApplied',
+    rules: ['apply-order', 'state-machine-safety'],
+    violation({ lastApplied }, applied) {
+      const text = `left lastApplied at ${lastApplied}, but its state machine is at index ${applied}`;
+      return lastApplied === applied ? null : { text, isSet: lastApplied < applied };
+    },
+  },
+  {
+    field: 'commitIndex',
+    rules: ['apply-order', 'state-machine-safety'],
+    violation({ commitIndex }, applied) {
+      const text = `left commitIndex at ${commitIndex}, but its state machine is at index ${applied}`;
+      return commitIndex < applied ? { text, isSet: true } : null;
+    },
+  },
+  {
+    field: 'nextIndex',
+    rules: ['honest-requests'],
+    violation(state) {
+      const last = lastIndex(state);
+      const all = state.role === 'leader' ? Object.entries(state.nextIndex) : [];
+      const [peer, next] = all.find(([, index]) => index < 1 || index > last + 1) ?? [];
+      if (peer === undefined) return null;
+      const text = `left nextIndex[${nameOf(peer)}] at ${next}, which is not between 1 and ${last + 1}`;
+      return { text, isSet: true };
+    },
+  },
+];
+
+/**
+ * Returns the step since which a value has been wrong without a break, up to the failed step.
+ *
+ * @param rule - The broken rule; empty for a crash.
+ */
+export function wrongValueBefore(
+  failed: HandlerEvent,
+  steps: readonly StepEvent[],
+  rule: string,
+): WrongValue | null {
+  if (failed.input.type === 'restart') return null;
+  const own = steps.filter(({ server, n }) => server === failed.server && n < failed.n);
+  const sinceStart = own.slice(own.findLastIndex(({ before }) => before === null));
+  const relevant = INVARIANTS.filter(
+    ({ rules }) => failed.kind === 'fault' || rules.includes(rule),
+  );
+  const wrong = new Map<StateInvariant, WrongValue>();
+  let applied = 0;
+  for (const step of sinceStart) {
+    for (const effect of step.effects) {
+      if (effect.type === 'apply') applied = effect.index;
+      if (effect.type === 'restore') applied = effect.snapshot.lastIncludedIndex;
+    }
+    for (const one of relevant) {
+      const found = one.violation(step.state, applied);
+      if (found === null) wrong.delete(one);
+      else if (!wrong.has(one)) wrong.set(one, { ...found, step, field: one.field });
+    }
+  }
+  return [...wrong.values()][0] ?? null;
+}

@@ -1,0 +1,200 @@
+/** Reports of mistakes whose symptom appears in correct code. `go/twins.test-helper.ts` has them in Go. */
+import { expect, it } from 'vitest';
+import type { Message } from '../../skeleton/contract/index.ts';
+import { judged, searchRules } from '../formal/conformance/judged-scenario.ts';
+import { compiledOnce } from '../formal/conformance/spec-query.ts';
+import { readableSpec } from '../formal/conformance/spec-source.ts';
+import { codeLines } from '../grade/debug/code-lines.ts';
+import type { Edit } from '../grade/sandbox/bundle.ts';
+import { load } from '../grade/sandbox/load.ts';
+import { scenarioIn } from '../run/lab.ts';
+import { play } from '../run/play.ts';
+import type { ScheduleStep } from '../run/schedule.ts';
+import { playSchedule } from '../run/search/player.ts';
+import { recordingOf } from '../run/search/shrink.ts';
+import { withAdministrator } from '../trace/administrator.ts';
+import { labOf } from './labs.ts';
+import { change, editsOf, type Mutant, mutantsOf } from './mutant.ts';
+import { codeOf } from './mutation-test.ts';
+
+const specification = compiledOnce(await readableSpec());
+
+const withoutNumbers = (line: string): string => line.replace(/ #\d+|(?<=\.ts):[\d,-]*\d/g, '');
+
+async function wrongRaft(lab: string, edits: Mutant['edits']) {
+  const [mutant = expect.fail()] = mutantsOf(lab, { id: { story: '', source: '', edits } });
+  return { lab: labOf(mutant), subject: load(await codeOf(mutant)) };
+}
+
+/** The verdict and the sentences about the code, for the reference with some edits. */
+async function reportOf(id: string, ...edits: Mutant['edits']): Promise<readonly string[]> {
+  const { lab, subject } = await wrongRaft(id.slice(0, 2), edits);
+  const run = judged(lab, scenarioIn([lab], id), specification);
+  const ended = play({ ...run, subject, seed: 1, record: true });
+  const code = codeLines(subject, { ...(ended.recording ?? expect.fail()), ended });
+  return [ended.text, ...code].map(withoutNumbers);
+}
+
+/** Like {@link reportOf}, for a run of three servers that the specification judges. A search would take seconds. */
+async function judgedReportOf(
+  id: string,
+  edit: Edit,
+  steps: readonly ScheduleStep[],
+): Promise<readonly string[]> {
+  const { lab, subject } = await wrongRaft(id, [edit]);
+  const servers = ['s1', 's2', 's3'];
+  const run = {
+    scenario: `${id}.0`,
+    seed: 1,
+    attempt: 0,
+    servers,
+    initial: servers,
+    puppets: [],
+    steps,
+  };
+  const schedule = id === '2F' ? withAdministrator(run) : run;
+  const properties = [searchRules(lab, specification).sampledRule];
+  const { events, ended } = playSchedule(schedule, { subject, properties });
+  const recorded = recordingOf({ schedule, events, ended: ended ?? expect.fail('the run passes') });
+  return [ended?.message ?? '', ...codeLines(subject, recorded)].map(withoutNumbers);
+}
+
+function timeout(id: number, server: string): ScheduleStep {
+  return { id, does: 'electionTimeout', server };
+}
+
+function deliver(
+  id: number,
+  sentIn: number,
+  type: Message['type'],
+  from: string,
+  to: string,
+): ScheduleStep {
+  return { id, does: 'deliver', message: { sentIn, type, from, to } };
+}
+
+it('says that a newer term clears the vote', async () => {
+  const [verdict] = await judgedReportOf(
+    '2A',
+    change.election(
+      "const s = updateTerm(state, m);\n  assert(m.term <= s.currentTerm, 'updateTerm runs first');\n\n  const thisTerm = m.term === s.currentTerm;\n  const isNew",
+      `const s = m.term > state.currentTerm ? { ...updateTerm(state, m), votedFor: m.from } : state;
+      const thisTerm = m.term === s.currentTerm;
+      const isNew`,
+    ),
+    [
+      timeout(1, 's2'),
+      timeout(2, 's2'),
+      timeout(3, 's1'),
+      deliver(4, 3, 'RequestVoteRequest', 's1', 's2'),
+      deliver(5, 4, 'RequestVoteResponse', 's2', 's1'),
+    ],
+  );
+  expect(verdict).toContain('a newer term clears the vote');
+});
+
+it('follows commitIndex out of the function that only stores it', async () => {
+  const report = await reportOf(
+    '2B.10',
+    change.replication(
+      'Math.max(s.commitIndex, Math.min(m.leaderCommit, lastNewEntry))',
+      'Math.min(m.leaderCommit, s.log.length)',
+    ),
+    change.commit('commitIndex === s.commitIndex)', 'commitIndex < 0)'),
+    change.commit("assert(commitIndex > s.commitIndex, 'commitIndex never goes back');", ''),
+    change.commit(
+      'commitIndex, lastApplied: commitIndex }',
+      'commitIndex: Math.max(s.commitIndex, commitIndex), lastApplied: s.lastApplied + effects.length }',
+    ),
+  );
+  expect(report).toContain('The value comes from replication.ts (storeEntries).');
+});
+
+it('names a persist that comes before the new term', async () => {
+  const report = await reportOf(
+    '2C.23',
+    change.term(
+      '[persist(after)]',
+      '[persist({ ...before, votedFor: sameTerm ? before.votedFor : null }), persist(after)]',
+    ),
+  );
+  expect(report.slice(1)).toEqual([
+    'Event on s1 persisted an outdated currentTerm.',
+    'It made its `persist` at term.ts (persistIfChanged).',
+    'It set `currentTerm` at term.ts (becomeFollower).',
+  ]);
+});
+
+it('names the restart that forgets lastApplied, and not the step that then crashes', async () => {
+  const report = await reportOf(
+    '2D.19',
+    change.restart('lastApplied: baseIndex(saved)', 'lastApplied: 0'),
+  );
+  expect(report[1]).toMatch(
+    /^Event \(restart\) on \w+ left lastApplied at 0, but its state machine is at index \d+\.$/,
+  );
+  expect(report[2]).toBe('It set `lastApplied` at restart.ts.');
+});
+
+it('names the step that installs a snapshot and keeps lastApplied, but no line', async () => {
+  const report = await reportOf('2D.14', change.snapshot(', lastApplied: commitIndex }', ' }'));
+  expect(report[1]).toMatch(/^Event \(handleInstallSnapshotRequest\) on \w+ left lastApplied at /);
+  expect(report[2]).toMatch(/^The event ran snapshot.ts /);
+});
+
+it('follows a wrong majority into quorum.ts', async () => {
+  const report = await reportOf('2B.1', change.quorum('majority(reached.length) - 1', '0'));
+  expect(report.join('\n')).toContain('quorum.ts (indexOfMajority)');
+});
+
+it('lists the innermost layer that does something first, and no given file', async () => {
+  const [, ran] = await judgedReportOf(
+    '2F',
+    editsOf('extensions/pre-vote.ts')(
+      'm.body.granted && m.term === s.currentTerm',
+      'm.body.granted',
+    ),
+    [
+      timeout(1, 's1'),
+      deliver(2, 1, 'Custom', 's1', 's2'),
+      deliver(3, 1, 'Custom', 's1', 's3'),
+      deliver(4, 2, 'Custom', 's2', 's1'),
+      timeout(5, 's1'),
+      deliver(6, 3, 'Custom', 's3', 's1'),
+    ],
+  );
+  expect(ran).toMatch(/^Event ran extensions\/pre-vote.ts .* extensions\/joint.ts /);
+  expect(ran).not.toMatch(/layer.ts|…/);
+});
+
+it('says which change of the voters is due, and for whom the leader waits', async () => {
+  const learners = editsOf('extensions/learners.ts');
+  const report = await reportOf(
+    '2G.10',
+    learners('return (s.matchIndex[learner] ?? 0) >=', 'return (s.progress?.[learner] ?? 0) >='),
+    learners(
+      '    takeSnapshot: (',
+      `    handleAppendEntriesResponse(s, m, env) {
+        const { state, effects } = inner.handleAppendEntriesResponse(s, m, env);
+        const match = state.matchIndex[m.from] ?? 0;
+        const progress = match > (s.matchIndex[m.from] ?? 0) ? { ...s.progress, [m.from]: match } : { ...s.progress };
+        const step = { state: { ...state, progress }, effects };
+        return state.role !== 'leader' || mayLead(state, env) ? step : stepDown(step);
+      },
+      takeSnapshot: (`,
+    ),
+  );
+  expect(report[1]).toMatch(
+    /did not change the voters to .+\. It still waits for .+ acknowledged index (\d+) of \1\.$/,
+  );
+  expect(report[3]).toContain('extensions/learners.ts (hasCaughtUp)');
+});
+
+it('says that a leader stays in the joint configuration, and singles out no line', async () => {
+  const report = await reportOf(
+    '2G.10',
+    editsOf('extensions/joint.ts')('next === undefined || !mayAppend(s)', 'true'),
+  );
+  expect(report[1]).toMatch(/did not leave the joint configuration, which is committed\.$/);
+  expect(report[2]).toMatch(/^The event ran /);
+});
