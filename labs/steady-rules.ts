@@ -44,3 +44,10 @@ export const failedTransferEnds: Rule = {
   paper: 'dissertation §3.10',
   ...HARMLESS.stalls,
 };
+
+export const grantsOfOwnTerm: Rule = {
+  id: 'grants-of-own-term',
+  sentence: 'A server counts only the pre-votes that were granted for its current term.',
+  paper: 'dissertation §9.6 and the handout of lab 2F',
+  ...HARMLESS.unsettles,
+};

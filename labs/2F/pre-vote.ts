@@ -5,12 +5,14 @@ import { accepts, aLeaderAmong, inTurns, QUIET } from '../clusters.ts';
 import { scenarios } from '../scenarios.ts';
 import {
   defaults,
+  isGrant,
   keepsLeading,
   leads,
   loseRequestsOf,
   THREE_HEARTBEATS,
   THREE_TIMEOUTS,
 } from '../steady.ts';
+import { grantsOfOwnTerm } from '../steady-rules.ts';
 
 export const preVote = scenarios(defaults, {
   '2F.1': {
@@ -46,17 +48,32 @@ export const preVote = scenarios(defaults, {
   '2F.3': {
     name: 'candidate-asks-again',
     title: 'A candidate needs a new pre-vote for each election',
-    story: `A server wins a pre-vote, and is partitioned as its election starts. It must not raise its term again. When
-      it returns, the cluster must commit a command.`,
+    story: `A server wins a pre-vote, and is partitioned as its election starts. It must not raise its term again, not
+      even when copies of the old grants arrive. When it returns, the cluster must commit a command.`,
     play(world) {
       const [leader] = settled(world);
       const votes = world.network.hold(({ type }) => type === 'RequestVoteRequest');
+      const grants = world.network.hold(isGrant);
+      let copied = 0;
       world.restart(leader);
-      const { from } = world.expect('a server starts an election', () => votes.messages[0]);
-      world.network.isolate(from);
+      const { from, term } = world.expect('a server starts an election', () => {
+        for (const grant of grants.messages.slice(copied)) grants.deliver(grant, true);
+        copied = grants.messages.length;
+        return votes.messages[0];
+      });
+      const reconnect = world.network.lose(
+        (m) => m.from === from || (m.to === from && !isGrant(m)),
+      );
+      world.record(`${from} is partitioned, but old grants can still reach it`);
       votes.drop();
       world.run(THREE_TIMEOUTS);
-      world.network.heal();
+      grants.release();
+      world.watch(THREE_HEARTBEATS, grantsOfOwnTerm, () =>
+        world.state(from).currentTerm > term
+          ? `${from} left term ${term} after grants of an older term`
+          : null,
+      );
+      reconnect();
       mustApply(world, real(world), 'together');
     },
   },

@@ -3,7 +3,7 @@ import type { Hint } from './hint.ts';
 
 export const steadyHints: readonly Hint[] = [
   {
-    about: ['2F.1', '2F.2', '2F.3', '2F.6', 'election-follows-pre-vote'],
+    about: ['2F.1', '2F.2', '2F.3', '2F.6', 'election-follows-pre-vote', 'grants-of-own-term'],
     read: 'dissertation §9.6, and step 1 in the handout of lab 2F',
     lookAt: ['requestPreVotes', 'handlePreVoteResponse'],
     mistakes: [

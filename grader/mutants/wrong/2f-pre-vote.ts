@@ -132,6 +132,12 @@ export const mutants2FPreVote = mutantsOf('2F', {
       edit('hasQuorum(from, s, env)', '2 * from.length > peers(s, env).length + 1'),
     ],
   },
+  'old-pre-vote-counts': {
+    story:
+      'A candidate counts a copy of the grant that started its last election, and raises its term again.',
+    source,
+    edits: edit('m.body.granted && m.term === s.currentTerm && ', 'm.body.granted && '),
+  },
   'late-pre-vote-counts': {
     story:
       'A server keeps counting after it has heard from the leader. Late pre-votes depose that leader.',
