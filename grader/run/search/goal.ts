@@ -53,6 +53,8 @@ export class Goal {
     const [applied, index] = [service?.index ?? 0, this.#dueIndex(leader.state)];
     if (applied >= index && until !== 'applied')
       return `${nameOf(id)} still does not follow ${leads}`;
+    if (!this.#options.servers.includes(id))
+      return `${leads} has neither applied entry ${index} nor stepped down`;
     const has = `its log ends at ${state === null ? 0 : lastIndex(state)}, and it has applied up to ${applied}`;
     return until === 'applied'
       ? `${nameOf(id)} has not applied the command that ${leads} accepted at index ${index}: ${has}`
