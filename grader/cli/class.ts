@@ -3,14 +3,21 @@
 import { join } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { ClassCheck } from '../class/check-class.ts';
-import type { ResultsDirectory } from '../class/directory.ts';
 import type { ClassGrading } from '../class/grade-class.ts';
 import { defaultJobs } from '../grade/process/capacity.ts';
 import { CLASS_LEVEL } from '../grade/sandbox/level.ts';
 import { shellWord } from '../run/report/replay-hint.ts';
 import { plainly } from '../run/report/terminal.ts';
-import { printGaps } from './class/gaps.ts';
 import { addGradebook } from './class/gradebook.ts';
+import {
+  addCompare,
+  addMerge,
+  addReport,
+  addRescore,
+  compareResults,
+  earlierOption,
+  openEarlier,
+} from './class/stored.ts';
 import { UsageError } from './command-line.ts';
 import { columnsOption, encodingOption, listOption, readRoster } from './common/list-options.ts';
 import {
@@ -51,20 +58,6 @@ const attemptOption = () =>
     'last',
     'best',
   ] as const);
-
-const earlierOption = () =>
-  new Option('--earlier <results...>', 'results of earlier classes, to find copies of their code');
-
-/** See `openEarlierClasses`. */
-async function openEarlier(
-  named: readonly string[] | undefined,
-  results: readonly string[],
-): Promise<readonly ResultsDirectory[]> {
-  const { openEarlierClasses } = await import('../class/earlier-classes.ts');
-  const classes = await openEarlierClasses(named, results);
-  await printGaps(classes.map(({ path }) => path));
-  return classes;
-}
 
 /** The exit code if some submissions could not be read or, with `--check`, cannot run. */
 const UNREADABLE = 3;
@@ -296,133 +289,4 @@ async function gradeAll(grading: GradeAll): Promise<void> {
     process.exitCode = 2;
   }
   print([kitLine(kit)]);
-}
-
-function addRescore(group: CommandUnknownOpts): void {
-  group
-    .command('rescore')
-    .description('Apply a changed course file to grades and feedback, without playing again.')
-    .argument('<results>', 'folder of the earlier results, which stays as it is')
-    .requiredOption('--out <folder>', 'new folder for the results')
-    .addOption(courseOption())
-    .addHelpText('after', '\nExample:\n  npx raft-lab class rescore results --out results-2')
-    .action(async (results, { out, course: named }) => {
-      const { rescore } = await import('../class/merge.ts');
-      const { openWholeCourse } = await import('./common/course.ts');
-      const { openResults } = await import('./common/stored-results.ts');
-      const course = await openWholeCourse(named);
-      if (course === null) {
-        throw new UsageError('There is no course.yaml here. Name the file: --course <file>');
-      }
-      const earlierClasses = await openEarlier(undefined, [results]);
-      const count = await rescore(await openResults(results, course), out, { earlierClasses });
-      print([
-        `Rescored ${counted(count, 'submission')}. See ${out}/report.html and ${out}/grades.csv.`,
-      ]);
-      await printGaps([out]);
-    });
-}
-
-function addMerge(group: CommandUnknownOpts): void {
-  group
-    .command('merge')
-    .description('Join the parts of a class that was graded with --shard.')
-    .argument('<results...>', 'folders of all parts')
-    .requiredOption('--out <folder>', 'new folder for the whole class')
-    .addOption(courseOption())
-    .addOption(earlierOption())
-    .addHelpText(
-      'after',
-      '\nExample:\n  npx raft-lab class merge part-1 part-2 part-3 part-4 --out results',
-    )
-    .action(async (parts, { out, earlier, course: named }) => {
-      const { merge } = await import('../class/merge.ts');
-      const { openWholeCourse } = await import('./common/course.ts');
-      const course = await openWholeCourse(named);
-      const count = await merge(parts, out, {
-        course,
-        earlierClasses: await openEarlier(earlier, parts),
-      });
-      print([
-        `Merged ${counted(count, 'submission')}. See ${out}/report.html and ${out}/grades.csv.`,
-      ]);
-      await printGaps([out]);
-    });
-}
-
-function addCompare(group: CommandUnknownOpts): void {
-  group
-    .command('compare')
-    .description('Explain each grade that differs between two results.')
-    .argument('<before>', 'folder of results')
-    .argument('<after>', 'folder of results')
-    .option('--course <file>', 'score both by this course file (default: the stored points)')
-    .addHelpText(
-      'after',
-      `
-Example:
-  npx raft-lab class compare results results-2
-
-Exit code: 0 if all grades are the same, otherwise 1.`,
-    )
-    .action(async (before, after, { course }) => {
-      process.exitCode = (await compareResults(before, after, course)) === 0 ? 0 : 1;
-    });
-}
-
-function addReport(group: CommandUnknownOpts): void {
-  group
-    .command('report')
-    .description(
-      'Show progress across several results folders. Updates the report in the last one.',
-    )
-    .argument('<results...>', 'folders of results, the oldest first')
-    .addOption(courseOption())
-    .addOption(earlierOption())
-    .addHelpText(
-      'after',
-      `
-Examples:
-  npx raft-lab class report results-2A results-2B results
-  npx raft-lab class report results --earlier ../2025/results`,
-    )
-    .action(async (paths, { earlier, course: named }) => {
-      const { openWholeCourse } = await import('./common/course.ts');
-      const { openResults } = await import('./common/stored-results.ts');
-      const { isRescored } = await import('../class/rescored.ts');
-      const { writeSummaries } = await import('../class/summaries.ts');
-      const course = await openWholeCourse(named);
-      const directories = await Promise.all(paths.map((path) => openResults(path, course)));
-      const last = directories.at(-1);
-      if (last === undefined) return;
-      const earlierClasses = await openEarlier(earlier, [last.path]);
-      const { owning } = await import('../class/folder-lock.ts');
-      const others = { before: directories.slice(0, -1), earlierClasses };
-      const { hasUnknownGaps } = await import('../class/ungraded.ts');
-      await owning(last.path, async () => writeSummaries(last, others, await hasUnknownGaps(last)));
-      await printGaps(paths);
-      print([`See ${last.path}/report.html.`]);
-      if (!isRescored(last)) return;
-      const command = `npx raft-lab class rescore ${shellWord(last.path)} --out <folder>`;
-      print([`The files of each submission have the earlier points. To rewrite them: ${command}`]);
-    });
-}
-
-/** Prints the differences, and returns how many grades differ. */
-async function compareResults(before: string, after: string, file?: string): Promise<number> {
-  const { compare } = await import('../class/compare.ts');
-  const { ResultsDirectory } = await import('../class/directory.ts');
-  const { asScoredBy } = await import('../class/rescored.ts');
-  const { openWholeCourse } = await import('./common/course.ts');
-  const { readUngraded } = await import('../class/ungraded.ts');
-  const course = file === undefined ? null : await openWholeCourse(file);
-  const grading = async (name: string) => {
-    const directory = asScoredBy(course, await ResultsDirectory.open(name));
-    const ungraded = (await readUngraded(directory)).map(({ id }) => id);
-    return { name, manifest: directory.manifest, all: await directory.readAll(), ungraded };
-  };
-  const { moved, lines } = compare(await grading(before), await grading(after));
-  print(lines);
-  await printGaps([before, after]);
-  return moved;
 }

@@ -4,7 +4,7 @@ import { earlier } from '../earlier.ts';
 
 export const earlierLabs: readonly Scenario[] = [
   ...earlier(
-    { id: '2F.40', name: 'earlier-elections', title: 'The layers keep the rules of elections' },
+    { id: '2F.30', name: 'earlier-elections', title: 'The layers keep the rules of elections' },
     {
       '2A': [
         6, 7, 8, 9, 10, 13, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 30, 31, 36, 37, 38,
@@ -13,7 +13,7 @@ export const earlierLabs: readonly Scenario[] = [
   ),
   ...earlier(
     {
-      id: '2F.41',
+      id: '2F.31',
       name: 'earlier-logs',
       title: 'The layers keep the rules of logs, restarts and snapshots',
     },
@@ -24,7 +24,7 @@ export const earlierLabs: readonly Scenario[] = [
     },
   ),
   ...earlier(
-    { id: '2F.42', name: 'earlier-changes', title: 'The layers keep the rules of membership' },
+    { id: '2F.32', name: 'earlier-changes', title: 'The layers keep the rules of membership' },
     { '2E': [3, 7, 10, 14, 15, 16, 17, 18, 22, 24, 25, 32, 34, 35, 38, 40, 41, 44, 46] },
   ),
 ];

@@ -18,7 +18,7 @@ export const steadyHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['2F.40', '2F.41', '2F.42', '2G.40'],
+    about: ['2F.30', '2F.31', '2F.32', '2G.31'],
     read: 'the story of the earlier scenario that the failed seed plays',
     lookAt: ['requestPreVotes', 'handlePreVoteRequest'],
     mistakes: [

@@ -37,7 +37,7 @@ import { convert } from '../common/formats.ts';
 import { columnChoice, readList } from '../common/list-options.ts';
 import { openResults } from '../common/stored-results.ts';
 import { inOwnColumns, pointsOf, scaledColumns } from './grade-columns.ts';
-import { FEEDBACK, type GradebookOptions, WORKSHEET } from './gradebook.ts';
+import { FEEDBACK, type GradebookOptions, WORKSHEET } from './gradebook-options.ts';
 
 /** The reasons of more students than this go into a file. */
 const STUDENTS_SHOWN_MAX = 20;

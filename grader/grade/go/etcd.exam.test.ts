@@ -41,7 +41,7 @@ const CASES: readonly Case[] = [
       '2F.23': expect.stringContaining('although it asks for pre-votes'),
       '2F.27': 'commit-rule',
       '2F.29': 'commit-rule',
-      '2F.42': 'commit-rule',
+      '2F.32': 'commit-rule',
     },
     isCapped: true,
   },
