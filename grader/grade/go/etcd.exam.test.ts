@@ -33,9 +33,11 @@ const CASES: readonly Case[] = [
     isCapped: true,
   },
   {
-    title: 'passes lab 2F, except where it counts the old majority or ignores TimeoutNow',
+    title:
+      'passes lab 2F, except where it counts the old majority or old grants, or ignores TimeoutNow',
     options: { labs: ['2F'] },
     failures: {
+      '2F.3': 'grants-of-own-term',
       '2F.15': 'commit-rule',
       '2F.16': 'commit-rule',
       '2F.23': expect.stringContaining('although it asks for pre-votes'),
