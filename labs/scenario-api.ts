@@ -16,7 +16,6 @@ export {
   safetyProperties,
   snapshotIndex,
 } from '../grader/index.ts';
-export { haveJoint, isJoint, mustEnterJoint, mustServe, withLearners } from './2G/stage.ts';
 export * from './admin.ts';
 export * from './clusters.ts';
 export * from './puppet.ts';
@@ -45,3 +44,4 @@ export {
   THREE_HEARTBEATS,
   THREE_TIMEOUTS,
 } from './steady.ts';
+export { haveJoint, isJoint, mustEnterJoint, mustServe, withLearners } from './voters.ts';

@@ -1,5 +1,6 @@
 /** A server that hears from a leader grants no pre-vote, and counts none. */
 import { hasName, type World } from '../../grader/index.ts';
+import type { ServerId } from '../../skeleton/contract/index.ts';
 import { administered, real, settled } from '../admin.ts';
 import { mustApply } from '../changes.ts';
 import { aLeader, QUIET } from '../clusters.ts';
@@ -9,8 +10,10 @@ import {
   defaults,
   isGrant,
   keepsLeading,
+  leads,
   loseRequestsOf,
   THREE_HEARTBEATS,
+  THREE_TIMEOUTS,
 } from '../steady.ts';
 import { leaseEnds } from '../steady-rules.ts';
 
@@ -38,12 +41,28 @@ function grantsBeforeItAsks(world: World): boolean {
   return hasGranted;
 }
 
+/** Rule: a candidate that wins while its next pre-vote is under way stays leader. It may also give up the election. */
+function ignoresLateDenials(world: World, old: ServerId): void {
+  const votes = world.network.hold((m) => m.type === 'RequestVoteResponse');
+  world.restart(old);
+  const { to: winner } = world.expect('a candidate gets a reply', () => votes.messages[0]);
+  loseRequestsOf(world, ...real(world).filter((server) => server !== winner));
+  const asks = world.network.hold((m) => m.from === winner && hasName(m, 'PreVoteRequest'));
+  world.run(THREE_TIMEOUTS / 2);
+  votes.release();
+  world.run(THREE_HEARTBEATS);
+  const isAccepted = real(world).every((server) => world.state(server).leaderId === winner);
+  asks.release();
+  if (isAccepted && leads(world, winner)) keepsLeading(world, winner, THREE_HEARTBEATS);
+}
+
 export const lease = scenarios(defaults, {
   '2F.7': {
     name: 'late-pre-votes',
     title: 'A server that hears its leader again ignores late pre-votes',
     story: `One of five servers does not hear the leader. Two others lose the leader for a while, one after the other,
-      and grant their pre-votes. These arrive only when all servers hear the leader again, and must start no election.`,
+      and grant their pre-votes. These arrive only when all servers hear the leader again, and must start no election.
+      Later, a candidate asks for pre-votes again, and then wins by late votes. The denials must not depose it.`,
     setup: administered(5),
     play(world) {
       const [leader, asker, c, d] = settled(world);
@@ -62,6 +81,7 @@ export const lease = scenarios(defaults, {
       keepsLeading(world, leader, THREE_HEARTBEATS);
       late.release();
       keepsLeading(world, leader, QUIET);
+      ignoresLateDenials(world, leader);
     },
   },
   '2F.8': {

@@ -165,7 +165,8 @@ export const transfer = scenarios(defaults, {
     name: 'late-timeout-now',
     title: 'A server ignores a TimeoutNow of an older term',
     story: `The network delays TimeoutNow, and the administrator chooses another target. The message arrives when that
-      server leads, and must not depose it.`,
+      server leads, and must not depose it. Then a target starts its election, and all its messages are lost for a while.
+      Only its replies can tell the leader of the newer term, and it must apply commands again.`,
     play(world) {
       const [leader, first, second] = settled(world);
       const late = heldTimeoutNow(world, leader, first);
@@ -173,6 +174,14 @@ export const transfer = scenarios(defaults, {
       keepsLeading(world, second, THREE_HEARTBEATS);
       late.release();
       keepsLeading(world, second, QUIET);
+
+      const { currentTerm } = world.state(second);
+      const repair = world.network.lose((m) => m.from === first && m.term > currentTerm);
+      world.record(`the network loses all messages of ${first} in newer terms`);
+      askForTransfer(world, second, first);
+      world.run(THREE_HEARTBEATS);
+      repair();
+      mustApply(world, real(world), 'together');
     },
   },
   '2F.25': {

@@ -27,7 +27,7 @@ import {
   onlyVotesOf,
   TWO_TIMEOUTS,
   withLearners,
-} from './stage.ts';
+} from '../voters.ts';
 
 export const joint = scenarios(
   { ...defaults, kind: 'safety' },

@@ -4,8 +4,8 @@ import { mustReach, settled } from '../admin.ts';
 import { mustChange } from '../changes.ts';
 import { scenarios } from '../scenarios.ts';
 import { askForTransfer, keepsLeading, loseRequestsOf, mustStepDown } from '../steady.ts';
+import { defaults, mustServe, onlyVotesOf, TWO_TIMEOUTS, withLearners } from '../voters.ts';
 import { learnersStayLearners } from './rules.ts';
-import { defaults, mustServe, onlyVotesOf, TWO_TIMEOUTS, withLearners } from './stage.ts';
 
 export const learners = scenarios(defaults, {
   '2G.1': {
@@ -25,7 +25,9 @@ export const learners = scenarios(defaults, {
     name: 'learners-are-not-needed',
     title: 'Two of three voters elect a leader and commit while both learners are down',
     story: `The leader and both learners crash. The other two servers are a majority of the voters. They must elect a
-      leader, commit a command, and keep that leader.`,
+      leader, commit a command, and keep that leader. One learner returns, and must get the log. It must then replace
+      the old leader as a voter, although the other learner is still down.`,
+    seeds: 3,
     play(world) {
       const [a, b, c, d, e] = withLearners(world);
       for (const server of [a, d, e]) world.crash(server);
@@ -34,6 +36,9 @@ export const learners = scenarios(defaults, {
         world,
         world.expect('there is a leader', () => world.leader()),
       );
+      world.restart(d);
+      mustServe(world, [b, c, d]);
+      mustReach(world, { voters: [b, c, d], learners: [a, e] });
     },
   },
   '2G.3': {

@@ -2,7 +2,7 @@
 import { ask, mustReach, real } from '../admin.ts';
 import { leaderAmong } from '../changes.ts';
 import { scenarios } from '../scenarios.ts';
-import { defaults, mustServe } from './stage.ts';
+import { defaults, mustServe } from '../voters.ts';
 
 export const swarm = scenarios(defaults, {
   '2G.24': {

@@ -1,3 +1,4 @@
+/** The commands of `raft-lab class` that work on stored results, and play nothing. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { ResultsDirectory } from '../../class/directory.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';

@@ -50,11 +50,7 @@ describe('a lab', () => {
         The servers at the end of this run:
           server  role      term  vote  commitIndex  timers    log
           s1      follower  3     s3    0            election  1–3 (terms 1, 1, 1)
-        About this scenario: A follower has acknowledged entries, and does not know that they are
-        committed. The old leader may have used its reply to commit them. Then the follower hears of new
-        terms: from a candidate with an empty log, from one that gets its vote, and from the heartbeat of
-        a new leader. A server that deletes its uncommitted entries in a new term (a bug of CCF, 2023)
-        loses entries that the leader has counted.
+        About this scenario: npx raft-lab hint 2B.14
         Play it again:
           npx raft-lab grade skeleton --scenario 2B.14 --seed 1 --seeds 1 --trace trace.jsonl
         See it in your browser: out/2B.14.html
