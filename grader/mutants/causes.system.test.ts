@@ -142,6 +142,32 @@ it('names the step that installs a snapshot and keeps lastApplied, but no line',
   expect(report[2]).toMatch(/^The event ran snapshot.ts /);
 });
 
+it.each([
+  ['throws', "throw new Error('unrelated');"],
+  [
+    'returns an invalid effect',
+    "return { state, effects: [{ type: 'setTimer', timer: 'election', ms: -1 }] };",
+  ],
+])('blames no harmless nextIndex if an unrelated handler %s', async (_, code) => {
+  const report = await reportOf(
+    '2A.13',
+    change.raft(
+      '  heartbeatTimeout,\n  ',
+      `  heartbeatTimeout(s, env) {
+      const step = heartbeatTimeout({ ...s, nextIndex: s.real ?? s.nextIndex }, env);
+      const nextIndex = Object.fromEntries(Object.keys(s.nextIndex).map((id) => [id, 0]));
+      return { ...step, state: { ...step.state, real: step.state.nextIndex, nextIndex } };
+    },`,
+    ),
+    change.election(
+      'const logOk =',
+      `if (state.role === 'leader' && state.real) ${code}\nconst logOk =`,
+    ),
+  );
+  expect(report[0]).toContain('handleRequestVoteRequest');
+  expect(report.join('\n')).not.toContain('nextIndex');
+});
+
 it('follows a wrong majority into quorum.ts', async () => {
   const report = await reportOf('2B.1', change.quorum('majority(reached.length) - 1', '0'));
   expect(report.join('\n')).toContain('quorum.ts (indexOfMajority)');

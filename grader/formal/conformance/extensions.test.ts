@@ -89,7 +89,7 @@ it.each(Object.entries(wrong))('a step that breaks %s is explained by it', (name
   expect(formatFindings(findingsOf(handlers))).toContain(`(${name} in Raft`);
 });
 
-it('`voters` counts only in a run with an administrator, and only if some server does not vote', () => {
+it('`voters` counts only in a run of the export `extended`, and only if some server does not vote', () => {
   const valueWith = (more: object, puppets: ServerId[]) =>
     entriesValue([{ term: 1, payload: { kind: 'config', servers: ['a', 'b'], ...more } }], {
       puppets,

@@ -70,13 +70,14 @@ export function suspectOf(recording: RunEvents, ended: RunEnding): SuspectStep |
   const event = events.findLast(isHandlerEvent);
   if (event === undefined || !['wrong', 'crashed'].includes(ended.verdict)) return null;
   const rule = wholeRuleOf(ended.rule?.id ?? '');
-  const earlier = wrongValueBefore(event, steps, rule);
+  const invalid = invalidPartIn(ended.text);
+  const earlier = wrongValueBefore(event, steps, { rule, invalid });
   if (earlier !== null) {
     const { step, field, text, isSet } = earlier;
     const remark = `(${handlerOf(step.input)}) on ${nameOf(step.server)} ${text}`;
     return { event: step, path: isSet ? ['state', field] : null, remark, hasNoDecision: true };
   }
-  if (event.kind === 'fault') return { event, path: invalidPartIn(ended.text) };
+  if (event.kind === 'fault') return { event, path: invalid };
   if (rule === 'durability') return unpersistedIn(steps, event);
   if (ended.verdict === 'crashed') return { event, path: strayMessage(event, recording) };
   if (rule === 'message-term') return { event, path: otherTerm(event) };

@@ -1,6 +1,7 @@
 /** Finds the earlier step that left a value on which correct code then fails. No rule judges these values by themselves. */
 import type { ServerState } from '../../../skeleton/contract/index.ts';
 import type { StepEvent } from '../../trace/event.ts';
+import { handlerOf } from '../../trace/handler.ts';
 import { lastIndex } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { HandlerEvent } from './repeat-step.ts';
@@ -16,8 +17,12 @@ export interface WrongValue {
 
 interface StateInvariant {
   readonly field: keyof ServerState;
-  /** The rules that a step can break because of this field. Any handler can crash because of it. */
+  /** The rules that a step can break because of this field. */
   readonly rules: readonly string[];
+  /** The parts of an effect that it can make invalid. */
+  readonly parts: readonly string[];
+  /** The handlers that read it, and so can crash because of it. By default, all do. */
+  readonly readers?: RegExp;
   /** @param applied - The last index that the state machine has. */
   violation(state: ServerState, applied: number): Pick<WrongValue, 'text' | 'isSet'> | null;
 }
@@ -26,6 +31,7 @@ const INVARIANTS: readonly StateInvariant[] = [
   {
     field: 'lastApplied',
     rules: ['apply-order', 'state-machine-safety'],
+    parts: ['index', 'entry'],
     violation({ lastApplied }, applied) {
       const text = `left lastApplied at ${lastApplied}, but its state machine is at index ${applied}`;
       return lastApplied === applied ? null : { text, isSet: lastApplied < applied };
@@ -34,6 +40,7 @@ const INVARIANTS: readonly StateInvariant[] = [
   {
     field: 'commitIndex',
     rules: ['apply-order', 'state-machine-safety'],
+    parts: ['index', 'entry'],
     violation({ commitIndex }, applied) {
       const text = `left commitIndex at ${commitIndex}, but its state machine is at index ${applied}`;
       return commitIndex < applied ? { text, isSet: true } : null;
@@ -42,6 +49,9 @@ const INVARIANTS: readonly StateInvariant[] = [
   {
     field: 'nextIndex',
     rules: ['honest-requests'],
+    parts: ['prevLogIndex', 'prevLogTerm', 'entries'],
+    readers:
+      /^(heartbeatTimeout|clientRequest|changeServers|handle(AppendEntries|InstallSnapshot)Response)$/,
     violation(state) {
       const last = lastIndex(state);
       const all = state.role === 'leader' ? Object.entries(state.nextIndex) : [];
@@ -56,19 +66,21 @@ const INVARIANTS: readonly StateInvariant[] = [
 /**
  * Returns the step since which a value has been wrong without a break, up to the failed step.
  *
- * @param rule - The broken rule; empty for a crash.
+ * @param symptom - The broken rule, which is empty for a crash, and the invalid part of the step, if there is one.
  */
 export function wrongValueBefore(
   failed: HandlerEvent,
   steps: readonly StepEvent[],
-  rule: string,
+  { rule, invalid }: { readonly rule: string; readonly invalid: readonly string[] | null },
 ): WrongValue | null {
   if (failed.input.type === 'restart') return null;
   const own = steps.filter(({ server, n }) => server === failed.server && n < failed.n);
   const sinceStart = own.slice(own.findLastIndex(({ before }) => before === null));
-  const relevant = INVARIANTS.filter(
-    ({ rules }) => failed.kind === 'fault' || rules.includes(rule),
-  );
+  const relevant = INVARIANTS.filter(({ rules, parts, readers }) => {
+    if (failed.kind !== 'fault') return rules.includes(rule);
+    if (invalid !== null) return invalid.some((part) => parts.includes(part));
+    return readers?.test(handlerOf(failed.input)) ?? true;
+  });
   const wrong = new Map<StateInvariant, WrongValue>();
   let applied = 0;
   for (const step of sinceStart) {
