@@ -94,6 +94,7 @@ export const mutants2GLayers = mutantsOf('2G', {
   'stranger-counts-as-a-voter': {
     story: `A server that knows no configuration takes itself for a voter, and starts elections before it is added.`,
     source: 'dissertation §4.1',
+    breaksSafety: true,
     edits: learners(
       'mayLead(s, env) ? inner.electionTimeout(endRound(s), env)',
       'mayLead(s, env) || env.servers.length + s.log.length === 0 ? inner.electionTimeout(endRound(s), s.snapshot || s.log.length > 0 || env.servers.length > 0 ? env : { ...env, servers: [env.id] })',
