@@ -18,6 +18,9 @@ MCReconfigure(i) ==
        \/ \E servers \in SUBSET Server : JointChangeServers(i, servers) /\ Did("ChangeServers", i, servers)
     /\ budget' = [budget EXCEPT !.ChangeServers = @ - 1]
 
+\* Replaces NewActions: the actions of JointNext that the models do not list.
+NewJointActions == FALSE
+
 \* The model lists the actions again, with their budgets. JointNext must have them, too.
 StepsAreJoint == [][JointNext]_vars
 
@@ -33,6 +36,8 @@ JointClaim(witness) ==
           [] witness = "NoJointIsCommitted" -> Len(CommittedVoters(Len(committed))) = 1
           [] witness = "NoElectionInAJoint" -> \A i \in Server : Campaigns(i) => Len(NewestVoters(i)) = 1
           [] witness = "NoJointSnapshot"    -> \A i \in Server : Len(VotersOf(snapshot[i])) = 1
+          [] witness = "NoJointRestart"     -> lastStep.action = "Restart" =>
+                 Len(NewestVoters(lastStep.server)) = 1
           [] witness = "NoLearnerApplies"   -> \A i \in Server :
                  i \in NewestConfiguration(i) \ Everyone(NewestVoters(i)) => applied[i] = <<>>
 =============================================================================

@@ -7,7 +7,7 @@ EXTENDS MCWide, MCJoint
 
 \* Replaces WideChangeServers. It also offers moves that MayFollow must refuse.
 WideReconfigure(i) ==
-    /\ role[i] = Leader /\ Chance(400)
+    /\ Chance(IF role[i] = Leader THEN 400 ELSE 10)
     /\ \/ \E new \in OneOf(SUBSET Server), learners \in Mostly({}, SUBSET Server) :
               LET old == NewestVoters(i)
               IN  \E voters \in {<<new>>, <<old[1], new>>, <<old[Len(old)]>>} :

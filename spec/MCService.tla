@@ -45,7 +45,7 @@ MCFollow(i) ==
 \* Some steps only send. The checker need not look at them if the packet was sent before.
 SendsNews == packets' # packets
 
-HasRoom(i) == i \in leaders /\ Len(LogOf(i)) < MaxEntries
+HasRoom(i) == IF i \in leaders THEN Len(LogOf(i)) < MaxEntries ELSE TRUE
 
 MCReceiveWrite(i)     == HasRoom(i) /\ \E r \in Writes : ReceiveWrite(i, r)
 MCReceiveDuplicate(i) == \E r \in Writes : ReceiveDuplicate(i, r) /\ SendsNews

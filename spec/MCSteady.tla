@@ -18,7 +18,8 @@ Grants(some)      == {m \in some : m.type = "PreVoteResponse" /\ m.granted}
 TimeoutNows(some) == {m \in some : m.type = "TimeoutNow"}
 
 \* Every step is a step of Raft.tla, or changes none of its variables, or only adopts a term.
-RefinesRaft == [][(\E m \in signals : LearnTerm(m.to, m)) \/ Next]_vars
+AdoptsTerm(m) == m.term > currentTerm[m.to] /\ Step(m.to, UpdateTerm(State(m.to), m), {})
+RefinesRaft   == [][(\E m \in signals : AdoptsTerm(m)) \/ Next]_vars
 
 \* An election follows pre-votes from a majority, or a TimeoutNow, of the term before it.
 ElectionIsInvited ==
@@ -51,6 +52,8 @@ StepsAreSteady == [][SteadyNext]_<<vars, steadyVars>>
 -----------------------------------------------------------------------------
 (* WITNESSES, as in MCRaft.tla.                                            *)
 
+HasSnapshot == snapshot[lastStep.server].lastIncludedIndex > 0
+
 SteadyClaim(witness) ==
     CASE witness = "NothingIsCommitted" -> NothingIsCommitted
       [] witness = "NoSecondLeader"     -> NoSecondLeader
@@ -60,6 +63,12 @@ SteadyClaim(witness) ==
              role[m.to] = Leader => \E grant \in Grants(signals) : grant.to = m.to
       [] witness = "NoLeaderStepsDown"  -> \A i \in Server :
              role[i] = Follower /\ log[i] # <<>> => votedFor[i] # i
+      [] witness = "NoChangeIsCommitted"   -> NoChangeIsCommitted
+      [] witness = "NoSnapshotIsInstalled" -> NoSnapshotIsInstalled
+      [] witness = "NoRestartFromASnapshot"  -> lastStep.action = "Restart" => ~HasSnapshot
+      [] witness = "NoStepDownWithASnapshot" -> lastStep.action = "CheckQuorum" => ~HasSnapshot
+      [] witness = "NoStepDownInAChange"     -> lastStep.action = "CheckQuorum" =>
+             NoChangeUnderWay(State(lastStep.server))
 
 -----------------------------------------------------------------------------
 (* The model.                                                              *)
@@ -84,6 +93,9 @@ MCLead(i)           == (MCHeartbeatTimeout(i) \/ (MayAppend(i) /\ MCClientReques
 MCHandle ==
     \E m \in messages : Handle(m) /\ RenewLease(m.to, m) /\ Delivered("Handle" \o m.type, m.to, m)
 
+\* Replaces NewActions: the actions of SteadyNext that the models do not list.
+NewSteadyActions == FALSE
+
 MCWatchGoals == WatchGoals /\ UNCHANGED steadyVars
 
 MCSteadyNext ==
@@ -94,6 +106,7 @@ MCSteadyNext ==
     \/ MCLearnTerm
     \/ MCHandleSignal
     \/ MCHandle
+    \/ MCNewAction
     \/ MCWatchGoals
 
 MCSteadySpec == MCInit /\ SteadyInit /\ [][MCSteadyNext]_allVars

@@ -1,7 +1,9 @@
 /** The default check, on all cores. Each core has a process of its own, which checks one model after the other. */
 
+import { SpecError } from '../../formal/tla/error.ts';
 import { type DefaultJob, defaultJobs } from '../../formal/tla/tlc/default-check.ts';
 import { LINK_MODELS, linkJobs } from '../../formal/tla/tlc/linked.ts';
+import { refuseUntried } from '../../formal/tla/tlc/new-actions.ts';
 import { defaultJobs as usableCores } from '../../grade/process/capacity.ts';
 import { serveTasks } from '../../grade/process/task-process.ts';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
@@ -32,7 +34,16 @@ const OUT_OF_MEMORY: Checked = {
 /** Runs the default check. Returns the exit code. */
 export async function checkAll(options: SpecOptions): Promise<0 | 1> {
   await findByName(options.folder, [], options); // Refuses a folder without models.
-  return await checkJobs(await defaultJobs(options.folder), options);
+  const planned = await defaultJobs(options.folder);
+  try {
+    const jobs = planned.map(({ job }) => job);
+    await refuseUntried(options.folder, jobs, process.env['RAFT_LAB_BUILT']);
+  } catch (error) {
+    if (!(error instanceof SpecError)) throw error;
+    print([`${paint('red', 'FAIL')}  ${error.message}`]);
+    return 1;
+  }
+  return await checkJobs(planned, options);
 }
 
 /** Checks the assumptions of the proof, and that `Raft.tla` implements `Core.tla`. Returns the exit code. */

@@ -119,8 +119,12 @@ export function outcomeLine(outcome: CheckResult, good: string): string {
   }
 }
 
-/** Returns the sentence for a model that has missed goals: the end of its guide, or witnesses. */
+/** Returns the sentence for a model that has missed goals: the end of its guide, witnesses, or new actions. */
 export function vacuousLine(missed: readonly string[]): string {
+  const actions = missed.filter((goal) => goal.includes('.tla, line '));
+  if (actions.length > 0) {
+    return `No walk could take the new action at ${actions.join(', or at ')}, so it is not checked. Correct its guard, or change this model so that it reaches a state in which the action is enabled.`;
+  }
   const witnesses = missed.filter((goal) => goal !== GUIDE_GOAL);
   const reasons = [
     ...(missed.includes(GUIDE_GOAL) ? ['its guide is not played to the end'] : []),

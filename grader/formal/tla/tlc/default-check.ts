@@ -52,11 +52,13 @@ const SERVICE: readonly Planned[] = [
 /** The models of labs 2F and 2G. */
 const EXTENSIONS: readonly Planned[] = [
   'MCSteady',
+  'MCSteadyChanges',
+  { ...wide(1, 20), model: 'MCSteadyWide' },
   'MCJoint',
   'MCJointShrinks',
   'MCJointRivals',
   'MCJointRules',
-  { ...wide(1, 10), model: 'MCJointWide' },
+  { ...wide(1, 30), model: 'MCJointWide' },
 ];
 
 /** Models that take minutes or hours. They are checked only if they are named. */

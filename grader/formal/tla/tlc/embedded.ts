@@ -25,7 +25,7 @@ export async function loadJob(
     module: specFile(spec, `${job.root}.tla`),
     folders: moduleFolders(spec),
     config: `${job.name}.cfg`,
-    configText: job.config + (triesAll ? IN_EVERY_STATE : '') + aliasOf(job),
+    configText: following.config + (triesAll ? IN_EVERY_STATE : '') + aliasOf(job),
     modules: following.modules ?? {},
     ...manner,
   });

@@ -1,71 +1,105 @@
 /**
- * Makes the models follow `Next`. They list its actions again, to give each one a budget or a probability. An action
- * that a modeller adds to `Next` is on no such list, so the kit copies it into `NewActions` of `MCRaft.tla`.
+ * Makes the models follow the specification. They list its steps again, to give each one a budget or a probability. A
+ * step that a modeller adds is on no such list, so the kit copies it into a slot such as `NewActions`, or refuses it.
  */
 import { existsSync, readFileSync } from 'node:fs';
+import { placeText, SpecError, specError } from '../error.ts';
 import { withParser } from '../load.ts';
-import type { Expr, Module } from '../syntax/ast.ts';
 import { type Job, specFile } from './models.ts';
+import {
+  type Relation,
+  type RelationStep,
+  readRelations,
+  STEPS_FILE,
+  unlistedSteps,
+} from './steps.ts';
 
-/** The disjuncts of `Next` that the models list. */
-const LISTED: readonly string[] = [
-  '\\E i \\in Server : ElectionTimeout(i)',
-  '\\E i \\in Server : HeartbeatTimeout(i)',
-  '\\E i \\in Server, v \\in Value : ClientRequest(i, v)',
-  '\\E i \\in Server : Restart(i)',
-  '\\E i \\in Server : \\E index \\in 1..LastIndex(State(i)) : TakeSnapshot(i, index)',
-  '\\E i \\in Server, servers \\in SUBSET Server : ChangeServers(i, servers)',
-  '\\E m \\in messages : Handle(m)',
-  '\\E m \\in messages : Lose(m)',
-];
+type ReadModule = (name: string) => string;
 
-const PLACEHOLDER = /^NewActions == FALSE\b/m;
-
-/** A disjunct of `Next`. Its text keeps its columns, because they give a list in it its meaning. */
-interface Disjunct {
-  readonly name: string;
-  readonly text: string;
+/**
+ * Returns a job that also takes the new steps of its modules. If it is the `model` of their slot, each step is also a
+ * goal. A job without new steps stays as it is.
+ *
+ * @param kept - A folder for a cache of parsed modules.
+ * @throws SpecError if a module has a syntax error.
+ */
+export async function withNewActions(spec: string, job: Job, kept?: string): Promise<Job> {
+  if (/^CONSTANT NewGoals\b/m.test(job.config)) return job;
+  const read = reader(spec, job);
+  const extended = extendedBy(job.root, read);
+  const modules: Record<string, string> = {};
+  const goals: string[] = [];
+  for (const relation of readRelations(spec)) {
+    const { listedIn, slot } = relation;
+    if (slot === undefined || !extended.includes(listedIn)) continue;
+    const added = await newSteps(relation, read, kept);
+    if (added.length === 0) continue;
+    const steps = added.map(
+      (step) => ` \\/ (${step.text} /\\ DidNew("${step.name}") /\\ Reach("${goalOf(step)}"))\n`,
+    );
+    modules[`${listedIn}.tla`] = read(listedIn).replace(
+      definitionOf(slot.name),
+      () => `${slot.name} == FALSE\n${steps.join('')}`,
+    );
+    if (job.root === slot.model) goals.push(...added.map((step) => `"${goalOf(step)}"`));
+  }
+  if (Object.keys(modules).length === 0) return job;
+  const config = `${job.config}\nCONSTANT NewGoals = {${goals.join(', ')}}\n`;
+  return { ...job, config, modules: { ...job.modules, ...modules } };
 }
 
 /**
- * Returns a job that also takes the new actions of `Next`. A job that is no model of Raft stays as it is.
+ * Refuses the new steps that none of the jobs would try.
  *
- * @param kept - A folder for a cache of parsed modules.
- * @throws SpecError if `Raft.tla` has a syntax error.
+ * @throws SpecError with the place of each.
  */
-export async function withNewActions(spec: string, job: Job, kept?: string): Promise<Job> {
-  const read = (file: string): string => {
-    const path = specFile(spec, file);
-    return job.modules?.[file] ?? (existsSync(path) ? readFileSync(path, 'utf8') : '');
-  };
-  const model = read('MCRaft.tla');
-  if (!/\bMayStand\b/.test(job.config) || !PLACEHOLDER.test(model)) return job;
-  const raft = await withParser(kept, (parse) => parse(read('Raft.tla'), 'Raft.tla'));
-  const added = disjunctsOfNext(raft).filter(({ text }) => !LISTED.includes(text.trim()));
-  if (added.length === 0) return job;
-  const steps = added.map(
-    ({ name, text }) => `\n    \\/ ((\n${text}\n    ) /\\ DidNew("${name}"))`,
+export async function refuseUntried(spec: string, jobs: readonly Job[], kept?: string) {
+  const read = reader(spec, jobs[0]);
+  const relations = readRelations(spec);
+  if (relations.length === 0 && read('MCRaft') !== '') {
+    const advice = `this file is missing. Copy it from the kit's folder spec to ${spec}.`;
+    throw specError({ file: STEPS_FILE, line: 1, column: 1 }, advice);
+  }
+  for (const relation of relations.filter(({ modules }) => modules.every((name) => read(name)))) {
+    const { listedIn, slot } = relation;
+    const isTried =
+      slot !== undefined &&
+      definitionOf(slot.name).test(read(listedIn)) &&
+      jobs.some(({ root }) => root === slot.model);
+    const complaints = (isTried ? [] : await newSteps(relation, read, kept)).map((step) => ({
+      at: step.at,
+      message: `no model takes this step. Add it to the steps of ${listedIn}.tla, and then list it in ${STEPS_FILE}:\n    ${JSON.stringify(step.line)}`,
+    }));
+    if (complaints.length > 0) throw new SpecError(complaints);
+  }
+}
+
+function newSteps(relation: Relation, read: ReadModule, kept: string | undefined) {
+  return withParser(kept, (parse) =>
+    unlistedSteps(
+      relation,
+      relation.modules.map((name) => parse(read(name), `${name}.tla`)),
+    ),
   );
-  const following = model.replace(PLACEHOLDER, (head) => head + steps.join(''));
-  return { ...job, modules: { ...job.modules, 'MCRaft.tla': following } };
 }
 
-function disjunctsOfNext({ units, text }: Module): readonly Disjunct[] {
-  const next = units.find((unit) => unit.type === 'definition' && unit.name === 'Next');
-  if (next?.type !== 'definition') return [];
-  const lines = text.split('\n');
-  return (next.body.type === 'or' ? next.body.items : [next.body]).map((item) => {
-    const { line, column, length } = item.at;
-    const rest = lines.slice(line - 1).join('\n');
-    return {
-      name: nameOf(item),
-      text: ' '.repeat(column - 1) + rest.slice(column - 1).slice(0, length),
-    };
-  });
+const goalOf = ({ at, name }: RelationStep): string => `${placeText(at)} (${name})`;
+
+const definitionOf = (name: string) => new RegExp(`^${name} +==.*\\r?\\n(?: .*\\r?\\n)*`, 'm');
+
+function reader(spec: string, job: Job | undefined): ReadModule {
+  return (name) => {
+    const path = specFile(spec, `${name}.tla`);
+    return job?.modules?.[`${name}.tla`] ?? (existsSync(path) ? readFileSync(path, 'utf8') : '');
+  };
 }
 
-/** Returns the name of the action that a disjunct applies, or `Next` if it spells the step out. */
-function nameOf(action: Expr): string {
-  if (action.type === 'exists') return nameOf(action.body);
-  return action.type === 'apply' && /^\w+$/.test(action.name) ? action.name : 'Next';
+/** Returns a module and all that it extends. */
+function extendedBy(root: string, read: ReadModule): readonly string[] {
+  const names = new Set([root]);
+  for (const name of names) {
+    const list = /^\s*EXTENDS\s+(\w+(?:\s*,\s*\w+)*)/m.exec(read(name))?.[1];
+    for (const parent of list?.split(/\s*,\s*/) ?? []) names.add(parent);
+  }
+  return [...names];
 }

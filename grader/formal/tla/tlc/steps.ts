@@ -1,0 +1,107 @@
+/** Splits a next-state relation into its steps, and finds those that `spec/steps.json` does not list. */
+import { existsSync, readFileSync } from 'node:fs';
+import { type Place, specError } from '../error.ts';
+import type { Definition, Expr, Module } from '../syntax/ast.ts';
+import { specFile } from './models.ts';
+
+export const STEPS_FILE = 'steps.json';
+
+/** A row of `steps.json`: a next-state relation, and the steps of it that the models list. */
+export interface Relation {
+  /** The modules with the definitions in `through`. */
+  readonly modules: readonly string[];
+  /** The specification, and then the definitions that only choose among actions. */
+  readonly through: readonly string[];
+  /** The module that lists the steps again. Without `slot`, a new step must be added there by hand. */
+  readonly listedIn: string;
+  /** The definition of `listedIn` into which the kit copies new steps, and the model that must take each. */
+  readonly slot?: { readonly name: string; readonly model: string };
+  readonly steps: readonly string[];
+}
+
+/** One way through the disjunctions of a relation, with all quantifiers and guards on that way. */
+export interface RelationStep {
+  /** The formula in one line, as `steps.json` has it. */
+  readonly line: string;
+  /** The formula with the columns of its source, because they give a list in it its meaning. */
+  readonly text: string;
+  /** The innermost disjunct: its place, and the action that it applies. */
+  readonly at: Place;
+  readonly name: string;
+  readonly depth: number;
+}
+
+/** Returns the rows of `steps.json`; none if the folder lacks it. */
+export function readRelations(spec: string): readonly Relation[] {
+  const path = specFile(spec, STEPS_FILE);
+  return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : [];
+}
+
+/** Returns the steps that the row does not list. Other arguments or guards make a step a new one. */
+export function unlistedSteps(
+  { through, steps }: Relation,
+  modules: readonly Module[],
+): readonly RelationStep[] {
+  const definitions = modules
+    .flatMap(({ units }) => units)
+    .filter((unit): unit is Definition => unit.type === 'definition')
+    .filter(({ name }) => through.includes(name));
+  const source = ({ file, line, column, length }: Place): string => {
+    const lines = modules.find(({ at }) => at.file === file)?.text.split('\n') ?? [];
+    const rest = lines.slice(line - 1).join('\n');
+    return `\n${' '.repeat(column - 1)}${rest.slice(column - 1).slice(0, length)}\n`;
+  };
+  const oneLine = (at: Place): string => source(at).trim().replace(/\s+/g, ' ');
+
+  function split(expr: Expr, depth: number, open: readonly Definition[]): readonly RelationStep[] {
+    if (expr.type === 'or') return expr.items.flatMap((item) => split(item, depth + 1, open));
+    if (expr.type === 'and') {
+      return expr.items
+        .map((item) => split(item, depth, open))
+        .reduce((left, right) => left.flatMap((a) => right.map((b) => both(a, b))));
+    }
+    if (expr.type === 'exists') {
+      const head = (of: typeof source) => `\\E ${expr.bounds.map(({ at }) => of(at)).join(', ')} :`;
+      return split(expr.body, depth, open).map((step) => ({
+        ...step,
+        line: `${head(oneLine)} ${step.line}`,
+        text: `(${head(source)} ${step.text})`,
+      }));
+    }
+    const line = oneLine(expr.at);
+    const called = open.find((one) => callOf(one) === line);
+    const others = open.filter((one) => one !== called);
+    if (called !== undefined) return split(called.body, depth, others);
+    const isNamed = expr.type === 'apply' && /^\w+$/.test(expr.name) && expr.name !== 'Step';
+    const name = isNamed ? expr.name : 'Next';
+    return [{ line, text: `(${source(expr.at)})`, at: expr.at, name, depth }];
+  }
+
+  const root = definitions.find(({ name }) => name === through[0]);
+  if (root === undefined) {
+    const at = { file: STEPS_FILE, line: 1, column: 1 };
+    throw specError(at, `${through[0]} is not defined. Correct its name in this file.`);
+  }
+  const actions = boxedActions(root.body);
+  return (actions.length > 0 ? actions : [root.body])
+    .flatMap((action) => split(action, 0, definitions))
+    .filter(({ line }) => !steps.includes(line));
+}
+
+/** A call with the names of the parameters as its arguments. Only such a call can be replaced by the body. */
+function callOf({ name, params }: Definition): string {
+  return params.length === 0 ? name : `${name}(${params.map((param) => param.name).join(', ')})`;
+}
+
+/** Returns `Next` for `Init /\ [][Next]_vars`. */
+function boxedActions(expr: Expr): readonly Expr[] {
+  if (expr.type === 'and') return expr.items.flatMap(boxedActions);
+  if (expr.type === 'always') return boxedActions(expr.of);
+  return expr.type === 'box' ? [expr.action] : [];
+}
+
+function both(a: RelationStep, b: RelationStep): RelationStep {
+  const isGuard = a.name === 'Next' && a.depth === b.depth;
+  const inner = isGuard || b.depth > a.depth ? b : a;
+  return { ...inner, line: `${a.line} /\\ ${b.line}`, text: `(${a.text} /\\ ${b.text})` };
+}
