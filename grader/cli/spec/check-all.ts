@@ -2,7 +2,8 @@
 
 import { SpecError } from '../../formal/tla/error.ts';
 import { type DefaultJob, defaultJobs } from '../../formal/tla/tlc/default-check.ts';
-import { LINK_MODELS, linkJobs } from '../../formal/tla/tlc/linked.ts';
+import { linkJobs, linkModelsOf } from '../../formal/tla/tlc/linked.ts';
+import { modelJob } from '../../formal/tla/tlc/models.ts';
 import { refuseUntried } from '../../formal/tla/tlc/new-actions.ts';
 import { defaultJobs as usableCores } from '../../grade/process/capacity.ts';
 import { serveTasks } from '../../grade/process/task-process.ts';
@@ -46,10 +47,17 @@ export async function checkAll(options: SpecOptions): Promise<0 | 1> {
   return await checkJobs(planned, options);
 }
 
-/** Checks the assumptions of the proof, and that `Raft.tla` implements `Core.tla`. Returns the exit code. */
-export async function checkLink(options: SpecOptions): Promise<0 | 1> {
-  await findByName(options.folder, LINK_MODELS, {}); // Refuses a folder that lacks one.
-  return await checkJobs(await linkJobs(options.folder), options);
+/** Evaluates the assumptions of the proof on small values. Returns the exit code. */
+export async function checkAssumptions(options: SpecOptions): Promise<0 | 1> {
+  await findByName(options.folder, ['MCLogs'], {}); // Refuses a folder that lacks it.
+  return await checkJobs([{ job: await modelJob(options.folder, 'MCLogs'), walks: null }], options);
+}
+
+/** Checks on models that these modules implement `Core.tla`. Returns the exit code. */
+export async function checkLinks(modules: readonly string[], options: SpecOptions): Promise<0 | 1> {
+  const models = linkModelsOf(modules);
+  await findByName(options.folder, models, {});
+  return await checkJobs(await linkJobs(options.folder, models), options);
 }
 
 /** Checks and prints the models in their order, up to the first that fails. */

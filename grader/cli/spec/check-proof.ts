@@ -2,9 +2,13 @@
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { placeText, SpecError } from '../../formal/tla/error.ts';
+import { linkTitle } from '../../formal/tla/link/hypotheses.ts';
+import { EXTENSION_LINKS, RAFT_LINK, readLink } from '../../formal/tla/link/modules.ts';
+import { type LinkPlan, planLink } from '../../formal/tla/link/obligations.ts';
 import { tlaParser } from '../../formal/tla/load.ts';
 import { readModules } from '../../formal/tla/proof/modules.ts';
 import {
+  lemmasOf,
   obligationTitle,
   type Possibility,
   type ProofObligation,
@@ -19,18 +23,36 @@ import { refuseOn, UsageError } from '../command-line.ts';
 import { checkOutput } from '../common/files.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { counted, paint, print } from '../common/terminal.ts';
-import { checkLink } from './check-all.ts';
+import { checkAssumptions, checkLinks } from './check-all.ts';
 import type { SpecOptions } from './check-models.ts';
+import { isLinkProved } from './prove-link.ts';
 
-const CLAIM = `
-The five properties of Figure 3 are proved for Core.tla, for any number of servers, terms, entries
-and membership changes, single-server or by joint consensus.
-That Raft.tla implements Core.tla is checked on small models and random walks.
-That the reference implements Raft.tla is tested.
+const SIZES = 'for any number of servers, terms, entries and membership changes';
+
+const LIMITS = `That the reference implements Raft.tla is tested.
 
 The proof does not cover liveness, lost disks, reads or the service.
-That RaftJoint.tla implements Core.tla is also checked. For RaftSteady.tla, it is not.
-The proof trusts the parser, the translator, Z3, and the assumptions in Logs.tla.`;
+It trusts the parser, two translators, Z3, induction on numbers, and three facts about counting.`;
+
+/** Returns the claim of a run that has proved these modules. */
+function claimOf(proved: readonly string[]): string[] {
+  const files = proved.map((name) => `${name}.tla`).join(', ');
+  const lines = [
+    `The five properties of Figure 3 are proved for ${files || 'Core.tla'}, ${SIZES}.`,
+  ];
+  if (proved.length === 0) {
+    lines.push(
+      'This folder has no Link.tla, so this run also trusts the assumptions in Logs.tla.',
+      'That Raft.tla and RaftJoint.tla implement Core.tla is only checked, on small models and random walks.',
+    );
+  } else if (proved.length === 1) {
+    lines.push(
+      'That RaftJoint.tla implements Core.tla is checked on models. This run has not looked at RaftSteady.tla.',
+      'To prove both: npx raft-lab spec prove --extensions',
+    );
+  }
+  return ['', ...lines, ...LIMITS.split('\n')];
+}
 
 const ADVICE = {
   refuted:
@@ -40,8 +62,8 @@ const ADVICE = {
 };
 
 /** Returns the exit code. */
-export async function checkProof(options: SpecOptions): Promise<0 | 1> {
-  const { obligations, possibilities } = await planOf(options.folder);
+export async function checkProof(options: SpecOptions, extensions: boolean): Promise<0 | 1> {
+  const { obligations, possibilities, links } = await planOf(options.folder, extensions);
   const theorems = [...new Set(obligations.map(({ theorem }) => theorem))];
   const size = `${counted(theorems.length, 'lemma')}, ${counted(obligations.length, 'obligation')}`;
   const solver = await openSolver().catch((error: Error) => {
@@ -61,22 +83,44 @@ export async function checkProof(options: SpecOptions): Promise<0 | 1> {
     return 1;
   }
   print(['', `Figure3 follows from the assumptions: ${size}.`, '']);
-  print(['Checking the assumptions, and the link between Raft.tla and Core.tla.']);
-  if ((await checkLink(options)) !== 0) return 1;
-  print(CLAIM.split('\n'));
+  print(['Evaluating the assumptions on small values.']);
+  if ((await checkAssumptions(options)) !== 0) return 1;
+  const done = new Set<string>();
+  if (!links.every((plan) => isLinkProved(plan, solver, done, options))) return 1;
+  const proved = links.map(({ link }) => link.of);
+  const checked = ['Raft', 'RaftJoint'].filter((name) => !proved.includes(name));
+  if (checked.length > 0) {
+    print([
+      '',
+      `Checking the link of ${checked.map((name) => `${name}.tla`).join(' and ')} on models.`,
+    ]);
+    if ((await checkLinks(checked, options)) !== 0) return 1;
+  }
+  print(claimOf(proved));
   return 0;
 }
 
-export async function writeObligations(folder: string, file: string): Promise<void> {
+export async function writeObligations(
+  folder: string,
+  extensions: boolean,
+  file: string,
+): Promise<void> {
   checkOutput(file);
-  const { obligations } = await planOf(folder);
-  writeFileSync(file, smtFile(obligations));
-  print([
-    `Wrote ${counted(obligations.length, 'obligation')} to ${file}. A solver must answer unsat to each.`,
-  ]);
+  const { obligations, links } = await planOf(folder, extensions);
+  const ofLinks = links.flatMap((plan) => plan.obligations);
+  writeFileSync(
+    file,
+    `${smtFile(obligations, obligationTitle, 'UF')}\n${smtFile(ofLinks, linkTitle, 'UFLIA')}`,
+  );
+  const count = counted(obligations.length + ofLinks.length, 'obligation');
+  print([`Wrote ${count} to ${file}. A solver must answer unsat to each.`]);
 }
 
-function planOf(folder: string): Promise<ProofPlan> {
+/** A copy of `spec` from before 0.7.0 has no Link.tla, and gets no links. */
+function planOf(
+  folder: string,
+  extensions: boolean,
+): Promise<ProofPlan & { readonly links: readonly LinkPlan[] }> {
   const readModuleText = (file: string): string => {
     const path = join(folder, file);
     if (existsSync(path) && statSync(path).isFile()) return readFileSync(path, 'utf8');
@@ -84,8 +128,19 @@ function planOf(folder: string): Promise<ProofPlan> {
       `There is no file ${path}. With --folder, name a copy of the folder spec.`,
     );
   };
+  const isOld =
+    !extensions && !['Link.tla', 'steps.json'].some((file) => existsSync(join(folder, file)));
+  const wanted = isOld ? [] : [RAFT_LINK, ...(extensions ? EXTENSION_LINKS : [])];
   return tlaParser()
-    .then((parse) => planProof(readModules(parse, readModuleText)))
+    .then((parse) => {
+      const modules = readModules(parse, readModuleText);
+      const plan = planProof(modules);
+      const links = wanted.map((link) => {
+        print([`Translating ${link.root}.tla.`]);
+        return planLink(readLink(link, modules, parse, readModuleText), lemmasOf(plan));
+      });
+      return { ...plan, links };
+    })
     .catch(refuseOn(SpecError));
 }
 

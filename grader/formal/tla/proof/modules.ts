@@ -1,6 +1,6 @@
 /** The three modules of the proof, and the ways to look into them. */
 import { type Complaint, SpecError } from '../error.ts';
-import { baseScope, Elaboration } from '../semantics/modules.ts';
+import { baseScope, Elaboration, type Library } from '../semantics/modules.ts';
 import type { Binding } from '../semantics/scope.ts';
 import { standardModules } from '../standard/index.ts';
 import type { Definition, Expr, Module, Unit } from '../syntax/ast.ts';
@@ -16,29 +16,33 @@ export interface ProofModules {
 
 /** Reads the modules. Afterwards no name has two meanings, and no definition uses itself. */
 export function readModules(parse: Parse, readModuleText: (file: string) => string): ProofModules {
-  const read = (name: string, bases: readonly string[], own: Unit['type']): Module => {
+  const read = (name: string, bases: readonly string[], own: readonly Unit['type'][]): Module => {
     const module = parse(readModuleText(`${name}.tla`), `${name}.tla`);
     checkExtends(module, bases);
     for (const unit of module.units) {
       const isPlain = unit.type === 'definition' && !unit.local && !unit.isFunction;
-      if (isPlain || unit.type === own) continue;
+      if (isPlain || own.includes(unit.type)) continue;
       const what = unit.type === 'definition' ? 'this form of definition' : unit.type.toUpperCase();
       unsupported(unit, `${what} in ${name}.tla`);
     }
     return module;
   };
-  const logs = read('Logs', ['Naturals', 'Sequences'], 'constants');
-  const core = read('Core', ['Logs'], 'variables');
-  const proof = read('Proof', ['Core'], 'theorem');
+  const logs = read('Logs', ['Naturals', 'Sequences'], ['constants', 'assume']);
+  const core = read('Core', ['Logs'], ['variables']);
+  const proof = read('Proof', ['Core'], ['theorem']);
+  checkNames(proof, (name) => (name === 'Logs' ? logs : core));
+  return { logs, core, proof };
+}
+
+/** Resolves the names of a module as the model checker does. */
+export function checkNames(root: Module, library: Library): void {
   const complaints: Complaint[] = [];
-  const library = (name: string): Module => (name === 'Logs' ? logs : core);
   const declared = (): Binding => ({ kind: 'value', value: false });
   new Elaboration(
     { library, complaints, base: baseScope() },
     { constant: declared, variable: declared },
-  ).scopeOf(proof);
+  ).scopeOf(root);
   if (complaints.length > 0) throw new SpecError(complaints);
-  return { logs, core, proof };
 }
 
 function checkExtends(module: Module, bases: readonly string[]): void {

@@ -63,6 +63,12 @@ export function planProof(modules: ProofModules): ProofPlan {
   };
 }
 
+/** Returns the lemmas that hold in every reachable state, once all obligations are proved. */
+export function lemmasOf({ obligations }: ProofPlan): Set<string> {
+  const theorems = obligations.map(({ theorem }) => theorem);
+  return new Set(theorems.filter(({ kind }) => kind !== 'of steps').map(({ lemma }) => lemma.name));
+}
+
 /** Numbers the bound variables from 0, so that an edit elsewhere does not change the solver's search. */
 function renumbered(smt: string): string {
   const numbers = new Map([...new Set(smt.match(/!\d+/g))].map((old, n) => [old, n]));
@@ -75,10 +81,12 @@ export function obligationTitle({ theorem, step }: ProofObligation): string {
 }
 
 /** Returns the input for another solver, which must answer `unsat` to each obligation. */
-export function smtFile(obligations: readonly ProofObligation[]): string {
+export function smtFile<Each extends { readonly smt: string }>(
+  obligations: readonly Each[],
+  title: (each: Each) => string,
+  logic: 'UF' | 'UFLIA',
+): string {
   return obligations
-    .map(
-      (each) => `; ${obligationTitle(each)}\n(set-logic UF)\n${each.smt}\n(check-sat)\n(reset)\n`,
-    )
+    .map((each) => `; ${title(each)}\n(set-logic ${logic})\n${each.smt}\n(check-sat)\n(reset)\n`)
     .join('\n');
 }

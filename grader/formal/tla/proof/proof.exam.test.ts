@@ -71,18 +71,33 @@ it('the assumptions have a model with Init and with each of the eleven steps', (
   expect(possibilities.filter(({ smt }) => solver.findsModel(smt))).toHaveLength(12);
 });
 
-it('majorities meet for any size, if the groups differ by one server, but not by two', () => {
-  // p is a majority of c, and q of d. The number `n_cp` counts the servers that are in c and p only.
+it('the counting assumption of Link.tla holds for any size, and no stronger one does', () => {
+  // The number `n_cp` counts the servers that are in c and p only.
   const regions = [...'cdpq'].reduce((all, set) => all.flatMap((n) => [n, n + set]), ['n_']);
   const count = (pattern: RegExp): string =>
     `(+ ${regions.filter((n) => pattern.test(n)).join(' ')})`;
-  const disjoint = (difference: number): string => `
+  const denied = (sign: string): string => `
     ${regions.map((n) => `(declare-const ${n} Int) (assert (>= ${n} 0))`).join('\n')}
-    (assert (<= ${count(/_[cd]p?q?$/)} ${difference}))
-    (assert (> (* 2 ${count(/c.*p/)}) ${count(/c/)}))
-    (assert (> (* 2 ${count(/d.*q/)}) ${count(/d/)}))
-    (assert (= 0 ${count(/pq/)}))`;
-  expect([1, 2].map(disjoint).map(solver.prove)).toEqual(['proved', 'refuted']);
+    (assert (= 0 ${count(/pq/)}))
+    (assert (not (${sign} (* 2 (+ ${count(/c.*p/)} ${count(/d.*q/)}))
+                          (+ ${count(/c/)} ${count(/d/)} ${count(/_[cd]p?q?$/)}))))`;
+  expect(['<=', '<'].map(denied).map(solver.prove)).toEqual(['proved', 'refuted']);
+});
+
+it.each(
+  shard([
+    String.raw`\A a \in Log : Near(Config(a), Config(a))`,
+    String.raw`\A a, b \in Log : a \preceq b => Len(a) <= Len(b)`,
+    String.raw`\A c, d \in Electorate : JointStep(c, d) => MayFollow(c, d)`,
+    String.raw`\A c \in Electorate : ~JointStep(c, c)`,
+    String.raw`\A a, b \in Log : a \preceq b /\ b \preceq a => a = b`,
+  ]),
+)('the hardest lemmas survive one more true fact: %s', (fact) => {
+  const plan = planWith(/MayFollow\(c, d\) => Near\(c, d\)\n/, `$&    /\\ ${fact}\n`);
+  const own = plan.obligations.filter((each) =>
+    /^FirstToLack(IsKnown|Knows),/.test(obligationTitle(each)),
+  );
+  expect(own.map(({ smt }) => solver.prove(smt))).toEqual(['proved', 'proved']);
 });
 
 it('the solver gives no verdict on an input with an error', () => {
@@ -95,7 +110,10 @@ if ((await execa('cvc5', ['--version'], { reject: false })).failed) {
   it('cvc5 proves the same obligations', { timeout: LONG_MS }, async () => {
     const chosen = shard(obligations);
     const flags = ['--lang=smt2', '--full-saturate-quant', '--rlimit-per=20000000'];
-    const { stdout } = await execa('cvc5', flags, { input: smtFile(chosen), lines: true });
+    const { stdout } = await execa('cvc5', flags, {
+      input: smtFile(chosen, obligationTitle, 'UF'),
+      lines: true,
+    });
     expect(chosen.filter((_, n) => stdout[n] !== 'unsat').map(obligationTitle)).toEqual([]);
     expect(stdout).toHaveLength(chosen.length);
   });

@@ -6,6 +6,7 @@ const PACKAGE = 'z3-solver';
 
 /** The limit for one question. It counts steps and not seconds, so a busy machine gives the same verdict. */
 const STEPS_MAX = 2_000_000;
+const LINK_STEPS_MAX = 10_000_000;
 
 /** The search for a model gives each sort at most this many elements, one size after the other. */
 const SIZES = [3, 4];
@@ -19,16 +20,20 @@ export type ProofVerdict = 'proved' | 'refuted' | 'not proved';
 export interface Solver {
   /** Proves that the assertions have no model. */
   readonly prove: (smt: string) => ProofVerdict;
+  /** The same for a script with integers, within a number of steps. */
+  readonly proveLink: (smt: string, steps?: number) => ProofVerdict;
   readonly findsModel: (smt: string) => boolean;
 }
 
-export async function openSolver(): Promise<Solver> {
+export async function openSolver(seed = 0): Promise<Solver> {
   const { init }: typeof Z3Package = await import(PACKAGE);
   const { Z3, em } = await init();
-  Z3.global_param_set('rlimit', String(STEPS_MAX));
+  Z3.global_param_set('smt.random_seed', String(seed));
 
-  function solve(smt: string, purpose: 'proof' | 'model'): number {
-    Z3.global_param_set('smt.ematching', String(purpose === 'proof'));
+  function solve(smt: string, purpose: 'proof' | 'model' | 'link', steps = STEPS_MAX): number {
+    Z3.global_param_set('rlimit', String(steps));
+    Z3.global_param_set('smt.ematching', String(purpose !== 'model'));
+    Z3.global_param_set('smt.auto_config', String(purpose !== 'link'));
     const config = Z3.mk_config();
     const context = Z3.mk_context(config);
     const solver = Z3.mk_simple_solver(context);
@@ -53,7 +58,12 @@ export async function openSolver(): Promise<Solver> {
     if (answer === UNSAT) return 'proved';
     return answer === SAT || findsModel(smt) ? 'refuted' : 'not proved';
   };
-  return { prove, findsModel };
+  const proveLink = (smt: string, steps = LINK_STEPS_MAX): ProofVerdict => {
+    const answer = solve(smt, 'link', steps);
+    if (answer === UNSAT) return 'proved';
+    return answer === SAT ? 'refuted' : 'not proved';
+  };
+  return { prove, proveLink, findsModel };
 }
 
 /** Limits all sorts but the strings, so that the search for a model ends. A proof never uses this. */

@@ -26,8 +26,8 @@ export interface Theorem {
   readonly at: Place;
 }
 
-const OF_STEPS = 'LeaderAppendOnly';
-const FIGURE_3 = [
+export const OF_STEPS = 'LeaderAppendOnly';
+export const FIGURE_3 = [
   'ElectionSafety',
   OF_STEPS,
   'LogMatching',

@@ -5,37 +5,39 @@ import { type Job, modelJob, withoutChecks } from './models.ts';
 /** The action in which Raft waits for Core. */
 export const CORE_STEP = 'CoreStep';
 
-/** The models that compare rules and evaluate assumptions. They need no link. */
-const UNLINKED: readonly string[] = ['MCLogs', 'MCRules', 'MCJointRules'];
+/** The models that check the link of a module which `spec prove` does not prove. */
+const LINK_MODELS: Readonly<Record<string, readonly string[]>> = {
+  Raft: [
+    'MCFigure8',
+    'MCTour',
+    'MCTwoRightChanges',
+    'MCSnapshotOverConflict',
+    'MCNewcomer',
+    'MCChoices',
+    'MCWide',
+  ],
+  RaftJoint: ['MCJoint', 'MCJointWide'],
+};
 
-const SEARCHED: readonly string[] = [
-  'MCFigure8',
-  'MCTour',
-  'MCTwoRightChanges',
-  'MCSnapshotOverConflict',
-  'MCNewcomer',
-  'MCChoices',
-  'MCJoint',
-];
-
-/** The number of walks of each model. They are deeper than usual, because Core's steps count too. */
+/** The number of walks of each wide model. They are deeper than usual, because Core's steps count too. */
 const WALKED: Readonly<Record<string, number>> = { MCWide: 30, MCJointWide: 10 };
 const DEPTH = 300;
 
-/** The models that {@link linkJobs} reads. */
-export const LINK_MODELS: readonly string[] = [...UNLINKED, ...SEARCHED, ...Object.keys(WALKED)];
+export const linkModelsOf = (modules: readonly string[]): string[] =>
+  modules.flatMap((module) => LINK_MODELS[module] ?? []);
 
-/** Returns the checks that connect the proof with `Raft.tla` and `RaftJoint.tla`. */
-export async function linkJobs(spec: string): Promise<readonly DefaultJob[]> {
-  const link = async (model: string): Promise<Job> => linked(await modelJob(spec, model));
-  return await Promise.all([
-    ...UNLINKED.map(async (model) => ({ job: await modelJob(spec, model), walks: null })),
-    ...SEARCHED.map(async (model) => ({ job: await link(model), walks: null })),
-    ...Object.entries(WALKED).map(async ([model, behaviours]) => ({
-      job: await link(model),
-      walks: { seed: 1, behaviours, depth: DEPTH },
-    })),
-  ]);
+/** Returns the checks of these models, each with Core beside it. */
+export async function linkJobs(
+  spec: string,
+  models: readonly string[],
+): Promise<readonly DefaultJob[]> {
+  return await Promise.all(
+    models.map(async (model) => {
+      const behaviours = WALKED[model];
+      const walks = behaviours === undefined ? null : { seed: 1, behaviours, depth: DEPTH };
+      return { job: linked(await modelJob(spec, model)), walks };
+    }),
+  );
 }
 
 /** `LinkedFigure8` for `MCFigure8`. */

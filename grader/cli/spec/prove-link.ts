@@ -1,0 +1,86 @@
+/** Proves that a module of Raft implements Core.tla, and prints the verdicts. */
+import { placeText } from '../../formal/tla/error.ts';
+import { type LinkObligation, linkTitle } from '../../formal/tla/link/hypotheses.ts';
+import type { LinkPlan } from '../../formal/tla/link/obligations.ts';
+import type { Solver } from '../../formal/tla/proof/solver.ts';
+import { ProgressLine } from '../common/progress-line.ts';
+import { counted, paint, print } from '../common/terminal.ts';
+import { folderFlag, type SpecOptions } from './check-models.ts';
+
+const ADVICE = {
+  refuted:
+    'The claim does not follow. A rule is wrong, or the coupling or the steps in Core do not fit it.',
+  'not proved':
+    'Z3 gave up. A wrong rule often ends like this. If the claim does follow, add a Have to the steps.',
+};
+
+/** @param proved - The obligations that need no second proof. It gets the new ones. */
+export function isLinkProved(
+  plan: LinkPlan,
+  solver: Solver,
+  proved: Set<string>,
+  options: SpecOptions,
+): boolean {
+  const { link } = plan;
+  const open = plan.obligations.filter(({ smt }) => !proved.has(smt));
+  print([
+    '',
+    `Proving that ${link.of}.tla implements Core.tla: ${counted(open.length, 'obligation')}.`,
+  ]);
+  const progress = new ProgressLine();
+  let done = 0;
+
+  /** Stops at the first obligation that fails. */
+  function isTopicProved(name: string): boolean {
+    const own = open.filter(({ topic }) => topic.name === name);
+    for (const obligation of own) {
+      progress.show(`${++done} of ${open.length}: ${linkTitle(obligation)}`);
+      const verdict = solver.proveLink(obligation.smt);
+      progress.clear();
+      if (verdict !== 'proved') return fails(describeFailure(obligation, verdict));
+      proved.add(obligation.smt);
+    }
+    if (isImpossible(plan, name, solver)) {
+      return fails([`${name} can never happen in coupled states, so its proof says nothing.`]);
+    }
+    print([`${paint('green', 'pass')}  ${name}: ${counted(own.length, 'obligation')}`]);
+    return true;
+  }
+
+  const topics = new Set([...open.map(({ topic }) => topic.name), ...plan.contradictions.keys()]);
+  const failed = [...topics].filter((name) => !isTopicProved(name));
+  if (failed.length === 0) return true;
+  print([
+    '',
+    `The link of ${link.of}.tla fails at ${failed.join(', ')}.`,
+    `Z3 shows no state. This model can, if a rule is wrong: npx raft-lab spec ${[link.model, ...folderFlag(options)].join(' ')}`,
+  ]);
+  return false;
+}
+
+/** A contradiction that makes proofs easy shows within these steps. */
+const CONTRADICTION_STEPS = 100_000;
+
+function isImpossible({ contradictions }: LinkPlan, action: string, solver: Solver): boolean {
+  const paths = contradictions.get(action);
+  return (
+    paths?.every(({ smt }) => solver.proveLink(smt, CONTRADICTION_STEPS) === 'proved') ?? false
+  );
+}
+
+function describeFailure(
+  { topic, clause, at }: LinkObligation,
+  verdict: keyof typeof ADVICE,
+): string[] {
+  return [
+    `${topic.name}, ${clause}: ${verdict}`,
+    `      path:   ${placeText(topic.at)}`,
+    `      clause: ${placeText(at)}`,
+    `      ${ADVICE[verdict]}`,
+  ];
+}
+
+function fails([first, ...more]: readonly string[]): false {
+  print([`${paint('red', 'FAIL')}  ${first}`, ...more]);
+  return false;
+}

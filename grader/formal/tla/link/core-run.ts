@@ -1,0 +1,147 @@
+/** Plays the steps that Link.tla lists for Core. A list is not trusted: each step must be allowed by Core's `Next`. */
+import type { Place } from '../error.ts';
+import { conjuncts, nameOf, required } from '../proof/modules.ts';
+import { refuse } from '../proof/symbolic.ts';
+import type { Expr, ExprOf } from '../syntax/ast.ts';
+import { evaluate, formulaAt, placed, setAt } from './evaluate.ts';
+import type { LinkModules } from './modules.ts';
+import { assignmentsIn } from './paths.ts';
+import {
+  type LinkScope,
+  type LinkState,
+  namesOfUse,
+  scopeOf,
+  unfold,
+  variableOf,
+  withLet,
+  withLocal,
+} from './scope.ts';
+import { and, FALSE, implies, type SmtTerm, TRUE } from './terms.ts';
+import { either, type LinkValue } from './values.ts';
+
+/** A part of a proof: its hypotheses grow, and each claim may use those before it. */
+export interface ProofContext {
+  readonly assume: (hypothesis: SmtTerm) => void;
+  readonly claim: (clause: string, at: Place, goal: SmtTerm) => void;
+}
+
+export class CoreRun {
+  /** Raft's variables keep their values, and Core's change with each step. */
+  state: LinkState;
+  readonly #modules: LinkModules;
+  readonly #lemmas: ReadonlySet<string>;
+  readonly #context: ProofContext;
+
+  /** @param lemmas - They hold in every state that Core can reach. */
+  constructor(
+    modules: LinkModules,
+    lemmas: ReadonlySet<string>,
+    context: ProofContext,
+    state: LinkState,
+  ) {
+    this.#modules = modules;
+    this.#lemmas = lemmas;
+    this.#context = context;
+    this.state = state;
+  }
+
+  /** Gives Core its first state. */
+  start(): void {
+    const { proof, coreNames } = this.#modules;
+    for (const part of conjuncts(required(proof.core, 'Init').body)) {
+      const scope = scopeOf(coreNames);
+      if (part.type !== 'equal')
+        this.#context.claim('a guard of Init in Core', part.at, formulaAt(part, scope));
+      else
+        this.state = new Map(this.state).set(
+          String(variableOf(part.left, scope)),
+          evaluate(part.right, scope),
+        );
+    }
+  }
+
+  /** Assumes the lemmas that `For${name}` lists, if Link.tla defines it. */
+  recall(name: string): void {
+    const { names } = this.#modules;
+    const list = names.definitions.get(`For${name}`);
+    if (list === undefined) return;
+    const before = this.state;
+    this.play(list.body, scopeOf(names));
+    if (this.state !== before) refuse(list, `${list.name} may list only lemmas`);
+  }
+
+  play(list: Expr, outer: LinkScope, when = TRUE): void {
+    const scope = { ...outer, now: this.state };
+    if (when === FALSE) return;
+    const [first, second] = list.type === 'apply' ? list.args : [];
+    if (list.type === 'tuple') for (const item of list.items) this.play(item, scope, when);
+    else if (list.type === 'let') this.play(list.body, withLet(list, scope), when);
+    else if (list.type !== 'apply') refuse(list, 'expected a step of Core, a lemma, When or Have');
+    else if (namesOfUse(list, scope) === this.#modules.coreNames) this.#ofCore(list, scope, when);
+    else if (list.name === 'When' && first && second)
+      this.play(second, scope, and(when, formulaAt(first, scope)));
+    else if (list.name === 'Have' && first) {
+      const goal = implies(when, formulaAt(first, scope));
+      this.#context.claim('Have', list.at, goal);
+      this.#context.assume(goal);
+    } else {
+      const inner = unfold(list, scope) ?? refuse(list, `${list.name} is no list of steps`);
+      this.play(inner.body, inner.scope, when);
+    }
+  }
+
+  #ofCore(use: ExprOf<'apply'>, scope: LinkScope, when: SmtTerm): void {
+    const { proof, coreNames } = this.#modules;
+    if (this.#lemmas.has(use.name)) {
+      this.#context.assume(formulaAt(use, scope));
+      return;
+    }
+    const ranges = rangesInNext(use.name, required(proof.core, 'Next').body);
+    const step = coreNames.definitions.get(use.name);
+    if (ranges === null || step === undefined)
+      refuse(use, `${use.name} is neither a step of Core nor a proved lemma`);
+    const claim = (at: Place, goal: SmtTerm): void =>
+      this.#context.claim(`Core's step ${use.name}`, at, implies(when, goal));
+    let inner = scopeOf(coreNames, this.state);
+    for (const [n, arg] of use.args.entries()) {
+      const value = evaluate(arg, scope);
+      claim(
+        arg.at,
+        placed(arg, () => setAt(ranges[n] as Expr, inner).has(value)),
+      );
+      inner = withLocal(inner, String(step.params[n]?.name), value);
+    }
+    const next = new Map(this.state);
+    for (const part of conjuncts(step.body)) {
+      const assignments = assignmentsIn(part, inner);
+      if (assignments === null) claim(part.at, formulaAt(part, inner));
+      for (const [name, value, home] of assignments ?? []) {
+        next.set(
+          name,
+          placed(use, () => either(when, evaluate(value, home), this.state.get(name) as LinkValue)),
+        );
+      }
+    }
+    this.state = next;
+  }
+}
+
+/** Returns the set from which `Next` takes each argument of a step. `proof/steps.ts` has checked the form of `Next`. */
+function rangesInNext(
+  step: string,
+  expr: Expr,
+  sets: ReadonlyMap<string, Expr> = new Map(),
+): (Expr | undefined)[] | null {
+  if (expr.type === 'or')
+    return (
+      expr.items.map((item) => rangesInNext(step, item, sets)).find((found) => found !== null) ??
+      null
+    );
+  if (expr.type === 'exists') {
+    const more = expr.bounds.flatMap(({ names, set }) => names.map((name) => [name, set] as const));
+    return rangesInNext(step, expr.body, new Map([...sets, ...more]));
+  }
+  return expr.type === 'apply' && expr.name === step
+    ? expr.args.map((arg) => sets.get(nameOf(arg)))
+    : null;
+}

@@ -1,0 +1,285 @@
+/** Evaluates an expression for unknown values of the variables. It expands every definition. */
+import { type Located, refuse, unsupported } from '../proof/symbolic.ts';
+import type { Bound, Expr, ExprOf, Field, Update } from '../syntax/ast.ts';
+import { IdentityCache } from './cache.ts';
+import { applyStandard, fieldName, partOf, withPart } from './operators.ts';
+import { type LinkScope, namesOfUse, unfold, withLet, withLocal } from './scope.ts';
+import { notBelowZero, sequenceOf, tupleOf } from './sequences.ts';
+import { extreme, functionsTo, listed, mapped, records, SERVERS } from './sets.ts';
+import {
+  atMost,
+  FALSE,
+  not,
+  number,
+  ONE,
+  ofSort,
+  or,
+  type SmtTerm,
+  same,
+  TRUE,
+  text,
+  truth,
+  Untranslatable,
+  variable,
+} from './terms.ts';
+import {
+  andThen,
+  either,
+  equal,
+  equalParts,
+  every,
+  expectKind,
+  filtered,
+  ifThen,
+  type LinkField,
+  type LinkSet,
+  type LinkValue,
+  membersOf,
+  recordOf,
+  single,
+  some,
+  termOf,
+} from './values.ts';
+
+/** Gives a place to the errors of a translation. */
+export function placed<Result>(where: Located, translate: () => Result): Result {
+  try {
+    return translate();
+  } catch (error) {
+    if (error instanceof Untranslatable) unsupported(where, error.message);
+    throw error;
+  }
+}
+
+export const evaluate = (expr: Expr, scope: LinkScope): LinkValue =>
+  placed(expr, () => translate(expr, scope));
+export const formulaAt = (expr: Expr, scope: LinkScope): SmtTerm =>
+  placed(expr, () => termOf(translate(expr, scope), 'Bool'));
+export const setAt = (expr: Expr, scope: LinkScope): LinkSet =>
+  placed(expr, () => expectKind('set', translate(expr, scope)));
+
+/** Returns each bound name with its set. */
+export function rangesOf(
+  bounds: readonly Bound[],
+  scope: LinkScope,
+): (readonly [string, LinkSet])[] {
+  return bounds.flatMap((bound) => {
+    if (bound.pattern) unsupported(bound, 'a tuple of bound names');
+    const set = setAt(bound.set, scope);
+    return bound.names.map((name) => [name, set] as const);
+  });
+}
+
+function onlyRange(bounds: readonly Bound[], scope: LinkScope): readonly [string, LinkSet] {
+  const [first, second] = rangesOf(bounds, scope);
+  if (first === undefined || second !== undefined) throw new Untranslatable('several names here');
+  return first;
+}
+
+export function primed(expr: Expr, scope: LinkScope): LinkScope {
+  return { ...scope, now: scope.next ?? unsupported(expr, 'a prime here'), next: null };
+}
+
+function translate(expr: Expr, scope: LinkScope): LinkValue {
+  const value = (part: Expr): LinkValue => evaluate(part, scope);
+  switch (expr.type) {
+    case 'string':
+      return single(text(expr.value));
+    case 'number':
+      return single(number(expr.value));
+    case 'tuple':
+      return tupleOf(expr.items.map(value).map((item) => scope.names.sorts?.stored(item) ?? item));
+    case 'record':
+      return recordOf(distinct(expr.fields, expr).map((field) => [field.name, value(field.value)]));
+    case 'function':
+      return functionOf(expr, scope);
+    case 'field':
+      return partOf(value(expr.of), single(text(expr.name)));
+    case 'call':
+      return partOf(value(expr.of), value(onlyArgument(expr)));
+    case 'except':
+      return expr.updates.reduce((whole, update) => updated(whole, update, scope), value(expr.of));
+    case 'old':
+      return scope.locals.get('@') as LinkValue;
+    case 'prime':
+      return evaluate(expr.of, primed(expr, scope));
+    case 'let':
+      return evaluate(expr.body, withLet(expr, scope));
+    case 'choose':
+      return single(chosen(expr, scope));
+    case 'apply':
+      return applied(expr, scope);
+    case 'if': {
+      const test = formulaAt(expr.test, scope);
+      if (test === TRUE || test === FALSE) return value(test === TRUE ? expr.yes : expr.no);
+      return either(test, value(expr.yes), value(expr.no));
+    }
+    default:
+      return translateSet(expr, scope) ?? single(translateFormula(expr, scope));
+  }
+}
+
+function translateSet(expr: Expr, scope: LinkScope): LinkSet | null {
+  switch (expr.type) {
+    case 'set':
+      return listed(expr.items.map((item) => evaluate(item, scope)));
+    case 'product':
+      return mapped(
+        expr.items.map((item) => setAt(item, scope)),
+        tupleOf,
+      );
+    case 'records':
+      return records(
+        new Map(distinct(expr.fields, expr).map(({ name, value }) => [name, setAt(value, scope)])),
+      );
+    case 'functions':
+      if (setAt(expr.from, scope) !== SERVERS) unsupported(expr.from, 'another domain than Server');
+      return functionsTo(setAt(expr.to, scope));
+    case 'filter': {
+      const [name, set] = onlyRange([expr.bound], scope);
+      return filtered(set, (member) => formulaAt(expr.body, withLocal(scope, name, member)));
+    }
+    case 'map': {
+      const ranges = rangesOf(expr.bounds, scope);
+      return mapped(
+        ranges.map(([, set]) => set),
+        (members) => {
+          const bind = (inner: LinkScope, member: LinkValue, n: number): LinkScope =>
+            withLocal(inner, String(ranges[n]?.[0]), member);
+          const made = evaluate(expr.body, members.reduce(bind, scope));
+          return made.kind === 'record' && members[0] ? { ...made, origin: members[0] } : made;
+        },
+      );
+    }
+    default:
+      return null;
+  }
+}
+
+function translateFormula(expr: Expr, scope: LinkScope): SmtTerm {
+  const value = (part: Expr): LinkValue => evaluate(part, scope);
+  const test = (part: Expr): SmtTerm => formulaAt(part, scope);
+  switch (expr.type) {
+    case 'boolean':
+      return truth(expr.value);
+    case 'and':
+      return expr.items.reduce((all, item) => andThen(all, () => test(item)), TRUE);
+    case 'or':
+      return not(expr.items.reduce((none, item) => andThen(none, () => not(test(item))), TRUE));
+    case 'implies':
+      return ifThen(test(expr.left), () => test(expr.right));
+    case 'iff':
+      return same(test(expr.left), test(expr.right));
+    case 'equal':
+      return equal(value(expr.left), value(expr.right));
+    case 'in':
+      return setAt(expr.right, scope).has(value(expr.left));
+    case 'not': {
+      if (expr.of.type !== 'equal') return not(test(expr.of));
+      // Two logs that differ have a place at which they differ. The solver sees that only in their parts.
+      const [left, right] = [value(expr.of.left), value(expr.of.right)];
+      return not((left.kind === 'record' ? equal : equalParts)(left, right));
+    }
+    case 'forall':
+    case 'exists': {
+      const quantifier = expr.type === 'forall' ? every : some;
+      const over = ([first, ...rest]: ReturnType<typeof rangesOf>, inner: LinkScope): SmtTerm =>
+        first === undefined
+          ? formulaAt(expr.body, inner)
+          : quantifier(first[1], (member) => over(rest, withLocal(inner, first[0], member)));
+      return over(rangesOf(expr.bounds, scope), scope);
+    }
+    default:
+      return refuseExpression(expr);
+  }
+}
+
+export function refuseExpression(expr: Expr): never {
+  return unsupported(expr, 'what' in expr ? expr.what : `${expr.type.toUpperCase()} here`);
+}
+
+function distinct(fields: readonly Field[], where: Located): readonly Field[] {
+  if (new Set(fields.map(({ name }) => name)).size < fields.length)
+    refuse(where, 'this record has a field twice');
+  return fields;
+}
+
+export function onlyArgument(expr: ExprOf<'call'>): Expr {
+  return (expr.args.length === 1 && expr.args[0]) || unsupported(expr, 'several arguments here');
+}
+
+const known = new IdentityCache<LinkValue>();
+
+function applied(use: ExprOf<'apply'>, scope: LinkScope): LinkValue {
+  const unfolded = unfold(use, scope);
+  if (unfolded !== null)
+    return known.get([unfolded], () => evaluate(unfolded.body, unfolded.scope));
+  const local = use.prefix.length === 0 ? scope.locals.get(use.name) : undefined;
+  if (local !== undefined && local.kind !== 'closure') return local;
+  const { variables, constants, sorts } = namesOfUse(use, scope);
+  const name = variables.get(use.name);
+  if (name !== undefined)
+    return scope.now.get(name) ?? refuse(use, `${use.name} has no value here`);
+  return (
+    constants.get(use.name) ??
+    applyStandard(
+      use.name,
+      use.args.map((arg) => evaluate(arg, scope)),
+      sorts,
+    )
+  );
+}
+
+/** Applies one `![a].b = value` of an `EXCEPT`. */
+export function updated(
+  whole: LinkValue,
+  { path: [first, ...path], value, at }: Update,
+  scope: LinkScope,
+): LinkValue {
+  if (first === undefined) return evaluate(value, withLocal(scope, '@', whole));
+  const key = evaluate(first, scope);
+  return withPart(whole, key, updated(partOf(whole, key), { path, value, at }, scope));
+}
+
+/** `[x \in S |-> e]` is a function of servers, a sequence or a record. */
+function functionOf(
+  { bounds, body }: { bounds: readonly Bound[]; body: Expr },
+  scope: LinkScope,
+): LinkValue {
+  const [name, set] = onlyRange(bounds, scope);
+  const result = (key: SmtTerm): LinkValue => evaluate(body, withLocal(scope, name, single(key)));
+  if (set === SERVERS) return { kind: 'function', of: result };
+  if (set.within?.isAll && set.within.low === ONE)
+    return sequenceOf(notBelowZero(set.within.high), result);
+  const fields = new Map<string, LinkField>();
+  for (const { variables, guard, value } of membersOf(set)) {
+    if (variables.length > 0) throw new Untranslatable('a function on this set');
+    const field = fieldName(value);
+    fields.set(field, {
+      isThere: or(fields.get(field)?.isThere ?? FALSE, guard),
+      value: result(text(field)),
+    });
+  }
+  return { kind: 'record', fields };
+}
+
+/** Accepts only a maximum or a minimum: `CHOOSE n \in S : \A k \in S : k <= n`, where S is a name. */
+function chosen({ bound, body }: { bound: Bound; body: Expr }, scope: LinkScope): SmtTerm {
+  const [name, set] = onlyRange([bound], scope);
+  const [n, k] = [variable(ofSort('Int')), variable(ofSort('Int'))];
+  const outer = withLocal(scope, name, single(n));
+  if (body.type === 'forall') {
+    const [other, range] = onlyRange(body.bounds, outer);
+    const isPlain =
+      body.body.type === 'apply' &&
+      body.body.args.every((arg) => arg.type === 'apply' && [name, other].includes(arg.name));
+    const order =
+      range === set &&
+      isPlain &&
+      /^[<>]=$/.test(body.body.name) &&
+      formulaAt(body.body, withLocal(outer, other, single(k)));
+    if (order === atMost(k, n)) return extreme(set, 1);
+    if (order === atMost(n, k)) return extreme(set, -1);
+  }
+  throw new Untranslatable('another CHOOSE than a maximum or a minimum');
+}

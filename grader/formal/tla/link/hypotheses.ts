@@ -1,0 +1,96 @@
+/** Collects claims, each with the hypotheses that it needs. */
+import type { Place } from '../error.ts';
+import type { ProofContext } from './core-run.ts';
+import type { ValueCondition } from './definedness.ts';
+import { script } from './script.ts';
+import { and, conjunctsOf, FALSE, implies, not, type SmtTerm, subterms } from './terms.ts';
+
+/** An action with the branch that it takes, or another part of the proof. */
+export interface ProofTopic {
+  readonly name: string;
+  readonly at: Place;
+}
+
+export interface LinkObligation {
+  readonly topic: ProofTopic;
+  readonly clause: string;
+  readonly at: Place;
+  /** It asserts the hypotheses and denies the claim. */
+  readonly smt: string;
+}
+
+/** `Restart, SameServers (Link.tla, line 36)` */
+export const linkTitle = ({ topic, clause, at }: LinkObligation): string =>
+  `${topic.name}, ${clause} (${at.file}, line ${at.line})`;
+
+/** These variables only distract the solver from a claim that does not mention them. */
+const ASIDE = [/^\$\$committed/, /^\$\$notes/, /^\$\$signals/];
+
+const mentioned = new WeakMap<SmtTerm, readonly RegExp[]>();
+
+function asideIn(term: SmtTerm): readonly RegExp[] {
+  const names = (): string[] =>
+    subterms([term]).flatMap((each) => (each.op === 'call' ? [each.symbol.name] : []));
+  const found =
+    mentioned.get(term) ?? ASIDE.filter((pattern) => names().some((name) => pattern.test(name)));
+  mentioned.set(term, found);
+  return found;
+}
+
+export class LinkProof implements ProofContext {
+  readonly given: SmtTerm[];
+  readonly #topic: ProofTopic;
+  readonly #found: LinkObligation[];
+
+  constructor(topic: ProofTopic, given: readonly SmtTerm[], found: LinkObligation[]) {
+    this.#topic = topic;
+    this.given = given.flatMap(conjunctsOf);
+    this.#found = found;
+  }
+
+  /** Returns a part of this proof, whose hypotheses the rest does not get. */
+  with(...more: readonly SmtTerm[]): LinkProof {
+    return new LinkProof(this.#topic, [...this.given, ...more], this.#found);
+  }
+
+  assume(hypothesis: SmtTerm): void {
+    this.given.push(...conjunctsOf(hypothesis));
+  }
+
+  claim(clause: string, at: Place, claimed: SmtTerm): void {
+    const open = conjunctsOf(claimed).filter((part) => !this.given.includes(part));
+    if (open.length === 0) return;
+    const goal = and(...open);
+    const given = this.given.filter((each) =>
+      asideIn(each).every((pattern) => asideIn(goal).includes(pattern)),
+    );
+    this.#found.push({
+      topic: this.#topic,
+      clause,
+      at,
+      smt: script([...new Set(given), not(goal)]),
+    });
+  }
+
+  /** Claims that some expressions have a value. The conditions of one place are one claim. */
+  needs(conditions: readonly ValueCondition[]): void {
+    for (const at of new Set(conditions.map((each) => each.at))) {
+      const own = conditions.filter((each) => each.at === at);
+      this.claim(
+        String(own[0]?.what),
+        at,
+        and(...own.map(({ guard, holds }) => implies(guard, holds))),
+      );
+    }
+  }
+
+  /** Returns the claim that the hypotheses contradict each other. */
+  contradiction(): LinkObligation {
+    return {
+      topic: this.#topic,
+      clause: 'FALSE',
+      at: this.#topic.at,
+      smt: script([...this.given, not(FALSE)]),
+    };
+  }
+}

@@ -1,0 +1,153 @@
+/** The proof of the link can fail, and does not fail without a reason. `.ci/run` runs the proof itself. */
+import { execa } from 'execa';
+import { expect, it } from 'vitest';
+import { describeSlow, LONG_MS, shard } from '../../../testing/exam.test-helper.ts';
+import { SpecError } from '../error.ts';
+import { tlaParser } from '../load.ts';
+import { keyOf, mistakesOf, textWith } from '../mistakes/mistakes.ts';
+import { definitionsOf } from '../proof/modules.ts';
+import { smtFile } from '../proof/obligations.ts';
+import { openSolver } from '../proof/solver.ts';
+import { readWeakenings } from '../tlc/models.ts';
+import { linkTitle } from './hypotheses.ts';
+import { EXTENSION_LINKS, RAFT_LINK } from './modules.ts';
+import { linkWith, type ModuleEdit, specText } from './plan.test-helper.ts';
+
+const R = String.raw;
+const long = { timeout: LONG_MS };
+const parse = await tlaParser();
+const solver = await openSolver();
+const { obligations } = linkWith();
+const unchanged = new Set(obligations.map(({ smt }) => smt));
+
+/** Tries the obligations that an edit changes, the shortest first. Returns the first that fails. */
+function verdictOf(edits: readonly ModuleEdit[], link = RAFT_LINK): string {
+  try {
+    const changed = linkWith(edits, link).obligations.filter(({ smt }) => !unchanged.has(smt));
+    const failed = changed
+      .sort((a, b) => a.smt.length - b.smt.length)
+      .find(({ smt }) => solver.proveLink(smt) !== 'proved');
+    return failed === undefined ? 'proved' : `fails: ${linkTitle(failed)}`;
+  } catch (error) {
+    if (error instanceof SpecError) return `refused: ${error.message}`;
+    throw error;
+  }
+}
+
+// biome-ignore format: One case on each line.
+const MISTAKES: readonly (readonly [string, ModuleEdit, RegExp])[] = [
+  ['a read outside the log', ['Raft.tla', 'IF s.log = <<>> THEN s.snapshot.lastIncludedTerm', 'IF FALSE THEN 0'], /the field or index exists/],
+  ['a follower stores 512 entries, and acknowledges all', ['Raft.tla', 'present + 1, Len(m.entries))', 'present + 1, Min({Len(m.entries), present + 512}))'], /^fails: HandleAppendEntriesRequest/],
+  ['a false fact', ['Logs.tla', 'Len(a) < Len(b)', 'Len(a) < Len(b) /\\ Len(b) < 1000'], /^fails: Logs.tla, Facts/],
+  ['a majority that is wrong only in large clusters', ['Logs.tla', '> Cardinality(c[k])', '> Cardinality(c[k]) \\/ Cardinality(q) > 50'], /^fails: Logs.tla, MajoritiesMeet/],
+  ['a guard in the Init of Core', ['Core.tla', '/\\ requests = {}', R`/\ (\E i \in Server : \E j \in Server : i # j) /\ requests = {}`], /^fails: Init/],
+];
+
+it.each(shard(MISTAKES))('the proof fails for %s', long, (_, edit, failure) => {
+  expect(verdictOf([edit])).toMatch(failure);
+});
+
+// biome-ignore format: One case on each line.
+const HARMLESS: readonly (readonly [string, ModuleEdit])[] = [
+  ['renamed operators and parameters', ['Raft.tla', /\b(VoteFree|StoreEntries|sent|present)\b/g, '$1Renamed']],
+  ['swapped conjuncts of an action', ['Raft.tla', /(\/\\ Leads\(before\))(\s+)(\/\\ \\E sent .*)/, '$3$2$1']],
+  ['swapped conjuncts of a rule', ['Raft.tla', R`VoteFree(s, m) /\ LogUpToDate(s, m)`, R`LogUpToDate(s, m) /\ VoteFree(s, m)`]],
+  ['swapped conjuncts in a set', ['Raft.tla', /(IsQuorum\(Holders.*\)\)) \/\\ (OfOwnTerm\(s, n\))/, '$2 /\\ $1']],
+  ['swapped disjuncts', ['Raft.tla', /(\\\/ index < BaseIndex\(s\))(\s+)(.*)/, '$3$2$1']],
+  ['a maximum with >=', ['Raft.tla', 'other <= n', 'n >= other']],
+];
+
+it.each(shard(HARMLESS))('the proof survives %s', long, (_, edit) => {
+  expect(verdictOf([edit])).toBe('proved');
+});
+
+const raft = parse(specText('Raft.tla'), 'Raft.tla');
+const wrongRules = parse(specText('weakenings/Weakenings.tla'), 'Weakenings.tla');
+
+/** Returns the text of a wrong rule, after those that it uses. */
+function rulesFor(name: string): string[] {
+  const { at } = definitionsOf(wrongRules).find((each) => each.name === name) ?? {};
+  if (at === undefined) return [];
+  const text = wrongRules.text
+    .split('\n')
+    .slice(at.line - 1)
+    .join('\n')
+    .slice(0, at.length);
+  const used = text.replace(/\\\*.*/g, '').match(/\w+/g) ?? [];
+  return [...used.filter((each) => each !== name).flatMap(rulesFor), text];
+}
+
+/** These weakenings break no property of Figure 3. The others do, at least in a larger model. */
+const SAFE = [
+  'MatchIndexGoesBack',
+  'ForgetsThatItWasAdded',
+  'KeepsTheVoteOfLastTerm',
+  'AcknowledgesNothing',
+  'NeverLearns',
+  'NeverGoesBack',
+  'ForgetsThatItInstalled',
+];
+
+const weakenings = (await readWeakenings('spec')).filter(({ name }) =>
+  specText('weakenings/weakenings.json').includes(`"${name}"`),
+);
+
+it.each(shard(weakenings))(
+  'the weakening $name is proved only if it is safe',
+  long,
+  ({ name, breaks }) => {
+    // A weakening may also widen the choices of its model. Raft.tla has them all.
+    const replaced = Object.entries(breaks).filter(
+      ([old]) => old !== 'Replications' && definitionsOf(raft).some((each) => each.name === old),
+    );
+    const rules = [...new Set(replaced.flatMap(([, rule]) => rulesFor(rule)))].join('\n');
+    const edit: ModuleEdit = ['Link.tla', /^(?=UpTo)/m, `${rules}\n`];
+    const verdict = verdictOf([edit], { ...RAFT_LINK, replaced: Object.fromEntries(replaced) });
+    console.log('WEAK', name, verdict);
+    expect(verdict).toMatch(
+      SAFE.includes(name) ? /^proved/ : /^fails|^refused: .* does not support/,
+    );
+  },
+);
+
+const survivors = new Set(JSON.parse(specText('survivors.json')).map(keyOf));
+
+it.each(
+  shard(
+    mistakesOf(raft).filter((each) => survivors.has(keyOf(each))),
+    [],
+  ),
+)('the mistake $id, which no model catches, gets a verdict', long, (mistake) => {
+  const verdict = verdictOf([['Raft.tla', /^.*$/s, textWith(raft.text, mistake)]]);
+  console.log('SURV', mistake.id, mistake.wrong, verdict);
+  expect(verdict).toBe('proved');
+});
+
+describeSlow('other ways to prove the link', () => {
+  it.each([1, 2])('Z3 proves it with the seed %i', long, async (seed) => {
+    const { proveLink } = await openSolver(seed);
+    expect(obligations.filter(({ smt }) => proveLink(smt) !== 'proved').map(linkTitle)).toEqual([]);
+  });
+
+  it.each(EXTENSION_LINKS)('Z3 proves the link of $of', { timeout: 3 * LONG_MS }, (link) => {
+    expect(verdictOf([], link)).toBe('proved');
+  });
+});
+
+if ((await execa('cvc5', ['--version'], { reject: false })).failed) {
+  process.stderr.write('\nNOT CHECKED: THE LINK BY A SECOND SOLVER: cvc5 is missing.\n\n');
+} else {
+  it('cvc5 refutes no obligation, and proves most', long, async () => {
+    const chosen = shard(obligations, obligations.slice(0, 10));
+    const flags = ['--lang=smt2', '--full-saturate-quant', '--rlimit-per=200000'];
+    const { stdout } = await execa('cvc5', flags, {
+      input: smtFile(chosen, linkTitle, 'UFLIA'),
+      lines: true,
+    });
+    const proved = stdout.filter((answer) => answer === 'unsat').length;
+    process.stderr.write(`cvc5 proves ${proved} of ${chosen.length} obligations of the link.\n`);
+    expect(stdout.filter((answer) => !/^(unsat|unknown)/.test(answer))).toEqual([]);
+    expect(stdout).toHaveLength(chosen.length);
+    expect(proved).toBeGreaterThan(chosen.length / 2);
+  });
+}

@@ -1,0 +1,224 @@
+/** Reads the modules of a link, and checks all that the translator takes for granted. */
+import {
+  checkNames,
+  conjuncts,
+  definitionsOf,
+  nameOf,
+  type ProofModules,
+  required,
+} from '../proof/modules.ts';
+import { refuse, unsupported } from '../proof/symbolic.ts';
+import { standardModules } from '../standard/index.ts';
+import type { Definition, Expr, Instance, Module } from '../syntax/ast.ts';
+import type { Parse } from '../syntax/parse.ts';
+import { placed, setAt } from './evaluate.ts';
+import { type LinkNames, scopeOf } from './scope.ts';
+import { LogSorts } from './sequences.ts';
+import { allOfSort, groupOf, SERVERS } from './sets.ts';
+import { call, ofSort } from './terms.ts';
+import { type LinkValue, NIL } from './values.ts';
+
+/** A module of Raft, and the module that links it to Core.tla. */
+export interface Link {
+  readonly of: string;
+  readonly spec: string;
+  readonly root: string;
+  readonly coupling: string;
+  /** As `Belongs <- JointBelongs` in a model. */
+  readonly replaced: Readonly<Record<string, string>>;
+  /** The model that can show a state in which a rule fails. */
+  readonly model: string;
+}
+
+export const RAFT_LINK: Link = {
+  of: 'Raft',
+  spec: 'Spec',
+  root: 'Link',
+  coupling: 'Coupled',
+  replaced: {},
+  model: 'MCRules',
+};
+
+const JOINT = [
+  'Belongs',
+  'Committable',
+  'CountVotes',
+  'CurrentVoters',
+  'StoredVoters',
+  'Entry',
+  'Snapshot',
+];
+
+export const EXTENSION_LINKS: readonly Link[] = [
+  {
+    ...RAFT_LINK,
+    of: 'RaftSteady',
+    spec: 'SteadySpec',
+    root: 'SteadyLink',
+    coupling: 'SteadyCoupled',
+    model: 'MCSteady',
+  },
+  {
+    ...RAFT_LINK,
+    of: 'RaftJoint',
+    spec: 'JointSpec',
+    root: 'JointLink',
+    model: 'MCJointRules',
+    replaced: Object.fromEntries(JOINT.map((name) => [name, `Joint${name}`])),
+  },
+];
+
+export interface LinkModules {
+  readonly link: Link;
+  readonly proof: ProofModules;
+  readonly names: LinkNames;
+  readonly coreNames: LinkNames;
+  readonly raftVariables: readonly string[];
+  readonly spec: Definition;
+  readonly coupling: Definition;
+  readonly properties: Module;
+  /** The assumption from which `MajoritiesMeet` follows. */
+  readonly counting: Expr;
+}
+
+/** The translator relies on these, so the modules must state them. */
+const ASSUMPTIONS = [
+  'IsFiniteSet(Server)',
+  'Server # {}',
+  String.raw`InitialServers \subseteq Server`,
+  String.raw`Nil \notin Server`,
+  'Value # {}',
+];
+
+const COUNTING = String.raw`\A c, d, p, q \in SUBSET Server : (\E j \in p : j \in q) \/ 2 * Cardinality(p \cap c) + 2 * Cardinality(q \cap d) <= Cardinality(c) + Cardinality(d) + Cardinality((c \ d) \cup (d \ c))`;
+
+const CONSTANTS = new Map<string, LinkValue>([
+  ['Server', SERVERS],
+  ['InitialServers', groupOf(call('InitialServers', ofSort('Group'), []))],
+  ['Value', allOfSort('Value')],
+  ['Nil', NIL],
+]);
+
+export function readLink(
+  link: Link,
+  proof: ProofModules,
+  parse: Parse,
+  readModuleText: (file: string) => string,
+): LinkModules {
+  const parsed = new Map(Object.values(proof).map((module: Module) => [module.at.file, module]));
+  const read = (name: string): Module => {
+    const module = parsed.get(`${name}.tla`) ?? parse(readModuleText(`${name}.tla`), `${name}.tla`);
+    parsed.set(`${name}.tla`, module);
+    return module;
+  };
+  const root = read(link.root);
+  const modules = [...extendedBy(root, read)];
+  checkNames(root, read);
+  const extended = (name: string): Module =>
+    modules.includes(read(name)) ? read(name) : refuse(root, `this module must extend ${name}`);
+  const assumed = (text: string): Expr =>
+    assumption(text, modules, parse) ?? refuse(root, `the proof needs ASSUME ${text}`);
+  ASSUMPTIONS.forEach(assumed);
+  const instance = instanceOfProof(extended('Link'));
+  const names = namesOf(modules, link.replaced);
+  const coreNames = coreNamesOf(proof, instance, extended('Link'), names);
+  const coreVariables = [...coreNames.variables.values()];
+  return {
+    link,
+    proof,
+    names: { ...names, instances: new Map([[String(instance.name), coreNames]]) },
+    coreNames,
+    raftVariables: [...names.variables.keys()].filter((name) => !coreVariables.includes(name)),
+    spec: required(extended(link.of), link.spec),
+    coupling: names.definitions.get(link.coupling) ?? required(root, link.coupling),
+    properties: extended('RaftProperties'),
+    counting: assumed(COUNTING),
+  };
+}
+
+function extendedBy(
+  module: Module,
+  read: (name: string) => Module,
+  found = new Set<Module>(),
+  open: readonly Module[] = [],
+): Set<Module> {
+  if (open.includes(module)) refuse(module, 'this module extends itself');
+  for (const { name } of module.extends) {
+    if (!standardModules.has(name)) extendedBy(read(name), read, found, [...open, module]);
+  }
+  for (const unit of module.units) {
+    if (unit.type === 'recursive' || unit.type === 'module')
+      unsupported(unit, unit.type.toUpperCase());
+    if (unit.type === 'instance' && (unit.name === null || unit.params.length > 0))
+      unsupported(unit, 'this form of INSTANCE');
+    if ('local' in unit && unit.local) unsupported(unit, 'LOCAL');
+    if (unit.type === 'definition' && unit.isFunction) unsupported(unit, 'this form of definition');
+  }
+  return found.add(module);
+}
+
+function assumption(text: string, modules: readonly Module[], parse: Parse): Expr | undefined {
+  const assumptionsOf = ({ units }: Module): Expr[] =>
+    units.flatMap((unit) => (unit.type === 'assume' ? conjuncts(unit.body) : []));
+  const shape = (expr: unknown): string =>
+    JSON.stringify(expr, (key, value: unknown) => (key === 'at' ? undefined : value));
+  const [wanted] = assumptionsOf(parse(`---- MODULE A ----\nASSUME ${text}\n====`, 'A.tla'));
+  return modules.flatMap(assumptionsOf).find((each) => shape(each) === shape(wanted));
+}
+
+const variablesOf = ({ units }: Module): string[] =>
+  units.flatMap((unit) => (unit.type === 'variables' ? unit.names : []));
+
+const constantsOf = ({ units }: Module): string[] =>
+  units.flatMap((unit) => (unit.type === 'constants' ? unit.params.map(({ name }) => name) : []));
+
+export function namesOf(modules: readonly Module[], replaced: Link['replaced']): LinkNames {
+  const own = new Map(modules.flatMap(definitionsOf).map((each) => [each.name, each]));
+  const [root = null] = modules.slice(-1);
+  const defined = (name: string): Definition =>
+    own.get(name) ?? refuse(root as Module, `${name} is not defined; the proof needs it`);
+  const definitions = new Map(own);
+  for (const [old, name] of Object.entries(replaced))
+    definitions.set(defined(old).name, defined(name));
+  for (const module of modules) {
+    const other = constantsOf(module).find((name) => !CONSTANTS.has(name));
+    if (other !== undefined) unsupported(module, `the constant ${other}`);
+  }
+  const constants = new Map(
+    [...CONSTANTS].filter(([name]) => modules.some((module) => constantsOf(module).includes(name))),
+  );
+  const variables = new Map(modules.flatMap(variablesOf).map((name) => [name, name]));
+  const plain = { definitions, variables, constants, instances: new Map(), sorts: null };
+  const { body } = definitions.get('Entry') ?? defined('Entry');
+  const sorts = placed(body, () => new LogSorts(setAt(body, scopeOf(plain))));
+  return { ...plain, constants: new Map(constants).set('Entry', sorts.entries), sorts };
+}
+
+function instanceOfProof(link: Module): Instance {
+  const [instance, second] = link.units.filter((unit) => unit.type === 'instance');
+  if (instance?.module === 'Proof' && second === undefined) return instance;
+  return refuse(second ?? instance ?? link, 'this module must have one INSTANCE, of Proof');
+}
+
+/** Each variable of Core must be a variable of its own in Link.tla, and each constant must be that of Raft. */
+function coreNamesOf(
+  { logs, core, proof }: ProofModules,
+  instance: Instance,
+  link: Module,
+  names: LinkNames,
+): LinkNames {
+  const renamed = new Map(instance.substitutions.map(({ name, value }) => [name, nameOf(value)]));
+  const variables = new Map(variablesOf(core).map((name) => [name, renamed.get(name) ?? name]));
+  if (`${[...variables.values()].sort()}` !== `${variablesOf(link).sort()}`) {
+    refuse(instance, 'the variables of Link.tla must stand for those of Core.tla, one for one');
+  }
+  const constant = (name: string): [string, LinkValue] => [
+    name,
+    (renamed.has(name) ? undefined : names.constants.get(name)) ??
+      refuse(instance, `the constant ${name} of Logs.tla must be that of Raft.tla`),
+  ];
+  const definitions = new Map(
+    [logs, core, proof].flatMap(definitionsOf).map((each) => [each.name, each]),
+  );
+  return { ...names, definitions, variables, constants: new Map(constantsOf(logs).map(constant)) };
+}

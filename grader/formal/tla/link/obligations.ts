@@ -1,0 +1,312 @@
+/**
+ * Raft implements Core.tla, by simulation. The first states are coupled. From coupled states, Core follows each action
+ * of Raft with the steps that Link.tla lists, and the states are coupled again. Coupled states satisfy Figure 3.
+ */
+import type { Place } from '../error.ts';
+import { conjuncts, required } from '../proof/modules.ts';
+import { refuse } from '../proof/symbolic.ts';
+import { FIGURE_3, OF_STEPS } from '../proof/theorems.ts';
+import type { Definition, Expr } from '../syntax/ast.ts';
+import { IdentityCache } from './cache.ts';
+import {
+  clausesOf,
+  forEachServer,
+  type LinkClause,
+  piecesOf,
+  type ServerFormula,
+  valueGivenBy,
+} from './clauses.ts';
+import { CoreRun } from './core-run.ts';
+import { conditionsOf } from './definedness.ts';
+import { evaluate, formulaAt } from './evaluate.ts';
+import { type LinkObligation, LinkProof, type ProofTopic } from './hypotheses.ts';
+import type { Link, LinkModules } from './modules.ts';
+import { type ActionPath, type LinkAction, NO_PATH, PathFinder, variablesIn } from './paths.ts';
+import {
+  type LinkNames,
+  type LinkScope,
+  type LinkState,
+  scopeOf,
+  unfold,
+  variableOf,
+  withLocal,
+} from './scope.ts';
+import { and, call, ofSort, otherThan, type SmtTerm, TRUE } from './terms.ts';
+import { everyServer } from './values.ts';
+
+export interface LinkPlan {
+  readonly link: Link;
+  readonly obligations: readonly LinkObligation[];
+  /** For each action, the claims that one of its paths is impossible. Some of them must fail. */
+  readonly contradictions: ReadonlyMap<string, readonly LinkObligation[]>;
+}
+
+/**
+ * @param lemmas - The lemmas that Proof.tla proves for every reachable state of Core.
+ * @throws SpecError if the modules cannot be translated, or if an action has no steps in Core.
+ */
+export function planLink(modules: LinkModules, lemmas: ReadonlySet<string>): LinkPlan {
+  return new LinkPlanner(modules, lemmas).plan();
+}
+
+class LinkPlanner {
+  readonly #modules: LinkModules;
+  readonly #lemmas: ReadonlySet<string>;
+  readonly #coupling: readonly LinkClause[];
+  readonly #obligations: LinkObligation[] = [];
+  /** Any coupled state, and what holds in it. */
+  #any: LinkState = new Map();
+  readonly #known: SmtTerm[] = [];
+  /** A claim gets these only for its own server, because hypotheses slow the solver down. */
+  readonly #ofEachServer: ServerFormula[] = [];
+  readonly #abouts = new IdentityCache<SmtTerm>();
+
+  constructor(modules: LinkModules, lemmas: ReadonlySet<string>) {
+    this.#modules = modules;
+    this.#lemmas = lemmas;
+    this.#coupling = clausesOf(modules.coupling.name, modules.coupling.body, modules.names);
+  }
+
+  plan(): LinkPlan {
+    const { init, next } = partsOfSpec(this.#modules);
+    this.#proveAssumptions();
+    this.#proveInit(init);
+    this.#supposeCoupled();
+    const finder = new PathFinder((path, conditions) => this.#onPath(path).needs(conditions));
+    const paths = finder.through(next, scopeOf(this.#modules.names, this.#any), NO_PATH);
+    const contradictions = new Map<string, LinkObligation[]>();
+    for (const path of paths) {
+      const claim = this.#follow(path, next.at).contradiction();
+      contradictions.set(claim.topic.name, [
+        ...(contradictions.get(claim.topic.name) ?? []),
+        claim,
+      ]);
+    }
+    this.#proveFigure3();
+    const seen = new Set<string>();
+    const obligations = this.#obligations.filter(({ smt }) => !seen.has(smt) && seen.add(smt));
+    return { link: this.#modules.link, obligations, contradictions };
+  }
+
+  #proof(topic: ProofTopic, given: readonly SmtTerm[] = []): LinkProof {
+    return new LinkProof(topic, given, this.#obligations);
+  }
+
+  #core(proof: LinkProof, state: LinkState): CoreRun {
+    return new CoreRun(this.#modules, this.#lemmas, proof, state);
+  }
+
+  /** Proves what Proof.tla assumes, from the real definitions of Logs.tla. */
+  #proveAssumptions(): void {
+    const { proof: modules, coreNames, names, counting } = this.#modules;
+    const scope = scopeOf(coreNames);
+    for (const name of ['Signatures', 'Facts', 'MajoritiesMeet']) {
+      const definition = required(modules.logs, name);
+      const proof = this.#proof({ name: 'Logs.tla', at: definition.at });
+      if (name === 'MajoritiesMeet') proof.assume(formulaAt(counting, scopeOf(names)));
+      for (const part of conjuncts(definition.body)) {
+        proof.claim(name, part.at, formulaAt(part, scope));
+        proof.needs(conditionsOf(part, scope));
+      }
+    }
+  }
+
+  #proveInit(init: Expr): void {
+    const proof = this.#proof({ name: 'Init', at: init.at });
+    const { names, raftVariables } = this.#modules;
+    const first = this.#suppose(clausesOf('Init', init, names), names, new Map(), proof);
+    checkValues(first, raftVariables, init.at, 'Init');
+    const core = this.#core(proof, first);
+    core.start();
+    this.#claimCoupled(proof, core.state, null, () => TRUE);
+  }
+
+  /** Assumes clauses, and claims that each has a value if those before it hold. Returns the state that they describe. */
+  #suppose(
+    clauses: readonly LinkClause[],
+    names: LinkNames,
+    first: LinkState,
+    proof: LinkProof,
+    keep = (_: Expr, __: LinkScope, ___: SmtTerm): void => {},
+  ): LinkState {
+    return clauses.reduce((state, { expr }) => {
+      const scope = scopeOf(names, state);
+      const given = valueGivenBy(expr, scope);
+      const holds = given?.guard ?? formulaAt(expr, scope);
+      proof.needs(conditionsOf(given?.source ?? expr, scope));
+      proof.assume(holds);
+      keep(expr, scope, holds);
+      return given === null ? state : new Map(state).set(given.name, given.value);
+    }, first);
+  }
+
+  #supposeCoupled(): void {
+    const { names, coreNames, coupling, raftVariables } = this.#modules;
+    const proof = this.#proof({ name: coupling.name, at: coupling.at });
+    const types = clausesOf('Types', required(this.#modules.proof.core, 'Types').body, coreNames);
+    const core = this.#suppose(types, coreNames, new Map(), proof);
+    this.#core(proof, core).recall('EachAction');
+    this.#known.push(...proof.given);
+    this.#any = this.#suppose(this.#coupling, names, core, proof, (expr, scope, holds) => {
+      const parts = expr.type === 'forall' ? forEachServer(expr, scope) : null;
+      if (parts === null) this.#known.push(holds);
+      else this.#ofEachServer.push(...parts);
+    });
+    checkValues(this.#any, raftVariables, coupling.at, coupling.name);
+  }
+
+  readonly #about = (server: SmtTerm): SmtTerm =>
+    this.#abouts.get([server], () => and(...this.#ofEachServer.map((each) => each(server))));
+
+  #onPath({ action, branch, guards }: ActionPath): LinkProof {
+    const actor = actorOf(action);
+    const topic = {
+      name: action?.name ?? 'Next',
+      at: branch ?? action?.at ?? this.#modules.spec.at,
+    };
+    return this.#proof(topic, [...this.#known, actor ? this.#about(actor) : TRUE, ...guards]);
+  }
+
+  #follow(path: ActionPath, next: Place): LinkProof {
+    const { names, properties, raftVariables, link } = this.#modules;
+    const { action } = path;
+    if (action?.steps === undefined) {
+      const name = action?.name ?? 'Name';
+      const what = action === null ? 'this action has no name, and so' : `the action ${name} has`;
+      refuse(
+        { at: action?.at ?? path.branch ?? next },
+        `${what} no steps in Core; list them as For${name} in ${link.root}.tla`,
+      );
+    }
+    checkValues(path.next, raftVariables, path.branch ?? action.at, action.name);
+    const proof = this.#onPath(path);
+    const core = this.#core(proof, this.#any);
+    core.play(
+      action.steps.body,
+      withArguments(action.steps, action, scopeOf(names, this.#any, path.next)),
+    );
+    const property = stepsOf(required(properties, OF_STEPS).body);
+    const step = scopeOf(names, this.#any, path.next);
+    this.#claim(
+      proof,
+      { name: OF_STEPS, expr: property.action },
+      step,
+      actorOf(action),
+      this.#about,
+    );
+    proof.needs(conditionsOf(property.action, step));
+    const after = new Map(core.state);
+    for (const [name, value] of path.next) {
+      if (!raftVariables.includes(name)) refuse(action, `${action.name} changes ${name} of Core`);
+      after.set(name, value);
+    }
+    this.#claimCoupled(proof, after, actorOf(action), this.#about);
+    return proof;
+  }
+
+  #claimCoupled(
+    outer: LinkProof,
+    first: LinkState,
+    actor: SmtTerm | null,
+    about: ServerFormula,
+  ): void {
+    const { names, raftVariables } = this.#modules;
+    let state = first;
+    for (const clause of this.#coupling) {
+      const proof = outer.with();
+      const scope = scopeOf(names, state);
+      this.#core(proof, state).recall(clause.name);
+      this.#claim(proof, clause, scope, actor, about);
+      // A proved equation gives its variable a simpler value for the later clauses.
+      const { expr } = clause;
+      const name = expr.type === 'equal' ? variableOf(expr.left, scope) : undefined;
+      if (expr.type === 'equal' && name !== undefined && raftVariables.includes(name)) {
+        state = new Map(state).set(name, evaluate(expr.right, scope));
+      }
+    }
+  }
+
+  /** Splits a claim about all servers into the one that has acted, and any other. */
+  #claim(
+    proof: LinkProof,
+    { name, expr }: LinkClause,
+    scope: LinkScope,
+    actor: SmtTerm | null,
+    about: ServerFormula,
+  ): void {
+    const parts = forEachServer(expr, scope);
+    if (parts === null) {
+      for (const piece of piecesOf(expr, scope)) proof.claim(name, expr.at, piece);
+      return;
+    }
+    const [other, differs] =
+      actor === null ? [call('any', ofSort('Server'), []), TRUE] : otherThan(actor);
+    for (const part of parts) {
+      if (actor !== null) proof.claim(name, expr.at, part(actor));
+      proof.with(differs, about(other)).claim(name, expr.at, part(other));
+    }
+  }
+
+  #proveFigure3(): void {
+    const { names, properties } = this.#modules;
+    const given = [...this.#known, everyServer(this.#about)];
+    const scope = scopeOf(names, this.#any);
+    for (const name of FIGURE_3.filter((each) => each !== OF_STEPS)) {
+      const { body, at } = required(properties, name);
+      const proof = this.#proof({ name: 'Figure 3', at }, given);
+      proof.needs(conditionsOf(body, scope));
+      this.#core(proof, this.#any).recall(name);
+      proof.claim(name, at, formulaAt(body, scope));
+    }
+  }
+}
+
+/** The server that acts is the first argument. */
+function actorOf(action: LinkAction | null): SmtTerm | null {
+  const first = action?.args[0];
+  return first?.kind === 'single value' && first.term.sort === 'Server' ? first.term : null;
+}
+
+/** A list gets the arguments of its action, and then what the last one, a message, was made from. */
+function withArguments(steps: Definition, { name, args }: LinkAction, scope: LinkScope): LinkScope {
+  const last = args.at(-1);
+  const values = [...args, last?.kind === 'record' ? last.origin : undefined];
+  return steps.params.reduce(
+    (inner, param, n) =>
+      withLocal(
+        inner,
+        param.name,
+        values[n] ?? refuse(steps, `${name} has no value for ${param.name}`),
+      ),
+    scope,
+  );
+}
+
+function checkValues(
+  state: LinkState,
+  variables: readonly string[],
+  at: Place,
+  name: string,
+): void {
+  const open = variables.filter((variable) => !state.has(variable)).join(', ');
+  if (open !== '') refuse({ at }, `${name} leaves ${open} open; give each variable a value`);
+}
+
+function stepsOf(expr: Expr): Extract<Expr, { type: 'box' }> {
+  return expr.type === 'always' && expr.of.type === 'box'
+    ? expr.of
+    : refuse(expr, 'expected [][Action]_vars');
+}
+
+/** A variable outside the subscript could change in any way. */
+function partsOfSpec({ spec, names, raftVariables }: LinkModules): { init: Expr; next: Expr } {
+  const [init, steps, ...more] = conjuncts(spec.body);
+  if (init === undefined || steps === undefined || more.length > 0)
+    refuse(spec, 'expected Init /\\ [][Next]_vars');
+  const { action, subscript } = stepsOf(steps);
+  const kept = variablesIn(subscript, scopeOf(names)).map(([name]) => name);
+  const missing = raftVariables.find((name) => !kept.includes(name));
+  if (missing !== undefined)
+    refuse(subscript, `the subscript lacks the variable ${missing}; add it`);
+  return { init, next: unfold(action, scopeOf(names))?.body ?? action };
+}

@@ -1,0 +1,150 @@
+/** Quantifiers, substitution, and functions that an axiom describes. */
+import {
+  and,
+  apply,
+  asSum,
+  atMost,
+  BOOL,
+  conjunctsOf,
+  ite,
+  make,
+  minus,
+  not,
+  ofSort,
+  or,
+  type SmtSymbol,
+  type SmtTerm,
+  type SmtType,
+  same,
+  sum,
+  TRUE,
+  variable,
+  ZERO,
+} from './terms.ts';
+
+type Substitution = ReadonlyMap<SmtTerm, SmtTerm>;
+
+const named = (name: string, type: SmtType): SmtTerm => make({ op: 'variable', name }, type);
+
+/** Replaces free variables. The caller must exclude a negative value for a natural variable. */
+function replaced(root: SmtTerm, values: Substitution): SmtTerm {
+  const done = new Map(values);
+  function visit(term: SmtTerm): SmtTerm {
+    if (!term.free.some((v) => values.has(v))) return term;
+    const result = done.get(term) ?? rebuilt(term);
+    done.set(term, result);
+    return result;
+  }
+  function rebuilt(term: SmtTerm): SmtTerm {
+    switch (term.op) {
+      case 'exists': {
+        const fresh = new Map(term.bound.map((v) => [v, variable(v)]));
+        return exists([...fresh.values()], replaced(term.body, new Map([...values, ...fresh])));
+      }
+      case 'call':
+        return apply(term.symbol, term.args.map(visit));
+      case 'sum':
+        return sum(
+          term.summands.map(([n, t]) => [n, visit(t)]),
+          term.constant,
+        );
+      case '>=0':
+        return atMost(ZERO, visit(term.of));
+      case '=0':
+        return same(visit(term.of), ZERO);
+      case '=':
+        return same(visit(term.left), visit(term.right));
+      case 'not':
+        return not(visit(term.of));
+      case 'ite':
+        return ite(visit(term.test), visit(term.yes), visit(term.no));
+      default:
+        return (term.op === 'and' ? and : or)(...term.args.map(visit));
+    }
+  }
+  return visit(root);
+}
+
+export const put = (term: SmtTerm, v: SmtTerm, value: SmtTerm): SmtTerm =>
+  replaced(term, new Map([[v, value]]));
+
+/**
+ * Z3 matches terms, not arithmetic. So this removes each variable that an equation fixes, and shifts an index until
+ * the body reads a log at the variable itself.
+ */
+export function exists(variables: readonly SmtTerm[], body: SmtTerm): SmtTerm {
+  const bound = variables.filter((v) => body.free.includes(v));
+  if (bound.length === 0) return body;
+  const assign = (v: SmtTerm, value: SmtTerm, more: readonly SmtTerm[]): SmtTerm =>
+    exists(
+      [...bound.filter((other) => other !== v), ...more],
+      and(v.isNatural ? atMost(ZERO, value) : TRUE, put(body, v, value)),
+    );
+  for (const part of conjunctsOf(body)) {
+    for (const v of bound) {
+      const value = solved(part, v);
+      if (value !== null && !value.free.includes(v)) return assign(v, value, []);
+    }
+  }
+  const outer = body.free.filter((v) => !bound.includes(v));
+  for (const v of bound.filter(({ sort }) => sort === 'Int')) {
+    const offsets = offsetsOf(v, body).filter(({ free }) => free.every((w) => outer.includes(w)));
+    if (offsets[0] === undefined || offsets.includes(ZERO)) continue;
+    const index = variable(ofSort('Int'));
+    return assign(v, minus(index, offsets[0]), [index]);
+  }
+  return closed(bound, body, body.height);
+}
+
+export const forall = (variables: readonly SmtTerm[], body: SmtTerm): SmtTerm =>
+  not(exists(variables, not(body)));
+
+/** Gives the variables standard names that capture nothing, so that equal formulas are one term. */
+function closed(variables: readonly SmtTerm[], open: SmtTerm, level: number): SmtTerm {
+  const names = new Map(variables.map((v, n) => [v, named(`b${level}.${n}`, v)]));
+  const bound = [...names.values()];
+  if (bound.some((v) => open.free.includes(v))) return closed(variables, open, level + 1);
+  const body = replaced(open, names);
+  return make({ op: 'exists', bound, body }, BOOL, [body]);
+}
+
+const factorOf = (v: SmtTerm, term: SmtTerm): number =>
+  asSum(term).summands.find(([, t]) => t === v)?.[0] ?? 0;
+
+/** Returns the value that `v` must have if `part` holds. */
+function solved(part: SmtTerm, v: SmtTerm): SmtTerm | null {
+  if (part === v) return TRUE;
+  if (part.op === '=' && part.args.includes(v)) return part.left === v ? part.right : part.left;
+  if (part.op !== '=0' || Math.abs(factorOf(v, part.of)) !== 1) return null;
+  return minus(v, sum([[factorOf(v, part.of), part.of]]));
+}
+
+/** Returns each c for which the term reads a log at v + c. */
+function offsetsOf(v: SmtTerm, term: SmtTerm, seen = new Set<SmtTerm>()): SmtTerm[] {
+  if (seen.has(term) || !term.free.includes(v)) return [];
+  seen.add(term);
+  const inner = term.args.flatMap((arg) => offsetsOf(v, arg, seen));
+  const index = term.op === 'call' && term.symbol.name === 'at' ? term.args[1] : undefined;
+  return index !== undefined && factorOf(v, index) === 1 ? [...inner, minus(index, v)] : inner;
+}
+
+const described = new Map<string, SmtSymbol>();
+
+/** Returns a term for a value of which `axiom` holds. The name and the axiom must determine that value. */
+export function describe(name: string, type: SmtType, axiom: (self: SmtTerm) => SmtTerm): SmtTerm {
+  const hole = variable(type);
+  const body = axiom(hole);
+  const params = body.free.filter((v) => v !== hole);
+  const standard = replaced(body, new Map([hole, ...params].map((v, n) => [v, named(`p${n}`, v)])));
+  const key = `${name} ${standard.id} ${type.sort} ${type.isNatural} ${params.map(({ sort, isNatural }) => [sort, isNatural])}`;
+  const known = described.get(key);
+  if (known !== undefined) return apply(known, params);
+  const symbol: SmtSymbol = {
+    ...ofSort(type.sort, type.isNatural),
+    name: `${name}.${standard.rank}`,
+    key,
+  };
+  symbol.axiom = { params, body: put(body, hole, apply(symbol, params)) };
+  described.set(key, symbol);
+  return apply(symbol, params);
+}

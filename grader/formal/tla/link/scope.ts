@@ -1,0 +1,162 @@
+/** The meaning of the names in an expression. As in TLA+, an argument is evaluated where and when it is used. */
+import { unsupported } from '../proof/symbolic.ts';
+import type { Definition, Expr, ExprOf, Unit } from '../syntax/ast.ts';
+import { IdentityCache } from './cache.ts';
+import type { LogSorts } from './sequences.ts';
+import type { LinkValue } from './values.ts';
+
+/** The values of variables, by their names in Link.tla. A state never changes. */
+export type LinkState = ReadonlyMap<string, LinkValue>;
+
+/** The names of a module and of those that it extends. */
+export interface LinkNames {
+  readonly definitions: ReadonlyMap<string, Definition>;
+  /** The name in a state of each variable. */
+  readonly variables: ReadonlyMap<string, string>;
+  /** The constants, and a definition that has its own sort: `Entry`. */
+  readonly constants: ReadonlyMap<string, LinkValue>;
+  readonly instances: ReadonlyMap<string, LinkNames>;
+  /** `null` while `Entry` is evaluated. */
+  readonly sorts: LogSorts | null;
+}
+
+interface LinkEnvironment {
+  readonly names: LinkNames;
+  readonly locals: ReadonlyMap<string, LinkValue | LinkClosure>;
+}
+
+export interface LinkScope extends LinkEnvironment {
+  readonly now: LinkState;
+  readonly next: LinkState | null;
+}
+
+/** An expression with all that it needs to be evaluated. */
+export interface Unfolded {
+  readonly body: Expr;
+  readonly scope: LinkScope;
+}
+
+/** An argument or a definition. */
+interface LinkClosure extends LinkEnvironment {
+  readonly kind: 'closure';
+  readonly params: Definition['params'];
+  readonly body: Expr;
+  readonly isPrimed: boolean;
+}
+
+export const scopeOf = (
+  names: LinkNames,
+  now: LinkState = new Map(),
+  next: LinkState | null = null,
+): LinkScope => ({ names, locals: new Map(), now, next });
+
+export const withLocal = (
+  scope: LinkScope,
+  name: string,
+  local: LinkValue | LinkClosure,
+): LinkScope => ({ ...scope, locals: new Map(scope.locals).set(name, local) });
+
+function closure(params: Definition['params'], body: Expr, home: LinkEnvironment): LinkClosure {
+  const { names, locals } = home;
+  return { kind: 'closure', params, body, names, locals, isPrimed: isPrimed(body, home) };
+}
+
+const lets = new IdentityCache<LinkScope['locals']>();
+
+export function withLet(expr: ExprOf<'let'>, outer: LinkScope): LinkScope {
+  const define = (scope: LinkScope, unit: Unit): LinkScope => {
+    if (unit.type !== 'definition' || unit.isFunction) unsupported(unit, 'this form of LET');
+    return withLocal(scope, unit.name, closure(unit.params, unit.body, scope));
+  };
+  const locals = lets.get(
+    [outer.locals, outer.names, expr],
+    () => expr.units.reduce(define, outer).locals,
+  );
+  return { ...outer, locals };
+}
+
+/** Returns the names in which an application is looked up. */
+export function namesOfUse(use: ExprOf<'apply'>, { names }: LinkEnvironment): LinkNames {
+  if (use.prefix.length === 0) return names;
+  const instance = names.instances.get(use.prefix.map(({ name }) => name).join('!'));
+  return instance ?? unsupported(use, 'this instance');
+}
+
+const closures = new IdentityCache<LinkClosure>();
+
+/** Returns the local or the definition that an expression applies, with its arguments. Equal uses are one object. */
+function meaningOf(use: Expr, home: LinkEnvironment): LinkValue | LinkClosure | undefined {
+  if (use.type !== 'apply') return undefined;
+  const names = namesOfUse(use, home);
+  const definition = names.constants.has(use.name) ? undefined : names.definitions.get(use.name);
+  const found =
+    (use.prefix.length === 0 ? home.locals.get(use.name) : undefined) ??
+    (definition &&
+      closures.get([names, definition], () =>
+        closure(definition.params, definition.body, scopeOf(names)),
+      ));
+  if (found?.kind !== 'closure' || found.params.length + use.args.length === 0) return found;
+  if (found.params.length !== use.args.length || found.params.some(({ arity }) => arity > 0)) {
+    unsupported(use, 'an operator as an argument');
+  }
+  const args = use.args.map(
+    (arg) =>
+      meaningOf(arg, home) ??
+      closures.get([home.locals, home.names, arg], () => closure([], arg, home)),
+  );
+  return closures.get([found, ...args], () => {
+    const given = args.map((arg, n) => [String(found.params[n]?.name), arg] as const);
+    return closure([], found.body, {
+      names: found.names,
+      locals: new Map([...found.locals, ...given]),
+    });
+  });
+}
+
+const uses = new IdentityCache<Unfolded>();
+
+/** Returns the body of the definition or argument that an expression applies, or `null` if it is something else. */
+export function unfold(use: Expr, { now, next, ...home }: LinkScope): Unfolded | null {
+  const found = meaningOf(use, home);
+  if (found?.kind !== 'closure') return null;
+  const { body, names, locals, isPrimed } = found;
+  const scope = { names, locals, now, next: isPrimed ? next : null };
+  return uses.get([found, now, scope.next ?? found], () => ({ body, scope }));
+}
+
+/** Returns the name in a state of the variable that an expression is, if any. */
+export function variableOf(expr: Expr, { names, locals }: LinkEnvironment): string | undefined {
+  const isName = expr.type === 'apply' && expr.prefix.length === 0 && !locals.has(expr.name);
+  return isName ? names.variables.get(expr.name) : undefined;
+}
+
+/** The names that an expression applies. A prime or `UNCHANGED` counts as the name `'`. */
+const applied = new IdentityCache<ReadonlySet<string>>();
+
+function appliedIn(part: unknown): ReadonlySet<string> {
+  if (typeof part !== 'object' || part === null) return new Set();
+  return applied.get([part], () => {
+    const names = new Set(Object.values(part).flatMap((each) => [...appliedIn(each)]));
+    const expr = part as Expr;
+    if (expr.type === 'prime' || expr.type === 'unchanged') names.add("'");
+    return expr.type === 'apply' ? names.add(expr.name) : names;
+  });
+}
+
+const primedDefinitions = new WeakMap<LinkNames, Map<string, boolean>>();
+
+/** True if an expression may read the next state. A wrong answer can only lead to a refusal. */
+export function isPrimed(expr: Expr, { names, locals }: LinkEnvironment): boolean {
+  const known = primedDefinitions.get(names) ?? new Map([["'", true]]);
+  primedDefinitions.set(names, known);
+  return [...appliedIn(expr)].some((name) => {
+    const local = locals.get(name);
+    if (local !== undefined) return local.kind === 'closure' && local.isPrimed;
+    const definition = names.definitions.get(name);
+    if (definition !== undefined && !known.has(name)) {
+      known.set(name, false); // A parameter can have the name of a later definition.
+      known.set(name, isPrimed(definition.body, scopeOf(names)));
+    }
+    return known.get(name) === true;
+  });
+}

@@ -1,0 +1,155 @@
+/** Writes formulas in SMT-LIB, with the axioms of the functions that they use. */
+import { asSum, type SmtSymbol, type SmtTerm, subterms } from './terms.ts';
+
+const SORTS = ['Server', 'Log', 'Entry', 'Group', 'Text', 'Value'];
+
+/** All that the solver knows of `Cardinality`: a subset is not larger, and an empty set has size 0. */
+const CARDINALITY = `(declare-fun extra (Group Group) Server) (declare-fun some (Group) Server)
+(assert (forall ((a Group) (b Group)) (! (or (<= (size a) (size b)) (and (in (extra a b) a) (not (in (extra a b) b)))) :pattern ((size a) (size b)))))
+(assert (forall ((a Group)) (! (or (= (size a) 0) (in (some a) a)) :pattern ((size a)))))`;
+
+/** A longer term that occurs twice gets a name. */
+const SHARED_LENGTH = 60;
+
+const list = (head: string, args: readonly string[]): string =>
+  args.length === 0 ? head : `(${head} ${args.join(' ')})`;
+
+/** Returns a script without `check-sat`. Equal formulas give the same text, whatever was translated before. */
+export function script(formulas: readonly SmtTerm[]): string {
+  const seen = new Set<SmtTerm>();
+  const all = subterms(formulas, seen);
+  const calls = new Map<SmtSymbol, SmtTerm>();
+  for (const term of all) {
+    if (term.op !== 'call' || calls.has(term.symbol)) continue;
+    calls.set(term.symbol, term);
+    if (term.symbol.axiom) all.push(...subterms([term.symbol.axiom.body], seen));
+  }
+  const printer = new SmtPrinter(all);
+  const declarations = [...calls].map(
+    ([symbol, { args }]) =>
+      `(declare-fun ${printer.name(symbol)} (${args.map(({ sort }) => sort).join(' ')}) ${symbol.sort})`,
+  );
+  const axioms = [...calls].flatMap(([symbol, { args }]) => printer.axioms(symbol, args));
+  const claims = formulas.map((formula) => `(assert ${printer.show(formula)})`);
+  const texts = all.filter(({ op }) => op === 'text').map((each) => printer.show(each));
+  const uses = (name: string): boolean => [...calls.keys()].some((each) => each.name === name);
+  return [
+    ...SORTS.map((sort) => `(declare-sort ${sort} 0)`),
+    ...texts.map((each) => `(declare-const ${each} Text)`),
+    ...(texts.length > 1 ? [`(assert ${list('distinct', texts)})`] : []),
+    ...declarations,
+    ...(uses('size') && uses('in') ? [CARDINALITY] : []),
+    ...printer.macros,
+    ...axioms,
+    ...claims,
+  ].join('\n');
+}
+
+class SmtPrinter {
+  readonly macros: string[] = [];
+  readonly #names = new Map<SmtSymbol | SmtTerm, string>();
+  readonly #shown = new Map<SmtTerm, string>();
+  readonly #uses = new Map<SmtTerm, number>();
+
+  constructor(terms: readonly SmtTerm[]) {
+    for (const arg of terms.flatMap(({ args }) => args))
+      this.#uses.set(arg, (this.#uses.get(arg) ?? 0) + 1);
+  }
+
+  /** The number makes a name unique, so no text of a module means anything to the solver. */
+  name(named: SmtSymbol | SmtTerm): string {
+    const isVariable = 'op' in named && named.op === 'variable';
+    const own = 'name' in named && !isVariable ? named.name : 'x';
+    if (!('op' in named) && ['in', 'size'].includes(own)) return own;
+    const name =
+      this.#names.get(named) ?? `${/[A-Za-z]+/.exec(own)?.[0] ?? 'x'}!${this.#names.size}`;
+    this.#names.set(named, name);
+    return name;
+  }
+
+  show(term: SmtTerm): string {
+    const known = this.#shown.get(term);
+    if (known !== undefined) return known;
+    let shown = this.#spell(term);
+    if (shown.length > SHARED_LENGTH && (this.#uses.get(term) ?? 0) > 1) {
+      const name = `t${this.macros.length}`;
+      this.macros.push(`(define-fun ${name} (${this.#declare(term.free)}) ${term.sort} ${shown})`);
+      shown = list(
+        name,
+        term.free.map((v) => this.name(v)),
+      );
+    }
+    this.#shown.set(term, shown);
+    return shown;
+  }
+
+  axioms(symbol: SmtSymbol, args: readonly SmtTerm[]): string[] {
+    const whenever = (params: string, use: string, body: string): string =>
+      params === ''
+        ? `(assert ${body})`
+        : `(assert (forall (${params}) (! ${body} :pattern (${use}))))`;
+    const lines: string[] = [];
+    if (symbol.isNatural) {
+      const use = list(
+        this.name(symbol),
+        args.map((_, n) => `y${n}`),
+      );
+      lines.push(
+        whenever(args.map(({ sort }, n) => `(y${n} ${sort})`).join(' '), use, `(<= 0 ${use})`),
+      );
+    }
+    if (symbol.axiom !== undefined) {
+      const { params, body } = symbol.axiom;
+      const use = list(
+        this.name(symbol),
+        params.map((v) => this.name(v)),
+      );
+      lines.push(whenever(this.#declare(params), use, this.#ifNatural('=>', params, body)));
+    }
+    return lines;
+  }
+
+  #declare(variables: readonly SmtTerm[]): string {
+    return variables.map((v) => `(${this.name(v)} ${v.sort})`).join(' ');
+  }
+
+  #ifNatural(sign: 'and' | '=>', variables: readonly SmtTerm[], body: SmtTerm): string {
+    const guards = variables.filter((v) => v.isNatural).map((v) => `(<= 0 ${this.name(v)})`);
+    return guards.length === 0 ? this.show(body) : list(sign, [...guards, this.show(body)]);
+  }
+
+  /** Returns the positive or the negative part of a sum. */
+  #side(term: SmtTerm, sign: 1 | -1): string {
+    const { summands, constant } = asSum(term);
+    const parts = summands
+      .filter(([n]) => n * sign > 0)
+      .map(([n, t]) => (n === sign ? this.show(t) : `(* ${n * sign} ${this.show(t)})`));
+    if (constant * sign > 0) parts.push(String(constant * sign));
+    return parts.length < 2 ? (parts[0] ?? '0') : list('+', parts);
+  }
+
+  #spell(term: SmtTerm): string {
+    const args = (): string[] => term.args.map((arg) => this.show(arg));
+    switch (term.op) {
+      case 'variable':
+      case 'text':
+        return this.name(term);
+      case 'call':
+        return list(this.name(term.symbol), args());
+      case 'sum': {
+        const [added, taken] = [this.#side(term, 1), this.#side(term, -1)];
+        return taken === '0' ? added : `(- ${added} ${taken})`;
+      }
+      case '>=0':
+      case '=0':
+        return list(term.op === '=0' ? '=' : '<=', [
+          this.#side(term.of, -1),
+          this.#side(term.of, 1),
+        ]);
+      case 'exists':
+        return `(exists (${this.#declare(term.bound)}) ${this.#ifNatural('and', term.bound, term.body)})`;
+      default:
+        return list(term.op, args());
+    }
+  }
+}

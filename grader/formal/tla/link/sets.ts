@@ -1,0 +1,267 @@
+/** The sets of TLA+. A set has a test of membership, and shapes that produce its members. */
+import { describe, forall, put } from './quantifiers.ts';
+import {
+  and,
+  atMost,
+  BOOL,
+  between,
+  call,
+  FALSE,
+  implies,
+  ite,
+  literal,
+  NAT,
+  not,
+  number,
+  ofSort,
+  plus,
+  type SmtTerm,
+  type SmtType,
+  same,
+  subterms,
+  TRUE,
+  Untranslatable,
+  variable,
+  ZERO,
+} from './terms.ts';
+import {
+  andThen,
+  either,
+  equal,
+  every,
+  everyServer,
+  expectKind,
+  filtered,
+  type LinkSet,
+  type LinkValue,
+  membersOf,
+  orNil,
+  recordOf,
+  type SetMember,
+  type SetShape,
+  single,
+  some,
+  termOf,
+  type Unknowns,
+} from './values.ts';
+
+export function setOfShapes(shapes: readonly SetShape[], finite: boolean): LinkSet {
+  const set: LinkSet = {
+    kind: 'set',
+    shapes,
+    isFinite: finite,
+    has: (value) => some(set, (member) => equal(member, value)),
+  };
+  return set;
+}
+
+export const listed = (items: readonly LinkValue[]): LinkSet => ({
+  ...setOfShapes(
+    items.map((value) => () => ({ guard: TRUE, value })),
+    true,
+  ),
+  items,
+});
+
+/** Returns the set of all terms of a type. */
+export function everything(
+  type: SmtType,
+  has: LinkSet['has'],
+  view: (term: SmtTerm) => LinkValue = single,
+): LinkSet {
+  return {
+    kind: 'set',
+    shapes: [({ next }) => ({ guard: TRUE, value: view(next(type)) })],
+    has,
+    isFinite: false,
+  };
+}
+
+export const allOfSort = (sort: 'Bool' | 'Text' | 'Value'): LinkSet =>
+  everything(ofSort(sort), (value) => same(termOf(value, sort), termOf(value, sort)));
+
+export const NATURALS = everything(NAT, (value) => atMost(ZERO, termOf(value, 'Int')));
+export const SERVERS = everything(ofSort('Server'), (value) => not(orNil(value).isNil));
+
+export const groupOf = (term: SmtTerm): LinkSet => ({
+  ...filtered(SERVERS, (value) => call('in', BOOL, [orNil(value).server, term])),
+  whole: { term, view: groupOf },
+});
+
+const GROUPS = everything(
+  ofSort('Group'),
+  (value) => every(expectKind('set', value), SERVERS.has),
+  groupOf,
+);
+
+export const hasOnlyServers = (set: LinkSet): boolean =>
+  membersOf(set).every(
+    ({ value }) => value.kind === 'single value' && value.term.sort === 'Server',
+  );
+
+function expectServers(set: LinkSet): LinkSet {
+  if (!hasOnlyServers(set)) throw new Untranslatable('this for other sets than of servers');
+  return set;
+}
+
+export function cardinality(set: LinkSet): SmtTerm {
+  const { has, whole } = expectServers(set);
+  const group =
+    whole?.term ??
+    describe('group', ofSort('Group'), (self) =>
+      everyServer((j) => same(groupOf(self).has(single(j)), has(single(j)))),
+    );
+  return call('size', NAT, [group]);
+}
+
+export const unionOfAll = (sets: LinkSet): LinkSet =>
+  filtered(SERVERS, (j) => some(sets, (set) => expectServers(expectKind('set', set)).has(j)));
+
+export function range(low: SmtTerm, high: SmtTerm): LinkSet {
+  const within = { low, high, isAll: true };
+  const [first, last] = [literal(low), literal(high)];
+  if (first !== null && last !== null && last <= first)
+    return { ...listed(last < first ? [] : [single(low)]), within };
+  const has = (value: LinkValue): SmtTerm => between(low, termOf(value, 'Int'), high);
+  const shape: SetShape = ({ next }) => {
+    const value = single(next(ofSort('Int', low.isNatural)));
+    return { guard: has(value), value };
+  };
+  return { kind: 'set', shapes: [shape], has, isFinite: true, within };
+}
+
+/** `{make(x, y) : x \in S, y \in T}` */
+export function mapped(
+  sets: readonly LinkSet[],
+  make: (members: LinkValue[]) => LinkValue,
+): LinkSet {
+  const choices = sets.reduce<SetShape[][]>(
+    (all, set) => all.flatMap((first) => set.shapes.map((shape) => [...first, shape])),
+    [[]],
+  );
+  const shapes = choices.map(
+    (choice): SetShape =>
+      (unknowns) => {
+        const parts = choice.map((shape) => shape(unknowns));
+        const guard = and(...parts.map((part) => part.guard));
+        return {
+          guard,
+          value: guard === FALSE ? single(FALSE) : make(parts.map(({ value }) => value)),
+        };
+      },
+  );
+  return setOfShapes(
+    shapes,
+    sets.every((set) => set.isFinite),
+  );
+}
+
+/** `[a : S, b : T]` */
+export function records(sets: ReadonlyMap<string, LinkSet>): LinkSet {
+  const names = [...sets.keys()];
+  const has = (value: LinkValue): SmtTerm => {
+    const { fields } = expectKind('record', value);
+    const others = [...fields].filter(([name]) => !sets.has(name));
+    return [...sets].reduce(
+      (all, [name, set]) => {
+        const field = fields.get(name);
+        return field === undefined
+          ? FALSE
+          : andThen(and(all, field.isThere), () => set.has(field.value));
+      },
+      and(...others.map(([, { isThere }]) => not(isThere))),
+    );
+  };
+  const make = (values: LinkValue[]): LinkValue =>
+    recordOf(values.map((value, n) => [String(names[n]), value]));
+  return { ...mapped([...sets.values()], make), has };
+}
+
+/** Returns any one member, of whichever shape. The shapes share their unknowns, because only one of them counts. */
+export function anyMember(set: LinkSet, unknowns: Unknowns): SetMember {
+  const shared = unknowns.functions();
+  const members = set.shapes
+    .map((shape) => shape(shared([])))
+    .filter(({ guard }) => guard !== FALSE);
+  if (members.length === 0) throw new Untranslatable('a member of an empty set');
+  return members.reduce((a, b) => {
+    const test = unknowns.next(BOOL);
+    return { guard: ite(test, a.guard, b.guard), value: either(test, a.value, b.value) };
+  });
+}
+
+/** `SUBSET S`. In general, a subset has an unknown predicate for each shape of S. */
+export function subsets(set: LinkSet): LinkSet {
+  const has = (value: LinkValue): SmtTerm => every(expectKind('set', value), set.has);
+  if (hasOnlyServers(set) && membersOf(set).length > 0) return { ...filtered(GROUPS, has), has };
+  const shape: SetShape = (outer) => {
+    const shapes = set.shapes.map((each): SetShape => {
+      const predicate = outer.functions();
+      return (unknowns) => {
+        const args: SmtTerm[] = [];
+        const next = (type: SmtType): SmtTerm => {
+          const unknown = unknowns.next(type);
+          args.push(unknown);
+          return unknown;
+        };
+        // `membersOf` has shown that no shape asks for functions.
+        const { guard, value } = each({ ...unknowns, next });
+        return { guard: and(predicate(args).next(BOOL), guard), value };
+      };
+    });
+    return { guard: TRUE, value: setOfShapes(shapes, set.isFinite) };
+  };
+  return { kind: 'set', shapes: [shape], has, isFinite: false };
+}
+
+/** `[Server -> S]` */
+export function functionsTo(set: LinkSet): LinkSet {
+  const shape: SetShape = (unknowns) => {
+    const results = unknowns.functions();
+    const at = (server: SmtTerm): SetMember => anyMember(set, results([server]));
+    return {
+      guard: everyServer((j) => at(j).guard),
+      value: { kind: 'function', of: (j) => at(j).value },
+    };
+  };
+  const has = (value: LinkValue): SmtTerm =>
+    everyServer((j) => set.has(expectKind('function', value).of(j)));
+  return { kind: 'set', shapes: [shape], has, isFinite: false };
+}
+
+/** Each maximum or minimum is a member of its set, if that has any. */
+export const extremes = new WeakMap<
+  SmtTerm,
+  { readonly hasAny: SmtTerm; readonly isMember: SmtTerm }
+>();
+
+/** Returns the largest (1) or the smallest (-1) member of a finite set of numbers. */
+export function extreme(set: LinkSet, sign: 1 | -1): SmtTerm {
+  const upTo = (a: SmtTerm, b: SmtTerm): SmtTerm => (sign > 0 ? atMost(a, b) : atMost(b, a));
+  const { items = [], within } = set;
+  if (items.length > 0)
+    return items.map((item) => termOf(item, 'Int')).reduce((a, b) => ite(upTo(a, b), b, a));
+  if (!set.isFinite) throw new Untranslatable('CHOOSE from a set that may be infinite');
+  const x = variable(ofSort('Int'));
+  const has = set.has(single(x));
+  const hasAny = some(set, () => TRUE);
+  // Safety needs only that a committed index is in its set. More would make the solver compare many sizes.
+  const counts = subterms([has]).some(
+    (t) => t.op === 'call' && t.symbol.name === 'size' && t.free.includes(x),
+  );
+  const found = describe(sign > 0 ? 'max' : 'min', ofSort('Int', within?.low.isNatural), (self) => {
+    const isMember = implies(hasAny, put(has, x, self));
+    if (counts) return isMember;
+    // The solver does not think of the ends of the range, or of the next number.
+    const ends =
+      within === undefined
+        ? []
+        : has.height > 0
+          ? [within.low, plus(self, number(sign))]
+          : [within.high];
+    const hints = ends.map((n) => implies(put(has, x, n), and(hasAny, upTo(n, self))));
+    return and(isMember, forall([x], implies(has, upTo(x, self))), ...hints);
+  });
+  extremes.set(found, { hasAny, isMember: put(has, x, found) });
+  return found;
+}
