@@ -52,6 +52,9 @@ export const store = serviceScenarios(defaults, {
         client.does(put('x', value), get('x'), cas('x', next, 'b'), cas('x', value, value));
         client.does(remove('x'), append('x', value), append('x', value));
       }
+      // No append follows, because the length of this value depends on the language.
+      const wide = '\u00e9\u{1f6f6}';
+      client.does(put('x', wide), get('x'), cas('x', 'a', 'b'), cas('x', wide, wide));
       client.does(put('x', 'long'.repeat(300)), append('x', 'er'));
     },
   },

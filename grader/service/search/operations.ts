@@ -17,7 +17,10 @@ export const AWKWARD_KEYS: readonly (readonly [string, string])[] = [
   ['\u00e9', 'e\u0301'],
 ];
 
-/** Values that a careless store takes for a missing value, a number, JSON or a separator. */
+/**
+ * Values that a careless store takes for a missing value, a number, JSON or a separator. They are ASCII, because
+ * `append` returns a length, which Go counts in bytes and JavaScript in units of UTF-16.
+ */
 export const AWKWARD_VALUES: readonly string[] = [
   '',
   '0',
@@ -30,7 +33,7 @@ export const AWKWARD_VALUES: readonly string[] = [
   '{"a":1}',
   'a:b,c=d|e\n',
   '$&\\',
-  '\u00e9\u{1f6f6}',
+  '<a>',
 ];
 
 type WriteType = Exclude<Operation['type'], 'get'>;
