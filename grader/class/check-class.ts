@@ -7,7 +7,7 @@ import { WorkQueue } from '../grade/process/work-queue.ts';
 import { atLeast, CLASS_LEVEL, type SandboxLevel } from '../grade/sandbox/level.ts';
 import { fileOf, isRaftLab, type Lab, otherFilesOf, RAFT_FILE } from '../run/lab.ts';
 import { kindOfFile, MAIN_CODE, type MainFile } from '../run/lab-kinds.ts';
-import { LANGUAGES, worksIn } from '../run/languages.ts';
+import { formAmong, worksIn } from '../run/languages.ts';
 import { isUnloaded } from '../run/report/failure-text.ts';
 import { plainly } from '../run/report/terminal.ts';
 import { isKilled } from '../run/verdict.ts';
@@ -139,8 +139,9 @@ function checkOne(
   return withOpen(attempts.at(-1) ?? null, opener, async (open) => {
     const { folder, code, notes, problem, hasSkippedUpload } = open;
     const { labs = [] } = opener;
-    const language = LANGUAGES.find(({ file }) => code.has(file)) ?? LANGUAGES[0];
-    const nameOf = (part: string): string => (part === RAFT_FILE ? language.file : part);
+    const has = (file: string): boolean => code.has(file);
+    const { language } = formAmong(RAFT_FILE, has);
+    const nameOf = (part: string): string => formAmong(part, has).file;
     const parts = [RAFT_FILE, ...otherFilesOf(labs)].filter((name) => code.has(nameOf(name)));
     const errors = new Map<string, string>();
     for (const main of MAIN_CODE.filter((name) => parts.includes(name))) {
@@ -159,8 +160,9 @@ function checkOne(
     const lostLabs = labs.flatMap((lab) => {
       if (!worksIn(lab, language.id))
         return `lab ${lab.id}, which does not work in ${language.name}`;
-      const isMissing = code.size > 0 && !isRaftLab(lab) && !code.has(fileOf(lab));
-      return isMissing ? `lab ${lab.id}, because ${fileOf(lab)} is missing` : [];
+      const file = nameOf(fileOf(lab));
+      const isMissing = code.size > 0 && !isRaftLab(lab) && !has(file);
+      return isMissing ? `lab ${lab.id}, because ${file} is missing` : [];
     });
     if (problem !== null) return { id, line, unreadable: problem.reason, broken: [], lostLabs };
     return { id, line, unreadable: null, broken: [...errors.keys()], lostLabs, hasSkippedUpload };

@@ -15,7 +15,7 @@ import { rememberEarlierClasses } from './earlier-classes.ts';
 import { owning } from './folder-lock.ts';
 import { csv } from './formats/csv.ts';
 import { type GradingSettings, gradeOne, type KnownCode } from './grade-one.ts';
-import { isMachineFault, MAIN_FILES } from './intake/code-files.ts';
+import { isMachineFault, MAIN_PATHS } from './intake/code-files.ts';
 import { type ClassSource, type Cohort, findCohort } from './intake/cohort.ts';
 import { skeletonFiles } from './intake/find-raft.ts';
 import { hashOf, NOTHING, type OpeningOptions } from './intake/open-submission.ts';
@@ -323,5 +323,5 @@ function leftText(milliseconds: number): string {
 
 /** True for the folder of a single submission. */
 export function isSubmission(folder: string): boolean {
-  return MAIN_FILES.some((name) => existsSync(join(folder, name)));
+  return MAIN_PATHS.some((name) => existsSync(join(folder, name)));
 }

@@ -3,13 +3,13 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { MAIN_CODE } from '../run/lab-kinds.ts';
+import { formsOf } from '../run/languages.ts';
 import { CUT_SHORT, isCutShort } from './cut-short.ts';
 import { type ResultsDirectory, type StoredSubmission, submissionFolder } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
 import { csv } from './formats/csv.ts';
 import { PERSON_FIELDS } from './formats/person.ts';
 import { unplayable } from './formats/test-result.ts';
-import { GO_FILE } from './intake/code-files.ts';
 import { readBrief } from './report/brief-results.ts';
 import { furtherMaps } from './report/heat-map.tsx';
 import { type Hours, hoursIn } from './report/hours.ts';
@@ -54,7 +54,7 @@ export async function writeSummaries(
   const hours: Hours[] = [];
   for (const { id } of all) {
     const texts = await Promise.all(
-      [...MAIN_CODE, GO_FILE].map((name) => directory.readText(id, `code/${name}`)),
+      MAIN_CODE.flatMap(formsOf).map(({ file }) => directory.readText(id, `code/${file}`)),
     );
     hours.push(new Map(texts.flatMap((text) => [...hoursIn(text ?? '', labs)])));
   }

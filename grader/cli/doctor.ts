@@ -79,14 +79,16 @@ interface GoState {
 
 async function goState(isNamed: boolean): Promise<GoState> {
   const { findGo } = await import('../grade/go/toolchain.ts');
-  const { languageIn } = await import('../grade/code.ts');
+  const { codeIn } = await import('../grade/code.ts');
+  const { MAIN_CODE } = await import('../run/lab-kinds.ts');
   const { whileBuilding } = await import('./common/building.ts');
   const { isCourseInGo } = await import('./common/course.ts');
   const folder = usualRaft();
-  const isNeeded = isNamed || languageIn(folder)?.id === 'go' || (await isCourseInGo());
+  const isNeeded =
+    isNamed || MAIN_CODE.some((main) => codeIn(folder, main).compiler) || (await isCourseInGo());
   try {
     const { version } = findGo();
-    if (isNeeded) await whileBuilding(folder, () => checkGrading(CLASS_LEVEL, 'go'));
+    if (isNeeded) await whileBuilding(folder, () => checkGrading(CLASS_LEVEL, 'go'), MAIN_CODE);
     return { line: `Go ${version}: ${isNeeded ? 'works' : 'recent enough'}`, isProblem: false };
   } catch (error) {
     if (!(error instanceof InstallationError)) throw error;

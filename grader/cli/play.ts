@@ -28,15 +28,15 @@ Examples:
       const { addressOf } = await import('./servers/page-server.ts');
       const { startPlayServer } = await import('./servers/play-server.ts');
       const { checkCompiler } = await import('../grade/sandbox/compiler.ts');
-      const { languageIn } = await import('../grade/code.ts');
-      const { findGo } = await import('../grade/go/toolchain.ts');
+      const { codeIn } = await import('../grade/code.ts');
       const { stories, beside } = options;
       for (const raft of [
         ...(stories ? [] : [folder]),
         ...(beside === undefined ? [] : [beside]),
       ]) {
         checkSubmission(raft);
-        if (languageIn(raft)?.id === 'go') findGo();
+        // A missing compiler must stop the command, not the page.
+        codeIn(raft).compiler?.version();
       }
       await checkCompiler();
       const address = addressOf(await startPlayServer(folder, options));

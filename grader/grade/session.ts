@@ -30,8 +30,7 @@ import type { SubmissionError } from '../run/submission-error.ts';
 import { isNotPlayed, type RunResult, resultWithoutRun } from '../run/verdict.ts';
 import type { Programs } from './build.ts';
 import { readerOf } from './bundle-task.ts';
-import { type CompiledCode, isWasm, languageIn } from './code.ts';
-import { findGo } from './go/toolchain.ts';
+import { type CompiledCode, codeIn, isWasm, languageIn } from './code.ts';
 import {
   type ExplainedRun,
   type JobReport,
@@ -163,8 +162,8 @@ export class Session {
       graded.push(gradeLab(lab, grades));
     }
     const { firstSeed, salt } = seedChoice;
-    const isGo = this.#work.has(RAFT_FILE) && this.#language === 'go';
-    const go = isGo ? findGo().version : undefined;
+    const parts = [...this.#work.keys()].map((file) => codeIn(this.#options.folder, file));
+    const go = parts.find(({ exists, compiler }) => exists && compiler)?.compiler?.version();
     return gradeAll(this.name, salt === undefined ? firstSeed : null, graded, process.version, go);
   }
 

@@ -4,12 +4,15 @@
  * SARIF describes source locations, so failed runs are left out. Each error is one line of the loader's output:
  * `raft.ts:12: message`.
  */
-import { RAFT_FILE } from '../../run/lab.ts';
+import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import type { Results } from './results.ts';
 import { type FormatContext, interruptionText, loadingErrorOf } from './test-result.ts';
 import { jsonDocument, withoutEscapes } from './text.ts';
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/os/schemas/sarif-schema-2.1.0.json';
+
+/** Results do not say which file a lab judges. */
+const SERVICE_LAB = /^3[A-Z]$/;
 
 const RULES = {
   forbidden: 'The code uses a clock, random numbers, asynchronous code or the machine.',
@@ -38,12 +41,15 @@ function invocationOf(results: Results): object {
 
 function findingsOf(
   results: Results,
-  { folder, raftFile = RAFT_FILE }: FormatContext,
+  { folder, raftFile = RAFT_FILE, serviceFile = SERVICE_FILE }: FormatContext,
 ): readonly object[] {
-  const errors = results.labs.flatMap((lab) => loadingErrorOf(lab) ?? []);
-  const verdicts = new Map(errors.map(({ text, verdict }) => [withoutEscapes(text), verdict]));
-  const findings = [...verdicts].flatMap(([text, verdict]) =>
-    found(text, raftFile).map((finding) => ({ ...finding, verdict })),
+  const errors = results.labs.flatMap((lab) => {
+    const error = loadingErrorOf(lab);
+    return error ? [{ ...error, main: SERVICE_LAB.test(lab.id) ? serviceFile : raftFile }] : [];
+  });
+  const byText = new Map(errors.map((error) => [withoutEscapes(error.text), error]));
+  const findings = [...byText].flatMap(([text, { verdict, main }]) =>
+    found(text, main).map((finding) => ({ ...finding, verdict })),
   );
   return findings.map(({ file, line, message, verdict }) => ({
     ruleId: verdict === 'forbidden' ? 'forbidden' : 'crashed',
@@ -69,7 +75,7 @@ interface SarifFinding {
 /**
  * Parses the loader's text. A line without a file belongs to the finding before it, or else to the main file that it is about.
  */
-function found(text: string, raftFile: string): readonly SarifFinding[] {
+function found(text: string, main: string): readonly SarifFinding[] {
   const findings: SarifFinding[] = [];
   for (const line of text.split('\n')) {
     const place = /^(\S+\.(?:[mc]?[jt]s|json|tla|go)):(\d+): (.*)$/.exec(line);
@@ -78,7 +84,7 @@ function found(text: string, raftFile: string): readonly SarifFinding[] {
       const [, file = '', number = '1', message = ''] = place;
       findings.push({ file, line: Math.max(Number(number), 1), message });
     } else if (last === undefined) {
-      const [, file = raftFile, number = '1'] =
+      const [, file = main, number = '1'] =
         /(^kv\.ts|\w+\.tla(?=, line))(?:, line (\d+))?/.exec(line) ?? [];
       findings.push({ file, line: Number(number), message: line });
     } else findings.splice(-1, 1, { ...last, message: `${last.message}\n${line}` });

@@ -18,6 +18,8 @@ export interface FormatContext {
   readonly folder: string;
   /** The main file of the Raft in that folder, if it is known. */
   readonly raftFile?: string;
+  /** The main file of the service; `kv.ts` by default. */
+  readonly serviceFile?: string;
   /** The time of writing, in ISO 8601 and UTC. */
   readonly now: string;
   /** The environment variables in which a platform names the student. */

@@ -2,7 +2,7 @@
 import { RAFT_FILE } from '../../run/lab.ts';
 import { isArchive } from './archives.ts';
 import type { ClassEntry } from './class-entries.ts';
-import { GO_FILE, isGo, isText, MAIN_FILES, versionOf } from './code-files.ts';
+import { isGo, isText, MAIN_FILES, versionOf } from './code-files.ts';
 import { checkedFiles, type HandedInFile } from './handed-in.ts';
 
 /** A file or folder that somebody handed in. */
@@ -45,7 +45,8 @@ export function attemptsOf(parts: readonly Part[]): readonly (readonly Part[])[]
 /** True if the code of an attempt is marked as late. A late report does not make a Raft late. */
 export function isLateAttempt(parts: readonly Part[]): boolean | null {
   const names = parts.map(({ file }) => versionOf(file).name);
-  const isInGo = names.includes(GO_FILE) && !names.includes(RAFT_FILE);
+  const isInGo =
+    names.some((name) => isGo(name) && MAIN_FILES.includes(name)) && !names.includes(RAFT_FILE);
   const sources = parts.filter(({ file }) => isText(file) || (isInGo && isGo(file)));
   const archives = parts.filter(({ file }) => isArchive(file));
   const [deciding = parts[0]] = [

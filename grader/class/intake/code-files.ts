@@ -1,21 +1,24 @@
 /** Recognizes the files of a submission that are code, and errors that no submission can cause. */
 
 import { isUtf8 } from 'node:buffer';
-import { extname } from 'node:path';
+import { extname, posix } from 'node:path';
 import { isDenial } from '../../grade/sandbox/limits/machine-fault.ts';
 import { decodedText } from '../../grade/sandbox/saved-files.ts';
 import { LAB_KINDS } from '../../run/lab-kinds.ts';
-import { LANGUAGES } from '../../run/languages.ts';
+import { formsOf } from '../../run/languages.ts';
 
 const TEXTS = new Set(['.ts', '.mts', '.js', '.mjs']);
 
 export const GO_FILE = 'raft.go';
 export const WASM_FILE = 'raft.wasm';
 
-/** The files that mark a folder as a student's work. */
-export const MAIN_FILES: readonly string[] = [
-  ...new Set([...LAB_KINDS, ...LANGUAGES].map(({ file }) => file)),
-];
+/** The files of all kinds of lab, in all languages. */
+export const MAIN_PATHS: readonly string[] = LAB_KINDS.flatMap(({ file }) => formsOf(file)).map(
+  ({ file }) => file,
+);
+
+/** The names of the files that mark a folder as a student's work. */
+export const MAIN_FILES: readonly string[] = MAIN_PATHS.map((path) => posix.basename(path));
 
 /** True for a TLA+ module, also for `Specify.tla.txt`. */
 export function isModule(name: string): boolean {

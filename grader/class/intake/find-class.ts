@@ -219,7 +219,7 @@ function mayHoldRaft(entry: ClassEntry): Promise<boolean> {
 
 /** The words with which students name the parts and versions of a project. */
 const PROJECT_WORD =
-  /^(raft|skeleton|reference|solution|src|dist|build|out|docs|spec|tests?|backup|bak|copy|old|new|final|draft|working|first|second|last|latest|my|of|(v|version|attempt|try|labs?|part)\d*[a-z]?|\d[a-z])$/;
+  /^(raft|kv|skeleton|reference|solution|src|dist|build|out|docs|spec|tests?|backup|bak|copy|old|new|final|draft|working|first|second|last|latest|my|of|(v|version|attempt|try|labs?|part)\d*[a-z]?|\d[a-z])$/;
 
 /** True if several entries are named like people, and not like `backup`, `lab 2A` or `ada-v1` beside `ada-v2`. */
 function areStudents(holders: readonly ClassEntry[]): boolean {

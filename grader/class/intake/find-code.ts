@@ -1,17 +1,18 @@
 /** Finds code beside the Raft, such as the service of lab 3, in the files that somebody handed in. */
 import { posix } from 'node:path';
-import { originalName } from '../../grade/sandbox/saved-files.ts';
+import { isServiceStub } from '../../grade/service-stub.ts';
+import { formAmong, formsOf } from '../../run/languages.ts';
 import { folderOf, includes, isUntouched, missing } from './find-raft.ts';
 import type { HandedInFile } from './handed-in.ts';
-import { importedFiles } from './imported-files.ts';
 import { otherVersions } from './other-versions.ts';
+import { namesakesOf, partFiles } from './part-files.ts';
 import { printable, UnreadableError } from './unreadable.ts';
 
 /** A part of a submission that is graded without its Raft: the service, or a TLA+ module. */
 export interface FoundPart {
   /** The main file, as it was handed in. */
   readonly path: string;
-  /** The content of each file, by its path in the folder of the main file. */
+  /** The content of each file, by its path beside the Raft. The main file is the first. */
   readonly code: ReadonlyMap<string, Buffer>;
   /** True if it is the skeleton's. */
   readonly isUntouched: boolean;
@@ -30,7 +31,7 @@ const MOST = { read: 10, named: 5 } as const;
 
 /**
  * Finds a main file, with the files that it imports. Code that the student has changed wins over the skeleton's. Then
- * the one beside the Raft wins, then the exact name, and then the shortest path.
+ * the first language wins, then the one beside the Raft, then the exact name, and then the shortest path.
  *
  * @param name - Such as `kv.ts`.
  * @throws UnreadableError if there is none, or if it cannot be read.
@@ -40,30 +41,36 @@ export async function findCode(
   name: string,
   { folder, skeleton }: KnownWork,
 ): Promise<FoundPart> {
-  const distance = ({ path }: HandedInFile): number =>
-    2 * Number(folderOf(path) !== folder) + Number(posix.basename(path) !== name);
-  const candidates = files
-    .filter(({ path }) => plainName(path) === name.toLowerCase())
-    .sort((a, b) => distance(a) - distance(b) || a.path.length - b.path.length);
   const found: Omit<FoundPart, 'unused'>[] = [];
-  for (const [at, file] of candidates.slice(0, MOST.read).entries()) {
-    // Only the likeliest file can make the code unreadable.
-    const code = await importedFiles(file, name, files).catch((error: unknown) => {
-      if (!(error instanceof UnreadableError) || at === 0) throw error;
-      return null;
-    });
-    if (code === null) continue;
-    found.push({ path: file.path, code, isUntouched: isUntouched(code, skeleton) });
+  for (const { file: main } of formsOf(name)) {
+    const distance = ({ path }: HandedInFile): number =>
+      2 * Number(folder === null || folderOf(path) !== folderOf(posix.join(folder, main))) +
+      Number(posix.basename(path) !== posix.basename(main));
+    const candidates = namesakesOf(main, files).toSorted(
+      (a, b) => distance(a) - distance(b) || a.path.length - b.path.length,
+    );
+    for (const [at, file] of candidates.slice(0, MOST.read).entries()) {
+      // Only the likeliest file can make the code unreadable.
+      const code = await partFiles(file, main, files).catch((error: unknown) => {
+        if (!(error instanceof UnreadableError)) throw error;
+        if (at === 0 && found.every((one) => one.isUntouched)) throw error;
+        return null;
+      });
+      if (code === null) continue;
+      found.push({ path: file.path, code, isUntouched: isUntouched(code, skeleton) });
+    }
   }
-  const own = found.filter((one) => !one.isUntouched);
-  const [best] = [...own, ...found];
-  if (best === undefined) throw missing(name, files);
+  const changed = found.filter((one) => !one.isUntouched);
+  const own = changed.filter(({ code }) => !isServiceStub((path) => code.get(path)?.toString()));
+  const [best] = [...own, ...changed, ...found];
+  if (best === undefined) throw missing(expectedIn(files, name), files);
   const others = own.filter((one) => !includes(best, one)).map(({ path }) => path);
   const unused = new Set([...others, ...(await otherVersions(best.code, files, skeleton))]);
   return { ...best, unused: [...unused].slice(0, MOST.named).map(printable) };
 }
 
-/** Returns `kv.ts` for `KV.ts`, `kv (1).ts`, `kv.ts.txt` and `kv.txt`. */
-function plainName(path: string): string {
-  return posix.basename(originalName(path)).toLowerCase();
+/** The name of a missing file in the language of the Raft. */
+function expectedIn(files: readonly HandedInFile[], name: string): string {
+  const names = new Set(files.map(({ path }) => posix.basename(path)));
+  return formAmong(name, (file) => names.has(file)).file;
 }

@@ -1,12 +1,12 @@
 /** Finds everything that the selected labs grade: a Raft, a service, TLA+ modules. Each part is graded without the others. */
-import { posix } from 'node:path';
 import { RAFT_FILE } from '../../run/lab.ts';
 import { kindOfFile } from '../../run/lab-kinds.ts';
-import { GO_FILE } from './code-files.ts';
+import { formAmong, formsOf } from '../../run/languages.ts';
 import { type FoundPart, findCode } from './find-code.ts';
 import { findModule } from './find-module.ts';
 import { type FoundRaft, findRaft, folderOf, UNTOUCHED, unpackedFiles } from './find-raft.ts';
 import type { HandedInFile } from './handed-in.ts';
+import { movedInto } from './part-files.ts';
 import { asValue, printable, UnreadableError } from './unreadable.ts';
 
 const FINDERS = { code: findCode, module: findModule } as const;
@@ -63,20 +63,25 @@ export async function findWork(
   return { ...work, notes: [...work.notes, ...notes] };
 }
 
-function withPart(work: FoundWork, name: string, found: FoundPart): FoundWork {
+function withPart(work: FoundWork, part: string, found: FoundPart): FoundWork {
+  const { file: name } = formAmong(part, (file) => found.code.has(file));
+  const isInPlace = `/${found.path}`.endsWith(`/${name}`);
   const { path, isUntouched, unused } = found;
   // The skeleton's part beside a missing Raft is no work.
   if (isUntouched && work.problem !== null) return work;
   const notes = [
     ...work.notes.filter((note) => isUntouched || note !== UNTOUCHED),
-    ...(posix.basename(path) === name ? [] : [`${printable(path)} was graded as ${name}.`]),
+    ...(isInPlace ? [] : [`${printable(path)} was graded as ${name}.`]),
     ...(unused.length === 0
       ? []
       : [`${printable(path)} was graded. Another version was ignored: ${unused.join(', ')}.`]),
   ];
   return {
     ...work,
-    folder: work.code.size === 0 ? folderOf(path) : work.folder,
+    folder:
+      work.code.size === 0
+        ? folderOf(isInPlace ? `${path.slice(0, -name.length)}${part}` : path)
+        : work.folder,
     code: joined(work.code, found.code, name),
     notes,
     hasUnusedFiles: work.hasUnusedFiles || unused.length > 0,
@@ -89,15 +94,14 @@ const APART = 'lab-3';
 function joined(code: FoundWork['code'], more: FoundPart['code'], main: string): FoundWork['code'] {
   const clashes = [...more].some(([name, content]) => code.get(name)?.equals(content) === false);
   // A raft.ts that the service imports would be graded instead of a Raft in Go.
-  const hidesRaft = more.has(RAFT_FILE) && code.has(GO_FILE) && !code.has(RAFT_FILE);
+  const raftAmong = (...all: FoundWork['code'][]): string =>
+    formAmong(RAFT_FILE, (file) => all.some((one) => one.has(file))).file;
+  const hidesRaft = raftAmong(code, more) !== raftAmong(code);
   if (!clashes && !hidesRaft) return new Map([...code, ...more]);
-  return new Map([
-    ...code,
-    ...[...more].map(([name, content]) => [`${APART}/${name}`, content] as const),
-    [main, Buffer.from(`export * from './${APART}/${main}';\n`)],
-  ]);
+  return new Map([...code, ...movedInto(APART, more, main)]);
 }
 
 function lostNote(name: string, { reason, message }: UnreadableError): string {
-  return reason === `no ${name}` ? `${name} was not handed in.` : `${name} was ignored: ${message}`;
+  const absent = formsOf(name).find(({ file }) => reason === `no ${file}`);
+  return absent ? `${absent.file} was not handed in.` : `${name} was ignored: ${message}`;
 }

@@ -1,7 +1,8 @@
-/** Reads the files of a Raft in Go: the `.go` files beside the main file, and those in the folders that they import. */
+/** Reads the files of a program in Go: the `.go` files beside the main file, and those in the folders that they import. */
 import { posix } from 'node:path';
 import { GO_SOURCE } from '../../grade/go/sources.ts';
 import { originalName } from '../../grade/sandbox/saved-files.ts';
+import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import { GO_FILE, isGo, versionOf } from './code-files.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { checkCodeSize, utf8Of } from './imported-files.ts';
@@ -10,24 +11,27 @@ import { checkCodeSize, utf8Of } from './imported-files.ts';
 const IMPORT = /["`]raft\/(?!contract["`/])([\w-]+(?:\/[\w-]+)*)["`]/gi;
 
 /**
- * Returns the content of each file by its path in the folder of the main file. Leaves out a second version of a file,
+ * Returns the content of each file by its path in the module. Leaves out a second version of a file,
  * such as `log (1).go` or `log-1.go` beside `log.go`, because the two would not compile together.
  *
+ * @param name - The path that the main file gets.
  * @throws UnreadableError if the code is too large or not text.
  */
 export async function goFiles(
   main: HandedInFile,
   files: readonly HandedInFile[],
+  name = GO_FILE,
 ): Promise<ReadonlyMap<string, Buffer>> {
   const code = new Map<string, Buffer>();
   const firstVersions = new Map<string, string>();
-  const folders = new Set(['']);
+  const home = posix.dirname(name);
+  const folders = new Set([home]);
   let bytes = 0;
   for (const folder of folders) {
-    for (const file of sourcesIn(folder, main, files)) {
-      const path = posix.join(folder, file === main ? GO_FILE : goName(file.path));
+    for (const file of sourcesIn(posix.relative(`/${home}`, `/${folder}`), main, files)) {
+      const path = file === main ? name : posix.join(folder, goName(file.path));
       bytes += file.size;
-      checkCodeSize(bytes);
+      checkCodeSize(bytes, name === GO_FILE ? RAFT_FILE : SERVICE_FILE);
       const content = await utf8Of(file, path);
       const text = `${content}`;
       const isForeign = CONTRACT.test(text) || (TXT.test(file.path) && !PACKAGE.test(text));
@@ -46,7 +50,7 @@ export async function goFiles(
   return code;
 }
 
-/** Lists the files of one package. The main file comes first, and a name comes before its numbered versions. */
+/** Lists the files of one package, by its path from the main file. The main file comes first, and a name comes before its numbered versions. */
 function sourcesIn(
   folder: string,
   main: HandedInFile,

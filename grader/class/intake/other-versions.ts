@@ -4,10 +4,11 @@ import { checksumOf } from '../../grade/sandbox/contract.ts';
 import { originalName } from '../../grade/sandbox/saved-files.ts';
 import { FILE_MAX } from '../../grade/sandbox/source-limits.ts';
 import { MAIN_CODE } from '../../run/lab-kinds.ts';
+import { formsOf, supportsIn } from '../../run/languages.ts';
 import { asUtf8, isGo } from './code-files.ts';
 import { plainGoName } from './go-files.ts';
 import type { HandedInFile } from './handed-in.ts';
-import { importedFiles } from './imported-files.ts';
+import { namesakesOf, partFiles } from './part-files.ts';
 import { UnreadableError } from './unreadable.ts';
 
 /** The maximum number of other main files that are read, of files that are compared, and of those that are returned. */
@@ -47,14 +48,14 @@ async function otherPart(
   code: ReadonlyMap<string, Buffer>,
   files: readonly HandedInFile[],
 ): Promise<readonly Buffer[]> {
-  const mains = files.filter(
-    ({ path }) =>
-      !CONTRACT.test(path) && MAIN_CODE.some((name) => name === nameOf(path) && !code.has(name)),
-  );
+  const own = files.filter(({ path }) => !CONTRACT.test(path));
+  const mains = MAIN_CODE.flatMap(formsOf)
+    .filter(({ file, language }) => !code.has(file) && supportsIn(language, 'pack'))
+    .flatMap(({ file }) => namesakesOf(file, own).map((main) => ({ main, file })));
   const contents: Buffer[] = [];
-  for (const main of mains.slice(0, MOST.mains)) {
+  for (const { main, file } of mains.slice(0, MOST.mains)) {
     try {
-      contents.push(...(await importedFiles(main, nameOf(main.path), files)).values());
+      contents.push(...(await partFiles(main, file, files)).values());
     } catch (error) {
       if (!(error instanceof UnreadableError)) throw error;
     }

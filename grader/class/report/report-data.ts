@@ -1,7 +1,7 @@
 /** Facts about submissions that several parts of a class report use. */
 
 import { MAIN_CODE } from '../../run/lab-kinds.ts';
-import { refusedLanguage } from '../../run/languages.ts';
+import { formsOf, refusedLanguage } from '../../run/languages.ts';
 import type { LabGrade } from '../../run/points.ts';
 import { capText } from '../../run/report/failure-text.ts';
 import { CUT_SHORT, isCutShort } from '../cut-short.ts';
@@ -98,7 +98,8 @@ function unplayedRemark({ id, scenarios }: LabGrade): string | null {
   const { verdict, text = '' } = scenarios[0]?.failure ?? {};
   const language = verdict === 'not judged' ? refusedLanguage(text) : undefined;
   if (language !== undefined) return `lab ${id} does not work in ${language}`;
-  const isMissing = verdict === 'not written yet' && MAIN_CODE.some((file) => file === text);
+  const isMissing =
+    verdict === 'not written yet' && MAIN_CODE.flatMap(formsOf).some(({ file }) => file === text);
   return isMissing ? `lab ${id} has no ${text}` : null;
 }
 

@@ -1,9 +1,9 @@
 /** Tells the user about a build that may take long. */
 
-import { languageIn } from '../../grade/code.ts';
-import { goNotes } from '../../grade/go/sources.ts';
+import { codeIn } from '../../grade/code.ts';
 import { Session, type SessionOptions } from '../../grade/session.ts';
-import { isRaftLab, RAFT_FILE } from '../../run/lab.ts';
+import { mainFilesOf, RAFT_FILE } from '../../run/lab.ts';
+import { MAIN_CODE } from '../../run/lab-kinds.ts';
 import { plainly } from '../../run/report/terminal.ts';
 import type { Workers } from '../../student/round/runner.ts';
 import { ProgressLine } from './progress-line.ts';
@@ -15,20 +15,22 @@ const REPEAT_MS = 1_000;
 
 type StatusLine = Pick<ProgressLine, 'show' | 'clear'>;
 
-/** Opens a session, with a line while it builds the Raft. */
+/** Opens a session, with a line while it builds the code. */
 export function openAnnounced(options: SessionOptions): Promise<Session> {
   const open = () => Session.open(options);
   const { folder, labs } = options;
-  return labs.length === 0 || labs.some(isRaftLab) ? whileBuilding(folder, open) : open();
+  return whileBuilding(folder, open, labs.length === 0 ? [RAFT_FILE] : mainFilesOf(labs));
 }
 
-/** Shows a line while `build` compiles the Raft in a folder, if that is in Go. */
+/** Shows a line while `build` compiles parts of a folder, if one of them is in Go. */
 export async function whileBuilding<Built>(
   folder: string,
   build: () => Promise<Built>,
+  parts: readonly string[] = [RAFT_FILE],
   line: StatusLine = new ProgressLine(),
 ): Promise<Built> {
-  if (languageIn(folder)?.id !== 'go') return await build();
+  const codes = parts.map((part) => codeIn(folder, part));
+  if (!codes.some(({ exists, compiler }) => exists && compiler)) return await build();
   line.show(BUILDING);
   const repeating = setInterval(() => line.show(BUILDING), REPEAT_MS);
   try {
@@ -39,7 +41,7 @@ export async function whileBuilding<Built>(
   }
 }
 
-/** The same workers, with a line while they build a Raft. A build that a save has outdated leaves the line alone. */
+/** The same workers, with a line while they build. A build that a save has outdated leaves the line alone. */
 export function announced(workers: Workers, line: StatusLine): Workers {
   return {
     open(folder, signal, mains = [RAFT_FILE]) {
@@ -48,14 +50,20 @@ export function announced(workers: Workers, line: StatusLine): Workers {
         show: (text) => signal.aborted || line.show(text),
         clear: () => signal.aborted || line.clear(),
       };
-      return mains.includes(RAFT_FILE) ? whileBuilding(folder, open, current) : open();
+      return whileBuilding(folder, open, mains, current);
     },
     close: () => workers.close(),
   };
 }
 
-/** Prints the remarks about files of Go that the grader does not use. */
-export async function printGoNotes(folder: string): Promise<void> {
-  if (languageIn(folder)?.id === 'go')
-    print((await goNotes(folder)).map((note) => plainly(`Note: ${note}`)));
+/** The remarks about files that the compiler of a part does not use. */
+export async function buildNotes(folder: string): Promise<readonly string[]> {
+  const codes = MAIN_CODE.map((main) => codeIn(folder, main)).filter(({ exists }) => exists);
+  const notes = await Promise.all(codes.map(({ compiler }) => compiler?.notes() ?? []));
+  return [...new Set(notes.flat())];
+}
+
+export async function printBuildNotes(folder: string): Promise<void> {
+  const notes = await buildNotes(folder);
+  if (notes.length > 0) print(notes.map((note) => plainly(`Note: ${note}`)));
 }

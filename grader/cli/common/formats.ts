@@ -7,7 +7,8 @@ import { formatsOfMany, formatsOfOne } from '../../class/formats/index.ts';
 import type { Person } from '../../class/formats/person.ts';
 import { type Results, ResultsError } from '../../class/formats/results.ts';
 import type { FormatContext } from '../../class/formats/test-result.ts';
-import { languageIn } from '../../grade/code.ts';
+import { codeIn, languageIn } from '../../grade/code.ts';
+import { SERVICE_FILE } from '../../run/lab.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 
 /** The format and its audience. */
@@ -36,16 +37,24 @@ export function convert(all: readonly Results[], conversion: Conversion): string
   const earlier = readEarlierSubmissions(textOrNothing(environment['SUBMISSION_METADATA']));
   const now = new Date().toISOString();
   try {
-    return documentOf(to, all, { ...raftIn(folder, source), now, environment, earlier, ...others });
+    return documentOf(to, all, {
+      ...filesIn(folder, source),
+      now,
+      environment,
+      earlier,
+      ...others,
+    });
   } catch (error) {
     return refuseOn(ResultsError, to)(error);
   }
 }
 
-/** The folder of a document, and the Raft's main file. */
-function raftIn(folder: string, source = folder): Pick<FormatContext, 'folder' | 'raftFile'> {
-  const language = languageIn(source);
-  return language === undefined ? { folder } : { folder, raftFile: language.file };
+/** The folder of a document, and its main files. */
+function filesIn(
+  folder: string,
+  source = folder,
+): Pick<FormatContext, 'folder' | 'raftFile' | 'serviceFile'> {
+  return { folder, raftFile: codeIn(source).file, serviceFile: codeIn(source, SERVICE_FILE).file };
 }
 
 /** Students replay a run in their own folder, wherever a platform has put their code. */
@@ -66,7 +75,9 @@ export function sourceOf(file: string, submission: string): string {
   const stored = basename(file) === 'result.json' ? [join(folder, 'code')] : [];
   const beside = basename(resolve(folder)) === submission ? [folder] : [];
   const places = [...stored, submission, join(folder, submission), ...beside, ...here];
-  return places.find((place) => languageIn(place)) ?? submission;
+  return (
+    places.find((place) => languageIn(place) ?? codeIn(place, SERVICE_FILE).exists) ?? submission
+  );
 }
 
 function documentOf(to: string, all: readonly Results[], context: FormatContext): string {

@@ -1,7 +1,7 @@
 /** Loads a Raft or a service for many runs in which no debugger should stop. */
 import { compiledOnce } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
-import { wasmOf } from '../../grade/code.ts';
+import { codeIn } from '../../grade/code.ts';
 import { withoutDebuggerStatements } from '../../grade/debug/debuggable.ts';
 import type { LoadedSubmission } from '../../grade/local/in-process.ts';
 import { type Bundle, bundle } from '../../grade/sandbox/bundle.ts';
@@ -30,7 +30,7 @@ export type DebuggedSubmission = LoadedSubmission | (LoadedSubmission & Debugged
 export async function raftForDebugging(folder: string): Promise<DebuggedSubmission | null> {
   requireLanguage(folder, 'debug');
   const code = await whileBuilding(folder, async () => {
-    const module = await wasmOf(folder);
+    const module = await codeIn(folder).module();
     if (module === null) return loaded(folder, RAFT_FILE, load);
     return { folder, subject: quietly(() => loadRaft(module)) };
   }).catch((error: unknown) => refused(folder, error));

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { wasmOf } from '../../grade/code.ts';
+import { codeIn } from '../../grade/code.ts';
 import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { printed, raftLab } from '../../testing/run.test-helper.ts';
 import { ANY_LOG } from '../bench/go.ts';
@@ -18,7 +18,7 @@ const work = mkdtempSync(join(tmpdir(), 'go-commands-'));
 const [module, ready] = [join(work, 'mine.wasm'), join(work, 'ready')];
 
 beforeAll(async () => {
-  writeFileSync(module, (await wasmOf(goCopy([ANY_LOG])))?.wasm ?? '', 'base64');
+  writeFileSync(module, (await codeIn(goCopy([ANY_LOG])).module())?.wasm ?? '', 'base64');
   cpSync(module, join(ready, 'raft.wasm'));
 }, 240_000);
 

@@ -2,8 +2,9 @@
 
 import { relative } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
-import { languageIn } from '../../grade/code.ts';
+import { codeIn, languageIn } from '../../grade/code.ts';
 import {
+  fileOf,
   hasFeature,
   isRaftLab,
   isServiceLab,
@@ -75,9 +76,9 @@ async function beginLabs(folder: string, labs: readonly Lab[]): Promise<void> {
   for (const path of added) console.error(`Added ${inProject(path)}`);
 }
 
-/** A lab whose steps name files and handlers in the language of the student's Raft. */
+/** A lab whose steps name files and handlers in the language of the student's code. */
 function withStepsFor(folder: string, lab: Lab): Lab {
-  const language = languageIn(folder);
-  if (language === undefined || !isRaftLab(lab) || lab.steps === undefined) return lab;
+  const { language } = codeIn(folder, fileOf(lab));
+  if (lab.steps === undefined) return lab;
   return { ...lab, steps: lab.steps.map((step) => inLanguage(step, language.id)) };
 }

@@ -1,8 +1,8 @@
 /** The results of `lab` as lines that scroll: one failure, the next step, and the points. */
 
 import { withHarmlessParts } from '../../checkers/property.ts';
-import { languageIn } from '../../grade/code.ts';
-import { isRaftLab, kindOf, type Lab, supports } from '../../run/lab.ts';
+import { codeIn } from '../../grade/code.ts';
+import { fileOf, kindOf, type Lab, supports } from '../../run/lab.ts';
 import { folded, type TerminalSize } from '../../run/report/columns.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
 import { fittedReport } from '../../run/report/fitted-report.ts';
@@ -145,7 +145,7 @@ function adviceLines(
   const folder = plainly(shellWord(results.folder));
   const command = `npx raft-lab lab ${lab.id}`;
   const option = results.folder === usualRaft() ? '' : ` --folder ${folder}`;
-  const isGo = isRaftLab(lab) && languageIn(results.folder)?.id === 'go';
+  const hasOwnHints = codeIn(results.folder, fileOf(lab)).compiler !== undefined;
   const rule = failure?.run.rule?.id;
   const isHiding =
     supports(lab, '--past') &&
@@ -170,7 +170,7 @@ function adviceLines(
       : [
           `Next step, ${step.number} of ${step.of} in ${handoutOf(lab.id)}:`,
           `  ${step.text}`,
-          `  To read about ${grade.id}: npx raft-lab hint ${grade.id}${isGo ? option : ''}`,
+          `  To read about ${grade.id}: npx raft-lab hint ${grade.id}${hasOwnHints ? option : ''}`,
         ]),
   ];
 }

@@ -8,7 +8,7 @@ import type { Lab } from '../../run/lab.ts';
 import { labsBefore } from '../../student/round/results.ts';
 import { LabRound } from '../../student/round/round.ts';
 import type { Workers } from '../../student/round/runner.ts';
-import { announced, printGoNotes } from '../common/building.ts';
+import { announced, printBuildNotes } from '../common/building.ts';
 import { withoutRules } from '../common/selection.ts';
 import { watchLabs } from '../watch/watch-labs.ts';
 import { courseWorkers } from './course-workers.ts';
@@ -54,7 +54,7 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
   const { length } = [...earlier, ...labs].flatMap(({ scenarios }) => scenarios);
   // The screen of `--watch` can go on to any later lab of the course.
   const workers = courseWorkers(course ?? labs, () => codeWorkers(Math.min(jobs, length)));
-  await printGoNotes(folder);
+  await printBuildNotes(folder);
   const running = new AbortController();
   try {
     if (watch) {

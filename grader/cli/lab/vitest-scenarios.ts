@@ -4,7 +4,7 @@ import { basename, dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { labs } from '../../../labs/index.ts';
 import { allLabs } from '../../../labs/optional.ts';
-import { runsAsModule } from '../../grade/code.ts';
+import { codeIn } from '../../grade/code.ts';
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
 import { doJobs, type LoadedSubmission } from '../../grade/local/in-process.ts';
 import { loadSubmission } from '../../grade/local/load-submission.ts';
@@ -107,7 +107,7 @@ export function scenarioTest(labId: string): ScenarioTest {
     return exerciseTest(lab, join(folder, fileOf(lab)), asked !== undefined);
   if (lab !== undefined && isServiceLab(lab)) return serviceTest(lab, folder, asked !== undefined);
   let loading: Promise<LoadedSubmission> | undefined;
-  const inWorker = runsAsModule(folder) ? workerReports(folder) : null;
+  const inWorker = codeIn(folder).isModule ? workerReports(folder) : null;
   return async (id, skip) => {
     const scenario = lab?.scenarios.find((one) => one.id === id);
     if (lab === undefined || scenario === undefined) throw failure(`There is no scenario ${id}.`);
@@ -160,7 +160,7 @@ export function serviceTest(lab: Lab, folder: string, isAsked: boolean): Scenari
   let first: ScenarioGrade | undefined;
   return async (id, skip) => {
     const notStarted = `You have not started lab ${lab.id}. To play it: npx raft-lab lab ${lab.id}`;
-    if (!isAsked && !existsSync(join(folder, SERVICE_FILE))) return skip(notStarted);
+    if (!isAsked && !codeIn(folder, SERVICE_FILE).exists) return skip(notStarted);
     loading ??= loadCode(folder, [SERVICE_FILE]).catch(unloadable(folder));
     const code = await loading;
     // Lets vitest report the previous test.

@@ -63,7 +63,7 @@ export async function inWorkers(size: number): Promise<Workers> {
       isWasm(code) ? [main] : [],
     );
     const isModule = ({ workload, onOwnRaft }: RoundBatch): boolean =>
-      modules.includes(onOwnRaft ? RAFT_FILE : workload.file);
+      modules.includes(workload.file) || (onOwnRaft === true && modules.includes(RAFT_FILE));
     return pooledRunner(
       { queue, size, isModule },
       signal,

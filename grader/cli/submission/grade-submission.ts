@@ -7,7 +7,7 @@ import { redactFor, withPrivateSums } from '../../class/formats/redact.ts';
 import { hasReplay } from '../../class/formats/test-result.ts';
 import { buildPrograms, type Programs } from '../../grade/build.ts';
 import { bundleIn, readerOf } from '../../grade/bundle-task.ts';
-import { type CompiledCode, wasmOf } from '../../grade/code.ts';
+import { type CompiledCode, codeIn } from '../../grade/code.ts';
 import { asDescribed } from '../../grade/jobs.ts';
 import { kitLine, thisKit } from '../../grade/kit.ts';
 import { partialGrade } from '../../grade/partial.ts';
@@ -15,7 +15,7 @@ import { writeWhole } from '../../grade/process/whole-file.ts';
 import type { SandboxLevel } from '../../grade/sandbox/level.ts';
 import type { Session } from '../../grade/session.ts';
 import { InstallationError } from '../../run/installation-error.ts';
-import { type Lab, RAFT_FILE } from '../../run/lab.ts';
+import type { Lab } from '../../run/lab.ts';
 import type { Grade, ScenarioGrade } from '../../run/points.ts';
 import { PrivateScenarioError } from '../../run/private-script.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
@@ -163,7 +163,7 @@ async function bundleBeside(
 ): Promise<CompiledCode> {
   checkSubmission(folder);
   const refuse = refuseOn(SubmissionError, folder);
-  const build = () => wasmOf(folder, RAFT_FILE, options.sandbox).catch(refuse);
+  const build = () => codeIn(folder).module(options.sandbox).catch(refuse);
   const module = await whileBuilding(folder, build);
   if (module !== null) return module;
   const reader = readerOf(folder, options);

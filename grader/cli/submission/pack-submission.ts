@@ -6,9 +6,7 @@ import { filesInFolder } from '../../class/intake/handed-in.ts';
 import { importedFiles } from '../../class/intake/imported-files.ts';
 import { withOpen } from '../../class/intake/open-submission.ts';
 import { buildPrograms } from '../../grade/build.ts';
-import { languageIn } from '../../grade/code.ts';
-import { newerLibraryNotes } from '../../grade/go/build.ts';
-import { goNotes, goSources } from '../../grade/go/sources.ts';
+import { codeIn } from '../../grade/code.ts';
 import { kitLine, thisKit } from '../../grade/kit.ts';
 import { compile } from '../../grade/local/compile.ts';
 import { contractNotes } from '../../grade/sandbox/contract.ts';
@@ -25,7 +23,7 @@ import { plainly, totals } from '../../run/report/terminal.ts';
 import { counted } from '../../run/report/words.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
-import { whileBuilding } from '../common/building.ts';
+import { buildNotes, whileBuilding } from '../common/building.ts';
 import { labsOnOffer, openCourse } from '../common/course.ts';
 import { checkOutput, checkWork, requireLanguage } from '../common/files.ts';
 import { ProgressLine } from '../common/progress-line.ts';
@@ -59,8 +57,9 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
   return withOpen({ files }, opening, async ({ path, problem }) => {
     if (problem !== null) refuse(problem);
     // Code that cannot be loaded earns nothing, so it must not replace an earlier file.
-    for (const main of mains.filter((one) => one === RAFT_FILE || code.has(one))) {
-      await whileBuilding(folder, () => compile(path, { main })).catch(refuse);
+    const packed = mains.filter((one) => one === RAFT_FILE || code.has(codeIn(folder, one).file));
+    for (const main of packed) {
+      await whileBuilding(folder, () => compile(path, { main }), [main]).catch(refuse);
     }
     await mkdir(dirname(out), { recursive: true });
     checkOutput(out);
@@ -70,8 +69,7 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
     const grade = await gradeWithProgress({ folder: path, labs, programs }, options);
     const lost = grade.labs.find(({ earned, points }) => earned < points);
     const why = `To see the failures: npx raft-lab grade ${shellWord(folder)} --lab ${lost?.id}`;
-    const isGo = mains.includes(RAFT_FILE) && languageIn(folder)?.id === 'go';
-    const warnings = isGo ? await whileBuilding(folder, () => goWarnings(folder)) : [];
+    const warnings = await whileBuilding(folder, () => buildWarnings(folder, packed), packed);
     print([
       ...totals(grade, paint),
       ...(lost === undefined ? [] : [why]),
@@ -84,7 +82,7 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
 }
 
 /**
- * Returns the Raft and `kv.ts` with the files that they import, and the TLA+ modules.
+ * Returns the Raft and the service with the files that they import, and the TLA+ modules.
  *
  * @param graded - The files that the selected labs judge. A mistake in another one stops nothing, and an optional lab
  *   that the student has not begun is left out.
@@ -104,16 +102,19 @@ async function workIn(folder: string, graded: readonly string[]): Promise<FileMa
     for (const [path, content] of part) work.set(path, content);
   };
   for (const name of MAIN_CODE) {
+    const { exists, compiler } = codeIn(folder, name);
     const main = files.find(({ path }) => path.toLowerCase() === name);
-    if (main === undefined) continue;
-    const code = await importedFiles(main, name, files).catch(unlessGraded(name));
-    add(name, [...code]);
+    if (exists && compiler !== undefined) {
+      const sources = await compiler.sources().catch(unlessGraded(name));
+      add(
+        name,
+        [...sources].map(([path, text]) => [path, Buffer.from(text)]),
+      );
+    } else if (main !== undefined) {
+      add(name, [...(await importedFiles(main, name, files).catch(unlessGraded(name)))]);
+    }
   }
-  const { id, file = RAFT_FILE } = languageIn(folder) ?? {};
-  if (id === 'go') {
-    const code = await goSources(folder).catch(unlessGraded(RAFT_FILE));
-    for (const [path, text] of code) work.set(path, Buffer.from(text));
-  }
+  const { file } = codeIn(folder);
   if (graded.includes(RAFT_FILE) && !work.has(file)) {
     throw new SubmissionError(`${file} is not a file.`);
   }
@@ -130,8 +131,12 @@ async function startersFor(folder: string): Promise<FileMap> {
   return starters.size > 0 || relative(folder, inKit('skeleton')) === '' ? starters : kitSkeleton();
 }
 
-async function goWarnings(folder: string): Promise<readonly string[]> {
-  return [...(await goNotes(folder)), ...(await newerLibraryNotes(await goSources(folder)))];
+async function buildWarnings(folder: string, parts: readonly string[]): Promise<readonly string[]> {
+  const compilers = parts.flatMap((part) => codeIn(folder, part).compiler ?? []);
+  const warnings = new Set(compilers.length === 0 ? [] : await buildNotes(folder));
+  for (const compiler of compilers)
+    for (const text of await compiler.warnings()) warnings.add(text);
+  return [...warnings];
 }
 
 async function gradeWithProgress(

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { buildPrograms } from '../../grade/build.ts';
 import { asDescribed } from '../../grade/jobs.ts';
 import { defaultJobs } from '../../grade/process/capacity.ts';
-import { Session } from '../../grade/session.ts';
+import type { Session } from '../../grade/session.ts';
 import type { Lab } from '../../run/lab.ts';
 import { gradeScenario } from '../../run/points.ts';
 import { replayHint } from '../../run/report/replay-hint.ts';
@@ -13,6 +13,7 @@ import type { Scenario } from '../../run/scenario.ts';
 import type { RunResult } from '../../run/verdict.ts';
 import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
 import { UsageError } from '../command-line.ts';
+import { openAnnounced } from '../common/building.ts';
 import { withPicture } from '../common/picture.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { paint, print } from '../common/terminal.ts';
@@ -44,7 +45,7 @@ export async function searchService(
   }
   const scenario = lab.scenarios.findLast(({ search }) => search !== undefined);
   if (scenario === undefined) throw new UsageError(`Lab ${lab.id} has no search.`);
-  const session = await Session.open({
+  const session = await openAnnounced({
     folder,
     programs: await buildPrograms(),
     labs: [{ ...lab, scenarios: [scenario] }],

@@ -39,7 +39,7 @@ function withNextHint(state: ScreenState): ScreenState {
   if (results.next === null) return state;
   const { lab, grade, failure } = results.next;
   const rule = failure?.run.rule?.id ?? '';
-  const language = isRaftLab(lab) ? state.language?.id : undefined;
+  const language = (isRaftLab(lab) ? state.language : state.serviceLanguage)?.id;
   const [ofScenario, ofRule] = [
     hintsFor(grade.id, undefined, allLabs, optionalHints, language),
     hintsFor(rule, undefined, [lab], lab.isOptional ? optionalHints : [], language),

@@ -41,6 +41,7 @@ export interface ScreenState {
   readonly usualFolder: string;
   /** The language of the student's Raft; TypeScript by default. */
   readonly language?: RaftLanguage | undefined;
+  readonly serviceLanguage?: RaftLanguage;
 }
 
 /** Type errors and warnings each get at most this share of the rows above a report. */

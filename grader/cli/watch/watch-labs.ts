@@ -2,7 +2,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { languageIn } from '../../grade/code.ts';
+import { codeIn, languageIn } from '../../grade/code.ts';
+import { SERVICE_FILE } from '../../run/lab.ts';
 import { type LabChoice, type LabResults, noResults } from '../../student/round/results.ts';
 import type { Workers } from '../../student/round/runner.ts';
 import { announced } from '../common/building.ts';
@@ -82,6 +83,7 @@ class WatchScreen {
       notice: null,
       usualFolder: usualRaft(),
       language: languageIn(choice.folder),
+      serviceLanguage: codeIn(choice.folder, SERVICE_FILE).language,
     };
     this.#rounds = new WatchedRounds(choice, {
       workers: announced(options.workers, {

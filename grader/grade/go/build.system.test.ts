@@ -10,7 +10,7 @@ import type { Subject } from '../../run/subject.ts';
 import { environmentOf } from '../../sim/machine.ts';
 import { Stream } from '../../sim/random.ts';
 import { GO_SKELETON, GO_STEADY, goCopy } from '../../testing/go.test-helper.ts';
-import { wasmOf } from '../code.ts';
+import { codeIn } from '../code.ts';
 import { compile } from '../local/compile.ts';
 import { doJobs } from '../local/in-process.ts';
 import type { Edit } from '../sandbox/bundle.ts';
@@ -57,7 +57,7 @@ describe('the build', () => {
   it('ends a compiler that takes too much, also inside bubblewrap', async () => {
     const doubled = Array.from({ length: 20 }, (_, at) => `const k${at + 1} = k${at} + k${at}`);
     const code = [`const k0 = "${'x'.repeat(1_200)}"`, ...doubled, 'var big = k20'].join('\n');
-    const built = wasmOf(goCopy([file('big.go', code)]), 'raft.ts', 'process');
+    const built = codeIn(goCopy([file('big.go', code)])).module('process');
     await expect(built).rejects.toThrow('takes more than 20 s or 1024 MB to compile');
   });
 
@@ -75,7 +75,7 @@ describe('the build', () => {
       'contract/data.go',
     ];
     for (const name of ignored) writeFileSync(join(folder, name), 'import "net"');
-    expect(await wasmOf(folder, 'raft.ts', 'process')).toHaveProperty('wasm');
+    expect(await codeIn(folder).module('process')).toHaveProperty('wasm');
     symlinkSync(join(GO_SKELETON, 'log.go'), join(folder, 'link.go'));
     await expect(compile(folder)).rejects.toThrow(
       /^link.go: this is a link to no file in the folder/,
@@ -200,7 +200,7 @@ func (f lazy) String() string { f(); return "" }`,
     join(folder, 'inner/spin.go'),
     '\uFEFFpackage inner // é\r\nfunc Spin() { for {} }',
   );
-  const subject = loadRaft((await wasmOf(folder, 'raft.ts', 'process')) ?? expect.unreachable());
+  const subject = loadRaft((await codeIn(folder).module('process')) ?? expect.unreachable());
   const env = { id: 'a', servers: ['a'], random: () => 0 };
   const { raft } = subject.boot(0);
   const endOf = (name: string): string => {

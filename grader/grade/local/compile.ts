@@ -1,5 +1,5 @@
 /** Compiles a submission in any language, without a sandbox. */
-import { type CompiledCode, wasmOf } from '../code.ts';
+import { type CompiledCode, codeIn } from '../code.ts';
 import { type BundleOptions, bundle } from '../sandbox/bundle.ts';
 
 /** @throws SubmissionError if the code is refused or does not compile. */
@@ -7,5 +7,5 @@ export async function compile(
   folder: string,
   options: Pick<BundleOptions, 'main'> = {},
 ): Promise<CompiledCode> {
-  return (await wasmOf(folder, options.main)) ?? bundle(folder, options);
+  return (await codeIn(folder, options.main).module()) ?? bundle(folder, options);
 }

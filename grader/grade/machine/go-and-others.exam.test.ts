@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { shard } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
-import { wasmOf } from '../code.ts';
+import { codeIn } from '../code.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
 import { ROOT } from '../root.ts';
 import {
@@ -31,7 +31,7 @@ let cache: string;
 
 beforeAll(async () => {
   if (shard(MACHINES).length === 0) return;
-  writeFileSync(MODULE, (await wasmOf(GO_SOLUTION))?.wasm ?? '', 'base64');
+  writeFileSync(MODULE, (await codeIn(GO_SOLUTION).module())?.wasm ?? '', 'base64');
   ({ cache } = await copyOfGoCache());
   // The first command builds the kit.
   expect(await raftLabOn([], 'grade', REFERENCE, ...ONE_RUN)).toMatchObject({ code: 0 });

@@ -3,12 +3,8 @@
  * same language must work before the failure counts. Runs that pass cost nothing.
  */
 
-import { RAFT_FILE } from '../../run/lab.ts';
-import type { RaftLanguage } from '../../run/languages.ts';
 import { isKilled } from '../../run/verdict.ts';
-import { languageIn } from '../code.ts';
-import { checkGoCache } from '../go/build.ts';
-import { goSources } from '../go/sources.ts';
+import { codeIn, type FolderCode } from '../code.ts';
 import type { JobReport } from '../jobs.ts';
 import { checkUserLimits, OF_A_PROCESS } from '../sandbox/limits/user-limits.ts';
 import { bundleTestRaft, playTrial, type TrialOptions } from './trial.ts';
@@ -18,44 +14,38 @@ const NO_MEMORY = /out of memory|fills its memory|allocation failed/i;
 
 /** Guards one file of a submission. Its methods throw an `InstallationError` if the machine is to blame. */
 export class MachineGuard {
-  readonly #folder: string;
-  readonly #language: RaftLanguage['id'];
+  readonly #code: FolderCode;
   readonly #options: TrialOptions;
   #trial: Promise<void> | undefined;
   #cache: Promise<void> | undefined;
 
   constructor(folder: string, file: string, options: TrialOptions) {
-    this.#folder = folder;
-    this.#language = (file === RAFT_FILE ? languageIn(folder)?.id : undefined) ?? 'typescript';
+    this.#code = codeIn(folder, file);
     this.#options = options;
   }
 
   /** A build of Go has a guard of its own, which `lab` needs too. */
   async afterFailedBuild(): Promise<void> {
-    if (this.#language === 'typescript') await bundleTestRaft(this.#options);
+    if (!this.#code.isModule) await bundleTestRaft(this.#options);
   }
 
   async afterRun(report: JobReport): Promise<void> {
     const { verdict, text, events } = report.result;
     if (report.kind !== 'played' || verdict === 'passed' || verdict === 'not written yet') return;
-    if (this.#language === 'go') {
-      // A damaged package can link without an error, and then cause any verdict.
-      this.#cache ??= goSources(this.#folder).then((files) =>
-        checkGoCache(files, this.#options.sandbox),
-      );
-      await this.#cache;
-    }
+    // A damaged package can link without an error, and then cause any verdict.
+    this.#cache ??= this.#code.compiler?.checkCache(this.#options.sandbox);
+    await this.#cache;
     if (isKilled(report.result)) return this.afterLostProcess();
     if (NO_MEMORY.test(text)) checkUserLimits(OF_A_PROCESS);
     else if (events > 0) return;
     // All further runs may fail in the same way, so they share one trial.
-    this.#trial ??= playTrial(this.#language, this.#options);
+    this.#trial ??= playTrial(this.#code.language.id, this.#options);
     await this.#trial;
   }
 
   async afterLostProcess(): Promise<void> {
     checkUserLimits(OF_A_PROCESS);
-    this.#trial = playTrial(this.#language, this.#options);
+    this.#trial = playTrial(this.#code.language.id, this.#options);
     await this.#trial;
   }
 }

@@ -13,7 +13,7 @@ import { GO_LAUNCH, STEP_TEST, STOP_VARIABLE } from '../../../publish/handout/go
 import { shellWord } from '../../../run/report/replay-hint.ts';
 import { plainly } from '../../../run/report/terminal.ts';
 import { UsageError } from '../../command-line.ts';
-import { printGoNotes } from '../../common/building.ts';
+import { printBuildNotes } from '../../common/building.ts';
 import { print } from '../../common/terminal.ts';
 import { announceStop, type DebugOptions, isEndless } from '../debug-run.ts';
 import { debuggedRaft, type FoundRun } from '../find-run.ts';
@@ -46,7 +46,7 @@ export async function debugGo(
       '',
     ].map(plainly),
   );
-  await printGoNotes(folder);
+  await printBuildNotes(folder);
   const delve = findDelve();
   if (delve === undefined) runAlone(folder);
   else runInDelve(delve, folder);
