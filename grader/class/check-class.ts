@@ -7,7 +7,7 @@ import { WorkQueue } from '../grade/process/work-queue.ts';
 import { atLeast, CLASS_LEVEL, type SandboxLevel } from '../grade/sandbox/level.ts';
 import { fileOf, isRaftLab, type Lab, otherFilesOf, RAFT_FILE } from '../run/lab.ts';
 import { kindOfFile, MAIN_CODE, type MainFile } from '../run/lab-kinds.ts';
-import { formAmong, worksIn } from '../run/languages.ts';
+import { formAmong } from '../run/languages.ts';
 import { isUnloaded } from '../run/report/failure-text.ts';
 import { plainly } from '../run/report/terminal.ts';
 import { isKilled } from '../run/verdict.ts';
@@ -140,12 +140,11 @@ function checkOne(
     const { folder, code, notes, problem, hasSkippedUpload } = open;
     const { labs = [] } = opener;
     const has = (file: string): boolean => code.has(file);
-    const { language } = formAmong(RAFT_FILE, has);
     const nameOf = (part: string): string => formAmong(part, has).file;
     const parts = [RAFT_FILE, ...otherFilesOf(labs)].filter((name) => code.has(nameOf(name)));
     const errors = new Map<string, string>();
     for (const main of MAIN_CODE.filter((name) => parts.includes(name))) {
-      const lab = labs.find((one) => fileOf(one) === main && worksIn(one, language.id));
+      const lab = labs.find((one) => fileOf(one) === main);
       const error = await loadingError(open, main, lab, opener);
       if (error !== null) errors.set(main, error);
     }
@@ -158,8 +157,6 @@ function checkOne(
         : [...faults, ...rest.map((name) => `(${name} is still graded.)`)];
     const line = sentences.join(' ');
     const lostLabs = labs.flatMap((lab) => {
-      if (!worksIn(lab, language.id))
-        return `lab ${lab.id}, which does not work in ${language.name}`;
       const file = nameOf(fileOf(lab));
       const isMissing = code.size > 0 && !isRaftLab(lab) && !has(file);
       return isMissing ? `lab ${lab.id}, because ${file} is missing` : [];

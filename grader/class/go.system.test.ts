@@ -51,5 +51,5 @@ it('--check builds each Raft', async () => {
   expect(text).toContain('bob: found skeleton/go/raft.go.');
   for (const [id, reason] of Object.entries(REASONS)) expect(text).toContain(`${id}: ${reason}`);
   expect(text).toContain('Cannot run, and will get 0 points: dan, eve.');
-  expect(text).toContain('0 points in lab 2G, which does not work in Go: bob, cleo, dan, eve.');
+  expect(text).not.toContain('0 points in lab 2G');
 });

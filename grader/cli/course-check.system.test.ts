@@ -43,18 +43,17 @@ gradebook: [{ column: Project 1, points: 20 }]
     expect(code).toBe(0);
   });
 
-  it('warns of a lab that Go lacks, and the file stays valid', async () => {
-    const folder = folderWith({ 'course.yaml': 'version: 1\nlanguage: go\nlabs: [2A, 2G]' });
+  it('warns of a missing due date, and the file stays valid', async () => {
+    const folder = folderWith({
+      'course.yaml': 'version: 1\nlate: { percentPerDay: 10 }\nlabs: [2A]',
+    });
     const { code, text } = await raftLab(
       'course',
       'check',
       '--course',
       join(folder, 'course.yaml'),
     );
-    expect([code, text]).toEqual([
-      0,
-      expect.stringMatching(/lab 2G does not work in Go.*\n.*valid/),
-    ]);
+    expect([code, text]).toEqual([0, expect.stringMatching(/lab 2A has no due date.*\n.*valid/)]);
   });
 
   it('names the line of the course file for a missing file of scenarios', async () => {

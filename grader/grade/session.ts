@@ -15,7 +15,6 @@ import {
   supports,
 } from '../run/lab.ts';
 import type { MainFile } from '../run/lab-kinds.ts';
-import { refusalOfAll } from '../run/languages.ts';
 import {
   type Grade,
   gradeAll,
@@ -27,18 +26,11 @@ import {
 import type { Scenario } from '../run/scenario.ts';
 import { type SeedChoice, seedsOf } from '../run/seeds.ts';
 import type { SubmissionError } from '../run/submission-error.ts';
-import { isNotPlayed, type RunResult, resultWithoutRun } from '../run/verdict.ts';
+import { isNotPlayed, type RunResult } from '../run/verdict.ts';
 import type { Programs } from './build.ts';
 import { readerOf } from './bundle-task.ts';
-import { type CompiledCode, codeIn, isWasm, languageIn } from './code.ts';
-import {
-  type ExplainedRun,
-  type JobReport,
-  type ReplayedRun,
-  type RunDescription,
-  type RunJob,
-  reportOf,
-} from './jobs.ts';
+import { type CompiledCode, codeIn, isWasm } from './code.ts';
+import type { ExplainedRun, JobReport, ReplayedRun, RunDescription, RunJob } from './jobs.ts';
 import { JudgedModule } from './judged-module.ts';
 import { type GradedWork, PlayedCode } from './played-code.ts';
 import { Pool } from './pool.ts';
@@ -91,7 +83,6 @@ export interface SeedExplanation extends ExplainedRun {
 export class Session {
   readonly #options: SessionOptions;
   readonly #reader: Reader;
-  readonly #language: string | undefined;
   /** The work that the labs judge, by its file. */
   readonly #work: ReadonlyMap<string, GradedWork>;
   readonly name: string;
@@ -106,7 +97,6 @@ export class Session {
     this.#options = options;
     this.#reader = reader;
     this.#work = work;
-    this.#language = languageIn(options.folder)?.id;
     this.name = options.name ?? basename(resolve(options.folder));
     this.notes = [...new Set([...work.values()].flatMap(({ notes }) => notes))];
   }
@@ -253,9 +243,6 @@ export class Session {
   async #do(job: RunJob): Promise<JobReport> {
     const scenarios = this.#options.labs.flatMap((lab) => lab.scenarios);
     const scenario = scenarios.find(({ id }) => id === job.scenario);
-    const labs = this.#options.labs.filter((lab) => scenario && lab.scenarios.includes(scenario));
-    const refusal = refusalOfAll(labs, this.#language);
-    if (refusal !== null) return reportOf(job, resultWithoutRun(job, 'not judged', refusal));
     const blame = blameScenario(scenario, `seed ${job.seed} on ${this.name}`);
     return this.#workOf(job.scenario).do(job).catch(blame);
   }

@@ -1,7 +1,7 @@
 /** Facts about submissions that several parts of a class report use. */
 
 import { MAIN_CODE } from '../../run/lab-kinds.ts';
-import { formsOf, refusedLanguage } from '../../run/languages.ts';
+import { formsOf } from '../../run/languages.ts';
 import type { LabGrade } from '../../run/points.ts';
 import { capText } from '../../run/report/failure-text.ts';
 import { CUT_SHORT, isCutShort } from '../cut-short.ts';
@@ -93,11 +93,11 @@ export function concernsOf(one: StoredSubmission): readonly string[] {
   return concerns.filter((concern) => typeof concern === 'string');
 }
 
-/** Returns a remark if the language of the Raft lacks a lab, or if its code was not handed in. */
+/** Returns a remark if an earlier release lacked a lab in Go, or if its code was not handed in. */
 function unplayedRemark({ id, scenarios }: LabGrade): string | null {
   const { verdict, text = '' } = scenarios[0]?.failure ?? {};
-  const language = verdict === 'not judged' ? refusedLanguage(text) : undefined;
-  if (language !== undefined) return `lab ${id} does not work in ${language}`;
+  if (verdict === 'not judged' && text.startsWith(`Lab ${id} does not work in Go,`))
+    return `lab ${id} does not work in Go before 0.7.0`;
   const isMissing =
     verdict === 'not written yet' && MAIN_CODE.flatMap(formsOf).some(({ file }) => file === text);
   return isMissing ? `lab ${id} has no ${text}` : null;

@@ -1,9 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { optionalLabs } from '../../../labs/optional.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
-import { refusalOfAll } from '../../run/languages.ts';
 import {
   brokenRulesInLightAndDark,
   openPage,
@@ -75,9 +73,10 @@ it('0 points and a skipped upload need attention', () => {
   expect(html).toContain('<td class="remark">an earlier upload was graded');
 });
 
-it('a lab that the language of a Raft lacks needs attention', () => {
-  const joint = optionalLabs.filter(({ id }) => id === '2G');
-  const results = withUnjudgedLab(refusalOfAll(joint, 'go') ?? '');
+it('a lab that 0.6.0 refused in Go needs attention', () => {
+  const results = withUnjudgedLab(
+    'Lab 2G does not work in Go, so write it in TypeScript or leave it out.',
+  );
   const html = reportHtml(manifest, [stored('ada', results)]);
   expect(html).toContain('1 × lab 2G does not work in Go');
   expect(html).not.toContain('Nobody failed');

@@ -23,7 +23,7 @@ export async function checkCourse(
   labs: readonly Lab[],
   { seeds, ...choice }: RaftChoice & { readonly seeds: number },
 ): Promise<0 | 1 | 3> {
-  print([...overview(course, labs), '', ...courseWarnings(course, labs).map(plainly)]);
+  print([...overview(course, labs), '', ...courseWarnings(course).map(plainly)]);
   if (!labs.some(({ scenarios }) => scenarios.some(({ isPrivate }) => isPrivate))) {
     print([`${course.file} is valid. It has no private scenarios.`]);
     return 0;

@@ -11,16 +11,7 @@ const DATES = `labs:
 `;
 
 const courseOf = (text: string) => parseCourse(`version: 1\n${text}`, 'course.yaml', allLabs);
-const warningsOf = (text: string) => courseWarnings(courseOf(text), allLabs);
-
-it('warns of a lab that a language of the course lacks', () => {
-  for (const language of ['go', '[typescript, go]']) {
-    expect(warningsOf(`language: ${language}\nlabs: [2A, 2G]`)).toEqual([
-      'Warning: course.yaml:3: lab 2G does not work in Go, so a Raft in Go gets 0 points in it.',
-    ]);
-  }
-  expect(warningsOf('labs: [2A, 2G]')).toEqual([]);
-});
+const warningsOf = (text: string) => courseWarnings(courseOf(text));
 
 it('warns of a late policy for a lab without a due date', () => {
   expect(warningsOf(`${DATES}  2D:\n${LATE}`)).toEqual([

@@ -2,25 +2,12 @@
 import { readDue } from '../../class/intake/times.ts';
 import type { Course } from '../../grade/course/course.ts';
 import type { Lab } from '../../run/lab.ts';
-import { LANGUAGES, worksIn } from '../../run/languages.ts';
 
-/** @param labs - The labs that the course makes. */
-export function courseWarnings(course: Course, labs: readonly Lab[]): readonly string[] {
-  const languages = LANGUAGES.filter(({ id }) => course.languages.some((one) => one === id));
-  return course.labs.flatMap(({ id, due, place }) => {
-    const lacking = languages.filter((language) =>
-      labs.some((lab) => lab.id === id && !worksIn(lab, language.id)),
-    );
-    const isUndated = course.late !== null && due === null;
-    return [
-      ...lacking.map(
-        ({ name }) => `does not work in ${name}, so a Raft in ${name} gets 0 points in it.`,
-      ),
-      ...(isUndated
-        ? ['has no due date, which "late" needs. Add "due", or give class gradebook --due.']
-        : []),
-    ].map((text) => `Warning: ${place}: lab ${id} ${text}`);
-  });
+export function courseWarnings({ labs, late }: Course): readonly string[] {
+  const advice = 'which "late" needs. Add "due", or give class gradebook --due.';
+  return labs
+    .filter(({ due }) => late !== null && due === null)
+    .map(({ id, place }) => `Warning: ${place}: lab ${id} has no due date, ${advice}`);
 }
 
 /** An upload has one time, which would also count for a lab that was due earlier. */

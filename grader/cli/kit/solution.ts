@@ -6,7 +6,6 @@ import { type CommandUnknownOpts, InvalidArgumentError, Option } from '@commande
 import type { SkeletonLanguage } from '../../grade/course/course.ts';
 import { IS_PACKAGE } from '../../publish/handout/prebuilt.ts';
 import { modulesOf } from '../../run/lab.ts';
-import { refusalOfAll } from '../../run/languages.ts';
 import { UsageError } from '../command-line.ts';
 import { needsClone } from '../common/clone-only.ts';
 import { courseOption, languageOption } from '../common/options.ts';
@@ -77,11 +76,6 @@ async function writeSolution(name: string, options: SolutionOptions): Promise<vo
   const language = RAFT_TRACK.includes(lab)
     ? (options.language ?? languageOf(await findCourse(options.course)))
     : undefined;
-  const refusal = refusalOfAll(
-    allLabs.filter(({ id }) => id === lab),
-    language,
-  );
-  if (refusal !== null) throw new UsageError(refusal);
   await writeFiles(folder, await solutionFiles(lab, language));
   print([
     `The model solution up to lab ${lab}${language === 'go' ? ' in Go' : ''} is ${folder}. Release it after the last extension has ended.`,

@@ -2,7 +2,7 @@
 
 import { relative } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
-import { codeIn, languageIn } from '../../grade/code.ts';
+import { codeIn } from '../../grade/code.ts';
 import {
   fileOf,
   hasFeature,
@@ -13,7 +13,6 @@ import {
   raftLabs,
   serviceLabs,
 } from '../../run/lab.ts';
-import { worksIn } from '../../run/languages.ts';
 import { inLanguage } from '../../student/round/in-language.ts';
 import { UsageError } from '../command-line.ts';
 import { labsOnOffer, openCourse } from '../common/course.ts';
@@ -57,8 +56,7 @@ export async function labsToPlay(
   if (raft !== undefined) checkWork(folder, []);
   if (coverage && labs.some(isRaftLab)) requireLanguage(folder, '--coverage');
   const course = applied === null ? (trackOf(labs, folder) ?? offered) : offered;
-  const works = (lab: Lab): boolean => worksIn(lab, languageIn(folder)?.id);
-  return { labs: labs.filter(works), course: course.filter(works) };
+  return { labs, course };
 }
 
 /** Without a course file, an optional lab leads to the next one that builds on it. */

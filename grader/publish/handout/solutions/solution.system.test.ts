@@ -157,14 +157,6 @@ describe('kit solution', () => {
   });
 
   it.each([
-    [['kit', 'solution', '2G', '--language', 'go', '--out', join(root, 'refused')]],
-    [['grade', join(root, 'go/2A'), '--lab', '2G']],
-  ])('has no lab 2G in Go, and nor has a grading: %#', async (words) => {
-    const { code, text } = await raftLab(...words);
-    expect([code, text]).toEqual([2, expect.stringContaining('Lab 2G does not work in Go')]);
-  });
-
-  it.each([
     ['2t', 'Lab 2T has no model solution'],
     ['../reference', 'There is no lab "../reference"'],
   ])('names the labs that it can solve if it gets %s', async (lab, reason) => {
