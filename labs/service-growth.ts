@@ -12,6 +12,8 @@ import { type Caller, get, MOMENT_MS, put, type ServiceStage } from './service-s
 
 /** The most characters in the JSON of a state whose store has a few short values. */
 export const STATE_MAX = 4_000;
+/** The most growth of a global variable in Go, which three servers and a client share. */
+const GLOBAL_GROWTH_MAX = 4 * STATE_MAX;
 /** The least number of rounds without growth after which a state counts as bounded. */
 const PATIENCE = 8;
 /** A run that has made this many handler calls begins no further round. */
@@ -46,7 +48,11 @@ export function statesMustStaySmall(world: ServiceWorld, repetition: Repetition)
     (world.servers.includes(id) ? world.server(id) : world.client(id))?.state ?? null;
   const isTooLarge = (id: string): boolean => sizeOf(stateOf(id)) > STATE_MAX;
   const peaks = new Map<string, number>();
+  const globals = new Map(
+    world.globalSizes().map(([name, size]) => [name, { first: size, peak: size, rises: 0 }]),
+  );
   for (let round = 1, last = least; round <= Math.max(last, 1); round++) {
+    const goOn = round + Math.max(PATIENCE, round >> 1);
     play(round);
     if (nodes.some(isTooLarge)) settle?.();
     for (const id of nodes) {
@@ -58,7 +64,18 @@ export function statesMustStaySmall(world: ServiceWorld, repetition: Repetition)
       const size = JSON.stringify(stateOf(id)).replace(/\d{1,9}/g, '0').length;
       if (size <= (peaks.get(id) ?? 0)) continue;
       peaks.set(id, size);
-      last = Math.max(last, round + Math.max(PATIENCE, round >> 1));
+      last = Math.max(last, goOn);
+    }
+    for (const [name, size] of world.globalSizes()) {
+      const known = globals.get(name);
+      if (known === undefined || size <= known.peak) continue;
+      known.peak = size;
+      last = Math.max(last, goOn);
+      // A table that is filled at its first use rises only once.
+      if (++known.rises < PATIENCE || size - known.first <= GLOBAL_GROWTH_MAX) continue;
+      const grown = `has grown by about ${size - known.first} characters after ${round} ${rounds}`;
+      world.breach(BOUNDED, `the global variable ${name} ${grown}, and keeps growing`);
+      return;
     }
     if (round >= least && world.handlerCalls > CALLS_MAX) return;
   }

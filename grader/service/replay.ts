@@ -113,10 +113,10 @@ export function firstNodeDivergence(
   subject: ServiceSubject,
   calling: (node: number, handler: string) => void = ignore,
 ): NodeDivergence | null {
-  const nodes = new ReplayedNodes(run);
+  const [nodes, fresh] = [new ReplayedNodes(run), subject.forRun?.() ?? subject];
   for (const event of events.filter(isNodeCall)) {
     calling(0, handlerOfCall(event));
-    const again = nodes.call(event, subject);
+    const again = nodes.call(event, fresh);
     if (event.kind === 'fault') {
       if (!(again instanceof Error)) return { event, seen: null };
     } else {

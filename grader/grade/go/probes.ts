@@ -2,8 +2,9 @@
  * Puts a probe into each block of Go. It counts ticks, and records that the block ran: see `wire_probe_wasip1.go`.
  *
  * `go tool cover` finds the blocks, and marks each with an assignment. A probe takes its place. No line moves.
+ * The files of a service also get a line for each global variable, so that the grader can measure it.
  */
-import { goTokens, withoutTexts } from './tokens.ts';
+import { globalsIn, goTokens, lineAt, withoutTexts } from './tokens.ts';
 
 export type GoFiles = ReadonlyMap<string, string>;
 
@@ -24,12 +25,18 @@ export interface GoSource {
   readonly blocks: readonly GoBlock[];
 }
 
+export function servesService(sources: GoFiles): boolean {
+  return [...sources.values()].some((text) => /\bServeService\b/.test(withoutTexts(text)));
+}
+
 export class GoProbes {
   /** All inserted names begin with it. The submission does not have it, so it can neither use nor shadow them. */
   readonly name: string;
   readonly source = { files: {} as Record<string, string>, blocks: [] as GoBlock[] };
+  readonly #isService: boolean;
 
   constructor(sources: GoFiles) {
+    this.#isService = servesService(sources);
     const taken = new Set([...sources.values()].flatMap((text) => text.match(/Probe\d+_/g) ?? []));
     let number = 0;
     while (taken.has(`Probe${number}_`)) number++;
@@ -38,7 +45,7 @@ export class GoProbes {
 
   /** Exports the counter from a file of the contract. */
   exportedIn(text: string): string {
-    return text.replace(/\bprobe(?=Fuel\b|Hit\b)/g, this.name);
+    return text.replace(/\bprobe(?=Fuel\b|Hit\b|Global\b)/g, this.name);
   }
 
   /**
@@ -52,13 +59,17 @@ export class GoProbes {
     const first = source.blocks.length;
     source.files[file] = withoutTexts(text);
     for (const block of blocksIn(table, text)) source.blocks.push({ file, ...block });
-    if (source.blocks.length === first) return text;
+    const contract = `${name}.${name}`;
+    const globals = (this.#isService ? globalsIn(text) : []).map((global) => {
+      const label = JSON.stringify(`\`${global.text}\` (${file}:${lineAt(text, global.at)})`);
+      return `\nfunc init() { ${contract}Global(${label}, &${global.text}) }\n`;
+    });
+    if (source.blocks.length === first && globals.length === 0) return text;
     const tokens = goTokens(marked).filter(({ kind }) => kind !== 'comment');
     const ticks = ticksIn(
       tokens.map((token) => token.text),
       name,
     );
-    const contract = `${name}.${name}`;
     const probe = (_: string, inFile: string): string => {
       const block = first + Number(inFile);
       const cost = Math.max(
@@ -70,7 +81,7 @@ export class GoProbes {
     const afterPackage = (tokens[1]?.at ?? 0) + (tokens[1]?.text.length ?? 0);
     const mark = new RegExp(`${name}\\.Count\\[(\\d+)\\] = 1`, 'g');
     const body = marked.slice(afterPackage).replace(mark, probe);
-    return `${marked.slice(0, afterPackage)}; import ${name} "raft/contract"${body}`;
+    return `${marked.slice(0, afterPackage)}; import ${name} "raft/contract"${body}${globals.join('')}`;
   }
 }
 

@@ -29,3 +29,27 @@ export function withoutTexts(source: string): string {
     comment || text ? (text ? '""' : ' ') + token.replace(/[^\n]/g, '') : token,
   );
 }
+
+/** Returns the names in the declarations of a file's global variables. */
+export function globalsIn(source: string): readonly GoToken[] {
+  const tokens = goTokens(source).filter(({ kind }) => kind !== 'comment');
+  const names: GoToken[] = [];
+  let [depth, isInGroup] = [0, false];
+  for (const [at, token] of tokens.entries()) {
+    const before = tokens[at - 1];
+    if (before === undefined) continue;
+    // Go ends a declaration at the end of a line, unless an operator or a comma comes last.
+    const isAfterEnd =
+      (before.kind !== 'sign' || ')]}'.includes(before.text)) &&
+      source.slice(before.at + before.text.length, token.at).includes('\n');
+    const isName =
+      (depth === 0 && before.text === 'var') ||
+      (before.text === ',' && tokens[at - 2] === names.at(-1)) ||
+      (depth === 1 && isInGroup && (isAfterEnd || before.text === '(' || before.text === ';'));
+    if (token.kind === 'word' && isName) names.push(token);
+    if (token.kind !== 'sign') continue;
+    if (depth === 0) isInGroup = before.text === 'var';
+    depth += Number('([{'.includes(token.text)) - Number(')]}'.includes(token.text));
+  }
+  return names.filter(({ text }) => text !== '_');
+}

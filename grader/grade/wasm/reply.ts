@@ -34,12 +34,20 @@ export function parseReply(text: string): ReplyFields {
   throw new Abort('panics', message, typeof where === 'string' ? where : null);
 }
 
-/** @param before - The state before the call, or the disk at a restart. */
-export function stepOf(reply: ReplyFields, before: ServerState | PersistentState | null): Step {
-  const { state, effects } = reply;
+/** @throws {@link Abort} unless the reply has the two parts of a step. */
+export function checkedStep({ state, effects }: ReplyFields): {
+  state: ReplyFields;
+  effects: unknown[];
+} {
   if (!isRecord(state) || !Array.isArray(effects)) {
     throw protocolViolation('its reply needs an object `state` and a list `effects`');
   }
+  return { state, effects };
+}
+
+/** @param before - The state before the call, or the disk at a restart. */
+export function stepOf(reply: ReplyFields, before: ServerState | PersistentState | null): Step {
+  const { state, effects } = checkedStep(reply);
   let known: Log = before ?? emptyDisk;
   for (const effect of effects) {
     const { type, state: disk, message } = isRecord(effect) ? effect : ({} as ReplyFields);
@@ -49,10 +57,10 @@ export function stepOf(reply: ReplyFields, before: ServerState | PersistentState
   const whole = completed(state, known) as ServerState;
   if (before !== null && 'role' in before) {
     for (const name of KEPT) {
-      if (sameJson(before[name], whole[name])) (state as ReplyFields)[name] = before[name];
+      if (sameJson(before[name], whole[name])) state[name] = before[name];
     }
   }
-  return { state: whole, effects };
+  return { state: whole, effects } as Step;
 }
 
 /** Gives a state its whole log and its snapshot. */

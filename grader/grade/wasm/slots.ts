@@ -6,6 +6,9 @@
  */
 import { type InstanceOptions, WasmInstance } from './instance.ts';
 
+/** The slot of a call that is for no server. */
+export const NO_SLOT = -1;
+
 /** A call, and through `before` all earlier ones since the server's start. */
 export interface PastCall {
   readonly line: string;

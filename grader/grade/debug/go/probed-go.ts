@@ -2,9 +2,9 @@
 import type { Subject } from '../../../run/subject.ts';
 import type { GoSource } from '../../go/probes.ts';
 import { Abort } from '../../wasm/abort.ts';
-import { MAP_LOOP, type ModuleSubject } from '../../wasm/module-subject.ts';
+import { GLOBAL, type ModuleSubject, type WatchedModule } from '../../wasm/module-subject.ts';
 import { parseReply } from '../../wasm/reply.ts';
-import type { Slots } from '../../wasm/slots.ts';
+import { NO_SLOT, type Slots } from '../../wasm/slots.ts';
 import { GoCode, type GoLine, goName, withGoHandlers } from './go-code.ts';
 import { globalUses, mapLoops } from './traps.ts';
 
@@ -20,12 +20,13 @@ export interface GoSubject extends Subject {
   readonly probed: ProbedGo;
 }
 
-export class ProbedGo {
-  readonly #module: ModuleSubject;
+/** The module of a Raft or a service. */
+export class ProbedModule<S> {
+  readonly #module: WatchedModule<S>;
   readonly #source: GoSource;
   #code: GoCode | undefined;
 
-  constructor(module: ModuleSubject, source: GoSource) {
+  constructor(module: WatchedModule<S>, source: GoSource) {
     this.#module = module;
     this.#source = source;
   }
@@ -35,23 +36,8 @@ export class ProbedGo {
     return this.#code;
   }
 
-  /** The module, with Go's words and lines in its verdicts. */
-  subject(plain: Subject = this.#module): GoSubject {
-    return {
-      probed: this,
-      explain: plain.explain,
-      withOwnHandlers: withGoHandlers,
-      boot: (server) => ({ ...plain.boot(server), inOwnWords }),
-      forRun: () => this.subject(plain.forRun?.()),
-      apart: () => {
-        const apart = this.#module.apart();
-        return { ...apart, cause: () => this.#withLines(apart.cause()) };
-      },
-    };
-  }
-
   /** Returns a subject that adds the number of each block that runs to a set. */
-  covering(ran: Set<number>): Subject {
+  covering(ran: Set<number>): S {
     return this.#module.watched((slots) => {
       for (const block of takeRecord(slots, 'blocks').blocks) ran.add(block);
     });
@@ -77,9 +63,35 @@ export class ProbedGo {
     }
   }
 
-  #withLines(cause: string): string {
-    const find = cause === MAP_LOOP ? mapLoops : globalUses;
-    return [cause, ...find(this.code, this.repeatLast()?.ran ?? [])].join(' ');
+  /** Adds the lines to the cause of a step that differs. */
+  withLines<A extends { cause(): string }>(apart: A): A {
+    const cause = (): string => {
+      const text = apart.cause();
+      const find = text === GLOBAL ? globalUses : mapLoops;
+      return [text, ...find(this.code, this.repeatLast()?.ran ?? [])].join(' ');
+    };
+    return { ...apart, cause };
+  }
+}
+
+export class ProbedGo extends ProbedModule<Subject> {
+  readonly #module: ModuleSubject;
+
+  constructor(module: ModuleSubject, source: GoSource) {
+    super(module, source);
+    this.#module = module;
+  }
+
+  /** The module, with Go's words and lines in its verdicts. */
+  subject(plain: Subject = this.#module): GoSubject {
+    return {
+      probed: this,
+      explain: plain.explain,
+      withOwnHandlers: withGoHandlers,
+      boot: (server) => ({ ...plain.boot(server), inOwnWords }),
+      forRun: () => this.subject(plain.forRun?.()),
+      apart: () => this.withLines(this.#module.apart()),
+    };
   }
 }
 
@@ -90,9 +102,6 @@ function upTo(stack: readonly GoLine[], lines: readonly GoLine[]): readonly GoLi
   );
   return last < 0 ? lines : lines.slice(0, last + 1);
 }
-
-/** No server has this slot. */
-const NO_SLOT = -1;
 
 /** @param next - The content of the next record: only blocks, or also the places of effects. */
 function takeRecord(

@@ -7,10 +7,14 @@ const NAMED_MAX = 3;
 
 /** Names a field that hides one of the state, and a method that changes a copy of the server. */
 export function lostChanges({ lines }: GoCode): readonly string[] {
-  const struct = lines.find(({ code }) => /^\s+contract\.ServerState$/.test(code))?.within;
+  const struct = lines.find(({ code }) =>
+    /^\s+contract\.Serv(erState|iceState\[.*\])$/.test(code),
+  )?.within;
   const [, server] = /^type (\w+) struct/.exec(struct ?? '') ?? [];
   if (server === undefined) return [];
-  const fields = STATE_FIELDS.map(goName);
+  // The contract itself refuses a service with such a field.
+  const isRaft = lines.some(({ code }) => code.endsWith('contract.ServerState'));
+  const fields = isRaft ? STATE_FIELDS.map(goName) : [];
   const hidden = lines.flatMap((line) => {
     const [, names = ''] =
       (line.within === struct && /^(?:\t| {1,4})(\w+(?:, \w+)*)\s/.exec(line.code)) || [];
@@ -50,10 +54,10 @@ export function zeroValues({ state, effects }: Step, ran: readonly GoLine[]): re
 /** Names the loops over maps among the lines that ran. */
 export function mapLoops({ lines }: GoCode, ran: readonly GoLine[]): readonly string[] {
   const maps = new Set(['NextIndex', 'MatchIndex']);
-  for (const { code } of lines) {
-    for (const [, name = ''] of code.matchAll(/(\w+)(?:\([^()]*\))?[\s:=]+(?:make\()?map\[/g))
-      maps.add(name);
-  }
+  const types = lines.flatMap(({ code }) => /^type (\w+)[ =]+map\[/.exec(code)?.[1] ?? []);
+  const isMap = ['map\\[', ...types.map((type) => `${type}\\b`)].join('|');
+  const declared = new RegExp(`(\\w+)(?:\\([^()]*\\))?[\\s:=]+(?:make\\()?(?:${isMap})`, 'g');
+  for (const { code } of lines) for (const [, name = ''] of code.matchAll(declared)) maps.add(name);
   const loops = ran.filter(({ code }) => {
     const [, over = ''] = /\brange [\w.]*?(\w+)(?:\(.*\))?$/.exec(code) ?? [];
     return maps.has(over) || /(?<!Sorted\w*\()maps\.(Keys|Values|All)\(/.test(code);
