@@ -18,7 +18,7 @@ export function addCluster(program: CommandUnknownOpts): void {
       `
 Each server is a process on this machine, with its own disk. No other machine can
 reach them. Your Raft needs the code of labs 2A, 2B and 2C. The store is the
-service in your kv.ts (lab 3), or the kit's until you have written one.
+service in your kv.ts or kv/kv.go (lab 3), or the kit's until you have written one.
 
 Examples:
   npx raft-lab cluster skeleton --servers 5

@@ -25,7 +25,7 @@ export function addDebug(program: CommandUnknownOpts): void {
       'after',
       `
 The command waits for VS Code, Chrome or node inspect, and says how to start them.
-For a Raft in Go, it writes a test, and runs that in Delve.
+For code in Go, it writes a test, and runs that in Delve.
 
 Examples:
   npx raft-lab debug 2A.3

@@ -21,7 +21,11 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     .option('--watch', 'play again after each save, on a screen with keys')
     .option('--test <text>', 'only scenarios with this text in id, name or title, such as 2A.3')
     .option('--past <rule...>', 'do not judge these rules, to see what else fails')
-    .option('--folder <folder>', `${RAFT_PLACE}; in lab 3, folder with kv.ts`, usualRaft())
+    .option(
+      '--folder <folder>',
+      `${RAFT_PLACE}; in lab 3, folder with kv.ts or kv/kv.go`,
+      usualRaft(),
+    )
     .option('--open', 'open the picture of the failure in your browser')
     .addOption(
       new Option('--coverage', 'list the lines of your code that no scenario runs').conflicts([

@@ -17,8 +17,8 @@ export function addPack(program: CommandUnknownOpts): void {
       'after',
       `
 The file has raft.ts and kv.ts with all files that they import, and the module of
-lab 2S, also with --lab. In Go, it has the .go files instead of raft.ts. Your tests
-are not in it, and neither are other labs that you have not begun.
+lab 2S, also with --lab. In Go, these are raft.go and kv/kv.go with their packages.
+Your tests are not in it, and neither are other labs that you have not begun.
 
 Examples:
   npx raft-lab pack

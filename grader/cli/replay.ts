@@ -11,7 +11,7 @@ export function addReplay(program: CommandUnknownOpts): void {
     .command('replay')
     .description('Repeat a recorded run, and show what differs.')
     .argument('<trace>', 'file from npx raft-lab grade --trace')
-    .argument('[folder]', `${RAFT_PLACE}; in lab 3, folder with kv.ts`, usualRaft())
+    .argument('[folder]', `${RAFT_PLACE}; in lab 3, folder with kv.ts or kv/kv.go`, usualRaft())
     .addHelpText(
       'after',
       `

@@ -106,3 +106,40 @@ it('the service counts for the hash and the notes only if a lab judges it', asyn
   expect(await opened(one)).toEqual(await opened(raft));
   expect((await opened(one, BOTH)).hash).not.toBe((await opened(other, BOTH)).hash);
 });
+
+describe('a service in Go', () => {
+  const KV = 'package main\nimport "raft/util"\n';
+  const util = (value: number): Files => fileOf('util/util.go', `package util\nconst N = ${value}`);
+  const inGo = { ...fileOf('kv/kv.go', KV), ...fileOf('kv/log.go', 'package main'), ...util(1) };
+  const goRaft = {
+    ...fileOf('raft.go', `${KV}func init() { contract.Serve(restart) }`),
+    ...fileOf('log.go', 'package main\nvar log int'),
+    ...util(1),
+  };
+  const ignored = ['kv.ts was graded. Another version was ignored: kv/kv.go.'];
+
+  it.each<[string, Files, Files, string[]]>([
+    ['counts beside a Raft in Go', { ...goRaft, ...inGo }, { ...goRaft, ...inGo }, []],
+    ['counts beside stubs', { ...raft, ...serviceWith(STUB), ...inGo }, { ...raft, ...inGo }, []],
+    ['loses to TypeScript', { ...goRaft, ...mine, ...inGo }, { ...goRaft, ...mine }, ignored],
+    ['is named if it is missing', goRaft, goRaft, ['kv/kv.go was not handed in.']],
+  ])('%s', async (_, files, code, notes) => {
+    const work = await opened(under('skeleton', files), BOTH);
+    expect(work.code).toEqual(textsOf(code));
+    expect(work.notes.map((note) => note.replaceAll('skeleton/', ''))).toEqual(notes);
+  });
+
+  it('is found without its folder, but not among the files of a Raft', async () => {
+    const loose = fileOf('kv.go', 'package main');
+    expect((await opened(loose, ALONE)).code).toEqual({ 'kv/kv.go': 'package main' });
+    expect((await opened({ ...goRaft, ...loose }, BOTH)).code).not.toHaveProperty(['kv/kv.go']);
+  });
+
+  it("keeps its own version of a package, and the Raft's", async () => {
+    const files = { ...under('a', goRaft), ...under('b', { ...inGo, ...util(2) }) };
+    expect((await opened(files, BOTH)).code).toMatchObject({
+      ...textsOf({ ...goRaft, ...under('lab-3', util(2)) }),
+      'kv/kv.go': expect.stringContaining('"raft/lab-3/util"'),
+    });
+  });
+});

@@ -1,13 +1,13 @@
-/** Decides whether real servers run the submission's `kv.ts` or the kit's service. */
-import { existsSync } from 'node:fs';
+/** Decides whether real servers run the submission's service or the kit's. */
 import { join } from 'node:path';
 import type { ServiceEnvironment } from '../../../skeleton/contract/service.ts';
-import { folderAround } from '../../grade/code.ts';
-import { bundle } from '../../grade/sandbox/bundle.ts';
+import { codeIn, folderAround } from '../../grade/code.ts';
+import { compile } from '../../grade/local/compile.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { SERVICE_FILE } from '../../run/lab.ts';
 import type { ServiceSubject } from '../../service/subject.ts';
 import type { ChosenService, ReadMode } from '../../student/cluster/service-choice.ts';
+import { whileBuilding } from '../common/building.ts';
 import { loadChoice } from './load-choice.ts';
 
 /** A service, and a sentence that tells the user which one it is. */
@@ -18,13 +18,15 @@ export interface AnnouncedService {
 
 /**
  * @param reads - The value of `--reads`, which selects the kit's service.
- * @throws SubmissionError if `kv.ts` cannot be loaded.
+ * @throws SubmissionError if the submission's service cannot be loaded.
  */
 export async function chooseService(raft: string, reads?: ReadMode): Promise<AnnouncedService> {
   const folder = folderAround(raft);
-  const file = join(folder, SERVICE_FILE);
-  if (reads === undefined && existsSync(file)) {
-    const code = await bundle(folder, { main: SERVICE_FILE });
+  const own = codeIn(folder, SERVICE_FILE);
+  const file = join(folder, own.file);
+  if (reads === undefined && own.exists) {
+    const build = () => compile(folder, { main: SERVICE_FILE });
+    const code = await whileBuilding(folder, build, [SERVICE_FILE]);
     const service = quietly(() => loadChoice({ kind: 'own', code }));
     if (quietly(() => isWritten(service.subject))) {
       return { service, announcement: `The store is your service: ${file}.` };
@@ -38,15 +40,16 @@ export async function chooseService(raft: string, reads?: ReadMode): Promise<Ann
 
 /** False if the first request of a client reaches a stub of the skeleton. Other errors show in the cluster. */
 function isWritten(subject: ServiceSubject): boolean {
-  const { service, client } = subject.boot('c1');
+  // A module keeps one state for each start.
+  const fresh = subject.forRun?.() ?? subject;
+  const [{ service }, { client }] = [fresh.boot('s1'), fresh.boot('c1')];
+  const clientEnv = { id: 'c1', servers: ['s1'], random: () => 0 };
   const env: ServiceEnvironment = {
+    ...clientEnv,
     id: 's1',
-    servers: ['s1'],
-    random: () => 0,
     limits: { sessions: 1, logEntries: 1 },
     raft: { role: 'leader', currentTerm: 1, leaderId: 's1', commitIndex: 0 },
   };
-  const clientEnv = { ...env, id: 'c1' };
   try {
     const { state } = service.start(env);
     const started = client.start(clientEnv);

@@ -1,7 +1,7 @@
 /** Loads the service of a real cluster, in its parent process and in each server. */
 import { keyCount, kvClient, kvService, kvServiceWithLogReads } from '../../../labs/kv.ts';
 import type { Service, ServiceEnvironment } from '../../../skeleton/contract/service.ts';
-import { loadService } from '../../grade/sandbox/load-service.ts';
+import { loadAnyService } from '../../grade/worker/load-any-service.ts';
 import type { ServiceSubject } from '../../service/subject.ts';
 import type {
   ChosenService,
@@ -9,9 +9,12 @@ import type {
   ServiceChoice,
 } from '../../student/cluster/service-choice.ts';
 
-/** @throws SubmissionError if the submission's `kv.ts` cannot be loaded. */
+/** @throws SubmissionError if the submission's service cannot be loaded. */
 export function loadChoice(choice: ServiceChoice): ChosenService {
-  const subject = choice.kind === 'own' ? loadService(choice.code) : kitService(choice.reads);
+  const subject =
+    choice.kind === 'own'
+      ? loadAnyService(choice.code, { forgets: true })
+      : kitService(choice.reads);
   return { choice, subject, keyCount };
 }
 

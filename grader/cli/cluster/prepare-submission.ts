@@ -1,9 +1,11 @@
 /** Prepares a submission for real servers. */
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { buildProgram } from '../../grade/build.ts';
+import { codeIn, folderAround } from '../../grade/code.ts';
 import { compile } from '../../grade/local/compile.ts';
 import { loadHere } from '../../grade/local/load-here.ts';
 import { quietly } from '../../grade/worker/console.ts';
+import { SERVICE_FILE } from '../../run/lab.ts';
 import { persists, takesSnapshots } from '../../run/search/newest-lab.ts';
 import type { Subject } from '../../run/subject.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
@@ -36,7 +38,8 @@ export async function prepareSubmission(
       print([`The Raft in ${folder} never writes to its disk. First do labs 2A, 2B and 2C.`]);
       return null;
     }
-    advice = [`To run the kit's service instead of your kv.ts, add --reads log.`];
+    const { file } = codeIn(folderAround(folder), SERVICE_FILE);
+    advice = [`To run the kit's service instead of your ${file}, add --reads log.`];
     const chosen = await chooseService(folder, reads);
     const program = await buildProgram('grader/cli/entries/server.ts');
     const hasSnapshots = quietly(() => takesSnapshots({ subject }));

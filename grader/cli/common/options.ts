@@ -75,7 +75,7 @@ export const sandboxOption = (level: SandboxLevel) =>
 export const readsOption = () =>
   new Option(
     '--reads <from>',
-    `run the kit's service instead of kv.ts, with this kind of reads; "memory" can return stale values`,
+    `run the kit's service instead of yours, with this kind of reads; "memory" can return stale values`,
   ).choices(['log', 'majority', 'memory']);
 
 export const formatOption = (about: string) =>

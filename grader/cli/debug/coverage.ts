@@ -12,6 +12,7 @@ import { plainly } from '../../run/report/terminal.ts';
 import { counted } from '../../run/report/words.ts';
 import type { Subject } from '../../run/subject.ts';
 import { isServiceScenario } from '../../service/scenario.ts';
+import type { ServiceSubject } from '../../service/subject.ts';
 import { withoutRules } from '../common/selection.ts';
 import { print } from '../common/terminal.ts';
 import { raftForDebugging, serviceForDebugging } from './load-code.ts';
@@ -51,10 +52,17 @@ async function coverRaft(labs: readonly Lab[], folder: string): Promise<boolean>
 async function coverService(labs: readonly Lab[], folder: string): Promise<boolean> {
   const code = await serviceForDebugging(folder);
   if (code === null) return false;
-  const subject = new ProbedCode(code.subject, { logs: false });
   const scenarios = labs.flatMap((lab) => lab.scenarios).filter(isServiceScenario);
-  const grades = scenarios.map((scenario) => playServiceScenario(scenario, { subject }));
-  return printUnrun(grades, coverageOf(subject), folder);
+  const play = (subject: ServiceSubject): readonly ScenarioGrade[] =>
+    scenarios.map((scenario) => playServiceScenario(scenario, { subject }));
+  if ('original' in code) {
+    const subject = new ProbedCode(code.subject, { logs: false });
+    return printUnrun(play(subject), coverageOf(subject), folder);
+  }
+  const { probed } = code.subject;
+  if (probed === null) throw new Error('a ready module has no probes');
+  const ran = new Set<number>();
+  return printUnrun(play(probed.covering(ran)), goCoverage(probed.code, ran), folder);
 }
 
 async function printUnrun(

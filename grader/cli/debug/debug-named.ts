@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { labs as raftCourse } from '../../../labs/index.ts';
 import { allLabs } from '../../../labs/optional.ts';
 import { type Lab, serviceLabs } from '../../run/lab.ts';
+import type { ServiceRecording } from '../../service/event.ts';
 import { isServiceScenario } from '../../service/scenario.ts';
 import { readServiceTrace } from '../../service/trace/file.ts';
 import { isServiceTrace } from '../../service/trace/lines.ts';
@@ -14,8 +15,13 @@ import { requireSupport, selectLabs, usualLabs } from '../common/selection.ts';
 import { readTraceText } from '../common/trace-file.ts';
 import { type DebugOptions, debugRun } from './debug-run.ts';
 import { debuggedRaft, type FoundRun, findRun } from './find-run.ts';
-import { debugGo } from './go/debug-go.ts';
-import { type DebuggedSubmission, raftForDebugging, serviceForDebugging } from './load-code.ts';
+import { debugGo, debugGoService } from './go/debug-go.ts';
+import {
+  type DebuggedServiceCode,
+  type DebuggedSubmission,
+  raftForDebugging,
+  serviceForDebugging,
+} from './load-code.ts';
 import { debuggedService, serviceRunToDebug } from './service-run.ts';
 
 interface NamedOptions extends DebugOptions {
@@ -59,6 +65,17 @@ function debugRaft(
   return debugRun(debuggedRaft(found, code), code, options);
 }
 
+function debugService(
+  recording: ServiceRecording,
+  title: string,
+  code: DebuggedServiceCode,
+  options: DebugOptions,
+): Promise<void> {
+  const run = debuggedService(recording, title, code);
+  if ('original' in code) return debugRun(run, code, options);
+  return debugGoService({ run, recording }, code, options);
+}
+
 function has({ scenarios }: Lab, name: string): boolean {
   return scenarios.some((one) => one.name === name);
 }
@@ -93,7 +110,7 @@ async function debugScenario(labs: readonly Lab[], options: NamedOptions): Promi
     seed,
   );
   if (raft !== undefined && ofRaft !== null) await debugRaft({ ...ofRaft, title }, raft, options);
-  else await debugRun(debuggedService(service, title, code), code, options);
+  else await debugService(service, title, code, options);
   return 0;
 }
 
@@ -105,6 +122,6 @@ async function debugTrace(file: string, text: string, options: NamedOptions): Pr
   checkWork(options.folder, services);
   const code = await serviceForDebugging(options.folder);
   if (code === null) return 1;
-  await debugRun(debuggedService(recording, file, code), code, options);
+  await debugService(recording, file, code, options);
   return 0;
 }

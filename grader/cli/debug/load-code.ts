@@ -3,6 +3,7 @@ import { compiledOnce } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import { codeIn } from '../../grade/code.ts';
 import { withoutDebuggerStatements } from '../../grade/debug/debuggable.ts';
+import { type GoService, loadGoService } from '../../grade/debug/go/go-service-lines.ts';
 import type { LoadedSubmission } from '../../grade/local/in-process.ts';
 import { type Bundle, bundle } from '../../grade/sandbox/bundle.ts';
 import { type LoadedRaft, type LoadOptions, load } from '../../grade/sandbox/load.ts';
@@ -37,9 +38,19 @@ export async function raftForDebugging(folder: string): Promise<DebuggedSubmissi
   return code && { ...code, specification: compiledOnce(await readableSpec()) };
 }
 
+/** A service in Go has no `original`. */
+export type DebuggedServiceCode =
+  | DebuggedCode<LoadedService>
+  | Omit<DebuggedCode<GoService>, 'original'>;
+
 /** If the service cannot be loaded, prints the reason and returns `null`. */
-export function serviceForDebugging(folder: string): Promise<DebuggedCode<LoadedService> | null> {
-  return loaded(folder, SERVICE_FILE, loadService).catch((error: unknown) =>
+export function serviceForDebugging(folder: string): Promise<DebuggedServiceCode | null> {
+  const build = async (): Promise<DebuggedServiceCode> => {
+    const module = await codeIn(folder, SERVICE_FILE).module();
+    if (module === null) return loaded(folder, SERVICE_FILE, loadService);
+    return { folder, subject: quietly(() => loadGoService(module)) };
+  };
+  return whileBuilding(folder, build, [SERVICE_FILE]).catch((error: unknown) =>
     refused(folder, error),
   );
 }

@@ -1,7 +1,7 @@
 /** Finds the run of a service that `raft-lab debug` plays. */
 import { nodeCalls } from '../../grade/debug/service-lines.ts';
 import { suspectCallOf } from '../../grade/debug/service-suspect.ts';
-import type { LoadedService, ServiceHandlers } from '../../grade/sandbox/load-service.ts';
+import type { ServiceHandlers } from '../../grade/sandbox/load-service.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { RAFT_RULES } from '../../grade/worker/describe-service.ts';
 import { playServiceRun, type ServiceRunChoice } from '../../grade/worker/play-service.ts';
@@ -16,7 +16,6 @@ import type { ServiceScenario } from '../../service/scenario.ts';
 import { shortestServiceRun } from '../../service/search/shrink.ts';
 import type { Recorded } from '../../trace/lines.ts';
 import type { DebuggedRun } from './debugged-run.ts';
-import type { DebuggedCode } from './load-code.ts';
 
 interface FoundServiceRun {
   readonly title: string;
@@ -67,7 +66,7 @@ export function serviceRunToDebug(
 export function debuggedService(
   recording: ServiceRecording,
   title: string,
-  code: DebuggedCode<LoadedService>,
+  code: Pick<ServiceRunChoice, 'subject'>,
 ): DebuggedRun<ServiceHandlers> {
   const { events, ended } = recording;
   const steps = events.filter(isNodeCall);

@@ -25,7 +25,12 @@ describeSlow("the students' folder of a course in Go", () => {
     await writeStudentsFolder(out, { lab2T: false, language: 'go' });
     for (const [path, content] of own) expect(text(path)).toBe(content);
     const { configurations } = JSON.parse(text('.vscode/launch.json'));
-    expect(configurations).toMatchObject([{ type: 'go' }, { type: 'node' }, { type: 'node' }]);
+    expect(configurations).toMatchObject([
+      { type: 'go' },
+      { type: 'go' },
+      { type: 'node' },
+      { type: 'node' },
+    ]);
     expect(text('skeleton/contract/data.go')).toContain('type ServerState struct');
     expect(existsSync(join(out, 'skeleton/contract/old.go'))).toBe(false);
   });

@@ -1,4 +1,4 @@
-/** The configuration with which VS Code runs the test that `raft-lab debug` writes for a Raft in Go. */
+/** The configuration with which VS Code runs the test that `raft-lab debug` writes for code in Go. */
 
 export const STEP_TEST = 'TestFailingStep';
 /** The test stops only if this variable is set. Without a debugger, the stop would end the process. */
@@ -16,9 +16,21 @@ export const GO_LAUNCH = {
   dlvFlags: ['--check-go-version=false'],
 } as const;
 
-/** Adds the configuration to the text of a `launch.json`, which can have a student's comments and configurations. */
+export const GO_SERVICE_LAUNCH = {
+  ...GO_LAUNCH,
+  name: 'Debug the failing step of the service in Go',
+  program: `${GO_LAUNCH.program}/kv`,
+} as const;
+
+/** Adds the configurations to the text of a `launch.json`, which can have a student's comments and configurations. */
 export function withGoLaunch(text: string): string {
-  if (text.includes(STOP_VARIABLE)) return text;
-  const added = `\n${JSON.stringify(GO_LAUNCH, null, 2)},`.replaceAll('\n', '\n    ');
+  const lacking = [
+    ...(text.includes(STOP_VARIABLE) ? [] : [GO_LAUNCH]),
+    ...(text.includes(GO_SERVICE_LAUNCH.program) ? [] : [GO_SERVICE_LAUNCH]),
+  ];
+  const added = lacking
+    .map((one) => `\n${JSON.stringify(one, null, 2)},`)
+    .join('')
+    .replaceAll('\n', '\n    ');
   return text.replace(/^[^/\n]*"configurations"\s*:\s*\[/m, (start) => start + added);
 }

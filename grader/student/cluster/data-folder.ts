@@ -135,8 +135,8 @@ function requireShape(path: string, kept: ClusterShape, wanted: ClusterShape): v
   if (kept.service === wanted.service) return;
   throw new DataFolderError(
     kept.service === 'kit'
-      ? `${path} has the data of the kit's service, which your kv.ts cannot read. Add --reads log to run the kit's service, or use another folder.`
-      : `${path} has the data of your own service, which the kit's service cannot read. Run your kv.ts, without --reads, or use another folder.`,
+      ? `${path} has the data of the kit's service, which yours cannot read. Add --reads log to run the kit's service, or use another folder.`
+      : `${path} has the data of your own service, which the kit's service cannot read. Run your service, without --reads, or use another folder.`,
   );
 }
 

@@ -1,6 +1,6 @@
-/** The service that real servers run: that of the submission's `kv.ts`, or the kit's. */
+/** The service that real servers run: the submission's, or the kit's. */
 import type { Json } from '../../../skeleton/contract/index.ts';
-import type { Bundle } from '../../grade/sandbox/bundle.ts';
+import type { CompiledCode } from '../../grade/code.ts';
 import type { RunEnded } from '../../run/verdict.ts';
 import { verdictOfError } from '../../run/verdict-of-error.ts';
 import type { ServiceSubject } from '../../service/subject.ts';
@@ -16,7 +16,7 @@ export type ReadMode = 'log' | 'majority' | 'memory';
 
 /** A service as JSON, for the process of a server. */
 export type ServiceChoice =
-  | { readonly kind: 'own'; readonly code: Bundle }
+  | { readonly kind: 'own'; readonly code: CompiledCode }
   | { readonly kind: 'kit'; readonly reads: ReadMode };
 
 /** A loaded service. */

@@ -1,55 +1,92 @@
-/** Turns a step of a Raft in Go into a test, and runs that in Delve. */
+/** Turns a step of a Raft or a service in Go into a test, and runs that in Delve. */
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { goLibrary } from '../../../grade/go/library.ts';
 import { findGo } from '../../../grade/go/toolchain.ts';
 import { temporaryFolder } from '../../../grade/process/cleanup.ts';
 import { quietly } from '../../../grade/worker/console.ts';
 import { writeFiles } from '../../../publish/handout/files.ts';
-import { GO_LAUNCH, STEP_TEST, STOP_VARIABLE } from '../../../publish/handout/go-launch.ts';
+import {
+  GO_LAUNCH,
+  GO_SERVICE_LAUNCH,
+  STEP_TEST,
+  STOP_VARIABLE,
+} from '../../../publish/handout/go-launch.ts';
+import { RAFT_FILE, SERVICE_FILE } from '../../../run/lab.ts';
 import { shellWord } from '../../../run/report/replay-hint.ts';
 import { plainly } from '../../../run/report/terminal.ts';
+import type { ServiceRecording } from '../../../service/event.ts';
+import type { ServiceSubject } from '../../../service/subject.ts';
 import { UsageError } from '../../command-line.ts';
 import { printBuildNotes } from '../../common/building.ts';
 import { print } from '../../common/terminal.ts';
 import { announceStop, type DebugOptions, isEndless } from '../debug-run.ts';
+import type { DebuggedRun } from '../debugged-run.ts';
 import { debuggedRaft, type FoundRun } from '../find-run.ts';
 import type { DebuggedSubmission } from '../load-code.ts';
-import { serverCalls } from './server-calls.ts';
-import { methodOf, writeStepTest } from './test-file.ts';
+import { type ServerCall, serverCalls, serviceCalls } from './server-calls.ts';
+import { type GoStepTest, methodOf, writeStepTest } from './test-file.ts';
 
-export async function debugGo(
+interface DebuggedGo<Handlers> extends Pick<GoStepTest, 'part'> {
+  readonly folder: string;
+  readonly run: DebuggedRun<Handlers>;
+  callsUpTo(last: number): readonly ServerCall[];
+}
+
+export function debugGo(
   found: FoundRun,
   code: DebuggedSubmission,
+  options: DebugOptions,
+): Promise<void> {
+  const { folder, subject } = code;
+  const callsUpTo = (last: number) => serverCalls(found, subject, last);
+  return debugStep({ part: RAFT_FILE, folder, run: debuggedRaft(found, code), callsUpTo }, options);
+}
+
+export function debugGoService<Handlers>(
+  { run, recording }: { readonly run: DebuggedRun<Handlers>; readonly recording: ServiceRecording },
+  { folder, subject }: { readonly folder: string; readonly subject: ServiceSubject },
+  options: DebugOptions,
+): Promise<void> {
+  const callsUpTo = (last: number) => serviceCalls(recording, subject, last);
+  return debugStep({ part: SERVICE_FILE, folder, run, callsUpTo }, options);
+}
+
+async function debugStep<Handlers>(
+  { part, folder, run, callsUpTo }: DebuggedGo<Handlers>,
   { step, port }: DebugOptions,
 ): Promise<void> {
   if (port !== undefined) throw new UsageError('Delve needs no port. Leave out --port.');
-  const { folder, subject } = code;
-  const run = debuggedRaft(found, code);
   const stop = announceStop(run, step, methodOf);
   if (stop === undefined) return;
-  const calls = quietly(() => serverCalls(found, subject, stop));
+  const calls = quietly(() => callsUpTo(stop));
   if (calls.at(-1)?.n !== stop) {
     throw new UsageError(`Your code has no handler for event #${stop}. Name another with --step.`);
   }
-  const path = await writeStepTest(folder, { title: run.title, calls, isEndless: isEndless(run) });
+  const path = await writeStepTest(folder, {
+    part,
+    title: run.title,
+    calls,
+    isEndless: isEndless(run),
+  });
+  const [place, launch] = [dirname(path), part === RAFT_FILE ? GO_LAUNCH : GO_SERVICE_LAUNCH];
   await completeModule(folder);
   print(
     [
       '',
-      `Wrote the inputs of this server as a test, ${path}. To run it yourself:`,
-      `  terminal   go test -C ${shellWord(folder)} -vet=off -v -run ${STEP_TEST}`,
-      `  VS Code    Run and Debug, then "${GO_LAUNCH.name}"; F11 enters the handler`,
+      `Wrote the inputs of this ${calls[0]?.handler === 'start' && !calls[0].env.raft ? 'client' : 'server'} as a test, ${path}. To run it yourself:`,
+      `  terminal   go test -C ${shellWord(place)} -vet=off -v -run ${STEP_TEST}`,
+      `  VS Code    Run and Debug, then "${launch.name}"; F11 enters the handler`,
       '',
     ].map(plainly),
   );
   await printBuildNotes(folder);
   const delve = findDelve();
-  if (delve === undefined) runAlone(folder);
-  else runInDelve(delve, folder);
+  if (delve === undefined) runAlone(place);
+  else runInDelve(delve, place);
 }
 
 /** A submission or a model solution comes without `go.mod` and the contract, which Go's own tools need. */

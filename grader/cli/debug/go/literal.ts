@@ -15,6 +15,7 @@ export class GoLiterals {
   of(type: string, value: unknown): string {
     if (type === 'JSON') return quoted(JSON.stringify(value));
     if (value === null) return 'nil';
+    if (type === '*string') return `&[]string{${this.of('string', value)}}[0]`;
     const name = type.replace('*', '&').replace(/\w/, 'contract.$&');
     return `${typeof value === 'object' ? name : ''}${this.#untyped(type, value)}`;
   }
@@ -30,10 +31,14 @@ export class GoLiterals {
 
   #fields(struct: string, value: object): readonly string[] {
     const [body = ''] = new RegExp(`^type ${struct} struct .*?^}`, 'ms').exec(this.#contract) ?? [];
-    return [...body.matchAll(/^\t(\w+)(?: +(\S+))?$/gm)].flatMap(([, name = '', type]) => {
+    const fields = [...body.matchAll(/^\t(\w+(?:, \w+)*)(?: +(\S+))?$/gm)].flatMap(
+      ([, names = '', type]) => names.split(', ').map((name) => ({ name, type })),
+    );
+    return fields.flatMap(({ name, type }) => {
       // The fields of an embedded struct lie in the same object.
       if (type === undefined) return `${name}: ${this.of(name, value)}`;
-      const field: unknown = Reflect.get(value, name.charAt(0).toLowerCase() + name.slice(1));
+      const [, field] =
+        Object.entries(value).find(([key]) => key.toLowerCase() === name.toLowerCase()) ?? [];
       const isZero = field === undefined || (field === null && type !== 'JSON');
       return isZero ? [] : `${name}: ${this.of(type, field)}`;
     });

@@ -1,15 +1,31 @@
-/** Writes the Go test that repeats the calls of one server. It works with the contract of every release. */
+/** Writes the Go test that repeats the calls of one server or client. It works with the contract of every release. */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import { goSources } from '../../../grade/go/sources.ts';
+import { basename, dirname, join } from 'node:path';
+import type { Packet } from '../../../../skeleton/contract/service.ts';
+import { codeIn } from '../../../grade/code.ts';
 import { STEP_TEST, STOP_VARIABLE } from '../../../publish/handout/go-launch.ts';
+import { RAFT_FILE, type SERVICE_FILE } from '../../../run/lab.ts';
 import { UsageError } from '../../command-line.ts';
 import { checkOutput } from '../../common/files.ts';
 import { GoLiterals } from './literal.ts';
 import type { ServerCall } from './server-calls.ts';
 
+/** The statements of a test that differ between a Raft and a service. */
+interface TestBody {
+  /** Declares `env`. */
+  readonly setup: string;
+  /** For each call, the statements before it and the call itself. */
+  readonly steps: readonly (readonly [before: string, call: string])[];
+  /** Stands before the last call, if that ends. */
+  readonly logging?: string;
+  /** Declarations that need the package unsafe. */
+  readonly linked?: string;
+}
+
 export interface GoStepTest {
+  /** The file of the lab, which says whether a Raft or a service gets the calls. */
+  readonly part: typeof RAFT_FILE | typeof SERVICE_FILE;
   readonly title: string;
   /** The first one starts the server, and a debugger stops at the last one. */
   readonly calls: readonly ServerCall[];
@@ -18,14 +34,22 @@ export interface GoStepTest {
 
 /** The name of a handler in Go. */
 export function methodOf(handler: string): string {
-  return handler === 'restart' ? handler : handler.charAt(0).toUpperCase() + handler.slice(1);
+  const name = handler.replace(/^\w+\./, '');
+  return /^(re)?start$/.test(name) ? handler : name.charAt(0).toUpperCase() + name.slice(1);
 }
 
 /** Returns the path of the test. It replaces only a test that this function wrote, and that nobody has changed. */
 export async function writeStepTest(folder: string, test: GoStepTest): Promise<string> {
-  const path = earlierTest(folder) ?? freePath(folder);
+  const { file, compiler } = codeIn(folder, test.part);
+  const place = join(folder, dirname(file));
+  const path = earlierTest(place) ?? freePath(place);
+  const files = [...((await compiler?.sources()) ?? [])];
+  const code = files
+    .flatMap(([one, text]) => (dirname(one) === dirname(file) ? [text] : []))
+    .join('\n');
+  const body = (test.part === RAFT_FILE ? raftBody : serviceBody)(test.calls, code);
   // A test that the student has kept declares the same variable.
-  const text = testText(test, await startFunction(folder)).replace(
+  const text = testText(test, body).replace(
     /(?<=(linkname|var|:=) servedRestart)/g,
     basename(path).replace(/\D/g, ''),
   );
@@ -61,12 +85,13 @@ function freePath(folder: string): string {
   return join(folder, name);
 }
 
-/** The function that `contract.Serve` gets last, if it has a name in the package main. */
-async function startFunction(folder: string): Promise<string | undefined> {
-  const files = [...(await goSources(folder))].filter(([path]) => !path.includes('/'));
-  const code = files.map(([, text]) => text).join('\n');
-  const [, name] = [...code.matchAll(/^[^/\n]*\bcontract\.Serve\((?:(\w+)\))?/gm)].at(-1) ?? [];
-  return code.includes(`\nfunc ${name}(`) ? name : undefined;
+/** The functions that the last call of `serve` gets. One without a name in the package main is `undefined`. */
+function servedIn(code: string, serve: string): readonly (string | undefined)[] {
+  const calls = new RegExp(`^[^/\\n]*\\bcontract\\.${serve}\\((?:([\\w\\s,]+)\\))?`, 'gm');
+  const [, names = ''] = [...code.matchAll(calls)].at(-1) ?? [];
+  return names
+    .split(',')
+    .map((name) => (code.includes(`\nfunc ${name.trim()}(`) ? name.trim() : undefined));
 }
 
 /** Reaches any other function that `contract.Serve` got. */
@@ -79,34 +104,75 @@ const END_LOOP = `if os.Getenv("${STOP_VARIABLE}") == "" {
 		defer time.AfterFunc(time.Second, func() { panic("the handler does not end") }).Stop()
 	}`;
 
-function testText({ title, calls, isEndless }: GoStepTest, start: string | undefined): string {
+function raftBody(calls: readonly ServerCall[], code: string): TestBody {
   const go = new GoLiterals();
-  const steps = calls.map(({ n, handler, args }) => {
+  const [start] = servedIn(code, 'Serve');
+  const steps = calls.map(({ handler, args }) => {
     const isHidden = start === undefined && handler === 'handleCustom';
     const server = isHidden ? 's.(interface{ HandleCustom(contract.Custom) })' : 's';
     const call =
       handler === 'restart'
         ? `s := ${start ?? 'servedRestart'}(${go.of('*PersistentState', args[0])}, env)`
         : `${server}.${go.call(methodOf(handler), args)}`;
-    return `\t// Event #${n}\n\t${call}\n`;
+    return ['', call] as const;
   });
+  const setup = `env := &contract.Environment{${namesOf(calls)}}\n\tenv.Do = func(contract.Effect) {}`;
+  return { setup, steps, logging: LOG_EFFECTS, ...(start === undefined && { linked: SERVED }) };
+}
+
+function serviceBody(calls: readonly ServerCall[], code: string): TestBody {
+  const go = new GoLiterals();
+  const limits = calls[0]?.env.limits;
+  const start = servedIn(code, 'ServeService')[limits ? 0 : 1];
+  if (start === undefined) {
+    throw new UsageError(
+      'The test cannot start your code. Give contract.ServeService the names of two functions of the package main.',
+    );
+  }
+  const statuses = calls.map(({ env }) => env.raft && go.of('RaftStatus', env.raft));
+  const steps = calls.map(({ handler, args }, at) => {
+    const before = statuses[at] === statuses[at - 1] ? '' : `\tenv.Raft = ${statuses[at]}\n`;
+    if (handler === 'start') return [before, `s := ${start}(env)`] as const;
+    const packet = handler === 'receive' ? (args[0] as Packet) : null;
+    const inputs = packet === null ? args : [packet.from, packet.body];
+    return [before, `s.${go.call(methodOf(handler), inputs)}`] as const;
+  });
+  const node = `Node: contract.Node{${namesOf(calls)}}`;
+  const env = limits
+    ? `ServiceEnvironment{${node}, Limits: ${go.of('ServiceLimits', limits)}}`
+    : `ClientEnvironment{${node}}`;
+  return { setup: `env := &contract.${env}`, steps };
+}
+
+function namesOf([first]: readonly ServerCall[]): string {
+  const go = new GoLiterals();
+  return `ID: ${go.of('ServerID', first?.env.id)}, Servers: ${go.of('[]ServerID', first?.env.servers)}`;
+}
+
+function testText({ title, calls, isEndless }: GoStepTest, body: TestBody): string {
+  const { setup, logging = '', linked = '' } = body;
+  const steps = body.steps.map(([before, call], at) => [
+    before,
+    `\t// Event #${calls[at]?.n}\n\t${call}\n`,
+  ]);
+  const [beforeLast = '', last = ''] = steps.pop() ?? [];
+  const watching = isEndless ? END_LOOP : logging;
   return `
 package main
 
 import (
 	"os"
 	"runtime"
-	"testing"${isEndless ? '\n\t"time"' : ''}${start === undefined ? '\n\t_ "unsafe"' : ''}
+	"testing"${isEndless ? '\n\t"time"' : ''}${linked && '\n\t_ "unsafe"'}
 
 	"raft/contract"
 )
-${start === undefined ? SERVED : ''}
-// The inputs of one server in ${title.replace(/\p{C}/gu, ' ')}.
+${linked}
+// The inputs of ${calls[0]?.env.id.replace(/\p{C}/gu, ' ')} in ${title.replace(/\p{C}/gu, ' ')}.
 // The test logs the result of the last step, and checks no rule of Raft.
 func ${STEP_TEST}(t *testing.T) {
 	drawn := []float64{${calls.flatMap(({ drawn }) => drawn).join(', ')}}
-	env := &contract.Environment{ID: ${go.of('ServerID', calls[0]?.env.id)}, Servers: ${go.of('[]ServerID', calls[0]?.env.servers)}}
-	env.Do = func(contract.Effect) {}
+	${setup}
 	env.Random = func() float64 {
 		if len(drawn) == 0 {
 			return 0.5
@@ -115,14 +181,13 @@ func ${STEP_TEST}(t *testing.T) {
 		drawn = drawn[1:]
 		return next
 	}
-${steps.slice(0, -1).join('')}
-	${isEndless ? END_LOOP : LOG_EFFECTS}
-	stop := func() {}
+${steps.flat().join('')}
+${beforeLast}${watching && `\t${watching}\n`}	stop := func() {}
 	if os.Getenv("${STOP_VARIABLE}") != "" {
 		stop = runtime.Breakpoint
 	}
 	stop() // A debugger stops at the next call. Step into it: F11 in VS Code.
-${steps.at(-1)}	t.Logf("state: %+v", s)
+${last}	t.Logf("state: %+v", s)
 }
 `;
 }
