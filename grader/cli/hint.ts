@@ -1,8 +1,8 @@
 /** `raft-lab hint`: explains a scenario or a rule without running anything. */
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { languageIn } from '../grade/code.ts';
-import { raftLabs } from '../run/lab.ts';
+import { codeIn } from '../grade/code.ts';
+import { RAFT_FILE, raftLabs, SERVICE_FILE } from '../run/lab.ts';
 import { UsageError } from './command-line.ts';
 import { courseOption, upTo } from './common/options.ts';
 import { paint, print } from './common/terminal.ts';
@@ -34,9 +34,8 @@ Examples:
       const { labsOnOffer, openCourse } = await import('./common/course.ts');
       const { optionalHints } = await import('../../labs/hints/optional.ts');
       const labs = labsOnOffer(await openCourse(course), { scenario: [await idOf(name)] });
-      // Only a Raft can be in another language.
       const isOfRaft = hintsFor(name, handoutOf, raftLabs(labs)).length > 0;
-      const language = (isOfRaft && languageIn(folder)?.id) || 'typescript';
+      const language = codeIn(folder, isOfRaft ? RAFT_FILE : SERVICE_FILE).language.id;
       const stages = hintsFor(name, handoutOf, labs, optionalHints, language);
       if (stages.length === 0) await refuse(name);
       const [heading, ...paragraphs] = stages[stage - 1] ?? [];

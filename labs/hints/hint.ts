@@ -8,6 +8,8 @@ export interface Hint {
   readonly read: string;
   /** The functions of the skeleton that most likely have the bug. */
   readonly lookAt: readonly string[];
-  /** The usual mistakes, the most common one first. A few depend on the language of the Raft. */
+  /** The usual mistakes, the most common one first. A few depend on the language. */
   readonly mistakes: readonly (string | { readonly typescript: string; readonly go: string })[];
+  /** True in lab 3, whose names have other forms in Go than those of a Raft. */
+  readonly isOfService?: true;
 }

@@ -7,7 +7,11 @@ export const jointHints: readonly Hint[] = [
     read: '"A request" in the handout of lab 2G',
     lookAt: ['reconfigure', 'enterJoint', 'leaveJoint'],
     mistakes: [
-      'The request has term 0 and is dropped as stale, or the layer is not in `extend`.',
+      {
+        typescript:
+          'The request has term 0 and is dropped as stale, or the layer is not in `extend`.',
+        go: 'The request has term 0 and is dropped as stale, or with_joint.go still has its first line.',
+      },
       'A new learner has no nextIndex, or the leader sends its log only to voters.',
       'The leader never drops the old voters, or accepts a request without voters.',
       'A single voter waits for a response before it wins or commits.',
@@ -29,7 +33,10 @@ export const jointHints: readonly Hint[] = [
     mistakes: [
       'A snapshot or an entry is copied field by field, without `voters`.',
       'The snapshot has the latest voters, not those at its last index.',
-      'The layer corrects the state, but keeps the `persist` of the inner Raft.',
+      {
+        typescript: 'The layer corrects the state, but keeps the `persist` of the inner Raft.',
+        go: 'The snapshot gets its voters only after `persist`, or from a log that is already shortened.',
+      },
       'The search for the voters looks in the log, but not in the snapshot.',
       'A leader does not leave a joint configuration that was committed before its election.',
     ],

@@ -9,7 +9,11 @@ const oneServer: readonly Hint[] = [
     mistakes: [
       'The command does not name its client, so apply cannot address the reply.',
       'lastApplied is not set on every path through apply: also for a duplicate, and for a no-op.',
-      'The reply is sent with the output, but the new store is not put into the state.',
+      {
+        typescript:
+          'The reply is sent with the output, but the new store is not put into the state.',
+        go: 'A method has a value as its receiver instead of a pointer, so it changes only a copy.',
+      },
     ],
   },
   {
@@ -18,8 +22,16 @@ const oneServer: readonly Hint[] = [
     lookAt: ['perform'],
     mistakes: [
       'An output differs from the contract: append returns the new length, and delete whether there was a value.',
-      'The empty string is taken for a missing value, by `||` or by an `if` without a comparison.',
-      'The store is a plain object, which already has a "constructor". Use the map of map.ts.',
+      {
+        typescript:
+          'The empty string is taken for a missing value, by `||` or by an `if` without a comparison.',
+        go: 'The empty string is taken for a missing value. Use the second result of the lookup.',
+      },
+      {
+        typescript:
+          'The store is a plain object, which already has a "constructor". Use the map of map.ts.',
+        go: 'cas compares the pointer Expected instead of its string, or reads it although it is nil.',
+      },
     ],
   },
   {
@@ -43,7 +55,10 @@ const oneServer: readonly Hint[] = [
       'The check for duplicates is only in receive, and both copies are in the log before either is applied.',
       'A duplicate gets no reply, or one that is computed from the current value.',
       'The session is updated only if the store has changed, so a failed cas can run again.',
-      'A saved output of false, 0 or null is taken for a missing one.',
+      {
+        typescript: 'A saved output of false, 0 or null is taken for a missing one.',
+        go: 'A session is a copy from the map, and the changed copy is not stored again.',
+      },
       'A reply has no number, so the client takes the second reply to one call for the reply to the next.',
     ],
   },
@@ -157,7 +172,10 @@ const memory: readonly Hint[] = [
     mistakes: [
       'The service evicts the session that was opened first, instead of the one that has not written for longest.',
       'The order of use is outside replicated, so a restart or a snapshot loses it.',
-      'The service evicts one session too early.',
+      {
+        typescript: 'The service evicts one session too early.',
+        go: 'The service evicts one session too early, or lets the order of a loop over a map decide a tie.',
+      },
     ],
   },
 ];
@@ -198,4 +216,9 @@ const reads: readonly Hint[] = [
   },
 ];
 
-export const serviceHints: readonly Hint[] = [...oneServer, ...replication, ...memory, ...reads];
+export const serviceHints: readonly Hint[] = [
+  ...oneServer,
+  ...replication,
+  ...memory,
+  ...reads,
+].map((hint) => ({ ...hint, isOfService: true }));

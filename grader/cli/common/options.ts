@@ -31,7 +31,7 @@ export const courseOption = () =>
 export const languageOption = () =>
   new Option(
     '--language <name>',
-    'language of labs 2A to 2F (default: that of the course file, or typescript)',
+    'language of Raft and service (default: that of the course file, or typescript)',
   ).choices(SKELETON_LANGUAGES);
 
 export const labOption = () =>

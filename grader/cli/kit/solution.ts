@@ -73,9 +73,10 @@ async function writeSolution(name: string, options: SolutionOptions): Promise<vo
     return;
   }
   const { findCourse, languageOf } = await import('../common/course.ts');
-  const language = RAFT_TRACK.includes(lab)
-    ? (options.language ?? languageOf(await findCourse(options.course)))
-    : undefined;
+  const course = options.language === undefined ? await findCourse(options.course) : null;
+  // Before 0.7.0, lab 3 needed no --language in a course with two.
+  const isOpen = !RAFT_TRACK.includes(lab) && course !== null && course.languages.length > 1;
+  const language = options.language ?? (isOpen ? 'typescript' : languageOf(course));
   await writeFiles(folder, await solutionFiles(lab, language));
   print([
     `The model solution up to lab ${lab}${language === 'go' ? ' in Go' : ''} is ${folder}. Release it after the last extension has ended.`,

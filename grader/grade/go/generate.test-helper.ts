@@ -23,6 +23,8 @@ const OWN: GoField = {
   isOptional: true,
   comment: '// Optional: other data that your server stores on its disk.\n',
 };
+/** The structs that hold a configuration. TypeScript reads them as `Configuration`, but Go needs the field. */
+const WITH_VOTERS = ['Payload', 'Snapshot'];
 /** The sentences that are true only in TypeScript, and their forms for Go. */
 const REWORDED: readonly (readonly [RegExp, string])[] = [
   [/\{@link ([^}]*)\}/g, '$1'],
@@ -93,7 +95,7 @@ function declaration(node: ts.Statement, structs: GoStruct[]): string {
     const tag = members.find((one) => one.name.getText() === 'type');
     const fields = members.filter((one) => one !== tag).map(fieldOf);
     const parent = node.heritageClauses?.[0]?.types[0]?.getText();
-    const own = name === 'PersistentState' ? [OWN] : [];
+    const own = name === 'PersistentState' ? [OWN] : votersOf(name);
     structs.push({ name, parent, tag: tag && literalOf(tag.type), fields: [...fields, ...own] });
     return commentOf(node) + structText(name, [...fields, ...own], parent);
   }
@@ -111,6 +113,7 @@ function declaration(node: ts.Statement, structs: GoStruct[]): string {
     const fields = [
       { name: 'kind', type: `${name}Kind`, isOptional: false, comment: '' },
       ...others.map((one) => ({ ...fieldOf(one), isOptional: true })),
+      ...votersOf(name),
     ];
     structs.push({ name, parent: undefined, tag: undefined, fields });
     const kinds = constants(`${name}Kind`, objects, (one) => literalOf(members(one)[0]?.type));
@@ -118,6 +121,18 @@ function declaration(node: ts.Statement, structs: GoStruct[]): string {
   }
   const marks = choices.map((one) => `func (${one.getText()}) is${name}() {}\n`);
   return `${commentOf(node)}type ${name} interface {\nis${name}()\nwrite(*writer)\n}\n\n${marks.join('')}`;
+}
+
+function votersOf(struct: string): readonly GoField[] {
+  if (!WITH_VOTERS.includes(struct)) return [];
+  return statementsOf('extensions')
+    .filter(ts.isInterfaceDeclaration)
+    .flatMap(({ members }) => members.filter(ts.isPropertySignature))
+    .filter(({ name }) => name.getText() === 'voters')
+    .map((one) => ({
+      ...fieldOf(one),
+      comment: `// Only in lab 2G; otherwise nil.\n${commentOf(one).replace('`[servers]`', 'one list with all `Servers`')}`,
+    }));
 }
 
 function constants<T extends ts.Node>(
@@ -149,6 +164,7 @@ function fieldOf(member: ts.PropertySignature): GoField {
 function typeOf(node: ts.TypeNode | undefined): string {
   const text = node?.getText().replace(/^readonly /, '') ?? '';
   if (text === 'Readonly<Record<ServerId, number>>') return 'map[ServerID]int';
+  if (text === '(readonly ServerId[])[]') return '[][]ServerID';
   const [, name = '', ending] = /^(\w+)(\[\]| \| null)?$/.exec(text) ?? [];
   if (name === '') throw new Error(`the generator has no Go type for ${text}`);
   const type = SIMPLE[name] ?? name;
@@ -206,6 +222,7 @@ w.raw(\`{${tag === undefined ? '' : `"type":"${tag}"`}\`)\n${fields.map((one) =>
 function reading(type: string): string {
   if (['int', 'string', 'bool'].includes(type)) return `r.${type}()`;
   if (type === 'JSON') return 'JSON(r.raw())';
+  if (type === '[][]ServerID') return 'readVoters(r)';
   if (type.endsWith('Kind')) return `${type}(r.string())`;
   if (type.startsWith('[]')) return `readList(r, read${type.slice(2)})`;
   return type.startsWith('*') ? `readPointer(r, read${type.slice(1)})` : `read${type}(r)`;
@@ -213,6 +230,7 @@ function reading(type: string): string {
 
 function writing({ name, type, isOptional }: GoField, all: readonly GoField[]): string {
   if (name === 'log') return 'w.stored(v.Log, v.Snapshot)\n';
+  if (name === 'voters') return 'w.voters(v.Voters)\n';
   if (name === 'entries') return 'w.entries(v.PrevLogIndex, v.Entries)\n';
   if (name === 'snapshot' && all.some((one) => one.name === 'log')) return '';
   const value = `v.${exported(name)}`;

@@ -29,6 +29,8 @@ describe("the students' folder of a course in Go", () => {
   it('has the Raft in Go, no optional lab, and no broken link', async () => {
     const others = (await filesOf(join(out, 'skeleton'))).filter((name) => !name.endsWith('.go'));
     expect(others).toEqual(['go.mod']);
+    expect(existsSync(join(out, 'skeleton/kv'))).toBe(false);
+    expect(text('labs/3A/README.md')).toContain('`env.Propose`');
     expect(text('labs/2B/README.md')).toContain('Write `entryAt` and `termAt` in `log.go`');
     expect(text('course.yaml')).toContain('language: go\n');
     const files = [...(await readFiles(out))];
@@ -51,6 +53,20 @@ describe("the students' folder of a course in Go", () => {
   it('gets the stubs of lab 2F only when the student begins it', async () => {
     const labs = allLabs.filter(({ id }) => id === '2F');
     expect(await addStarters(out, labs)).toEqual(['skeleton/steady_leader.go']);
+  });
+
+  it.each([
+    ['2G', 'skeleton/with_joint.go'],
+    ['3A', 'skeleton/kv/kv.go'],
+  ])('gets the stubs of lab %s, and a new contract for an old one', async (lab, stubs) => {
+    const [file, contract] = ['skeleton/contract/data.go', text('skeleton/contract/data.go')];
+    writeFileSync(join(out, file), contract.replace(/.*Voters.*/g, ''));
+    const added = await addStarters(
+      out,
+      allLabs.filter(({ id }) => id === lab),
+    );
+    expect(added.filter((path) => !/^skeleton\/kv\/(?!kv)/.test(path))).toEqual([file, stubs]);
+    expect(text(file)).toBe(contract);
   });
 
   it('passes a scenario and the example test with the solution', async () => {

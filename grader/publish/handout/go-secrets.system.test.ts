@@ -2,9 +2,9 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { isWasm } from '../../grade/code.ts';
-import { compile } from '../../grade/local/compile.ts';
+import { wasmOf } from '../../grade/code.ts';
 import { ROOT } from '../../grade/root.ts';
+import type { MainFile } from '../../run/lab-kinds.ts';
 import { GO_SKELETON, GO_SOLUTION } from '../../testing/go.test-helper.ts';
 import { below, readFiles, writeFiles, zipped } from './files.ts';
 import { kitText } from './kit-files.ts';
@@ -31,6 +31,10 @@ beforeAll(async () => {
     ['renamed.json', JSON.stringify({ text: disguised(election) })],
     ['stage.zip', zipped(stage)],
     ['stage.go', disguised(stage.get('term.go') ?? '')],
+    ['service.go', disguised((await solutionFiles('3A', 'go')).get('kv/sessions.go') ?? '')],
+    ['reads.go', disguised(await kitText('labs/solutions/go/kv/reads.go'))],
+    ['joint.go', disguised((await solutionFiles('2G', 'go')).get('with_joint.go') ?? '')],
+    ['service.wasm', await built(GO_SOLUTION, 'kv.ts')],
     ['solution.wasm', await built(GO_SOLUTION)],
     ['stage.json', JSON.stringify({ wasm: (await built(folder)).toString('base64') })],
     ['given/raft.wasm', await built(GO_SKELETON)],
@@ -49,9 +53,9 @@ function disguised(code: string): string {
     .replace(/\s+/g, ' ');
 }
 
-async function built(folder: string): Promise<Buffer> {
-  const code = await compile(folder);
-  return Buffer.from(isWasm(code) ? code.wasm : '', 'base64');
+async function built(folder: string, main?: MainFile): Promise<Buffer> {
+  const code = await wasmOf(folder, main);
+  return Buffer.from(code?.wasm ?? '', 'base64');
 }
 
 function foundIn(file: string): string[] {
@@ -87,7 +91,15 @@ describe('in Go, these are leaks:', () => {
     expect(foundIn('stage.go')).toEqual(['code of labs/solutions/go/term.go']);
   });
 
-  it.each(['solution.wasm', 'stage.json'])('the built module %s', (file) => {
+  it.each([
+    ['service.go', '3A/kv/sessions.go'],
+    ['reads.go', 'go/kv/reads.go'],
+    ['joint.go', '2G/with_joint.go'],
+  ])('code of labs 2G and 3 in %s', (file, source) => {
+    expect(foundIn(file)).toContain(`code of labs/solutions/${source}`);
+  });
+
+  it.each(['service.wasm', 'solution.wasm', 'stage.json'])('the built module %s', (file) => {
     expect(foundIn(file)).toEqual(['a built Raft in Go']);
   });
 });

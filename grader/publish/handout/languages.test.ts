@@ -2,9 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { hints } from '../../../labs/hints/index.ts';
+import { jointHints } from '../../../labs/hints/joint.ts';
+import { serviceHints } from '../../../labs/hints/service.ts';
 import { labs } from '../../../labs/index.ts';
 import { ROOT } from '../../grade/root.ts';
-import { mistakesOf } from '../../student/round/hints.ts';
+import { mistakesOf, placesOf } from '../../student/round/hints.ts';
 import { inLanguage } from '../../student/round/in-language.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
@@ -99,4 +101,35 @@ it('the Go skeleton has the functions of the TypeScript skeleton', () => {
   );
   // In Go, the persistent state is a field.
   expect(inGo.filter((name) => !functionsOf(SKELETONS.go).includes(name))).toEqual(['durable']);
+});
+
+describe.each([
+  { ids: ['2G'], own: jointHints, folder: 'skeleton/go', isOfService: false },
+  { ids: ['3A', '3B', '3C', '3D'], own: serviceHints, folder: 'skeleton/go/kv', isOfService: true },
+])('the form of $ids for Go', ({ ids, own, folder, isOfService }) => {
+  const text = [
+    ...ids.map((id) => inLanguage(read(`labs/${id}/README.md`), 'go', isOfService)),
+    ...own.flatMap((hint) => [...placesOf(hint, 'go'), ...mistakesOf(hint, 'go')]),
+  ].join('\n');
+
+  it('says nothing that holds only for TypeScript', () => {
+    expect(
+      text.match(/.*(\.ts\b|frozen|undefined|JSON\.stringify|`null`|`Json`|<!--).*/g),
+    ).toBeNull();
+  });
+
+  it('names only code that Go has', () => {
+    const code = (sourcesIn(folder, '.go') + sourcesIn('skeleton/go/contract', '.go')).replace(
+      /\/\/.*/g,
+      '',
+    );
+    // The fields of a Raft keep the paper's names in the text.
+    const flags = isOfService ? '' : 'i';
+    const names = (
+      text.match(/(?<=`)(\w+\.)+(?!go)\w+(?=`)|(?<=`)[a-z]+[A-Z]\w*(?=`)/g) ?? []
+    ).flatMap((one) => one.split('.'));
+    const missing = names.filter((name) => !new RegExp(`\\b${name}\\b`, flags).test(code));
+    expect(names.length).toBeGreaterThan(20);
+    expect(missing).toEqual([]);
+  });
 });

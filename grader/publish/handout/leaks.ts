@@ -10,7 +10,12 @@ import { GoSecrets } from './go-secrets.ts';
 import { GO_FOLDER } from './kit-files.ts';
 import { RunIndex } from './run-index.ts';
 import { isBuiltIn, PARSED_MODULES, SECRET_FOLDERS } from './secrets.ts';
-import { GO_SOLUTION_FOLDER, goChapters } from './solutions/go-stages.ts';
+import {
+  GO_SOLUTION_FOLDER,
+  goChapters,
+  SOLUTIONS_FOLDER,
+  textsIn,
+} from './solutions/go-stages.ts';
 
 export interface Leak {
   /** The path, relative to the handout. */
@@ -152,15 +157,11 @@ function parsedIn(text: string, { modules }: Secrets): readonly string[] {
 
 /** The staged solutions in Go, under the paths of the complete one. They lack statements, and so have other runs. */
 function goStages(secret: readonly KitCode[], skeleton: readonly KitCode[]): readonly KitCode[] {
-  const textsBelow = (folder: string, all: readonly KitCode[]): ReadonlyMap<string, string> => {
-    const inside = all.filter(({ path }) => path.startsWith(folder));
-    return new Map(
-      inside.map(({ path, text }) => [path.slice(folder.length), text.replaceAll('\r\n', '\n')]),
-    );
-  };
+  const textsBelow = (folder: string, all: readonly KitCode[]): ReadonlyMap<string, string> =>
+    textsIn(folder, new Map(all.map(({ path, text }) => [path, text.replaceAll('\r\n', '\n')])));
   const ids = labs.map(({ id }) => id);
   const given = textsBelow(GO_FOLDER, skeleton);
-  const complete = textsBelow(GO_SOLUTION_FOLDER, secret);
+  const complete = textsBelow(SOLUTIONS_FOLDER, secret);
   return ids
     .flatMap((_, at) => [...goChapters(given, complete, ids.slice(0, at + 1))])
     .map(([name, text]) => ({ path: GO_SOLUTION_FOLDER + name, text, parts: [] }));

@@ -11,7 +11,7 @@ import { ROOT } from '../../grade/root.ts';
 import { CONTRACT_FILES } from '../../grade/sandbox/contract.ts';
 import { isInside } from '../../grade/sandbox/paths.ts';
 import { ENGINE_CONTRACT } from '../../grade/sandbox/resolve.ts';
-import { fileOf, type Lab, modulesOf, raftLabs, SERVICE_FILE } from '../../run/lab.ts';
+import { type Lab, modulesOf, raftLabs, SERVICE_FILE, serviceLabs } from '../../run/lab.ts';
 import { subjectsText } from '../../student/own-scenarios/test-subjects.ts';
 import { inLanguage } from '../../student/round/in-language.ts';
 import { BUILT_INS } from '../../student/type-check/submission-types.ts';
@@ -22,7 +22,14 @@ import { GO_FOLDER, kitFiles, kitGoModule, kitSkeleton, kitText } from './kit-fi
 import { relinked } from './links.ts';
 import { packageFiles } from './packages.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
-import { LAYERS_FILE, starterOf, startersFile } from './starters.ts';
+import {
+  firstFileOf,
+  GO_SERVICE_FILE,
+  LAYERS_FILE,
+  serviceLanguageIn,
+  starterOf,
+  startersFile,
+} from './starters.ts';
 import { EXAMPLES, TOOL_PACKAGES, TOOL_SCRIPTS, toolFiles, toolSettings } from './tools.ts';
 import { scenarioTypes } from './types.ts';
 
@@ -51,6 +58,7 @@ const RAFT_PAGES = [
   'docs/look-up/glossary.md',
   ...raftLabs(allLabs).map(({ id }) => `labs/${id}/README.md`),
 ];
+const SERVICE_PAGES = serviceLabs(allLabs).map(({ id }) => `labs/${id}/README.md`);
 /** The modules with which the handout of lab 2S teaches TLA+. Students edit them. */
 const TOYS = ['labs/2S/Toy.tla', 'labs/2S/Toy.cfg', 'labs/2S/Calculator.tla'];
 /** Files for the scenarios of lab 2T. */
@@ -75,7 +83,7 @@ const OWN_SCENARIOS = 'labs/2T/scenarios.ts';
 const SUBJECTS = 'labs/2T/panel.json';
 
 /** The files of lab 3. */
-const SERVICE_FILES = /^skeleton\/(kv\.ts$|assert\.ts$|service\/)/;
+const SERVICE_FILES = /^skeleton\/(kv\.ts$|kv\/|assert\.ts$|service\/)/;
 
 /** The configurations for `raft-lab debug` in VS Code. */
 const LAUNCH = '.vscode/launch.json';
@@ -97,17 +105,23 @@ export function hasLab2T(out: string): boolean {
 /** Writes the students' folder. If it already exists, replaces everything except the files that students edit. */
 export async function writeStudentsFolder(out: string, options: HandoutOptions): Promise<void> {
   const settings = toolSettings(options.language);
+  const service = serviceLanguageIn(
+    join(out, 'skeleton'),
+    options.language === 'go' ? 'raft.go' : '',
+  );
   const files = new Map([
     ...(IS_PACKAGE ? unzipped(await readPrebuilt('students')) : await commonFiles(options)),
     ...(options.language === 'go' ? await besideGo() : []),
     ...(await skeletonIn(options.language)),
-    ...(await pagesIn(options)),
+    ...(await pagesIn(options, service)),
     ...settings,
   ]);
   const isUpdate = languageIn(join(out, 'skeleton')) !== undefined;
   const modules = modulesOf(allLabs).map((name) => `skeleton/${name}`);
   // A folder from before lab 3 gets the files of the service. A student who has them may have deleted some.
-  const lacksService = !existsSync(join(out, 'skeleton', SERVICE_FILE));
+  const lacksService = ![SERVICE_FILE, GO_SERVICE_FILE].some((file) =>
+    existsSync(join(out, 'skeleton', file)),
+  );
   const lacksLayers = !existsSync(join(out, 'skeleton', LAYERS_FILE));
   const isAddedIfMissing = (path: string): boolean =>
     [OWN_SCENARIOS, LAUNCH, ...EXAMPLES, ...settings.keys(), ...TOYS, ...modules].includes(path) ||
@@ -120,7 +134,9 @@ export async function writeStudentsFolder(out: string, options: HandoutOptions):
   await rm(join(out, ENGINE), { recursive: true, force: true });
   for (const name of MOVED_PAGES) await rm(join(out, `docs/${name}.md`), { force: true });
   await removeGoFiles(join(out, 'skeleton/contract'));
-  const written = [...files].filter(([path]) => !isKept(path) && isNeeded(path, out, options));
+  const written = [...files].filter(
+    ([path]) => !isKept(path) && isNeeded(path, out, options, service),
+  );
   await writeFiles(out, new Map([...written, ...startersFile(files)]));
   if (options.language !== 'go') return;
   await writeFile(join(out, LAUNCH), withGoLaunch(await readFile(join(out, LAUNCH), 'utf8')));
@@ -138,13 +154,18 @@ async function besideGo(): Promise<FileMap> {
 }
 
 /** A folder in Go gets the starters of a lab only if the course includes it, or if the folder already has it. */
-function isNeeded(path: string, out: string, options: HandoutOptions): boolean {
+function isNeeded(
+  path: string,
+  out: string,
+  options: HandoutOptions,
+  service: SkeletonLanguage,
+): boolean {
   const { language, lab2T, course = [] } = options;
   const file = starterOf(path);
   if (language === 'typescript' || file === undefined) return true;
   if (lab2T && path.startsWith('skeleton/contract/')) return true;
   const isThere = [path, `skeleton/${file}`].some((one) => existsSync(join(out, one)));
-  return isThere || course.map(fileOf).includes(file);
+  return isThere || course.some((lab) => firstFileOf(lab, service) === file);
 }
 
 /** Go compiles every file of a folder, so a file of an earlier contract would break the new one. */
@@ -163,9 +184,10 @@ export async function skeletonIn(language: SkeletonLanguage): Promise<FileMap> {
   return new Map(inGo);
 }
 
-async function pagesIn(options: HandoutOptions): Promise<FileMap> {
+async function pagesIn(options: HandoutOptions, service: SkeletonLanguage): Promise<FileMap> {
   const pages = new Map([['README.md', await studentsReadme(options)]]);
   for (const path of RAFT_PAGES) pages.set(path, inLanguage(await kitText(path), options.language));
+  for (const path of SERVICE_PAGES) pages.set(path, inLanguage(await kitText(path), service, true));
   return pages;
 }
 
@@ -201,7 +223,10 @@ export async function commonFiles({ lab2T }: Pick<HandoutOptions, 'lab2T'>): Pro
   const tools = { packages: TOOL_PACKAGES, scripts: TOOL_SCRIPTS };
   return new Map([
     ...toolFiles(),
-    ...(await kitFiles([...STUDENT_PAGES.filter((path) => !RAFT_PAGES.includes(path)), ...TOYS])),
+    ...(await kitFiles([
+      ...STUDENT_PAGES.filter((path) => ![...RAFT_PAGES, ...SERVICE_PAGES].includes(path)),
+      ...TOYS,
+    ])),
     ...(await engineFiles({
       command: 'grader/cli/entries/student-kit.ts',
       programs: ALL_PROGRAMS,

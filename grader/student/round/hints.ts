@@ -5,7 +5,7 @@ import { labs } from '../../../labs/index.ts';
 import { firstStepFor } from '../../../labs/steps.ts';
 import { harmlessText } from '../../checkers/harmless.ts';
 import type { Rule } from '../../checkers/property.ts';
-import { isRaftLab, kindOf, type Lab } from '../../run/lab.ts';
+import { isRaftLab, isServiceLab, kindOf, type Lab } from '../../run/lab.ts';
 import { milestoneClauses } from '../../run/milestones.ts';
 import { SIMILARITY_MIN, similarity } from '../../run/report/similar-words.ts';
 import type { Scenario } from '../../run/scenario.ts';
@@ -56,8 +56,10 @@ export function hintsFor(
     [keyOf(scenario.id), scenario.name, scenario.definition?.toLowerCase()].includes(key),
   );
   const namedRules = rulesWith(course, key);
-  const withNames = (text: string): string => inLanguage(text, language);
-  const checks = checksOf(named, namedRules, handoutOf).map(withNames);
+  const isOfService = named.some(({ lab }) => isServiceLab(lab));
+  const checks = checksOf(named, namedRules, handoutOf).map((text) =>
+    inLanguage(text, language, isOfService),
+  );
   if (checks.length === 0) return [];
   const found = new Set([
     ...named.flatMap(({ scenario }) => hintAbout(scenario.id) ?? hintAbout(scenario.name) ?? []),
@@ -69,7 +71,7 @@ export function hintsFor(
   const mistakes = [...found].flatMap((hint) => mistakesOf(hint, language));
   return [
     checks,
-    [`${title}: where to look`, ...[...found].flatMap(placesOf).map(withNames)],
+    [`${title}: where to look`, ...[...found].flatMap((hint) => placesOf(hint, language))],
     [`${title}: the usual mistakes`, ...mistakes.map((text, at) => `${at + 1}. ${text}`)],
   ];
 }
@@ -158,15 +160,18 @@ function namesakesText({ id, name }: Scenario, named: readonly LabScenario[]): r
   ];
 }
 
-export function mistakesOf({ mistakes }: Hint, language: string): readonly string[] {
+export function mistakesOf({ mistakes, isOfService }: Hint, language: string): readonly string[] {
   const form = language === 'go' ? 'go' : 'typescript';
-  return mistakes.map((one) => inLanguage(typeof one === 'string' ? one : one[form], language));
+  return mistakes.map((one) =>
+    inLanguage(typeof one === 'string' ? one : one[form], language, isOfService),
+  );
 }
 
-function placesOf({ read, lookAt }: Hint): readonly string[] {
-  const functions = new Intl.ListFormat('en-GB').format(lookAt.map((name) => `\`${name}\``));
+export function placesOf({ read, lookAt, isOfService }: Hint, language: string): readonly string[] {
+  const names = lookAt.map((name) => inLanguage(`\`${name}\``, language, isOfService));
+  const functions = new Intl.ListFormat('en-GB').format(new Set(names));
   return [
-    `Read ${read}.`,
+    `Read ${inLanguage(read, language, isOfService)}.`,
     `Look at ${lookAt.length === 0 ? 'the handler of the last step in the report' : functions}.`,
   ];
 }

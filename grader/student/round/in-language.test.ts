@@ -33,6 +33,17 @@ describe('inLanguage', () => {
   });
 
   it.each([
+    ['`apply` reads `entry.payload.command`', '`Apply` reads `entry.Payload.Command`'],
+    ['`giveUp` and `env.limits.sessions`', '`env.GiveUp` and `env.Limits.Sessions`'],
+    [
+      '`leaderId`, `constructor` and `leader-crashes`',
+      '`LeaderID`, `constructor` and `leader-crashes`',
+    ],
+  ])('changes %j in lab 3', (text, go) => {
+    expect(inLanguage(text, 'go', true)).toBe(go);
+  });
+
+  it.each([
     'kv.ts, service/effects.ts, contract/service.ts and my-log.ts',
     'Seed 1 failed in handleAppendEntriesRequest on s1.',
     '`restart` returns `electionTimeoutMinMs`',

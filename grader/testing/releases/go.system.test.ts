@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
-import { GO_SKELETON } from '../go.test-helper.ts';
+import { GO_SKELETON, goCopy } from '../go.test-helper.ts';
 import { raftLab } from '../run.test-helper.ts';
 import { filesOfRelease } from './releases.test-helper.ts';
 
@@ -46,4 +46,23 @@ describe.each(['0.5.0', '0.6.0'])('release %s', (version) => {
     await go`go build -buildmode=c-shared -o ${at('module/raft.wasm')}`;
     await expectToPass(at('module'));
   });
+});
+
+it.each([
+  [
+    'literals without names',
+    'import "raft/contract"',
+    'var _, _ = contract.Payload{"", "", nil}, contract.Snapshot{1, 1, nil, ""}',
+  ],
+  [
+    'a conversion',
+    'import c "raft/contract"',
+    'var _ = c.Payload(struct{Kind c.PayloadKind; Command c.JSON; Servers []c.ServerID}{})',
+  ],
+  ['a dot import', 'import . "raft/contract"', 'type Node struct{ id ServerID }'],
+])('a submission of 0.6.0 with %s passes', async (_, imported, code) => {
+  const replace = `package main\n${imported}\n${code}\n`;
+  const folder = goCopy([{ file: 'mine.go', find: '', replace }], filesOfRelease('0.6.0')('go'));
+  const { code: exit, text } = await raftLab('grade', folder, '--seeds=1', '--scenario=2E.24');
+  expect(exit, text).toBe(0);
 });

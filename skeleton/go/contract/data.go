@@ -7,6 +7,10 @@ type Payload struct {
 	Kind    PayloadKind
 	Command JSON
 	Servers []ServerID
+	// Only in lab 2G; otherwise nil.
+	// A decision needs a majority of each list. A joint configuration has two lists: the old voters, then the new ones.
+	// The default is one list with all `Servers`.
+	Voters [][]ServerID
 }
 
 // The kind of a Payload.
@@ -40,6 +44,10 @@ type Snapshot struct {
 	Servers []ServerID
 	// The data of the state machine. Raft never looks inside.
 	Data JSON
+	// Only in lab 2G; otherwise nil.
+	// A decision needs a majority of each list. A joint configuration has two lists: the old voters, then the new ones.
+	// The default is one list with all `Servers`.
+	Voters [][]ServerID
 }
 
 // The state that survives a crash: Figure 2, "Persistent state on all servers".

@@ -40,6 +40,8 @@ func readPayload(r *reader) (v Payload) {
 			v.Command = JSON(r.raw())
 		case "servers":
 			v.Servers = readList(r, readServerID)
+		case "voters":
+			v.Voters = readVoters(r)
 		default:
 			r.raw()
 		}
@@ -56,6 +58,7 @@ func (v *Payload) write(w *writer) {
 	if v.Servers != nil {
 		writeList(w.name(`"servers":`), v.Servers, (*ServerID).write)
 	}
+	w.voters(v.Voters)
 	w.close()
 }
 
@@ -91,6 +94,8 @@ func readSnapshot(r *reader) (v Snapshot) {
 			v.Servers = readList(r, readServerID)
 		case "data":
 			v.Data = JSON(r.raw())
+		case "voters":
+			v.Voters = readVoters(r)
 		default:
 			r.raw()
 		}
@@ -106,6 +111,7 @@ func (v *Snapshot) write(w *writer) {
 	if v.Data != "" {
 		w.name(`"data":`).raw(string(v.Data))
 	}
+	w.voters(v.Voters)
 	w.close()
 }
 

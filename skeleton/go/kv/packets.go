@@ -18,6 +18,6 @@ type Body struct {
 	kind string
 	// From a client: "request".
 	operation contract.Operation
-	// From a server: "done". Pass the output on to env.Return as it is: Decode does not restore its type.
+	// From a server: "done".
 	output any
 }

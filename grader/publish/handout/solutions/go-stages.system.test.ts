@@ -9,9 +9,10 @@ import { loadRaft } from '../../../grade/wasm/load-raft.ts';
 import { play } from '../../../run/play.ts';
 import { raftLab } from '../../../testing/run.test-helper.ts';
 import { filesOf } from '../files.ts';
+import { kitText } from '../kit-files.ts';
 import { skeletonIn } from '../students.ts';
 import { parseChapter } from './chapter.ts';
-import { goStages, lastGoStage, raftIds, root } from './solution.test-helper.ts';
+import { goServiceStages, goStages, lateGoStages, raftIds, root } from './solution.test-helper.ts';
 
 /** Names that belong to the solution of a lab, and so to no earlier one. */
 const NAMES_OF: Readonly<Record<string, RegExp>> = {
@@ -24,6 +25,7 @@ const NAMES_OF: Readonly<Record<string, RegExp>> = {
 const skeleton = new Map(
   [...(await skeletonIn('go'))].map(([path, text]) => [path.replace('skeleton/', ''), `${text}`]),
 );
+const ofRaft = [...skeleton].filter(([name]) => !name.startsWith('kv/'));
 const CHAPTER = /^(?!raft\.)[a-z]+\.go$/;
 const declarationsOf = (files: ReadonlyMap<string, string>) =>
   [...files].flatMap(([name, text]) => (CHAPTER.test(name) ? parseChapter(text).declarations : []));
@@ -34,8 +36,8 @@ describe.each(goStages)('the model solution of $lab in Go', ({ files, folder, so
   const now = declarationsOf(files);
 
   it("has the files of a student's skeleton, and changes only chapters", () => {
-    expect([...files.keys()]).toEqual([...skeleton.keys(), 'README.md']);
-    const changed = [...skeleton].filter(([name, text]) => files.get(name) !== text);
+    expect([...files.keys()]).toEqual([...ofRaft.map(([name]) => name), 'README.md']);
+    const changed = ofRaft.filter(([name, text]) => files.get(name) !== text);
     expect(changed.filter(([name]) => !CHAPTER.test(name))).toEqual([]);
   });
 
@@ -70,13 +72,42 @@ describe.each(goStages)('the model solution of $lab in Go', ({ files, folder, so
   });
 });
 
-it('the solution of 2F has no stub, is switched on, and passes gofmt and go vet', async () => {
-  const { files, folder } = lastGoStage;
-  const isOpen = /panic\(contract\.NotWrittenYet|go:build ignore/;
-  expect([...files].filter(([, text]) => isOpen.test(text))).toEqual([]);
-  const run = execa({ cwd: folder });
-  expect((await run`gofmt -l .`).stdout).toBe('');
-  await run`go vet .`;
+describe.each([...lateGoStages, ...goServiceStages])('the solution of $lab in Go', (stage) => {
+  const { lab, files, folder, solved } = stage;
+
+  it('has no stub or task of a solved lab, and passes gofmt and go vet', async () => {
+    const id = `(${solved.join('|')})`;
+    const task = new RegExp(`"${id}"\\)|Write this in lab ${id}|^// Lab ${id}:`, 'm');
+    const own = [...files].filter(([name]) => !name.startsWith('contract/'));
+    expect(own.filter(([, text]) => task.test(text))).toEqual([]);
+    const run = execa({ cwd: folder });
+    expect((await run`gofmt -l .`).stdout).toBe('');
+    await run`go vet ./...`;
+  });
+
+  it('switches on the layers of its labs, and solves no other track', () => {
+    const ignored = [...files].filter(([, text]) => text.startsWith('//go:build ignore'));
+    const layers = ['steady_leader.go', 'with_joint.go'].slice(['2F', '2G'].indexOf(lab) + 1);
+    expect(ignored).toEqual(layers.map((name) => [name, skeleton.get(name)]));
+    const changed = [...files].filter(
+      ([name, text]) => name.endsWith('.go') && skeleton.get(name) !== text,
+    );
+    expect(changed.filter(([name]) => name.startsWith('kv/') !== lab.startsWith('3'))).toEqual([]);
+    expect(changed.some(([, text]) => /voters|hasQuorum/i.test(text))).toBe(lab === '2G');
+  });
+});
+
+it('the solution of 3D has exactly the declarations of the complete service', async () => {
+  const codeOf = (text: string) =>
+    parseChapter(text)
+      .declarations.map(({ code }) => code)
+      .sort();
+  const files = [...(goServiceStages.at(-1)?.files ?? [])].filter(([name]) =>
+    name.startsWith('kv/'),
+  );
+  expect(files).toHaveLength(7);
+  for (const [name, text] of files)
+    expect(codeOf(text)).toEqual(codeOf(await kitText(`labs/solutions/go/${name}`)));
 });
 
 it('the solution of 2B passes the first scenarios of its labs', async () => {
@@ -112,6 +143,7 @@ describe('kit solution', () => {
 
   it("writes the course's language, unless --language names another", async () => {
     expect((await solution('2b', 'go')).rafts).toEqual(['raft.go']);
+    expect((await solution('3a', 'go')).rafts).toEqual(['raft.go']);
     expect((await solution('2b', 'go', '--language', 'typescript')).rafts).toEqual(['raft.ts']);
   });
 

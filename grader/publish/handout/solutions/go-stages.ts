@@ -1,13 +1,20 @@
-/** The model solutions in Go. Each is the complete solution without the parts of later labs, in the skeleton's files. */
+/** The model solutions in Go, in the skeleton's files. Up to lab 2F, each is the complete Raft without the later labs. */
 import { posix } from 'node:path';
 import type { LabId } from '../../../../skeleton/contract/index.ts';
 import { STANDARD_PACKAGES } from '../../../grade/go/rules.ts';
 import { goTokens } from '../../../grade/go/tokens.ts';
-import { GO_STEADY_FILE } from '../starters.ts';
-import { bodyOf, type ChapterDeclaration, parseChapter, withChanges } from './chapter.ts';
+import { GO_JOINT_FILE, GO_STEADY_FILE } from '../starters.ts';
+import {
+  bodyOf,
+  type ChapterDeclaration,
+  parseChapter,
+  type SkeletonChapter,
+  withChanges,
+} from './chapter.ts';
 
+export const SOLUTIONS_FOLDER = 'labs/solutions/';
 /** The complete solution, in the kit. */
-export const GO_SOLUTION_FOLDER = 'labs/solutions/go/';
+export const GO_SOLUTION_FOLDER = `${SOLUTIONS_FOLDER}go/`;
 
 /** Texts by their file names. */
 type ChapterTexts = ReadonlyMap<string, string>;
@@ -19,12 +26,71 @@ const STUB = /contract\.NotWrittenYet\("\w+", "(\w+)"\)/;
 const CHAPTER = /^(?!raft\.go$)[a-z]+\.go$/;
 const SERVER = /^type Server struct .*?^}/ms;
 
-/** Returns the skeleton's files that change if these labs are solved. `labs/solutions/README.md` has the rules. */
+/** A count of one majority. From lab 2G on, a decision can need two. */
+const ONE_QUORUM = /isQuorum\((.*), (?:s\.configuration\(\)|members)\)/g;
+
+/**
+ * Returns the skeleton's files that change if these labs are solved. `labs/solutions/README.md` has the rules.
+ *
+ * @param solutions - The files of {@link SOLUTIONS_FOLDER}.
+ */
 export function goChapters(
+  skeleton: ChapterTexts,
+  solutions: ChapterTexts,
+  solved: readonly LabId[],
+): ChapterTexts {
+  if (solved.includes('3A')) {
+    const folders = solved.map((lab) => (lab === '3D' ? 'go/kv/' : `${lab}/kv/`));
+    const changes = folders
+      .flatMap((folder) => [...textsIn(folder, solutions)])
+      .filter(([name]) => name !== 'kv.go');
+    return withFiles(
+      skeleton,
+      changes.map(([name, text]) => [`kv/${name}`, text]),
+      solved,
+    );
+  }
+  const files = raftChapters(skeleton, textsIn('go/', solutions), solved);
+  if (!solved.includes('2G')) return files;
+  for (const [name, text] of files) files.set(name, text.replace(ONE_QUORUM, 's.hasQuorum($1)'));
+  const joint = new Map([...files, [GO_JOINT_FILE, switchedOn(skeleton.get(GO_JOINT_FILE))]]);
+  return new Map([...files, ...withFiles(joint, [...textsIn('2G/', solutions)], solved)]);
+}
+
+/** Returns the files of a folder, by their paths in it. */
+export function textsIn(folder: string, files: ChapterTexts): ChapterTexts {
+  const inside = [...files].filter(([path]) => path.startsWith(folder));
+  return new Map(inside.map(([path, text]) => [path.slice(folder.length), text]));
+}
+
+/** Applies the declarations of each change to the given file of the same name, and returns the changed files. */
+function withFiles(
+  given: ChapterTexts,
+  changes: readonly (readonly [name: string, text: string])[],
+  solved: readonly LabId[],
+): ChapterTexts {
+  const chapters = new Map<string, SkeletonChapter>();
+  for (const [name, text] of changes) {
+    const before = chapters.get(name) ?? parseChapter(given.get(name) ?? '');
+    chapters.set(name, withChanges(before, parseChapter(text).declarations));
+  }
+  return new Map([...chapters].map(([name, chapter]) => [name, fileText(chapter, solved)]));
+}
+
+function fileText(chapter: SkeletonChapter, solved: readonly LabId[]): string {
+  const body = bodyOf(chapter, solved, slashComment);
+  return `${chapter.header}\n${importsFor(body)}${body}`;
+}
+
+function switchedOn(text = ''): string {
+  return text.replace('//go:build ignore\n\n', '').replace(/^\/\/\n\/\/ Go ignores this.*\n/m, '');
+}
+
+function raftChapters(
   skeleton: ChapterTexts,
   solution: ChapterTexts,
   solved: readonly LabId[],
-): ChapterTexts {
+): Map<string, string> {
   const chapters = [...solution]
     .filter(([name]) => CHAPTER.test(name))
     .map(([name, text]) => ({
@@ -41,19 +107,13 @@ export function goChapters(
   for (const { name, given, written } of chapters) {
     const changes = written.filter((declaration) => needed.has(declaration.name));
     if (changes.length === 0) continue;
-    const body = bodyOf(withChanges(given, changes), solved, slashComment);
-    files.set(name, `${given.header}\n${importsFor(body)}${body}`);
+    files.set(name, fileText(withChanges(given, changes), solved));
   }
   if (solved.includes('2E')) {
     const [server = ''] = SERVER.exec(solution.get('raft.go') ?? '') ?? [];
     files.set('raft.go', (skeleton.get('raft.go') ?? '').replace(SERVER, server));
   }
-  if (solved.includes('2F')) {
-    files.set(
-      GO_STEADY_FILE,
-      (solution.get(GO_STEADY_FILE) ?? '').replace('//go:build ignore\n\n', ''),
-    );
-  }
+  if (solved.includes('2F')) files.set(GO_STEADY_FILE, switchedOn(solution.get(GO_STEADY_FILE)));
   return files;
 }
 

@@ -9,7 +9,14 @@ import { SERVICE_FILE } from '../../../run/lab.ts';
 import { shard } from '../../../testing/exam.test-helper.ts';
 import { raftLab } from '../../../testing/run.test-helper.ts';
 import { writeFiles } from '../files.ts';
-import { goStages, lastGoStage, lateStages, raftIds, stages } from './solution.test-helper.ts';
+import {
+  goServiceStages,
+  goStages,
+  lateGoStages,
+  lateStages,
+  raftIds,
+  stages,
+} from './solution.test-helper.ts';
 
 const raftStages = [...stages.filter(({ ids }) => ids === raftIds), ...goStages];
 
@@ -34,7 +41,7 @@ describe.each(shard(raftStages))(
   },
 );
 
-it.each(shard([...lateStages, lastGoStage]))(
+it.each(shard([...lateStages, ...lateGoStages]))(
   'the Raft of $lab in $language has full points in it',
   async ({ lab, folder }) => {
     const { text } = await raftLab('grade', folder, '--seeds=1', '--sandbox=none', '--lab', lab);
@@ -57,6 +64,15 @@ it.each(shard(stages.filter(({ ids }) => ids !== raftIds)))(
       playGradings({ ...plan, labs: ids, extent: 'brief' }, allLabs, () => null)[0]?.failures;
     expect(failuresIn(solved)).toEqual([]);
     if (next !== '') expect(failuresIn([next])).toHaveLength(1);
+  },
+);
+
+it.each(shard(goServiceStages))(
+  'the service of $lab in Go has full points up to its lab, and not in the next one',
+  async ({ folder, solved, next }) => {
+    const labs = ['--lab', ...solved, ...(next === '' ? [] : [next])];
+    const { text } = await raftLab('grade', folder, '--seeds=1', '--sandbox=none', ...labs);
+    expect(text.match(/(?<=^Lab )\w+(?= .*: 100 of 100 points$)/gm), text).toEqual(solved);
   },
 );
 

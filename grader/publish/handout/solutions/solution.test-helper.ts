@@ -17,7 +17,8 @@ export const goStages = await Promise.all(
   RAFT_TRACK.filter(isEarly).map((lab) => stageOf(lab, 'go')),
 );
 export const lateStages = await Promise.all(LATE_LABS.map((lab) => stageOf(lab, 'typescript')));
-export const lastGoStage = await stageOf('2F', 'go');
+export const lateGoStages = await Promise.all(['2F', '2G'].map((lab) => stageOf(lab, 'go')));
+export const goServiceStages = await Promise.all(trackOf('3A').map((lab) => stageOf(lab, 'go')));
 
 async function stageOf(lab: string, language: SkeletonLanguage) {
   const ids = raftIds.includes(lab) ? raftIds : trackOf(lab);

@@ -15,7 +15,7 @@ import {
   withChanges,
 } from './chapter.ts';
 import { LATE_LABS, referenceChapters } from './from-reference.ts';
-import { GO_SOLUTION_FOLDER, goChapters } from './go-stages.ts';
+import { goChapters, SOLUTIONS_FOLDER } from './go-stages.ts';
 import { importsFor } from './imports.ts';
 
 /** Each lab builds on those before it in its track. A solution of one track reveals nothing of the other. */
@@ -30,31 +30,30 @@ export function trackOf(lab: LabId): readonly LabId[] {
   return SERVICE_TRACK.includes(lab) ? SERVICE_TRACK : RAFT_TRACK;
 }
 
-/**
- * Returns all files of `skeleton/`, with one of {@link solvedLabs} and its track before it solved, and a README.
- *
- * @param language - The language of the Raft. A solution of lab 3 is the same for all.
- */
+/** Returns all files of `skeleton/`, with one of {@link solvedLabs} and its track before it solved, and a README. */
 export async function solutionFiles(
   lab: LabId,
   language: SkeletonLanguage = 'typescript',
 ): Promise<ReadonlyMap<string, string>> {
   const track = trackOf(lab);
   const solved = track.slice(0, track.indexOf(lab) + 1);
-  if (track === SERVICE_TRACK)
-    return (await inTypeScript(solved)).set('README.md', serviceReadme(lab));
   const files = await (language === 'go' ? inGo(solved) : inTypeScript(solved));
-  return files.set('README.md', raftReadme(lab, language));
+  return files.set(
+    'README.md',
+    (track === SERVICE_TRACK ? serviceReadme : raftReadme)(lab, language),
+  );
 }
 
 async function inGo(solved: readonly LabId[]): Promise<Map<string, string>> {
   const skeleton = new Map<string, string>();
   for (const [path, text] of await skeletonIn('go')) {
+    // A student copies their own kv/ into a solution of lab 2, where stubs would repeat its declarations.
+    if (path.startsWith('skeleton/kv/') && !solved.includes('3A')) continue;
     skeleton.set(posix.relative('skeleton', path), String(text));
   }
   const solution = new Map<string, string>();
-  for (const name of await filesOf(join(ROOT, GO_SOLUTION_FOLDER))) {
-    solution.set(name, await kitText(GO_SOLUTION_FOLDER + name));
+  for (const name of await filesOf(join(ROOT, SOLUTIONS_FOLDER))) {
+    if (name.endsWith('.go')) solution.set(name, await kitText(SOLUTIONS_FOLDER + name));
   }
   return new Map([...skeleton, ...goChapters(skeleton, solution, solved)]);
 }
@@ -124,33 +123,31 @@ folder. The first one keeps all your work, in \`../my-${lab}\`:
     mv ../solution-${lab} skeleton
     npx raft-lab lab ${lab}
 
-Copy your own tests, your \`Specify.tla\` of lab 2S, your \`kv.ts\` and \`service/\` of lab 3, and the line \`Hours:\` of
+Copy your own tests, your \`Specify.tla\` of lab 2S, your ${language === 'go' ? 'files' : '`kv.ts` and `service/`'} of lab 3, and the line \`Hours:\` of
 \`raft.ts\` back from there. Leave your old Raft outside the labs' folder, because a submission must have only one Raft.
 `;
-  if (language === 'go') {
-    const service =
-      'Before you copy `kv.ts` back, run `npx raft-lab lab 3A`, which adds the files that it imports.';
-    return `${inLanguage(text, language)}\n${service}\n`;
-  }
+  if (language === 'go') return inLanguage(text, language);
   return `${text}\nIn the browser, first download your work under "My work". Then load a zip of this folder there.\n`;
 }
 
-function serviceReadme(lab: LabId): string {
-  return `# A model solution up to lab ${lab}
+function serviceReadme(lab: LabId, language: SkeletonLanguage): string {
+  const [first, parts] = language === 'go' ? ['kv/kv.go', ['kv']] : ['kv.ts', ['kv.ts', 'service']];
+  const moves = [
+    ...parts.map((part) => `mv skeleton/${part} ../my-${lab}`),
+    ...parts.map((part) => `mv ../solution-${lab}/${part} skeleton`),
+  ];
+  const text = `# A model solution up to lab ${lab}
 
 This is the skeleton with lab 3 solved up to ${lab}. Its Raft is not written. Compare it with your own service, or build
-the next lab on it. Start reading at \`kv.ts\`.
+the next lab on it. Start reading at \`${first}\`.
 
 To build on it, put this folder next to your labs' folder, as \`solution-${lab}\`. Then run these commands in your labs'
 folder. They leave your Raft where it is, and keep your service in \`../my-${lab}\`:
 
     mkdir ../my-${lab}
-    mv skeleton/kv.ts ../my-${lab}
-    mv skeleton/service ../my-${lab}
-    mv ../solution-${lab}/kv.ts skeleton
-    mv ../solution-${lab}/service skeleton
+    ${moves.join('\n    ')}
     npx raft-lab lab ${lab}
-
-In the browser, first download your work under "My work". Replace \`kv.ts\` and \`service/\` in that zip, and load it.
 `;
+  if (language === 'go') return text;
+  return `${text}\nIn the browser, first download your work under "My work". Replace \`kv.ts\` and \`service/\` in that zip, and load it.\n`;
 }
