@@ -2,7 +2,8 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { wasmOf } from '../../grade/code.ts';
+import { isWasm } from '../../grade/code.ts';
+import { compile } from '../../grade/local/compile.ts';
 import { ROOT } from '../../grade/root.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
 import { GO_SKELETON, GO_SOLUTION } from '../../testing/go.test-helper.ts';
@@ -53,9 +54,9 @@ function disguised(code: string): string {
     .replace(/\s+/g, ' ');
 }
 
-async function built(folder: string, main?: MainFile): Promise<Buffer> {
-  const code = await wasmOf(folder, main);
-  return Buffer.from(code?.wasm ?? '', 'base64');
+async function built(folder: string, main: MainFile = 'raft.ts'): Promise<Buffer> {
+  const code = await compile(folder, { main });
+  return Buffer.from(isWasm(code) ? code.wasm : '', 'base64');
 }
 
 function foundIn(file: string): string[] {

@@ -1,5 +1,10 @@
 package main
 
+type Server struct {
+	contract.ServiceState[Replicated]
+	env *contract.ServiceEnvironment
+}
+
 func (s *Server) Receive(from contract.ServerID, body contract.JSON) {
 	if request := contract.Decode[Body](body); s.env.Raft.Role == contract.Leader {
 		s.env.Propose(request)
@@ -31,3 +36,6 @@ func (s *Server) Apply(index int, entry contract.LogEntry) {
 		}
 	}
 }
+
+// This server keeps no waiting requests, so it has nothing to forget. The clients retry.
+func (s *Server) StatusChanged() {}
