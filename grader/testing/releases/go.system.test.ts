@@ -63,6 +63,6 @@ it.each([
 ])('a submission of 0.6.0 with %s passes', async (_, imported, code) => {
   const replace = `package main\n${imported}\n${code}\n`;
   const folder = goCopy([{ file: 'mine.go', find: '', replace }], filesOfRelease('0.6.0')('go'));
-  const { code: exit, text } = await raftLab('grade', folder, '--seeds=1', '--scenario=2E.24');
+  const { code: exit, text } = await raftLab('grade', folder, '--seeds=1', '--scenario=2D.1');
   expect(exit, text).toBe(0);
 });
