@@ -135,7 +135,7 @@ Lead(i) ==
            <<Have(C!Majority(holders, CurrentVoters(State(i))')),
              Have(CurrentVoters(State(i))' = C!Config(coreLog[i])),
              C!Commit(i, UpTo(coreLog[i], commitIndex'[i]), holders)>>),
-      When(role'[i] = Leader, C!Send(i)),
+      When(role'[i] = Leader, <<C!Send(i), Have(Summarises(snapshot[i], commit[i]))>>),
       StepDown(i)>>
 
 Change(i, voters) ==

@@ -3,6 +3,7 @@ import type { Place } from '../error.ts';
 import { conjuncts, nameOf, required } from '../proof/modules.ts';
 import { refuse } from '../proof/symbolic.ts';
 import type { Expr, ExprOf } from '../syntax/ast.ts';
+import { conditionsOf, provided, type ValueCondition } from './definedness.ts';
 import { evaluate, formulaAt, placed, setAt } from './evaluate.ts';
 import type { LinkModules } from './modules.ts';
 import { assignmentsIn } from './paths.ts';
@@ -23,6 +24,7 @@ import { either, type LinkValue } from './values.ts';
 export interface ProofContext {
   readonly assume: (hypothesis: SmtTerm) => void;
   readonly claim: (clause: string, at: Place, goal: SmtTerm) => void;
+  readonly needs: (conditions: readonly ValueCondition[]) => void;
 }
 
 export class CoreRun {
@@ -105,6 +107,7 @@ export class CoreRun {
     let inner = scopeOf(coreNames, this.state);
     for (const [n, arg] of use.args.entries()) {
       const value = evaluate(arg, scope);
+      this.#context.needs(provided(when, () => conditionsOf(arg, scope)));
       claim(
         arg.at,
         placed(arg, () => setAt(ranges[n] as Expr, inner).has(value)),

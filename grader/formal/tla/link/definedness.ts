@@ -137,7 +137,7 @@ function collect(expr: Expr, scope: LinkScope): ValueConditions {
 }
 
 /** Most conditions repeat a part of their guard, as in `IF S = {} THEN 0 ELSE log[Max(S)]`. Those need no solver. */
-function provided(outer: SmtTerm, conditions: () => ValueConditions): ValueConditions {
+export function provided(outer: SmtTerm, conditions: () => ValueConditions): ValueConditions {
   if (outer === FALSE) return [];
   return conditions().flatMap(({ holds, ...rest }) => {
     const guard = and(outer, rest.guard);

@@ -1,4 +1,5 @@
 /** Evaluates an expression for unknown values of the variables. It expands every definition. */
+import { nameOf, operands } from '../proof/modules.ts';
 import { type Located, refuse, unsupported } from '../proof/symbolic.ts';
 import type { Bound, Expr, ExprOf, Field, Update } from '../syntax/ast.ts';
 import { IdentityCache } from './cache.ts';
@@ -7,12 +8,10 @@ import { type LinkScope, namesOfUse, unfold, withLet, withLocal } from './scope.
 import { notBelowZero, sequenceOf, tupleOf } from './sequences.ts';
 import { extreme, functionsTo, listed, mapped, records, SERVERS } from './sets.ts';
 import {
-  atMost,
   FALSE,
   not,
   number,
   ONE,
-  ofSort,
   or,
   type SmtTerm,
   same,
@@ -20,7 +19,6 @@ import {
   text,
   truth,
   Untranslatable,
-  variable,
 } from './terms.ts';
 import {
   andThen,
@@ -265,21 +263,14 @@ function functionOf(
 
 /** Accepts only a maximum or a minimum: `CHOOSE n \in S : \A k \in S : k <= n`, where S is a name. */
 function chosen({ bound, body }: { bound: Bound; body: Expr }, scope: LinkScope): SmtTerm {
-  const [name, set] = onlyRange([bound], scope);
-  const [n, k] = [variable(ofSort('Int')), variable(ofSort('Int'))];
-  const outer = withLocal(scope, name, single(n));
-  if (body.type === 'forall') {
-    const [other, range] = onlyRange(body.bounds, outer);
-    const isPlain =
-      body.body.type === 'apply' &&
-      body.body.args.every((arg) => arg.type === 'apply' && [name, other].includes(arg.name));
-    const order =
-      range === set &&
-      isPlain &&
-      /^[<>]=$/.test(body.body.name) &&
-      formulaAt(body.body, withLocal(outer, other, single(k)));
-    if (order === atMost(k, n)) return extreme(set, 1);
-    if (order === atMost(n, k)) return extreme(set, -1);
+  const [n, set] = onlyRange([bound], scope);
+  const [inner, ...more] = body.type === 'forall' ? body.bounds : [];
+  if (body.type === 'forall' && inner?.names.length === 1 && !inner.pattern && more.length === 0) {
+    const [k] = inner.names;
+    const order = `${operands(body.body, '<=').map(nameOf)}${operands(body.body, '>=').map(nameOf).reverse()}`;
+    const isSameSet = nameOf(inner.set) === nameOf(bound.set);
+    if (isSameSet && order === `${k},${n}`) return extreme(set, 1);
+    if (isSameSet && order === `${n},${k}`) return extreme(set, -1);
   }
   throw new Untranslatable('another CHOOSE than a maximum or a minimum');
 }

@@ -47,6 +47,19 @@ it.each(shard(MISTAKES))('the proof fails for %s', long, (_, edit, failure) => {
   expect(verdictOf([edit])).toMatch(failure);
 });
 
+it('a list cannot invent a vote with a value that is not defined', long, () => {
+  const action = R`Usurp(i, k) == /\ role[i] = Candidate /\ IsQuorum(votesGranted[i] \cup {k}, Configuration(State(i)))
+               /\ Step(i, BecomeLeader(i, State(i), <<>>), {})
+Next == \E i, k \in Server : Usurp(i, k)`;
+  const steps = R`ForUsurp(i, k) == <<C!CandidatesAreNew, C!Win(i, votesGranted[i] \cup
+    {j \in {k} : (IF role[i] = Candidate THEN <<TRUE>> ELSE <<FALSE, FALSE>>)[IF j = k THEN 2 ELSE 1]})>>`;
+  const edits: ModuleEdit[] = [
+    ['Raft.tla', /^Next ==.*?\n\n/ms, `${action}\n\n`],
+    ['Link.tla', /^(?=ForLose)/m, `${steps}\n`],
+  ];
+  expect(verdictOf(edits)).toMatch(/^fails: Usurp, the field or index exists/);
+});
+
 // biome-ignore format: One case on each line.
 const HARMLESS: readonly (readonly [string, ModuleEdit])[] = [
   ['renamed operators and parameters', ['Raft.tla', /\b(VoteFree|StoreEntries|sent|present)\b/g, '$1Renamed']],

@@ -11,7 +11,9 @@ import { refuse, unsupported } from '../proof/symbolic.ts';
 import { standardModules } from '../standard/index.ts';
 import type { Definition, Expr, Instance, Module } from '../syntax/ast.ts';
 import type { Parse } from '../syntax/parse.ts';
+import { conditionsOf } from './definedness.ts';
 import { placed, setAt } from './evaluate.ts';
+import { isStandard } from './operators.ts';
 import { type LinkNames, scopeOf } from './scope.ts';
 import { LogSorts } from './sequences.ts';
 import { allOfSort, groupOf, SERVERS } from './sets.ts';
@@ -177,6 +179,8 @@ export function namesOf(modules: readonly Module[], replaced: Link['replaced']):
   const [root = null] = modules.slice(-1);
   const defined = (name: string): Definition =>
     own.get(name) ?? refuse(root as Module, `${name} is not defined; the proof needs it`);
+  const redefined = [...own.values()].find(({ name }) => isStandard(name));
+  if (redefined !== undefined) unsupported(redefined, `a new meaning of ${redefined.name}`);
   const definitions = new Map(own);
   for (const [old, name] of Object.entries(replaced))
     definitions.set(defined(old).name, defined(name));
@@ -190,6 +194,8 @@ export function namesOf(modules: readonly Module[], replaced: Link['replaced']):
   const variables = new Map(modules.flatMap(variablesOf).map((name) => [name, name]));
   const plain = { definitions, variables, constants, instances: new Map(), sorts: null };
   const { body } = definitions.get('Entry') ?? defined('Entry');
+  const [partial] = conditionsOf(body, scopeOf(plain));
+  if (partial !== undefined) unsupported(partial, 'an Entry that may have no value');
   const sorts = placed(body, () => new LogSorts(setAt(body, scopeOf(plain))));
   return { ...plain, constants: new Map(constants).set('Entry', sorts.entries), sorts };
 }

@@ -139,7 +139,9 @@ export class PathFinder {
     const steps = scope.names.definitions.get(`For${use.name}`);
     const isAction = steps !== undefined || (path.action === null && inner.body.type !== 'or');
     if (!isAction) return this.through(inner.body, inner.scope, path);
-    const args = steps === undefined ? [] : use.args.map((arg) => evaluate(arg, scope));
+    const given = steps === undefined ? [] : use.args;
+    for (const arg of given) this.#need(path, conditionsOf(arg, scope));
+    const args = given.map((arg) => evaluate(arg, scope));
     const at = scope.names.definitions.get(use.name)?.at ?? use.at;
     return this.through(inner.body, inner.scope, {
       ...path,

@@ -104,9 +104,12 @@ export class LogSorts {
     this.logs = everything(ofSort('Log'), sequencesOf(this.entries).has, this.#log);
   }
 
-  /** True for a record that {@link LogSorts.stored} takes for an entry. */
+  /** True for a record that {@link LogSorts.stored} takes for an entry. A sequence may have no other records. */
   isNewEntry(value: LinkValue): boolean {
-    return value.kind === 'record' && !value.whole && fieldNames(value) === this.#fields;
+    if (value.kind !== 'record' || value.whole) return false;
+    const hasAll = [...value.fields.values()].every(({ isThere }) => isThere === TRUE);
+    if (hasAll && fieldNames(value) === this.#fields) return true;
+    throw new Untranslatable('a sequence of other records than entries');
   }
 
   /** Returns an item of a sequence. An entry becomes one term, because logs of such terms are easier to compare. */

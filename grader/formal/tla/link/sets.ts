@@ -114,8 +114,11 @@ export function cardinality(set: LinkSet): SmtTerm {
   return call('size', NAT, [group]);
 }
 
-export const unionOfAll = (sets: LinkSet): LinkSet =>
-  filtered(SERVERS, (j) => some(sets, (set) => expectServers(expectKind('set', set)).has(j)));
+export function unionOfAll(sets: LinkSet): LinkSet {
+  const group = (set: LinkValue): LinkSet => expectServers(expectKind('set', set));
+  for (const { value } of membersOf(sets)) group(value);
+  return filtered(SERVERS, (j) => some(sets, (set) => group(set).has(j)));
+}
 
 export function range(low: SmtTerm, high: SmtTerm): LinkSet {
   const within = { low, high, isAll: true };
