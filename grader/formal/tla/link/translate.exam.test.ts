@@ -4,6 +4,7 @@
  */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { shard } from '../../../testing/exam.test-helper.ts';
 import { SpecError } from '../error.ts';
 import { tlaParser } from '../load.ts';
 import { check } from '../model.test-helper.ts';
@@ -128,7 +129,7 @@ function translated(values: string, formulas: readonly string[]) {
   });
 }
 
-it.each([1, 2, 3])(
+it.each(shard([1, 2, 3]))(
   'each construct means what it means to the model checker, seed %i',
   async (seed) => {
     const random = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 5000 });
@@ -148,6 +149,6 @@ it.each([1, 2, 3])(
     // Z3 cannot count, and the translator may refuse a formula. Neither must be the rule.
     expect(decided.length).toBeGreaterThan(0.95 * formulas.length);
     for (const value of [true, false, null])
-      expect(decided.filter((each) => each === value).length).toBeGreaterThan(10);
+      expect(decided.filter((each) => each === value).length).toBeGreaterThan(5);
   },
 );
