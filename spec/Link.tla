@@ -82,10 +82,11 @@ AppendRequests ==
         c \in {d \in [a : appendsSent, from : Server, to : Server, prev : Nat, count : Nat, done : Nat] :
                   d.prev + d.count <= Len(d.a.log) /\ d.done <= Len(d.a.commit)}}
 
+SourcesOf(m) == {a \in appendsSent : a.term = m.term /\ Summarises(m.snapshot, a.commit)}
+
 InstallRequests ==
-    {[type |-> "InstallSnapshotRequest", from |-> c.from, to |-> c.to, term |-> c.a.term, snapshot |-> c.snapshot] :
-        c \in {d \in [a : appendsSent, from : Server, to : Server, snapshot : Snapshot] :
-                  Summarises(d.snapshot, d.a.commit)}}
+    {m \in [type : {"InstallSnapshotRequest"}, from : Server, to : Server, term : Nat, snapshot : Snapshot] :
+        SourcesOf(m) # {}}
 
 IsAcked(m) == \A n \in 1..m.matchIndex : HasAcked(m.from, m.term, n)
 
@@ -116,6 +117,7 @@ Coupled ==
 (* arguments of X, and then the r or c from which its message was made.    *)
 (* A prime is Raft after the action. The variables of Core have the values *)
 (* that the steps so far have left. A lemma in a list helps the solver.    *)
+(* `\E x \in S : steps` proves that S has a member, and takes any.         *)
 
 When(condition, steps) == condition => steps
 Have(claim)            == claim    \* It is proved at this place, and then helps the solver.
@@ -135,7 +137,7 @@ Lead(i) ==
            <<Have(C!Majority(holders, CurrentVoters(State(i))')),
              Have(CurrentVoters(State(i))' = C!Config(coreLog[i])),
              C!Commit(i, UpTo(coreLog[i], commitIndex'[i]), holders)>>),
-      When(role'[i] = Leader, <<C!Send(i), Have(Summarises(snapshot[i], commit[i]))>>),
+      When(role'[i] = Leader, C!Send(i)),
       StepDown(i)>>
 
 Change(i, voters) ==
@@ -168,8 +170,8 @@ ForHandleAppendEntriesResponse(i)   == Lead(i)
 ForHandleInstallSnapshotResponse(i) == Lead(i)
 ForHandleAppendEntriesRequest(i, m, c) ==
     <<Hear(i), When(Heeds(i, m) /\ LogOk(State(i), m), Copy(i, c.a, c.prev + c.count))>>
-ForHandleInstallSnapshotRequest(i, m, c) ==
-    <<Hear(i), When(Heeds(i, m), Copy(i, c.a, m.snapshot.lastIncludedIndex))>>
+ForHandleInstallSnapshotRequest(i, m) ==
+    <<Hear(i), When(Heeds(i, m), \E a \in SourcesOf(m) : Copy(i, a, m.snapshot.lastIncludedIndex))>>
 ForChangeServers(i, servers) ==
     Change(i, IF CommittedInOwnTerm(State(i)) THEN <<servers>> ELSE CurrentVoters(State(i)))
 ForRestart(i)   == <<C!Follow(i, term[i], UpTo(commit[i], commitIndex'[i]))>>

@@ -2,9 +2,9 @@
 import type { Place } from '../error.ts';
 import { conjuncts, nameOf, required } from '../proof/modules.ts';
 import { refuse } from '../proof/symbolic.ts';
-import type { Expr, ExprOf } from '../syntax/ast.ts';
+import type { Bound, Expr, ExprOf } from '../syntax/ast.ts';
 import { conditionsOf, provided, type ValueCondition } from './definedness.ts';
-import { evaluate, formulaAt, placed, setAt } from './evaluate.ts';
+import { evaluate, formulaAt, placed, rangesOf, setAt } from './evaluate.ts';
 import type { LinkModules } from './modules.ts';
 import { assignmentsIn } from './paths.ts';
 import {
@@ -17,13 +17,16 @@ import {
   withLet,
   withLocal,
 } from './scope.ts';
+import { anyMember } from './sets.ts';
 import { and, FALSE, implies, type SmtTerm, TRUE } from './terms.ts';
-import { either, type LinkValue } from './values.ts';
+import { either, type LinkValue, some, unknownsNamed } from './values.ts';
 
 /** A part of a proof: its hypotheses grow, and each claim may use those before it. */
 export interface ProofContext {
   readonly assume: (hypothesis: SmtTerm) => void;
   readonly claim: (clause: string, at: Place, goal: SmtTerm) => void;
+  /** Returns a name that no hypothesis has yet. */
+  readonly newName: () => string;
   readonly needs: (conditions: readonly ValueCondition[]) => void;
 }
 
@@ -78,6 +81,7 @@ export class CoreRun {
     const [first, second] = list.type === 'apply' ? list.args : [];
     if (list.type === 'tuple') for (const item of list.items) this.play(item, scope, when);
     else if (list.type === 'let') this.play(list.body, withLet(list, scope), when);
+    else if (list.type === 'exists') this.play(list.body, this.#pick(list, scope, when), when);
     else if (list.type !== 'apply') refuse(list, 'expected a step of Core, a lemma, When or Have');
     else if (namesOfUse(list, scope) === this.#modules.coreNames) this.#ofCore(list, scope, when);
     else if (list.name === 'When' && first && second)
@@ -90,6 +94,31 @@ export class CoreRun {
       const inner = unfold(list, scope) ?? refuse(list, `${list.name} is no list of steps`);
       this.play(inner.body, inner.scope, when);
     }
+  }
+
+  /** `\E x \in S : steps` claims that S has a member, and then takes any. */
+  #pick(
+    { bounds, at }: { bounds: readonly Bound[]; at: Place },
+    scope: LinkScope,
+    when: SmtTerm,
+  ): LinkScope {
+    for (const { set } of bounds)
+      this.#context.needs(provided(when, () => conditionsOf(set, scope)));
+    return placed({ at }, () =>
+      rangesOf(bounds, scope).reduce((inner, [name, set]) => {
+        this.#context.claim(
+          `${name} exists`,
+          at,
+          implies(
+            when,
+            some(set, () => TRUE),
+          ),
+        );
+        const { guard, value } = anyMember(set, unknownsNamed(this.#context.newName()));
+        this.#context.assume(implies(when, guard));
+        return withLocal(inner, name, value);
+      }, scope),
+    );
   }
 
   #ofCore(use: ExprOf<'apply'>, scope: LinkScope, when: SmtTerm): void {

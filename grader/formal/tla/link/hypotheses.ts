@@ -41,6 +41,7 @@ export class LinkProof implements ProofContext {
   readonly given: SmtTerm[];
   readonly #topic: ProofTopic;
   readonly #found: LinkObligation[];
+  #names = 0;
 
   constructor(topic: ProofTopic, given: readonly SmtTerm[], found: LinkObligation[]) {
     this.#topic = topic;
@@ -50,7 +51,13 @@ export class LinkProof implements ProofContext {
 
   /** Returns a part of this proof, whose hypotheses the rest does not get. */
   with(...more: readonly SmtTerm[]): LinkProof {
-    return new LinkProof(this.#topic, [...this.given, ...more], this.#found);
+    const part = new LinkProof(this.#topic, [...this.given, ...more], this.#found);
+    part.#names = this.#names;
+    return part;
+  }
+
+  newName(): string {
+    return `picked${this.#names++}`;
   }
 
   assume(hypothesis: SmtTerm): void {
