@@ -42,7 +42,7 @@ export function addBench(program: CommandUnknownOpts): void {
     )
     .option(
       '--go [scenario...]',
-      'instead, compare the processor time of a grading in Go with that in TypeScript, and measure lab --watch in Go; needs Linux and Go',
+      'instead, compare the processor time of a grading in Go with that in TypeScript, and measure lab --watch in Go; with --service, compare labs 3A to 3D; needs Linux and Go',
     )
     .option('--shrink', 'measure the shortening of failed runs instead, on all mutants')
     .option('--viewer', 'instead, measure the speed of the pictures in Chromium')
@@ -82,7 +82,7 @@ Examples:
       } else if (others.class !== undefined) {
         await measureClasses(others.class === true ? ['check', 'report'] : [others.class]);
       } else if (others.go !== undefined) {
-        await measureInGo(others.go === true ? [] : others.go);
+        await measureInGo(others.go === true ? [] : others.go, others.service === true);
       } else if (others.service) {
         await measureLab3();
       } else if (viewer) {
@@ -162,12 +162,12 @@ async function measureLab3(): Promise<void> {
   for await (const line of measureService()) print([line]);
 }
 
-async function measureInGo(scenarios: readonly string[]): Promise<void> {
+async function measureInGo(scenarios: readonly string[], isService: boolean): Promise<void> {
   const { canMeasure } = await import('./bench/cost.ts');
-  const { measureGo } = await import('./bench/go.ts');
+  const { measureGo, measureGoService } = await import('./bench/go.ts');
   if (!canMeasure) throw new UsageError('bench --go needs Linux.');
   print(['Measuring, which takes minutes. The two languages take turns.', '']);
-  for await (const line of measureGo(scenarios)) print([line]);
+  for await (const line of isService ? measureGoService() : measureGo(scenarios)) print([line]);
 }
 
 async function measureWrites(): Promise<void> {

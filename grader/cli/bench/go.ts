@@ -17,30 +17,38 @@ export const ANY_LOG: Edit = {
   replace: '_ = s.isUpToDate(',
 };
 
+const LAB_3 = ['--lab', '3A', '3B', '3C', '3D', '--jobs', '1'];
+
 /** @param scenarios - The scenarios to grade; all of labs 2A to 2E if there are none. */
 export async function* measureGo(scenarios: readonly string[]): AsyncGenerator<string> {
+  if (scenarios.length === 0) yield* compareLanguages('a whole grading', []);
+  else yield* compareLanguages(scenarios.join(', '), ['--scenario', ...scenarios]);
+  yield '';
+  const name = 'a Raft in Go that votes for any log';
+  yield* measureSaves({ folder: wrongGoRaft(), lab: '2B', file: ANY_LOG.file, name });
+}
+
+export function measureGoService(): AsyncGenerator<string> {
+  return compareLanguages('labs 3A to 3D (goal: 4.4)', LAB_3);
+}
+
+async function* compareLanguages(what: string, choice: readonly string[]): AsyncGenerator<string> {
   const { version } = findGo();
-  const seconds = async (folder: string, ids: readonly string[]): Promise<number> => {
-    const selection = ids.length === 0 ? [] : ['--scenario', ...ids];
-    return (await costIn(ROOT, ['grade', folder, ...selection])).processor;
-  };
+  const seconds = async (folder: string, options: readonly string[]): Promise<number> =>
+    (await costIn(ROOT, ['grade', folder, ...options])).processor;
   // The first use builds the kit's commands, and the standard library of Go.
-  await seconds(GO_SOLUTION, ['2A.1']);
+  await seconds(GO_SOLUTION, ['--scenario', '2A.1', '3A.1']);
   const ratios: number[] = [];
   for (let round = 1; round <= ROUNDS; round++) {
-    const typescript = await seconds('reference', scenarios);
-    const go = await seconds(GO_SOLUTION, scenarios);
+    const typescript = await seconds('reference', choice);
+    const go = await seconds(GO_SOLUTION, choice);
     ratios.push(go / typescript);
     yield line(go / typescript, `round ${round} (${go.toFixed(2)} s / ${typescript.toFixed(2)} s)`);
   }
-  const what = scenarios.length === 0 ? 'a whole grading' : scenarios.join(', ');
   yield line(
     median(ratios, (ratio) => ratio),
     `${what}: processor time of all processes, Go ${version} / TypeScript, the median`,
   );
-  yield '';
-  const name = 'a Raft in Go that votes for any log';
-  yield* measureSaves({ folder: wrongGoRaft(), lab: '2B', file: ANY_LOG.file, name });
 }
 
 function wrongGoRaft(): string {

@@ -25,10 +25,6 @@ export interface GoSource {
   readonly blocks: readonly GoBlock[];
 }
 
-export function servesService(sources: GoFiles): boolean {
-  return [...sources.values()].some((text) => /\bServeService\b/.test(withoutTexts(text)));
-}
-
 export class GoProbes {
   /** All inserted names begin with it. The submission does not have it, so it can neither use nor shadow them. */
   readonly name: string;
@@ -36,7 +32,9 @@ export class GoProbes {
   readonly #isService: boolean;
 
   constructor(sources: GoFiles) {
-    this.#isService = servesService(sources);
+    this.#isService = [...sources.values()].some((text) =>
+      /\bServeService\b/.test(withoutTexts(text)),
+    );
     const taken = new Set([...sources.values()].flatMap((text) => text.match(/Probe\d+_/g) ?? []));
     let number = 0;
     while (taken.has(`Probe${number}_`)) number++;

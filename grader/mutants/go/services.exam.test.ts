@@ -1,0 +1,27 @@
+/** The points and the first reports of wrong services in Go, beside those of their twins in TypeScript. */
+import { expect, it } from 'vitest';
+import { shard } from '../../testing/exam.test-helper.ts';
+import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
+import { hostOf, wrongServices } from '../services.ts';
+import { graded, namesChange, REFERENCE } from './graded.test-helper.ts';
+import { goHosts, goServices } from './services.test-helper.ts';
+
+const twins = wrongServices.filter(({ id }) => id in goServices);
+
+/** Their reports name no line of a changed function, in either language. */
+const WITHOUT_LINE: readonly string[] = [
+  'not-the-leader-means-not-executed',
+  'follows-hints-without-a-pause',
+  'remembers-every-term',
+];
+
+it.each(shard(twins))('$id has the points of its twin', async (twin) => {
+  const { id, lab, edits } = twin;
+  const go = await graded(goCopy(goHosts[lab], GO_SOLUTION), goServices[id] ?? [], `--lab=${lab}`);
+  const typescript = await graded(goCopy(hostOf(twin), REFERENCE), edits, `--lab=${lab}`);
+  expect.soft(go.points).toBeLessThan(100);
+  expect.soft(go.points).toBe(typescript.points);
+  if (WITHOUT_LINE.includes(id)) return;
+  expect.soft(namesChange(go), 'Go').toBe(true);
+  expect.soft(namesChange(typescript), 'TypeScript').toBe(true);
+});

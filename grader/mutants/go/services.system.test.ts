@@ -1,0 +1,56 @@
+/** The traps of a service in Go: global variables, and the order of maps. */
+import { expect, it } from 'vitest';
+import type { Edit } from '../../grade/sandbox/bundle.ts';
+import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
+import { graded } from './graded.test-helper.ts';
+import { goHosts, goServices, inGo } from './services.test-helper.ts';
+
+/** Adds a file with declarations, and a line to `Receive`. */
+function withGlobals(declarations: string, line: string): readonly Edit[] {
+  return [
+    { file: 'kv/globals.go', find: '', replace: `package main\n${declarations}` },
+    inGo.server('\tswitch body :=', `\t${line}\n\tswitch body :=`),
+  ];
+}
+
+async function reportOn(edits: readonly Edit[], scenario: string): Promise<string> {
+  return (await graded(goCopy(edits), [], `--scenario=${scenario}`)).report;
+}
+
+it('the edits of all wrong services fit the Go solution', () => {
+  for (const edits of [...Object.values(goHosts), ...Object.values(goServices)]) goCopy(edits);
+  expect(Object.keys(goServices)).toHaveLength(12);
+});
+
+it('a leak in a global variable fails a scenario on memory', async () => {
+  const leak = withGlobals('var seen []string', 'seen = append(seen, string(text))');
+  expect(await reportOn(leak, '3C.7')).toMatch(/variable `seen` \(kv.globals.go:2\) has grown/);
+});
+
+it('global variables that do not keep growing cost nothing', async () => {
+  const declarations = `import ("container/list"; "log"; "strings")
+    var (
+      table, ring = strings.Repeat("x", 99_999), list.New()
+      logger, calls = log.Default(), 0
+      late []int
+    )`;
+  const line = 'ring.Init().PushBack(s); if calls++; calls == 200 { late = make([]int, 99_999) }';
+  const { points } = await graded(goCopy(withGlobals(declarations, line)), [], '--scenario=3C.7');
+  expect(points).toBe(4);
+});
+
+it('a report names the global variable that changes a step', async () => {
+  const edits = withGlobals('var calls int', 'calls++; s.rounds = calls');
+  expect(await reportOn(edits, '3B.1')).toMatch(
+    /nondeterministic.*a global variable.* uses `calls` \(kv.globals.go:2\) at kv.server.go:\d+/,
+  );
+});
+
+it('a report names the loop over a map that changes a step', async () => {
+  const edit = inGo.sessions(
+    ' || session.usedAt < r.sessions[oldest].usedAt',
+    ' && session.id > 0',
+  );
+  const { report, changed } = await graded(GO_SOLUTION, [edit], '--scenario=3C.8');
+  expect(changed).toContain(/nondeterministic.* loops over a map at (\S+)\./.exec(report)?.[1]);
+});
