@@ -51,6 +51,10 @@ export function addBench(program: CommandUnknownOpts): void {
       'instead, measure lab --watch: the time to a verdict, and the use of all cores',
     )
     .option('--etcd', 'instead, compare the write throughput of real servers with that of etcd')
+    .option(
+      '--go-cluster',
+      'instead, compare the write throughput of real servers in Go and TypeScript',
+    )
     .addOption(
       new Option(
         '--search [seconds]',
@@ -73,6 +77,8 @@ Examples:
     .action(async ({ checker, grading, site, shrink, search, etcd, viewer, watch, ...others }) => {
       if (etcd) {
         await measureWrites();
+      } else if (others.goCluster) {
+        await measureWritesInGo();
       } else if (grading !== undefined) {
         await measureGrading(grading);
       } else if (site !== undefined) {
@@ -178,6 +184,19 @@ async function measureWrites(): Promise<void> {
   print(['Measuring. Each figure is the median of several rounds.', '']);
   await withDisks(async (disks) => {
     for await (const line of compareWithEtcd(submission, disks)) print([line]);
+  });
+}
+
+async function measureWritesInGo(): Promise<void> {
+  const { compareLanguages } = await import('./bench/etcd.ts');
+  const { GO_SOLUTION } = await import('./bench/grading.ts');
+  const { prepareSubmission, withDisks } = await import('./cluster/prepare-submission.ts');
+  const inGo = await prepareSubmission(inKit(GO_SOLUTION));
+  const inTypeScript = await prepareSubmission(inKit('reference'));
+  if (inGo === null || inTypeScript === null) return;
+  print(['Measuring. Each figure is the median of several rounds.', '']);
+  await withDisks(async (disks) => {
+    for await (const line of compareLanguages([inGo, inTypeScript], disks)) print([line]);
   });
 }
 

@@ -1,6 +1,6 @@
 /**
  * Compares the write throughput of real servers with etcd's: three members each, on the same disk, with the same
- * client. Also compares a large store with a small one.
+ * client. Also compares a large store with a small one, and Go with TypeScript.
  */
 import { once } from 'node:events';
 import { mkdtemp } from 'node:fs/promises';
@@ -72,6 +72,28 @@ export async function* compareWithEtcd(
     await Promise.all([own.stop(), etcd.stop()]);
   }
   yield await compareSizes(submission, folder);
+}
+
+/** Yields a line for a small store and one for a larger one. */
+export async function* compareLanguages(
+  submissions: readonly [inGo: RealSubmission, inTypeScript: RealSubmission],
+  folder: string,
+): AsyncGenerator<string> {
+  const stores = [
+    await startOwn(submissions[0], folder),
+    await startOwn(submissions[1], folder),
+  ] as const;
+  try {
+    for (const keys of [KEYS, FEW_KEYS]) {
+      const loadOn = (store: Store): WriteLoad => ({ store, keys, clients: 16 });
+      for (const store of stores) await fill(loadOn(store));
+      if (keys === KEYS) for (const store of stores) await warmUp(loadOn(store));
+      const about = `of the writes in TypeScript, with ${keys.toLocaleString('en-US')} keys`;
+      yield await compare(loadOn(stores[0]), loadOn(stores[1]), about);
+    }
+  } finally {
+    await Promise.all(stores.map((store) => store.stop()));
+  }
 }
 
 async function compareSizes(submission: RealSubmission, folder: string): Promise<string> {
