@@ -10,6 +10,15 @@ import { inKit } from './places.ts';
 /** Two models with fewer than ten thousand states, and the largest that both checkers finish within three minutes. */
 const MODELS = ['MCFigure8', 'MCElected', 'MCPipelining'];
 
+const EXAMPLES = `
+Examples:
+  npx raft-lab bench
+  npx raft-lab bench --checker MCElected
+  npx raft-lab bench --go
+  npx raft-lab bench --grading ../older-kit
+  npx raft-lab bench --site ../older-kit
+  npx raft-lab bench --search 600`;
+
 export function addBench(program: CommandUnknownOpts): void {
   program
     .command('bench', { hidden: true }) // See docs/look-up/performance.md.
@@ -63,17 +72,7 @@ export function addBench(program: CommandUnknownOpts): void {
         .argParser(upTo(86_400))
         .preset(60),
     )
-    .addHelpText(
-      'after',
-      `
-Examples:
-  npx raft-lab bench
-  npx raft-lab bench --checker MCElected
-  npx raft-lab bench --go
-  npx raft-lab bench --grading ../older-kit
-  npx raft-lab bench --site ../older-kit
-  npx raft-lab bench --search 600`,
-    )
+    .addHelpText('after', EXAMPLES)
     .action(async ({ checker, grading, site, shrink, search, etcd, viewer, watch, ...others }) => {
       if (etcd) {
         await measureWrites();
