@@ -60,10 +60,7 @@ export function addBench(program: CommandUnknownOpts): void {
       'instead, measure lab --watch: the time to a verdict, and the use of all cores',
     )
     .option('--etcd', 'instead, compare the write throughput of real servers with that of etcd')
-    .option(
-      '--go-cluster',
-      'instead, compare the write throughput of real servers in Go and TypeScript',
-    )
+    .option('--go-cluster', 'instead, compare the writes of real servers in Go and TypeScript')
     .addOption(
       new Option(
         '--search [seconds]',

@@ -89,9 +89,9 @@ function freePath(folder: string): string {
 function servedIn(code: string, serve: string): readonly (string | undefined)[] {
   const calls = new RegExp(`^[^/\\n]*\\bcontract\\.${serve}\\((?:([\\w\\s,]+)\\))?`, 'gm');
   const [, names = ''] = [...code.matchAll(calls)].at(-1) ?? [];
-  return names
-    .split(',')
-    .map((name) => (code.includes(`\nfunc ${name.trim()}(`) ? name.trim() : undefined));
+  return Array.from(names.matchAll(/\w+/g), ([name]) =>
+    code.includes(`\nfunc ${name}(`) ? name : undefined,
+  );
 }
 
 /** Reaches any other function that `contract.Serve` got. */
