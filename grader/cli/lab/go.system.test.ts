@@ -62,13 +62,11 @@ describe('a folder in Go', () => {
     );
   });
 
-  it('hint uses the names of Go, but not for lab 3', async () => {
+  it('hint uses the names of Go', async () => {
     const hint = async (...args: string[]) => (await raftLab('hint', ...args)).text;
     expect(await hint('2A.6', '--folder', GO_SOLUTION)).toContain('`ElectionTimeout`');
     expect(await hint('2A.6')).toContain('`electionTimeout`');
-    expect(await hint('3A.1', '--stage', '3', '--folder', GO_SOLUTION)).toBe(
-      await hint('3A.1', '--stage', '3'),
-    );
+    expect(await hint('3A.1', '--stage=2', '--folder', GO_SOLUTION)).toContain('`Client.Receive`');
   });
 
   it('a missing Go is an installation error, and no verdict', () => {

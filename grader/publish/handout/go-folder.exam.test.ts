@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
@@ -41,25 +41,39 @@ describeSlow("the students' folder of a course in Go", () => {
     const packed = async (): Promise<readonly string[]> => {
       await command('pack', '--lab', '2A');
       const names = [...unzipped(readFileSync(join(out, 'out/raft.zip'))).keys()];
-      return names.filter((name) => !name.endsWith('.go'));
+      return names.filter((name) => !/^\w+\.go$/.test(name));
     };
     const { all } = await command('lab', '3A', '--test', '3A.1');
-    expect(all).toMatch(/^Added skeleton\/kv\.ts$.*not written/ims);
+    expect(all).toMatch(/^Added skeleton\/kv\/kv\.go$.*not written/ims);
     expect(existsSync(join(out, 'skeleton/Specify.tla'))).toBe(false);
     // The stubs are graded at once.
     await writeFiles(out, await skeletonIn('go'));
     expect(await packed()).toEqual([]);
-    const file = 'skeleton/service/server.ts';
+    const file = 'skeleton/kv/server.go';
     writeFileSync(join(out, file), `${text(file)}// Mine.\n`);
-    expect(await packed()).toEqual(expect.arrayContaining(['kv.ts', 'service/server.ts']));
+    expect(await packed()).toEqual(expect.arrayContaining(['kv/kv.go', 'kv/server.go']));
   });
 
   it('gets the labs that the course has added in an update, and keeps the others', async () => {
     const course = allLabs.filter(({ id }) => id === '2S');
-    writeFileSync(join(out, 'skeleton/contract/service.ts'), '');
     await writeStudentsFolder(out, { lab2T: false, language: 'go', course });
     expect(text('skeleton/Specify.tla')).toContain('MODULE Specify');
-    expect(text('skeleton/service/server.ts')).toContain('// Mine.');
+    expect(text('skeleton/kv/server.go')).toContain('// Mine.');
+  });
+
+  it('keeps a service in TypeScript in an update, until the student deletes it', async () => {
+    const course = allLabs.filter(({ id }) => id === '3A');
+    const update = () => writeStudentsFolder(out, { lab2T: false, language: 'go', course });
+    rmSync(join(out, 'skeleton/kv'), { recursive: true });
+    for (const name of ['kv.ts', 'contract/service.ts'])
+      writeFileSync(join(out, 'skeleton', name), '');
+    await update();
+    expect([text('skeleton/kv.ts'), existsSync(join(out, 'skeleton/kv'))]).toEqual(['', false]);
     expect(text('skeleton/contract/service.ts')).toContain('export');
+    expect(text('labs/3A/README.md')).toContain('`sendPacket`');
+    rmSync(join(out, 'skeleton/kv.ts'));
+    await update();
+    expect(text('skeleton/kv/kv.go')).toContain('ServeService');
+    expect(text('labs/3A/README.md')).toContain('`env.Send`');
   });
 });
