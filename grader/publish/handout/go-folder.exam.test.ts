@@ -43,6 +43,7 @@ describeSlow("the students' folder of a course in Go", () => {
       const names = [...unzipped(readFileSync(join(out, 'out/raft.zip'))).keys()];
       return names.filter((name) => !/^\w+\.go$/.test(name));
     };
+    rmSync(join(out, 'skeleton/kv'), { recursive: true });
     const { all } = await command('lab', '3A', '--test', '3A.1');
     expect(all).toMatch(/^Added skeleton\/kv\/kv\.go$.*not written/ims);
     expect(existsSync(join(out, 'skeleton/Specify.tla'))).toBe(false);
