@@ -1,6 +1,6 @@
 /** The last lines of a grading: who has no regular grade, and why. */
 import { NOTHING } from './intake/open-submission.ts';
-import { RAFT_FINDERS } from './intake/raft-finders.ts';
+import { RAFT_FINDERS } from './intake/part-files.ts';
 
 interface Summarized {
   readonly id: string;

@@ -8,7 +8,7 @@ import { isArchive } from './archives.ts';
 import { GO_FILE, isCode, isGo, isModule, isTest, WASM_FILE } from './code-files.ts';
 import { checkedFiles, filesInFolder, type HandedInFile } from './handed-in.ts';
 import { otherVersions } from './other-versions.ts';
-import { RAFT_FINDERS, type RaftFinder } from './raft-finders.ts';
+import { RAFT_FINDERS, type RaftFinder } from './part-files.ts';
 import { Unpacked } from './unpacked.ts';
 import { asValue, printable, UnreadableError } from './unreadable.ts';
 
