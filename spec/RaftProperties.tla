@@ -12,6 +12,8 @@
 (***************************************************************************)
 EXTENDS Raft
 
+ASSUME IsFiniteSet(Server) /\ Server # {} /\ InitialServers \subseteq Server /\ Nil \notin Server
+
 (* VOCABULARY. These definitions use none of the protocol rules in         *)
 (* Raft.tla. Otherwise, a weakening of a rule would also change the        *)
 (* properties.                                                             *)

@@ -8,8 +8,8 @@ import { evaluate, formulaAt, placed, rangesOf, setAt } from './evaluate.ts';
 import type { LinkModules } from './modules.ts';
 import { assignmentsIn } from './paths.ts';
 import {
+  type LinkedState,
   type LinkScope,
-  type LinkState,
   namesOfUse,
   scopeOf,
   unfold,
@@ -32,7 +32,7 @@ export interface ProofContext {
 
 export class CoreRun {
   /** Raft's variables keep their values, and Core's change with each step. */
-  state: LinkState;
+  state: LinkedState;
   readonly #modules: LinkModules;
   readonly #lemmas: ReadonlySet<string>;
   readonly #context: ProofContext;
@@ -42,7 +42,7 @@ export class CoreRun {
     modules: LinkModules,
     lemmas: ReadonlySet<string>,
     context: ProofContext,
-    state: LinkState,
+    state: LinkedState,
   ) {
     this.#modules = modules;
     this.#lemmas = lemmas;

@@ -21,7 +21,7 @@ import { call, ofSort } from './terms.ts';
 import { type LinkValue, NIL } from './values.ts';
 
 /** A module of Raft, and the module that links it to Core.tla. */
-export interface Link {
+export interface LinkedModule {
   readonly of: string;
   readonly spec: string;
   readonly root: string;
@@ -32,7 +32,7 @@ export interface Link {
   readonly model: string;
 }
 
-export const RAFT_LINK: Link = {
+export const RAFT_LINK: LinkedModule = {
   of: 'Raft',
   spec: 'Spec',
   root: 'Link',
@@ -51,7 +51,7 @@ const JOINT = [
   'Snapshot',
 ];
 
-export const EXTENSION_LINKS: readonly Link[] = [
+export const EXTENSION_LINKS: readonly LinkedModule[] = [
   {
     ...RAFT_LINK,
     of: 'RaftSteady',
@@ -71,7 +71,7 @@ export const EXTENSION_LINKS: readonly Link[] = [
 ];
 
 export interface LinkModules {
-  readonly link: Link;
+  readonly link: LinkedModule;
   readonly proof: ProofModules;
   readonly names: LinkNames;
   readonly coreNames: LinkNames;
@@ -102,7 +102,7 @@ const CONSTANTS = new Map<string, LinkValue>([
 ]);
 
 export function readLink(
-  link: Link,
+  link: LinkedModule,
   proof: ProofModules,
   parse: Parse,
   readModuleText: (file: string) => string,
@@ -174,7 +174,7 @@ const variablesOf = ({ units }: Module): string[] =>
 const constantsOf = ({ units }: Module): string[] =>
   units.flatMap((unit) => (unit.type === 'constants' ? unit.params.map(({ name }) => name) : []));
 
-export function namesOf(modules: readonly Module[], replaced: Link['replaced']): LinkNames {
+export function namesOf(modules: readonly Module[], replaced: LinkedModule['replaced']): LinkNames {
   const own = new Map(modules.flatMap(definitionsOf).map((each) => [each.name, each]));
   const [root = null] = modules.slice(-1);
   const defined = (name: string): Definition =>

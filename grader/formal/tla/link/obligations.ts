@@ -20,12 +20,12 @@ import { CoreRun } from './core-run.ts';
 import { conditionsOf } from './definedness.ts';
 import { evaluate, formulaAt } from './evaluate.ts';
 import { type LinkObligation, LinkProof, type ProofTopic } from './hypotheses.ts';
-import type { Link, LinkModules } from './modules.ts';
-import { type ActionPath, type LinkAction, NO_PATH, PathFinder, variablesIn } from './paths.ts';
+import type { LinkedModule, LinkModules } from './modules.ts';
+import { type ActionPath, type LinkedAction, NO_PATH, PathFinder, variablesIn } from './paths.ts';
 import {
+  type LinkedState,
   type LinkNames,
   type LinkScope,
-  type LinkState,
   scopeOf,
   unfold,
   variableOf,
@@ -35,7 +35,7 @@ import { and, call, ofSort, otherThan, type SmtTerm, TRUE } from './terms.ts';
 import { everyServer } from './values.ts';
 
 export interface LinkPlan {
-  readonly link: Link;
+  readonly link: LinkedModule;
   readonly obligations: readonly LinkObligation[];
   /** For each action, the claims that one of its paths is impossible. Some of them must fail. */
   readonly contradictions: ReadonlyMap<string, readonly LinkObligation[]>;
@@ -55,7 +55,7 @@ class LinkPlanner {
   readonly #coupling: readonly LinkClause[];
   readonly #obligations: LinkObligation[] = [];
   /** Any coupled state, and what holds in it. */
-  #any: LinkState = new Map();
+  #any: LinkedState = new Map();
   readonly #known: SmtTerm[] = [];
   /** A claim gets these only for its own server, because hypotheses slow the solver down. */
   readonly #ofEachServer: ServerFormula[] = [];
@@ -92,7 +92,7 @@ class LinkPlanner {
     return new LinkProof(topic, given, this.#obligations);
   }
 
-  #core(proof: LinkProof, state: LinkState): CoreRun {
+  #core(proof: LinkProof, state: LinkedState): CoreRun {
     return new CoreRun(this.#modules, this.#lemmas, proof, state);
   }
 
@@ -125,10 +125,10 @@ class LinkPlanner {
   #suppose(
     clauses: readonly LinkClause[],
     names: LinkNames,
-    first: LinkState,
+    first: LinkedState,
     proof: LinkProof,
     keep = (_: Expr, __: LinkScope, ___: SmtTerm): void => {},
-  ): LinkState {
+  ): LinkedState {
     return clauses.reduce((state, { expr }) => {
       const scope = scopeOf(names, state);
       const given = valueGivenBy(expr, scope);
@@ -206,7 +206,7 @@ class LinkPlanner {
 
   #claimCoupled(
     outer: LinkProof,
-    first: LinkState,
+    first: LinkedState,
     actor: SmtTerm | null,
     about: ServerFormula,
   ): void {
@@ -262,13 +262,17 @@ class LinkPlanner {
 }
 
 /** The server that acts is the first argument. */
-function actorOf(action: LinkAction | null): SmtTerm | null {
+function actorOf(action: LinkedAction | null): SmtTerm | null {
   const first = action?.args[0];
   return first?.kind === 'single value' && first.term.sort === 'Server' ? first.term : null;
 }
 
 /** A list gets the arguments of its action, and then what the last one, a message, was made from. */
-function withArguments(steps: Definition, { name, args }: LinkAction, scope: LinkScope): LinkScope {
+function withArguments(
+  steps: Definition,
+  { name, args }: LinkedAction,
+  scope: LinkScope,
+): LinkScope {
   const last = args.at(-1);
   const values = [...args, last?.kind === 'record' ? last.origin : undefined];
   return steps.params.reduce(
@@ -283,7 +287,7 @@ function withArguments(steps: Definition, { name, args }: LinkAction, scope: Lin
 }
 
 function checkValues(
-  state: LinkState,
+  state: LinkedState,
   variables: readonly string[],
   at: Place,
   name: string,

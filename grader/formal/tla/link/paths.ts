@@ -7,8 +7,8 @@ import { conditionsOf, type ValueCondition } from './definedness.ts';
 import { evaluate, formulaAt, placed, rangesOf } from './evaluate.ts';
 import {
   isPrimed,
+  type LinkedState,
   type LinkScope,
-  type LinkState,
   unfold,
   variableOf,
   withLet,
@@ -18,7 +18,7 @@ import { anyMember } from './sets.ts';
 import { FALSE, not, type SmtTerm } from './terms.ts';
 import { equal, type LinkSet, type LinkValue, type SetMember, unknownsNamed } from './values.ts';
 
-export interface LinkAction {
+export interface LinkedAction {
   readonly name: string;
   readonly at: Place;
   /** Its steps in Core, from Link.tla. */
@@ -28,11 +28,11 @@ export interface LinkAction {
 
 export interface ActionPath {
   /** The innermost action that has steps in Core, or else the first one. */
-  readonly action: LinkAction | null;
+  readonly action: LinkedAction | null;
   /** The last branch that it took. */
   readonly branch: Place | null;
   readonly guards: readonly SmtTerm[];
-  readonly next: LinkState;
+  readonly next: LinkedState;
   /** The number of values that `\E` has chosen. */
   readonly choices: number;
 }

@@ -5,7 +5,7 @@ import { SPEC } from '../../spec-folder.ts';
 import { tlaParser } from '../load.ts';
 import { readModules } from '../proof/modules.ts';
 import { lemmasOf, planProof } from '../proof/obligations.ts';
-import { type Link, RAFT_LINK, readLink } from './modules.ts';
+import { type LinkedModule, RAFT_LINK, readLink } from './modules.ts';
 import { type LinkPlan, planLink } from './obligations.ts';
 
 const parse = await tlaParser();
@@ -15,7 +15,10 @@ export const specText = (file: string): string => readFileSync(join(SPEC, file),
 /** A file, a text in it, and what replaces that text. */
 export type ModuleEdit = readonly [file: string, right: string | RegExp, wrong: string];
 
-export function linkWith(edits: readonly ModuleEdit[] = [], link: Link = RAFT_LINK): LinkPlan {
+export function linkWith(
+  edits: readonly ModuleEdit[] = [],
+  link: LinkedModule = RAFT_LINK,
+): LinkPlan {
   const readModuleText = (file: string): string =>
     edits
       .filter(([name]) => name === file)

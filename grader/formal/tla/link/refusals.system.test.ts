@@ -23,7 +23,7 @@ const WRONG: readonly (readonly [string, readonly ModuleEdit[], string])[] = [
   ['an open first value', [['Raft.tla', R`/\ messages = {}`, '']], 'Init leaves messages open'],
   ['a short subscript', [['Raft.tla', '[][Next]_vars', '[][Next]_messages']], 'the subscript lacks the variable'],
   ['a variable without a coupling', [['Link.tla', /^.*votesGranted \\in.*\n/m, '']], 'votesGranted has no value here'],
-  ['a missing assumption', [['Raft.tla', R` /\ Nil \notin Server`, '']], R`needs ASSUME Nil \notin Server`],
+  ['a missing assumption', [['RaftProperties.tla', R` /\ Nil \notin Server`, '']], R`needs ASSUME Nil \notin Server`],
   ['a false counting assumption', [['Link.tla', ' <= Cardinality(c)', ' < Cardinality(c)']], 'needs ASSUME'],
   ['a new constant', [['Raft.tla', 'CONSTANTS', 'CONSTANTS Limit,']], 'the constant Limit'],
   ['an instance of another module', [['Link.tla', 'INSTANCE Proof', 'INSTANCE Core']], 'is not defined'],

@@ -6,7 +6,7 @@ import type { LogSorts } from './sequences.ts';
 import type { LinkValue } from './values.ts';
 
 /** The values of variables, by their names in Link.tla. A state never changes. */
-export type LinkState = ReadonlyMap<string, LinkValue>;
+export type LinkedState = ReadonlyMap<string, LinkValue>;
 
 /** The names of a module and of those that it extends. */
 export interface LinkNames {
@@ -26,8 +26,8 @@ interface LinkEnvironment {
 }
 
 export interface LinkScope extends LinkEnvironment {
-  readonly now: LinkState;
-  readonly next: LinkState | null;
+  readonly now: LinkedState;
+  readonly next: LinkedState | null;
 }
 
 /** An expression with all that it needs to be evaluated. */
@@ -46,8 +46,8 @@ interface LinkClosure extends LinkEnvironment {
 
 export const scopeOf = (
   names: LinkNames,
-  now: LinkState = new Map(),
-  next: LinkState | null = null,
+  now: LinkedState = new Map(),
+  next: LinkedState | null = null,
 ): LinkScope => ({ names, locals: new Map(), now, next });
 
 export const withLocal = (
