@@ -37,7 +37,7 @@ async function* compareLanguages(what: string, choice: readonly string[]): Async
   const seconds = async (folder: string, options: readonly string[]): Promise<number> =>
     (await costIn(ROOT, ['grade', folder, ...options])).processor;
   // The first use builds the kit's commands, and the standard library of Go.
-  await seconds(GO_SOLUTION, ['--scenario', '2A.1', '3A.1']);
+  await seconds(GO_SOLUTION, ['--scenario', choice === LAB_3 ? '3A.1' : '2A.1']);
   const ratios: number[] = [];
   for (let round = 1; round <= ROUNDS; round++) {
     const typescript = await seconds('reference', choice);

@@ -13,7 +13,11 @@ export function serviceSearchOf(
 ): NonNullable<ServiceScript['search']> {
   return {
     steps: budget,
-    find({ scenario, seed, ...options }, steps) {
+    find({ scenario, seed, ...given }, steps) {
+      // The walks share one instance of a module, because a new one for each walk is slow.
+      const shared = given.subject.forRun?.();
+      const subject = shared === undefined ? given.subject : { ...shared, forRun: () => shared };
+      const options = { ...given, subject };
       let failures = 0;
       for (
         let attempt = 1, spent = 0;
