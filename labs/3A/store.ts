@@ -15,7 +15,7 @@ export const store = serviceScenarios(defaults, {
     name: 'put-and-get',
     title: 'A get returns the value of the last put',
     story: `One client puts and gets, one operation after the other. The service proposes each request, executes it
-      when it comes back in apply, and replies. A key without a value reads as null.`,
+      when it comes back in \`apply\`, and replies. A key without a value reads as \`null\`.`,
     play(stage) {
       const client = stage.client();
       client.does(put('x', 'a'), get('x'), get('y'), put('y', 'b'), put('x', 'c'), get('x'));

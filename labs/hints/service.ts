@@ -7,8 +7,8 @@ const oneServer: readonly Hint[] = [
     read: '"The log" in the handout of lab 3A',
     lookAt: ['call', 'receive', 'apply', 'receiveReply'],
     mistakes: [
-      'The command does not name its client, so apply cannot address the reply.',
-      'lastApplied is not set on every path through apply: also for a duplicate, and for a no-op.',
+      'The command does not name its client, so `apply` cannot address the reply.',
+      '`lastApplied` is not set on every path through `apply`: also for a duplicate, and for a no-op.',
       {
         typescript:
           'The reply is sent with the output, but the new store is not put into the state.',
@@ -30,7 +30,7 @@ const oneServer: readonly Hint[] = [
       {
         typescript:
           'The store is a plain object, which already has a "constructor". Use the map of map.ts.',
-        go: 'cas compares the pointer Expected instead of its string, or reads it although it is nil.',
+        go: 'cas compares the pointer `Expected` instead of its string, or reads it although it is nil.',
       },
     ],
   },
@@ -52,7 +52,7 @@ const oneServer: readonly Hint[] = [
     mistakes: [
       'A retry gets a new number, or a new call keeps the old one.',
       'The service has one last number for all clients, instead of one for each.',
-      'The check for duplicates is only in receive, and both copies are in the log before either is applied.',
+      'The check for duplicates is only in `receive`, and both copies are in the log before either is applied.',
       'A duplicate gets no reply, or one that is computed from the current value.',
       'The session is updated only if the store has changed, so a failed cas can run again.',
       {
@@ -77,7 +77,7 @@ const oneServer: readonly Hint[] = [
     read: '"How to read a failure" in the handout of lab 3A',
     lookAt: ['apply', 'execute', 'receiveReply'],
     mistakes: [
-      'A write is executed twice: the check for duplicates is in receive, and both copies were in the log before it.',
+      'A write is executed twice: the check for duplicates is in `receive`, and both copies were in the log before it.',
       'A late packet is taken for a current one. For each type of packet, ask what a copy from long ago would do.',
       'A server replies before the entry is applied, or from a store that may be out of date.',
       'The code relies on a timer or on a fixed limit. In the search, timers fire at any moment, and limits vary.',
@@ -93,7 +93,7 @@ const replication: readonly Hint[] = [
     mistakes: [
       'After a timeout, the client asks the same server again.',
       'Hints lead the client in a circle between an old leader and its follower, so it never asks the others.',
-      'apply takes a no-op for a command, or does not count its index.',
+      '`apply` takes a no-op for a command, or does not count its index.',
       'Each call begins at the first server, instead of the one that answered last.',
     ],
   },
@@ -103,7 +103,7 @@ const replication: readonly Hint[] = [
     lookAt: ['receive', 'proposed', 'apply', 'statusChanged'],
     mistakes: [
       'The server replies when its proposal is accepted, or answers a get from its store.',
-      'apply replies to the client that waits at the index, although the entry is another request.',
+      '`apply` replies to the client that waits at the index, although the entry is another request.',
       'The server ignores a retry because it has proposed the request before, but that entry is lost or in a snapshot.',
     ],
   },
@@ -112,8 +112,8 @@ const replication: readonly Hint[] = [
     read: 'dissertation §6.3',
     lookAt: ['apply', 'execute', 'receiveReply'],
     mistakes: [
-      'Duplicates are detected only when a request arrives, and not in apply.',
-      'The sessions are outside replicated, or only the leader updates them, or a new term clears them.',
+      'Duplicates are detected only when a request arrives, and not in `apply`.',
+      'The sessions are outside `replicated`, or only the leader updates them, or a new term clears them.',
       'The client takes "not the leader" or a lost entry for proof of a failure, and uses a new number.',
     ],
   },
@@ -122,10 +122,10 @@ const replication: readonly Hint[] = [
     read: '§2 with Figure 1, and `ServiceState` in skeleton/contract/service.ts',
     lookAt: ['receive', 'apply', 'restore'],
     mistakes: [
-      'replicated has a field that belongs to one server, such as the waiting requests.',
-      'A session is opened or updated when a request arrives, instead of in apply.',
-      'apply changes replicated in a way that depends on the role or the current term.',
-      'The snapshot lacks a part of replicated, or restore keeps a part of the old value.',
+      '`replicated` has a field that belongs to one server, such as the waiting requests.',
+      'A session is opened or updated when a request arrives, instead of in `apply`.',
+      '`apply` changes `replicated` in a way that depends on the role or the current term.',
+      'The snapshot lacks a part of `replicated`, or `restore` keeps a part of the old value.',
     ],
   },
 ];
@@ -141,7 +141,7 @@ const memory: readonly Hint[] = [
       'A request waits until its own entry is applied, but that entry was replaced, or a snapshot covers it.',
       'A list or a map gains an item for each term, timeout or retry.',
       'A deleted key or an evicted client stays in its map with an empty value.',
-      'The service never evicts a session, or does not take the limit from env.limits.sessions.',
+      'The service never evicts a session, or does not take the limit from `env.limits.sessions`.',
     ],
   },
   {
@@ -150,8 +150,8 @@ const memory: readonly Hint[] = [
     lookAt: ['apply', 'restore'],
     mistakes: [
       'The snapshot has the store, but not the sessions with their outputs.',
-      'The data is from before the entry, or the index is commitIndex instead of the applied one.',
-      'restore merges the snapshot into the old store, or does not set lastApplied.',
+      'The data is from before the entry, or the index is `commitIndex` instead of the applied one.',
+      '`restore` merges the snapshot into the old store, or does not set `lastApplied`.',
     ],
   },
   {
@@ -171,7 +171,7 @@ const memory: readonly Hint[] = [
     lookAt: ['execute', 'restore'],
     mistakes: [
       'The service evicts the session that was opened first, instead of the one that has not written for longest.',
-      'The order of use is outside replicated, so a restart or a snapshot loses it.',
+      'The order of use is outside `replicated`, so a restart or a snapshot loses it.',
       {
         typescript: 'The service evicts one session too early.',
         go: 'The service evicts one session too early, or lets the order of a loop over a map decide a tie.',
@@ -201,7 +201,7 @@ const reads: readonly Hint[] = [
       'A read joins a round whose questions were sent before it arrived.',
       'The leader counts answers instead of servers.',
       'The rounds and the reads of an earlier term stay in the state.',
-      'A server confirms although its Raft has a later term. Read env.raft: statusChanged may come late.',
+      'A server confirms although its Raft has a later term. Read `env.raft`: `statusChanged` may come late.',
     ],
   },
   {
@@ -209,8 +209,8 @@ const reads: readonly Hint[] = [
     read: 'dissertation §6.4, steps 1, 2 and 4',
     lookAt: ['receiveRead', 'apply'],
     mistakes: [
-      'A new leader notes its commitIndex before it has applied an entry of its present term.',
-      'The read is answered as soon as it is confirmed, although lastApplied is below the noted index.',
+      'A new leader notes its `commitIndex` before it has applied an entry of its present term.',
+      'The read is answered as soon as it is confirmed, although `lastApplied` is below the noted index.',
       'A follower answers from its own store.',
     ],
   },

@@ -57,7 +57,7 @@ export function failureText(failed: FailureDetails): string[] {
       : []),
     ...(rule === null ? [] : [`Rule broken: ${rule.sentence} (${rule.paper}; ${rule.id})`]),
     `Verdict: ${verdict}: ${text}`,
-    ...code,
+    ...code.map((line) => withoutCause(line, text)),
     ...(replay === null ? [] : [seedText(run)]),
     ...(scenario.seeds === 1 ? [] : [seedsText(scenario)]),
     ...steps,
@@ -68,6 +68,11 @@ export function failureText(failed: FailureDetails): string[] {
     ...(picture === undefined ? [] : [`See it in your browser: ${picture}`]),
     ...(others.length === 0 ? [] : [othersText(others, run)]),
   ];
+}
+
+/** Removes the cause from a line about the code, if the verdict has already named it. */
+function withoutCause(line: string, verdict: string): string {
+  return line.replace(/ The cause is .*/, (cause) => (verdict.includes(cause) ? '' : cause));
 }
 
 /** True if the code was refused, so that no scenario has begun. */

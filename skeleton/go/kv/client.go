@@ -43,7 +43,7 @@ func (c *Client) Timeout() {
 // Write this in lab 3A. End the open operation with c.env.Return. A reply can arrive late, or twice.
 //
 // Lab 3B: follow a server's hint at the leader, after a pause.
-// Lab 3C: register before the first request, and call c.env.GiveUp if the session has expired.
+// Lab 3C: register before the first write, and call c.env.GiveUp if the session has expired.
 func (c *Client) Receive(from contract.ServerID, body contract.JSON) {
 	panic(contract.NotWrittenYet("Client.Receive", "3A"))
 }

@@ -8,7 +8,7 @@ package main
 import "raft/contract"
 
 // A Body is the content of every packet. Its kind says which other fields count. Send it with env.Send, and read it with
-// contract.Decode[Body]. Both include the fields in lower case.
+// contract.Decode[Body]. Both include unexported fields.
 //
 // Lab 3A: add the fields by which a server recognizes a retry, and a client a late reply.
 // Lab 3B: a server says that it is not the leader.

@@ -31,7 +31,7 @@ func (c *Client) attempt() {
 // The number must match. Otherwise the second copy of a reply would become the output of the next operation.
 //
 // Lab 3B: follow a server's hint at the leader, after a pause.
-// Lab 3C: register before the first request, and call c.env.GiveUp if the session has expired.
+// Lab 3C: register before the first write, and call c.env.GiveUp if the session has expired.
 func (c *Client) Receive(from contract.ServerID, body contract.JSON) {
 	if reply := contract.Decode[Body](body); c.operation != nil && reply.number == c.number {
 		c.operation = nil

@@ -46,7 +46,7 @@ function requestFor(s: ClientState, operation: Operation, env: Environment): Req
  * The number must match. Otherwise the second copy of a reply would become the output of the next operation.
  *
  * Lab 3B: follow a server's hint at the leader, after a pause.
- * Lab 3C: register before the first request, and `giveUp` if the session has expired.
+ * Lab 3C: register before the first write, and `giveUp` if the session has expired.
  */
 export function receiveReply(
   s: ClientState,
