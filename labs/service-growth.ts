@@ -12,7 +12,7 @@ import { type Caller, get, MOMENT_MS, put, type ServiceStage } from './service-s
 
 /** The most characters in the JSON of a state whose store has a few short values. */
 export const STATE_MAX = 4_000;
-/** The most growth of a global variable in Go, which three servers and a client share. */
+/** The most growth of a global variable, in three servers and a client together. */
 const GLOBAL_GROWTH_MAX = 4 * STATE_MAX;
 /** The least number of rounds without growth after which a state counts as bounded. */
 const PATIENCE = 8;
@@ -49,7 +49,10 @@ export function statesMustStaySmall(world: ServiceWorld, repetition: Repetition)
   const isTooLarge = (id: string): boolean => sizeOf(stateOf(id)) > STATE_MAX;
   const peaks = new Map<string, number>();
   const globals = new Map(
-    world.globalSizes().map(([name, size]) => [name, { first: size, peak: size, rises: 0 }]),
+    [...world.globalSizes(nodes)].map(([name, size]) => [
+      name,
+      { first: size, peak: size, counted: 0 },
+    ]),
   );
   for (let round = 1, last = least; round <= Math.max(last, 1); round++) {
     const goOn = round + Math.max(PATIENCE, round >> 1);
@@ -66,13 +69,14 @@ export function statesMustStaySmall(world: ServiceWorld, repetition: Repetition)
       peaks.set(id, size);
       last = Math.max(last, goOn);
     }
-    for (const [name, size] of world.globalSizes()) {
+    for (const [name, size] of world.globalSizes(nodes)) {
       const known = globals.get(name);
       if (known === undefined || size <= known.peak) continue;
+      // A table that is filled at its first use, or with the start of a client, rises once and by much.
+      known.counted += Math.min(size - known.peak, GLOBAL_GROWTH_MAX / PATIENCE);
       known.peak = size;
       last = Math.max(last, goOn);
-      // A table that is filled at its first use rises only once.
-      if (++known.rises < PATIENCE || size - known.first <= GLOBAL_GROWTH_MAX) continue;
+      if (known.counted <= GLOBAL_GROWTH_MAX) continue;
       const grown = `has grown by about ${size - known.first} characters after ${round} ${rounds}`;
       world.breach(BOUNDED, `the global variable ${name} ${grown}, and keeps growing`);
       return;

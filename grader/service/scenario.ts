@@ -106,8 +106,8 @@ export interface ServiceWorld {
   readonly calls: readonly CallRecord[];
   readonly steps: readonly TakenAction[];
   readonly handlerCalls: number;
-  /** The name and the size of each global variable of a service in Go. All nodes share them. */
-  globalSizes(): readonly (readonly [string, number])[];
+  /** The size of each global variable, by its name: the sum over these nodes, or in Go the one that all nodes share. */
+  globalSizes(nodes: readonly string[]): ReadonlyMap<string, number>;
 
   /** Ends the run with the verdict "wrong". `seen` describes the observation. */
   wrong(rule: Rule, seen: string): never;

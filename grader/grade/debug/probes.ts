@@ -5,7 +5,8 @@
  * every machine.
  */
 import type { Function as AnyFunction, AnyNode, Identifier, Node, Statement } from 'acorn';
-import { full, fullAncestor } from 'acorn-walk';
+import { fullAncestor } from 'acorn-walk';
+import { declaredVariables } from '../sandbox/top-level.ts';
 import type { CodePlace, ParsedBundle } from './program.ts';
 
 /** The use that the code makes of a value. */
@@ -85,21 +86,6 @@ export function withProbes(parsed: ParsedBundle, probe: string): ProbedScript {
     }
   }
   return { script: inserted(parsed.script, texts), sites, variables };
-}
-
-/** The names that a statement declares with `var`, `let` or `const`. */
-export function declaredVariables(statement: Statement): readonly Identifier[] {
-  if (statement.type !== 'VariableDeclaration') return [];
-  const found: Identifier[] = [];
-  for (const { id } of statement.declarations) {
-    // The walker calls the names in a pattern `VariablePattern`, unlike those in its default values.
-    const visit = (node: Node, _: unknown, type: string): void => {
-      if (type === 'VariablePattern') found.push(node as Identifier);
-    };
-    if (id.type === 'Identifier') found.push(id);
-    else full(id, visit);
-  }
-  return found;
 }
 
 type ProbedChild = readonly [AnyNode, ValueUse];

@@ -3,6 +3,7 @@ import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import { type Node, type Options, parse, type Statement } from 'acorn';
 import type { Bundle } from '../sandbox/bundle.ts';
 import { withoutGuard } from '../sandbox/insertions.ts';
+import { topStatements } from '../sandbox/top-level.ts';
 
 /** A place in a file of the submission. */
 export interface CodePlace {
@@ -24,16 +25,10 @@ export class ParsedBundle {
   constructor({ code, insertions, sourceMap }: Bundle, options: Partial<Options> = {}) {
     this.script = withoutGuard(code, insertions);
     this.#map = new TraceMap(sourceMap);
-    // The script is `var $submission = (() => { ... })();`.
-    const { body } = parse(this.script, { ...options, ecmaVersion: 'latest', locations: true });
-    const declaration = body.find((node) => node.type === 'VariableDeclaration');
-    const call = declaration?.declarations[0]?.init;
-    const callee = call?.type === 'CallExpression' ? call.callee : null;
-    const wrapper = callee?.type === 'ParenthesizedExpression' ? callee.expression : callee;
-    if (wrapper?.type !== 'ArrowFunctionExpression' || wrapper.body.type !== 'BlockStatement') {
-      throw new Error('the bundle is not one function call');
-    }
-    this.statements = wrapper.body.body;
+    const program = parse(this.script, { ...options, ecmaVersion: 'latest', locations: true });
+    const statements = topStatements(program);
+    if (statements === null) throw new Error('the bundle is not one function call');
+    this.statements = statements;
   }
 
   /** The place at which a node or token starts; `null` for code of the bundler or the contract. */

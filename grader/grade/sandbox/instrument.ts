@@ -22,6 +22,7 @@ import {
 } from 'acorn';
 import { simple } from 'acorn-walk';
 import type { Insertion } from './insertions.ts';
+import { declaredVariables, topStatements } from './top-level.ts';
 
 /**
  * The maximum number of ticks in one call of a handler. Long logs take thousands. Ten million take well under a second.
@@ -49,6 +50,8 @@ export interface Guarded {
   endCall(): void;
   /** The counter. It grows with every function call and loop iteration in the script. */
   ticks(): number;
+  /** The values of the variables at the top level of all files, by their names. */
+  readonly moduleVariables?: (() => object) | undefined;
 }
 
 /** An offset in the code and the text to insert there. */
@@ -73,6 +76,7 @@ export function instrument(
   const [ticks, stop, thrown] = [`${own}ticks`, `${own}stop`, `${own}thrown`];
   /** The stack-overflow error, and a function that recognizes it. */
   const [full, isFull] = [`${own}full`, `${own}isFull`];
+  const variables = `${own}variables`;
   const tick = `++${ticks}>${TICKS_PER_CALL_MAX}&&${stop}()`;
   // The call to `isFull` can itself overflow the stack. The original error then counts as a stack overflow.
   const note = `const before=${full};${full}=${thrown};if(!${isFull}(${thrown}))${full}=before`;
@@ -83,18 +87,19 @@ export function instrument(
       `(()=>{const ${stop}=()=>{const error=new Error(${JSON.stringify(endlessLoopText())});` +
       `error.name="EndlessLoop";throw error},${isFull}=(error)=>error instanceof RangeError&&` +
       `error.message===${JSON.stringify(FULL_STACK_TEXT)};` +
-      `return function(){"use strict";let ${ticks}=0,${full}=null;`,
+      `return function(){"use strict";let ${ticks}=0,${full}=null,${variables};`,
   };
   const patches = [
     head,
     ...tickPatches(program, tick),
     ...catchPatches(program, `catch(${thrown}){${note};throw ${thrown}}`),
     ...quotingPatches(script, program),
+    ...readerPatches(program, variables),
   ];
   // The sort is stable. At equal offsets, inner nodes come first, so closing brackets nest correctly.
   patches.sort((a, b) => a.at - b.at);
   const foot =
-    `\nreturn{exports:${exportsName},` +
+    `\nreturn{exports:${exportsName},moduleVariables:${variables},` +
     `beginCall(){const before=${ticks};${ticks}=0;${full}=null;return before},` +
     `endCall(){if(${ticks}>${TICKS_PER_CALL_MAX})${stop}();if(${full}!==null)throw ${full}},` +
     `ticks(){return ${ticks}}}}})()`;
@@ -124,6 +129,15 @@ function catchPatches(program: Program, look: string): Patch[] {
     },
   });
   return patches;
+}
+
+/** Assigns a function that reads the module variables, just before the script returns its exports. */
+function readerPatches(program: Program, reader: string): Patch[] {
+  const statements = topStatements(program) ?? [];
+  const last = statements.at(-1);
+  if (last?.type !== 'ReturnStatement') return [];
+  const names = statements.flatMap(declaredVariables).map(({ name }) => name);
+  return [{ at: last.start, text: `;${reader}=()=>({${names.join()}});` }];
 }
 
 /** Counts a tick in every loop body and every function. */

@@ -11,6 +11,7 @@ import { Copier, frozen } from './copy/copy-out.ts';
 import { exportedHandlers, type WantedExport } from './exports/handlers.ts';
 import type { Guarded } from './instrument.ts';
 import { type LoadedCode, type LoadOptions, loadWith } from './load.ts';
+import { measurerOf } from './top-level.ts';
 
 /** The exports of `kv.ts`. */
 export interface ServiceHandlers {
@@ -51,7 +52,11 @@ export function loadService(bundle: Bundle, options: LoadOptions = {}): LoadedSe
       const handlers = exportedHandlers(guarded.exports, wanted);
       return isCopied ? behindMembrane(handlers, wanted, guarded) : handlers;
     };
-    return { service: handlersOf(SERVICE) as Service, client: handlersOf(CLIENT) as Client };
+    return {
+      service: handlersOf(SERVICE) as Service,
+      client: handlersOf(CLIENT) as Client,
+      globalSizes: measurerOf(guarded.moduleVariables ?? (() => ({}))),
+    };
   });
 }
 

@@ -16,6 +16,7 @@ export class ClientNode extends SimulatedNode implements ClientView {
   constructor(id: string, parts: NodeParts) {
     super('client', id, parts);
     const booted = parts.options.subject.boot(id);
+    this.booted = booted;
     this.#host = new ClientHost({ booted, env: this.newEnvironment(), outlet: this });
   }
 

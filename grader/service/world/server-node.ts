@@ -60,12 +60,8 @@ export class ServerNode extends SimulatedNode implements ServiceView {
     const { options, run, log } = this.parts;
     const { id, servers, random } = this.newEnvironment();
     const env = { id, servers, random, limits: run.limits };
-    this.#host = new ServiceHost({
-      booted: options.subject.boot(id),
-      env,
-      log: this.#log,
-      outlet: this,
-    });
+    this.booted = options.subject.boot(id);
+    this.#host = new ServiceHost({ booted: this.booted, env, log: this.#log, outlet: this });
     this.isUp = true;
     log.restart(id);
     this.take({ type: 'start' });

@@ -4,7 +4,7 @@ import type { Json, ServerId } from '../../../skeleton/contract/index.ts';
 import type { Operation, Packet } from '../../../skeleton/contract/service.ts';
 import type { ClientInput } from '../../service/event.ts';
 import { ClientHost } from '../../service/host/client-host.ts';
-import type { ServiceSubject } from '../../service/subject.ts';
+import type { BootedService, ServiceSubject } from '../../service/subject.ts';
 import { freezeJson } from '../../sim/json.ts';
 import { RealTimer } from './real-timer.ts';
 
@@ -73,6 +73,7 @@ export class RealClients {
 class RunningClient implements RealClient {
   readonly #fail: RealClientsOptions['fail'];
   readonly #onClose: () => void;
+  readonly #booted: BootedService;
   readonly #timer = new RealTimer(() => this.take({ type: 'timeout' }));
   /** `null` once the client is closed. */
   #host: ClientHost | null;
@@ -82,8 +83,9 @@ class RunningClient implements RealClient {
     const { servers, subject, send, fail } = options;
     this.#fail = fail;
     this.#onClose = onClose;
+    this.#booted = subject.boot(id);
     this.#host = new ClientHost({
-      booted: subject.boot(id),
+      booted: this.#booted,
       env: Object.freeze({ id, servers: Object.freeze(servers), random: () => Math.random() }),
       outlet: {
         send,
@@ -112,6 +114,7 @@ class RunningClient implements RealClient {
   }
 
   close(): void {
+    if (this.#host !== null) this.#booted.close?.();
     this.#host = null;
     this.#timer.cancel();
     this.#end(undefined);

@@ -1,0 +1,78 @@
+/** The top level of a bundle's files: its statements, its variables, and the sizes of their values. */
+import type { Identifier, Node, Program, Statement } from 'acorn';
+import { full } from 'acorn-walk';
+
+/** The maximum number of values that count in one variable. */
+const VALUES_MAX = 10_000;
+
+/** The statements in `var $submission = (() => { ... })();`; `null` for a script of another shape. */
+export function topStatements({ body }: Program): readonly Statement[] | null {
+  const declaration = body.find((node) => node.type === 'VariableDeclaration');
+  const call = declaration?.declarations[0]?.init;
+  const callee = call?.type === 'CallExpression' ? call.callee : null;
+  const wrapper = callee?.type === 'ParenthesizedExpression' ? callee.expression : callee;
+  return wrapper?.type === 'ArrowFunctionExpression' && wrapper.body.type === 'BlockStatement'
+    ? wrapper.body.body
+    : null;
+}
+
+/** The names that a statement declares with `var`, `let` or `const`. */
+export function declaredVariables(statement: Statement): readonly Identifier[] {
+  if (statement.type !== 'VariableDeclaration') return [];
+  const found: Identifier[] = [];
+  for (const { id } of statement.declarations) {
+    // The walker calls the names in a pattern `VariablePattern`, unlike those in its default values.
+    const visit = (node: Node, _: unknown, type: string): void => {
+      if (type === 'VariablePattern') found.push(node as Identifier);
+    };
+    if (id.type === 'Identifier') found.push(id);
+    else full(id, visit);
+  }
+  return found;
+}
+
+/** Returns a function that measures variables. It reads a huge or unreadable one only once, and then repeats that size. */
+export function measurerOf(variables: () => object): () => readonly (readonly [string, number])[] {
+  const final = new Map<string, number>();
+  return () =>
+    Object.entries(variables()).map(([name, value]) => {
+      const known = final.get(name);
+      const { size, isWhole } = known === undefined ? sizeOf(value) : { size: known };
+      if (!isWhole) final.set(name, size);
+      return [`\`${name}\``, size];
+    });
+}
+
+/** Estimates the length of a value's JSON, as `sizeOf` in Go's contract does. It accepts cycles, and calls no getter. */
+function sizeOf(root: unknown): { readonly size: number; readonly isWhole?: boolean } {
+  const [values, seen] = [[root], new Set<unknown>()];
+  let size = '0,'.length;
+  try {
+    for (const value of values) {
+      if (typeof value === 'string') size += value.length;
+      if (Object(value) !== value || seen.has(value)) continue;
+      seen.add(value);
+      for (const part of partsOf(value as object)) {
+        size += '0,'.length;
+        if (values.push(part) > VALUES_MAX) return { size };
+      }
+    }
+    return { size, isWhole: true };
+  } catch {
+    // A proxy can throw, or run into the loop guard.
+    return { size };
+  }
+}
+
+function* partsOf(value: object): Generator<unknown> {
+  if (value instanceof Map) yield* Map.prototype.keys.call(value);
+  if (value instanceof Map) yield* Map.prototype.values.call(value);
+  if (value instanceof Set) yield* Set.prototype.values.call(value);
+  if (ArrayBuffer.isView(value)) return;
+  const isList = Array.isArray(value);
+  for (const key of isList ? Array.prototype.keys.call(value) : Object.keys(value)) {
+    // An object can be a table, whose names are data.
+    if (!isList) yield key;
+    yield Object.getOwnPropertyDescriptor(value, key)?.value;
+  }
+}

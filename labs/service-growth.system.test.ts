@@ -1,0 +1,41 @@
+/** The scenarios on memory measure the module variables of a service in TypeScript. */
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { ROOT } from '../grader/grade/root.ts';
+import { bundle } from '../grader/grade/sandbox/bundle.ts';
+import { loadService } from '../grader/grade/sandbox/load-service.ts';
+import { playServiceRun, serviceScenarioIn } from '../grader/grade/worker/play-service.ts';
+import { lab } from './3C/lab.ts';
+
+const RECEIVE =
+  'export function receive(s: State, packet: Packet, env: ServiceEnvironment): ServerStep {';
+
+/** Plays the reference with further declarations, and a further line in `receive`. */
+async function played(id: string, declarations: string, line: string) {
+  const replace = `${declarations}\n${RECEIVE}\n${line}`;
+  const edits = [{ file: 'service/server.ts', find: RECEIVE, replace }];
+  const subject = loadService(await bundle(join(ROOT, 'reference'), { main: 'kv.ts', edits }));
+  return playServiceRun({ subject, scenario: serviceScenarioIn([lab], id), seed: 1 }, false);
+}
+
+it.each([
+  ['const seen = [];', 'seen.push(packet);'],
+  ['const seen = new Map();', 'seen.set(seen.size, packet.body);'],
+  ['const seen = { keys: {} };', 'seen.keys[JSON.stringify(packet)] = true;'],
+  ["let seen = '';", 'seen += packet.from + JSON.stringify(packet.body);'],
+])('a leak in `%s` fails', async (declarations, line) => {
+  const { text } = await played('3C.7', declarations, line);
+  expect(text).toMatch(/the global variable `seen` has grown by about \d+ characters/);
+});
+
+it.each(['3C.7', '3C.8'])('variables that do not keep growing pass %s', async (id) => {
+  const declarations = `
+    const table = 'x'.repeat(99_999), ring = { recent: [], padding: Array(9_900).fill(0) };
+    const odd = [{ get never() { throw 1; } }, new Proxy({}, { ownKeys() { for (;;); } })];
+    let calls = 0, late, last;`;
+  const line = `
+    if (++calls === 200) late = Array(999_999).fill(table);
+    if (calls % 9 === 0 && calls < 200) ring.recent.push(ring, 0, 0, 0, 0, 0, 0, 0);
+    last = [s, odd];`;
+  expect(await played(id, declarations, line)).toMatchObject({ verdict: 'passed', text: '' });
+});
