@@ -14,6 +14,7 @@ const STEPS: Readonly<Record<'elections' | Feature, number>> = {
   // A step through the layers costs more, and these searches must take no longer than that of lab 2E.
   steady: -25_000,
   joint: -5_000,
+  disks: 0,
 };
 
 /** Returns a lab's `search` scenario. It uses only the lab's features. */

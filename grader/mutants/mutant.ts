@@ -142,6 +142,8 @@ export const newerTermRestartsTheTimer = change.term(
 export const PLAIN: readonly Edit[] = [
   editsOf('raft.ts')("import { extend } from './extensions/index.ts';", ''),
   editsOf('raft.ts')('export const extended: Raft = extend(raft);', ''),
+  editsOf('raft.ts')("import { withSlowDisk } from './disk/writes.ts';", ''),
+  editsOf('raft.ts')('export const onSlowDisk: Raft = withSlowDisk(raft);', ''),
 ];
 
 /** Adds an import to a chapter, for the code of another edit. */

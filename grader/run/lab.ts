@@ -12,8 +12,18 @@ import {
 import type { PrivateScript } from './private-script.ts';
 import type { Scenario } from './scenario.ts';
 
-/** A part of Raft beyond leader election. `steady` is pre-vote, check-quorum and transfer; `joint` includes learners. */
-export type Feature = 'replication' | 'crashes' | 'snapshots' | 'membership' | 'steady' | 'joint';
+/**
+ * A part of Raft beyond leader election. `steady` is pre-vote, check-quorum and transfer; `joint` includes learners;
+ * `disks` are slow.
+ */
+export type Feature =
+  | 'replication'
+  | 'crashes'
+  | 'snapshots'
+  | 'membership'
+  | 'steady'
+  | 'joint'
+  | 'disks';
 
 /** The features of the plain Raft, in the order in which a course adds them. */
 export const FEATURES: readonly Feature[] = ['replication', 'crashes', 'snapshots', 'membership'];
@@ -53,9 +63,10 @@ export function hasFeature({ features = [] }: Pick<Lab, 'features'>, feature: Fe
   return features.includes(feature);
 }
 
-/** Returns scenarios that play the export of a lab: `extended` with the feature `steady`, and otherwise `raft`. */
+/** Returns scenarios that play the export of a lab: `extended` with `steady`, `onSlowDisk` with `disks`, or `raft`. */
 export function playedIn(lab: Pick<Lab, 'features'>, scenarios: readonly Scenario[]): Scenario[] {
-  return scenarios.map((scenario) => ({ ...scenario, isExtended: hasFeature(lab, 'steady') }));
+  const played = { isExtended: hasFeature(lab, 'steady'), hasSlowDisks: hasFeature(lab, 'disks') };
+  return scenarios.map((scenario) => ({ ...scenario, ...played }));
 }
 
 export function fileOf({ file = RAFT_FILE }: Pick<Lab, 'file'>): string {

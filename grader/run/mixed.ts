@@ -12,7 +12,7 @@ import type { Subject } from './subject.ts';
  */
 export function mixed(submission: Subject, beside: Subject): Subject {
   const both: Subject = {
-    boot: (server, isExtended) => (server % 2 === 0 ? submission : beside).boot(server, isExtended),
+    boot: (server, name) => (server % 2 === 0 ? submission : beside).boot(server, name),
     explain: (thrown) => submission.explain(thrown),
     forRun: () => mixed(submission.forRun?.() ?? submission, beside.forRun?.() ?? beside),
   };

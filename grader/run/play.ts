@@ -83,7 +83,10 @@ class Run {
     this.#setup = runAs('scenario', () => scenario.setup(this.#random, seed));
     const { servers, puppets = [], initial = servers } = this.#setup;
     const info = { scenario: scenario.id, seed, attempt, servers, puppets, initial };
-    this.#info = withExport(info, scenario.isExtended);
+    this.#info = withExport(
+      scenario.hasSlowDisks ? { ...info, slowDisks: true } : info,
+      scenario.isExtended,
+    );
     this.#judge = watchAll(options.properties, this.#info);
   }
 

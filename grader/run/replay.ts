@@ -11,7 +11,6 @@ import { handlerOf } from '../sim/fault.ts';
 import { freezeJson } from '../sim/json.ts';
 import { environmentOf, Machine, type StepResult } from '../sim/machine.ts';
 import { purposeOf, Stream, seedOf } from '../sim/random.ts';
-import { isExtended } from '../trace/administrator.ts';
 import type { FaultEvent, RunInfo, StepEvent, TraceEvent } from '../trace/event.ts';
 import { RunHash, withChanges } from '../trace/hash.ts';
 import { firstDifference, type JsonDifference } from './difference.ts';
@@ -141,8 +140,7 @@ export class ReplayedServer {
 
   #boot(subject: Subject): void {
     const machine = this.#machine;
-    machine.booted = subject.boot(machine.index, isExtended(this.#run));
-    machine.boots += 1;
+    machine.boot(this.#run, subject);
     const stream = new Stream(seedOf(this.#run), purposeOf(machine.id, machine.boots));
     this.#env = environmentOf(this.#run, machine.id, stream);
   }

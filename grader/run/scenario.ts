@@ -98,6 +98,8 @@ export interface Scenario {
   readonly isSpecified?: true;
   /** Plays the export `extended` in place of `raft`. The lab sets it. Without a lab, a run with an administrator does. */
   readonly isExtended?: boolean;
+  /** Plays the export `onSlowDisk`, and a write takes the delay of the link from its server to itself. The lab sets it. */
+  readonly hasSlowDisks?: boolean;
   /** The definition in a student's TLA+ module that `formal/exercises/judge.ts` judges. Such a scenario is not played. */
   readonly definition?: string;
   /** Runs before `setup` and `play`. If it finds a run that fails, that run is the result. */

@@ -1,14 +1,15 @@
 /** A submission, as a run uses it. Loads the code for each server and explains its exceptions. */
 import type { Booted } from '../sim/machine.ts';
+import type { ExportChoice } from '../trace/disks.ts';
 
 export interface Subject {
   /**
    * Evaluates the code again for each start of a server.
    *
    * @param server - Its index in `RunInfo.servers`.
-   * @param isExtended - Takes the export `extended` in place of `raft`, if the submission has one.
+   * @param name - The export; `raft` by default. A submission without `extended` plays `raft` in its place.
    */
-  boot(server: number, isExtended?: boolean): Booted;
+  boot(server: number, name?: ExportChoice): Booted;
   /** Explains an exception that a handler has thrown. */
   explain(thrown: unknown): Explanation;
   /** Spells the handlers in a text as the submission's language does, if that differs from the contract. */

@@ -13,7 +13,7 @@ import type {
   ServerId,
   TimerName,
 } from '../../skeleton/contract/index.ts';
-import { isExtended } from '../trace/administrator.ts';
+import { isStored, type RaftExport } from '../trace/disks.ts';
 import type {
   Input,
   LostEvent,
@@ -41,7 +41,7 @@ export interface ClusterOptions {
   /** The state machine on every server, if there is one. */
   readonly service: ServicePlan | null;
   /** Loads the submission again, for each start of a server. */
-  boot(server: number, isExtended: boolean): Booted;
+  boot(server: number, name: RaftExport): Booted;
   /** Gets every event as it happens. An error that it throws ends the run. */
   observe(event: TraceEvent): void;
   /** Called before every handler call, so that a watchdog knows which handler hangs. */
@@ -151,8 +151,7 @@ export class Cluster {
   }
 
   restart(machine: Machine): void {
-    machine.booted = this.#options.boot(machine.index, isExtended(this.#options.run));
-    machine.boots += 1;
+    machine.boot(this.#options.run, this.#options);
     const stream = new Stream(this.#seed, purposeOf(machine.id, machine.boots));
     this.#environments[machine.index] = environmentOf(this.#options.run, machine.id, stream);
     const { service } = this.#options;
@@ -222,6 +221,12 @@ export class Cluster {
     else for (const letter of waiting) this.lose(letter, 'scenario');
   }
 
+  /** Hands the notice of a write to a slow disk. */
+  write({ writes }: Machine, notice: Letter): void {
+    const at = writes?.begin(notice, this.network, this.now) ?? null;
+    if (at !== null) this.#queue.push(at, notice);
+  }
+
   /** Records a remark, or a change to links, weather, clocks or pauses, in the trace. */
   record(text: string, change?: WorldChange): void {
     const [n, at] = [++this.#events, this.now / 1000];
@@ -271,6 +276,7 @@ export class Cluster {
     if (machine.booted === null) this.#loseArrival({ input, sentAt });
     else if (machine.paused) machine.backlog.push({ input, sentAt });
     else if (isCustom(input) && machine.booted.raft.handleCustom === undefined) return;
+    else if (machine.writes?.isStale(input)) return;
     else if (this.#stillCounts(machine, input)) this.#step(machine, input, sentAt);
   }
 
@@ -380,7 +386,9 @@ export class Cluster {
       );
     }
     this.#messages.count(machine, this.now);
-    this.traffic.send({ kind: 'message', from: machine.index, to, message, sentAt: n });
+    const letter: Letter = { kind: 'message', from: machine.index, to, message, sentAt: n };
+    if (machine.writes !== null && isStored(message)) this.write(machine, letter);
+    else this.traffic.send(letter);
   }
 }
 

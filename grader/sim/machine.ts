@@ -10,6 +10,7 @@ import type {
   Step,
   TimerName,
 } from '../../skeleton/contract/index.ts';
+import { exportOf, type RaftExport } from '../trace/disks.ts';
 import type { Input, RunInfo } from '../trace/event.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { Alarm } from './alarm.ts';
@@ -20,6 +21,7 @@ import { Guard } from './guard.ts';
 import type { Stream } from './random.ts';
 import type { MachineService } from './service.ts';
 import { checkEffect, checkState } from './shape.ts';
+import { DiskWrites } from './writes.ts';
 
 /** The limit on loop iterations and function calls per server and run. The reference needs about 100,000. */
 const TURNS_PER_RUN = 100_000_000;
@@ -59,6 +61,8 @@ export class Machine {
   #guard: Guard | null = null;
   #turns = 0;
   disk: PersistentState | null = null;
+  /** The writes since the last start, if the disk is slow. */
+  writes: DiskWrites | null = null;
   /** The entries that the state machine has applied since the start of the run; log index 1 is element 0. */
   readonly applied: LogEntry[] = [];
   /** The highest `lastIncludedIndex` from which the state machine was restored. */
@@ -93,6 +97,13 @@ export class Machine {
   /** The state after the last step. */
   get state(): ServerState | null {
     return this.#guard === null ? null : this.#guard.state;
+  }
+
+  /** Loads the server for a new start. */
+  boot(run: RunInfo, loader: { boot(server: number, name: RaftExport): Booted }): void {
+    this.booted = loader.boot(this.index, exportOf(run));
+    this.boots += 1;
+    this.writes = run.slowDisks ? new DiskWrites(this.id, this.boots) : null;
   }
 
   /** True if the state machine ever applied this index or restored a snapshot that covers it. */
@@ -136,7 +147,8 @@ export class Machine {
       throw new HandlerThrew(this.id, handlerOf(input), thrown);
     }
     if (before !== null) this.#requireUnchanged(booted.raft, input, env);
-    const { effects, changedFrom } = this.#check(before, step, input);
+    const { effects: asked, changedFrom } = this.#check(before, step, input);
+    const effects = this.writes?.carriedOut(input, asked) ?? asked;
     if (this.#guard === null || step.state !== before) this.#guard = new Guard(step.state);
     return { before, state: this.#guard.state, effects, changedFrom };
   }

@@ -115,12 +115,17 @@ export class Network {
   takenOut(letter: Letter): 'lost' | 'held' | null {
     if (this.#holds.size === 0 && this.#losers.size === 0) return null;
     for (const which of this.#losers) if (which(letter.message)) return 'lost';
+    return this.holds(letter) ? 'held' : null;
+  }
+
+  /** Puts a message into the first hold that wants it. Returns false if there is none. */
+  holds(letter: Letter): boolean {
     for (const hold of this.#holds) {
       if (!hold.which(letter.message)) continue;
       hold.letters.push(letter);
-      return 'held';
+      return true;
     }
-    return null;
+    return false;
   }
 
   /** Draws the number of copies that arrive: 0 if the message is lost, 2 if it is duplicated. */
@@ -134,7 +139,15 @@ export class Network {
   delay(from: number, to: number): number {
     const weather = this.#weatherOf(from, to);
     const late = weather.late > 0 && this.#stream.chance(weather.late);
-    const [least, most] = late ? weather.lateDelay : weather.delay;
+    return this.#within(late ? weather.lateDelay : weather.delay);
+  }
+
+  /** Draws a delay that is never a long one. */
+  usualDelay(from: number, to: number): number {
+    return this.#within(this.#weatherOf(from, to).delay);
+  }
+
+  #within([least, most]: Weather['delay']): number {
     return Math.round((least + this.#stream.next() * (most - least)) * 1000);
   }
 

@@ -146,6 +146,8 @@ export interface RunInfo {
   readonly initial: readonly ServerId[];
   /** True if the run plays the export `extended`. By default, exactly the runs with an administrator do. */
   readonly extended?: boolean;
+  /** True if a write takes time, and the run plays the export `onSlowDisk` (lab 2H). See `sim/writes.ts`. */
+  readonly slowDisks?: boolean;
 }
 
 /** The end of a run: the last line of a trace. */

@@ -56,12 +56,25 @@ export type TraceLine = Header | EventLine | EndLine;
 
 /** The first line of a trace. */
 export function headerOf(run: RunInfo): Header {
-  return { kind: 'header', version: run.extended === undefined ? 2 : 3, ...runOf(run) };
+  return {
+    kind: 'header',
+    version: run.extended === undefined && !run.slowDisks ? 2 : 3,
+    ...runOf(run),
+  };
 }
 
 /** Leaves out all other fields. */
-function runOf({ scenario, seed, attempt, servers, puppets, initial, extended }: RunInfo): RunInfo {
-  const run = { scenario, seed, attempt, servers, puppets, initial };
+function runOf(info: RunInfo): RunInfo {
+  const { scenario, seed, attempt, servers, puppets, initial, extended, slowDisks } = info;
+  const run = {
+    scenario,
+    seed,
+    attempt,
+    servers,
+    puppets,
+    initial,
+    ...(slowDisks && { slowDisks }),
+  };
   return extended === undefined ? run : { ...run, extended };
 }
 

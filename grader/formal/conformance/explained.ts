@@ -20,6 +20,7 @@ export function explained(
   { broken, ...options }: TraceCheckOptions & { readonly broken: BrokenRule | null },
 ): readonly string[] {
   if (specification === null || run === null || run.events.length > EXPLAINED_EVENTS) return [];
+  if (run.run.slowDisks) return [];
   try {
     const isStalled = run.ended?.verdict === 'no progress';
     return failureExplanation(checkTrace(specification, run, options), () => [], {

@@ -128,7 +128,7 @@ function sampledRuleOf(lab: Lab, open: OpenSpecification): SampledRule {
   const only: SampledRule['only'] = (isChosen) => ({
     ...RULE,
     watch(info) {
-      const specification = open();
+      const specification = info.slowDisks ? null : open();
       // The name tells the lab, and so whether the disks count.
       const recorded = { run: { ...info, scenario: `${lab.id}.0` }, events: [] };
       let check = specification && watchSteps(specification, recorded, { labs: [lab], isChosen });

@@ -36,7 +36,7 @@ export function debuggable<Handlers>(
     return [file, script.runInThisContext() as FileFunction] as const;
   });
   let stops = false;
-  const boot: CodeSubject<Handlers>['boot'] = (_server, isExtended) => {
+  const boot: CodeSubject<Handlers>['boot'] = (_server, name) => {
     const scope: Record<string, unknown> = Object.assign(Object.create(null), globals, {
       [stop]: false,
     });
@@ -55,7 +55,7 @@ export function debuggable<Handlers>(
       return 0;
     };
     const unguarded = { exports, beginCall, endCall() {}, ticks: () => 0 };
-    return { ...unguarded, ...handlersIn(unguarded, isExtended) };
+    return { ...unguarded, ...handlersIn(unguarded, name) };
   };
   return {
     boot,

@@ -1,5 +1,6 @@
 /** A submission that runs with probes, under the same protection as the original. */
 import type { Subject } from '../../run/subject.ts';
+import type { ExportChoice } from '../../trace/disks.ts';
 import { EXPORTS_NAME, type Guarded, instrument, unusedStart } from '../sandbox/instrument.ts';
 import { type CodeSubject, compiled, type LoadedCode } from '../sandbox/load.ts';
 import { type ModuleVariable, type ProbeSite, withProbes } from './probes.ts';
@@ -87,11 +88,11 @@ export class ProbedCode<Handlers = object> implements CodeSubject<Handlers> {
     this.#records = this.#factory().records;
   }
 
-  boot(_server?: unknown, isExtended?: boolean): ProbedServer<Handlers> {
+  boot(_server?: unknown, name?: ExportChoice): ProbedServer<Handlers> {
     const guarded = this.#factory();
     const { log } = this.#records;
     return {
-      ...this.#handlersIn(guarded, isExtended),
+      ...this.#handlersIn(guarded, name),
       beginCall() {
         log.length = 0;
         return guarded.beginCall();

@@ -51,10 +51,10 @@ class CallLimit {
 function limited(first: Subject, limit: CallLimit): Subject {
   let [subject, ended] = [first, limit.ended];
   return {
-    boot(server, isExtended) {
+    boot(server, name) {
       // An instance is broken after a call that was ended.
       if (ended < limit.ended) [subject, ended] = [subject.forRun?.() ?? subject, limit.ended];
-      const booted = subject.boot(server, isExtended);
+      const booted = subject.boot(server, name);
       const handlers = Object.entries(booted.raft).map(([name, handler]) => [
         name,
         handler && ((...inputs: unknown[]) => limit.call(() => handler(...inputs))),

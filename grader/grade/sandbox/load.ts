@@ -12,6 +12,7 @@ import { Script } from 'node:vm';
 import type { Raft } from '../../../skeleton/contract/index.ts';
 import type { Subject } from '../../run/subject.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import type { ExportChoice } from '../../trace/disks.ts';
 import { fixBuiltIns, unconfined } from './built-ins.ts';
 import type { Bundle } from './bundle.ts';
 import { type Confined, confine } from './compartment.ts';
@@ -23,13 +24,13 @@ import { fixPowers } from './powers.ts';
 
 /** Code that can start servers or clients, which all run the same code. */
 export interface CodeSubject<Handlers> extends Pick<Subject, 'explain'> {
-  boot(server?: unknown, isExtended?: boolean): Handlers & Pick<Guarded, 'beginCall' | 'endCall'>;
+  boot(server?: unknown, name?: ExportChoice): Handlers & Pick<Guarded, 'beginCall' | 'endCall'>;
 }
 
 /** A bundle in memory. */
 export interface LoadedCode<Handlers> extends CodeSubject<Handlers> {
   /** Returns the handlers of another evaluation of the code, behind a membrane. */
-  handlersIn(guarded: Guarded, isExtended?: boolean): Handlers;
+  handlersIn(guarded: Guarded, name?: ExportChoice): Handlers;
   /** The code and its protection, for loading it again with probes. */
   readonly bundle: Bundle;
   readonly confined: boolean;
@@ -54,8 +55,8 @@ export interface LoadOptions {
  * @throws {@link SubmissionError} if the code does not compile, throws an exception, or exports no valid `raft`.
  */
 export function load(bundle: Bundle, options: LoadOptions = {}): LoadedRaft {
-  return loadWith(bundle, options, (guarded, isCopied, isExtended) => {
-    const raft = checkedRaft(guarded.exports, isExtended);
+  return loadWith(bundle, options, (guarded, isCopied, name) => {
+    const raft = checkedRaft(guarded.exports, name);
     return { raft: isCopied ? membraneAround(raft, guarded) : raft };
   });
 }
@@ -68,18 +69,16 @@ export function load(bundle: Bundle, options: LoadOptions = {}): LoadedRaft {
 export function loadWith<Handlers extends object>(
   bundle: Bundle,
   { confined = false, copied = false }: LoadOptions,
-  handlersOf: (guarded: Guarded, isCopied: boolean, isExtended?: boolean) => Handlers,
+  handlersOf: (guarded: Guarded, isCopied: boolean, name?: ExportChoice) => Handlers,
 ): LoadedCode<Handlers> {
   // An error here is a fault of the kit, so it must not look like an error in the submission.
   fixBuiltIns();
   fixPowers();
   const code = compiled(bundle, confined);
-  const boot: LoadedCode<Handlers>['boot'] = (_server, isExtended) => {
+  const boot: LoadedCode<Handlers>['boot'] = (_server, name) => {
     const guarded = run(code.factory, code.bundle);
     // An export may be a proxy or have getters, so reading it may throw an exception.
-    const handlers = whileLoading(code.bundle, () =>
-      handlersOf(guarded, confined || copied, isExtended),
-    );
+    const handlers = whileLoading(code.bundle, () => handlersOf(guarded, confined || copied, name));
     const { beginCall, endCall } = guarded;
     // A spread would give each start of a server an object of a new shape, which slows down every step.
     return Object.assign({ beginCall, endCall }, handlers);
@@ -87,7 +86,7 @@ export function loadWith<Handlers extends object>(
   boot();
   return {
     boot,
-    handlersIn: (guarded, isExtended) => handlersOf(guarded, true, isExtended),
+    handlersIn: (guarded, name) => handlersOf(guarded, true, name),
     explain: (thrown) => explainError(thrown, code.bundle),
     bundle,
     confined,

@@ -53,7 +53,7 @@ export const mutants2BCommit = mutantsOf('2B', {
     story: `A leader does not count its own copy of an entry. In a cluster of three with one server down, nothing
       commits.`,
     source: '§5.3',
-    edits: change.commit('server === env.id ? lastIndex(s) :', 'server === env.id ? 0 :'),
+    edits: change.commit('server === env.id ? own :', 'server === env.id ? 0 :'),
   },
   'counts-what-was-sent': {
     story: `A leader counts copies by nextIndex instead of matchIndex. It commits entries that no follower has.`,

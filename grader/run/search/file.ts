@@ -37,8 +37,8 @@ export function scheduleText(schedule: Schedule): string {
   return ['{', ...head, `  "steps": [${lines === '' ? '' : `\n${lines}\n  `}]`, '}', ''].join('\n');
 }
 
-function versionOf({ healing, puppets, extended }: Schedule): number {
-  if (extended !== undefined || healing?.links !== undefined) return 5;
+function versionOf({ healing, puppets, extended, slowDisks }: Schedule): number {
+  if (extended !== undefined || slowDisks || healing?.links !== undefined) return 5;
   if (isExtended({ puppets })) return 4;
   if (healing === undefined) return 1;
   return healing.until === 'caught-up' || healing.despite !== undefined ? 3 : 2;

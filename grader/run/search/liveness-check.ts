@@ -63,7 +63,11 @@ export function checkLiveness(cluster: Cluster, options: LivenessCheckOptions): 
   if (isWhole) network.heal();
   else network.partition(servers);
   for (const [from, to] of links) network.mend(from, to);
-  for (const machine of group) if (machine.booted === null) cluster.restart(machine);
+  for (const machine of group) {
+    if (machine.booted === null) cluster.restart(machine);
+    // A slow disk finishes the write that the schedule has left in flight.
+    else if (machine.writes?.awaited) cluster.write(machine, machine.writes.awaited);
+  }
   const longest = Math.max(...group.map(({ state }) => (state === null ? 0 : lastIndex(state))));
   const limitMs = patienceMs ?? LIMIT_MS + Math.min(longest, cluster.events) * ENTRY_MS;
   const goal = new Goal(cluster, group, { ...options, initial: run.initial });

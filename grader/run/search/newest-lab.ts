@@ -38,9 +38,11 @@ export function newestLab(labs: readonly Lab[], raft: Unjudged): Lab {
   return firstLabWith(labs, newest === undefined ? [] : [newest]);
 }
 
-/** The labs whose rules can judge a schedule. Those of labs 2F and 2G are for another Raft than the others. */
+/** The labs whose rules can judge a schedule. Those of labs 2F to 2H are for other Rafts than the plain one. */
 export function labsOfSchedule(labs: readonly Lab[], schedule: Schedule): readonly Lab[] {
-  if (!isExtended(schedule)) return labs.filter((lab) => !hasFeature(lab, 'steady'));
+  if (schedule.slowDisks) return labs.filter((lab) => hasFeature(lab, 'disks'));
+  if (!isExtended(schedule))
+    return labs.filter((lab) => !hasFeature(lab, 'steady') && !hasFeature(lab, 'disks'));
   const reconfigures = schedule.steps.some(
     (step) =>
       step.does === 'say' && isAdminRequest(step.message) && step.message.name === 'Reconfigure',

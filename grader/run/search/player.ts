@@ -158,8 +158,9 @@ export class Player {
       this.#isCheckingLiveness = true;
       checkLiveness(cluster, { ...healing, run, events: this.events, patienceMs });
       this.#isCheckingLiveness = false;
-      // The messages that are under way still arrive.
-      const until = cluster.now + CALM.delay[1] * 1000;
+      // The messages and writes that are under way still arrive.
+      const writes = this.machines.map((machine) => machine.writes?.busyUntil ?? 0);
+      const until = Math.max(cluster.now + CALM.delay[1] * 1000, ...writes);
       while (cluster.advance(until));
     });
     // Other failures need no time, so steps can repeat them.

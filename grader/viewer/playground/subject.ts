@@ -19,10 +19,10 @@ export function subjectOf(submission: CompiledCode): Subject {
   if ('wasm' in submission) return moduleSubject(submission);
   const { source, globals, bundle } = unconfined(submission);
   const factory = (evaluateScript(source) as () => () => Guarded).call(globals);
-  const boot: Subject['boot'] = (_server, isExtended) => {
+  const boot: Subject['boot'] = (_server, name) => {
     const { exports, beginCall, endCall } = factory();
     endCall();
-    return { raft: checkedRaft(exports, isExtended), beginCall, endCall };
+    return { raft: checkedRaft(exports, name), beginCall, endCall };
   };
   boot(0);
   return { boot, explain: (thrown) => explainError(thrown, bundle) };

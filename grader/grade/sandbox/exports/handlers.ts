@@ -2,6 +2,7 @@
 import type { Raft } from '../../../../skeleton/contract/index.ts';
 import { RAFT_FILE } from '../../../run/lab.ts';
 import { SubmissionError } from '../../../run/submission-error.ts';
+import type { ExportChoice } from '../../../trace/disks.ts';
 
 /** The number of arguments of each handler, including `env`. */
 const ARGUMENTS: Readonly<Record<keyof Raft, 2 | 3 | 4>> = {
@@ -101,13 +102,23 @@ const RAFT: WantedExport = {
 
 const EXTENDED: WantedExport = { ...RAFT, name: 'extended' };
 
+/** No other export can stand in for it: a Raft that expects an instant disk would lose data. */
+const ON_SLOW_DISK: WantedExport = {
+  ...RAFT,
+  name: 'onSlowDisk',
+  required: [...RAFT.required, ...RAFT.optional],
+  optional: [],
+};
+
 /**
  * Returns the exported Raft, without calling it.
  *
- * @param isExtended - Prefers the export `extended`, the Raft of labs 2F and 2G.
+ * @param name - The export. A submission without `extended` plays `raft` in its place.
  * @throws SubmissionError if there is none, or if it lacks a handler.
  */
-export function checkedRaft(exported: unknown, isExtended = false): Raft {
+export function checkedRaft(exported: unknown, name: ExportChoice = 'raft'): Raft {
+  if (name === 'onSlowDisk') return exportedHandlers(exported, ON_SLOW_DISK) as Raft;
+  const isExtended = name === 'extended' || name === true;
   const hasOwn = isExtended && isObject(exported) && EXTENDED.name in exported;
   return exportedHandlers(exported, hasOwn ? EXTENDED : RAFT) as Raft;
 }

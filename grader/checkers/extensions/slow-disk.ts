@@ -1,0 +1,171 @@
+/**
+ * The rules of lab 2H: those of lab 2E, for a Raft that holds its messages, or queues its inputs, until a write is done.
+ *
+ * Many rules assume that a server handles an input, and replies, in the step in which the input arrives. Here they judge
+ * only the steps for which that is true. The rules for the whole cluster, and `durability`, judge every step.
+ */
+import type { Effect, Message, PersistentState } from '../../../skeleton/contract/index.ts';
+import { noticeIn } from '../../trace/disks.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { diskAfter, emptyDisk, lastIndex } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { isRefusal } from '../entry.ts';
+import { needs } from '../event-mask.ts';
+import * as rules from '../index.ts';
+import { type Property, pastRules } from '../property.ts';
+import { perServer } from '../servers.ts';
+
+/** The facts about one server that decide which part of a step a rule judges. */
+interface SlowServer {
+  disk: PersistentState;
+  /** True once it has acted on an input in a later step. The rules cannot tell which input that was. */
+  queues: boolean;
+  /** The lowest term of an InstallSnapshotRequest, by sender. */
+  readonly offered: Map<string, number>;
+}
+
+/** Returns the part of a step that a rule judges, or `null` for nothing. */
+type StepView = (event: StepEvent, server: SlowServer) => StepEvent | null;
+
+/**
+ * A held message comes from an earlier state, like one that the network has delayed. So it is compared with the present
+ * state only if nothing can have outdated it.
+ */
+const prompt: StepView = (event, { queues }) => {
+  if (queues) return null;
+  const { currentTerm, role } = event.state;
+  const isHeld = noticeIn(event.input) !== null;
+  const isCurrent = ({ type, term }: Message): boolean =>
+    term === currentTerm &&
+    (type.endsWith('Response') || (role === 'leader' && type !== 'RequestVoteRequest'));
+  // As in etcd, a server may send its own vote or acknowledgement to itself.
+  return sending(event, (m) => m.to !== m.from && (!isHeld || isCurrent(m)));
+};
+
+/** Judges a vote when the server decides on it. Its log may grow before the response leaves. */
+const decided: StepView = (event, server) => {
+  const { input, before, state } = event;
+  if (server.queues || input.type !== 'deliver' || input.message.type !== 'RequestVoteRequest')
+    return null;
+  const { from: to, to: from, term } = input.message;
+  const isNew = before?.currentTerm !== term || before.votedFor !== to;
+  if (!isNew || state.currentTerm !== term || state.votedFor !== to) return null;
+  const message: Message = { type: 'RequestVoteResponse', from, to, term, voteGranted: true };
+  return { ...event, effects: [{ type: 'send', message }] };
+};
+
+/** A candidate may ask before its own vote is stored. A crash then takes that vote back, and nobody has counted it. */
+const withoutEarlyRequests: StepView = (event, { disk }) =>
+  sending(event, (m) => m.type !== 'RequestVoteRequest' || m.term <= disk.currentTerm);
+
+/** A term that is not stored has existed only for those who have heard of it, like the state of a step that crashed. */
+const storedTerms: StepView = (event, { disk }) =>
+  event.state.currentTerm > disk.currentTerm ? { ...event, crashed: true } : event;
+
+/** Leaves out the messages that promise nothing, and those whose promise a later term has ended. */
+const promises: StepView = (event, { disk, offered }) =>
+  sending(event, (m) => {
+    if (m.type === 'RequestVoteRequest') return m.term <= disk.currentTerm;
+    if (isRefusal(m) || m.term < disk.currentTerm) return false;
+    // This response may only report a newer term.
+    if (m.type === 'InstallSnapshotResponse' && (offered.get(m.to) ?? m.term) < m.term)
+      return false;
+    // The acknowledged entries may be on the disk, and already replaced in memory.
+    const isOutdated = m.term === disk.currentTerm && m.term < event.state.currentTerm;
+    return !(isOutdated && 'matchIndex' in m && m.matchIndex <= lastIndex(disk));
+  });
+
+/** A server that is alone needs no message to lead. After a crash, it could give the same index and term to another command. */
+const durability: Property = {
+  ...rules.durability,
+  needs: (rules.durability.needs ?? 0) | needs.proposal,
+  watch(run) {
+    const check = rules.durability.watch(run);
+    const diskOf = perServer(() => ({ term: 0 }));
+    return (event) => {
+      const fault = check(event);
+      if (fault !== null || event.kind !== 'step') return fault;
+      const disk = diskOf(event.server);
+      for (const effect of event.effects) {
+        if (effect.type === 'persist') disk.term = effect.state.currentTerm;
+        if (effect.type !== 'accepted' || effect.term <= disk.term) continue;
+        return `${nameOf(event.server)} accepted a proposal in term ${effect.term}, but its disk has term ${disk.term}. A candidate counts its own vote only when that vote is stored.`;
+      }
+      return null;
+    };
+  },
+};
+
+/** `null` for a rule that judges whole steps. Rules that are not listed get {@link prompt}. */
+const VIEWS = new Map<Property, StepView | null>([
+  [rules.monotonic, null],
+  [rules.leaderAppendOnly, null],
+  [rules.applyOrder, null],
+  [rules.stateMachineSafety, null],
+  [rules.clientAnswers, null],
+  [rules.oneVotePerTerm, withoutEarlyRequests],
+  [rules.upToDateVotes, decided],
+  [rules.electionSafety, storedTerms],
+  [rules.logMatching, storedTerms],
+  [rules.leaderCompleteness, storedTerms],
+  [durability, promises],
+]);
+
+export const propertiesOf2H: readonly Property[] = pastRules(
+  [...rules.safetyProperties, durability].map((property) => {
+    const view = VIEWS.get(property);
+    return view === null ? property : through(view ?? prompt, property);
+  }),
+  // A queued message looks ignored, and a held response can outlive the term of its request.
+  ['hears-newer-terms', 'no-unasked-response', 'refusal-has-stored-term'],
+);
+
+function through(view: StepView, property: Property): Property {
+  const changes = needs.log | needs.term | needs.votedFor | needs.snapshot;
+  return {
+    ...property,
+    needs: (property.needs ?? -1) | changes | needs.persist | needs.install,
+    watch(run) {
+      const check = property.watch(run);
+      const serverOf = perServer<SlowServer>(() => ({
+        disk: emptyDisk,
+        queues: false,
+        offered: new Map(),
+      }));
+      return (event) => {
+        if (event.kind !== 'step') return check(event);
+        const server = serverOf(event.server);
+        learn(server, event);
+        const judged = view(event, server);
+        if (judged !== null) return check(judged);
+        // The rule still learns what other servers rely on, such as a new configuration.
+        check({ ...event, effects: [] });
+        return null;
+      };
+    },
+  };
+}
+
+function learn(
+  server: SlowServer,
+  { input, before, state, changedFrom, effects }: StepEvent,
+): void {
+  if (input.type !== 'deliver') return;
+  const { type, from, term } = input.message;
+  if (type === 'InstallSnapshotRequest')
+    server.offered.set(from, Math.min(term, server.offered.get(from) ?? term));
+  if (noticeIn(input) === null) return;
+  server.disk = diskAfter(server.disk, effects) ?? emptyDisk;
+  server.queues ||=
+    changedFrom !== null ||
+    before?.currentTerm !== state.currentTerm ||
+    before.votedFor !== state.votedFor ||
+    before.snapshot?.lastIncludedIndex !== state.snapshot?.lastIncludedIndex;
+}
+
+/** The same step with only some of its messages. */
+function sending(event: StepEvent, isKept: (message: Message) => boolean): StepEvent {
+  const stays = (one: Effect): boolean =>
+    one.type !== 'send' || one.message.type === 'Custom' || isKept(one.message);
+  return event.effects.every(stays) ? event : { ...event, effects: event.effects.filter(stays) };
+}

@@ -1,0 +1,26 @@
+/** The slow disks of lab 2H, and the export that a run plays. */
+import type { Stored } from '../../skeleton/contract/disk.ts';
+import type { Message } from '../../skeleton/contract/index.ts';
+import { isExtended } from './administrator.ts';
+import type { Input, RunInfo } from './event.ts';
+
+/** The name of a Raft in `raft.ts`. Labs 2F and 2G play `extended`, and lab 2H plays `onSlowDisk`. */
+export type RaftExport = 'raft' | 'extended' | 'onSlowDisk';
+
+/** The name of an export. As in earlier releases, true means `extended`, and false means `raft`. */
+export type ExportChoice = RaftExport | boolean;
+
+export function exportOf(run: RunInfo): RaftExport {
+  if (run.slowDisks) return 'onSlowDisk';
+  return isExtended(run) ? 'extended' : 'raft';
+}
+
+/** True for the notice of a write. Only a run with `slowDisks` gives this message its meaning. */
+export function isStored(message: Message): message is Stored {
+  return message.type === 'Custom' && message.name === 'Stored' && message.from === message.to;
+}
+
+/** The notice that an input delivers, if any. */
+export function noticeIn(input: Input): Stored['body'] | null {
+  return input.type === 'deliver' && isStored(input.message) ? input.message.body : null;
+}

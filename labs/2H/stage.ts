@@ -1,0 +1,26 @@
+/** The steps of lab 2H. */
+import { type HeldMessages, isStored, type World } from '../../grader/index.ts';
+import type { ServerId } from '../../skeleton/contract/index.ts';
+import { aLeader, type Tuple, take, without } from '../clusters.ts';
+
+/** The longest write of a disk that does not stall, in milliseconds. Much slower disks leave no time for an election. */
+export const WRITE_MS_MAX = 20;
+
+/** Set-up: all servers have applied and stored a command. Returns the leader, and then two others. */
+export function atRest(world: World): Tuple<ServerId, 3> {
+  world.agree('first');
+  world.run(200);
+  const leader = aLeader(world);
+  return [leader, ...take(2, without(world, leader))];
+}
+
+/** By default, a write takes as long as a message. */
+export function writesTake(world: World, ms: number, servers = world.servers): void {
+  for (const server of servers) world.network.linkWeather(server, server, { delay: [ms, ms] });
+}
+
+/** The disk finishes no new write until the result is released. */
+export function stall(world: World, server: ServerId): HeldMessages {
+  world.record(`the disk of ${server} stalls`);
+  return world.network.hold((m) => isStored(m) && m.from === server);
+}
