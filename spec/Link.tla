@@ -128,7 +128,8 @@ StepDown(i) == When(role'[i] = Follower, C!Follow(i, currentTerm'[i], commit[i])
 Elect(i) == When(coreRole[i] = Candidate /\ role'[i] # Candidate,
                  <<C!CandidatesAreNew, C!Win(i, {j \in Server : HasVoted(j, term[i], i)})>>)
 
-Grow(i) == When(Len(log'[i]) > Len(log[i]), C!Write(i, Append(coreLog[i], log'[i][Len(log'[i])])))
+Grow(i) == When(Len(log'[i]) > Len(log[i]),
+                <<C!Write(i, Append(coreLog[i], log'[i][Len(log'[i])])), C!Store(i, coreLog[i])>>)
 
 \* A leader commits and sends. It steps down if it has committed its own removal.
 Lead(i) ==

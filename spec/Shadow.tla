@@ -33,6 +33,7 @@ Owes(i) ==
     \* A removed server can win, commit its removal and step down in one handler.
     ELSE IF coreRole[i] = Candidate /\ ~sameLog /\ Heard(i) = {} THEN "Win"
     ELSE IF coreRole[i] = Leader /\ ~sameLog THEN "Write"
+    ELSE IF coreRole[i] = Leader /\ C!OfOwnTerm(i, coreLog[i]) /\ i \notin Ackers(i, Len(coreLog[i])) THEN "Store"
     ELSE IF coreRole[i] = Leader /\ ~IsPrefix(applied[i], commit[i]) THEN "Commit"
     ELSE IF coreRole[i] # RoleOf(i) \/ Len(applied[i]) < Len(commit[i]) THEN "Follow"
     ELSE IF ~IsPrefix(coreLog[i], WholeLog(i)) THEN "Truncate"
@@ -50,6 +51,7 @@ Pays(i, step) ==
     \/ step = "Vote"     /\ \E r \in requests : r.from = votedFor[i] /\ C!Vote(i, r)
     \/ step = "Win"      /\ C!Win(i, Electors(i))
     \/ step = "Write"    /\ C!Write(i, WholeLog(i))
+    \/ step = "Store"    /\ C!Store(i, coreLog[i])
     \/ step = "Commit"   /\ C!Commit(i, applied[i], Ackers(i, Len(applied[i])))
     \/ step = "Send"     /\ C!Send(i)
     \/ step = "Truncate" /\ \E m \in Heard(i) : C!Truncate(i, m, Common(coreLog[i], WholeLog(i)))

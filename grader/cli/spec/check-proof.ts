@@ -31,7 +31,7 @@ const SIZES = 'for any number of servers, terms, entries and membership changes'
 
 const LIMITS = `That the reference implements Raft.tla is tested.
 
-The proof does not cover liveness, lost disks, reads or the service.
+The proof does not cover liveness, slow or lost disks, reads or the service.
 It trusts the parser, two translators, Z3, induction on numbers, and three facts about counting.`;
 
 /** Returns the claim of a run that has proved these modules. */

@@ -67,8 +67,8 @@ it.each(shard(BROKEN_RULES))(
   },
 );
 
-it('the assumptions have a model with Init and with each of the eleven steps', () => {
-  expect(possibilities.filter(({ smt }) => solver.findsModel(smt))).toHaveLength(12);
+it('the assumptions have a model with Init and with each of the thirteen steps', () => {
+  expect(possibilities.filter(({ smt }) => solver.findsModel(smt))).toHaveLength(14);
 });
 
 it('the counting assumption of Link.tla holds for any size, and no stronger one does', () => {

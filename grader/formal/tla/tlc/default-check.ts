@@ -49,7 +49,7 @@ const SERVICE: readonly Planned[] = [
   'MCServiceReads',
 ];
 
-/** The models of labs 2F and 2G. */
+/** The models of labs 2F to 2H. */
 const EXTENSIONS: readonly Planned[] = [
   'MCSteady',
   'MCSteadyChanges',
@@ -59,6 +59,10 @@ const EXTENSIONS: readonly Planned[] = [
   'MCJointRivals',
   'MCJointRules',
   { ...wide(1, 30), model: 'MCJointWide' },
+  'MCDisk',
+  'MCDiskAlone',
+  'MCDiskParallel',
+  { ...wide(1, 20), model: 'MCDiskWide' },
 ];
 
 /** Models that take minutes or hours. They are checked only if they are named. */

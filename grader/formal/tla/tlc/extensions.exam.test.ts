@@ -1,4 +1,4 @@
-/** The models and weakenings of `RaftSteady.tla` and `RaftJoint.tla`. */
+/** The models and weakenings of the modules that extend `Raft.tla`. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { shard } from '../../../testing/exam.test-helper.ts';
@@ -10,7 +10,9 @@ const read = (file: string): string => readFileSync(`spec/${file}`, 'utf8');
 const weakenings = await readExtensionWeakenings('spec');
 
 it('each wrong operator has a row in the table and on the page', () => {
-  const modules = read('weakenings/SteadyWeakenings.tla') + read('weakenings/JointWeakenings.tla');
+  const modules = ['Steady', 'Joint', 'Disk']
+    .map((name) => read(`weakenings/${name}Weakenings.tla`))
+    .join('');
   const wrong = modules.match(/^\w+(?=\(.*\) ==)/gm);
   expect(weakenings.flatMap(({ breaks }) => Object.values(breaks))).toEqual(wrong);
   const page = read('extensions.md').replace(/ +/g, ' ');

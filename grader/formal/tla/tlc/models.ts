@@ -76,7 +76,7 @@ export function readServiceWeakenings(spec: string): Promise<readonly Weakening[
   return readTable(join(spec, 'weakenings', 'service-weakenings.json'));
 }
 
-/** Returns the weakenings of `RaftSteady.tla` and `RaftJoint.tla`; none if the folder lacks them. */
+/** Returns the weakenings of the modules that extend `Raft.tla`; none if the folder lacks them. */
 export function readExtensionWeakenings(spec: string): Promise<readonly Weakening[]> {
   return readTable(join(spec, 'weakenings', 'extension-weakenings.json'));
 }
@@ -87,7 +87,7 @@ async function readTable(file: string): Promise<readonly Weakening[]> {
 
 /** The specification that a model checks, by the start of its name. It is empty for plain Raft. */
 export function familyOf(model: string): string {
-  return /^MC(Service|Steady|Joint)/.exec(model)?.[1] ?? '';
+  return /^MC(Service|Steady|Joint|Disk)/.exec(model)?.[1] ?? '';
 }
 
 /** Returns the job for a model. */

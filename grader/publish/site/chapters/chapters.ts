@@ -30,7 +30,7 @@ export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
   const texts = await readReference();
   const plain = definitionsIn(await kitText('spec/Raft.tla'));
   const extended = definitionsIn(
-    `${await kitText('spec/RaftSteady.tla')}${await kitText('spec/RaftJoint.tla')}`,
+    `${await kitText('spec/RaftSteady.tla')}${await kitText('spec/RaftJoint.tla')}${await kitText('spec/RaftDisk.tla')}`,
   );
   const lemmas = lemmaUsesIn(await kitText('spec/proof.md'));
   const all = mutants.map((mutant) => ({

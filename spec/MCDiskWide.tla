@@ -1,0 +1,33 @@
+----------------------------- MODULE MCDiskWide -----------------------------
+(***************************************************************************)
+(* Random walks through RaftDisk.tla, with rival leaders, snapshots,       *)
+(* changes and partitions. TLC needs the option -simulate.                 *)
+(***************************************************************************)
+EXTENDS MCWide, MCDisk
+
+Writes(i) ==
+    \/ BeginWrite(i) /\ Took("BeginWrite", i, Nil)
+    \/ Chance(700) /\ Stored(i) /\ Took("Stored", i, Nil)
+    \/ CountAgain(i) /\ State(i)' # State(i) /\ Took("CountAgain", i, Nil)
+
+\* A crash is more likely when it can lose something.
+Crashes(i) == Chance(IF Persistent(State(i)) = stored[i] THEN 5 ELSE 40) /\ Crash(i) /\ Took("Restart", i, Nil)
+
+\* A cluster is not quiet while its servers write.
+TimesOut(i) == (covered \cup held = {} \/ Chance(30)) /\ WideElectionTimeout(i)
+
+\* Keeps a walk from ending in a quiet state.
+Waits == IsQuiet /\ UNCHANGED <<vars, diskVars>> /\ \E i \in OneOf(Server) : Took("Wait", i, Nil)
+
+LosesMessage   == WideLose /\ UNCHANGED diskVars
+WideWatchGoals == MCWatchGoals /\ UNCHANGED connected
+
+DiskWideNext ==
+    \/ \E i \in Server :
+           \/ Writes(i) \/ Crashes(i) \/ TimesOut(i) \/ WideHeartbeatTimeout(i)
+           \/ WideClientRequest(i) \/ WideTakeSnapshot(i) \/ WideChangeServers(i)
+    \/ WideHandle \/ LosesMessage \/ Waits
+    \/ WideWatchGoals
+
+DiskWideSpec == MCInit /\ EmptyDisks /\ connected = Server /\ [][DiskWideNext]_<<allVars, connected>>
+=============================================================================
