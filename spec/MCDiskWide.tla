@@ -5,10 +5,9 @@
 (***************************************************************************)
 EXTENDS MCWide, MCDisk
 
-Writes(i) ==
-    \/ BeginWrite(i) /\ Took("BeginWrite", i, Nil)
-    \/ Chance(700) /\ Stored(i) /\ Took("Stored", i, Nil)
-    \/ CountAgain(i) /\ State(i)' # State(i) /\ Took("CountAgain", i, Nil)
+Begins(i)   == BeginWrite(i) /\ Took("BeginWrite", i, Nil)
+Finishes(i) == Chance(700) /\ Stored(i) /\ Took("Stored", i, Nil)
+Counts(i)   == CountAgain(i) /\ State(i)' # State(i) /\ Took("CountAgain", i, Nil)
 
 \* A crash is more likely when it can lose something.
 Crashes(i) == Chance(IF Persistent(State(i)) = stored[i] THEN 5 ELSE 40) /\ Crash(i) /\ Took("Restart", i, Nil)
@@ -24,8 +23,8 @@ WideWatchGoals == MCWatchGoals /\ UNCHANGED connected
 
 DiskWideNext ==
     \/ \E i \in Server :
-           \/ Writes(i) \/ Crashes(i) \/ TimesOut(i) \/ WideHeartbeatTimeout(i)
-           \/ WideClientRequest(i) \/ WideTakeSnapshot(i) \/ WideChangeServers(i)
+           \/ Begins(i) \/ Finishes(i) \/ Counts(i) \/ Crashes(i) \/ TimesOut(i)
+           \/ WideHeartbeatTimeout(i) \/ WideClientRequest(i) \/ WideTakeSnapshot(i) \/ WideChangeServers(i)
     \/ WideHandle \/ LosesMessage \/ Waits
     \/ WideWatchGoals
 
