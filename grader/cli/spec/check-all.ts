@@ -88,7 +88,7 @@ async function checkJobs(jobs: readonly DefaultJob[], options: SpecOptions): Pro
   } finally {
     await queue.close();
   }
-  print(['', `All ${counted(jobs.length, 'check')} passed.`]);
+  if (jobs.length > 1) print(['', `All ${counted(jobs.length, 'check')} passed.`]);
   if (forTlc.length > 0) {
     print([`Liveness is not checked. To check it: ${tlcCommand(forTlc, options)}`]);
   }

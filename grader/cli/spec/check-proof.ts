@@ -27,8 +27,6 @@ import { checkAssumptions, checkLinks } from './check-all.ts';
 import type { SpecOptions } from './check-models.ts';
 import { isLinkProved } from './prove-link.ts';
 
-const SIZES = 'for any number of servers, terms, entries and membership changes';
-
 const LIMITS = `That the reference implements Raft.tla is tested.
 
 The proof does not cover liveness, slow or lost disks, reads or the service.
@@ -38,7 +36,8 @@ It trusts the parser, two translators, Z3, induction on numbers, and three facts
 function claimOf(proved: readonly string[]): string[] {
   const files = proved.map((name) => `${name}.tla`).join(', ');
   const lines = [
-    `The five properties of Figure 3 are proved for ${files || 'Core.tla'}, ${SIZES}.`,
+    `The five properties of Figure 3 are proved for ${files || 'Core.tla'},`,
+    'for any number of servers, terms, entries and membership changes.',
   ];
   if (proved.length === 0) {
     lines.push(
