@@ -4,10 +4,11 @@ import { allLabs } from '../../labs/optional.ts';
 import { hasFeature, type Lab, raftLabs, serviceLabs } from '../run/lab.ts';
 import type { Mutant, TestedRaft, Variant } from './mutant.ts';
 
-/** Labs 2A to 2G. */
+/** Labs 2A to 2H. */
 export const allRaftLabs: readonly Lab[] = raftLabs(allLabs);
 
 const extendedLabs = allLabs.filter((lab) => hasFeature(lab, 'steady'));
+const diskLabs = allLabs.filter((lab) => hasFeature(lab, 'disks'));
 
 /** The first lab that must kill a mutant. */
 export function labOf(mutant: Mutant): Lab {
@@ -17,16 +18,17 @@ export function labOf(mutant: Mutant): Lab {
 }
 
 /** The labs for which a variant is correct. */
-export function labsOf({ lacks, lastLab, isExtended }: Variant): readonly Lab[] {
+export function labsOf({ lacks, lastLab, isExtended, hasSlowDisk }: Variant): readonly Lab[] {
   if (lastLab !== undefined) return serviceLabs(allLabs).filter(({ id }) => id <= lastLab);
+  if (hasSlowDisk) return diskLabs;
   return (isExtended ? extendedLabs : labs).filter(
     (lab) => lacks === undefined || !hasFeature(lab, lacks),
   );
 }
 
-/** True for a Raft of lab 2F or 2G. */
+/** True for a Raft of labs 2F to 2H. */
 export function hasExtensions(raft: TestedRaft): boolean {
   return raft.kind === 'variant'
-    ? raft.isExtended === true
-    : extendedLabs.some(({ id }) => id === raft.lab);
+    ? raft.isExtended === true || raft.hasSlowDisk === true
+    : [...extendedLabs, ...diskLabs].some(({ id }) => id === raft.lab);
 }

@@ -53,6 +53,8 @@ export interface Variant extends EditedRaft {
   readonly lacks?: Feature;
   /** True if it differs in the extensions. It then plays labs 2F and 2G in place of the others. */
   readonly isExtended?: true;
+  /** True if it is for a slow disk. It then plays lab 2H in place of the others. */
+  readonly hasSlowDisk?: true;
   /** Only for a service: the last lab for which it is correct. */
   readonly lastLab?: LabId;
   /** The folder of a Raft or a service that is written from scratch, next to this file. Default: the reference. */

@@ -26,6 +26,7 @@ import { mutants2FLeaders } from './wrong/2f-leaders.ts';
 import { mutants2FPreVote } from './wrong/2f-pre-vote.ts';
 import { mutants2FProgress, mutants2GProgress } from './wrong/2f-progress.ts';
 import { mutants2GVoters } from './wrong/2g-voters.ts';
+import { mutants2HDisk } from './wrong/2h-disk.ts';
 
 /** All mutants, in the order in which the kit examines and shows them. */
 export const mutants: readonly Mutant[] = [
@@ -56,5 +57,6 @@ export const mutants: readonly Mutant[] = [
   ...mutants2FLayers,
   ...mutants2GLayers,
   ...mutants2GVoters,
+  ...mutants2HDisk,
   ...mutants2GProgress,
 ];

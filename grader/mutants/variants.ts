@@ -6,6 +6,7 @@ import { jointVariants } from './correct/joint.ts';
 import { membership } from './correct/membership.ts';
 import { production } from './correct/production.ts';
 import { replication } from './correct/replication.ts';
+import { diskVariants } from './correct/slow-disk.ts';
 import { steady } from './correct/steady.ts';
 import { storage } from './correct/storage.ts';
 import { change, type Variant, variantsOf } from './mutant.ts';
@@ -62,4 +63,5 @@ export const variants: readonly Variant[] = [
   steady,
   fromScratch,
   jointVariants,
+  diskVariants,
 ].flatMap((table) => Object.values<Variant>(table));

@@ -96,6 +96,7 @@ class Run {
       const world = this.#world();
       runAs('scenario', () => this.#options.scenario.play(world));
       this.#requireMilestones();
+      this.#ended = new RunEnded('passed', world.measurement);
     } catch (error) {
       if (error instanceof NotReached) return error.message;
       this.#ended = verdictOfError(error, (thrown) => this.#options.subject.explain(thrown));

@@ -33,6 +33,8 @@ export interface ScenarioGrade {
   readonly virtualMs: number;
   readonly messages: number;
   readonly elections: number;
+  /** The measurement of the first run, if the scenario has one and all runs have passed. */
+  readonly measured?: string;
   /** The first run that failed, by seed. */
   readonly failure: RunVerdict | null;
   /** The first run that broke a safety rule, by seed; otherwise the first with the verdict "wrong". */
@@ -114,6 +116,7 @@ export function gradeScenario(
   const failed = results.filter(({ verdict }) => verdict !== 'passed');
   const wrong = failed.filter(({ verdict }) => verdict === 'wrong');
   const passed = results.length - failed.length;
+  const measured = failed.length === 0 && results[0]?.text;
   const mean = (of: (result: RunResult) => number): number =>
     Math.round((results.reduce((sum, result) => sum + of(result), 0) / results.length) * 10) / 10;
   return {
@@ -129,6 +132,7 @@ export function gradeScenario(
     virtualMs: mean((result) => result.virtualMs),
     messages: mean((result) => result.messages),
     elections: mean((result) => result.elections),
+    ...(measured && { measured }),
     failure: nondeterministic ?? failed[0] ?? null,
     violation: wrong.find(({ rule }) => isSafetyRule(rule)) ?? wrong[0] ?? null,
     failedSeeds: failed.map(({ seed }) => seed),

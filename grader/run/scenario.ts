@@ -303,6 +303,8 @@ export interface World {
 
   /** Writes a remark into the trace. */
   record(text: string): void;
+  /** Sets a sentence that students see if the run passes, such as a latency. It changes no points. */
+  measured(text: string): void;
   /** The name of {@link World.record} in version 0.1.0. */
   tell(text: string): void;
 }

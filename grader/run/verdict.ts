@@ -33,7 +33,7 @@ export interface RunResult {
   readonly verdict: Verdict;
   /** The rule that was broken, when the verdict is "wrong". */
   readonly rule: Rule | null;
-  /** The failure in one sentence; empty if the run passed. */
+  /** The failure in one sentence. If the run passed, it is empty, or says what the run has measured. */
   readonly text: string;
   /** The server and the handler to look at, if known. */
   readonly server: ServerId | null;

@@ -57,6 +57,8 @@ export class ClusterWorld implements World {
   readonly seed: number;
   readonly network: NetworkControl;
   readonly counts: RunCounts;
+  /** The text of {@link measured}. */
+  measurement = '';
   readonly #cluster: Cluster;
   readonly #onlySafety: boolean;
   readonly #puppets = new Map<ServerId, PuppetServer>();
@@ -328,6 +330,10 @@ export class ClusterWorld implements World {
 
   record(text: string): void {
     this.#cluster.record(text);
+  }
+
+  measured(text: string): void {
+    this.measurement = text;
   }
 
   tell(text: string): void {

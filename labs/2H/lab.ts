@@ -12,7 +12,7 @@ export const lab: Lab = {
   isOptional: true,
   features,
   steps: [
-    '2H.1 to 2H.4: messages wait for their writes.',
+    '2H.1 to 2H.4, and 2H.11: messages wait for their writes.',
     '2H.5 and 2H.6: a server counts itself only when its write is done.',
     '2H.7 and 2H.8: a leader writes in parallel, and one write stores many commands.',
     '2H.9: the grader looks for the bugs that are left.',

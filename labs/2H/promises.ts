@@ -1,8 +1,20 @@
 /** Nothing that relies on a write happens before the write is done. */
-import { accepts, aLeader, anyCluster, cluster, inTurns } from '../clusters.ts';
+
+import type { Unsent } from '../../grader/index.ts';
+import type { Message, ServerId } from '../../skeleton/contract/index.ts';
+import {
+  accepts,
+  aLeader,
+  anyCluster,
+  cluster,
+  inTurns,
+  oneAmongPuppets,
+  take,
+} from '../clusters.ts';
 import { EVERY_SINGLE } from '../journal.ts';
+import { entryOf } from '../puppet.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
-import { atRest, stall, WRITE_MS_MAX, writesTake } from './stage.ts';
+import { atRest, expectApplied, stall, WRITE_MS_MAX, writesTake } from './stage.ts';
 
 const defaults: ScenarioDefaults = {
   kind: 'safety',
@@ -16,15 +28,23 @@ export const promises = scenarios(defaults, {
   '2H.1': {
     name: 'agree-on-slow-disks',
     title: 'Servers agree although every write takes time',
-    story: 'Nothing fails. Votes and acknowledgements must wait for their writes.',
+    story: `Votes and acknowledgements must wait for their writes. Then a command is committed while the disk of a
+      follower stalls. After its write, the follower must apply it without another command.`,
     setup: anyCluster(3, 5),
     play(world) {
-      const [leader] = atRest(world);
+      const [leader, ...followers] = atRest(world);
       for (let n = 1; n <= 20; n += 1) {
         accepts(world, leader, n);
         world.run(3);
       }
-      world.agree('at last');
+      for (const follower of followers) {
+        world.agree(`before ${follower} stalls`);
+        const disk = stall(world, follower);
+        const proposal = accepts(world, leader, `while ${follower} stalls`);
+        world.run(80);
+        disk.release();
+        expectApplied(world, follower, proposal);
+      }
     },
   },
   '2H.2': {
@@ -38,16 +58,13 @@ export const promises = scenarios(defaults, {
       const disk = stall(world, follower);
       accepts(world, leader, 'x');
       const notice = world.reach(`${follower} begins a write`, () => disk.messages[0], 1_000);
-      const { index, term } = accepts(world, leader, 'y');
+      const proposal = accepts(world, leader, 'y');
       world.run(30);
       disk.deliver(notice, true);
       world.run(30);
       disk.deliver(notice);
       disk.release();
-      world.expect('both commands are applied', () => {
-        if (world.state(leader).currentTerm > term) world.notReached(`${leader} stays leader`);
-        return world.appliedBy(index) > 0;
-      });
+      expectApplied(world, leader, proposal);
     },
   },
   '2H.3': {
@@ -94,6 +111,65 @@ export const promises = scenarios(defaults, {
       world.agree('at last');
     },
   },
+  '2H.11': {
+    name: 'much-happens-during-a-write',
+    title: 'A held response promises only what its own write stores',
+    story: `The disk of a follower finishes one write at a time, and much happens in between: entries and a heartbeat
+      arrive, a new leader replaces the entries, a candidate asks for a vote, and another leader sends two snapshots.`,
+    sometimes: [],
+    setup: oneAmongPuppets(3),
+    play(world) {
+      const [to, a, b] = take(3, world.servers);
+      const disk = stall(world, to);
+      const finishWrite = (): void => {
+        if (disk.messages[0] !== undefined) disk.deliver(disk.messages[0]);
+      };
+      const say = (from: ServerId, message: Unsent): void => {
+        world.puppet(from).send(message);
+        world.run(2);
+      };
+      const append = (from: ServerId, term: number, prevLogIndex: number, count: number): void => {
+        const entries = Array.from({ length: count }, (_, at) =>
+          entryOf(term, prevLogIndex + at + 1),
+        );
+        const before = { prevLogIndex, prevLogTerm: Math.min(prevLogIndex, 1) };
+        say(from, { type: 'AppendEntriesRequest', to, term, ...before, entries, leaderCommit: 0 });
+      };
+      const install = (lastIncludedIndex: number): void => {
+        const snapshot = {
+          lastIncludedIndex,
+          lastIncludedTerm: 4,
+          servers: world.servers,
+          data: null,
+        };
+        say(b, { type: 'InstallSnapshotRequest', to, term: 4, snapshot });
+      };
+
+      append(a, 1, 0, 3);
+      append(a, 1, 3, 0);
+      append(b, 2, 1, 0);
+      finishWrite();
+      append(b, 2, 1, 1);
+      finishWrite();
+      say(a, { type: 'RequestVoteRequest', to, term: 3, lastLogIndex: 3, lastLogTerm: 2 });
+      install(5);
+      finishWrite();
+      install(8);
+      finishWrite();
+      disk.release();
+      const isAcknowledged = (m: Message): boolean =>
+        m.type === 'InstallSnapshotResponse' && m.matchIndex >= 8;
+      for (let n = 0; n < 20 && !world.puppet(b).heard.some(isAcknowledged); n += 1) {
+        install(8);
+        world.run(50);
+      }
+      world.expect(
+        `${to} acknowledges the second snapshot`,
+        () => world.puppet(b).heard.some(isAcknowledged),
+        0,
+      );
+    },
+  },
   '2H.5': {
     name: 'leader-waits-for-its-disk',
     title: 'A leader counts itself only when its write is done',
@@ -103,13 +179,10 @@ export const promises = scenarios(defaults, {
       const [leader, , other] = atRest(world);
       world.crash(other);
       const disk = stall(world, leader);
-      const { index, term } = accepts(world, leader, 'x');
+      const proposal = accepts(world, leader, 'x');
       world.run(70);
       disk.release();
-      world.expect('the leader applies the command', () => {
-        if (world.state(leader).currentTerm > term) world.notReached(`${leader} stays leader`);
-        return world.appliedBy(index) > 0;
-      });
+      expectApplied(world, leader, proposal);
     },
   },
   '2H.6': {

@@ -56,11 +56,11 @@ const WAITING = { latencyMs: 2 * (WRITE_MS + MESSAGE_MS), perSecond: 1_000 / WRI
 export const gain = scenarios(defaults, {
   '2H.10': {
     name: 'latency-and-throughput',
-    title: 'Your Raft is faster than one that waits for each write',
+    title: 'Servers agree under load, and the grader measures how fast',
     story: `A write takes ${WRITE_MS} ms, and a message ${MESSAGE_MS} ms. A Raft that waits for each write commits a command
       in ${WAITING.latencyMs} ms, and ${WAITING.perSecond} commands a second. The grader measures your latency with one
       client, and your throughput with ${CLIENTS}.`,
-    points: 12,
+    points: 4,
     seeds: 1,
     play(world) {
       const [leader] = atRest(world);
@@ -68,7 +68,10 @@ export const gain = scenarios(defaults, {
       writesTake(world, WRITE_MS);
       const latencyMs = Math.round(1_000 / commandsPerSecond(world, leader, 1));
       const perSecond = Math.round(commandsPerSecond(world, leader, CLIENTS));
-      world.record(`${latencyMs} ms, ${perSecond} commands a second`);
+      world.measured(
+        `Your Raft commits a command in ${latencyMs} ms, and ${perSecond} commands a second. ` +
+          `A Raft that waits for each write: ${WAITING.latencyMs} ms, and ${WAITING.perSecond} a second.`,
+      );
     },
   },
 });

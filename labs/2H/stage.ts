@@ -1,5 +1,5 @@
 /** The steps of lab 2H. */
-import { type HeldMessages, isStored, type World } from '../../grader/index.ts';
+import { type HeldMessages, isStored, type Proposal, type World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { aLeader, type Tuple, take, without } from '../clusters.ts';
 
@@ -12,6 +12,15 @@ export function atRest(world: World): Tuple<ServerId, 3> {
   world.run(200);
   const leader = aLeader(world);
   return [leader, ...take(2, without(world, leader))];
+}
+
+/** Goal: a server applies a command, and no other command follows. A new leader would need one (§5.4.2). */
+export function expectApplied(world: World, server: ServerId, proposal: Proposal): void {
+  const { server: leader, index, term } = proposal;
+  world.expect(`${server} applies index ${index}`, () => {
+    if (world.state(leader).currentTerm > term) world.notReached(`${leader} stays leader`);
+    return world.state(server).lastApplied >= index;
+  });
 }
 
 /** By default, a write takes as long as a message. */

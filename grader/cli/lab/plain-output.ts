@@ -8,7 +8,7 @@ import type { FailureDetails } from '../../run/report/failure-text.ts';
 import { fittedReport } from '../../run/report/fitted-report.ts';
 import { fittingReport, passedText, stubLines } from '../../run/report/lab-screen.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
-import { type Painter, plainly } from '../../run/report/terminal.ts';
+import { measurementsOf, type Painter, plainly } from '../../run/report/terminal.ts';
 import { visible } from '../../run/report/visible.ts';
 import { counted } from '../../run/report/words.ts';
 import { summaryText } from '../../student/round/first-steps.ts';
@@ -133,7 +133,8 @@ function reportLines(
 function pointsLines(lab: Lab, results: LabResults, output: PlainOutput): readonly string[] {
   const name = results.labs.length === 1 ? '' : `${lab.id}: `;
   const text = results.isWhole ? summaryText(lab, results) : passedText(gradesOf(lab, results));
-  return rowsOf([name + text], output, isPassed(lab, results) ? 'green' : 'yellow');
+  const points = rowsOf([name + text], output, isPassed(lab, results) ? 'green' : 'yellow');
+  return [...rowsOf(measurementsOf(gradesOf(lab, results)), output), ...points];
 }
 
 function adviceLines(

@@ -61,11 +61,18 @@ export function plainly(text: string): string {
   return visible(text).replaceAll('\n', ' ');
 }
 
+/** The sentences of the scenarios that have measured something. */
+export function measurementsOf(scenarios: readonly ScenarioGrade[]): string[] {
+  return scenarios.flatMap(({ measured }) => (measured === undefined ? [] : plainly(measured)));
+}
+
 /** The points of each lab, and their sum. */
 export function totals(grade: Grade, paint: Painter): string[] {
   const lines = grade.labs.flatMap((lab) => [
     paint('bold', `Lab ${lab.id} ${lab.title}: ${pointsOf(lab)}`),
-    ...wrapText(capText(lab)).map((line) => `  ${line}`),
+    ...[capText(lab), ...measurementsOf(lab.scenarios)]
+      .flatMap((text) => wrapText(text))
+      .map((line) => `  ${line}`),
   ]);
   if (grade.labs.length > 1) lines.push(paint('bold', `Total: ${pointsOf(grade)}`));
   return lines;

@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { shard } from '../testing/exam.test-helper.ts';
+import { labsOf } from './labs.ts';
+import { mutationTest } from './mutation-test.ts';
+import { variants } from './variants.ts';
+
+/** The variants of lab 2E that are edits of the reference, and so have its layer for a slow disk. */
+const layered = variants.filter(
+  (one) => one.folder === undefined && labsOf(one).some(({ id }) => id === '2E'),
+);
+const sample = layered.filter(({ id }) => id === 'slow-in-everything');
+
+it.each(shard(layered, sample))('lab 2H does not blame $id under the layer', async (variant) => {
+  const rafts = [{ ...variant, hasSlowDisk: true as const }];
+  const [result] = await mutationTest({ rafts, labs: ['2H'], bases: [1], seeds: 2 });
+  expect(result?.gradings.flatMap(({ failures }) => failures)).toEqual([]);
+});

@@ -1,0 +1,141 @@
+/** Mutants of lab 2H: writes that take time. */
+import { commitsUpTo, inFlight, leavesAtOnce, WAITS, writes } from '../correct/slow-disk.ts';
+import { change, mutantsOf } from '../mutant.ts';
+
+const OWN = 's.ownMatchIndex ?? lastIndex(s)';
+const IS_ACK = "message.type === 'AppendEntriesResponse'";
+const IS_OLD = 'm.body.write <= before.stored';
+/** Keeps the term of the last write that has begun, and of the last one that is done. */
+const storedTerm = [
+  writes('begun: needed,', 'begun: needed, begunTerm: s.currentTerm,'),
+  writes('stored: before.begun,', 'stored: before.begun, storedTerm: before.begunTerm,'),
+];
+
+export const mutants2HDisk = mutantsOf('2H', {
+  'acks-before-its-write': {
+    story: 'A follower acknowledges entries as soon as they are in its memory.',
+    source: 'nats-server#7564; openraft ee460f37',
+    breaksSafety: true,
+    edits: leavesAtOnce(IS_ACK),
+  },
+  'votes-before-its-write': {
+    story: 'A vote leaves while the write that contains it is in flight.',
+    source: 'openraft ee460f37',
+    breaksSafety: true,
+    edits: leavesAtOnce("message.type === 'RequestVoteResponse'"),
+  },
+  'counts-a-write-in-flight': {
+    story: 'A leader counts itself as soon as its write has begun.',
+    source: 'openraft a9f696a9',
+    breaksSafety: true,
+    edits: change.commit(OWN, 's.begunIndex'),
+  },
+  'alone-commits-from-memory': {
+    story: 'A leader without followers commits before its write is done.',
+    source: 'etcd#14370',
+    breaksSafety: true,
+    edits: change.commit(OWN, `Object.keys(s.matchIndex).length === 0 ? lastIndex(s) : ${OWN}`),
+  },
+  'alone-leads-before-its-vote': {
+    story: 'A server that is alone accepts commands in a term that is not on its disk yet.',
+    source: 'Figure 2 "Persistent state on all servers"',
+    breaksSafety: true,
+    edits: writes('if (!hasWon) return step;', 'return step;'),
+  },
+  'takes-any-notice-for-the-last': {
+    story: 'A late notice of an earlier write counts for the write in flight.',
+    source: 'openraft 2af491fb',
+    breaksSafety: true,
+    edits: writes(IS_OLD, 'false'),
+  },
+  'stored-index-outlives-its-entry': {
+    story: `A follower acknowledges at once if its disk reaches that index in this term. But the disk still has the
+      entries that a new leader has just replaced.`,
+    source: 'ra 39490978',
+    breaksSafety: true,
+    edits: [
+      ...storedTerm,
+      leavesAtOnce(
+        `${IS_ACK} && s.storedTerm === s.currentTerm && message.matchIndex <= s.ownMatchIndex`,
+      ),
+    ],
+  },
+  'forgets-changes-during-a-write': {
+    story: 'A change during a write is stored only with the next change, if one comes.',
+    source: 'ra 83a72a69',
+    edits: writes(': { ...s, held, next },', ': { ...s, held, next: null },'),
+  },
+  'own-write-commits-nothing': {
+    story: 'A leader counts again after a response, but not after its own write.',
+    source: 'openraft 2af491fb',
+    edits: writes('commitTo(s, commitIndexOfLeader(s, env))', '{ state: s, effects: [] }'),
+  },
+  'leader-writes-first': {
+    story: 'A leader sends entries only when it has stored them. That is safe, but slow.',
+    source: 'dissertation §10.2.1',
+    edits: writes(WAITS, 'needed'),
+  },
+  'no-group-commit': {
+    story: 'Each change has a write of its own. That is safe, but slow.',
+    source: 'dissertation §10.2.2',
+    edits: inFlight(Number.POSITIVE_INFINITY),
+  },
+  'heartbeat-overtakes-a-write': {
+    story: `The response to a request without entries leaves at once. It acknowledges the earlier entries too, which may
+      still be in flight.`,
+    source: 'cloud-software-foundation/c5#263',
+    breaksSafety: true,
+    edits: [
+      writes(
+        'layered(core.handleAppendEntriesRequest)',
+        `(s, m, env) => {
+          const step = core.handleAppendEntriesRequest(s, m, env);
+          return m.entries.length === 0 && m.term === s.currentTerm ? step : settle(s, step);
+        }`,
+      ),
+    ],
+  },
+  'write-of-replaced-entries-counts': {
+    story: `An acknowledgement leaves when a write reaches its index. That write began before a new leader replaced the
+      entries.`,
+    source: 'etcd#1809',
+    breaksSafety: true,
+    edits: [
+      ...storedTerm,
+      writes(
+        'const messages = [...s.held, ...fresh];',
+        `const reached = ({ message }) => ${IS_ACK} && s.storedTerm === message.term && message.matchIndex <= s.ownMatchIndex;
+        const isNotice = effects.length === 0 && state === before;
+        const messages = [...s.held.map((one) => (isNotice && reached(one) ? { ...one, write: 0 } : one)), ...fresh];`,
+      ),
+    ],
+  },
+  'snapshot-renews-held-responses': {
+    story:
+      'A snapshot of a new leader gives its term to all held responses. A vote then counts for another term.',
+    source: 'sile/noraft#29',
+    breaksSafety: true,
+    edits: writes(
+      '[...s.held,',
+      `[...s.held.map((one) => effects.some(({ type }) => type === 'restore') && one.message.type.endsWith('Response')
+        ? { ...one, message: { ...one.message, term: s.currentTerm } } : one),`,
+    ),
+  },
+  'second-snapshot-hides-a-write': {
+    story: `A server ignores the notice of a write whose last entry it cannot look up, because a newer snapshot covers
+      it. The server waits for that write forever.`,
+    source: 'tikv/raft-rs#417',
+    edits: writes(
+      IS_OLD,
+      `${IS_OLD} || before.begunIndex < (before.snapshot?.lastIncludedIndex ?? 0)`,
+    ),
+  },
+  'drops-a-commit-beyond-its-disk': {
+    story: `A follower commits only what it has stored, and skips a leaderCommit that it has seen before. So it never
+      applies an entry that was committed during its write, unless another command comes.`,
+    source: 'redpanda#31642',
+    edits: commitsUpTo(
+      's.told?.term === m.term && s.told.index === m.leaderCommit && m.entries.length === 0 ? 0 : s.ownMatchIndex',
+    ),
+  },
+});
