@@ -11,7 +11,7 @@ import { readSchedule } from '../run/search/file.ts';
 import type { Subject } from '../run/subject.ts';
 import type { RunResult } from '../run/verdict.ts';
 import { shard } from '../testing/exam.test-helper.ts';
-import { labsOf } from './labs.ts';
+import { hasExtensions, labsOf } from './labs.ts';
 import { subjectWith } from './rafts.test-helper.ts';
 import { variants } from './variants.ts';
 
@@ -169,7 +169,7 @@ describe('the mutant with the same bug', () => {
 });
 
 describe('the variants', () => {
-  it.each(shard(variants.filter(({ isExtended }) => !isExtended)))(
+  it.each(shard(variants.filter((one) => !hasExtensions(one))))(
     'pass all schedules: $id',
     async (variant) => {
       const { id } = variant;

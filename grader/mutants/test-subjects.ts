@@ -70,6 +70,7 @@ export function allCorrectRafts(): readonly CorrectRaft[] {
     id: raft.id,
     lacks: raft.lacks,
     isExtended: raft.isExtended === true,
+    hasSlowDisk: raft.hasSlowDisk === true,
     code: () => codeOf(raft),
   }));
 }

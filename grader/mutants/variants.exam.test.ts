@@ -4,8 +4,10 @@ import { allRaftLabs as labs } from './labs.ts';
 import { mutationTest } from './mutation-test.ts';
 import { variants } from './variants.ts';
 
-/** One for labs 2A to 2E that differs from the reference in many ways, and one for labs 2F and 2G. */
-const sample = variants.filter(({ id }) => id === 'slow-in-everything' || id === 'unlayered');
+/** One for labs 2A to 2E that differs from the reference in many ways, one for labs 2F and 2G, and one for lab 2H. */
+const sample = variants.filter(({ id }) =>
+  ['slow-in-everything', 'unlayered', 'queues-while-it-writes'].includes(id),
+);
 
 it.concurrent.each(shard(variants, sample))('no lab blames $id', async (variant) => {
   const ids = labs.map(({ id }) => id);

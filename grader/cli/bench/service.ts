@@ -37,7 +37,8 @@ async function* playOnRafts(): AsyncGenerator<string> {
   const random = all.filter(({ search }) => search !== undefined);
   // A service needs replication, and its servers restart.
   const rafts = variants.filter(
-    (one) => !one.isExtended && labsOf(one).some((lab) => hasFeature(lab, 'crashes')),
+    (one) =>
+      !one.isExtended && !one.hasSlowDisk && labsOf(one).some((lab) => hasFeature(lab, 'crashes')),
   );
   let [runs, failures] = [0, 0];
   for (const [place, variant] of rafts.entries()) {

@@ -43,11 +43,12 @@ export async function playOnCorrectRafts(
       }),
   );
   const source = await readableSpec();
-  for (const [at, { id, lacks, isExtended, code }] of rafts.entries()) {
+  for (const [at, { id, lacks, isExtended, hasSlowDisk = false, code }] of rafts.entries()) {
     const loaded = loadBundle(id, await code(), compiledOnce(source));
     for (const one of all.filter(({ lab }) => lacks === undefined || !hasFeature(lab, lacks))) {
       const { lab, scenario } = one;
       if (isExtended !== undefined && isExtended !== hasFeature(lab, 'steady')) continue;
+      if (isExtended !== undefined && hasSlowDisk !== hasFeature(lab, 'disks')) continue;
       onProgress(`Raft ${at + 1} of ${rafts.length}: ${scenario.id} on ${id}`);
       try {
         const { violation, failure } = playScenario(lab, scenario, loaded, one.seeds);

@@ -20,7 +20,7 @@ export interface GeneratedMutant extends Mutation {
 /** The plain Rafts that have a folder of their own, without assertions. */
 export const hosts: readonly Variant[] = variants.flatMap((variant) => {
   if (variant.id === 'reference') return [{ ...variant, edits: [withoutAssertions] }];
-  if (variant.isExtended) return [];
+  if (variant.isExtended || variant.hasSlowDisk) return [];
   return variant.folder !== undefined && variant.edits.length === 0 ? [variant] : [];
 });
 

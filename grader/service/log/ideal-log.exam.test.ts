@@ -146,7 +146,8 @@ function visible(
 }
 
 const rafts = variants.filter(
-  ({ lacks, isExtended }) => !isExtended && lacks !== 'replication' && lacks !== 'crashes',
+  ({ lacks, isExtended, hasSlowDisk }) =>
+    !isExtended && !hasSlowDisk && lacks !== 'replication' && lacks !== 'crashes',
 );
 
 it.each(shard(rafts))('the Raft $id does only what the ideal log allows', async ({ id }) => {

@@ -26,6 +26,8 @@ export interface CorrectRaft {
   readonly lacks?: Feature | undefined;
   /** True if it plays only labs 2F and 2G, and false if it plays only the others. By default, it plays all. */
   readonly isExtended?: boolean;
+  /** True for a Raft of lab 2H, which plays no other lab. */
+  readonly hasSlowDisk?: boolean;
   code(): Promise<CompiledCode>;
 }
 
