@@ -16,7 +16,7 @@ export function addSolution(group: CommandUnknownOpts): void {
   group
     .command('solution')
     .description('Write a model solution, on which students can build the next lab.')
-    .argument('<lab>', 'the last solved lab: 2A to 2G, or 3A to 3D; or 2S')
+    .argument('<lab>', 'the last solved lab: 2A to 2H, or 3A to 3D; or 2S')
     .option('--out <folder>', 'new or empty folder (default: out/solution-<lab>)')
     .addOption(languageOption())
     .addOption(courseOption())
@@ -77,6 +77,9 @@ async function writeSolution(name: string, options: SolutionOptions): Promise<vo
   // Before 0.7.0, lab 3 needed no --language in a course with two.
   const isOpen = !RAFT_TRACK.includes(lab) && course !== null && course.languages.length > 1;
   const language = options.language ?? (isOpen ? 'typescript' : languageOf(course));
+  if (lab === '2H' && language === 'go') {
+    throw new UsageError('Lab 2H does not work in Go. Add --language typescript.');
+  }
   await writeFiles(folder, await solutionFiles(lab, language));
   print([
     `The model solution up to lab ${lab}${language === 'go' ? ' in Go' : ''} is ${folder}. Release it after the last extension has ended.`,

@@ -60,11 +60,12 @@ describe("the students' folder", () => {
       'grader/sim',
       'grader/trace',
       'labs',
-      ...['2A', '2B', '2C', '2D', '2E', '2F', '2G', '2S', '2T', '3A', '3B', '3C', '3D'].map(
+      ...['2A', '2B', '2C', '2D', '2E', '2F', '2G', '2H', '2S', '2T', '3A', '3B', '3C', '3D'].map(
         (lab) => `labs/${lab}`,
       ),
       'skeleton',
       'skeleton/contract',
+      'skeleton/disk',
       'skeleton/extensions',
       'skeleton/service',
     ]);

@@ -138,8 +138,9 @@ describe('these are leaks:', () => {
   });
 
   it('the extensions in the whole reference, and none in the test subjects', () => {
-    for (const chapter of ['pre-vote', 'check-quorum', 'transfer', 'learners', 'joint']) {
-      const code = `code of reference/extensions/${chapter}.ts`;
+    const layers = ['pre-vote', 'check-quorum', 'transfer', 'learners', 'joint'];
+    for (const chapter of [...layers.map((name) => `extensions/${name}`), 'disk/writes']) {
+      const code = `code of reference/${chapter}.ts`;
       expect(foundIn('grader/engine/raft-lab.mjs')).toContain(code);
       expect(foundIn('labs/panel.json')).not.toContain(code);
     }

@@ -27,6 +27,8 @@ const SERVICE_STARTER = /^skeleton\/(kv|assert|(service|contract)\/.*)\.ts$/;
 
 /** The first file of the layers of labs 2F and 2G. */
 export const LAYERS_FILE = 'extensions/index.ts';
+/** The stubs of lab 2H. */
+export const DISK_FILE = 'disk/writes.ts';
 /** All of lab 2F in Go. */
 export const GO_STEADY_FILE = 'steady_leader.go';
 /** The stubs of lab 2G in Go. Its name must sort after that of lab 2F, because the last `init` counts. */
@@ -56,7 +58,9 @@ export function starterOf(path: string): string | undefined {
   if (SERVICE_STARTER.test(path)) return SERVICE_FILE;
   if (path.startsWith('skeleton/extensions/')) return LAYERS_FILE;
   if (path.startsWith('skeleton/kv/')) return GO_SERVICE_FILE;
-  const layer = [GO_STEADY_FILE, GO_JOINT_FILE].find((name) => path === `skeleton/${name}`);
+  const layer = [DISK_FILE, GO_STEADY_FILE, GO_JOINT_FILE].find(
+    (name) => path === `skeleton/${name}`,
+  );
   if (layer !== undefined) return layer;
   const lab = optionalLabs.find((one) =>
     [`skeleton/${fileOf(one)}`, `labs/${one.id}/lab.test.ts`].includes(path),
@@ -90,6 +94,7 @@ export async function addStarters(
   const lacks = (path: string): boolean => !existsSync(join(project, path));
   const service = serviceLanguageIn(join(project, 'skeleton'));
   const files = labs.flatMap((lab) => {
+    if (hasFeature(lab, 'disks')) return lacks(`skeleton/${RAFT_FILE}`) ? [] : DISK_FILE;
     if (!hasFeature(lab, 'steady')) return firstFileOf(lab, service);
     if (!lacks(`skeleton/${RAFT_FILE}`)) return LAYERS_FILE;
     return hasFeature(lab, 'joint') ? [GO_STEADY_FILE, GO_JOINT_FILE] : GO_STEADY_FILE;
@@ -98,9 +103,9 @@ export async function addStarters(
   const needsContract = files.includes(GO_SERVICE_FILE) || files.includes(GO_JOINT_FILE);
   const isOld = (path: string, text: unknown): boolean =>
     lacks(path) || readFileSync(join(project, path), 'utf8').replaceAll('\r\n', '\n') !== text;
+  const hasLayer = files.includes(DISK_FILE) || wanted.includes(LAYERS_FILE);
   const isWanted = (path: string): boolean =>
-    wanted.includes(starterOf(path) ?? '') ||
-    (wanted.includes(LAYERS_FILE) && path.startsWith('skeleton/contract/'));
+    wanted.includes(starterOf(path) ?? '') || (hasLayer && path.startsWith('skeleton/contract/'));
   const added = [...(await readStarters(project))].filter(([path, text]) =>
     GO_CONTRACT.test(path) ? needsContract && isOld(path, text) : isWanted(path) && lacks(path),
   );

@@ -23,6 +23,7 @@ import { relinked } from './links.ts';
 import { packageFiles } from './packages.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
 import {
+  DISK_FILE,
   firstFileOf,
   GO_SERVICE_FILE,
   LAYERS_FILE,
@@ -85,6 +86,9 @@ const SUBJECTS = 'labs/2T/panel.json';
 /** The files of lab 3. */
 const SERVICE_FILES = /^skeleton\/(kv\.ts$|kv\/|assert\.ts$|service\/)/;
 
+/** The pages of lab 2H, which does not work in Go. */
+const DISK_PAGES = /^(labs|docs\/images)\/2H\b/;
+
 /** The configurations for `raft-lab debug` in VS Code. */
 const LAUNCH = '.vscode/launch.json';
 
@@ -125,6 +129,7 @@ export async function writeStudentsFolder(out: string, options: HandoutOptions):
   const lacksLayers = !existsSync(join(out, 'skeleton', LAYERS_FILE));
   const isAddedIfMissing = (path: string): boolean =>
     [OWN_SCENARIOS, LAUNCH, ...EXAMPLES, ...settings.keys(), ...TOYS, ...modules].includes(path) ||
+    starterOf(path) === DISK_FILE ||
     (lacksLayers && starterOf(path) === LAYERS_FILE) ||
     (lacksService && SERVICE_FILES.test(path));
   const isKept = (path: string): boolean =>
@@ -162,6 +167,7 @@ function isNeeded(
 ): boolean {
   const { language, lab2T, course = [] } = options;
   const file = starterOf(path);
+  if (language === 'go' && DISK_PAGES.test(path)) return false;
   if (language === 'typescript' || file === undefined) return true;
   if (lab2T && path.startsWith('skeleton/contract/')) return true;
   const isThere = [path, `skeleton/${file}`].some((one) => existsSync(join(out, one)));

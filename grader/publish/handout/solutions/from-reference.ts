@@ -1,4 +1,4 @@
-/** The model solutions of labs 2E to 2G in TypeScript: the chapters of the reference, without the later labs. */
+/** The model solutions of labs 2E to 2H in TypeScript: the chapters of the reference, without the later labs. */
 import { join } from 'node:path';
 import type { LabId } from '../../../../skeleton/contract/index.ts';
 import { ROOT } from '../../../grade/root.ts';
@@ -10,6 +10,7 @@ const CHAPTERS: Readonly<Record<LabId, RegExp>> = {
   '2E': /^(?!raft\.|kv\.)\w+\.ts$/,
   '2F': /^extensions\/(index|pre-vote|check-quorum|transfer)\.ts$/,
   '2G': /^extensions\/(learners|joint)\.ts$/,
+  '2H': /^disk\/\w+\.ts$/,
 };
 
 export const LATE_LABS: readonly LabId[] = Object.keys(CHAPTERS);
@@ -39,6 +40,19 @@ export async function referenceChapters(solved: readonly LabId[]): Promise<Map<s
     if (!find.test(text)) throw new Error(`${name} no longer has ${find}`);
     files.set(name, text.replace(find, replacement));
   };
+  if (solved.includes('2H')) {
+    edit('raft.ts', /^import \{\n/m, "import { withSlowDisk } from './disk/writes.ts';\n$&");
+    edit(
+      'raft.ts',
+      /$/,
+      '\n/** Lab 2H plays this. */\nexport const onSlowDisk = withSlowDisk(raft);\n',
+    );
+  } else {
+    edit('commit.ts', /^.*\ntype Counting .*\n\n/m, '');
+    edit('commit.ts', /s: Counting/, 's: ServerState');
+    edit('commit.ts', /^ {2}const own = .*\n/m, '');
+    edit('commit.ts', /\? own :/, '? lastIndex(s) :');
+  }
   if (solved.includes('2F')) {
     edit(
       'raft.ts',

@@ -96,6 +96,7 @@ it.each(lateStages)(
     expect(written).not.toContain('notWrittenYet');
     expect(written.includes('PreVote')).toBe(solved.includes('2F'));
     expect(/voters|Joint|Learner/.test(written)).toBe(solved.includes('2G'));
+    expect(/ownMatchIndex|Stored/.test(written)).toBe(solved.includes('2H'));
   },
 );
 
@@ -163,7 +164,7 @@ describe('kit solution', () => {
     const out = join(root, 'refused');
     const { code, text } = await raftLab('kit', 'solution', lab, '--out', out);
     expect(text).toContain(reason);
-    expect(text).toContain('Name one of 2A, 2B, 2C, 2D, 2E, 2F, 2G, 3A, 3B, 3C, 3D.');
+    expect(text).toContain('Name one of 2A, 2B, 2C, 2D, 2E, 2F, 2G, 2H, 3A, 3B, 3C, 3D.');
     expect([code, existsSync(out)]).toEqual([2, false]);
   });
 });

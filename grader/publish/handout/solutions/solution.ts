@@ -20,6 +20,8 @@ import { importsFor } from './imports.ts';
 
 /** Each lab builds on those before it in its track. A solution of one track reveals nothing of the other. */
 export const RAFT_TRACK: readonly LabId[] = ['2A', '2B', '2C', '2D', ...LATE_LABS];
+/** Lab 2H does not combine with labs 2F and 2G. */
+const DISK_TRACK = RAFT_TRACK.filter((lab) => lab !== '2F' && lab !== '2G');
 const SERVICE_TRACK: readonly LabId[] = ['3A', '3B', '3C', '3D'];
 
 /** The labs that have a model solution, in their order. */
@@ -27,6 +29,7 @@ export const solvedLabs: readonly LabId[] = [...RAFT_TRACK, ...SERVICE_TRACK];
 
 /** The labs of {@link solvedLabs} that belong together with this one. */
 export function trackOf(lab: LabId): readonly LabId[] {
+  if (lab === '2H') return DISK_TRACK;
   return SERVICE_TRACK.includes(lab) ? SERVICE_TRACK : RAFT_TRACK;
 }
 
@@ -95,7 +98,10 @@ function modulesFor(file: string, files: ReadonlyMap<string, string>): ReadonlyM
   const folder = posix.dirname(file);
   const modules = new Map<string, string>();
   for (const [name, text] of files) {
-    const path = name.replace(/^contract\/(?!(service|extensions)\.ts).*/, 'contract/index.ts');
+    const path = name.replace(
+      /^contract\/(?!(service|extensions|disk)\.ts).*/,
+      'contract/index.ts',
+    );
     if (name === file || name.includes('.test') || !mayImport(folder, path)) continue;
     const specifier = posix.relative(folder, path).replace(/^(?!\.)/, './');
     modules.set(specifier, `${modules.get(specifier) ?? ''}${text}`);
@@ -111,9 +117,10 @@ function mayImport(folder: string, path: string): boolean {
 }
 
 function raftReadme(lab: LabId, language: SkeletonLanguage): string {
+  const solved = lab === '2H' ? 'labs 2A to 2E and 2H' : `all labs up to ${lab}`;
   const text = `# A model solution up to lab ${lab}
 
-This is the skeleton with all labs up to ${lab} solved. The later labs are still yours to write. Compare it with your
+This is the skeleton with ${solved} solved. The other labs are still yours to write. Compare it with your
 own Raft, or build the next lab on it. Start reading at \`raft.ts\`.
 
 To build on it, put this folder next to your labs' folder, as \`solution-${lab}\`. Then run these commands in your labs'

@@ -1,0 +1,78 @@
+/** Hints for lab 2H. */
+import type { Hint } from './hint.ts';
+
+export const diskHints: readonly Hint[] = [
+  {
+    about: ['2H.1'],
+    read: '"What must wait" in the handout of lab 2H',
+    lookAt: ['settle', 'handleStored'],
+    mistakes: [
+      'A response leaves in the step that returns its `persist`. That effect now only begins the write.',
+      'A response leaves at once because its own step has changed nothing, although an earlier write is in flight.',
+      'The notice has term 0, and the server drops it as stale.',
+      'A message waits for a write that never begins, or the first write gets the number 0.',
+    ],
+  },
+  {
+    about: ['2H.2'],
+    read: '"The notice" in the handout of lab 2H',
+    lookAt: ['handleStored', 'settle'],
+    mistakes: [
+      'The server counts notices, or takes each one for the notice of its latest write. Compare the number.',
+      'A change arrives during a write, and no write begins for it when the disk is free again.',
+      'A response waits for the write in flight, but only the next write has its entry.',
+    ],
+  },
+  {
+    about: ['2H.3', '2H.4'],
+    read: '"What must wait" in the handout of lab 2H',
+    lookAt: ['settle'],
+    mistakes: [
+      'A response waits until the disk reaches an index. The disk can have an older entry at that index.',
+      'Only a longer log counts as a change. A replaced entry and a snapshot also need a write.',
+      'The response to a snapshot does not wait.',
+    ],
+  },
+  {
+    about: ['2H.5'],
+    read: 'dissertation §10.2.1, and "A server counts itself" in the handout of lab 2H',
+    lookAt: ['commitIndexOfLeader', 'handleStored'],
+    mistakes: [
+      'The leader counts itself with the log in its memory.',
+      'The leader counts only when a response arrives, and not when its own write is done.',
+      'A notice counts for the whole log, including the entries that came after its write began.',
+    ],
+  },
+  {
+    about: ['2H.6'],
+    read: '"A server counts itself" in the handout of lab 2H',
+    lookAt: ['campaign', 'handleStored', 'startWrites'],
+    mistakes: [
+      'A server that is alone leads before its term and vote are stored, or commits from its memory.',
+      'A server that is alone stays a candidate, because nothing counts its vote when the write is done.',
+      'The numbers of the writes do not begin again after a restart.',
+    ],
+  },
+  {
+    about: ['2H.7', '2H.8', '2H.10'],
+    read: 'dissertation §10.2.1 and §10.2.2, and step 3 in the handout of lab 2H',
+    lookAt: ['settle', 'commitIndexOfLeader'],
+    mistakes: [
+      'The requests of a leader wait for its write, or queue behind a message that waits.',
+      'The leader never commits beyond its own disk, even if a majority of other servers has the entry.',
+      'Each change begins a write, so the writes queue in front of the disk.',
+      'The leader sends new entries only with a heartbeat, or only one in each request.',
+    ],
+  },
+  {
+    about: ['2H.9'],
+    read: '"Look-up" in the handout of lab 2H',
+    lookAt: ['settle', 'handleStored', 'campaign'],
+    mistakes: [
+      'The server waits for the notice of each write. A later notice can take its place.',
+      'A late notice lowers the number of the last finished write.',
+      'A new leader counts itself with an index that it stored before its entries were replaced.',
+      'A candidate counts its vote of this term when the write of an earlier term is done.',
+    ],
+  },
+];
