@@ -24,13 +24,14 @@ export const diskHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['2H.3', '2H.4'],
+    about: ['2H.3', '2H.4', '2H.11'],
     read: '"What must wait" in the handout of lab 2H',
     lookAt: ['settle'],
     mistakes: [
       'A response waits until the disk reaches an index. The disk can have an older entry at that index.',
       'Only a longer log counts as a change. A replaced entry and a snapshot also need a write.',
       'The response to a snapshot does not wait.',
+      'A held response gets its term or its index when it leaves, and so promises more than its write has stored.',
     ],
   },
   {

@@ -32,8 +32,8 @@ export const ENGINE_CONTRACT = 'grader/engine/contract';
 export function contractFolder(): string {
   const inEngine = join(ROOT, ENGINE_CONTRACT);
   const folder = existsSync(inEngine) ? inEngine : join(ROOT, 'skeleton/contract');
-  // A student may have put a skeleton from before labs 2F and 2G in its place.
-  const needed = CONTRACT_FILES.filter((file) => file !== 'extensions.ts');
+  // A student may have put a skeleton from before labs 2F to 2H in its place.
+  const needed = CONTRACT_FILES.filter((file) => file !== 'extensions.ts' && file !== 'disk.ts');
   const missing = needed.map((file) => join(folder, file)).find((path) => !existsSync(path));
   if (missing !== undefined) throw new InstallationError(`${missing} is missing. ${REINSTALL}`);
   return realpathSync.native(folder);

@@ -55,6 +55,13 @@ describe("the students' folder of a course in Go", () => {
     expect(await addStarters(out, labs)).toEqual(['skeleton/steady_leader.go']);
   });
 
+  it('has no lab 2H', async () => {
+    const labs = allLabs.filter(({ id }) => id === '2H');
+    expect(await addStarters(out, labs)).toEqual([]);
+    expect(text('README.md')).not.toContain('2H');
+    expect(() => text('labs/2H/README.md')).toThrow('ENOENT');
+  });
+
   it.each([
     ['2G', 'skeleton/with_joint.go'],
     ['3A', 'skeleton/kv/kv.go'],
