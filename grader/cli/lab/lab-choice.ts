@@ -63,7 +63,8 @@ export async function labsToPlay(
 function trackOf(labs: readonly Lab[], folder: string): readonly Lab[] | null {
   if (labs.some(isServiceLab)) return serviceLabs(allLabs);
   if (!labs.some((lab) => hasFeature(lab, 'steady'))) return null;
-  return raftLabs(allLabs).map((lab) => withStepsFor(folder, lab));
+  const track = raftLabs(allLabs).filter((lab) => !hasFeature(lab, 'disks'));
+  return track.map((lab) => withStepsFor(folder, lab));
 }
 
 /** Adds the files of optional labs that `skeleton/` of a students' folder lacks. */

@@ -1,5 +1,5 @@
 /** Checks the objects with handlers that a submission exports. */
-import type { Raft } from '../../../../skeleton/contract/index.ts';
+import { notWrittenYet, type Raft } from '../../../../skeleton/contract/index.ts';
 import { RAFT_FILE } from '../../../run/lab.ts';
 import { SubmissionError } from '../../../run/submission-error.ts';
 import type { ExportChoice } from '../../../trace/disks.ts';
@@ -113,11 +113,16 @@ const ON_SLOW_DISK: WantedExport = {
 /**
  * Returns the exported Raft, without calling it.
  *
- * @param name - The export. A submission without `extended` plays `raft` in its place.
+ * @param name - The export. A submission without `extended` plays `raft` in its place, and one without
+ *   `onSlowDisk` gets a stub.
  * @throws SubmissionError if there is none, or if it lacks a handler.
  */
 export function checkedRaft(exported: unknown, name: ExportChoice = 'raft'): Raft {
-  if (name === 'onSlowDisk') return exportedHandlers(exported, ON_SLOW_DISK) as Raft;
+  if (name === 'onSlowDisk') {
+    if (isObject(exported) && name in exported)
+      return exportedHandlers(exported, ON_SLOW_DISK) as Raft;
+    return { ...checkedRaft(exported), restart: () => notWrittenYet(name, '2H') };
+  }
   const isExtended = name === 'extended' || name === true;
   const hasOwn = isExtended && isObject(exported) && EXTENDED.name in exported;
   return exportedHandlers(exported, hasOwn ? EXTENDED : RAFT) as Raft;
