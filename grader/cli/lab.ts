@@ -49,7 +49,7 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     .addHelpText(
       'after',
       `
-In labs 2A to 2G, saved runs in <folder>/schedules are played first.
+In labs 2A to 2H, saved runs in <folder>/schedules are played first.
 
 Examples:
   npx raft-lab lab 2A --watch

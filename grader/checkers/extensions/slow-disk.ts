@@ -12,7 +12,7 @@ import { nameOf } from '../../trace/server-name.ts';
 import { isRefusal } from '../entry.ts';
 import { needs } from '../event-mask.ts';
 import * as rules from '../index.ts';
-import { type Property, pastRules } from '../property.ts';
+import { type Fault, type Property, pastRules } from '../property.ts';
 import { perServer } from '../servers.ts';
 
 /** The facts about one server that decide which part of a step a rule judges. */
@@ -84,7 +84,8 @@ const durability: Property = {
     const diskOf = perServer(() => ({ term: 0 }));
     return (event) => {
       const fault = check(event);
-      if (fault !== null || event.kind !== 'step') return fault;
+      if (fault !== null) return reworded(fault);
+      if (event.kind !== 'step') return null;
       const disk = diskOf(event.server);
       for (const effect of event.effects) {
         if (effect.type === 'persist') disk.term = effect.state.currentTerm;
@@ -95,6 +96,15 @@ const durability: Property = {
     };
   },
 };
+
+/** A Raft that acts too early has usually emitted its `persist`, so the usual advice would mislead. */
+function reworded(fault: Fault): Fault {
+  if (typeof fault !== 'string') return { ...fault, text: `${reworded(fault.text)}` };
+  return fault
+    .replace('Persist first, then send.', 'Hold the message until a write has stored that.')
+    .replace('has not persisted', 'its disk lacks')
+    .replace('which did not persist it', 'and no write with it is done');
+}
 
 /** `null` for a rule that judges whole steps. Rules that are not listed get {@link prompt}. */
 const VIEWS = new Map<Property, StepView | null>([

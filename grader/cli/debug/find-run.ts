@@ -126,7 +126,10 @@ function failingSeed(
 /** Judges a schedule by the rules of the lab that saved it. If it passes, the Raft's newest lab and the specification follow. */
 function runOfSchedule(schedule: Schedule, { subject, specification }: LoadedSubmission): Recorded {
   const fitting = labsOfSchedule(labs, schedule);
-  const newest = isExtended(schedule) ? firstLabWith(fitting, []) : newestLab(fitting, { subject });
+  const newest =
+    isExtended(schedule) || schedule.slowDisks
+      ? firstLabWith(fitting, [])
+      : newestLab(fitting, { subject });
   const own = fitting.find(({ id }) => schedule.scenario.startsWith(id)) ?? newest;
   const { properties, sampledRule } = searchRules(newest, specification);
   const { healing: _, ...steps } = schedule;

@@ -120,7 +120,10 @@ async function save(folder: string, text: string): Promise<string> {
   try {
     const schedule = readSchedule(text);
     const file = await saveSchedule(folder, 'played', schedule);
-    const named = isExtended(schedule) ? ` ${labsOfSchedule(allLabs, schedule)[0]?.id}` : '';
+    const named =
+      isExtended(schedule) || schedule.slowDisks
+        ? ` ${labsOfSchedule(allLabs, schedule)[0]?.id}`
+        : '';
     return `Saved as ${file}. \`raft-lab lab${named}\` plays it first.`;
   } catch (error) {
     if (error instanceof ScheduleError) throw new HttpError(400, error.message);

@@ -1,4 +1,5 @@
 /** Checks models, weakenings and recorded runs with TLC. */
+
 import { join } from 'node:path';
 import { traceJob } from '../../formal/conformance/trace-job.ts';
 import type { StateCounts } from '../../formal/tla/check/search.ts';
@@ -17,6 +18,7 @@ import { checksLiveness } from '../../formal/tla/tlc/models.ts';
 import { withNewActions } from '../../formal/tla/tlc/new-actions.ts';
 import { runTlc, type TlcRun } from '../../formal/tla/tlc/run.ts';
 import { VALIDATE_TRACE } from '../../grade/trace-file.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { counted, paint, print } from '../common/terminal.ts';
@@ -68,7 +70,7 @@ export async function checkWithTlc(
 export async function checkTrace(file: string, options: TlcOptions): Promise<boolean> {
   const text = await readTraceText(file);
   await inReader(file, VALIDATE_TRACE, { text });
-  const { job, events } = await traceJob(readRecording(text));
+  const { job, events } = await traceJob(readRecording(text)).catch(refuseOn(SubmissionError, file));
   const outcome = await checkerFor(await tlcJar(), options, () => {})({
     folder: options.folder,
     job,

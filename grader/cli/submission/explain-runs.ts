@@ -1,15 +1,17 @@
 /** Compares recorded runs with the specification. */
+import { NO_SLOW_DISKS } from '../../formal/conformance/run-reader.ts';
 import { specSource } from '../../formal/conformance/spec-source.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import type { ExplainedRun } from '../../grade/jobs.ts';
 import type { SeedExplanation } from '../../grade/session.ts';
 import { EXPLAIN_TRACE } from '../../grade/trace-file.ts';
+import { hasFeature } from '../../run/lab.ts';
 import { actionLines, countLines } from '../../run/report/action-lines.ts';
 import { visible } from '../../run/report/visible.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { seedsOf } from '../../run/seeds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { refuseOn } from '../command-line.ts';
+import { refuseOn, UsageError } from '../command-line.ts';
 import { openAnnounced } from '../common/building.ts';
 import { checkSubmission } from '../common/files.ts';
 import { type SeedOptions, seedChoice } from '../common/options.ts';
@@ -43,6 +45,7 @@ export async function explainFolder(folder: string, options: ExplainOptions): Pr
   const { jobs } = options;
   const labs = selectLabs(options);
   requireSupport(labs, 'explain');
+  if (labs.some((lab) => hasFeature(lab, 'disks'))) throw new UsageError(NO_SLOW_DISKS);
   const session = await openAnnounced({
     folder,
     labs,

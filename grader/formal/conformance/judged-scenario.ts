@@ -4,6 +4,7 @@
  * The specification judges each step in isolation, so it also catches mistakes that happened to break no property in
  * this run.
  */
+
 import { wellFormedBodies } from '../../checkers/extensions/bodies.ts';
 import { wellFormedVoters } from '../../checkers/extensions/joint.ts';
 import { keepsATimer } from '../../checkers/properties/keeps-a-timer.ts';
@@ -14,6 +15,7 @@ import type { SampledRule } from '../../run/scenario-search.ts';
 import { RunEnded } from '../../run/verdict.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { forbiddenText } from './explanation.ts';
+import { NO_SLOW_DISKS } from './run-reader.ts';
 import type { OpenSpecification } from './spec-query.ts';
 import { type ForbiddenStep, type StepWatch, watchSteps } from './trace-check.ts';
 
@@ -111,6 +113,7 @@ function allowedSteps(lab: Lab, open: OpenSpecification): Property {
     watch(run) {
       let check: StepWatch | null = null;
       return (event) => {
+        if (run.slowDisks) throw new RunEnded('not judged', NO_SLOW_DISKS);
         const specification = open();
         if (specification === null) {
           throw new RunEnded('not judged', MISSING);

@@ -1,7 +1,9 @@
 /** Reads a recorded run and turns each step into a query for the specification. */
+
 import type { LogEntry, Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
 import { noPastCommit, noteCommit, wasCommitted } from '../../checkers/properties/past-commits.ts';
 import { perServer } from '../../checkers/servers.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
 import { isExtended } from '../../trace/administrator.ts';
 import type { RunInfo, StepEvent, TraceEvent } from '../../trace/event.ts';
 import { snapshotIndex } from '../../trace/log.ts';
@@ -49,6 +51,9 @@ interface Acknowledged {
   readonly indexes: Map<ServerId, number>;
 }
 
+export const NO_SLOW_DISKS =
+  'Raft.tla has an instant disk, so it cannot judge a run of lab 2H, and no command compares runs with RaftDisk.tla. To check the rules of that lab: npx raft-lab lab 2H';
+
 const NOTHING: readonly LogEntry[] = Object.freeze([]);
 
 /** Reads the events of one run in order. */
@@ -69,7 +74,9 @@ export class RunReader {
   readonly #pastOf = perServer(noPastCommit);
   readonly #disks: Disks;
 
+  /** @throws SubmissionError if the run has slow disks. */
   constructor({ run, events }: RecordedRun) {
+    if (run.slowDisks) throw new SubmissionError(NO_SLOW_DISKS);
     this.#run = run;
     this.#values = new RecordedValues(run);
     this.#signals = isExtended(run) ? new Signals() : null;

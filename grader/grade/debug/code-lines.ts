@@ -5,14 +5,18 @@
  * sandbox level, and repeats the steps of one server. Freshly loaded code also gets that server's last steps: another
  * result means state outside the state. A Raft in Go always has probes, see `go/`.
  */
+
 import type { Raft } from '../../../skeleton/contract/index.ts';
 import { ReplayedServer } from '../../run/replay.ts';
+import { writeDoneBy } from '../../run/report/writes.ts';
 import type { Subject } from '../../run/subject.ts';
 import type { Recording } from '../../run/verdict.ts';
+import type { StepEvent } from '../../trace/event.ts';
 import { handlerOf } from '../../trace/handler.ts';
 import type { Recorded } from '../../trace/lines.ts';
 import { isLoaded } from '../sandbox/load.ts';
 import { goLines, isGo } from './go/go-lines.ts';
+import type { StepPath } from './origin.ts';
 import { type HandlerEvent, isHandlerEvent, type RepeatableCall } from './repeat-step.ts';
 import { EXPLAINED_VERDICTS, linesBehind, type StepToExplain } from './step-lines.ts';
 import { kindOfEffect, type SuspectStep, suspectOf } from './suspect.ts';
@@ -64,5 +68,13 @@ function told({ event, path, ...others }: SuspectStep): StepToExplain {
   const effect = made
     ? `its ${made.type === 'send' ? kindOfEffect(made) : `\`${made.type}\``}`
     : undefined;
-  return { n: event.n, handler: handlerOf(event.input), path, effect, ...others };
+  const own = made ? pathInResult(event, path) : path;
+  return { n: event.n, handler: handlerOf(event.input), path: own, effect, ...others };
+}
+
+/** The path of an effect in the handler's result. A slow disk puts the write that is done before those effects. */
+function pathInResult({ input, effects }: StepEvent, path: StepPath): StepPath | null {
+  if (writeDoneBy(input) === null || effects[0]?.type !== 'persist') return path;
+  const at = Number(path[1]) - 1;
+  return at < 0 ? null : ['effects', `${at}`, ...path.slice(2)];
 }

@@ -58,6 +58,8 @@ interface HeardCall {
   readonly args: readonly unknown[];
   readonly env: Environment;
   readonly randoms: number[];
+  /** The handler's own result. In the recorded step, a slow disk has changed the effects. */
+  result?: AnyStep;
 }
 
 /**
@@ -98,7 +100,7 @@ export function repeatStep<Handlers extends object>(
     const fresh = bootAgain();
     const first = fresh.variables();
     fresh.beginCall();
-    if (givesSameStep(fresh[exported] as object, heard.call, step)) continue;
+    if (givesSameStep(fresh[exported] as object, heard.call)) continue;
     const changed = code.variables.filter((_, one) => variables[one] !== first[one]);
     repeated = { hits, outside: { n, hits, changed } };
   }
@@ -123,7 +125,8 @@ function listening(handlers: object, hear: (call: HeardCall) => void): object {
         call.randoms.push(number);
         return number;
       };
-      return handler(...call.args, withRandom(call.env, random));
+      call.result = handler(...call.args, withRandom(call.env, random));
+      return call.result;
     };
     return [name, heard];
   });
@@ -134,12 +137,12 @@ function withRandom(env: Environment, random: () => number): Environment {
   return Object.freeze({ ...env, random: Object.freeze(random) });
 }
 
-function givesSameStep(fresh: object, call: HeardCall, step: AnyStep): boolean {
+function givesSameStep(fresh: object, call: HeardCall): boolean {
   const handler: AnyHandler = Reflect.get(fresh, call.name);
   const randoms = [...call.randoms];
   const env = withRandom(call.env, () => randoms.shift() ?? 0);
   try {
-    return isSameStep(step, handler(...call.args, env));
+    return isSameStep(call.result ?? null, handler(...call.args, env));
   } catch {
     return false;
   }

@@ -78,6 +78,8 @@ export function suspectOf(recording: RunEvents, ended: RunEnding): SuspectStep |
     return { event: step, path: isSet ? ['state', field] : null, remark, hasNoDecision: true };
   }
   if (event.kind === 'fault') return { event, path: invalid };
+  if (rule === 'durability' && recording.run.slowDisks)
+    return { event, path: tooEarly(event, ended.text) };
   if (rule === 'durability') return unpersistedIn(steps, event);
   if (ended.verdict === 'crashed') return { event, path: strayMessage(event, recording) };
   if (rule === 'message-term') return { event, path: otherTerm(event) };
@@ -134,6 +136,21 @@ function otherTerm({ effects, state }: StepEvent): StepPath | null {
     (one) => one.type === 'send' && one.message.term !== state.currentTerm,
   );
   return at < 0 ? null : ['effects', `${at}`, 'message', 'term'];
+}
+
+/** The parts of a step that must wait for a slow disk, by the words of the verdict. */
+const WAITING: readonly (readonly [RegExp, string])[] = [
+  [/counted itself/, 'state.commitIndex'],
+  [/accepted a proposal/, 'accepted.type'],
+  [/voted for|RequestVoteResponse/, 'RequestVoteResponse.type'],
+  [/for its vote|RequestVoteRequest/, 'RequestVoteRequest.type'],
+  [/acknowledged|AppendEntriesResponse/, 'AppendEntriesResponse.type'],
+  [/acknowledged|InstallSnapshotResponse/, 'InstallSnapshotResponse.type'],
+];
+
+function tooEarly(event: StepEvent, verdict: string): StepPath | null {
+  const parts = WAITING.flatMap(([words, part]) => (words.test(verdict) ? [part] : []));
+  return parts.map((part) => pathOf(part, event)).find((path) => path !== null) ?? null;
 }
 
 const PERSISTENT = ['currentTerm', 'votedFor', 'snapshot', 'log'] as const;

@@ -5,7 +5,8 @@ import type { StepEvent } from '../../trace/event.ts';
 import { isRecord, sameJson } from '../../trace/json.ts';
 import { entriesBetween, firstIndex, lastIndex } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
-import { entriesText, jsonText, snapshotText, spanText } from './words.ts';
+import { counted, entriesText, jsonText, snapshotText, spanText } from './words.ts';
+import { messagesIn } from './writes.ts';
 
 /** The order of the contract's fields in a report. A submission's own fields follow. */
 const FIELDS: readonly (keyof ServerState)[] = [
@@ -48,13 +49,23 @@ const INNER_MAX = 6;
 
 /** Lists nested changes, such as `progress.s2.next: 4 → 5`, because the object's truncated JSON could hide them. */
 function valueChanges(name: string, old: unknown, now: unknown): string[] {
+  const [was, is] = [waitingText(old), waitingText(now)];
+  if (was !== null && was === is) return [`${name} changes`];
   if (!isRecord(old) || !isRecord(now)) {
-    return [`${name}: ${valueText(name, old)} → ${valueText(name, now)}`];
+    return [`${name}: ${was ?? valueText(name, old)} → ${is ?? valueText(name, now)}`];
   }
   const changes = Object.keys({ ...old, ...now })
     .filter((key) => !sameJson(old[key], now[key]))
     .flatMap((key) => valueChanges(`${name}.${key}`, old[key], now[key]));
   return changes.length > INNER_MAX ? [...changes.slice(0, INNER_MAX), '…'] : changes;
+}
+
+/** Names a write or messages that wait in the state. Their truncated JSON would say nothing. */
+function waitingText(value: unknown): string | null {
+  if (isRecord(value) && (value['type'] === 'persist' || ('log' in value && 'votedFor' in value)))
+    return 'a state to write';
+  const { length } = Array.isArray(value) ? messagesIn(value) : [];
+  return length === 0 ? null : counted(length, 'message');
 }
 
 /** A vote for the same candidate in a different term is a new vote. */

@@ -8,7 +8,7 @@ import type { Verdict } from '../verdict.ts';
 import { type ConsoleLines, linesUnder } from './console-lines.ts';
 import { type Cycle, cycleAtEnd, newestOf, shapeOf, shapeOfAny } from './cycle.ts';
 import { firstNeglectedDuty } from './stall/neglected-duties.ts';
-import { describeEvent, isIdle, lastSteps } from './story.ts';
+import { describeEvent, isIdle, lastSteps, lostWriteLines } from './story.ts';
 import { type RunEvents, sleepers } from './timers.ts';
 
 const STEPS_SHOWN = 12;
@@ -32,6 +32,7 @@ export function describeLastSteps(
   if (events.length === 0) return [];
   const describe = (event: TraceEvent): readonly string[] => [
     ...describeEvent(event),
+    ...lostWriteLines(event, events),
     ...linesUnder(event, output),
   ];
   const lines =

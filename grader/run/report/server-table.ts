@@ -1,4 +1,5 @@
 /** The states of all servers at the end of a run, as a table. */
+
 import type {
   LogEntry,
   PersistentState,
@@ -11,13 +12,15 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { diskAfter, emptyDisk, snapshotIndex } from '../../trace/log.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { indexTexts } from './changes.ts';
-import { wrap } from './story.ts';
+import { diskText, wrap } from './story.ts';
 import { timersAfter } from './timers.ts';
-import { spanText } from './words.ts';
+import { heldText, spanText } from './words.ts';
+import { heldBy, lastWriteOf } from './writes.ts';
 
 export const SERVERS_HEADING = 'The servers at the end of this run:';
 const HEADINGS = ['server', 'role', 'term', 'vote', 'commitIndex', 'timers', 'log'];
 const TERMS_SHOWN = 6;
+const HELD_SHOWN = 2;
 
 /** A heading, a row for each server that runs the submission, and the indexes that each leader keeps. */
 export function serverTable(events: readonly TraceEvent[]): string[] {
@@ -38,7 +41,22 @@ export function serverTable(events: readonly TraceEvent[]): string[] {
       ? wrap([indexLine(server, state)])
       : [],
   );
-  const lines = [...aligned([HEADINGS, ...rows]), ...leaders, ...configurationLines(servers)];
+  const writes = [...servers].flatMap(([server, { disk, state }]) => {
+    const write = state && lastWriteOf(server, events);
+    const facts = [
+      ...(write ? [`write ${write} is in flight; its disk has ${diskText(disk)}`] : []),
+      ...heldBy(server, state)
+        .slice(0, HELD_SHOWN)
+        .map((message) => `holds ${heldText(message)}`),
+    ];
+    return facts.length === 0 ? [] : wrap([`${nameOf(server)}: ${facts.join('; ')}`]);
+  });
+  const lines = [
+    ...aligned([HEADINGS, ...rows]),
+    ...leaders,
+    ...writes,
+    ...configurationLines(servers),
+  ];
   return [SERVERS_HEADING, ...lines.map((line) => `  ${line}`)];
 }
 

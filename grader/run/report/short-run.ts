@@ -6,7 +6,7 @@ import type { RunEnded } from '../verdict.ts';
 import { foldBursts } from './bursts.ts';
 import { type ConsoleLines, linesUnder } from './console-lines.ts';
 import { describeLastSteps } from './last-steps.ts';
-import { describeUntimed, lastSteps, wrap } from './story.ts';
+import { describeUntimed, lastSteps, lostWriteLines, wrap } from './story.ts';
 import type { RunEvents } from './timers.ts';
 import { unpersisted } from './unpersisted.ts';
 import { counted } from './words.ts';
@@ -46,7 +46,7 @@ export function describeShortRun(
     `${name} that ${what}: ${length}`,
     ...indented(untimedLines(events, output, ended.blame.since)),
     ...(isTimed ? ['Then time passes on a calm network:', ...timedSteps] : []),
-    ...indented(verdictLines(all, ended)),
+    ...indented(verdictLines({ run, events: all }, ended)),
   ];
 }
 
@@ -69,18 +69,20 @@ export function untimedLines(
   const shown = lastSteps(folded.events, EVENTS_SHOWN).flatMap((event) => {
     if (event.kind === 'skipped') return describeUntimed(event);
     const burst = folded.lines.get(event) ?? [];
-    return [...describeUntimed(withoutTimers(event)), ...linesUnder(event, output)].concat(burst);
+    const under = [...lostWriteLines(event, events), ...linesUnder(event, output)];
+    return [...describeUntimed(withoutTimers(event)), ...under, ...burst];
   });
   return [...startLines(events.slice(0, place)), ...shown];
 }
 
 /** The verdict, and the earlier step that is to blame or that the last one contradicts. */
 function verdictLines(
-  events: readonly TraceEvent[],
+  { run, events }: RunEvents,
   { verdict, message, blame }: RunEnded,
 ): readonly string[] {
   const { rule, since } = blame;
-  const places = rule?.id === durability.id ? unpersisted(events, message) : [];
+  // On a slow disk, a change may be missing although its step has persisted it.
+  const places = rule?.id === durability.id && !run.slowDisks ? unpersisted(events, message) : [];
   const isNamed = since === undefined || places.length > 0 || message.includes(`#${since} `);
   const see = isNamed ? '' : `${message.endsWith('.') ? '' : '.'} See #${since}.`;
   return [...wrap([`${verdict}: ${message}${see}`]), ...places];

@@ -1,4 +1,5 @@
 /** Events of a trace as text without colours, 100 columns wide. */
+
 import type {
   Effect,
   Message,
@@ -10,8 +11,17 @@ import { ADMINISTRATOR } from '../../trace/administrator.ts';
 import type { Input, LostEvent, StepEvent, TraceEvent } from '../../trace/event.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { changesOf } from './changes.ts';
-import { jsonText, logText, messageName, messageText, payloadText, snapshotText } from './words.ts';
+import {
+  heldText,
+  jsonText,
+  logText,
+  messageName,
+  messageText,
+  payloadText,
+  snapshotText,
+} from './words.ts';
 import { worldText } from './world-text.ts';
+import { newlyHeld, writeDoneBy, writeIn, writeLostIn } from './writes.ts';
 
 /** Events that an excerpt leaves out. */
 export interface Skipped {
@@ -36,6 +46,12 @@ export function describeEvent(event: TraceEvent | Skipped): string[] {
 /** Describes an event without its time. */
 export function describeUntimed(event: TraceEvent | Skipped): string[] {
   return event.kind === 'skipped' ? [skippedText(event)] : describeAfter(`#${event.n}: `, event);
+}
+
+/** The line under a crash that loses a write; none for any other event of the run. */
+export function lostWriteLines(event: TraceEvent, events: readonly TraceEvent[]): string[] {
+  const write = writeLostIn(event, events);
+  return write === null ? [] : [`${INDENT}write ${write} was still in flight, and is lost`];
 }
 
 function describeAfter(head: string, event: TraceEvent): string[] {
@@ -120,9 +136,14 @@ function skippedText({ count, why }: Skipped): string {
 
 function describeStep(event: StepEvent, head: string): string[] {
   const changes = event.before === null ? [startText(event.state)] : changesOf(event);
+  // The machine puts the write that is done before the effects of the handler.
+  const [first, ...others] = event.effects;
+  const isDone = writeDoneBy(event.input) !== null && first?.type === 'persist';
   const body = [
+    ...(isDone ? [`its disk now has ${diskText(first.state)}`] : []),
     ...(changes.length === 0 ? [] : [changes.join('; ')]),
-    ...effectLines(event.effects),
+    ...effectLines(isDone ? others : event.effects),
+    ...joinShort(newlyHeld(event).map((message) => `holds ${heldText(message)}`)),
     ...(event.crashed ? ['crashes here: later effects and the state in memory are lost'] : []),
   ];
   const lines = body.length === 0 ? ['nothing changes'] : body;
@@ -137,6 +158,7 @@ function serverText({ server, before }: StepEvent): string {
 }
 
 function inputText(input: Input): string {
+  if (writeDoneBy(input) !== null) return `learns that write ${writeDoneBy(input)} is done`;
   switch (input.type) {
     case 'restart':
       return 'starts';
@@ -159,7 +181,7 @@ function startText(state: ServerState): string {
   return `${state.role}, ${diskText(state)}, commitIndex ${state.commitIndex}`;
 }
 
-function diskText(state: PersistentState): string {
+export function diskText(state: PersistentState): string {
   const vote = state.votedFor === null ? 'no vote' : `vote for ${nameOf(state.votedFor)}`;
   return `term ${state.currentTerm}, ${vote}, ${logText(state)}`;
 }
@@ -173,6 +195,8 @@ function lossText({ message, sentAt, why }: LostEvent): string {
     down: `${nameOf(to)} was down`,
     scenario: 'the test drops it',
   }[why];
+  if (writeIn(message) !== null)
+    return `${nameOf(to)} gets no notice of write ${writeIn(message)}: ${reason}`;
   return `${messageName(message)} from ${nameOf(from)} to ${nameOf(to)} (sent at #${sentAt}) is lost: ${reason}`;
 }
 
@@ -198,6 +222,7 @@ function firstLine(effects: readonly Effect[]): readonly [line: string, length: 
   const [first] = effects;
   if (first === undefined) throw new Error('there is no effect to describe');
   if (first.type === 'send') {
+    if (writeIn(first.message) !== null) return [`begins write ${writeIn(first.message)}`, 1];
     const text = sentText(first.message);
     const receivers = receiversOfSame(effects, text);
     return [`sends ${text.replace(' (', ` to ${namesOf(receivers)} (`)}`, receivers.length];

@@ -15,7 +15,7 @@ export const TIMEOUT_MAX_MS = 1_000;
 
 /** The events of a run, and the servers that it begins with. */
 export interface RunEvents {
-  readonly run: Pick<RunInfo, 'servers' | 'initial' | 'puppets'>;
+  readonly run: Pick<RunInfo, 'servers' | 'initial' | 'puppets' | 'slowDisks'>;
   readonly events: readonly TraceEvent[];
 }
 

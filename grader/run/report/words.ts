@@ -1,4 +1,5 @@
 /** Short texts for messages, logs and entries in a report. */
+
 import type {
   AppendEntriesRequest,
   Json,
@@ -12,6 +13,7 @@ import { hasName } from '../../checkers/extensions/bodies.ts';
 import { firstIndex, lastIndex } from '../../trace/log.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { shortened } from '../shortened.ts';
+import { writeIn } from './writes.ts';
 
 const JSON_LENGTH_MAX = 40;
 
@@ -50,12 +52,13 @@ export function messageText(message: Message): string {
   }
 }
 
-/** The type of a message, or its name if it is a well-formed one of labs 2F and 2G. */
+/** The type of a message, or its name if it is a well-formed one of labs 2F to 2H. */
 export function messageName(message: Message): string {
   return message.type === 'Custom' && extensionText(message) !== null ? message.name : message.type;
 }
 
 function extensionText(message: Message): string | null {
+  if (writeIn(message) !== null) return `write ${writeIn(message)}`;
   const term = `term ${message.term}`;
   if (hasName(message, 'PreVoteRequest')) {
     return `${term}, last entry ${placeText(message.body.lastLogIndex, message.body.lastLogTerm)}`;
@@ -67,6 +70,12 @@ function extensionText(message: Message): string | null {
   if (!hasName(message, 'Reconfigure')) return null;
   const { voters, learners } = message.body;
   return showVoters({ servers: learners, voters: [voters] }) ?? `voters ${namesOf(voters)}`;
+}
+
+/** `AppendEntriesResponse to s1 (term 1, success, match 2)`. Nothing has checked the form of a held message. */
+export function heldText(message: Message): string {
+  const fields = message.type.endsWith('Response') ? messageText(message) : `term ${message.term}`;
+  return `${message.type} to ${nameOf(message.to)} (${fields})`;
 }
 
 /** `snapshot up to 5 of term 2`. */

@@ -18,6 +18,8 @@ export function worldText({ text, change }: WorldEvent): string {
       return `the clock of ${nameOf(change.server)} runs at ${rounded(change.rate)} times the normal speed`;
     case 'weather': {
       const [from, to] = change.link?.map(nameOf) ?? [];
+      if (from !== undefined && from === to)
+        return `the disk of ${from} changes: ${weatherText(change.weather)}`;
       const where = from === undefined ? 'the network' : `the link from ${from} to ${to}`;
       return `${where} changes: ${weatherText(change.weather)}`;
     }

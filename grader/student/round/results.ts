@@ -149,7 +149,9 @@ export function labGradeOf(lab: Lab, results: LabResults): LabGrade {
 export function labsBefore(labs: readonly Lab[], course = allLabs): readonly Lab[] {
   const first = labs.find((lab) => kindOf(lab).form === 'code');
   const place = course.findIndex(({ id }) => id === first?.id);
-  return course.slice(0, Math.max(place, 0)).filter(({ file }) => file === first?.file);
+  const before = course.slice(0, Math.max(place, 0)).filter(({ file }) => file === first?.file);
+  // Lab 2H does not build on labs 2F and 2G.
+  return before.filter((lab) => !hasFeature(lab, 'steady') || !hasFeature(first ?? lab, 'disks'));
 }
 
 /** `2A: 37 of 38 passed; 2A.33 fails since your last change.` for each earlier lab that fails. */

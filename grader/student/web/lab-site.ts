@@ -26,7 +26,7 @@ export const LAB_FILES = {
   typesWorker: 'lab/types-worker.js',
   /** The script that formats the output of `console`. */
   inspector: 'lab/inspector.js',
-  /** The specification and the worker for labs 2F and 2G. */
+  /** The specification and the worker for labs 2F to 2H. */
   extendedSpecification: 'lab/extended-specification.json',
   extendedWorker: 'lab/extended-worker.js',
   /** The worker for lab 3, and its skeleton as {@link SourceFiles}. */

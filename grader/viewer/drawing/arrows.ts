@@ -1,5 +1,7 @@
 /** Positions the message arrows and their labels. */
+
 import type { Message, ServerState } from '../../../skeleton/contract/index.ts';
+import { isCrash, writeDoneBy, writeIn } from '../../run/report/writes.ts';
 import { arrowLabel } from './labels.ts';
 import {
   type Column,
@@ -14,7 +16,7 @@ import {
   widthOf,
   xOf,
 } from './layout.ts';
-import { messageOf, type RunMoment } from './picture.ts';
+import { messageOf, messagesSentIn, type RunMoment } from './picture.ts';
 
 /** An arrow between two servers, in pixels. */
 export interface Arrow {
@@ -49,6 +51,8 @@ const BAND_COST = 0.02;
 const LOST_AT = 0.7;
 /** The number of preceding events to check for label collisions when a part of the picture is drawn. */
 const NEIGHBOURS = 24;
+/** The distance of the line of a write from its lane. */
+const WRITE_BELOW = 12;
 /** The width of an arrow that leaves the picture. */
 const LEAVING = 100;
 /** The maximum length of an arrow. If the sender is further away, the arrow does not start at it. */
@@ -72,6 +76,7 @@ export function arrowsAt(columns: readonly Column[], layout: Layout): readonly A
   const isEnd = last !== undefined && last === layout.columns.at(-1) && last.fold === undefined;
   const arrows = [
     ...columns.flatMap((column) => arrowTo(column, layout)),
+    ...columns.flatMap((column) => writeTo(column, layout)),
     ...(isEnd ? arrowsFrom(last, layout) : []),
   ];
   return arrows.map(({ textPlaces, ...arrow }) => {
@@ -91,6 +96,7 @@ type OpenArrow = Omit<Arrow, 'textAt'> & { readonly textPlaces: readonly [Point,
 function arrowTo(column: Column, layout: Layout): readonly OpenArrow[] {
   const { moment, x } = column;
   const message = column.fold === undefined ? messageOf(moment) : null;
+  if (message !== null && writeIn(message) !== null) return [];
   const sender = rowOf(layout, message?.from ?? null);
   const receiver = rowOf(layout, moment.server);
   if (message === null || sender === undefined || receiver === undefined) return [];
@@ -108,6 +114,29 @@ function arrowTo(column: Column, layout: Layout): readonly OpenArrow[] {
   return [{ id: `${moment.event.n}`, column, message, from, to, isLost, text, textPlaces }];
 }
 
+/** The line under a lane for the write that an event ends or loses. The labels of the events explain it. */
+function writeTo(column: Column, layout: Layout): readonly OpenArrow[] {
+  const { moment, x, fold } = column;
+  const { event, write, previous } = moment;
+  const row = rowOf(layout, moment.server);
+  const isLost = isCrash(event);
+  const done = event.kind === 'step' && event.effects[0]?.type === 'persist';
+  const ended = isLost ? write : done ? writeDoneBy(event.input) : null;
+  if (ended === null || row === undefined || fold !== undefined) return [];
+  for (let start = previous; start !== null; start = start.previous) {
+    const message = messagesSentIn(start.event).find((one) => writeIn(one) === ended);
+    if (message === undefined) continue;
+    const y = row.y + WRITE_BELOW;
+    const [from, to] = [
+      { x: Math.max(xOf(layout, start.event.n), x - LENGTH_MAX), y },
+      { x, y },
+    ];
+    const id = `write ${event.n}`;
+    return [{ id, column, message, from, to, isLost, text: '', textPlaces: [to] }];
+  }
+  return [];
+}
+
 /** Arrows for the messages that the last event sends. They never arrive, but one of them may be the mistake. */
 function arrowsFrom(column: Column, layout: Layout): readonly OpenArrow[] {
   const { moment, x } = column;
@@ -118,6 +147,7 @@ function arrowsFrom(column: Column, layout: Layout): readonly OpenArrow[] {
     const receiver = effect.type === 'send' ? rowOf(layout, effect.message.to) : undefined;
     if (effect.type !== 'send' || receiver === undefined) return [];
     const { message } = effect;
+    if (writeIn(message) !== null) return [];
     const from = { x, y: sender.y };
     const to = between(from, { x: x + 2 * LEAVING, y: receiver.y }, 0.5);
     const text = arrowLabel(message);

@@ -4,6 +4,7 @@ import type { Configuration } from '../../../skeleton/contract/extensions.ts';
 import type { Effect, Message, ServerState } from '../../../skeleton/contract/index.ts';
 import { hasName } from '../../checkers/extensions/bodies.ts';
 import { worldText } from '../../run/report/world-text.ts';
+import { newlyHeld, writeAfter, writeIn } from '../../run/report/writes.ts';
 import { shortened } from '../../run/shortened.ts';
 import { ADMINISTRATOR, isAdminRequest } from '../../trace/administrator.ts';
 import type { Input, StepEvent } from '../../trace/event.ts';
@@ -22,7 +23,8 @@ export interface Label {
 
 const LENGTH_MAX = 22;
 
-export function labelOf({ event, previous }: RunMoment): Label {
+export function labelOf({ event, previous, write }: RunMoment): Label {
+  const crash = ['crashes', ...(write === null ? [] : [`loses write ${write}`])];
   switch (event.kind) {
     case 'world':
       return {
@@ -37,13 +39,13 @@ export function labelOf({ event, previous }: RunMoment): Label {
       return { cause: null, did: [] };
     case 'crash':
       // A crash during a step is labelled on that step.
-      return { cause: null, did: ['crashes'] };
+      return { cause: null, did: crash };
     case 'fault':
       return { cause: causeText(event.input), did: ['fails here'] };
     case 'step':
       return {
         cause: event.input.type === 'restart' && previous === null ? null : causeText(event.input),
-        did: [...deedsOf(event), ...(event.crashed ? ['crashes'] : [])],
+        did: [...deedsOf(event), ...(event.crashed ? crash : [])],
       };
   }
 }
@@ -51,7 +53,7 @@ export function labelOf({ event, previous }: RunMoment): Label {
 function causeText(input: Input): string | null {
   switch (input.type) {
     case 'deliver':
-      return null;
+      return writeIn(input.message) === null ? null : arrowLabel(input.message);
     case 'electionTimeout':
       return 'election timeout';
     case 'heartbeatTimeout':
@@ -70,7 +72,23 @@ function causeText(input: Input): string | null {
 function deedsOf(event: StepEvent): readonly string[] {
   const { before, effects } = event;
   if (before === null) return [];
-  return [...roleDeed(event), ...votesOf(effects), ...logDeeds(event), ...commitDeeds(event)];
+  const begun = writeAfter(event, null);
+  return [
+    ...roleDeed(event),
+    ...votesOf(effects),
+    ...logDeeds(event),
+    ...commitDeeds(event),
+    ...(begun === null ? [] : [`begins write ${begun}`]),
+    ...holdLabels(newlyHeld(event)),
+  ];
+}
+
+/** `holds a reply` or `holds 2 messages`; none if there is no message. */
+export function holdLabels(held: readonly Message[]): readonly string[] {
+  const [one, many] = held.every(({ type }) => type.endsWith('Response'))
+    ? ['a reply', 'replies']
+    : ['a message', 'messages'];
+  return held.length === 0 ? [] : [`holds ${held.length === 1 ? one : `${held.length} ${many}`}`];
 }
 
 /** The committed entries, and the applied ones if they differ. */
@@ -158,6 +176,7 @@ function messageLabel(message: Message): string {
 }
 
 function extensionLabel(message: Message): string | null {
+  if (writeIn(message) !== null) return `write ${writeIn(message)} is done`;
   if (hasName(message, 'PreVoteRequest')) return 'pre-vote?';
   if (hasName(message, 'PreVoteResponse')) return message.body.granted ? 'pre-vote' : 'no pre-vote';
   if (hasName(message, 'TimeoutNow')) return 'time out now';
@@ -177,7 +196,8 @@ export function configurationLabel(
 }
 
 /** The colour of an arrow, as a CSS class. */
-export function arrowClass(message: Message): 'vote' | 'yes' | 'no' | 'entries' | 'idle' {
+export function arrowClass(message: Message): 'vote' | 'yes' | 'no' | 'entries' | 'idle' | 'write' {
+  if (writeIn(message) !== null) return 'write';
   if (hasName(message, 'PreVoteResponse')) return message.body.granted ? 'yes' : 'no';
   if (hasName(message, 'PreVoteRequest') || hasName(message, 'TimeoutNow')) return 'vote';
   switch (message.type) {

@@ -1,4 +1,5 @@
 /** A run as a picture: each event with its causes, and the role and term of each server at every moment. */
+
 import type {
   Message,
   PersistentState,
@@ -7,6 +8,7 @@ import type {
   ServerState,
 } from '../../../skeleton/contract/index.ts';
 import { type Members, watchMembers } from '../../checkers/servers.ts';
+import { writeAfter } from '../../run/report/writes.ts';
 import type { Recording } from '../../run/verdict.ts';
 import { ADMINISTRATOR } from '../../trace/administrator.ts';
 import type { RunInfo, TraceEvent } from '../../trace/event.ts';
@@ -26,6 +28,8 @@ export interface RunMoment {
   readonly previous: RunMoment | null;
   /** The server's timers after the event. */
   readonly armed: TimerTimes;
+  /** Its newest write in flight, if its disk is slow. A server that is down has lost this write. */
+  readonly write: number | null;
 }
 
 /** A stretch of a run in which a server has one role and one term. */
@@ -112,7 +116,8 @@ export function pictureOf({
     const previous = lane?.moments.at(-1) ?? null;
     timers.add(event);
     const armed = server === null ? {} : timers.of(server);
-    const moment: RunMoment = { event, server, sender, previous, armed };
+    const write = run.slowDisks ? writeAfter(event, previous?.write ?? null) : null;
+    const moment: RunMoment = { event, server, sender, previous, armed, write };
     moments.push(moment);
     numbered.set(event.n, moment);
     lane?.add(moment);
@@ -147,6 +152,12 @@ export function messageOf({ event }: RunMoment): Message | null {
   if (event.kind === 'puppet') return event.direction === 'hears' ? event.message : null;
   if (event.kind === 'world' || event.kind === 'crash') return null;
   return event.input.type === 'deliver' ? event.input.message : null;
+}
+
+export function messagesSentIn(event: TraceEvent): readonly Message[] {
+  if (event.kind === 'puppet') return event.direction === 'says' ? [event.message] : [];
+  if (event.kind !== 'step') return [];
+  return event.effects.flatMap((effect) => (effect.type === 'send' ? [effect.message] : []));
 }
 
 /** Returns a server's state, disk and timers as of event `n`. */

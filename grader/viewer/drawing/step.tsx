@@ -1,7 +1,9 @@
 /** One event in words, with all fields of its message. */
+
 import type { Message } from '../../../skeleton/contract/index.ts';
 import { describeUntimed } from '../../run/report/story.ts';
 import { counted, jsonText, messageName } from '../../run/report/words.ts';
+import { isCrash, writeIn } from '../../run/report/writes.ts';
 import { type Fold, foldRange, foldWords } from './folds.ts';
 import { type FailedMoment, messageOf } from './picture.ts';
 import type { RunView } from './run-view.ts';
@@ -40,6 +42,9 @@ export function Step({
         {lines.map((line) => (
           <p key={line}>{line}</p>
         ))}
+        {closed === null && moment.write !== null && isCrash(moment.event) && (
+          <p>write {moment.write} was still in flight, and is lost</p>
+        )}
         {moment === failure?.moment && failure.text !== '' && <p class="fault">✗ {failure.text}</p>}
         {moment === opening?.moment && <p class="fault">✗ {opening.text}</p>}
       </div>
@@ -53,7 +58,7 @@ export function Step({
           {closed === null ? 'Fold' : 'Unfold'} {counted(fold.moments.length, 'event')}
         </button>
       )}
-      {message !== null && <MessageFields message={message} />}
+      {message !== null && writeIn(message) === null && <MessageFields message={message} />}
     </section>
   );
 }

@@ -2,6 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { isExtended } from '../../trace/administrator.ts';
+import { exportOf } from '../../trace/disks.ts';
 import { leaderOf } from '../drawing/picture.ts';
 import { MoreButton } from '../ring/more.tsx';
 import { pastEventOf, presentOf } from './play-actions.ts';
@@ -83,7 +84,7 @@ export function MoreMenu({
 }: ControlProps & { readonly children: ComponentChildren }) {
   const schedule = playground.schedule.value;
   const { length } = realServersOf(schedule);
-  const isPlain = !isExtended(schedule);
+  const isPlain = exportOf(schedule) === 'raft';
   const isolated = [...playground.isolated.value];
   const heal = (): void => {
     for (const server of isolated) playground.take({ does: 'partition', server });
@@ -129,7 +130,10 @@ function ClusterSize({ playground }: ControlProps) {
       <select
         value={realServersOf(schedule).length}
         onChange={({ currentTarget }) =>
-          playground.open(scheduleFor(Number(currentTarget.value), isExtended(schedule)))
+          playground.open({
+            ...scheduleFor(Number(currentTarget.value), isExtended(schedule)),
+            ...(schedule.slowDisks && { slowDisks: true }),
+          })
         }
       >
         {SERVERS.map((server, at) => (

@@ -1,6 +1,7 @@
 /** Runs a cluster of the submission for the playground. It is a worker, so that the page can terminate it. */
 
 import { propertiesOf2G } from '../../checkers/extensions/joint.ts';
+import { propertiesOf2H } from '../../checkers/extensions/slow-disk.ts';
 import { durability, type Property, safetyProperties } from '../../checkers/index.ts';
 import { FEATURES, type Feature } from '../../run/lab.ts';
 import { extensionsOf, persists } from '../../run/search/newest-lab.ts';
@@ -8,7 +9,7 @@ import { RandomSearch } from '../../run/search/search.ts';
 import type { FailedSchedule } from '../../run/search/shrink.ts';
 import type { Subject } from '../../run/subject.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { isExtended } from '../../trace/administrator.ts';
+import { exportOf, type RaftExport } from '../../trace/disks.ts';
 import type { PlayRequest, PlayResponse } from './protocol.ts';
 import { subjectOf } from './subject.ts';
 import { TimedPlayer } from './timed-player.ts';
@@ -20,8 +21,8 @@ let subject: Subject | null = null;
 /** False before lab 2C. Such a Raft need not keep its promises on a disk. */
 let hasDisk = true;
 let extensions: readonly Feature[] = [];
-/** True while the cluster has an administrator. */
-let playsExtended = false;
+/** The export that the cluster plays. */
+let played: RaftExport = 'raft';
 let player: TimedPlayer | null = null;
 
 addEventListener('message', ({ data }: MessageEvent<PlayRequest>) => {
@@ -43,7 +44,7 @@ function responseTo(request: PlayRequest): PlayResponse | null {
       return { does: 'loaded', extensions };
     case 'play': {
       const { steps, ...run } = request.schedule;
-      playsExtended = isExtended(run);
+      played = exportOf(run);
       player = new TimedPlayer(run, { subject: loaded(), properties: properties() });
       for (const step of steps) player.take(step);
       return player.report();
@@ -60,18 +61,17 @@ function responseTo(request: PlayRequest): PlayResponse | null {
 }
 
 function properties(): readonly Property[] {
-  if (playsExtended) return propertiesOf2G;
+  if (played !== 'raft') return played === 'extended' ? propertiesOf2G : propertiesOf2H;
   return hasDisk ? [...safetyProperties, durability] : safetyProperties;
 }
 
 /** Plays random schedules until one fails or time runs out. */
 function searched(seed: number): PlayResponse {
+  const added = { raft: [], extended: extensions, onSlowDisk: ['disks'] } as const;
   const search = new RandomSearch({
     subject: loaded(),
     properties: properties(),
-    features: [...FEATURES, ...(playsExtended ? extensions : [])].filter(
-      (feature) => hasDisk || feature !== 'crashes',
-    ),
+    features: [...FEATURES, ...added[played]].filter((feature) => hasDisk || feature !== 'crashes'),
     harmOnly: false,
     // The playground plays only steps, and cannot show a stall.
     hasProbes: false,

@@ -27,6 +27,8 @@ export interface RingServer extends ServerAtEvent {
   /** True if the scenario plays this server. It has no state. */
   readonly isPuppet: boolean;
   readonly isPaused: boolean;
+  /** See {@link RunMoment.write}. */
+  readonly write: number | null;
   /** The timer that matters in its role: a leader's heartbeat timer, or else the election timer. */
   readonly countdown: Countdown | null;
   /** The commands that its state machine has applied, in order. The data of a snapshot replaces those that it covers. */
@@ -78,7 +80,7 @@ function ringServer(lane: Lane, n: number, isPaused: boolean): RingServer {
   const { server, isPuppet, moments } = lane;
   const then = serverAt(lane, n);
   const last = moments[countWhile(moments, ({ event }) => event.n <= n) - 1];
-  const facts = { ...then, server, isPuppet, isPaused };
+  const facts = { ...then, server, isPuppet, isPaused, write: last?.write ?? null };
   if (last === undefined || then.state === null) {
     return { ...facts, countdown: null, applied: [] };
   }

@@ -2,7 +2,13 @@
 import type { Message } from '../../../skeleton/contract/index.ts';
 import { messageName } from '../../run/report/words.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { countWhile, messageOf, type Picture, type RunMoment } from '../drawing/picture.ts';
+import {
+  countWhile,
+  messageOf,
+  messagesSentIn,
+  type Picture,
+  type RunMoment,
+} from '../drawing/picture.ts';
 
 export interface Journey {
   /** Unique in its run. */
@@ -76,12 +82,6 @@ function sentIn(start: TraceEvent, received: Message | null): readonly OpenJourn
       isIdle,
     };
   });
-}
-
-function messagesSentIn(event: TraceEvent): readonly Message[] {
-  if (event.kind === 'puppet') return event.direction === 'says' ? [event.message] : [];
-  if (event.kind !== 'step') return [];
-  return event.effects.flatMap((effect) => (effect.type === 'send' ? [effect.message] : []));
 }
 
 function isLike(message: Message, other: Message | null): boolean {

@@ -11,8 +11,9 @@ import { termColour } from '../drawing/terms.ts';
 import type { Countdown, RingServer } from './cluster-at.ts';
 import type { RingContext } from './context.ts';
 import { menuOwner } from './menu-content.ts';
+import { Pill } from './message-shape.tsx';
 import { moveTo } from './seating.ts';
-import { machineText, roleText, serverTitle } from './texts.ts';
+import { machineText, roleText, serverTitle, writeTexts } from './texts.ts';
 
 const [DISC, ARC] = [34, 41];
 const CROWN = 'M-6 4.5-7.5-4-3.2-.8 0-6 3.2-.8 7.5-4 6 4.5Z';
@@ -35,6 +36,7 @@ export function ServerDisc({
   const hasMachine = shows.includes('state machines') && !shows.includes('logs');
   const term = hasTerm ? `term ${currentTerm}` : null;
   const caption = hasMachine ? shortened(machineText(one, frame.picture), 8) : term;
+  const writes = frame.picture.run.slowDisks ? writeTexts(one) : [];
   const { members, voters } = frame.cluster;
   const standing = members.includes(server) ? standingOf(server, members, voters) : 'not a member';
   return (
@@ -71,6 +73,11 @@ export function ServerDisc({
       >
         <RoleTag role={role === 'follower' ? (standing ?? role) : role} />
       </g>
+      {writes.length > 0 && (
+        <g class="ring-write" style={{ '--side': seat.y > 1 ? -1 : 1 }}>
+          <Pill look="ring-reply" text={writes.join(' ')} />
+        </g>
+      )}
       {role === 'candidate' && state !== null && <Votes dots={dotsOf(state, frame)} />}
     </g>
   );

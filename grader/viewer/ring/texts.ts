@@ -1,4 +1,5 @@
 /** The words of the cluster view. */
+
 import type {
   Json,
   LogEntry,
@@ -7,10 +8,11 @@ import type {
 } from '../../../skeleton/contract/index.ts';
 import { majority } from '../../checkers/servers.ts';
 import { logText } from '../../run/report/words.ts';
+import { heldBy, writeIn } from '../../run/report/writes.ts';
 import { shortened } from '../../run/shortened.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { partsOf, unconvinced } from '../../trace/voters.ts';
-import { arrowLabel, configurationLabel } from '../drawing/labels.ts';
+import { arrowLabel, configurationLabel, holdLabels } from '../drawing/labels.ts';
 import { leaderOf, type Picture } from '../drawing/picture.ts';
 import { valueAfter } from '../primer/calculator.ts';
 import type { ClickedMessage } from './actions.ts';
@@ -34,6 +36,12 @@ export function serverTitle(one: RingServer, shows: readonly RingDetail[]): stri
   const term = hasTerm ? `term ${(one.state ?? one.disk).currentTerm}` : '';
   const facts = [roleText(one, shows), term].filter((text) => text !== '').join(', ');
   return facts === '' ? nameOf(one.server) : `${nameOf(one.server)}: ${facts}`;
+}
+
+/** The work of a slow disk, and the messages that wait for it. */
+export function writeTexts({ server, state, write }: RingServer): readonly string[] {
+  const texts = write === null ? [] : [state === null ? 'write lost' : 'writing…'];
+  return [...texts, ...holdLabels(heldBy(server, state))];
 }
 
 /** The variables of a server that the picture does not show. */
@@ -66,6 +74,7 @@ export function messageTitle(
   { message }: Pick<ClickedMessage, 'message'>,
   shows: readonly RingDetail[] = RING_DETAILS,
 ): string {
+  if (writeIn(message) !== null) return `${nameOf(message.to)}: ${arrowLabel(message)}`;
   const route = `${nameOf(message.from)} → ${nameOf(message.to)}`;
   return shows.includes('message kinds') ? `${route} ${arrowLabel(message)}` : route;
 }

@@ -1,5 +1,6 @@
 /** The messages that the ring draws, and how far each has come. */
 
+import { writeIn } from '../../run/report/writes.ts';
 import { isAdminRequest } from '../../trace/administrator.ts';
 import { countWhile } from '../drawing/picture.ts';
 import { type ClickedMessage, isSameMessage } from './actions.ts';
@@ -118,8 +119,9 @@ function isPresent({ start, end }: Journey, { n, at, motion, cluster }: RingFram
   return end.at === at && n - end.n < cluster.servers.length;
 }
 
-/** `null` if the message is addressed to a server that does not exist. */
+/** `null` if the message is addressed to a server that does not exist, or is the notice of a write. */
 export function routeOf({ message }: Journey, { seating }: RingFrame): RingRoute | null {
+  if (writeIn(message) !== null) return null;
   // The administrator has no seat. Its requests come from outside, like those of the client.
   const from = isAdminRequest(message) ? seating.client : seating.seats.get(message.from);
   const to = seating.seats.get(message.to);

@@ -2,6 +2,7 @@
 
 import type { Schedule, ScheduleStep } from '../../run/schedule.ts';
 import { type Judged, Player } from '../../run/search/player.ts';
+import type { Subject } from '../../run/subject.ts';
 import { withAdministrator } from '../../trace/administrator.ts';
 import { traceText } from '../../trace/file.ts';
 import type { RecordedPrimer } from '../primer/primer.ts';
@@ -28,12 +29,24 @@ export interface RecordedScene extends Omit<Scene, 'steps'> {
   readonly events: number;
 }
 
+/** Plays the export `raft` on one server, which ignores the notices of its disk. */
+function withPlainRaftOn(place: number, { subject }: Judged): Judged {
+  const boot: Subject['boot'] = (server, name) => {
+    if (server !== place) return subject.boot(server, name);
+    const { raft, ...booted } = subject.boot(server);
+    return { ...booted, raft: { ...raft, handleCustom: (state) => ({ state, effects: [] }) } };
+  };
+  return { subject: { boot, explain: (thrown) => subject.explain(thrown) }, properties: [] };
+}
+
 /** @throws Error if the Raft does not do what the story describes. */
 export function recordStory(story: Story, judged: Judged): RecordedStory {
   const { id, title, paper, focus = 'ring', alsoShows = [], servers, initial = servers } = story;
   const plain = { scenario: id, seed: 1, attempt: 1, servers, puppets: [], initial };
-  const run = story.isExtended ? withAdministrator(plain) : plain;
-  const player = new Player(run, judged);
+  const hasty = servers.indexOf(story.neverWaits ?? '');
+  const usual = hasty < 0 ? plain : { ...plain, slowDisks: true };
+  const run = story.isExtended ? withAdministrator(plain) : usual;
+  const player = new Player(run, hasty < 0 ? judged : withPlainRaftOn(hasty, judged));
   const steps: ScheduleStep[] = [];
   const starts: number[] = [];
   const take = (gesture: Gesture): void => {

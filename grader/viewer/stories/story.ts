@@ -20,6 +20,8 @@ export interface Story {
   readonly initial?: readonly ServerId[];
   /** True if the story has an administrator, and plays the Raft of labs 2F and 2G. */
   readonly isExtended?: true;
+  /** Makes the disks slow. This server plays the plain Raft, which waits for no write, so no rule judges the story. */
+  readonly neverWaits?: ServerId;
   /** The part of the picture that comes first, by default the ring. */
   readonly focus?: 'ring' | 'logs';
   /** The details that the story needs, besides roles, terms, timers, logs and the kinds of messages. */

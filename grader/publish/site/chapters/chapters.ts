@@ -12,15 +12,17 @@ import { lemmaUsesIn } from './lemmas.ts';
 import { type Chapter, readChapter } from './source.ts';
 import { changesOf, type MutantChange } from './without.ts';
 
-const EXTENSIONS = 'extensions/';
+const [EXTENSIONS, DISK] = ['extensions/', 'disk/'];
 
 /** The source code of the reference Raft, by file name. */
 export async function readReference(): Promise<ReadonlyMap<string, string>> {
   const folder = join(ROOT, 'reference');
-  const layers = (await readdir(join(folder, EXTENSIONS))).map((name) => `${EXTENSIONS}${name}`);
-  const files = [...(await readdir(folder)), ...layers].filter(
-    (name) => isSource(name) && name !== 'kv.ts',
+  const listed = ['', EXTENSIONS, DISK].map(async (part) =>
+    (await readdir(join(folder, part))).map((name) => `${part}${name}`),
   );
+  const files = (await Promise.all(listed))
+    .flat()
+    .filter((name) => isSource(name) && name !== 'kv.ts');
   const texts = files.map(async (file) => [file, await readFile(join(folder, file), 'utf8')]);
   return new Map((await Promise.all(texts)) as [string, string][]);
 }
@@ -40,21 +42,21 @@ export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
   }));
   const chapters = chaptersOf(texts);
   const pages = chapters.map((chapter, at) => {
-    const specification = chapter.file.startsWith(EXTENSIONS) ? extended : plain;
+    const specification = chapter.file.includes('/') ? extended : plain;
     return chapterPage({ chapter, specification, lemmas, all, next: chapters[at + 1] });
   });
   return { title: 'The reference', pages };
 }
 
-/** A mutant appears at its first change. For labs 2F and 2G, that must not be one in chapters 1 to 7. */
+/** A mutant appears at its first change. For labs 2F to 2H, that must not be one in chapters 1 to 7. */
 export function shownChanges(
   mutant: Mutant,
   texts: ReadonlyMap<string, string>,
 ): readonly MutantChange[] {
   const changes = changesOf(mutant, texts);
-  if (mutant.lab !== '2F' && mutant.lab !== '2G') return changes;
+  if (!['2F', '2G', '2H'].includes(mutant.lab)) return changes;
   const rank = ({ file }: MutantChange): number =>
-    ['configuration.ts', EXTENSIONS].findIndex((start) => file.startsWith(start));
+    ['configuration.ts', EXTENSIONS, DISK].findIndex((start) => file.startsWith(start));
   return changes.toSorted((one, other) => rank(other) - rank(one));
 }
 

@@ -1,6 +1,9 @@
 /** The duties of a server that gets entries and snapshots (Figures 2 and 13). */
+
 import { configurationAt } from '../../../checkers/servers.ts';
 import { matches, snapshotIndex } from '../../../trace/log.ts';
+import { nameOf } from '../../../trace/server-name.ts';
+import { heldBy, writeDoneBy } from '../writes.ts';
 import { DELAY_MAX_MS, type Duty, type DutyOutcome, type DutyStep, sentIn } from './duty.ts';
 
 export const followerDuties: readonly Duty[] = [
@@ -11,6 +14,7 @@ export const followerDuties: readonly Duty[] = [
   followsCommit,
   applies,
   takesSnapshot,
+  releases,
 ];
 
 function acceptsEntries(step: DutyStep): DutyOutcome {
@@ -73,6 +77,15 @@ function applies({ state: { commitIndex, lastApplied } }: DutyStep): DutyOutcome
   if (lastApplied >= commitIndex) return 'met';
   const text = `left lastApplied at ${lastApplied}, below commitIndex ${commitIndex}`;
   return { text, field: 'lastApplied', waitMs: DELAY_MAX_MS, kind: lastApplied };
+}
+
+function releases({ server, input, state }: DutyStep): DutyOutcome {
+  const held = heldBy(server, state);
+  if (held.length === 0) return 'met';
+  const due = held.find(({ term }) => term === state.currentTerm);
+  if (due === undefined || writeDoneBy(input) === null) return null;
+  const text = `still held its ${due.type} to ${nameOf(due.to)}, although no write was in flight`;
+  return { text, hasNoDecision: true };
 }
 
 function takesSnapshot({ server, input, before, state, run: { initial } }: DutyStep): DutyOutcome {

@@ -4,6 +4,7 @@
  * No rule is broken in such a run: some server has neglected a duty. Only a shortfall that lasts until the end of the run
  * counts, because the stall cannot come from one that a later step made up for.
  */
+
 import type { Message, ServerId } from '../../../../skeleton/contract/index.ts';
 import { hasName } from '../../../checkers/extensions/bodies.ts';
 import { watchMembers } from '../../../checkers/servers.ts';
@@ -11,6 +12,7 @@ import { isExtended } from '../../../trace/administrator.ts';
 import type { StepEvent } from '../../../trace/event.ts';
 import type { VoterLists } from '../../../trace/voters.ts';
 import { type RunEvents, sleepers } from '../timers.ts';
+import { writeAfter } from '../writes.ts';
 import {
   type DutyOutcome,
   type DutyStep,
@@ -88,6 +90,8 @@ class ServerDuties {
   readonly #open = new Map<string, OpenNeglectedDuty>();
   #heardAt: number;
   #hasTimedOut = false;
+  /** The write in flight, if the disk is slow. */
+  #write: number | null = null;
   #extensions = NEW_TERM;
 
   constructor(run: RunEvents['run'], startedAt: number) {
@@ -97,6 +101,7 @@ class ServerDuties {
 
   judge(event: StepEvent, members: readonly ServerId[], voters: VoterLists): void {
     const { server, input, before, state, at } = event;
+    if (this.#run.slowDisks) this.#write = writeAfter(event, this.#write);
     if (before === null) return;
     const got = input.type === 'deliver' ? input.message : null;
     const isRequest =
@@ -148,7 +153,8 @@ class ServerDuties {
   }
 
   #note(key: string, outcome: DutyOutcome, step: StepEvent): void {
-    if (outcome === null) return;
+    // Any duty may wait for a write.
+    if (outcome === null || (outcome !== 'met' && this.#write !== null)) return;
     const open = this.#open.get(key);
     if (outcome === 'met') this.#open.delete(key);
     else if (open !== undefined && open.kind === outcome.kind) open.until = step.at;

@@ -150,7 +150,8 @@ export class WebGrader {
 
   async #open(lab: Lab, files: SourceFiles, dropped: AbortSignal): Promise<JobRunner> {
     const all = { ...files, ...this.#contract };
-    const ofRaft = hasFeature(lab, 'steady') ? this.#extendedQueue : this.#queue;
+    const ofRaft =
+      hasFeature(lab, 'steady') || hasFeature(lab, 'disks') ? this.#extendedQueue : this.#queue;
     const queue = isServiceLab(lab) ? this.#kvQueue : ofRaft;
     const bundle = await queue.run((worker) => worker.compile(all, dropped), {
       urgent: true,

@@ -2,7 +2,7 @@
 import { lab as lab2S } from '../../../../labs/2S/lab.ts';
 import { EXTENSIONS, isIgnored } from '../../../grade/sandbox/import-rules.ts';
 import { originalName } from '../../../grade/sandbox/saved-files.ts';
-import { modulesOf, SERVICE_FILE } from '../../../run/lab.ts';
+import { type Feature, modulesOf, SERVICE_FILE } from '../../../run/lab.ts';
 import type { SourceFiles } from '../lab-site.ts';
 
 const PATH_MAX = 200;
@@ -29,9 +29,10 @@ export function isOfService(path: string): boolean {
   return path === SERVICE_FILE || path.startsWith('service/');
 }
 
-/** True for the layers of labs 2F and 2G, and for their contract. */
-export function isOfLayers(path: string): boolean {
-  return path.startsWith('extensions/') || path === 'contract/extensions.ts';
+/** The feature that needs a layer of labs 2F to 2H, or its contract; `null` for any other file. */
+export function featureOfLayer(path: string): Feature | null {
+  if (path.startsWith('disk/') || path === 'contract/disk.ts') return 'disks';
+  return path.startsWith('extensions/') || path === 'contract/extensions.ts' ? 'steady' : null;
 }
 
 /** True for a TLA+ module or its configuration. */

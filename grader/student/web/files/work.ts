@@ -2,13 +2,15 @@
  * The student's files. Each change is stored at once. Work that a change replaces as a whole is kept as an earlier
  * version.
  */
+
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
+import type { Feature } from '../../../run/lab.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../../../run/lab.ts';
 import { counted } from '../../../run/report/words.ts';
 import type { LabSiteData, SourceFiles } from '../lab-site.ts';
 import {
+  featureOfLayer,
   filesWhere,
-  isOfLayers,
   isOfService,
   isTla,
   listOf,
@@ -119,8 +121,9 @@ export class Work {
     this.#change(isBegun ? mine : { ...mine, ...skeleton, ...mine });
   }
 
-  /** Adds the stubs of labs 2F and 2G to work that has no layers, such as a Raft from a zip file. */
-  addLayers(): void {
+  /** Adds the stubs of a feature to work that has none of its layers, such as a Raft from a zip file. */
+  addLayers(feature: Feature): void {
+    const isOfLayers = (path: string): boolean => featureOfLayer(path) === feature;
     const mine = this.#files.peek();
     if (Object.keys(mine).some(isOfLayers)) return;
     this.#change({ ...mine, ...filesWhere(this.#skeleton, isOfLayers) });

@@ -14,7 +14,7 @@ import type { Scenario } from '../../../run/scenario.ts';
 import { pathOf } from '../../round/path.ts';
 import type { LabResults } from '../../round/results.ts';
 import { WebGrader } from '../engine/web-grader.ts';
-import { filesWhere, isOfLayers, isOfService, isTla } from '../files/file-names.ts';
+import { featureOfLayer, filesWhere, isOfService, isTla } from '../files/file-names.ts';
 import { changedPaths } from '../files/merge.ts';
 import { loadTransfer, Work } from '../files/work.ts';
 import type { LabSiteData, OfferedLab, SourceFiles, WebLabData } from '../lab-site.ts';
@@ -79,14 +79,12 @@ export class Workbench {
   readonly files = computed((): SourceFiles => {
     const isService = isServiceLab(this.lab.value);
     const given = { ...this.site.skeleton, ...this.site.contract };
-    // Before lab 2F, a layer has a tab only if the student has changed it.
-    const shown = filesWhere(
-      this.importable.value,
-      (path) =>
-        hasFeature(this.lab.value, 'steady') ||
-        !isOfLayers(path) ||
-        this.importable.value[path] !== given[path],
-    );
+    // Outside its labs, a layer has a tab only if the student has changed it.
+    const shown = filesWhere(this.importable.value, (path) => {
+      const feature = featureOfLayer(path);
+      const isNeeded = feature === null || hasFeature(this.lab.value, feature);
+      return isNeeded || this.importable.value[path] !== given[path];
+    });
     return filesWhere(shown, (path) =>
       isService ? !(path in this.site.skeleton) : !isOfService(path) && path !== SERVICE_CONTRACT,
     );
@@ -233,7 +231,8 @@ export class Workbench {
     this.course = course;
     batch(() => {
       if (service !== null) this.work.addService(service);
-      if (hasFeature(lab, 'steady')) this.work.addLayers();
+      for (const feature of ['steady', 'disks'] as const)
+        if (hasFeature(lab, feature)) this.work.addLayers(feature);
       this.lab.value = lab;
       this.#data.value = data;
       this.tla.value = tla;

@@ -1,0 +1,87 @@
+/** The writes of a slow disk (lab 2H), and the messages that wait for them. */
+import type { Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
+import { isStored } from '../../trace/disks.ts';
+import type { Input, StepEvent, TraceEvent } from '../../trace/event.ts';
+import { isRecord, sameJson } from '../../trace/json.ts';
+
+/** The number of the write in a notice; `null` for any other message. */
+export function writeIn(message: Message): number | null {
+  // In other labs, a Raft may use this name for a message of its own.
+  const write = isStored(message) && isRecord(message.body) ? message.body.write : null;
+  return typeof write === 'number' ? write : null;
+}
+
+/** The write whose notice an input delivers. */
+export function writeDoneBy(input: Input): number | null {
+  return input.type === 'deliver' ? writeIn(input.message) : null;
+}
+
+/**
+ * The newest write in flight after an event of its server. After a crash, this is the write that is lost.
+ *
+ * @param before - The same for the server's previous event.
+ */
+export function writeAfter(event: TraceEvent, before: number | null): number | null {
+  if (event.kind !== 'step') return before;
+  const isOver = event.before === null || (writeDoneBy(event.input) ?? 0) >= (before ?? 0);
+  let write = isOver ? null : before;
+  for (const one of event.effects) if (one.type === 'send') write = writeIn(one.message) ?? write;
+  return write;
+}
+
+/** {@link writeAfter} for a server, at the end of these events. */
+export function lastWriteOf(server: ServerId, events: readonly TraceEvent[]): number | null {
+  return events
+    .filter((event) => event.kind === 'step' && event.server === server)
+    .reduce<number | null>((write, event) => writeAfter(event, write), null);
+}
+
+export function isCrash(event: TraceEvent): boolean {
+  return event.kind === 'crash' || (event.kind === 'step' && event.crashed);
+}
+
+/** The write that an event of a run loses. */
+export function writeLostIn(event: TraceEvent, events: readonly TraceEvent[]): number | null {
+  if (!isCrash(event) || !('server' in event)) return null;
+  return lastWriteOf(
+    event.server,
+    events.filter(({ n }) => n <= event.n),
+  );
+}
+
+/** The depth up to which a value is searched for messages. */
+const DEPTH_MAX = 5;
+
+/** The messages in a value of the state. The contract has no field for them, so their form must tell. */
+export function messagesIn(value: unknown, depth = DEPTH_MAX): readonly Message[] {
+  if (isMessage(value)) return [value];
+  if (typeof value !== 'object' || value === null || depth === 0) return [];
+  return Object.entries(value).flatMap(([name, part]) =>
+    name === 'log' || name === 'snapshot' ? [] : messagesIn(part, depth - 1),
+  );
+}
+
+function isMessage(value: unknown): value is Message {
+  if (!isRecord(value)) return false;
+  const { type, from, to, term } = value;
+  const isRpc = typeof type === 'string' && /^\w+(Request|Response)$/.test(type);
+  return isRpc && typeof from === 'string' && typeof to === 'string' && typeof term === 'number';
+}
+
+/** The messages to other servers that a server keeps in its state. */
+export function heldBy(server: ServerId, state: ServerState | null): readonly Message[] {
+  return messagesIn(state).filter(({ from, to }) => from === server && to !== server);
+}
+
+/** The messages that a step adds to its state instead of sending them. */
+export function newlyHeld({ server, before, state, effects }: StepEvent): readonly Message[] {
+  const known = heldBy(server, before);
+  const sent = effects.flatMap((one) => (one.type === 'send' ? [one.message] : []));
+  const held = heldBy(server, state);
+  const isIn = (some: readonly Message[], message: Message): boolean =>
+    some.some((one) => sameJson(one, message));
+  // A second reply can equal the first one.
+  if (sent.length === 0 && known.length > 0 && sameJson(known, held.slice(0, known.length)))
+    return held.slice(known.length);
+  return held.filter((one) => !isIn(known, one) && !isIn(sent, one));
+}
