@@ -253,7 +253,13 @@ async function explainAll(results: readonly MutationResult[]): Promise<boolean> 
   const spec = await loadSpecification();
   const all = [];
   print(['']);
-  for (const result of results) {
+  const { NO_SLOW_DISKS } = await import('../formal/conformance/run-reader.ts');
+  const judged = results.filter(
+    ({ raft }) => !(raft.kind === 'mutant' ? raft.lab === '2H' : raft.hasSlowDisk),
+  );
+  if (judged.length < results.length) print([NO_SLOW_DISKS]);
+  if (judged.length === 0) return false;
+  for (const result of judged) {
     const verdict = await specVerdict(result, { spec, labs });
     if (verdict === null) continue;
     print([verdictLine(verdict)]);

@@ -5,7 +5,7 @@ import { type RaftLanguage, supportsIn } from '../../run/languages.ts';
 import { clipped, firstRows, folded, type TerminalSize } from '../../run/report/columns.ts';
 import { fittedReport } from '../../run/report/fitted-report.ts';
 import { passedText, stubLines } from '../../run/report/lab-screen.ts';
-import { briefly, type Painter, plainly } from '../../run/report/terminal.ts';
+import { briefly, measurementsOf, type Painter, plainly } from '../../run/report/terminal.ts';
 import { visible } from '../../run/report/visible.ts';
 import { pathOf } from '../../student/round/path.ts';
 import {
@@ -129,9 +129,11 @@ function newsOf(results: LabResults, [heading, ...tries]: readonly string[]): re
             ...stubGradesOf(next, results).filter((grade) => grade !== next.grade),
           ]),
         );
+  const grades = labs.flatMap((lab) => gradesOf(lab, results));
+  const measured = styled(null, measurementsOf(grades));
   if (heading !== undefined) {
     const broken = styled('red', brokenLabLines(results));
-    return [['green', heading], ...styled(null, [...tries, '']), ...broken, ...stubs];
+    return [...measured, ['green', heading], ...styled(null, [...tries, '']), ...broken, ...stubs];
   }
   if (next !== null) {
     const { id, name, title } = next.grade;
@@ -144,8 +146,8 @@ function newsOf(results: LabResults, [heading, ...tries]: readonly string[]): re
     ];
   }
   if (isPlaying) return [['dim', 'No failure so far.']];
-  const grades = labs.flatMap((lab) => gradesOf(lab, results));
   return [
+    ...measured,
     ...styled('green', [...savedLines(results), passedText(grades)]),
     ...styled(null, results.printed),
   ];

@@ -52,7 +52,7 @@ const LOST_AT = 0.7;
 /** The number of preceding events to check for label collisions when a part of the picture is drawn. */
 const NEIGHBOURS = 24;
 /** The distance of the line of a write from its lane. */
-const WRITE_BELOW = 12;
+const WRITE_BELOW = 16;
 /** The width of an arrow that leaves the picture. */
 const LEAVING = 100;
 /** The maximum length of an arrow. If the sender is further away, the arrow does not start at it. */
@@ -77,7 +77,7 @@ export function arrowsAt(columns: readonly Column[], layout: Layout): readonly A
   const arrows = [
     ...columns.flatMap((column) => arrowTo(column, layout)),
     ...columns.flatMap((column) => writeTo(column, layout)),
-    ...(isEnd ? arrowsFrom(last, layout) : []),
+    ...(isEnd ? [...arrowsFrom(last, layout), ...writesAfter(last, layout)] : []),
   ];
   return arrows.map(({ textPlaces, ...arrow }) => {
     const costs = textPlaces.map((at) => {
@@ -114,24 +114,38 @@ function arrowTo(column: Column, layout: Layout): readonly OpenArrow[] {
   return [{ id: `${moment.event.n}`, column, message, from, to, isLost, text, textPlaces }];
 }
 
-/** The line under a lane for the write that an event ends or loses. The labels of the events explain it. */
+/** The line of the write that an event ends or loses. */
 function writeTo(column: Column, layout: Layout): readonly OpenArrow[] {
-  const { moment, x, fold } = column;
-  const { event, write, previous } = moment;
-  const row = rowOf(layout, moment.server);
-  const isLost = isCrash(event);
-  const done = event.kind === 'step' && event.effects[0]?.type === 'persist';
-  const ended = isLost ? write : done ? writeDoneBy(event.input) : null;
-  if (ended === null || row === undefined || fold !== undefined) return [];
-  for (let start = previous; start !== null; start = start.previous) {
-    const message = messagesSentIn(start.event).find((one) => writeIn(one) === ended);
+  const { event, write } = column.moment;
+  const isDone = event.kind === 'step' && event.effects[0]?.type === 'persist';
+  const ended = isCrash(event) ? write : isDone ? writeDoneBy(event.input) : null;
+  return column.fold === undefined ? writeLine(ended, column.moment, column, layout) : [];
+}
+
+/** The lines of the writes that are still in flight in the last column. */
+function writesAfter(column: Column, layout: Layout): readonly OpenArrow[] {
+  return layout.rows.flatMap(({ lane }) => {
+    const last = lane.moments.findLast(({ event }) => event.n <= column.moment.event.n);
+    if (last === undefined || isCrash(last.event)) return [];
+    return writeLine(last.write, last, { ...column, x: column.x + LEAVING }, layout);
+  });
+}
+
+/** A line under a lane, from the start of a write to a column. The labels of the events explain it. */
+function writeLine(
+  write: number | null,
+  last: RunMoment,
+  column: Column,
+  layout: Layout,
+): readonly OpenArrow[] {
+  const row = rowOf(layout, last.server);
+  if (write === null || row === undefined) return [];
+  for (let start: RunMoment | null = last; start !== null; start = start.previous) {
+    const message = messagesSentIn(start.event).find((one) => writeIn(one) === write);
     if (message === undefined) continue;
-    const y = row.y + WRITE_BELOW;
-    const [from, to] = [
-      { x: Math.max(xOf(layout, start.event.n), x - LENGTH_MAX), y },
-      { x, y },
-    ];
-    const id = `write ${event.n}`;
+    const to = { x: column.x, y: row.y + WRITE_BELOW };
+    const from = { ...to, x: Math.max(xOf(layout, start.event.n), to.x - LENGTH_MAX) };
+    const [id, isLost] = [`write ${last.event.n} ${write}`, isCrash(last.event)];
     return [{ id, column, message, from, to, isLost, text: '', textPlaces: [to] }];
   }
   return [];

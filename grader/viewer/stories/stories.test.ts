@@ -6,7 +6,7 @@ import { readRecording } from '../../trace/lines.ts';
 import { pictureOf, serverAt } from '../drawing/picture.ts';
 import { usedTooEarly } from '../primer/words.test-helper.ts';
 import { clusterAt } from '../ring/cluster-at.ts';
-import { messageTitle, situationText } from '../ring/texts.ts';
+import { messageTitle, situationText, writeTexts } from '../ring/texts.ts';
 import { stories } from './index.ts';
 import { type RecordedStory, recordStory } from './record.ts';
 import { spotlitIn } from './spotlight.ts';
@@ -86,6 +86,16 @@ it('new-data-centre commits a learner, a joint configuration and the new voters'
     'voters s1, s2 and s4; learner s3',
     'servers s1, s2 and s4',
   ]);
+});
+
+it('early-acknowledgement holds one reply, loses two writes, and replaces a committed entry', () => {
+  const story = told('early-acknowledgement');
+  const picture = pictureOf(readRecording(story.trace));
+  const after = (scene: number) => clusterAt(picture, story.scenes[scene]?.events ?? 0).servers;
+  expect(after(4).map(writeTexts)).toEqual([[], ['writing…'], ['writing…', 'holds a reply']]);
+  expect(after(4)[0]?.applied).toEqual(['x']);
+  expect(after(5).map(writeTexts)).toEqual([[], ['write lost'], ['write lost']]);
+  expect(logsAfter(story, -1)).toEqual(['2', '', '2']);
 });
 
 /** The messages in the picture at the end of each scene. */

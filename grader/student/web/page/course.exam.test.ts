@@ -28,16 +28,19 @@ describeSlow('the lab page of a course', () => {
       }
     });
 
-    it('plays lab 2F, and shows the layers only there', async () => {
+    it.each([
+      ['2F', 'pre-vote.ts'],
+      ['2H', 'writes.ts'],
+    ])('plays lab %s, and shows %s only there', async (lab, name) => {
       const browser = await openBrowser();
-      const course = parseCourse('version: 1\nlabs: [2A, 2F]', 'course.yaml', allLabs);
+      const course = parseCourse(`version: 1\nlabs: [2A, ${lab}]`, 'course.yaml', allLabs);
       const visit = await visitLab(browser, 1, course);
       try {
         const { page } = visit;
-        const layer = page.getByRole('tab', { name: 'pre-vote.ts' });
+        const layer = page.getByRole('tab', { name });
         await page.locator('[data-points]').waitFor();
         expect(await layer.count()).toBe(0);
-        await page.getByRole('combobox', { name: 'Lab' }).selectOption('2F');
+        await page.getByRole('combobox', { name: 'Lab' }).selectOption(lab);
         await layer.waitFor();
         await page.locator('[data-points]').waitFor();
         expect(visit.errors).toEqual([]);

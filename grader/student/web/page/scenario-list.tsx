@@ -49,6 +49,7 @@ export function ScenarioList({ bench, scenarios }: BenchProps & Pick<Lab, 'scena
                 {grade !== undefined && standing === 'failed' && (
                   <small class="failed">{visible(briefly(grade))}</small>
                 )}
+                {grade?.measured && <small class="passed">{visible(grade.measured)}</small>}
                 {promised !== null && <small class="passed">{promised}</small>}
               </span>
               {promised === null && (
