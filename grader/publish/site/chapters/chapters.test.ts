@@ -143,12 +143,12 @@ it('every mutant changes a rule of a chapter', () => {
 
 it('the chapters are in the order of their numbers', () => {
   const places = chaptersOf(texts).flatMap(({ place }) => place || []);
-  expect(places).toEqual(Array.from({ length: 14 }, (_, at) => `Chapter ${at + 1}`));
+  expect(places).toEqual(Array.from({ length: 15 }, (_, at) => `Chapter ${at + 1}`));
 });
 
-it('no mutant of labs 2F and 2G appears in chapters 1 to 7', () => {
+it('no mutant of labs 2F to 2H appears in chapters 1 to 7', () => {
   const early = own
-    .filter(({ lab }) => lab === '2F' || lab === '2G')
+    .filter(({ lab }) => ['2F', '2G', '2H'].includes(lab))
     .map((mutant) => `${shownChanges(mutant, texts)[0]?.file}: ${mutant.id}`)
     .filter((place) => !/^(extensions|configuration|membership)/.test(place));
   expect(early).toEqual([]);
@@ -178,7 +178,7 @@ it('every guard of the plain reference has a mutant, except these', () => {
       called.some((rule) => isChanged(rule.file, rule.at))
     );
   };
-  const plain = [...texts].filter(([file]) => !file.startsWith('extensions/'));
+  const plain = [...texts].filter(([file]) => !file.includes('/'));
   const guards = plain.flatMap(([file, text]) =>
     guardsIn(file, text).map((guard) => {
       return { name: `${file}: ${guard.text}`, isTested: isTested(file, guard) };
