@@ -43,9 +43,9 @@ it.each([
     'begins write',
   ],
   [
-    'forgets-changes-during-a-write',
+    'takes-any-notice-for-the-last',
     'write-after-write',
-    /still held its AppendEntriesResponse/,
+    /made its AppendEntriesResponse/,
     'is done',
   ],
   ['alone-leads-before-its-vote', 'power-failure', /made its `accepted` at/, 'begins write'],

@@ -1,8 +1,7 @@
 /** Mutants of lab 2H: writes that take time. */
 import { commitsUpTo, inFlight, leavesAtOnce, WAITS, writes } from '../correct/slow-disk.ts';
-import { change, mutantsOf } from '../mutant.ts';
+import { mutantsOf } from '../mutant.ts';
 
-const OWN = 's.ownMatchIndex ?? lastIndex(s)';
 const IS_ACK = "message.type === 'AppendEntriesResponse'";
 const IS_OLD = 'm.body.write <= before.stored';
 /** Keeps the term of the last write that has begun, and of the last one that is done. */
@@ -28,13 +27,22 @@ export const mutants2HDisk = mutantsOf('2H', {
     story: 'A leader counts itself as soon as its write has begun.',
     source: 'openraft a9f696a9',
     breaksSafety: true,
-    edits: change.commit(OWN, 's.begunIndex'),
+    edits: writes('begun: needed,', 'begun: needed, ownMatchIndex: lastIndex(next.state),'),
   },
   'alone-commits-from-memory': {
     story: 'A leader without followers commits before its write is done.',
     source: 'etcd#14370',
     breaksSafety: true,
-    edits: change.commit(OWN, `Object.keys(s.matchIndex).length === 0 ? lastIndex(s) : ${OWN}`),
+    edits: [
+      writes(
+        'handler(s, input, env));',
+        'handler(Object.keys(s.matchIndex).length === 0 ? { ...s, ownMatchIndex: null } : s, input, env));',
+      ),
+      writes(
+        '{ ...before, ...state };',
+        '{ ...before, ...state, ownMatchIndex: before.ownMatchIndex };',
+      ),
+    ],
   },
   'alone-leads-before-its-vote': {
     story: 'A server that is alone accepts commands in a term that is not on its disk yet.',

@@ -80,7 +80,8 @@ describe('the page about the proof', () => {
   it('names, in each row of its table, functions of the reference and a lemma with a theorem', () => {
     const uses = lemmaUsesIn(proofPage);
     const names = chaptersOf(texts).flatMap(({ rules }) => rules.map(({ name }) => name));
-    expect(proofPage.match(/^\|.*`/gm)).toHaveLength(uses.length);
+    const [, table = ''] = proofPage.split('## Which lemma needs which rule');
+    expect(table.match(/^\|.*`/gm)).toHaveLength(uses.length);
     for (const { functions, lemma } of uses) {
       expect(proof).toMatch(new RegExp(`=> ${lemma}'?$`, 'm'));
       expect(names.filter((name) => functions.includes(name)).sort()).toEqual(functions.toSorted());
@@ -150,7 +151,7 @@ it('no mutant of labs 2F to 2H appears in chapters 1 to 7', () => {
   const early = own
     .filter(({ lab }) => ['2F', '2G', '2H'].includes(lab))
     .map((mutant) => `${shownChanges(mutant, texts)[0]?.file}: ${mutant.id}`)
-    .filter((place) => !/^(extensions|configuration|membership)/.test(place));
+    .filter((place) => !/^(extensions|disk|configuration|membership)/.test(place));
   expect(early).toEqual([]);
 });
 
