@@ -19,6 +19,11 @@ it('warns of a late policy for a lab without a due date', () => {
   ]);
 });
 
+it('warns of lab 2H in a course with Go', () => {
+  expect(warningsOf('labs: [2H]')).toEqual([]);
+  expect(warningsOf('language: go\nlabs: [2H]').join()).toContain('lab 2H needs TypeScript');
+});
+
 it('says how to grade each due date by itself', () => {
   expect(dueDateWarning(courseOf(DATES + LATE), allLabs).slice(2)).toEqual([
     '  npx raft-lab class grade <submissions> --lab 2A 2B --out results-2A',

@@ -3,11 +3,18 @@ import { readDue } from '../../class/intake/times.ts';
 import type { Course } from '../../grade/course/course.ts';
 import type { Lab } from '../../run/lab.ts';
 
-export function courseWarnings({ labs, late }: Course): readonly string[] {
+export function courseWarnings({ labs, late, languages }: Course): readonly string[] {
   const advice = 'which "late" needs. Add "due", or give class gradebook --due.';
-  return labs
+  const undated = labs
     .filter(({ due }) => late !== null && due === null)
     .map(({ id, place }) => `Warning: ${place}: lab ${id} has no due date, ${advice}`);
+  const notInGo = labs
+    .filter(({ id }) => id === '2H' && languages.includes('go'))
+    .map(
+      ({ place }) =>
+        `Warning: ${place}: lab 2H needs TypeScript. A Raft in Go earns 0 points in it.`,
+    );
+  return [...undated, ...notInGo];
 }
 
 /** An upload has one time, which would also count for a lab that was due earlier. */

@@ -88,7 +88,7 @@ export class ProbedGo extends ProbedModule<Subject> {
       probed: this,
       explain: plain.explain,
       withOwnHandlers: withGoHandlers,
-      boot: (server) => ({ ...plain.boot(server), inOwnWords }),
+      boot: (server, name) => ({ ...plain.boot(server, name), inOwnWords }),
       forRun: () => this.subject(plain.forRun?.()),
       apart: () => this.withLines(this.#module.apart()),
     };
