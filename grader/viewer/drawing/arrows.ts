@@ -52,7 +52,7 @@ const LOST_AT = 0.7;
 /** The number of preceding events to check for label collisions when a part of the picture is drawn. */
 const NEIGHBOURS = 24;
 /** The distance of the line of a write from its lane. */
-const WRITE_BELOW = 16;
+const WRITE_BELOW = 14;
 /** The width of an arrow that leaves the picture. */
 const LEAVING = 100;
 /** The maximum length of an arrow. If the sender is further away, the arrow does not start at it. */
