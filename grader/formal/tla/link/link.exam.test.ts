@@ -38,7 +38,7 @@ function verdictOf(edits: readonly ModuleEdit[], link = RAFT_LINK): string {
 const MISTAKES: readonly (readonly [string, ModuleEdit, RegExp])[] = [
   ['a read outside the log', ['Raft.tla', 'IF s.log = <<>> THEN s.snapshot.lastIncludedTerm', 'IF FALSE THEN 0'], /the field or index exists/],
   ['a follower stores 512 entries, and acknowledges all', ['Raft.tla', 'present + 1, Len(m.entries))', 'present + 1, Min({Len(m.entries), present + 512}))'], /^fails: HandleAppendEntriesRequest/],
-  ['a false fact', ['Logs.tla', 'Len(a) < Len(b)', 'Len(a) < Len(b) /\\ Len(b) < 1000'], /^fails: Logs.tla, Facts/],
+  ['a false fact', ['Logs.tla', 'Near(c, c) /', 'Near(c, d) /'], /^fails: Logs.tla, Facts/],
   ['a majority that is wrong only in large clusters', ['Logs.tla', '> Cardinality(c[k])', '> Cardinality(c[k]) \\/ Cardinality(q) > 50'], /^fails: Logs.tla, MajoritiesMeet/],
   ['a guard in the Init of Core', ['Core.tla', '/\\ requests = {}', R`/\ (\E i \in Server : \E j \in Server : i # j) /\ requests = {}`], /^fails: Init/],
 ];

@@ -31,7 +31,7 @@ import {
   variableOf,
   withLocal,
 } from './scope.ts';
-import { and, call, ofSort, otherThan, type SmtTerm, TRUE } from './terms.ts';
+import { and, call, forgetTerms, ofSort, otherThan, type SmtTerm, TRUE } from './terms.ts';
 import { everyServer } from './values.ts';
 
 export interface LinkPlan {
@@ -46,7 +46,9 @@ export interface LinkPlan {
  * @throws SpecError if the modules cannot be translated, or if an action has no steps in Core.
  */
 export function planLink(modules: LinkModules, lemmas: ReadonlySet<string>): LinkPlan {
-  return new LinkPlanner(modules, lemmas).plan();
+  const plan = new LinkPlanner(modules, lemmas).plan();
+  forgetTerms();
+  return plan;
 }
 
 class LinkPlanner {

@@ -1,4 +1,5 @@
 /** Quantifiers, substitution, and functions that an axiom describes. */
+import { IdentityCache } from './cache.ts';
 import {
   and,
   apply,
@@ -128,7 +129,7 @@ function offsetsOf(v: SmtTerm, term: SmtTerm, seen = new Set<SmtTerm>()): SmtTer
   return index !== undefined && factorOf(v, index) === 1 ? [...inner, minus(index, v)] : inner;
 }
 
-const described = new Map<string, SmtSymbol>();
+const described = new IdentityCache<Map<string, SmtSymbol>>();
 
 /** Returns a term for a value of which `axiom` holds. The name and the axiom must determine that value. */
 export function describe(name: string, type: SmtType, axiom: (self: SmtTerm) => SmtTerm): SmtTerm {
@@ -137,7 +138,8 @@ export function describe(name: string, type: SmtType, axiom: (self: SmtTerm) => 
   const params = body.free.filter((v) => v !== hole);
   const standard = replaced(body, new Map([hole, ...params].map((v, n) => [v, named(`p${n}`, v)])));
   const key = `${name} ${standard.id} ${type.sort} ${type.isNatural} ${params.map(({ sort, isNatural }) => [sort, isNatural])}`;
-  const known = described.get(key);
+  const symbols = described.get([standard], () => new Map());
+  const known = symbols.get(key);
   if (known !== undefined) return apply(known, params);
   const symbol: SmtSymbol = {
     ...ofSort(type.sort, type.isNatural),
@@ -145,6 +147,6 @@ export function describe(name: string, type: SmtType, axiom: (self: SmtTerm) => 
     key,
   };
   symbol.axiom = { params, body: put(body, hole, apply(symbol, params)) };
-  described.set(key, symbol);
+  symbols.set(key, symbol);
   return apply(symbol, params);
 }

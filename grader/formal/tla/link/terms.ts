@@ -48,6 +48,7 @@ export const BOOL = ofSort('Bool');
 export const NAT = ofSort('Int', true);
 
 const terms = new Map<string, SmtTerm>();
+let count = 0;
 
 /** Returns what a node has beside its operands: first for its rank, and then only for its identity. */
 function labelsOf(node: SmtNode): readonly [string, string] {
@@ -76,7 +77,7 @@ export function make(node: SmtNode, type: SmtType, args: readonly SmtTerm[] = []
   const free = [...new Set(args.flatMap((arg) => arg.free))].filter((v) => !bound.includes(v));
   const height = Math.max(0, ...args.map((arg) => arg.height)) + Math.sign(bound.length);
   const rank = hash(`${head} ${args.map((arg) => arg.rank)} ${label}`);
-  const term = Object.assign(node, { sort, isNatural, id: terms.size, rank, args, free, height });
+  const term = Object.assign(node, { sort, isNatural, id: count++, rank, args, free, height });
   if (node.op === 'variable') free.push(term);
   terms.set(key, term);
   return term;
@@ -91,7 +92,7 @@ export const text = (name: string): SmtTerm => make({ op: 'text', name }, ofSort
 
 /** Returns a variable that no term has yet. */
 export const variable = (type: SmtType): SmtTerm =>
-  make({ op: 'variable', name: `v${terms.size}` }, type);
+  make({ op: 'variable', name: `v${count}` }, type);
 
 export const apply = (symbol: SmtSymbol, args: readonly SmtTerm[]): SmtTerm =>
   make({ op: 'call', symbol }, symbol, args);
@@ -194,10 +195,7 @@ export function same(a: SmtTerm, b: SmtTerm): SmtTerm {
   return make({ op: '=', left, right }, BOOL, [left, right]);
 }
 
-const negations = new Map([
-  [TRUE, FALSE],
-  [FALSE, TRUE],
-]);
+const negations = new WeakMap<SmtTerm, SmtTerm>().set(TRUE, FALSE).set(FALSE, TRUE);
 
 /** Only an atom or a quantifier stays under a negation. */
 export function not(term: SmtTerm): SmtTerm {
@@ -238,6 +236,14 @@ export function ite(test: SmtTerm, yes: SmtTerm, no: SmtTerm): SmtTerm {
   if (no === TRUE || no === FALSE) return no === TRUE ? implies(test, yes) : and(test, yes);
   const type = ofSort(yes.sort, yes.isNatural && no.isNatural);
   return make({ op: 'ite', test, yes, no }, type, [test, yes, no]);
+}
+
+const lasting = [...terms];
+
+/** Frees the memory of a finished translation. */
+export function forgetTerms(): void {
+  terms.clear();
+  for (const [key, term] of lasting) terms.set(key, term);
 }
 
 /** Lists each subterm that is not in `seen`, after its own subterms. */

@@ -6,7 +6,9 @@ const PACKAGE = 'z3-solver';
 
 /** The limit for one question. It counts steps and not seconds, so a busy machine gives the same verdict. */
 const STEPS_MAX = 2_000_000;
-const LINK_STEPS_MAX = 10_000_000;
+
+/** The limits for the link. An unlucky search can take far too long, so each further attempt has another seed. */
+const LINK_ATTEMPTS = [10_000_000, 2_000_000, 2_000_000];
 
 /** The search for a model gives each sort at most this many elements, one size after the other. */
 const SIZES = [3, 4];
@@ -28,9 +30,14 @@ export interface Solver {
 export async function openSolver(seed = 0): Promise<Solver> {
   const { init }: typeof Z3Package = await import(PACKAGE);
   const { Z3, em } = await init();
-  Z3.global_param_set('smt.random_seed', String(seed));
 
-  function solve(smt: string, purpose: 'proof' | 'model' | 'link', steps = STEPS_MAX): number {
+  function solve(
+    smt: string,
+    purpose: 'proof' | 'model' | 'link',
+    steps = STEPS_MAX,
+    attempt = 0,
+  ): number {
+    Z3.global_param_set('smt.random_seed', String(seed + 100 * attempt));
     Z3.global_param_set('rlimit', String(steps));
     Z3.global_param_set('smt.ematching', String(purpose !== 'model'));
     Z3.global_param_set('smt.auto_config', String(purpose !== 'link'));
@@ -58,10 +65,12 @@ export async function openSolver(seed = 0): Promise<Solver> {
     if (answer === UNSAT) return 'proved';
     return answer === SAT || findsModel(smt) ? 'refuted' : 'not proved';
   };
-  const proveLink = (smt: string, steps = LINK_STEPS_MAX): ProofVerdict => {
-    const answer = solve(smt, 'link', steps);
-    if (answer === UNSAT) return 'proved';
-    return answer === SAT ? 'refuted' : 'not proved';
+  const proveLink = (smt: string, steps?: number): ProofVerdict => {
+    for (const [attempt, limit] of (steps === undefined ? LINK_ATTEMPTS : [steps]).entries()) {
+      const answer = solve(smt, 'link', limit, attempt);
+      if (answer === UNSAT || answer === SAT) return answer === SAT ? 'refuted' : 'proved';
+    }
+    return 'not proved';
   };
   return { prove, proveLink, findsModel };
 }
