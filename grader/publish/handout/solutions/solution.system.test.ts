@@ -32,7 +32,7 @@ const NAMES_OF: Readonly<Record<string, RegExp>> = {
 
 it('every folder in labs/solutions/ is a model solution', () => {
   const folders = readdirSync(join(ROOT, 'labs/solutions')).filter((name) => name !== 'README.md');
-  expect(folders.sort()).toEqual([...stages.map(({ lab }) => lab), '2S', 'go'].sort());
+  expect(folders.sort()).toEqual([...stages.map(({ lab }) => lab), '2G', '2S', 'go'].sort());
 });
 
 describe.each(stages)('the model solution of $lab', (stage) => {
