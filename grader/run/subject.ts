@@ -2,6 +2,8 @@
 import type { Booted } from '../sim/machine.ts';
 import type { ExportChoice } from '../trace/disks.ts';
 
+export type { ExportChoice };
+
 export interface Subject {
   /**
    * Evaluates the code again for each start of a server.

@@ -70,7 +70,9 @@ export async function checkWithTlc(
 export async function checkTrace(file: string, options: TlcOptions): Promise<boolean> {
   const text = await readTraceText(file);
   await inReader(file, VALIDATE_TRACE, { text });
-  const { job, events } = await traceJob(readRecording(text)).catch(refuseOn(SubmissionError, file));
+  const { job, events } = await traceJob(readRecording(text)).catch(
+    refuseOn(SubmissionError, file),
+  );
   const outcome = await checkerFor(await tlcJar(), options, () => {})({
     folder: options.folder,
     job,

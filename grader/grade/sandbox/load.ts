@@ -10,9 +10,8 @@
  */
 import { Script } from 'node:vm';
 import type { Raft } from '../../../skeleton/contract/index.ts';
-import type { Subject } from '../../run/subject.ts';
+import type { ExportChoice, Subject } from '../../run/subject.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import type { ExportChoice } from '../../trace/disks.ts';
 import { fixBuiltIns, unconfined } from './built-ins.ts';
 import type { Bundle } from './bundle.ts';
 import { type Confined, confine } from './compartment.ts';

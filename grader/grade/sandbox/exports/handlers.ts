@@ -1,8 +1,8 @@
 /** Checks the objects with handlers that a submission exports. */
 import { notWrittenYet, type Raft } from '../../../../skeleton/contract/index.ts';
 import { RAFT_FILE } from '../../../run/lab.ts';
+import type { ExportChoice } from '../../../run/subject.ts';
 import { SubmissionError } from '../../../run/submission-error.ts';
-import type { ExportChoice } from '../../../trace/disks.ts';
 
 /** The number of arguments of each handler, including `env`. */
 const ARGUMENTS: Readonly<Record<keyof Raft, 2 | 3 | 4>> = {
