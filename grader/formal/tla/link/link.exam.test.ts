@@ -114,7 +114,7 @@ it.each(shard(weakenings))(
       ([old]) => old !== 'Replications' && definitionsOf(raft).some((each) => each.name === old),
     );
     const rules = [...new Set(replaced.flatMap(([, rule]) => rulesFor(rule)))].join('\n');
-    const edit: ModuleEdit = ['Link.tla', /^(?=UpTo)/m, `${rules}\n`];
+    const edit: ModuleEdit = ['Link.tla', /^(?=VARIABLES term)/m, `${rules}\n`];
     const verdict = verdictOf([edit], { ...RAFT_LINK, replaced: Object.fromEntries(replaced) });
     console.log('WEAK', name, verdict);
     expect(verdict).toMatch(
