@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { shard } from '../testing/exam.test-helper.ts';
+import { writes } from './correct/slow-disk.ts';
 import { labsOf } from './labs.ts';
 import { mutationTest } from './mutation-test.ts';
 import { variants } from './variants.ts';
@@ -9,9 +10,12 @@ const layered = variants.filter(
   (one) => one.folder === undefined && labsOf(one).some(({ id }) => id === '2E'),
 );
 const sample = layered.filter(({ id }) => id === 'slow-in-everything');
+/** The layer takes back the vote of a server that is alone, so it must know where the votes are. */
+const ownField = writes('votesGranted: [] }', 'votesGranted: [], voters: [] }');
 
 it.each(shard(layered, sample))('lab 2H does not blame $id under the layer', async (variant) => {
-  const rafts = [{ ...variant, hasSlowDisk: true as const }];
+  const edits = [...variant.edits, ...(variant.id === 'votes-in-another-field' ? [ownField] : [])];
+  const rafts = [{ ...variant, edits, hasSlowDisk: true as const }];
   const [result] = await mutationTest({ rafts, labs: ['2H'], bases: [1], seeds: 2 });
   expect(result?.gradings.flatMap(({ failures }) => failures)).toEqual([]);
 });

@@ -20,7 +20,6 @@ import type {
 import { commitIndexOfLeader, commitTo } from '../commit.ts';
 import { persist, send } from '../effects.ts';
 import { lastIndex } from '../log.ts';
-import { armElectionTimer } from '../timing.ts';
 
 /** The layer's fields. None is persisted. */
 interface State extends ServerState {
@@ -50,7 +49,7 @@ export function withSlowDisk(core: Raft): Raft<State> {
       const idle = { begun: 0, stored: 0, next: null, held: [] };
       return settle({ ...step.state, ...idle, begunIndex: index, ownMatchIndex: index }, step);
     },
-    electionTimeout: (s, env) => settle(s, campaign(core, s, env)),
+    electionTimeout: (s, env) => settle(s, core.electionTimeout(s, env)),
     heartbeatTimeout: (s, env) => settle(s, core.heartbeatTimeout(s, env)),
     handleRequestVoteRequest: layered(core.handleRequestVoteRequest),
     handleRequestVoteResponse: layered(core.handleRequestVoteResponse),
@@ -98,7 +97,8 @@ function mustWait({ type }: Message): boolean {
  *
  * A message may wait until its term is over. That is harmless, because the network could have delayed it just as long.
  */
-function settle(before: State, { state, effects }: Step): Step<State> {
+function settle(before: State, inner: Step): Step<State> {
+  const { state, effects } = awaitOwnVote(before, inner);
   const s = { ...before, ...state };
   const next = effects.findLast((one) => one.type === 'persist') ?? s.next;
   const begins = next !== null && s.stored === s.begun;
@@ -159,14 +159,14 @@ function handleStored(core: Raft, before: State, m: Stored, env: Environment): S
  * Why: `a` leads term 1 at once, and accepts `x` at index 1. It crashes before its first write is done, so it leads term 1
  * again, and commits `y` at index 1. The client of `x` sees its index and term applied, and believes that `x` is done.
  */
-function campaign(core: Raft, s: State, env: Environment): Step {
-  const step = core.electionTimeout(s, env);
-  const { currentTerm, role } = step.state;
+function awaitOwnVote(s: State, step: Step): Step {
+  const { currentTerm, votedFor, role } = step.state;
   const hasWon = role === 'leader' && currentTerm > s.currentTerm;
   if (!hasWon) return step;
-  const voted = { ...s, currentTerm, votedFor: env.id, leaderId: null };
+  const voted = { ...s, currentTerm, votedFor, leaderId: null };
   const candidate: State = { ...voted, role: 'candidate', votesGranted: [] };
-  return { state: candidate, effects: [persist(candidate), armElectionTimer(env)] };
+  const timers = step.effects.filter((one) => one.type === 'setTimer' && one.timer === 'election');
+  return { state: candidate, effects: [persist(candidate), ...timers] };
 }
 
 function isStored(m: Custom): m is Stored {

@@ -128,10 +128,11 @@ export const diskVariants = variantsOf({
       'A server that is alone leads at once, but rejects all proposals until its vote is stored.',
     hasSlowDisk: true,
     edits: [
+      writes('awaitOwnVote(before, inner)', 'inner'),
       writes(
-        'if (!hasWon) return step;',
-        `if (!hasWon) return step;
-        return core.electionTimeout({ ...s, ownMatchIndex: 0, begunIndex: 0, voteIn: s.begun + 1 }, env);`,
+        'settle(s, core.electionTimeout(s, env))',
+        `settle(s, core.electionTimeout(s.role === 'leader' ? s
+          : { ...s, ownMatchIndex: 0, begunIndex: 0, voteIn: s.begun + 1 }, env))`,
       ),
       ...['clientRequest', 'changeServers'].map((name) =>
         writes(
