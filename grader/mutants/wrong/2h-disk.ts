@@ -71,6 +71,7 @@ export const mutants2HDisk = mutantsOf('2H', {
   'forgets-changes-during-a-write': {
     story: 'A change during a write is stored only with the next change, if one comes.',
     source: 'ra 83a72a69',
+    breaksSafety: true,
     edits: writes(': { ...s, held, next },', ': { ...s, held, next: null },'),
   },
   'own-write-commits-nothing': {
