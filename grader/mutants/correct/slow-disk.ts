@@ -29,7 +29,7 @@ export function inFlight(most: number): readonly Edit[] {
 }
 
 /** While a write is in flight and a condition holds, messages wait in a queue. The next notice handles them all. */
-function queuesIf(condition: string): readonly Edit[] {
+export function queuesIf(condition: string): readonly Edit[] {
   return [
     writes(
       '      settle(s, handler(s, input, env));',
