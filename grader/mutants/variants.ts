@@ -49,6 +49,14 @@ const fromScratch = variantsOf({
     isExtended: true,
     edits: [],
   },
+  'disk-aware': {
+    story: `A Raft whose handlers know of the slow disk, written from the handouts alone. Three writes can be in flight. A
+      message waits only until the disk has what it promises, and a new term drops it. A candidate asks early, and may
+      append its no-op in the step of a notice.`,
+    folder: 'disk-aware',
+    hasSlowDisk: true,
+    edits: [],
+  },
 });
 
 /** In the order in which they are tested and shown. */

@@ -110,7 +110,9 @@ describe('the files are tidy', () => {
     for (const path of sources) {
       const text = readFileSync(join(ROOT, path), 'utf8');
       // Tests, and the Rafts and services that were written from scratch, may give their private types any name.
-      const isFree = /\.test|mutants\/(least|conversing|unlayered|any-server)\//.test(path);
+      const isFree = /\.test|mutants\/(least|conversing|unlayered|disk-aware|any-server)\//.test(
+        path,
+      );
       const declared = isFree
         ? /^export (?:interface|type|class) (\w+)/gm
         : /^(?:export )?(?:interface|type|class) (\w+)/gm;

@@ -115,9 +115,10 @@ export const promises = scenarios(defaults, {
     name: 'much-happens-during-a-write',
     title: 'A held response promises only what its own write stores',
     story: `The disk of a follower finishes one write at a time, and much happens in between: entries and a heartbeat
-      arrive, a new leader replaces the entries, a candidate asks for a vote, and another leader sends two snapshots.`,
+      arrive, a new leader replaces the entries, a candidate asks for a vote, and another leader sends two snapshots.
+      At last, a snapshot replaces a longer stored log, and the election timer fires before that write is done.`,
     sometimes: [],
-    setup: oneAmongPuppets(3),
+    setup: oneAmongPuppets(5),
     play(world) {
       const [to, a, b] = take(3, world.servers);
       const disk = stall(world, to);
@@ -132,17 +133,20 @@ export const promises = scenarios(defaults, {
         const entries = Array.from({ length: count }, (_, at) =>
           entryOf(term, prevLogIndex + at + 1),
         );
-        const before = { prevLogIndex, prevLogTerm: Math.min(prevLogIndex, 1) };
+        const before = {
+          prevLogIndex,
+          prevLogTerm: prevLogIndex === 8 ? 4 : Math.min(prevLogIndex, 1),
+        };
         say(from, { type: 'AppendEntriesRequest', to, term, ...before, entries, leaderCommit: 0 });
       };
-      const install = (lastIncludedIndex: number): void => {
+      const install = (lastIncludedIndex: number, from = b, term = 4): void => {
         const snapshot = {
           lastIncludedIndex,
-          lastIncludedTerm: 4,
+          lastIncludedTerm: term,
           servers: world.servers,
           data: null,
         };
-        say(b, { type: 'InstallSnapshotRequest', to, term: 4, snapshot });
+        say(from, { type: 'InstallSnapshotRequest', to, term, snapshot });
       };
 
       append(a, 1, 0, 3);
@@ -168,6 +172,13 @@ export const promises = scenarios(defaults, {
         () => world.puppet(b).heard.some(isAcknowledged),
         0,
       );
+
+      append(b, 4, 8, 3);
+      append(a, 5, 8, 0);
+      world.run(5 * WRITE_MS_MAX);
+      stall(world, to);
+      install(10, a, 5);
+      world.run(1_100);
     },
   },
   '2H.5': {

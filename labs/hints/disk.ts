@@ -31,6 +31,7 @@ export const diskHints: readonly Hint[] = [
       'A response waits until the disk reaches an index. The disk can have an older entry at that index.',
       'Only a longer log counts as a change. A replaced entry and a snapshot also need a write.',
       'The response to a snapshot does not wait.',
+      'A candidate asks for votes with a log that is not stored yet.',
       'A held response gets its term or its index when it leaves, and so promises more than its write has stored.',
     ],
   },

@@ -7,9 +7,9 @@
 import type { Effect, Message, PersistentState } from '../../../skeleton/contract/index.ts';
 import { noticeIn } from '../../trace/disks.ts';
 import type { StepEvent } from '../../trace/event.ts';
-import { diskAfter, emptyDisk, lastIndex } from '../../trace/log.ts';
+import { diskAfter, emptyDisk, lastIndex, lastTerm } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
-import { isRefusal } from '../entry.ts';
+import { isRefusal, showLast } from '../entry.ts';
 import { needs } from '../event-mask.ts';
 import * as rules from '../index.ts';
 import { type Fault, type Property, pastRules } from '../property.ts';
@@ -75,22 +75,37 @@ const promises: StepView = (event, { disk, offered }) =>
     return !(isOutdated && 'matchIndex' in m && m.matchIndex <= lastIndex(disk));
   });
 
-/** A server that is alone needs no message to lead. After a crash, it could give the same index and term to another command. */
+/**
+ * Finds an act in a term that a crash can take back, so that the server starts the same term again. A server that is alone
+ * could then give the same index and term to another command. A candidate could win with votes for a log that it has lost.
+ */
+function premature(effect: Effect, disk: PersistentState): string | null {
+  if (effect.type === 'accepted' && effect.term > disk.currentTerm)
+    return `accepted a proposal in term ${effect.term}, but its disk has term ${disk.currentTerm}. A candidate counts its own vote only when that vote is stored.`;
+  if (effect.type !== 'send' || effect.message.type !== 'RequestVoteRequest') return null;
+  const { to, term, lastLogIndex, lastLogTerm } = effect.message;
+  const [index, stored] = [lastIndex(disk), lastTerm(disk)];
+  if (term <= disk.currentTerm || (lastLogTerm - stored || lastLogIndex - index) <= 0) return null;
+  return `asked ${nameOf(to)} for its vote in term ${term} with a log that its disk lacks. Last entries: request (${showLast(lastLogIndex, lastLogTerm)}), disk (${showLast(index, stored)}). Hold the message until a write has stored that log.`;
+}
+
+const storedPromises = through(promises, rules.durability);
+
 const durability: Property = {
-  ...rules.durability,
-  needs: (rules.durability.needs ?? 0) | needs.proposal,
+  ...storedPromises,
+  needs: (storedPromises.needs ?? 0) | needs.proposal,
   watch(run) {
-    const check = rules.durability.watch(run);
-    const diskOf = perServer(() => ({ term: 0 }));
+    const check = storedPromises.watch(run);
+    const serverOf = perServer(() => ({ disk: emptyDisk }));
     return (event) => {
       const fault = check(event);
       if (fault !== null) return reworded(fault);
       if (event.kind !== 'step') return null;
-      const disk = diskOf(event.server);
+      const server = serverOf(event.server);
       for (const effect of event.effects) {
-        if (effect.type === 'persist') disk.term = effect.state.currentTerm;
-        if (effect.type !== 'accepted' || effect.term <= disk.term) continue;
-        return `${nameOf(event.server)} accepted a proposal in term ${effect.term}, but its disk has term ${disk.term}. A candidate counts its own vote only when that vote is stored.`;
+        if (effect.type === 'persist') server.disk = effect.state;
+        const wrong = premature(effect, server.disk);
+        if (wrong !== null) return `${nameOf(event.server)} ${wrong}`;
       }
       return null;
     };
@@ -118,7 +133,7 @@ const VIEWS = new Map<Property, StepView | null>([
   [rules.electionSafety, storedTerms],
   [rules.logMatching, storedTerms],
   [rules.leaderCompleteness, storedTerms],
-  [durability, promises],
+  [durability, null],
 ]);
 
 export const propertiesOf2H: readonly Property[] = pastRules(
@@ -166,8 +181,10 @@ function learn(
     server.offered.set(from, Math.min(term, server.offered.get(from) ?? term));
   if (noticeIn(input) === null) return;
   server.disk = diskAfter(server.disk, effects) ?? emptyDisk;
+  // A candidate that wins with its own stored vote may append a `noop`.
+  const wins = before?.role === 'candidate' && state.role === 'leader';
   server.queues ||=
-    changedFrom !== null ||
+    (changedFrom !== null && !wins) ||
     before?.currentTerm !== state.currentTerm ||
     before.votedFor !== state.votedFor ||
     before.snapshot?.lastIncludedIndex !== state.snapshot?.lastIncludedIndex;

@@ -69,6 +69,27 @@ export function commitsUpTo(index: string): Edit {
   );
 }
 
+/** A candidate counts its own vote when it is stored, and sends its requests at once if a condition holds. */
+export function asksEarlyIf(condition: string): readonly Edit[] {
+  return [
+    leavesAtOnce(`message.type === 'RequestVoteRequest' && ${condition}`),
+    writes(
+      'if (!hasWon) return step;',
+      `if (role === 'candidate' && currentTerm > s.currentTerm)
+          return { ...step, state: { ...step.state, votesGranted: [] } };
+        if (!hasWon) return step;`,
+    ),
+    writes('s.votesGranted.length === 0', '!s.votesGranted.includes(env.id)'),
+    writes(
+      'layered(core.handleRequestVoteResponse)',
+      `layered((s, m, env) =>
+          s.role === 'candidate' && m.term === s.currentTerm && m.voteGranted && !s.votesGranted.includes(env.id)
+            ? { state: { ...s, votesGranted: [...new Set([...s.votesGranted, m.from])] }, effects: [] }
+            : core.handleRequestVoteResponse(s, m, env))`,
+    ),
+  ];
+}
+
 export const diskVariants = variantsOf({
   'on-slow-disk': {
     story: `The reference with chapter 15. It sends held messages even if their term is over, and applies entries before
@@ -105,23 +126,7 @@ export const diskVariants = variantsOf({
     story: `As in etcd, a candidate sends its requests while it writes, and counts its own vote last. It does so only if
       its log is stored: after a crash, votes for a longer log would otherwise elect a shorter one.`,
     hasSlowDisk: true,
-    edits: [
-      leavesAtOnce("message.type === 'RequestVoteRequest' && begins"),
-      writes(
-        'if (!hasWon) return step;',
-        `if (role === 'candidate' && currentTerm > s.currentTerm)
-          return { ...step, state: { ...step.state, votesGranted: [] } };
-        if (!hasWon) return step;`,
-      ),
-      writes('s.votesGranted.length === 0', '!s.votesGranted.includes(env.id)'),
-      writes(
-        'layered(core.handleRequestVoteResponse)',
-        `layered((s, m, env) =>
-          s.role === 'candidate' && m.term === s.currentTerm && m.voteGranted && !s.votesGranted.includes(env.id)
-            ? { state: { ...s, votesGranted: [...new Set([...s.votesGranted, m.from])] }, effects: [] }
-            : core.handleRequestVoteResponse(s, m, env))`,
-      ),
-    ],
+    edits: asksEarlyIf('begins'),
   },
   'alone-leads-and-rejects': {
     story:

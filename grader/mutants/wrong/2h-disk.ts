@@ -1,5 +1,12 @@
 /** Mutants of lab 2H: writes that take time. */
-import { commitsUpTo, inFlight, leavesAtOnce, WAITS, writes } from '../correct/slow-disk.ts';
+import {
+  asksEarlyIf,
+  commitsUpTo,
+  inFlight,
+  leavesAtOnce,
+  WAITS,
+  writes,
+} from '../correct/slow-disk.ts';
 import { mutantsOf } from '../mutant.ts';
 
 const IS_ACK = "message.type === 'AppendEntriesResponse'";
@@ -67,6 +74,25 @@ export const mutants2HDisk = mutantsOf('2H', {
         `${IS_ACK} && s.storedTerm === s.currentTerm && message.matchIndex <= s.ownMatchIndex`,
       ),
     ],
+  },
+  'stored-index-outlives-a-snapshot': {
+    story: `A follower acknowledges a snapshot at once if its disk reaches that index in this term. But the disk still has
+      the entries that the snapshot has just replaced.`,
+    source: 'Figure 13',
+    breaksSafety: true,
+    edits: [
+      ...storedTerm,
+      leavesAtOnce(
+        "message.type === 'InstallSnapshotResponse' && s.storedTerm === s.currentTerm && message.matchIndex <= s.ownMatchIndex && message.matchIndex > before.commitIndex",
+      ),
+    ],
+  },
+  'asks-with-an-unstored-log': {
+    story: `A candidate counts its own vote last, but asks for votes before its log is stored. After a crash it starts the
+      same term again, and the votes for the lost log elect it.`,
+    source: '§5.4.1',
+    breaksSafety: true,
+    edits: asksEarlyIf('true'),
   },
   'forgets-changes-during-a-write': {
     story: 'A change during a write is stored only with the next change, if one comes.',

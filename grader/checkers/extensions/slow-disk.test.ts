@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import type { Custom } from '../../../skeleton/contract/index.ts';
+import {
+  askVote,
+  leading,
+  log,
+  noop,
+  persist,
+  send,
+  TraceBuilder,
+  vote,
+} from '../traces.test-helper.ts';
+import { propertiesOf2H } from './slow-disk.ts';
+
+const body = { start: 1, write: 1 };
+const notice: Custom = { type: 'Custom', name: 'Stored', from: 'n1', to: 'n1', term: 0, body };
+const voted = { currentTerm: 2, votedFor: 'n1' };
+const candidate = { ...voted, role: 'candidate', votesGranted: ['n1'] } as const;
+
+test.each([
+  [log(1), null],
+  [log(), expect.stringContaining('durability: n1 asked n2 for its vote in term 2 with a log')],
+])('a candidate asks early only with a stored log: %j', (stored, verdict) => {
+  const durability = propertiesOf2H.filter(({ id }) => id === 'durability');
+  const trace = new TraceBuilder()
+    .deliver(notice, { currentTerm: 1, log: log(1) }, [persist({ currentTerm: 1, log: stored })])
+    .timeout('n1', candidate, [send(askVote('n1>n2@2', 1, 1))]);
+  expect(trace.verdictOf(durability)).toEqual(verdict);
+});
+
+test('a leader that appends its no-op in the step of a notice is still judged', () => {
+  const trace = new TraceBuilder()
+    .timeout('n1', candidate, [send(askVote('n1>n2@2'))])
+    .deliver(vote('n2>n1@2'), { votesGranted: ['n1', 'n2'] })
+    .deliver(notice, leading(2, 'n1', { log: [noop(2)] }), [persist(voted)]);
+  expect(trace.verdictOf(propertiesOf2H)).toBeNull();
+  trace.step('n1', { type: 'heartbeatTimeout' }, { commitIndex: 1 });
+  expect(trace.verdictOf(propertiesOf2H)).toMatch(/^commit-rule/);
+});
