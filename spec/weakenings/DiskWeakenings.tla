@@ -5,6 +5,8 @@
 (***************************************************************************)
 EXTENDS RaftDisk
 
+AsksBeforeItsWrite(m) == m.type \in {"RequestVoteResponse", "AppendEntriesResponse", "InstallSnapshotResponse"}
+
 VotesBeforeItsWrite(m) == m.type \notin {"AppendEntriesRequest", "InstallSnapshotRequest", "RequestVoteResponse"}
 
 AcknowledgesBeforeItsWrite(m) == m.type \in {"RequestVoteRequest", "RequestVoteResponse"}
