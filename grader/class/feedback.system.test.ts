@@ -32,7 +32,9 @@ async function gradedFiles(
 
 /** Adds 40,000 characters to each state that differ and cannot be compressed. */
 function withLargeState(raft: string): string {
-  const handlers = raft.replace('export const raft: Raft =', 'const handlers: Raft =');
+  const handlers = raft
+    .replace('export const raft: Raft =', 'const handlers: Raft =')
+    .replaceAll('(raft)', '(handlers)');
   return `${handlers}
 let seed = 1;
 const next = () => (seed = (seed * 48271) % 2147483647) % 90;

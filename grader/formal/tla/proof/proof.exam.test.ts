@@ -10,7 +10,7 @@ const { obligations, possibilities } = planWith();
 
 /** Edits of Core.tla, each with an obligation that it breaks. */
 const BROKEN_RULES: readonly (readonly [string, string, string, string])[] = [
-  ['no Figure 8 rule', ' /\\ OfOwnTerm(i, l)', '', 'FirstToLackIsKnown, within one state'],
+  ['no Figure 8 rule', ' /\\ OfOwnTerm(i, l)', '', 'FirstToLackKnows, within one state'],
   ['no up-to-date check', ' /\\ UpToDate(r.log, log[i])', '', 'VotesRespectAcks, step Vote'],
   [
     'a longer log counts as newer',
