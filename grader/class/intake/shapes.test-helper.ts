@@ -191,7 +191,7 @@ const right: readonly (readonly [name: string, handIn: Shape['handIn']])[] = [
 export function sourcesIn(folder: 'reference' | 'skeleton'): Files {
   const plain = (name: string): string =>
     readFileSync(join(folderOf(folder), name), 'utf8').replace(
-      /^(import \{ extend |export const extended).*/gm,
+      /^(import \{ (extend|withSlowDisk) |export const (extended|onSlowDisk)).*/gm,
       '',
     );
   return Object.fromEntries(
