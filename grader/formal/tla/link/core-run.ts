@@ -3,8 +3,9 @@ import type { Place } from '../error.ts';
 import { conjuncts, nameOf, required } from '../proof/modules.ts';
 import { refuse } from '../proof/symbolic.ts';
 import type { Bound, Expr, ExprOf } from '../syntax/ast.ts';
-import { conditionsOf, provided, type ValueCondition } from './definedness.ts';
+import { conditionsOf, provided } from './definedness.ts';
 import { evaluate, formulaAt, placed, rangesOf, setAt } from './evaluate.ts';
+import type { LinkProof } from './hypotheses.ts';
 import type { LinkModules } from './modules.ts';
 import { assignmentsIn } from './paths.ts';
 import {
@@ -21,32 +22,23 @@ import { anyMember } from './sets.ts';
 import { and, FALSE, implies, type SmtTerm, TRUE } from './terms.ts';
 import { either, type LinkValue, some, unknownsNamed } from './values.ts';
 
-/** A part of a proof: its hypotheses grow, and each claim may use those before it. */
-export interface ProofContext {
-  readonly assume: (hypothesis: SmtTerm) => void;
-  readonly claim: (clause: string, at: Place, goal: SmtTerm) => void;
-  /** Returns a name that no hypothesis has yet. */
-  readonly newName: () => string;
-  readonly needs: (conditions: readonly ValueCondition[]) => void;
-}
-
 export class CoreRun {
   /** Raft's variables keep their values, and Core's change with each step. */
   state: LinkedState;
   readonly #modules: LinkModules;
   readonly #lemmas: ReadonlySet<string>;
-  readonly #context: ProofContext;
+  readonly #proof: LinkProof;
 
   /** @param lemmas - They hold in every state that Core can reach. */
   constructor(
     modules: LinkModules,
     lemmas: ReadonlySet<string>,
-    context: ProofContext,
+    proof: LinkProof,
     state: LinkedState,
   ) {
     this.#modules = modules;
     this.#lemmas = lemmas;
-    this.#context = context;
+    this.#proof = proof;
     this.state = state;
   }
 
@@ -56,7 +48,7 @@ export class CoreRun {
     for (const part of conjuncts(required(proof.core, 'Init').body)) {
       const scope = scopeOf(coreNames);
       if (part.type !== 'equal')
-        this.#context.claim('a guard of Init in Core', part.at, formulaAt(part, scope));
+        this.#proof.claim('a guard of Init in Core', part.at, formulaAt(part, scope));
       else
         this.state = new Map(this.state).set(
           String(variableOf(part.left, scope)),
@@ -88,8 +80,8 @@ export class CoreRun {
       this.play(second, scope, and(when, formulaAt(first, scope)));
     else if (list.name === 'Have' && first) {
       const goal = implies(when, formulaAt(first, scope));
-      this.#context.claim('Have', list.at, goal);
-      this.#context.assume(goal);
+      this.#proof.claim('Have', list.at, goal);
+      this.#proof.assume(goal);
     } else {
       const inner = unfold(list, scope) ?? refuse(list, `${list.name} is no list of steps`);
       this.play(inner.body, inner.scope, when);
@@ -102,11 +94,10 @@ export class CoreRun {
     scope: LinkScope,
     when: SmtTerm,
   ): LinkScope {
-    for (const { set } of bounds)
-      this.#context.needs(provided(when, () => conditionsOf(set, scope)));
+    for (const { set } of bounds) this.#proof.needs(provided(when, () => conditionsOf(set, scope)));
     return placed({ at }, () =>
       rangesOf(bounds, scope).reduce((inner, [name, set]) => {
-        this.#context.claim(
+        this.#proof.claim(
           `${name} exists`,
           at,
           implies(
@@ -114,8 +105,8 @@ export class CoreRun {
             some(set, () => TRUE),
           ),
         );
-        const { guard, value } = anyMember(set, unknownsNamed(this.#context.newName()));
-        this.#context.assume(implies(when, guard));
+        const { guard, value } = anyMember(set, unknownsNamed(this.#proof.newName()));
+        this.#proof.assume(implies(when, guard));
         return withLocal(inner, name, value);
       }, scope),
     );
@@ -124,7 +115,7 @@ export class CoreRun {
   #ofCore(use: ExprOf<'apply'>, scope: LinkScope, when: SmtTerm): void {
     const { proof, coreNames } = this.#modules;
     if (this.#lemmas.has(use.name)) {
-      this.#context.assume(formulaAt(use, scope));
+      this.#proof.assume(formulaAt(use, scope));
       return;
     }
     const ranges = rangesInNext(use.name, required(proof.core, 'Next').body);
@@ -132,11 +123,11 @@ export class CoreRun {
     if (ranges === null || step === undefined)
       refuse(use, `${use.name} is neither a step of Core nor a proved lemma`);
     const claim = (at: Place, goal: SmtTerm): void =>
-      this.#context.claim(`Core's step ${use.name}`, at, implies(when, goal));
+      this.#proof.claim(`Core's step ${use.name}`, at, implies(when, goal));
     let inner = scopeOf(coreNames, this.state);
     for (const [n, arg] of use.args.entries()) {
       const value = evaluate(arg, scope);
-      this.#context.needs(provided(when, () => conditionsOf(arg, scope)));
+      this.#proof.needs(provided(when, () => conditionsOf(arg, scope)));
       claim(
         arg.at,
         placed(arg, () => setAt(ranges[n] as Expr, inner).has(value)),

@@ -1,9 +1,9 @@
 /** Collects claims, each with the hypotheses that it needs. */
 import type { Place } from '../error.ts';
-import type { ProofContext } from './core-run.ts';
+import { IdentityCache } from './cache.ts';
 import type { ValueCondition } from './definedness.ts';
 import { script } from './script.ts';
-import { and, conjunctsOf, FALSE, implies, not, type SmtTerm, subterms } from './terms.ts';
+import { and, conjunctsOf, implies, not, type SmtTerm, subterms } from './terms.ts';
 
 /** An action with the branch that it takes, or another part of the proof. */
 export interface ProofTopic {
@@ -26,18 +26,19 @@ export const linkTitle = ({ topic, clause, at }: LinkObligation): string =>
 /** These variables only distract the solver from a claim that does not mention them. */
 const ASIDE = [/^\$\$committed/, /^\$\$notes/, /^\$\$signals/];
 
-const mentioned = new WeakMap<SmtTerm, readonly RegExp[]>();
+const mentioned = new IdentityCache<readonly RegExp[]>();
 
 function asideIn(term: SmtTerm): readonly RegExp[] {
-  const names = (): string[] =>
-    subterms([term]).flatMap((each) => (each.op === 'call' ? [each.symbol.name] : []));
-  const found =
-    mentioned.get(term) ?? ASIDE.filter((pattern) => names().some((name) => pattern.test(name)));
-  mentioned.set(term, found);
-  return found;
+  return mentioned.get([term], () => {
+    const names = subterms([term]).flatMap((each) =>
+      each.op === 'call' ? [each.symbol.name] : [],
+    );
+    return ASIDE.filter((pattern) => names.some((name) => pattern.test(name)));
+  });
 }
 
-export class LinkProof implements ProofContext {
+/** A part of a proof: its hypotheses grow, and each claim may use those before it. */
+export class LinkProof {
   readonly given: SmtTerm[];
   readonly #topic: ProofTopic;
   readonly #found: LinkObligation[];
@@ -56,6 +57,7 @@ export class LinkProof implements ProofContext {
     return part;
   }
 
+  /** Returns a name that no hypothesis has yet. */
   newName(): string {
     return `picked${this.#names++}`;
   }
@@ -97,7 +99,7 @@ export class LinkProof implements ProofContext {
       topic: this.#topic,
       clause: 'FALSE',
       at: this.#topic.at,
-      smt: script([...this.given, not(FALSE)]),
+      smt: script(this.given),
     };
   }
 }

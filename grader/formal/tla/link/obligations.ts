@@ -1,6 +1,9 @@
 /**
  * Raft implements Core.tla, by simulation. The first states are coupled. From coupled states, Core follows each action
  * of Raft with the steps that Link.tla lists, and the states are coupled again. Coupled states satisfy Figure 3.
+ *
+ * `paths.ts` splits `Next` into paths, and `core-run.ts` plays the lists. `evaluate.ts` turns an expression into
+ * `values.ts`, which are made of `terms.ts`. `script.ts` writes the terms for the solver.
  */
 import type { Place } from '../error.ts';
 import { conjuncts, required } from '../proof/modules.ts';
