@@ -129,6 +129,34 @@ function translated(values: string, formulas: readonly string[]) {
   });
 }
 
+// biome-ignore format: One case on each line.
+const FALSE_OR_UNDEFINED = [
+  R`LET Op(x) == \E y \in Seq(Entry) : y = x /\ y = <<>> IN \A z \in Seq(Entry) : Op(z)`,
+  R`LET Op(x) == {y \in Seq(Entry) : y = x} IN \A y, z \in Seq(Entry) : z \in Op(y)`,
+  R`LET Op(x) == [y \in Server |-> x] IN \A y, z \in Server : Op(y)[z] = z`,
+  "LET Keeps(x) == x' = x IN Keeps(n)",
+  R`\A x \in (0..n)' : x \in 0..n`,
+  R`"a\tb" # "a${'\t'}b"`,
+  R`\A x \in Seq(Entry) : Len(x) # 0`,
+  R`\A x \in Nat : 0 < x`,
+  R`\A x \in Int : 0 <= x`,
+  R`\A t \in Nat : [f EXCEPT ![t] = t][t] = t`,
+  R`\A y \in Server : [x \in g |-> 0][y] = 0`,
+  R`\E x \in {y \in Seq(Entry) : FALSE} : TRUE`,
+  'IF TRUE THEN FALSE ELSE TRUE',
+  'UNCHANGED n',
+  R`\A p, q \in SUBSET Server : p = q`,
+  R`\A q \in SUBSET Server : \E x \in q : TRUE`,
+];
+
+it('proves no formula that is false or has no value', () => {
+  const answers = translated('g = {i}', [...FALSE_OR_UNDEFINED, R`\A x \in Seq(Entry) : x = x`]);
+  expect(answers.map(({ isTrue }) => isTrue === true)).toEqual([
+    ...FALSE_OR_UNDEFINED.map(() => false),
+    true,
+  ]);
+});
+
 it.each(shard([1, 2, 3]))(
   'each construct means what it means to the model checker, seed %i',
   async (seed) => {
