@@ -73,7 +73,10 @@ export function withSlowDisk(core: Raft): Raft<State> {
  * Why a response waits: `b` acknowledges `x` from its memory, and `a` commits it. The power fails, and `b` restarts
  * without `x`. Then `b` and `c` elect a leader that replaces `x`. A vote from memory can be given twice in the same way.
  *
- * Why it waits even if its own step has changed nothing: `a` sends `x` twice. The second time, `b` already has `x`, but
+ * Why a request for a vote waits: `a` asks with `x` in its memory, and `b` grants its vote. `a` crashes, starts the same
+ * term again without `x`, and wins with that vote, although `b` and `c` have committed `x`.
+ *
+ * Why a response waits even if its own step has changed nothing: `a` sends `x` twice. The second time, `b` already has `x`, but
  * only in its memory.
  *
  * Why a leader need not wait: its request promises nothing about its disk. So the leader and its followers write at the
@@ -125,7 +128,7 @@ function settle(before: State, inner: Step): Step<State> {
  * A write is done. A leader acknowledges its entries to itself, and counts again.
  *
  * Paper   dissertation §10.2.1
- * Spec    Stored(i), DiskHolders(i, s, index)
+ * Spec    Stored(i), CountAgain(i), DiskHolders(i, s, index)
  *
  * Why a leader counts only its disk: `b` has stored `x`, and `a` commits it with its own copy in memory. The power fails,
  * and `a` restarts without `x`. Then `a` and `c` elect a leader that replaces `x`. If `b` and `c` have both stored `x`,
