@@ -22,7 +22,7 @@ export const VERDICTS = [
   'nondeterministic', // the same inputs gave two different steps
   'forbidden', // the code uses a clock, its own random numbers or the machine
   'not written yet', // a stub of the skeleton was reached
-  'not judged', // a scenario that this one builds on failed
+  'not judged', // a scenario that this one builds on failed, or the kit cannot play it
 ] as const;
 
 export type Verdict = (typeof VERDICTS)[number];

@@ -93,11 +93,13 @@ export function concernsOf(one: StoredSubmission): readonly string[] {
   return concerns.filter((concern) => typeof concern === 'string');
 }
 
-/** Returns a remark if an earlier release lacked a lab in Go, or if its code was not handed in. */
+/** Returns a remark if a lab does not work in the submission's language, or if its code was not handed in. */
 function unplayedRemark({ id, scenarios }: LabGrade): string | null {
   const { verdict, text = '' } = scenarios[0]?.failure ?? {};
   if (verdict === 'not judged' && text.startsWith(`Lab ${id} does not work in Go,`))
     return `lab ${id} does not work in Go before 0.7.0`;
+  if (verdict === 'not judged' && text.startsWith(`Lab ${id} needs a Raft in TypeScript`))
+    return `lab ${id} needs TypeScript`;
   const isMissing =
     verdict === 'not written yet' && MAIN_CODE.flatMap(formsOf).some(({ file }) => file === text);
   return isMissing ? `lab ${id} has no ${text}` : null;

@@ -126,6 +126,20 @@ it('lab --coverage lists the lines and the functions that did not run', async ()
   expect(code).toBe(0);
 });
 
+it('lab 2H refuses Go, and beside another lab it blames no code', async () => {
+  expect(await raftLab('search', GO_SOLUTION, '--lab', '2H')).toEqual({
+    code: 2,
+    text: `error: lab 2H needs a Raft in TypeScript, but the Raft in ${GO_SOLUTION} is in Go.\n`,
+  });
+  const file = join(work, 'with-2H.json');
+  const scenarios = ['--scenario', '2A.6', '2H.1', '2H.9'];
+  const { text } = await raftLab('grade', GO_SOLUTION, ...scenarios, '--json', file);
+  expect(text).toMatch(/ok +2A.6 .*2H.1 [^\n]*Lab 2H needs a Raft in TypeScript/s);
+  const [, lab] = JSON.parse(readFileSync(file, 'utf8')).labs;
+  const unjudged = { verdict: 'not judged', earned: 0 };
+  expect(lab.scenarios).toMatchObject([unjudged, unjudged]);
+});
+
 it('spec conformance refuses Go in one sentence', async () => {
   expect(await raftLab('spec', 'conformance', GO_SOLUTION)).toEqual({
     code: 2,
