@@ -12,7 +12,7 @@ import { nameOf } from '../../trace/server-name.ts';
 import { isRefusal, showLast } from '../entry.ts';
 import { needs } from '../event-mask.ts';
 import * as rules from '../index.ts';
-import { type Fault, type Property, pastRules } from '../property.ts';
+import { type Property, pastRules } from '../property.ts';
 import { perServer } from '../servers.ts';
 
 /** The facts about one server that decide which part of a step a rule judges. */
@@ -99,8 +99,7 @@ const durability: Property = {
     const serverOf = perServer(() => ({ disk: emptyDisk }));
     return (event) => {
       const fault = check(event);
-      if (fault !== null) return reworded(fault);
-      if (event.kind !== 'step') return null;
+      if (fault !== null || event.kind !== 'step') return fault;
       const server = serverOf(event.server);
       for (const effect of event.effects) {
         if (effect.type === 'persist') server.disk = effect.state;
@@ -111,15 +110,6 @@ const durability: Property = {
     };
   },
 };
-
-/** A Raft that acts too early has usually emitted its `persist`, so the usual advice would mislead. */
-function reworded(fault: Fault): Fault {
-  if (typeof fault !== 'string') return { ...fault, text: `${reworded(fault.text)}` };
-  return fault
-    .replace('Persist first, then send.', 'Hold the message until a write has stored that.')
-    .replace('has not persisted', 'its disk lacks')
-    .replace('which did not persist it', 'and no write with it is done');
-}
 
 /** `null` for a rule that judges whole steps. Rules that are not listed get {@link prompt}. */
 const VIEWS = new Map<Property, StepView | null>([

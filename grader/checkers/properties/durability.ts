@@ -27,6 +27,20 @@ import { type Fault, harmless, isHarmless, type Property, type Rule } from '../p
 import { actedAsLeader, perServer, watchMembers } from '../servers.ts';
 import { watchAcks } from './acks.ts';
 
+/** The words of a report. On a slow disk, a Raft that acts too early has usually emitted its `persist`. */
+const WORDS = {
+  instant: {
+    advice: 'Persist first, then send.',
+    lacks: 'has not persisted',
+    unsaved: 'which did not persist it',
+  },
+  slow: {
+    advice: 'Hold the message until a write has stored that.',
+    lacks: 'its disk lacks',
+    unsaved: 'and no write with it is done',
+  },
+};
+
 interface Disk {
   state: PersistentState;
   /** The last event that wrote it, or `null`. */
@@ -68,6 +82,7 @@ export const durability: Property = {
     const diskOf = perServer<Disk>(() => ({ state: emptyDisk, writtenAt: null, unsaved: null }));
     const members = watchMembers(run);
     const acks = watchAcks();
+    const words = run.slowDisks ? WORDS.slow : WORDS.instant;
 
     function selfCounted(event: StepEvent, disk: Disk): Fault | null {
       const { before, state, server } = event;
@@ -83,7 +98,8 @@ export const durability: Property = {
       const appended = disk.unsaved ?? event;
       const text =
         `${nameOf(server)}, leader of term ${state.currentTerm}, counted itself to commit index ${state.commitIndex}, ` +
-        `but has not persisted index ${index}. ${origin(appended)}`;
+        `but ${words.lacks} index ${index}. ` +
+        `It was appended at #${appended.n} by \`${handlerOf(appended.input)}\`, ${words.unsaved}.`;
       return { text, since: appended.n };
     }
 
@@ -111,7 +127,7 @@ export const durability: Property = {
           // Saves time: the most frequent message of a leader depends only on its term.
           if (message.type === 'AppendEntriesRequest' && message.term <= disk.state.currentTerm)
             continue;
-          const wrong = notStored(event, message, disk);
+          const wrong = notStored(event, message, disk, words.advice);
           if (isHarmless(wrong)) refused ??= wrong;
           else if (wrong !== null) return wrong;
         }
@@ -130,11 +146,6 @@ function tied(text: string, since: number | null): Fault {
   return since === null ? text : { text, since };
 }
 
-/** ``It was appended at #8 by `clientRequest`, which did not persist it.`` */
-function origin({ n, input }: StepEvent): string {
-  return `It was appended at #${n} by \`${handlerOf(input)}\`, which did not persist it.`;
-}
-
 /** Finds a `persist` with an older term or a changed vote. After a crash, the server could vote twice in one term. */
 function takenBack(
   { server }: StepEvent,
@@ -151,13 +162,13 @@ function takenBack(
 }
 
 /** Finds a term, a vote or an entry that a message promises, but the disk does not have. */
-function notStored(event: StepEvent, message: Message, disk: Disk): Fault | null {
+function notStored(event: StepEvent, message: Message, disk: Disk, advice: string): Fault | null {
   const { state, unsaved } = disk;
   const { type, term, to } = message;
   if (type === 'Custom') return null;
   const { server } = event;
   const wrong = (act: string, found: string) =>
-    `${nameOf(server)} ${act} in term ${term}, but its disk ${found}. Persist first, then send.`;
+    `${nameOf(server)} ${act} in term ${term}, but its disk ${found}. ${advice}`;
   if (term > state.currentTerm) {
     const text = wrong(`sent ${nameOf(to)} ${showType(type)}`, `has term ${state.currentTerm}`);
     return isRefusal(message) || acksOldEntries(event, message, state) ? harmless(text) : text;
