@@ -26,9 +26,10 @@ const RAFTS = {
   '2E': 'first-servers-commit',
   '2F': 'target-is-behind',
   '2G': 'commit-counts-only-new-voters',
+  '2H': 'acks-before-its-write',
 };
 const WIDTH = 1280;
-/** A filter of ffmpeg. With 256 colours, a picture has less than half the size, and every students' folder has seven. */
+/** A filter of ffmpeg. With 256 colours, a picture has less than half the size, and every students' folder has them. */
 const PALETTE = 'split[a][b];[a]palettegen[p];[b][p]paletteuse=dither=none';
 
 async function pageFor(id: string): Promise<string> {
