@@ -42,11 +42,11 @@ function grantsBeforeItAsks(world: World): boolean {
 }
 
 /** Rule: a candidate that wins while its next pre-vote is under way stays leader. It may also give up the election. */
-function ignoresLateDenials(world: World, old: ServerId): void {
+function ignoresLateDenials(world: World, old: ServerId, winner: ServerId): void {
+  loseRequestsOf(world, ...real(world).filter((server) => server !== winner));
   const votes = world.network.hold((m) => m.type === 'RequestVoteResponse');
   world.restart(old);
-  const { to: winner } = world.expect('a candidate gets a reply', () => votes.messages[0]);
-  loseRequestsOf(world, ...real(world).filter((server) => server !== winner));
+  world.expect(`${winner} becomes a candidate, and gets a reply`, () => votes.messages[0]);
   const asks = world.network.hold((m) => m.from === winner && hasName(m, 'PreVoteRequest'));
   world.run(THREE_TIMEOUTS / 2);
   votes.release();
@@ -81,7 +81,7 @@ export const lease = scenarios(defaults, {
       keepsLeading(world, leader, THREE_HEARTBEATS);
       late.release();
       keepsLeading(world, leader, QUIET);
-      ignoresLateDenials(world, leader);
+      ignoresLateDenials(world, leader, asker);
     },
   },
   '2F.8': {
