@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { durability } from '../../checkers/index.ts';
 import { entry, servers, step } from '../../trace/events.test-helper.ts';
 import { RunEnded } from '../verdict.ts';
-import { describeShortRun } from './short-run.ts';
+import { describeShortRun, untimedLines } from './short-run.ts';
 
 const run = { servers, puppets: [], initial: servers };
 const log = [entry(1)];
@@ -36,4 +36,10 @@ it('a run that fails at the first start has no steps to count', () => {
   const ended = new RunEnded('crashed', 'restart threw an error');
   const [heading] = describeShortRun({ steps: 0, run, events: events.slice(0, 1), ended });
   expect(heading).toBe('The shortest run that fails like this: only the start');
+});
+
+it('the middle of a burst takes one line', () => {
+  const input = { type: 'clientRequest', command: 'x' } as const;
+  const lines = untimedLines([1, 2, 3, 4, 5].map((n) => step({ n, input })));
+  expect(lines.filter((line) => !/^(#| +\S)/.test(line))).toEqual(['… 3 more commands']);
 });

@@ -70,7 +70,7 @@ export function untimedLines(
     if (event.kind === 'skipped') return describeUntimed(event);
     const burst = folded.lines.get(event) ?? [];
     const under = [...lostWriteLines(event, events), ...linesUnder(event, output)];
-    return [...describeUntimed(withoutTimers(event)), ...under, ...burst];
+    return [...describeUntimed(withoutTimers(event)), ...under].concat(burst);
   });
   return [...startLines(events.slice(0, place)), ...shown];
 }
