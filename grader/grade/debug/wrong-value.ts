@@ -76,9 +76,11 @@ export function wrongValueBefore(
   if (failed.input.type === 'restart') return null;
   const own = steps.filter(({ server, n }) => server === failed.server && n < failed.n);
   const sinceStart = own.slice(own.findLastIndex(({ before }) => before === null));
+  // A verdict for Go begins each field with a capital letter.
+  const fields = invalid?.map((part) => part.replace(/^./, (first) => first.toLowerCase()));
   const relevant = INVARIANTS.filter(({ rules, parts, readers }) => {
     if (failed.kind !== 'fault') return rules.includes(rule);
-    if (invalid !== null) return invalid.some((part) => parts.includes(part));
+    if (fields !== undefined) return fields.some((field) => parts.includes(field));
     return readers?.test(handlerOf(failed.input)) ?? true;
   });
   const wrong = new Map<StateInvariant, WrongValue>();
