@@ -9,12 +9,13 @@ import { variants } from './variants.ts';
 const layered = variants.filter(
   (one) => one.folder === undefined && labsOf(one).some(({ id }) => id === '2E'),
 );
-const sample = layered.filter(({ id }) => id === 'slow-in-everything');
 /** The layer takes back the vote of a server that is alone, so it must know where the votes are. */
 const ownField = writes('votesGranted: [] }', 'votesGranted: [], voters: [] }');
+const OWN_FIELD = 'votes-in-another-field';
+const sample = [layered.find(({ id }) => id === OWN_FIELD) ?? expect.fail(OWN_FIELD)];
 
 it.each(shard(layered, sample))('lab 2H does not blame $id under the layer', async (variant) => {
-  const edits = [...variant.edits, ...(variant.id === 'votes-in-another-field' ? [ownField] : [])];
+  const edits = [...variant.edits, ...(variant.id === OWN_FIELD ? [ownField] : [])];
   const rafts = [{ ...variant, edits, hasSlowDisk: true as const }];
   const [result] = await mutationTest({ rafts, labs: ['2H'], bases: [1], seeds: 2 });
   expect(result?.gradings.flatMap(({ failures }) => failures)).toEqual([]);
