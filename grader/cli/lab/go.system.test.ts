@@ -5,6 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { StoredSubmission } from '../../class/directory.ts';
+import { concernsOf } from '../../class/report/report-data.ts';
 import { codeIn } from '../../grade/code.ts';
 import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { printed, raftLab } from '../../testing/run.test-helper.ts';
@@ -135,9 +137,11 @@ it('lab 2H refuses Go, and beside another lab it blames no code', async () => {
   const scenarios = ['--scenario', '2A.6', '2H.1', '2H.9'];
   const { text } = await raftLab('grade', GO_SOLUTION, ...scenarios, '--json', file);
   expect(text).toMatch(/ok +2A.6 .*2H.1 [^\n]*Lab 2H needs a Raft in TypeScript/s);
-  const [, lab] = JSON.parse(readFileSync(file, 'utf8')).labs;
+  const results = JSON.parse(readFileSync(file, 'utf8'));
   const unjudged = { verdict: 'not judged', earned: 0 };
-  expect(lab.scenarios).toMatchObject([unjudged, unjudged]);
+  expect(results.labs[1].scenarios).toMatchObject([unjudged, unjudged]);
+  const stored = { results, unreadable: null } as StoredSubmission;
+  expect(concernsOf(stored)).toEqual(['lab 2H needs TypeScript']);
 });
 
 it('spec conformance refuses Go in one sentence', async () => {
