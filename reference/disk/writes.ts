@@ -76,8 +76,8 @@ export function withSlowDisk(core: Raft): Raft<State> {
  * Why a request for a vote waits: `a` asks with `x` in its memory, and `b` grants its vote. `a` crashes, starts the same
  * term again without `x`, and wins with that vote, although `b` and `c` have committed `x`.
  *
- * Why a response waits even if its own step has changed nothing: `a` sends `x` twice. The second time, `b` already has `x`, but
- * only in its memory.
+ * Why a response waits even if its own step has changed nothing: `a` sends `x` twice. The second time, `b` already has
+ * `x`, but only in its memory.
  *
  * Why a leader need not wait: its request promises nothing about its disk. So the leader and its followers write at the
  * same time, and a command takes one write instead of two.
