@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Operation } from '../../skeleton/contract/service.ts';
-import { pairsOf } from './map.ts';
-import type { Reply, Request } from './packets.ts';
-import { execute, nothingApplied } from './sessions.ts';
-import { valueAt } from './store.ts';
+import { pairsOf } from '../service/map.ts';
+import type { Reply, Request } from '../service/packets.ts';
+import { execute, nothingApplied } from '../service/sessions.ts';
+import { valueAt } from '../service/store.ts';
 
 const APPEND: Operation = { type: 'append', key: 'x', value: 'a' };
 
