@@ -4,22 +4,17 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { writeMutant } from '../class/samples.test-helper.ts';
-import { whyNot } from '../grade/sandbox/launch.ts';
-import { SANDBOX_LEVELS } from '../grade/sandbox/level.ts';
 
-function grade(folder: string, ...options: readonly string[]) {
-  const args = ['grade', folder, '--scenario=2A.11', '--seeds=1', ...options];
+function grade(folder: string) {
+  const args = ['grade', folder, '--scenario=2A.11', '--seeds=1'];
   return execa(process.execPath, ['grader/cli/raft-lab.mjs', ...args], { reject: false });
 }
 
-it.each(SANDBOX_LEVELS.filter((level) => whyNot(level) === null))(
-  'the reference passes at level %s',
-  async (level) => {
-    const { exitCode, stdout } = await grade('reference', `--sandbox=${level}`);
-    expect(stdout).toContain('3 of 3 points');
-    expect(exitCode).toBe(0);
-  },
-);
+it('the reference passes', async () => {
+  const { exitCode, stdout } = await grade('reference');
+  expect(stdout).toContain('3 of 3 points');
+  expect(exitCode).toBe(0);
+});
 
 it('a wrong Raft gets a report', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'raft-grade-'));

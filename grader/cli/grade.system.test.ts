@@ -6,6 +6,8 @@ import { describe, expect, it, vi } from 'vitest';
 import { writeMutant } from '../class/samples.test-helper.ts';
 import { EXPLAINED_EVENTS } from '../formal/conformance/explained.ts';
 import { ROOT } from '../grade/root.ts';
+import { whyNot } from '../grade/sandbox/launch.ts';
+import { SANDBOX_LEVELS } from '../grade/sandbox/level.ts';
 import { raftText } from '../grade/sandbox/submissions.test-helper.ts';
 import { replayHint } from '../run/report/replay-hint.ts';
 import { type Printed, raftLab } from '../testing/run.test-helper.ts';
@@ -33,6 +35,15 @@ function wrapped(name: string, body: string): string {
   );
   return raft;
 }
+
+it.each(SANDBOX_LEVELS.filter((level) => whyNot(level) === null))(
+  'the reference passes at level %s',
+  async (level) => {
+    const args = ['grade', 'reference', '--scenario=2A.11', '--seeds=1', `--sandbox=${level}`];
+    const { stdout } = await execa(process.execPath, ['grader/cli/raft-lab.mjs', ...args]);
+    expect(stdout).toContain('3 of 3 points');
+  },
+);
 
 it('grade accepts harmless habits, and writes a valid trace', async () => {
   const raft = wrapped(
