@@ -57,9 +57,11 @@ describeSlow("the students' folder of a course in Go", () => {
 
   it('gets the labs that the course has added in an update, and keeps the others', async () => {
     const course = allLabs.filter(({ id }) => id === '2S');
+    const own = `${text('skeleton/kv/server.go')}// Also mine.\n`;
+    writeFileSync(join(out, 'skeleton/kv/server.go'), own);
     await writeStudentsFolder(out, { lab2T: false, language: 'go', course });
     expect(text('skeleton/Specify.tla')).toContain('MODULE Specify');
-    expect(text('skeleton/kv/server.go')).toContain('// Mine.');
+    expect(text('skeleton/kv/server.go')).toBe(own);
   });
 
   it('keeps a service in TypeScript in an update, until the student deletes it', async () => {
