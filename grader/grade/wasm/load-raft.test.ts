@@ -116,7 +116,7 @@ describe('a module gets a verdict', () => {
       const data = replyWith(state, [...effects, null]);
       expect(verdictOf(tinyModule({ data }))).toMatch(/^crashed: restart on \w+ (breaks|returned)/);
     });
-    fc.assert(property, { seed: 1, numRuns: 40 });
+    fc.assert(property, { numRuns: 40 });
   });
 });
 

@@ -36,5 +36,5 @@ it('continues from any earlier state, in any slot', () => {
       reached.push({ call, state: reply });
     }
   });
-  fc.assert(property, { seed: 1 });
+  fc.assert(property);
 });
