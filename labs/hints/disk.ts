@@ -48,7 +48,7 @@ export const diskHints: readonly Hint[] = [
   {
     about: ['2H.6'],
     read: '"A server counts itself" in the handout of lab 2H',
-    lookAt: ['campaign', 'handleStored', 'startWrites'],
+    lookAt: ['awaitOwnVote', 'handleStored', 'startWrites'],
     mistakes: [
       'A server that is alone leads before its term and vote are stored, or commits from its memory.',
       'A server that is alone stays a candidate, because nothing counts its vote when the write is done.',
@@ -69,7 +69,7 @@ export const diskHints: readonly Hint[] = [
   {
     about: ['2H.9'],
     read: '"Look-up" in the handout of lab 2H',
-    lookAt: ['settle', 'handleStored', 'campaign'],
+    lookAt: ['settle', 'handleStored', 'awaitOwnVote'],
     mistakes: [
       'The server waits for the notice of each write. A later notice can take its place.',
       'A late notice lowers the number of the last finished write.',

@@ -17,8 +17,8 @@ export function inFlight(most: number): readonly Edit[] {
   return [
     writes('s.stored === s.begun;', `s.begun - s.stored < ${most};`),
     writes(
-      'begunIndex: lastIndex(next.state)',
-      'ends: [...(s.ends ?? []).filter(([n]) => n > s.stored), [needed, lastIndex(next.state)]]',
+      'begunIndex },',
+      'ends: [...(s.ends ?? []).filter(([n]) => n > s.stored), [s.begun + 1, begunIndex]] },',
     ),
     writes(
       'stored: before.begun, ownMatchIndex: before.begunIndex',
@@ -126,18 +126,17 @@ export const diskVariants = variantsOf({
     story: `As in etcd, a candidate sends its requests while it writes, and counts its own vote last. It does so only if
       its log is stored: after a crash, votes for a longer log would otherwise elect a shorter one.`,
     hasSlowDisk: true,
-    edits: asksEarlyIf('begins'),
+    edits: asksEarlyIf('s.next !== null && s.stored === s.begun'),
   },
   'alone-leads-and-rejects': {
     story:
       'A server that is alone leads at once, but rejects all proposals until its vote is stored.',
     hasSlowDisk: true,
     edits: [
-      writes('awaitOwnVote(before, inner)', 'inner'),
       writes(
-        'settle(s, core.electionTimeout(s, env))',
-        `settle(s, core.electionTimeout(s.role === 'leader' ? s
-          : { ...s, ownMatchIndex: 0, begunIndex: 0, voteIn: s.begun + 1 }, env))`,
+        'awaitOwnVote(s, core.electionTimeout(s, env))',
+        `core.electionTimeout(s.role === 'leader' ? s
+          : { ...s, ownMatchIndex: 0, begunIndex: 0, voteIn: s.begun + 1 }, env)`,
       ),
       ...['clientRequest', 'changeServers'].map((name) =>
         writes(
