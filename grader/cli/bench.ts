@@ -21,7 +21,7 @@ Examples:
 
 export function addBench(program: CommandUnknownOpts): void {
   program
-    .command('bench', { hidden: true }) // See docs/look-up/performance.md.
+    .command('bench', { hidden: true }) // See docs/contributors/measuring.md.
     .description('Measure the speed of the simulator.')
     .option(
       '--checker [models...]',
