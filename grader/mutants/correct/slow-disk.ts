@@ -20,10 +20,8 @@ export function inFlight(most: number): readonly Edit[] {
       'begunIndex },',
       'ends: [...(s.ends ?? []).filter(([n]) => n > s.stored), [s.begun + 1, begunIndex]] },',
     ),
-    writes(
-      'stored: before.begun, ownMatchIndex: before.begunIndex',
-      'stored: m.body.write, ownMatchIndex: before.ends.find(([n]) => n === m.body.write)[1]',
-    ),
+    writes('stored: before.begun,', 'stored: m.body.write,'),
+    writes('before.begunIndex', 'before.ends.find(([n]) => n === m.body.write)[1]'),
     writes('s.next !== null)', 's.next !== null || s.stored < s.begun)'),
   ];
 }
