@@ -15,6 +15,11 @@ import { type Course, CourseError, type CourseLab } from './course.ts';
 /** The points of a whole lab with the weight 1. */
 const LAB_POINTS = 100;
 
+/** False for a grading with `--scenario`, which lacks scenarios on purpose and has fewer points. */
+export function isWholeLab({ points, weight = 1 }: LabGrade): boolean {
+  return points >= Math.round(10 * LAB_POINTS * weight) / 10;
+}
+
 export class AppliedCourse {
   readonly course: Course;
   /** See the constructor. */
@@ -74,8 +79,7 @@ export class AppliedCourse {
   /** A grading with `--scenario` lacks scenarios on purpose, and has fewer points. It must still have one. */
   #refuseUnplayed(stored: LabGrade, counting: readonly string[], where: string): void {
     const missing = counting.filter((id) => stored.scenarios.every((one) => one.id !== id));
-    const isWhole = stored.points >= Math.round(10 * LAB_POINTS * (stored.weight ?? 1)) / 10;
-    if (missing.length === 0 || (!isWhole && missing.length < counting.length)) return;
+    if (missing.length === 0 || (!isWholeLab(stored) && missing.length < counting.length)) return;
     const named = missing.length > 5 ? [...missing.slice(0, 5), 'and others'] : missing;
     throw new CourseError(
       `${where} has no result for ${named.join(', ')}, which ${this.course.file} counts. Grade again with this course, or drop what was not played.`,
