@@ -5,7 +5,14 @@
  * module checks only the few indexes at which the term changes or a log ends.
  */
 import type { LogEntry } from '../../../skeleton/contract/index.ts';
-import { firstIndex, type Log, lastIndex, snapshotIndex, termAt } from '../../trace/log.ts';
+import {
+  emptyDisk,
+  firstIndex,
+  type Log,
+  lastIndex,
+  snapshotIndex,
+  termAt,
+} from '../../trace/log.ts';
 
 /** The array positions at which an entry's term differs from the previous entry's. */
 const termChanges = new WeakMap<readonly LogEntry[], number[]>();
@@ -23,6 +30,12 @@ export function firstDifference(log: Log, other: Log): number {
     (index) => index >= first && termAt(log, index) !== termAt(other, index),
   );
   return Math.min(...different);
+}
+
+/** The first index at which any logs differ. Each is compared with the least compacted one, whose snapshot hides nothing. */
+export function firstDifferenceAmong(logs: readonly Log[]): number {
+  const [whole = emptyDisk] = logs.toSorted((a, b) => snapshotIndex(a) - snapshotIndex(b));
+  return Math.min(...logs.map((log) => firstDifference(log, whole)));
 }
 
 function changes(log: Log): readonly number[] {

@@ -4,12 +4,12 @@ import { type ComponentChildren, Fragment } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { indexLine } from '../../run/report/server-table.ts';
-import { emptyDisk, type Log, lastIndex, snapshotIndex } from '../../trace/log.ts';
+import { type Log, lastIndex } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { DiskRow } from './disk-row.tsx';
 import { disksAt } from './disks.ts';
 import { Entry } from './entry.tsx';
-import { firstDifference } from './log-difference.ts';
+import { firstDifference, firstDifferenceAmong } from './log-difference.ts';
 import { isAdministrator, leaderOf, type ServerAtEvent, serverAt } from './picture.ts';
 import type { RunView } from './run-view.ts';
 import { termColour } from './terms.ts';
@@ -209,18 +209,15 @@ function Legend({
   );
 }
 
-function isUnstored({ state, disk, usesDisk }: ServerAtEvent): boolean {
+/** True if the log has an entry that is not on the disk. */
+export function isUnstored({ state, disk, usesDisk }: ServerAtEvent): boolean {
   return usesDisk && state !== null && firstDifference(state, disk) <= lastIndex(state);
 }
 
 /** The part of the logs to show: the end, or the place where they start to differ. */
 function indexesOf(logs: readonly Log[], entriesMax: number): readonly number[] {
   const last = Math.max(0, ...logs.map(lastIndex));
-  // Compares each log with the least compacted one, whose snapshot hides none of the others' entries.
-  const [whole = emptyDisk] = logs.toSorted(
-    (one, other) => snapshotIndex(one) - snapshotIndex(other),
-  );
-  const differs = Math.min(...logs.map((log) => firstDifference(log, whole)));
+  const differs = firstDifferenceAmong(logs);
   const first = Math.max(1, Math.min(differs - 2, last - entriesMax + 1));
   const count = Math.min(entriesMax, Math.max(last - first + 1, 0));
   return Array.from({ length: count }, (_, at) => first + at);

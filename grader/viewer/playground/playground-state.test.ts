@@ -1,9 +1,10 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import { keyOf } from '../../run/in-flight.ts';
+import { keyOf, type SentMessage } from '../../run/in-flight.ts';
 import type { MessageOrigin, ScheduleStep } from '../../run/schedule.ts';
 import { judgedReference } from '../../run/search/schedules.test-helper.ts';
 import { requestTo } from '../../trace/administrator.ts';
+import { isStored } from '../../trace/disks.ts';
 import { actionsOf, presentOf, timetableOf } from './play-actions.ts';
 import { PlaygroundState, scheduleFor } from './playground-state.ts';
 import type { PlayRequest } from './protocol.ts';
@@ -135,6 +136,27 @@ describe('the playground', () => {
       disk: { currentTerm: 1, votedFor: 's1' },
     });
     expect(playground.waiting.value.map(({ message }) => message.to)).toEqual(['s3']);
+  });
+
+  it.each([
+    { does: 'crash', server: 's1' },
+    { does: 'restart', server: 's1' },
+    { does: 'electionTimeout', server: 's1', crashAfter: 9 },
+  ] as const)('lists no notice of a slow disk after its server crashes: $does', (crash) => {
+    const owners = (list: readonly SentMessage[]) =>
+      list.flatMap(({ message }) => (isStored(message) ? message.to : []));
+    playground.open({ ...scheduleFor(3), slowDisks: true });
+    playground.take({ does: 'electionTimeout', server: 's1' });
+    playground.take({ does: 'electionTimeout', server: 's2' });
+    expect(owners(playground.waiting.value)).toEqual(['s1', 's2']);
+    playground.take(crash);
+    expect(owners([...playground.waiting.value, ...playground.arrived.value])).toEqual(['s2']);
+    playground.take({ does: 'restart', server: 's1' });
+    playground.take({ does: 'electionTimeout', server: 's1' });
+    expect(owners([...playground.waiting.value, ...playground.arrived.value])).toEqual([
+      's2',
+      's1',
+    ]);
   });
 
   it('holds a message back until the user lets it go', () => {

@@ -3,6 +3,7 @@
 import { showVoters } from '../../checkers/entry.ts';
 import { lastIndex, snapshotIndex } from '../../trace/log.ts';
 import { leaderOf } from '../drawing/picture.ts';
+import { isUnstored } from '../drawing/servers.tsx';
 import type { RingContext } from './context.ts';
 import { COMMIT_WORDS } from './texts.ts';
 import { transitsOf } from './traffic.ts';
@@ -30,6 +31,7 @@ export function RingLegend({
     ['reply', hasTimers && hasHeartbeats],
     ['committed', hasDashed || states.some((state) => state.commitIndex > snapshotIndex(state))],
     ['uncommitted', hasDashed],
+    ['not on disk', servers.some(isUnstored)],
   ] as const;
   return (
     <p class="ring-key">

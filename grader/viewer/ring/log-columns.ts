@@ -1,6 +1,6 @@
 /** Chooses the columns of the table of logs. */
-import { emptyDisk, type Log, lastIndex, snapshotIndex } from '../../trace/log.ts';
-import { firstDifference } from '../drawing/log-difference.ts';
+import { type Log, lastIndex } from '../../trace/log.ts';
+import { firstDifferenceAmong } from '../drawing/log-difference.ts';
 import type { Picture } from '../drawing/picture.ts';
 import type { RingDetail } from './details.ts';
 
@@ -81,12 +81,7 @@ export function logLayout(
 function logColumns(logs: readonly Log[], count: number): readonly number[] {
   const last = Math.max(count, ...logs.map(lastIndex));
   const tail = range(last - count + 1, count);
-  // The least compacted log hides none of the others' entries in its snapshot.
-  const [whole = emptyDisk] = logs.toSorted(
-    (one, other) => snapshotIndex(one) - snapshotIndex(other),
-  );
-  const differs = Math.min(...logs.map((log) => firstDifference(log, whole)));
-  const from = Math.max(1, differs - 1);
+  const from = Math.max(1, firstDifferenceAmong(logs) - 1);
   if (from > last - count) return tail;
   const early = Math.floor(count / 2);
   return [...range(from, early), ...tail.slice(early)];

@@ -34,35 +34,19 @@ function linesOf(trace: string | null): readonly TraceLine[] | null {
         .map((line): TraceLine => JSON.parse(line));
 }
 
+const SHARED_PROPS = { beside: signal(null), loadStories, save: null };
+
 function showPlayground(bundle: Bundle): void {
   playground.load(bundle);
-  render(
-    <Playground
-      title="Your Raft, step by step"
-      playground={playground}
-      beside={signal(null)}
-      loadStories={loadStories}
-      save={null}
-    />,
-    app,
-  );
+  const title = 'Your Raft, step by step';
+  render(<Playground title={title} playground={playground} {...SHARED_PROPS} />, app);
 }
 
 async function showStory(title: string): Promise<void> {
   const stories = await loadStories();
   const story = stories.find((one) => one.title === title);
   const first: PlaygroundView = story ? viewOfStory(story) : { does: 'choose', stories };
-  render(
-    <Playground
-      title={title}
-      playground={null}
-      beside={signal(null)}
-      first={first}
-      loadStories={loadStories}
-      save={null}
-    />,
-    app,
-  );
+  render(<Playground title={title} playground={null} first={first} {...SHARED_PROPS} />, app);
 }
 
 async function loadStories(): Promise<readonly AnyStory[]> {
