@@ -1,10 +1,8 @@
 /** `raft-lab site`: the annotated reference as a website. */
 import { type CommandUnknownOpts, InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import { SITE_PORT } from '../viewer/serving.ts';
 import { courseOption, jobsOption, upTo } from './common/options.ts';
 import { inKit } from './places.ts';
-
-/** It spells RAFT on the keys of a phone. */
-const PORT = 7238;
 
 export function addSite(program: CommandUnknownOpts): void {
   const folder = inKit('out/site');
@@ -24,7 +22,7 @@ export function addSite(program: CommandUnknownOpts): void {
     .addOption(
       new Option(
         '--port <port>',
-        `serve on this port; a browser keeps the work of the lab page for each port (default: ${PORT})`,
+        `serve on this port; a browser keeps the work of the lab page for each port (default: ${SITE_PORT})`,
       )
         .argParser(upTo(65_535))
         .implies({ serve: true }),
@@ -41,7 +39,7 @@ Examples:
     )
     .action(async (options) => {
       const { runSite } = await import('./servers/run-site.ts');
-      process.exitCode = await runSite({ folder, port: PORT }, options);
+      process.exitCode = await runSite(folder, options);
     });
 }
 

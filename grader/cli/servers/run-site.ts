@@ -5,6 +5,7 @@ import { setFlagsFromString } from 'node:v8';
 import { publicCourse } from '../../grade/course/public-part.ts';
 import type { SiteAudience } from '../../publish/site/guides.ts';
 import { SiteMaker } from '../../publish/site/make.ts';
+import { SERVE_COMMAND, SITE_ADDRESS, SITE_PORT } from '../../viewer/serving.ts';
 import { openCourse } from '../common/course.ts';
 import { checkNewFolder } from '../common/files.ts';
 import { ProgressLine } from '../common/progress-line.ts';
@@ -12,6 +13,12 @@ import { print } from '../common/terminal.ts';
 import { addressOf } from './page-server.ts';
 import { sitePort } from './site-port.ts';
 import { startSiteServer } from './site-server.ts';
+
+const HOW_TO_SERVE = [
+  `To serve it, run this in that folder, and open ${SITE_ADDRESS}`,
+  `  ${SERVE_COMMAND}`,
+  'Without Python, use any server for static files, or build the site with --serve.',
+];
 
 interface SiteFlags {
   readonly out?: string;
@@ -23,29 +30,26 @@ interface SiteFlags {
   readonly jobs?: number;
 }
 
-/** The values without `--out` and `--port`. That folder is replaced. */
-interface SiteDefaults {
-  readonly folder: string;
-  readonly port: number;
-}
-
-export async function runSite(usual: SiteDefaults, flags: SiteFlags): Promise<0 | 1> {
+/** @param usualFolder - The folder without `--out`. It is replaced. */
+export async function runSite(usualFolder: string, flags: SiteFlags): Promise<0 | 1> {
   const { out, for: audience, serve = false, url, jobs } = flags;
   const applied = await openCourse(flags.course);
   const course = applied === null ? undefined : publicCourse(applied);
   // A refused port must leave the folder as it is, because another server may show it.
-  const { port = 0, warning = [] } = serve ? await sitePort(usual.port, flags.port) : {};
-  if (out === undefined) await rm(usual.folder, { recursive: true, force: true });
+  const { port = 0, warning = [] } = serve ? await sitePort(SITE_PORT, flags.port) : {};
+  if (out === undefined) await rm(usualFolder, { recursive: true, force: true });
   else checkNewFolder(out);
-  const folder = out ?? usual.folder;
+  const folder = out ?? usualFolder;
   // Each mutant is new code that runs only briefly, so inlining costs V8 more time than it saves.
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
   const maker = await SiteMaker.open(folder, audience, { url, course, jobs });
   // A site for students is served only after its leak check.
   if (!serve || audience === 'students') {
     const code = await finish(maker, folder);
-    if (serve && code === 0) announce(await startSiteServer(folder, undefined, port), warning);
-    return code;
+    if (code !== 0) return code;
+    if (serve) announce(await startSiteServer(folder, undefined, port), warning);
+    else print(HOW_TO_SERVE);
+    return 0;
   }
   print(['Making the home page…']);
   await maker.draft();
@@ -72,7 +76,7 @@ async function finish(maker: SiteMaker, folder: string): Promise<0 | 1> {
     print([`DO NOT PUBLISH ${folder}. It contains parts that no student may get.`]);
     return 1;
   }
-  print([`The site is ${folder}. Its first page is index.html.`]);
+  print([`The site is ${folder}. Its stories, playgrounds and lab page need a web server.`]);
   return 0;
 }
 

@@ -9,26 +9,18 @@ export interface HtmlPage {
   readonly head: readonly string[];
   /** The elements after `#app`, into which the script draws. */
   readonly body: readonly string[];
-  /** Leaves out the optional tags `<head>` and `<body>`. */
-  readonly isTerse?: boolean;
 }
 
-export function htmlPage({ title, policy, head, body, isTerse = false }: HtmlPage): string {
-  const within = (tag: string, lines: readonly string[]): readonly string[] =>
-    isTerse ? lines : [`<${tag}>`, ...lines, `</${tag}>`];
-  return [
-    '<!doctype html>',
-    '<html lang="en">',
-    ...within('head', [
-      '<meta charset="utf-8">',
-      `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
-      '<meta name="viewport" content="width=device-width, initial-scale=1">',
-      `<title>${title.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</title>`,
-      ...head,
-    ]),
-    ...within('body', ['<div id="app"></div>', ...body]),
-    '</html>\n',
-  ].join('\n');
+export function htmlPage({ title, policy, head, body }: HtmlPage): string {
+  return `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${title.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</title>
+${[...head, '<div id="app"></div>', ...body].join('\n')}
+</html>
+`;
 }
 
 /** The hash of a file, for a security policy or for `integrity`. */

@@ -94,7 +94,7 @@ export async function buildSpecPlayground(): Promise<ReadonlyMap<string, string 
 const PAGE = htmlPage({
   title: 'Break a rule of Raft',
   policy: "default-src 'self'; style-src 'self' 'unsafe-inline'",
-  head: ['<link rel="stylesheet" href="style.css">', '<script src="colours.js"></script>'],
+  head: ['<link rel="stylesheet" href="style.css">', '<script src="prelude.js"></script>'],
   body: ['<script type="module" src="spec-playground.js"></script>'],
 });
 
@@ -107,7 +107,7 @@ function scripts(): Promise<BrowserBundle> {
       'spec-playground': 'grader/viewer/spec/spec-playground.tsx',
       'check-worker': 'grader/viewer/spec/check-worker.ts',
       style: 'grader/viewer/spec/style.css',
-      colours: 'grader/viewer/colours.ts',
+      prelude: 'grader/viewer/prelude.ts',
     },
     splitting: true,
     // web-tree-sitter imports these modules only under Node.

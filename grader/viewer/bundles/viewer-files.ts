@@ -59,26 +59,13 @@ export function viewerFileName(source: ViewerFile): string {
 export async function buildViewerFile(
   source: string,
 ): Promise<{ readonly text: string; readonly inputs: readonly string[] }> {
-  const { script, style, inputs } = await buildViewerScript(source);
-  return { text: source.endsWith('.tsx') ? htmlOf(script, style) : script, inputs };
-}
-
-/** A script of the viewer, and the style of all its pages. */
-interface ViewerScript {
-  readonly script: string;
-  readonly style: string;
-  /** The source files in the script. */
-  readonly inputs: readonly string[];
-}
-
-/** Bundles a script and the style. */
-export async function buildViewerScript(source: string): Promise<ViewerScript> {
   const { files, inputs } = await browserBundle({
     entryPoints: [source, 'grader/viewer/style.css'],
   });
   const findOutput = (end: string): string =>
     [...files].find(([name]) => name.endsWith(end))?.[1].trim() ?? '';
-  return { script: findOutput('.js'), style: findOutput('.css'), inputs };
+  const script = findOutput('.js');
+  return { text: source.endsWith('.tsx') ? htmlOf(script, findOutput('.css')) : script, inputs };
 }
 
 /** The page's content security policy allows only this script and this style, and requests to the page's own server. */

@@ -9,6 +9,8 @@ async function unpacked(text: string): Promise<AnyFlightData> {
   return new Response(stream).json();
 }
 
-const data = await unpacked(document.getElementById('flight')?.textContent ?? '');
-document.title = `${data.about.title} — Raft flight recorder`;
-render(<AnyRecorder data={data} />, document.getElementById('app') as HTMLElement);
+// The site loads this script as a classic one, which cannot await.
+void unpacked(document.getElementById('flight')?.textContent ?? '').then((data) => {
+  document.title = `${data.about.title} — Raft flight recorder`;
+  render(<AnyRecorder data={data} />, document.getElementById('app') as HTMLElement);
+});
