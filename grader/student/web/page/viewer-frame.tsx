@@ -26,12 +26,8 @@ function showFlight({ traces, ...about }: Flight): void {
 }
 
 function linesOf(trace: string | null): readonly TraceLine[] | null {
-  return trace === null
-    ? null
-    : trace
-        .trimEnd()
-        .split('\n')
-        .map((line): TraceLine => JSON.parse(line));
+  const lines = trace?.trimEnd().split('\n');
+  return lines?.map((line): TraceLine => JSON.parse(line)) ?? null;
 }
 
 const SHARED_PROPS = { beside: signal(null), loadStories, save: null };
