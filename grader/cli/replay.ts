@@ -28,7 +28,7 @@ Exit code: 0 if every step is the same, 1 if one differs.`,
 
 /** Replays, prints, and returns the exit code. */
 export async function replayOn(file: string, folder: string): Promise<0 | 1> {
-  const { checkWork } = await import('./common/files.ts');
+  const { prepareWork } = await import('./common/begin-labs.ts');
   const { inReader, readTraceText } = await import('./common/trace-file.ts');
   const { VALIDATE_TRACE } = await import('../grade/trace-file.ts');
   const { buildPrograms } = await import('../grade/build.ts');
@@ -38,7 +38,7 @@ export async function replayOn(file: string, folder: string): Promise<0 | 1> {
   const text = await readTraceText(file);
   // The labs only choose the code to load.
   const labs = isServiceTrace(text) ? serviceLabs(allLabs) : [];
-  checkWork(folder, labs);
+  await prepareWork(folder, labs);
   await inReader(file, VALIDATE_TRACE, { text });
   const session = await openAnnounced({
     folder,

@@ -9,6 +9,7 @@ import { readServiceTrace } from '../../service/trace/file.ts';
 import { isServiceTrace } from '../../service/trace/lines.ts';
 import { TraceError } from '../../trace/file.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
+import { prepareWork } from '../common/begin-labs.ts';
 import { checkSubmission, checkWork } from '../common/files.ts';
 import { onOwnRaft } from '../common/own-raft.ts';
 import { requireSupport, selectLabs, usualLabs } from '../common/selection.ts';
@@ -99,7 +100,7 @@ async function debugScenario(labs: readonly Lab[], options: NamedOptions): Promi
     const ids = all.map(({ id }) => id).join(', ');
     throw new UsageError(`Several labs have a scenario ${other?.name}. Name one of them: ${ids}.`);
   }
-  checkWork(folder, labs);
+  await prepareWork(folder, labs);
   if (options.raft !== undefined) checkSubmission(folder);
   const code = await serviceForDebugging(folder);
   const raft = options.raft === undefined ? undefined : await raftForDebugging(folder);
@@ -119,7 +120,7 @@ async function debugTrace(file: string, text: string, options: NamedOptions): Pr
   const recording = await Promise.resolve(text)
     .then(readServiceTrace)
     .catch(refuseOn(TraceError, file));
-  checkWork(options.folder, services);
+  await prepareWork(options.folder, services);
   const code = await serviceForDebugging(options.folder);
   if (code === null) return 1;
   await debugService(recording, file, code, options);

@@ -73,14 +73,15 @@ async function writeSolution(name: string, options: SolutionOptions): Promise<vo
     return;
   }
   const { findCourse, languageOf } = await import('../common/course.ts');
-  const course = options.language === undefined ? await findCourse(options.course) : null;
+  const course = await findCourse(options.course);
   // Before 0.7.0, lab 3 needed no --language in a course with two.
   const isOpen = !RAFT_TRACK.includes(lab) && course !== null && course.languages.length > 1;
   const language = options.language ?? (isOpen ? 'typescript' : languageOf(course));
   if (lab === '2H' && language === 'go') {
     throw new UsageError('Lab 2H does not work in Go. Add --language typescript.');
   }
-  await writeFiles(folder, await solutionFiles(lab, language));
+  const included = course?.labs.map(({ id }) => id);
+  await writeFiles(folder, await solutionFiles(lab, language, included));
   print([
     `The model solution up to lab ${lab}${language === 'go' ? ' in Go' : ''} is ${folder}. Release it after the last extension has ended.`,
     "Hand it out as a zip, apart from the students' folder. Its README.md says how to build on it and keep one's own work.",

@@ -1,6 +1,5 @@
 /** The labs that the command line of `raft-lab lab` selects. */
 
-import { relative } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
 import { codeIn } from '../../grade/code.ts';
 import {
@@ -15,16 +14,17 @@ import {
 } from '../../run/lab.ts';
 import { inLanguage } from '../../student/round/in-language.ts';
 import { UsageError } from '../command-line.ts';
+import { beginLabs } from '../common/begin-labs.ts';
 import { labsOnOffer, openCourse } from '../common/course.ts';
 import { checkWork, requireLanguage } from '../common/files.ts';
 import { onOwnRaft } from '../common/own-raft.ts';
 import { requireAnySupport, selectByName } from '../common/selection.ts';
-import { inProject } from '../places.ts';
 
 interface LabWords {
   readonly folder: string;
   readonly test?: string;
   readonly course?: string;
+  readonly watch?: true;
   readonly past?: readonly string[];
   readonly raft: readonly string[] | undefined;
   readonly coverage: true | undefined;
@@ -38,7 +38,7 @@ interface LabWords {
  */
 export async function labsToPlay(
   id: string | undefined,
-  { folder, test = '', course: named, past, raft, coverage, ui }: LabWords,
+  { folder, test = '', course: named, past, raft, coverage, ui, watch }: LabWords,
 ): Promise<{ readonly labs: readonly Lab[]; readonly course: readonly Lab[] }> {
   const selection = { lab: id === undefined ? [] : [id], scenario: test === '' ? [] : [test] };
   const applied = await openCourse(named);
@@ -51,7 +51,8 @@ export async function labsToPlay(
   }
   const played = coverage ? labsFor('--coverage', selected) : selected;
   const labs = raft === undefined ? played : onOwnRaft(selected, raft);
-  if (labs.some(({ isOptional }) => isOptional)) await beginLabs(folder, labs);
+  // The screen of `--watch` can go on to any lab of the course.
+  await beginLabs(folder, [...labs, ...((watch && applied?.labs) || [])]);
   checkWork(folder, labs);
   if (raft !== undefined) checkWork(folder, []);
   if (coverage && labs.some(isRaftLab)) requireLanguage(folder, '--coverage');
@@ -65,14 +66,6 @@ function trackOf(labs: readonly Lab[], folder: string): readonly Lab[] | null {
   if (!labs.some((lab) => hasFeature(lab, 'steady'))) return null;
   const track = raftLabs(allLabs).filter((lab) => !hasFeature(lab, 'disks'));
   return track.map((lab) => withStepsFor(folder, lab));
-}
-
-/** Adds the files of optional labs that `skeleton/` of a students' folder lacks. */
-async function beginLabs(folder: string, labs: readonly Lab[]): Promise<void> {
-  if (relative(folder, inProject('skeleton')) !== '') return;
-  const { addStarters } = await import('../../publish/handout/starters.ts');
-  const added = await addStarters(inProject('.'), labs);
-  for (const path of added) console.error(`Added ${inProject(path)}`);
 }
 
 /** A lab whose steps name files and handlers in the language of the student's code. */

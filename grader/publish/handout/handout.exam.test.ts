@@ -70,9 +70,6 @@ describeSlow('the handout', () => {
       for (const file of [...own, ...ofTheKit]) writeFileSync(join(out, file), 'changed');
       const old = ['grader/engine/old.mjs', 'docs/glossary.md'].map((path) => join(out, path));
       for (const path of old) writeFileSync(path, 'of an earlier version');
-      // The folder of an earlier version has no module and no service.
-      const added = ['Specify.tla', 'kv.ts', 'service'].map((name) => join(out, 'skeleton', name));
-      for (const path of added) rmSync(path, { recursive: true });
       await execa({ cwd: out })`git init`;
       const { code, text: said } = await raftLab('kit', 'students', '--out', out, '--update');
       expect(said).toContain('For lab 2T, it contains');
@@ -80,8 +77,8 @@ describeSlow('the handout', () => {
       expect(own.map(text)).toEqual(own.map(() => 'changed'));
       expect(ofTheKit.map(text)).toEqual(before);
       expect(old.filter(existsSync)).toEqual([]);
-      expect(text('skeleton/Specify.tla')).toContain('NotWrittenYet');
-      expect(added.filter(existsSync)).toEqual(added);
+      const optional = ['Specify.tla', 'kv.ts'].map((name) => join(out, 'skeleton', name));
+      expect(optional.filter(existsSync)).toEqual([]);
     });
   });
 });

@@ -1,8 +1,9 @@
-import { mkdtempSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { lab } from '../../../labs/2H/lab.ts';
+import { optionalLabs } from '../../../labs/optional.ts';
 import { writeFiles } from './files.ts';
 import { kitSkeleton } from './kit-files.ts';
 import { addStarters, startersFile } from './starters.ts';
@@ -20,4 +21,31 @@ it('lab 2H adds its two files to an older skeleton, and replaces no work', async
   expect(await addStarters(project, [lab])).toEqual([]);
   const isOwn = (path: string): boolean => readFileSync(join(project, path), 'utf8') === 'mine';
   expect([...older, stubs].every(isOwn)).toBe(true);
+});
+
+it('a folder of 0.7.0 has all starters, so no lab changes it', async () => {
+  const project = mkdtempSync(join(tmpdir(), 'raft-starters-'));
+  const skeleton = await kitSkeleton();
+  const own = [...skeleton.keys()].map((path) => [path, 'mine'] as const);
+  await writeFiles(project, new Map([...own, ...startersFile(skeleton)]));
+  expect(await addStarters(project, optionalLabs)).toEqual([]);
+});
+
+it('a folder in Go of 0.7.0 gets the tests of a lab with its starters', async () => {
+  const project = mkdtempSync(join(tmpdir(), 'raft-starters-'));
+  const paths = ['labs/2S/lab.test.ts', 'skeleton/Specify.tla', 'labs/3A/lab.test.ts'];
+  await writeFiles(project, startersFile(new Map(paths.map((path) => [path, '']))));
+  const labs = optionalLabs.filter(({ id }) => id === '2S');
+  expect(await addStarters(project, labs)).toEqual(paths.slice(0, 2));
+});
+
+it('no starter is written outside the folder', async () => {
+  const top = mkdtempSync(join(tmpdir(), 'raft-starters-'));
+  const project = join(top, 'labs');
+  const paths = ['skeleton/kv.ts', 'skeleton/disk/writes.ts', 'skeleton/service/../../../up.ts'];
+  const starters = startersFile(new Map(paths.map((path) => [path, ''])));
+  await writeFiles(project, new Map([['skeleton/raft.ts', ''], ...starters]));
+  symlinkSync(top, join(project, 'skeleton/disk'), 'junction');
+  expect(await addStarters(project, optionalLabs)).toEqual(['skeleton/kv.ts']);
+  expect(readdirSync(top)).toEqual(['labs']);
 });

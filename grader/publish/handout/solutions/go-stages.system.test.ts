@@ -25,7 +25,7 @@ const NAMES_OF: Readonly<Record<string, RegExp>> = {
 const skeleton = new Map(
   [...(await skeletonIn('go'))].map(([path, text]) => [path.replace('skeleton/', ''), `${text}`]),
 );
-const ofRaft = [...skeleton].filter(([name]) => !name.startsWith('kv/'));
+const ofRaft = [...skeleton].filter(([name]) => !/^(kv\/|steady_leader|with_joint)/.test(name));
 const CHAPTER = /^(?!raft\.)[a-z]+\.go$/;
 const declarationsOf = (files: ReadonlyMap<string, string>) =>
   [...files].flatMap(([name, text]) => (CHAPTER.test(name) ? parseChapter(text).declarations : []));
@@ -86,9 +86,10 @@ describe.each([...lateGoStages, ...goServiceStages])('the solution of $lab in Go
   });
 
   it('switches on the layers of its labs, and solves no other track', () => {
-    const ignored = [...files].filter(([, text]) => text.startsWith('//go:build ignore'));
-    const layers = ['steady_leader.go', 'with_joint.go'].slice(['2F', '2G'].indexOf(lab) + 1);
-    expect(ignored).toEqual(layers.map((name) => [name, skeleton.get(name)]));
+    const layers = ['steady_leader.go', 'with_joint.go'];
+    const begun = layers.filter((name) => files.has(name));
+    expect(begun).toEqual(layers.slice(0, ['2F', '2G'].indexOf(lab) + 1));
+    expect([...files].filter(([, text]) => text.startsWith('//go:build ignore'))).toEqual([]);
     const changed = [...files].filter(
       ([name, text]) => name.endsWith('.go') && skeleton.get(name) !== text,
     );

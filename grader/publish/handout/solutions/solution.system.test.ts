@@ -53,7 +53,11 @@ describe.each(stages)('the model solution of $lab', (stage) => {
   }
 
   it('has the files of the skeleton, and changes only its own chapters', async () => {
-    const names = (await filesOf(join(ROOT, 'skeleton'))).filter((name) => !name.startsWith('go/'));
+    const others =
+      ids === raftIds
+        ? /^(go|disk|extensions|service)\/|^kv\.|\.tla$/
+        : /^(go|disk|extensions)\/|\.tla$/;
+    const names = (await filesOf(join(ROOT, 'skeleton'))).filter((name) => !others.test(name));
     expect([...files.keys()]).toEqual([...names, 'README.md']);
     for (const name of names.filter((one) => !chapter.test(one))) {
       expect(files.get(name)).toBe(await kitText(`skeleton/${name}`));
@@ -155,6 +159,28 @@ describe('kit solution', () => {
     const again = await raftLab('kit', 'solution', '2C', '--out', out);
     expect(again).toMatchObject({ code: 2, text: expect.stringContaining('not an empty folder') });
     expect(readFileSync(join(out, 'log.ts'), 'utf8')).toBe('mine');
+  });
+
+  it.each([
+    ['typescript', ['Specify.tla', 'extensions']],
+    ['go', ['steady_leader.go']],
+  ])('has only the optional labs of the course, in %s', async (language, expected) => {
+    const folder = mkdtempSync(join(tmpdir(), 'raft-solution-'));
+    const [out, course] = [join(folder, '2A'), join(folder, 'course.yaml')];
+    writeFileSync(course, 'version: 1\nlabs: { 2A: {}, 2F: {}, 2S: {} }\n');
+    await raftLab(
+      'kit',
+      'solution',
+      '2A',
+      '--out',
+      out,
+      '--course',
+      course,
+      '--language',
+      language,
+    );
+    const optional = /^(Specify|extensions|disk|kv|service|steady|with_joint)/;
+    expect(readdirSync(out).filter((name) => optional.test(name))).toEqual(expected);
   });
 
   it.each([

@@ -1,11 +1,13 @@
 /** The model solutions: the skeleton with the changes in `labs/solutions/`, lab by lab. */
 import { join, posix } from 'node:path';
+import { optionalLabs } from '../../../../labs/optional.ts';
 import type { LabId } from '../../../../skeleton/contract/index.ts';
 import type { SkeletonLanguage } from '../../../grade/course/course.ts';
 import { ROOT } from '../../../grade/root.ts';
 import { inLanguage } from '../../../student/round/in-language.ts';
 import { filesOf } from '../files.ts';
 import { kitText } from '../kit-files.ts';
+import { firstFilesOf, starterOf } from '../starters.ts';
 import { skeletonIn } from '../students.ts';
 import {
   bodyOf,
@@ -33,14 +35,26 @@ export function trackOf(lab: LabId): readonly LabId[] {
   return SERVICE_TRACK.includes(lab) ? SERVICE_TRACK : RAFT_TRACK;
 }
 
-/** Returns all files of `skeleton/`, with one of {@link solvedLabs} and its track before it solved, and a README. */
+/**
+ * Returns the files of `skeleton/`, with one of {@link solvedLabs} and its track before it solved, and a README.
+ *
+ * @param course - The labs of the course. Other optional labs have no files, unless they are solved.
+ */
 export async function solutionFiles(
   lab: LabId,
   language: SkeletonLanguage = 'typescript',
+  course: readonly LabId[] = [],
 ): Promise<ReadonlyMap<string, string>> {
   const track = trackOf(lab);
   const solved = track.slice(0, track.indexOf(lab) + 1);
   const files = await (language === 'go' ? inGo(solved) : inTypeScript(solved));
+  const included = optionalLabs
+    .filter(({ id }) => solved.includes(id) || course.includes(id))
+    .flatMap((one) => firstFilesOf(one, language));
+  for (const name of files.keys()) {
+    const first = starterOf(`skeleton/${name}`);
+    if (first !== undefined && !included.includes(first)) files.delete(name);
+  }
   return files.set(
     'README.md',
     (track === SERVICE_TRACK ? serviceReadme : raftReadme)(lab, language),
