@@ -61,19 +61,26 @@ function peopleOf(submission: string, people: FormatContext['people']): readonly
   return known.length === 0 ? [{ login: submission }] : known;
 }
 
+/** `verbatim` is a text of the staff that a platform imports again, so it must not change. */
+export type CsvCell = string | number | { readonly verbatim: string };
+
 /**
  * Formats rows as CSV (RFC 4180), without terminal escapes. Prefixes an apostrophe to any cell that a spreadsheet would
  * read as a formula.
  */
-export function csv(rows: ReadonlyArray<ReadonlyArray<string | number>>): string {
+export function csv(rows: ReadonlyArray<readonly CsvCell[]>): string {
   return rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('');
 }
 
-function cell(value: string | number): string {
+function cell(value: CsvCell): string {
   if (typeof value === 'number') return `${value}`;
-  const plain = value.split('\r').map(withoutEscapes).join('\r');
-  const text = plain !== '-' && FORMULA.test(plain) ? `'${plain}` : plain;
+  const text = typeof value === 'string' ? withoutFormula(value) : value.verbatim;
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+}
+
+function withoutFormula(text: string): string {
+  const plain = text.split('\r').map(withoutEscapes).join('\r');
+  return plain !== '-' && FORMULA.test(plain) ? `'${plain}` : plain;
 }
 
 /** Spreadsheets skip spaces before a sign, and some accept full-width signs. */

@@ -3,6 +3,9 @@ import type { StoredSubmission } from '../directory.ts';
 import { readTimeList } from '../lists/time-list.ts';
 import { type Account, accountsOf } from './account.ts';
 import type { LatePolicy } from './late-policy.ts';
+import { Remarks } from './remarks.ts';
+
+export const quiet = (): Remarks => new Remarks(() => {});
 
 export const POLICY: LatePolicy = {
   file: 'policy.json',
@@ -18,14 +21,14 @@ interface LateInputs {
   readonly due?: string | null;
   /** The text of a list for each grading. */
   readonly times?: readonly string[];
-  readonly warn?: ((line: string) => void) | undefined;
+  readonly remarks?: Remarks | undefined;
 }
 
 export function accountsFor(
   gradings: readonly (readonly StoredSubmission[])[],
   late?: LateInputs,
 ): readonly Account[] {
-  const { policy, due = '2026-11-30T23:59:00Z', times = [], warn = () => {} } = late ?? {};
+  const { policy, due = '2026-11-30T23:59:00Z', times = [], remarks = quiet() } = late ?? {};
   const book = {
     gradings: gradings.map((submissions, at) => ({
       path: `results-${at}`,
@@ -35,7 +38,7 @@ export function accountsFor(
       isWhole: true,
       times: times[at] === undefined ? null : readTimeList(Buffer.from(times[at]), 'times.csv'),
     })),
-    late: late === undefined ? null : { policy: { ...POLICY, ...policy }, due },
+    late: late === undefined ? null : { policy: { ...POLICY, ...policy }, due, labs: [] },
   };
-  return accountsOf({ ...book, course: null, safetyCap: null, audience: 'staff' }, warn);
+  return accountsOf({ ...book, course: null, safetyCap: null, audience: 'staff' }, remarks);
 }

@@ -9,6 +9,7 @@ import { stored } from '../samples.test-helper.ts';
 import { accountsFor } from './accounts.test-helper.ts';
 import { type FillOptions, fillExport } from './fill.ts';
 import { withOwnColumns } from './own-columns.ts';
+import { Remarks } from './remarks.ts';
 
 /** A student with these points, of 100, in labs 2A and 2B. `null` if nothing was handed in. */
 function student(person: Person, ...points: readonly (number | null)[]): StoredSubmission {
@@ -22,14 +23,15 @@ function student(person: Person, ...points: readonly (number | null)[]): StoredS
 function fill(all: readonly StoredSubmission[], text: string, options: Partial<FillOptions> = {}) {
   const lines: string[] = [];
   const list = classListOf(readTable(Buffer.from(text), 'export.csv'));
-  const print = (line: string): void => void lines.push(line);
+  const remarks = new Remarks((line) => void lines.push(line));
   const file = fillExport(accountsFor([all]), list, {
     wanted: [],
     outOf: null,
     to: undefined,
-    print,
+    remarks,
     ...options,
   });
+  lines.push(...remarks.notes(), ...remarks.warnings());
   return { file: file.replaceAll('\r\n', '\n').trimEnd(), lines };
 }
 
@@ -99,9 +101,9 @@ describe('an import', () => {
     expect(file).toBe(fill([ada], CANVAS).file);
     expect(lines).toEqual([
       '"Raft lab 2A" gets 1 grade for lab 2A, out of 20 points.',
-      '  Kept as in the export: Li, Bo (bl) 15.00, Quist, Cleo (cq) EX',
-      '  In the export, but without a grade: Li, Bo (bl2)',
-      'Graded, but without a certain row in the export; enter these by hand: eve.',
+      'Kept in "Raft lab 2A": Li, Bo (bl) 15.00, Quist, Cleo (cq) EX.',
+      'Without a grade in "Raft lab 2A": Li, Bo (bl2).',
+      'Warning: graded, but without a certain row in the export; enter these by hand: eve.',
     ]);
   });
 
@@ -111,7 +113,7 @@ describe('an import', () => {
       CANVAS,
     );
     expect(file).toContain('al,A,0\n');
-    expect(lines).toContain('  Replaced: Li, Bo (bl) 15.00 → 20');
+    expect(lines).toContain('Replaced in "Raft lab 2A": Li, Bo (bl) 15.00 → 20.');
   });
 
   it('gives namesakes neither a guessed grade nor a 0', () => {
@@ -185,7 +187,7 @@ describe('an earlier entry', () => {
 
   it.each(['B+', 'absent', '85%', 'TBD', '1,000'])('%s is named when it is replaced', (mark) => {
     expect(fill([ada], withMark(mark)).lines).toContain(
-      `  Replaced: Lovelace, Ada (al) ${mark} → 12.5`,
+      `Replaced in "Raft lab 2A": Lovelace, Ada (al) ${mark} → 12.5.`,
     );
   });
 
@@ -196,7 +198,7 @@ describe('an earlier entry', () => {
   it.each(['N/A', 'EX', 'entschuldigt'])('%s stays', (mark) => {
     const { file, lines } = fill([ada], withMark(mark));
     expect(file).not.toContain('Lovelace');
-    expect(lines[1]).toContain(`Kept as in the export: Lovelace, Ada (al) ${mark}`);
+    expect(lines[1]).toContain(`Kept in "Raft lab 2A": Lovelace, Ada (al) ${mark}`);
   });
 
   it('keeps its value beside a new grade', () => {

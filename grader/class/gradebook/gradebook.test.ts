@@ -1,16 +1,20 @@
 import { strFromU8, unzipSync } from 'fflate';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { canvas } from '../formats/csv.ts';
 import type { Person } from '../formats/person.ts';
 import { sample } from '../formats/samples.test-helper.ts';
 import { NOTHING } from '../intake/open-submission.ts';
 import { readClassList } from '../lists/read-list.ts';
-import { readTable } from '../lists/table.ts';
+import { type CsvTable, readTable } from '../lists/table.ts';
 import { stored } from '../samples.test-helper.ts';
-import { resultsOf } from './account.ts';
-import { accountsFor } from './accounts.test-helper.ts';
-import { gradebookCsv, gradingsOf, missingIds, onlyLabs } from './gradebook.ts';
-import { feedbackZip, fillWorksheet } from './moodle.ts';
+import { type Account, resultsOf } from './account.ts';
+import { accountsFor, quiet } from './accounts.test-helper.ts';
+import { gradebookCsv, gradingsOf, onlyLabs, warnOfMissingIds } from './gradebook.ts';
+import { feedbackZip, fillWorksheet as fill } from './moodle.ts';
+import type { Remarks } from './remarks.ts';
+
+const fillWorksheet = (all: readonly Account[], table: CsvTable | null, remarks = quiet()) =>
+  fill(all, table, remarks);
 
 const kept = (...gradings: Parameters<typeof accountsFor>[0]) => accountsFor(gradings);
 
@@ -51,11 +55,11 @@ describe('a gradebook', () => {
   });
 
   /** Returns the late days of each student. */
-  function daysLate(list: string, warn?: (line: string) => void): readonly (number | undefined)[] {
+  function daysLate(list: string, remarks?: Remarks): readonly (number | undefined)[] {
     const ames = { name: 'amesann', canvas: '11' };
     const team = [{ login: 'cy' }, { login: 'di' }];
     const grading = [submission('amesann_11', [ames]), submission('team', team)];
-    const students = accountsFor([grading], { times: [list], warn });
+    const students = accountsFor([grading], { times: [list], remarks });
     return students.map((student) => student.labs[0]?.days);
   }
 
@@ -69,18 +73,20 @@ describe('a gradebook', () => {
   });
 
   it('names the rows of a list of times that match nobody', () => {
-    const lines: string[] = [];
+    const remarks = quiet();
     const list = 'ann,2026-12-01T10:00Z\ndi,2026-12-02T10:00Z';
-    expect(() => daysLate(list, (line) => lines.push(line))).toThrow(
-      'no submission time found for amesann_11;',
-    );
-    expect(lines).toEqual(['Lines of times.csv that match nobody, and are not used: 1 ("ann").']);
+    expect(() => daysLate(list, remarks)).toThrow('no submission time found for amesann_11;');
+    expect(remarks.warnings()).toEqual([
+      'Warning: lines of times.csv that match nobody, and are not used: 1 ("ann").',
+    ]);
   });
 
   it('warns if an import will not recognize a student', () => {
     const all = kept([submission('ada_101', [ada]), submission('cy', [{ login: 'cy' }])]);
     for (const format of ['moodle', 'canvas']) {
-      expect(missingIds(format, all)).toEqual([expect.stringContaining('students: ada_101.')]);
+      const remarks = quiet();
+      warnOfMissingIds(format, all, remarks);
+      expect(remarks.warnings()).toEqual([expect.stringContaining('students: ada_101.')]);
     }
   });
 
@@ -182,7 +188,7 @@ describe('the grading worksheet of Moodle', () => {
     ['100.000', null, 38.46],
     ['1,000', 1000, 384.62],
   ])('reads the maximum grade %s', (maximum, outOf, grade) => {
-    expect(fillWorksheet(all, sheetOf('', maximum), () => {}, outOf)).toContain(`101,${grade},`);
+    expect(fill(all, sheetOf('', maximum), quiet(), outOf)).toContain(`101,${grade},`);
   });
 
   it('does not guess the maximum grade', () => {
@@ -190,22 +196,23 @@ describe('the grading worksheet of Moodle', () => {
   });
 
   it('names the grades that it replaces, and keeps one of a student who handed in nothing', () => {
-    const lines: string[] = [];
-    const warn = (line: string): void => void lines.push(line);
+    const remarks = quiet();
     const ann = all.slice(0, 1);
     const absent = kept([{ ...submission('Ada Lovelace_101', [ada]), unreadable: NOTHING }]);
-    fillWorksheet(ann, sheetOf('12,00', '20'), warn);
-    expect(fillWorksheet(absent, sheetOf('12,00', '20'), warn)).toContain('101,12,20');
-    expect(lines).toEqual([
+    fillWorksheet(ann, sheetOf('12,00', '20'), remarks);
+    expect(fillWorksheet(absent, sheetOf('12,00', '20'), remarks)).toContain('101,"12,00",20');
+    expect(remarks.notes()).toEqual([
       'Replaced: Ada Lovelace_101 12,00 → 7.69.',
       'Kept as in the worksheet: Ada Lovelace_101 12,00.',
     ]);
   });
 
   it('names the students who have no row', () => {
-    const warnings: string[] = [];
-    fillWorksheet(all, null, (line) => warnings.push(line));
-    expect(warnings).toEqual(['eve is not in the worksheet. Enter this grade by hand.']);
+    const remarks = quiet();
+    fillWorksheet(all, null, remarks);
+    expect(remarks.warnings()).toEqual([
+      'Warning: graded, but not in the worksheet; enter these by hand: eve.',
+    ]);
   });
 
   it('gets one lab of a term, with the participant numbers of its assignment', () => {
@@ -249,12 +256,14 @@ describe('the grading worksheet of Moodle', () => {
   });
 
   it('has feedback files in folders with the names of the export', () => {
-    const warn = vi.fn();
-    const zip = unzipSync(feedbackZip(all, new Map([['Ada Lovelace_101', 'Well done.']]), warn));
+    const remarks = quiet();
+    const zip = unzipSync(feedbackZip(all, new Map([['Ada Lovelace_101', 'Well done.']]), remarks));
     expect(Object.entries(zip).map(([path, text]) => [path, strFromU8(text)])).toEqual([
       ['Ada Lovelace_101_assignsubmission_file_/raft-labs.txt', 'Well done.'],
     ]);
-    expect(warn).toHaveBeenCalledWith('No participant number; send this feedback by hand: eve.');
+    expect(remarks.warnings()).toEqual([
+      'Warning: no participant number; send this feedback by hand: eve.',
+    ]);
   });
 });
 

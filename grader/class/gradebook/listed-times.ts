@@ -1,5 +1,6 @@
 /** Matches a list of submission times to the students of one grading, and names each row that is not used. */
 import { ClassError } from '../class-error.ts';
+import type { StoredSubmission } from '../directory.ts';
 import { readTime } from '../intake/times.ts';
 import { printable } from '../intake/unreadable.ts';
 import {
@@ -9,13 +10,18 @@ import {
   type NamedPerson,
   type RowMatch,
 } from '../lists/match-rows.ts';
-import type { TimeRow } from '../lists/time-list.ts';
-import { type GradedClass, isMissing, type Student, type StudentWork } from './students.ts';
+import { inQuotes } from '../lists/table.ts';
+import type { TimeList, TimeRow } from '../lists/time-list.ts';
+import type { Remarks } from './remarks.ts';
+import { type GradedClass, isMissing, nameOf, type Student, type StudentWork } from './students.ts';
+import { namesAnyLab, namesLab } from './targets.ts';
 
 export interface ListedTime {
   readonly time: string;
   /** The file and the line. */
   readonly source: string;
+  /** See `TimeRow`. */
+  readonly due?: string | undefined;
 }
 
 /**
@@ -26,10 +32,14 @@ export interface ListedTime {
 export function listedTimes(
   grading: GradedClass,
   students: readonly Student[],
-  warn: (line: string) => void,
+  remarks: Remarks,
 ): ReadonlyMap<StudentWork, ListedTime> {
-  if (grading.times === null) return new Map();
-  const { file, rows } = grading.times;
+  if (grading.times === null) {
+    remarks.print(`Without --submitted, the times of ${grading.path} are those of its uploads.`);
+    return new Map();
+  }
+  const { file, isWorksheet = false } = grading.times;
+  const rows = rowsOfLabs(grading.times, grading.labs, remarks);
   const entries = entriesOf(grading, students);
   const works = entries.flatMap(({ work }) => work ?? []);
   const partners = grouped(works, ({ submission }) => [submission]);
@@ -42,48 +52,74 @@ export function listedTimes(
   const matchOf = matchTimes(rows, entries, groups);
 
   const own = new Map<StudentWork, ListedTime>();
-  const remarks: (readonly [remark: string, row: TimeRow])[] = [];
   const timeOf = ({ submitted }: TimeRow): number => (submitted ? readTime(submitted, 'Z') : 0);
   for (const row of [...rows].sort((one, other) => timeOf(other) - timeOf(one))) {
     const { students: named = [], isByName = false } = matchOf(row) ?? {};
     const [student] = named;
     const source = `${file}, line ${row.line}`;
-    const remark = (text: string): void => void remarks.push([text, row]);
-    if (row.submitted === null) remark('have no time');
+    const item = [`${row.line} ("${printable(labelOf(row))}")`];
+    const note = (text: string): void => remarks.note(`Lines of ${file} that ${text}`, item);
+    const warn = (text: string): void => remarks.warn(`lines of ${file} that ${text}`, item);
+    if (row.submitted === null) note('have no time');
     else if (named.length > 1) {
       throw new ClassError(
         `${source} names more than one student: ${named.map(({ id }) => printable(id)).join(' and ')}; correct the row, or add an id that only one of them has`,
       );
-    } else if (student === undefined) remark('match nobody, and are not used');
+    } else if (student === undefined) warn('match nobody, and are not used');
     else if (student.work === undefined || isMissing(student.work)) {
-      remark(`have a time, but ${grading.path} has no submission of their student`);
+      warn(`have a time, but ${grading.path} has no submission of their student`);
     } else if (!('results' in student.work.submission)) {
-      remark('are not used, because the submission is not graded yet');
-    } else if (hasSkippedUpload(student.work)) {
-      remark('are not used, because an earlier upload was graded');
-    } else if (own.has(student.work)) remark('give way to a later time of the same student');
+      note('are not used, because the submission is not graded yet');
+    } else if (isOfLaterUpload(student.work.submission, isWorksheet)) {
+      note('are not used, because an earlier upload was graded');
+    } else if (own.has(student.work)) note('give way to a later time of the same student');
     else {
-      own.set(student.work, { time: row.submitted, source });
-      if (isByName) remark('match by name only; check them');
+      own.set(student.work, { time: row.submitted, source, due: row.due });
+      if (isByName) warn('match by name only');
       if (hasOtherNumber(student, { id: '', ...row })) {
-        remark('have another student number than the results; check them');
+        warn('have another student number than the results');
       }
     }
-  }
-  for (const text of new Set(remarks.map(([one]) => one))) {
-    const some = remarks.flatMap(([one, row]) => (one === text ? row : []));
-    const lines = some
-      .sort((one, other) => one.line - other.line)
-      .map((row) => `${row.line} ("${printable(labelOf(row))}")`);
-    warn(`Lines of ${file} that ${text}: ${lines.join(', ')}.`);
   }
   return new Map(
     works.flatMap((work) => {
       const sources = [work, groups.get(work.submission.id) ?? work, ...partners(work.submission)];
       const time = sources.map((one) => own.get(one)).find(Boolean);
-      return time === undefined ? [] : [[work, time] as const];
+      if (time === undefined) return [];
+      if (!own.has(work))
+        remarks.note(`With the time of their group in ${file}`, [printable(nameOf(work))]);
+      return [[work, time] as const];
     }),
   );
+}
+
+/**
+ * Returns the rows that are about these labs, if the list has a column of assignments.
+ *
+ * @throws ClassError if it has several assignments, and their names do not decide.
+ */
+function rowsOfLabs(
+  { file, rows, assignments }: TimeList,
+  labs: readonly string[],
+  remarks: Remarks,
+): readonly TimeRow[] {
+  const all = [...new Set(rows.flatMap(({ assignment }) => assignment ?? []))];
+  const [chosen, other] = all.some(namesAnyLab)
+    ? all.filter((name) => labs.some((lab) => namesLab(name, lab)))
+    : all;
+  const about = `lab ${labs.join(' + ')}`;
+  if (other !== undefined) {
+    throw new ClassError(
+      `${file}: the column ${assignments} has several assignments that can be ${about}, such as ${inQuotes(chosen ?? '')} and ${inQuotes(other)}; keep only the rows of one`,
+    );
+  }
+  const others = all.filter((name) => name !== chosen).map(inQuotes);
+  if (chosen !== undefined && namesAnyLab(chosen))
+    remarks.note(`Assignments in ${file} that are not ${about}`, others);
+  else if (chosen !== undefined)
+    remarks.warn(`the rows of ${inQuotes(chosen)} in ${file} count for ${about}.`);
+  else remarks.warn(`${file} has no row for ${about}, only for`, others);
+  return rows.filter(({ assignment = chosen }) => assignment === chosen);
 }
 
 interface StudentEntry extends NamedPerson {
@@ -129,9 +165,10 @@ function matchTimes(
   };
 }
 
-/** A list has the time of the last upload, which says nothing about an earlier one. */
-function hasSkippedUpload({ submission }: StudentWork): boolean {
-  return 'results' in submission && !!submission.hasSkippedUpload && submission.submitted !== null;
+/** A list has the time of the last upload. Only the instructor's own list can date an earlier one that has no time. */
+function isOfLaterUpload(submission: StoredSubmission, isWorksheet: boolean): boolean {
+  const { hasSkippedUpload = false, submitted, isLate } = submission;
+  return hasSkippedUpload && (isWorksheet || submitted !== null || isLate === false);
 }
 
 /** The text that names the person in a row. In a list without headings, it can be any id. */

@@ -1,24 +1,35 @@
 /** Finds the row of each student in a platform's gradebook. A student in doubt gets no row. */
+import { repeatedIn } from '../intake/list-match.ts';
 import { isSamePerson, namesakesOf } from '../intake/people.ts';
 import { PeopleIndex } from '../intake/people-index.ts';
 import { printable } from '../intake/unreadable.ts';
 import type { ClassList, ListedRow } from '../lists/class-list.ts';
 import { grouped, hasOtherNumber, matchRows } from '../lists/match-rows.ts';
+import { inQuotes } from '../lists/table.ts';
 import { type Account, isAbsent } from './account.ts';
+import { isExempt, markAt } from './marks.ts';
+import type { Remarks } from './remarks.ts';
 
 export interface RowPlacement {
   readonly students: ReadonlyMap<ListedRow, Account>;
-  /** The students who have a row, but share no id with it. */
-  readonly byName: readonly Account[];
   readonly unplaced: readonly Account[];
   /** The rows that may belong to an unplaced student. */
   readonly doubtful: ReadonlySet<ListedRow>;
-  /** A line for each row that contradicts the results. */
-  readonly warnings: readonly string[];
+  /** The further rows of each student who has several, by the first row. */
+  readonly repeats: (row: ListedRow) => readonly ListedRow[];
+  /** The rows without those further ones. */
+  readonly rows: readonly ListedRow[];
 }
 
-export function placeStudents(all: readonly Account[], list: ClassList): RowPlacement {
-  const rows = list.students;
+export function placeStudents(
+  all: readonly Account[],
+  list: ClassList,
+  remarks: Remarks,
+): RowPlacement {
+  // A student in two sections has two rows.
+  const firsts = repeatedIn(list.students.map(({ person }) => person));
+  const repeats = grouped(list.students, ({ person }) => [firsts.get(person)]);
+  const rows = list.students.filter(({ person }) => !firsts.has(person));
   const found = matchRows(
     rows.map(({ person }) => ({ id: '', person })),
     all,
@@ -26,11 +37,10 @@ export function placeStudents(all: readonly Account[], list: ClassList): RowPlac
   const matches = rows.map((row, at) => ({ row, students: [], isByName: false, ...found[at] }));
   const claims = grouped(matches, ({ students }) => (students.length === 1 ? students : []));
   const won = all.flatMap((student) => {
-    // A student in two sections has two rows.
     const [first, ...others] = claims(student);
     const isCertain =
       first && others.every(({ row }) => isSamePerson(row.person, first.row.person));
-    return isCertain ? { ...first, student } : [];
+    return isCertain ? { ...first, student, others: others.map(({ row }) => row) } : [];
   });
   const placed = new Set(won.map(({ student }) => student));
   const unplaced = all.filter((student) => !placed.has(student));
@@ -40,21 +50,37 @@ export function placeStudents(all: readonly Account[], list: ClassList): RowPlac
       .filter(({ labs }) => !isAbsent(labs))
       .flatMap(({ id, person: { name = id } }) => namesakesOf(name, index.near({ name }))),
   );
-  const warnings = matches.flatMap(({ row, students }) => {
-    const names = students.map(({ id }) => printable(id)).join(' and ');
-    const place = `${list.layout.file}, line ${row.row.line}`;
+  for (const { row, students } of matches) {
+    const { file } = list.layout;
+    const item = [`${row.row.line} (${students.map(({ id }) => printable(id)).join(' and ')})`];
     if (students.length > 1)
-      return `${place} names more than one student, and gets no grade: ${names}.`;
-    const differs = students.some((one) => hasOtherNumber(one, { id: '', person: row.person }));
-    return differs
-      ? `${place} has another student number than the results of ${names}; check it.`
-      : [];
-  });
+      remarks.warn(`lines of ${file} that name more than one student, and get no grade`, item);
+    else if (students.some((one) => hasOtherNumber(one, { id: '', person: row.person })))
+      remarks.warn(`lines of ${file} that have another student number than the results`, item);
+  }
+  const byName = won.filter(({ isByName }) => isByName).map(({ student }) => printable(student.id));
+  remarks.warn(`these students match a row of ${list.layout.file} by name only`, byName);
+  const others = new Map(won.map((one) => [one.row, one.others]));
+  const further = new Set([...others.values()].flat());
   return {
     students: new Map(won.map(({ row, student }) => [row, student])),
-    byName: won.filter(({ isByName }) => isByName).map(({ student }) => student),
     unplaced,
     doubtful: new Set(rows.filter(({ person }) => namesakes.has(person))),
-    warnings,
+    repeats: (row) => [...repeats(row.person), ...(others.get(row) ?? [])],
+    rows: rows.filter((row) => !further.has(row)),
   };
+}
+
+/** Returns the entry that a student has in a column. Of the entries in several rows, an exemption counts first. */
+export function entryOf(rows: readonly ListedRow[], column: number, remarks: Remarks): string {
+  const marks = rows.map(({ row }) => markAt(row, column));
+  if (new Set(marks).size > 1) {
+    const { name, login } = rows[0]?.person ?? {};
+    const cells = rows.map(({ row }, at) => `${inQuotes(marks[at] ?? '')} in line ${row.line}`);
+    remarks.warn(
+      'these students have several rows with different entries. An exemption in one of them stays',
+      [`${printable(name ?? login ?? '')} (${cells.join(' and ')})`],
+    );
+  }
+  return marks.find(isExempt) ?? marks.find(Boolean) ?? '';
 }

@@ -8,6 +8,7 @@ import { printable } from '../intake/unreadable.ts';
 import { grouped, hasOtherNumber, matchRows, type NamedPerson } from '../lists/match-rows.ts';
 import type { TimeList } from '../lists/time-list.ts';
 import type { UngradedSubmission } from '../ungraded.ts';
+import type { Remarks } from './remarks.ts';
 
 /** The content of a results folder, and the list of times that belongs to it. */
 export interface GradedClass {
@@ -43,10 +44,7 @@ interface GrowingStudent extends Student {
 }
 
 /** @throws ClassError if a submission can belong to two students, or a student has two in one grading. */
-export function studentsOf(
-  gradings: readonly GradedClass[],
-  warn: (line: string) => void,
-): readonly Student[] {
+export function studentsOf(gradings: readonly GradedClass[], remarks: Remarks): readonly Student[] {
   const students = new Map<string, GrowingStudent>();
   const byName: string[] = [];
   // Ungraded submissions come last, because less may be known about their people.
@@ -77,7 +75,7 @@ export function studentsOf(
       }
     }
   }
-  if (byName.length > 0) warn(`The same student by name only; check these: ${byName.join(', ')}.`);
+  remarks.warn('these are the same student by name only', byName);
   return [...students.values()];
 }
 
@@ -133,7 +131,7 @@ function worksOf(
   });
 }
 
-function nameOf({ person, submission }: StudentWork): string {
+export function nameOf({ person, submission }: StudentWork): string {
   return person.name ?? person.email ?? person.login ?? person.student ?? submission.id;
 }
 

@@ -4,7 +4,7 @@ import { contains } from '../intake/people.ts';
 import { folded } from '../lists/headings.ts';
 import { inQuotes } from '../lists/table.ts';
 import type { GradeColumn, StatedPoints } from './platforms.ts';
-import { sentence } from './reasons.ts';
+import type { Remarks } from './remarks.ts';
 
 /** A column as `--into` or the course file names it. */
 export interface WantedColumn {
@@ -83,21 +83,28 @@ export function dueColumns(
   return due;
 }
 
-/** Returns a line about the graded labs that go into no column, or no line. */
-export function labsWithoutColumn(
+export function warnOfLabsWithoutColumn(
   graded: readonly string[],
   columns: readonly Pick<WantedColumn, 'labs'>[],
-): readonly string[] {
-  return sentence(
-    'Labs without a column',
-    graded.filter((lab) => !columns.some(({ labs }) => labs.includes(lab))),
-  );
+  remarks: Remarks,
+): void {
+  const left = graded.filter((lab) => !columns.some(({ labs }) => labs.includes(lab)));
+  remarks.warn('these labs go into no column', left);
+}
+
+/** True if the name of an assignment has the id of a lab, as in `Raft lab2A`. */
+export function namesLab(title: string, lab: string): boolean {
+  return contains(title.replace(/(?<=lab)(?=\d)/i, ' '), lab);
+}
+
+export function namesAnyLab(title: string): boolean {
+  return /(\b|lab)[23][A-Z]\b/i.test(title);
 }
 
 /** Finds the one column that has the id of each lab in its name. */
 function columnsByLab({ file, columns, graded }: TargetSource): readonly WantedColumn[] {
   const labsIn = ({ title }: GradeColumn): readonly string[] =>
-    graded.filter((lab) => contains(title.replace(/(?<=lab)(?=\d)/i, ' '), lab));
+    graded.filter((lab) => namesLab(title, lab));
   const fitting = columns.filter((column) => labsIn(column).length > 0);
   const labs = fitting.flatMap(labsIn);
   const unclear = graded.find((lab) => labs.filter((one) => one === lab).length !== 1);

@@ -11,6 +11,7 @@ import {
   columnsOf,
   type FieldColumns,
   fieldsOf,
+  namedColumns,
 } from './columns.ts';
 import { folded, type ListField, meaningOf } from './headings.ts';
 import { type ListLayout, layoutOf, reasonForNote } from './layout.ts';
@@ -44,10 +45,7 @@ export interface SkippedRow {
 
 /** @throws ClassError if the list names nobody, or can be read in several ways. */
 export function classListOf(table: CsvTable, choice: ColumnChoice = new Map()): ClassList {
-  const layout = layoutOf(
-    table,
-    [...choice.values()].filter((text) => text !== 'none'),
-  );
+  const layout = layoutOf(table, namedColumns(choice));
   const fields = fieldsOf(layout, choice);
   checkUncalculated(layout, fields, choice);
   const rows = layout.body.map((row) => studentIn(row, fields));

@@ -25,6 +25,11 @@ export type FieldColumns = ReadonlyMap<ListField, ListColumn>;
 
 type Claim = readonly [field: ListField, column: ListColumn];
 
+/** The headings and numbers that the user named. */
+export function namedColumns(choice?: ColumnChoice): readonly string[] {
+  return [...(choice?.values() ?? [])].filter((text) => text !== 'none');
+}
+
 export function columnsOf({ head, body }: ListLayout): readonly ListColumn[] {
   return Array.from({ length: Math.max(head?.cells.length ?? 0, widthOf(body)) }, (_, at) => ({
     at,

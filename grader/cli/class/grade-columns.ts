@@ -1,17 +1,16 @@
 /** The options of `class gradebook` that put grades into the instructor's own columns. */
 
 import type { Account } from '../../class/gradebook/account.ts';
-import { fillExport } from '../../class/gradebook/fill.ts';
-import { labIdsOf, missingIds } from '../../class/gradebook/gradebook.ts';
+import { changesOf, fillExport } from '../../class/gradebook/fill.ts';
+import { labIdsOf, warnOfMissingIds } from '../../class/gradebook/gradebook.ts';
 import { withOwnColumns } from '../../class/gradebook/own-columns.ts';
-import { gradeColumnsOf, platformOf } from '../../class/gradebook/platforms.ts';
 import type { ScaledColumn } from '../../class/gradebook/reasons.ts';
+import type { Remarks } from '../../class/gradebook/remarks.ts';
 import {
   dueColumns,
-  labsWithoutColumn,
   type TargetChoice,
-  targetsOf,
   type WantedColumn,
+  warnOfLabsWithoutColumn,
 } from '../../class/gradebook/targets.ts';
 import { type ClassList, classListOf } from '../../class/lists/class-list.ts';
 import { describeList } from '../../class/lists/description.ts';
@@ -31,26 +30,31 @@ export interface ColumnOptions {
   readonly submitted?: readonly string[];
 }
 
+export interface ColumnContext {
+  readonly course: Course | null;
+  readonly remarks: Remarks;
+}
+
 /** Returns the file to import, or `null` if neither the options nor the course ask for own columns. */
 export async function inOwnColumns(
   all: readonly Account[],
   options: ColumnOptions,
-  course: Course | null,
+  { course, remarks }: ColumnContext,
 ): Promise<string | null> {
   const { to, export: file, into, outOf } = options;
   const choice = choiceOf(options, course);
   if (file !== undefined) {
     const list = await readExport(file, options);
-    for (const line of describeList(list, true)) console.error(line);
-    return fillExport(all, list, { ...choice, to, print: console.error });
+    for (const line of describeList(list, true)) remarks.print(line);
+    return fillExport(all, list, { ...choice, to, remarks });
   }
   if ((to === 'canvas' || to === 'moodle') && choice.wanted.length > 0) {
     const graded = labIdsOf(all);
-    const lines = [
-      ...labsWithoutColumn(graded, dueColumns(choice.wanted, graded)),
-      ...missingIds(to, all),
-    ];
-    for (const line of lines) console.error(line);
+    warnOfLabsWithoutColumn(graded, dueColumns(choice.wanted, graded), remarks);
+    warnOfMissingIds(to, all, remarks);
+    remarks.warn(
+      'this file replaces all earlier entries of its students, also EX, and an empty cell erases a grade. To keep them, add --export <csv>.',
+    );
     return withOwnColumns(all, to, choice);
   }
   if (to === 'moodle-worksheet' && into === undefined) return null;
@@ -62,17 +66,19 @@ export async function inOwnColumns(
 
 /** Returns the columns that have all their labs and a known scale, for the account of one student. */
 export async function scaledColumns(
-  all: readonly Account[],
+  { all, shown }: { readonly all: readonly Account[]; readonly shown: Account },
   options: ColumnOptions,
-  course: Course | null,
+  { course, remarks }: ColumnContext,
 ): Promise<readonly ScaledColumn[]> {
   const [choice, graded, file] = [choiceOf(options, course), labIdsOf(all), options.export];
   if (file !== undefined) {
     const list = await readExport(file, options);
-    const columns = gradeColumnsOf(list, platformOf(list, options.to));
-    return targetsOf({ file, columns, graded }, choice).map((one) => ({
-      ...one,
-      title: one.column.title,
+    const { targets, changes } = changesOf(all, list, { ...choice, to: options.to, remarks });
+    const own = changes.flat().filter(({ student, grade }) => student === shown && grade === null);
+    return targets.map((target) => ({
+      ...target,
+      title: target.column.title,
+      kept: own.find((change) => change.target === target)?.before || undefined,
     }));
   }
   return choice.wanted.flatMap(({ column: title, labs, points: own }) => {

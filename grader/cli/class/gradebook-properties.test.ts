@@ -1,6 +1,8 @@
 /** Properties of `class gradebook` on generated classes. They use only the command, its files and its output. */
 import fc from 'fast-check';
+import papa from 'papaparse';
 import { expect, it } from 'vitest';
+import { NOTHING } from '../../class/intake/open-submission.ts';
 import { Term } from './term.test-helper.ts';
 
 const PEOPLE = ['Ada Quill', 'Bob Marsh', 'Cyd Fern', 'Dan Oak', 'Eve Pine'].map((name, at) => ({
@@ -139,9 +141,154 @@ it('each row of a list of times is the source of a deduction, or is named with i
       const { code, text } = await store(made)(rows);
       expect(code, text).toBe(0);
       const used = [...text.matchAll(/\(times\.csv, line (\d+);/g)];
-      const remarks = text.match(/^Lines of times\.csv .*/gm)?.join() ?? '';
+      const remarks = text.match(/^(Warning: l|L)ines of times\.csv .*/gm)?.join() ?? '';
       const lines = [...used, ...remarks.matchAll(/(\d+) \("/g)].map(([, line]) => Number(line));
       expect(new Set(lines), text).toEqual(new Set(rows.map((_, at) => at + 2)));
+    }),
+    RUNS,
+  ));
+
+const terms = fc.record({
+  /** Canvas only marks the late uploads, and lists have their times. Other platforms have the times. */
+  isCanvas: fc.boolean(),
+  daysLate: fc.tuple(each(fc.nat(3)), each(fc.nat(3))),
+  /** The student whose row is left out or wrong. */
+  who: fc.nat(PEOPLE.length - 1),
+});
+
+const FAULTS = ['course', 'results', 'lists', 'row', 'early row', 'late row', 'student'] as const;
+
+/** Returns the grades of the second lab, with one input missing or wrong. */
+function secondLab(made: typeof terms extends fc.Arbitrary<infer T> ? T : never, fault = '') {
+  const { isCanvas, daysLate, who } = made;
+  const term = new Term();
+  const labs = ['2A', '2B'].map((lab, month) => {
+    const timeOf = (days = 0): string => `2026-1${month}-1${days} 10:00`;
+    const submissions = PEOPLE.map((person, at) => {
+      const days = daysLate[month]?.[at] ?? 0;
+      const facts = isCanvas ? { isLate: days > 0 } : { submitted: timeOf(days) };
+      return { id: person.login, people: [person], ...facts };
+    });
+    const rows = PEOPLE.flatMap(({ login }, at) => {
+      const days = daysLate[month]?.[at] ?? 0;
+      const wrong = { row: null, 'early row': 0, 'late row': 5 }[fault];
+      const listed = at === who && wrong !== undefined ? wrong : days || null;
+      return listed === null ? [] : `${login},${timeOf(listed)}`;
+    });
+    const list = term.write(`${lab}.csv`, ['login,submitted', 'zed,', ...rows].join('\n'));
+    return { folder: term.results(lab, [lab], submissions), list };
+  });
+  const used = fault === 'results' ? labs.slice(1) : labs;
+  const course = `version: 1
+labs: { 2A: { due: 2026-10-10 23:59 UTC }, 2B: { due: 2026-11-10 23:59 UTC } }
+late: { percentPerDay: 10, budgetDays: 2 }`;
+  const listed = PEOPLE.filter((_, at) => fault !== 'student' || at !== who);
+  const hasLists = fault !== 'lists' && (isCanvas || fault.endsWith('row'));
+  return term.gradebook(
+    ...used.map(({ folder }) => folder),
+    ...['--lab', '2B', '--export', term.export(listed), '--into', 'Raft'],
+    ...(fault === 'course' ? [] : ['--course', term.write('course.yaml', course)]),
+    ...(hasLists ? ['--submitted', ...used.map(({ list }) => list)] : []),
+  );
+}
+
+it.each(FAULTS)('a missing or contradicting %s changes no grade in silence', (fault) =>
+  fc.assert(
+    fc.asyncProperty(terms, async (made) => {
+      const [before, after] = [await secondLab(made), await secondLab(made, fault)];
+      expect(before.code, before.text).toBe(0);
+      const lines = after.text.split('\n').filter((line) => !before.text.includes(line));
+      // A later time for an upload that is marked as late contradicts nothing, and has its reason.
+      const start =
+        fault === 'late row' ? /^\w+, lab 2B|^Warning/ : /^(Warning|error|No late days)/;
+      const doubts = lines.filter((line) => start.test(line)).join();
+      const input = { course: 'late policy|a policy', lists: '--submitted' }[fault as string];
+      for (const { login } of PEOPLE) {
+        if (after.grades[login] === before.grades[login]) continue;
+        const named = input ?? (after.code === 2 ? PEOPLE[made.who]?.login : login);
+        expect(doubts, after.text).toMatch(new RegExp(`${named}`));
+      }
+    }),
+    { numRuns: 6 },
+  ),
+);
+
+const OWN_COMMENT = 'Lab 2A: 70 of 100 points, 3 days late.';
+const words = fc.constantFrom(...'-=+@ ,"\né\u200Bx', 'e\u0301', ', "', OWN_COMMENT);
+const entries = each(
+  fc.record({
+    hasSubmission: fc.boolean(),
+    grade: fc.constantFrom('', '12.00', '7,50'),
+    comment: fc.oneof(fc.constant(OWN_COMMENT), fc.string({ unit: words, maxLength: 4 })),
+  }),
+);
+
+it("a worksheet changes only the kit's grades and its own comments", () =>
+  fc.assert(
+    fc.asyncProperty(entries, async (all) => {
+      const term = new Term();
+      const submissions = PEOPLE.map((person, at) => ({
+        id: person.login,
+        people: [{ ...person, moodle: `10${at}` }],
+        unreadable: all[at]?.hasSubmission ? null : NOTHING,
+      }));
+      const head = ['Identifier', 'Full name', 'Grade', 'Maximum Grade', 'Feedback comments'];
+      const rows = all.map(({ grade, comment }, at) => {
+        return [`Participant 10${at}`, PEOPLE[at]?.name, grade, '20.00', comment];
+      });
+      const { file } = await term.gradebook(
+        term.results('2A', ['2A'], submissions, 1),
+        ...['--to', 'moodle-worksheet', '--worksheet'],
+        term.write('worksheet.csv', papa.unparse([head, ...rows])),
+      );
+      const expected = all.map(({ hasSubmission, grade, comment }, at) => {
+        const row = rows[at] ?? [];
+        if (!hasSubmission && grade !== '') return row;
+        const isOwn = /^[\s\u200B]*$/.test(comment.replaceAll(OWN_COMMENT, ''));
+        const text = expect.stringMatching(`^Lab 2A: ${hasSubmission ? 100 : 0} of 100 points\\.`);
+        return [row[0], row[1], hasSubmission ? '20' : '0', row[3], isOwn ? text : comment];
+      });
+      expect(papa.parse(file, { skipEmptyLines: true }).data).toEqual([head, ...expected]);
+    }),
+    RUNS,
+  ));
+
+const marks = each(
+  fc.array(fc.constantFrom('', '-', 'EX', '9', '+'), { minLength: 3, maxLength: 3 }),
+);
+
+it('a filled export changes no exemption, and no cell of a lab that the student lacks', () =>
+  fc.assert(
+    fc.asyncProperty(marks, each(fc.boolean()), async (cells, hasSecond) => {
+      const term = new Term();
+      const all = PEOPLE.map((person) => ({ id: person.login, people: [person] }));
+      // Each student is in two sections, and the third mark is that of the second row.
+      const rows = PEOPLE.flatMap(({ name, student, login }, at) => {
+        const [first, second, again] = cells[at] ?? [];
+        return [first, again].map((mark) => `${name},,${student},${login},A,${mark},${second}`);
+      });
+      const head = 'Student,ID,SIS User ID,SIS Login ID,Section,Raft 2A (1),Raft 2B (2)';
+      const { file } = await term.gradebook(
+        term.results('2A', ['2A'], all, 1),
+        term.results(
+          '2B',
+          ['2B'],
+          all.filter((_, at) => at === 0 || hasSecond[at]),
+          1,
+        ),
+        ...[
+          '--export',
+          term.write('export.csv', [head, 'Points Possible,,,,,20,20', ...rows].join('\n')),
+        ],
+      );
+      const expected = PEOPLE.flatMap(({ name, student, login }, at) => {
+        const [first, second, again] = cells[at] ?? [];
+        const isGraded = second !== 'EX' && (at === 0 || hasSecond[at]);
+        const grade = first === 'EX' || again === 'EX' ? 'EX' : 20;
+        if (grade === 'EX' && !isGraded) return [];
+        return `${name},,${student},${login},A,${grade},${isGraded ? 20 : second}`;
+      });
+      expect(file.split('\r\n').slice(2, -1)).toEqual(expected);
     }),
     RUNS,
   ));

@@ -18,29 +18,38 @@ describe('a term with two due dates', () => {
   const handedIn = (...times: readonly string[]) =>
     alone.map((one, at) => ({ ...one, submitted: times[at] ?? null }));
 
+  const twoColumns = `Student,ID,SIS User ID,SIS Login ID,Section,Elections (1),Replication (2)
+Points Possible,,,,,20,20
+Ada Quill,,4101,ada,A,,
+Bob Marsh,,4102,bob,A,,`;
+
   it('gives the output that the guide shows', async () => {
     const term = new Term();
     const commands =
       example.match(/(?<=^ {4}npx raft-lab ).*/gm)?.map((line) => line.split(' ')) ?? [];
-    const times = [
-      handedIn('2026-11-30 21:10', '2026-12-02 09:30'),
-      handedIn('2026-12-16 20:00', '2026-12-14 22:45'),
+    const late = [
+      ['bob', '2026-12-02 09:30'],
+      ['ada', '2026-12-16 20:00'],
     ];
     for (const [at, words] of commands.filter(([, name]) => name === 'grade').entries()) {
       const after = (option: string): string => words[words.indexOf(option) + 1] ?? '';
-      term.results(after('--out'), [after('--lab')], times[at] ?? []);
+      const marked = alone.map((one) => ({ ...one, isLate: one.id === late[at]?.[0] }));
+      term.results(after('--out'), [after('--lab')], marked);
+      term.write(`times-${after('--lab')}.csv`, `${late[at]}`);
     }
-    term.write('gradebook.csv', readFileSync(term.export([ada, bob]), 'utf8'));
+    term.write('gradebook.csv', twoColumns);
     const [filled, told] = commands
       .filter(([, name]) => name === 'gradebook')
       .map((words) => [
         ...words.slice(2).map((word) => (/^results|\.csv$/.test(word) ? term.at(word) : word)),
         ...['--course', term.write('course.yaml', course)],
       ]);
-    const { text, grades } = await term.gradebook(...(filled ?? []));
+    const { text, file } = await term.gradebook(...(filled ?? []));
     expect(text).toContain(reasons);
     expect(text).not.toContain('Warning');
-    expect(grades).toEqual({ ada: 20, bob: 18 });
+    expect(file).toMatch(/ada,A,20,20\r\n.*bob,A,16,20\r\n$/);
+    const first = filled?.filter((word) => !/-2B(\.csv)?$/.test(word)) ?? [];
+    expect((await term.gradebook(...first)).file).toMatch(/ada,A,20\r\n.*bob,A,16\r\n$/);
     expect((await term.gradebook(...(told ?? []))).file).toBe(account);
   });
 
@@ -55,7 +64,7 @@ describe('a term with two due dates', () => {
       '--course',
       term.write('course.yaml', course),
       '--export',
-      term.export([ada, bob]),
+      term.write('export.csv', twoColumns),
     ];
     const { text } = await term.gradebook(results, ...options);
     expect(text).toMatch(/Warning: results has one upload .* --lab 2A --out results-2A/);
@@ -182,14 +191,14 @@ describe('late days', () => {
       ',\n"extensions": {\n"ada": 2}',
     );
     expect(text).toMatch(
-      /Warning: the same code .* on time for Ada Quill .*policy.json:3\), and 2 days late for Bob Marsh/,
+      /Warning: the same code .* on time for Ada Quill .*policy.json:3\) and 2 days late for Bob Marsh/,
     );
   });
 
   it("count a group's row for the members without their own", async () => {
     const team = [{ id: 'team-red', people: [ada, bob] }];
     const { text } = await gradebook(team, 'team-red,2026-11-30 10:00\nada,2026-12-02 10:00');
-    expect(text).toMatch(/2 days late for Ada Quill .*, and on time for Bob Marsh .*line 1/);
+    expect(text).toMatch(/2 days late for Ada Quill .* and on time for Bob Marsh .*line 1/);
   });
 
   it('count a later row that names a student by another id', async () => {
@@ -242,7 +251,7 @@ it('a row of an export that names two students gets no grade, and takes none fro
   );
   expect(grades).toEqual({ bob: 20 });
   expect(text).toContain(
-    'export.csv, line 3 names more than one student, and gets no grade: ada and bob.',
+    'lines of export.csv that name more than one student, and get no grade: 3 (ada and bob).',
   );
 });
 
@@ -314,7 +323,10 @@ describe('two gradings', () => {
 
 it.each([
   [{ submitted: '2026-12-02 10:00' }, 'Earlier labs used 2 days of the budget. This leaves 80'],
-  [{ isUngraded: true }, 'bob in lab 2B may still drop. Lab 2A is not graded yet'],
+  [
+    { isUngraded: true },
+    'lab 2A is not graded yet, and shares the budget of late days. These grades may still drop: bob in lab 2B.',
+  ],
 ])('--lab says how another lab affects the budget of late days: %j', async (first, line) => {
   const term = new Term();
   const { text } = await term.gradebook(

@@ -8,9 +8,10 @@ import { plainly } from '../../run/report/terminal.ts';
 export async function openResults(
   path: string,
   applied: AppliedCourse | null,
+  print = (line: string): void => console.error(`Note: ${line}`),
 ): Promise<ResultsDirectory> {
   const stored = await ResultsDirectory.open(path);
-  for (const note of notesOn(stored, applied)) console.error(plainly(`Note: ${path} ${note}`));
+  for (const note of notesOn(stored, applied)) print(plainly(`${path} ${note}`));
   return asScoredBy(applied, stored);
 }
 

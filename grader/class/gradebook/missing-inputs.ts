@@ -1,0 +1,39 @@
+/** Names the inputs without which a late submission loses fewer points than it may have to. */
+import { printable } from '../intake/unreadable.ts';
+import type { LabAccount } from './account.ts';
+import { deadlineOf } from './deadline.ts';
+import type { Lateness, LateRules } from './late.ts';
+import type { Remarks } from './remarks.ts';
+import type { Student } from './students.ts';
+
+export function remarkOnNoPolicy(students: readonly Student[], remarks: Remarks): void {
+  remarks.print('No late days count, because neither a course file nor --late has a late policy.');
+  const marked = students.filter(({ works }) =>
+    works.some(({ submission }) => 'results' in submission && submission.isLate),
+  );
+  remarks.warn(
+    'without a late policy, nothing is deducted from these submissions that are marked as late',
+    marked.map(({ id }) => printable(id)),
+  );
+}
+
+/** Warns if a student's late days come from the budget, and a lab without a grade may have used them. */
+export function warnOfOpenBudget(
+  { labs, lateness }: { labs: readonly LabAccount[]; lateness: readonly Lateness[] },
+  { policy, labs: sharing }: LateRules,
+  remarks: Remarks,
+): void {
+  const open = labs.find(({ points }) => points === null);
+  for (const { student, lab, due } of lateness.filter(({ days }) => days > policy.freeDays)) {
+    const warn = (cause: string): void =>
+      remarks.warn(`${cause}, and shares the budget of late days. These grades may still drop`, [
+        `${printable(student.id)} in lab ${lab}`,
+      ]);
+    if (open !== undefined) warn(`lab ${open.id} is not graded yet`);
+    for (const other of sharing.filter((id) => labs.every((one) => one.id !== id))) {
+      const text = policy.due?.[other];
+      const isEarlier = text === undefined ? other < lab : deadlineOf(text)(0) <= due.deadline(0);
+      if (isEarlier) warn(`lab ${other} has no results in this command`);
+    }
+  }
+}
