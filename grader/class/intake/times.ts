@@ -167,7 +167,7 @@ function partsOf(text: string): {
   const [, clock, half] = CLOCK.exec(local) ?? [];
   return {
     date: local.replace(CLOCK, ' '),
-    clock: half === undefined ? clock : `${clock} ${half}m`,
+    clock: half === undefined ? clock : `${clock} ${half.toLowerCase()}m`,
     zone,
     name,
   };

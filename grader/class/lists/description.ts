@@ -6,6 +6,7 @@ import { printable } from '../intake/unreadable.ts';
 import { allMatch, filledCells, NAME_WORDS } from './cells.ts';
 import type { ClassList } from './class-list.ts';
 import { columnName, columnsOf } from './columns.ts';
+import type { ListColumn } from './layout.ts';
 import { inQuotes, type TableRow } from './table.ts';
 import { refuseUncalculated } from './uncalculated.ts';
 
@@ -18,11 +19,12 @@ const SHOWN_MAX = 12;
 export function describeList(
   { layout, fields, students, skipped }: ClassList,
   isExport = false,
+  alsoUsed: readonly (ListColumn | undefined)[] = [],
 ): readonly string[] {
   if (isExport) refuseUncalculated(layout.file, [...layout.notes, ...layout.body]);
   const used = [...fields].sort(([, one], [, other]) => one.at - other.at);
   const ignored = columnsOf(layout)
-    .filter(({ at }) => !used.some(([, column]) => column.at === at))
+    .filter(({ at }) => ![...fields.values(), ...alsoUsed].some((column) => column?.at === at))
     .filter(({ heading, values }) => heading !== '' || values.length > 0);
   const count = students.length - repeatedIn(students.map(({ person }) => person)).size;
   const first = Object.values(students[0]?.person ?? {}).map(printable);
