@@ -119,6 +119,11 @@ function rowsOfLabs(
   else if (chosen !== undefined)
     remarks.warn(`the rows of ${inQuotes(chosen)} in ${file} count for ${about}.`);
   else remarks.warn(`${file} has no row for ${about}, only for`, others);
+  const unnamed = rows.filter(({ assignment }) => assignments && !assignment);
+  remarks.warn(
+    `lines of ${file} that name no assignment, and count for ${about}`,
+    unnamed.map(({ line }) => `${line}`),
+  );
   return rows.filter(({ assignment = chosen }) => assignment === chosen);
 }
 

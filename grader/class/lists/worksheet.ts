@@ -33,12 +33,6 @@ export function findWorksheet(table: CsvTable): Worksheet | null {
   return typeof found === 'string' ? null : found;
 }
 
-/** Returns the date in a status such as `Submitted - Extension granted until: Friday, 4 December 2026, 11:59 PM`. */
-export function extensionIn({ cells }: TableRow, { grade }: Worksheet): string | undefined {
-  const dates = cells.slice(0, grade).map((cell) => /\p{L}\s?[:：]\s?([^:：]*\d{4}.*)/u.exec(cell));
-  return dates.find(Boolean)?.[1];
-}
-
 /** The headings in the most common languages. With them, the two columns are found even if they were moved. */
 const GRADE = /^(grade|bewertung|note|calificación|nota|valutazione|cijfer)$/i;
 const MAXIMUM = /m[aá]xim|bestwertung|massima/i;

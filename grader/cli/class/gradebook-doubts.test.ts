@@ -91,6 +91,11 @@ Points Possible,,,,,20,20
       'the column "Assignment Name" has several assignments',
     ],
     [[['Raft 2B', '20']], 2, 'Warning: times.csv has no row for lab 2A, only for: "Raft 2B".'],
+    [
+      [['', '2']],
+      0,
+      'Warning: lines of times.csv that name no assignment, and count for lab 2A: 2.',
+    ],
     [[['Quiz', '2']], 0, 'Warning: the rows of "Quiz" in times.csv count for lab 2A.'],
     [
       [['Raft 2A', '4', 'Dec 3']],
