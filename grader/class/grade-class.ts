@@ -233,14 +233,18 @@ async function reuseGrades(
   const waiting: ClassSubmission[] = [];
   for (const submission of submissions) {
     const { id, isEarlier = false } = submission;
-    const stored = known.has(id) ? await from.read(id) : null;
+    const stored = known.has(id) ? await from.withAttempts(await from.read(id)) : null;
     const isReusable =
       stored !== null &&
+      // Older kits stored only one of several attempts.
+      (isEarlier || submission.attempts.length < 2 || stored.attempts !== undefined) &&
       (isEarlier ||
         stored.hash ===
           (await hashOf(submission, { ...opener, hasOldHash: stored.isOld === true }))) &&
       (only === 'latest' ||
-        stored.results.earned === stored.results.points ||
+        [stored, ...(stored.otherAttempts ?? [])].every(
+          ({ results }) => results.earned === results.points,
+        ) ||
         (isEarlier && !from.hasCode(id)));
     if (isReusable) await directory.store(id, updated(await from.filesOf(id), submission));
     else waiting.push(submission);

@@ -12,7 +12,12 @@ import { resultsText } from '../run/report/results.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { CUT_SHORT, isCutShort } from './cut-short.ts';
-import type { ResultsDirectory, SubmissionFiles, SubmissionRecord } from './directory.ts';
+import {
+  attemptFolder,
+  type ResultsDirectory,
+  type SubmissionFiles,
+  type SubmissionRecord,
+} from './directory.ts';
 import { feedbackFiles } from './feedback.ts';
 import { unplayable } from './formats/test-result.ts';
 import {
@@ -49,8 +54,8 @@ export interface KnownCode {
 }
 
 /**
- * Grades and stores one submission, and returns one line about the result. If there are several attempts, the best one
- * counts. In a tie, the later one counts.
+ * Grades and stores one submission, and returns one line about the result. If there are several attempts, the one with
+ * the most points comes first, and in a tie the later one. The gradebook chooses again, because it knows the penalty.
  */
 export async function gradeOne(
   settings: GradingSettings,
@@ -78,22 +83,29 @@ export async function gradeOne(
     other.grade.earned >= first.grade.earned ? other : first,
   );
   const hash = graded.map((attempt) => attempt.hash).join('-');
-  const { unreadable, submitted, isLate, fromReference, hasUnusedFiles } = best;
-  const record: SubmissionRecord = {
-    hash,
-    people,
-    submitted,
-    isLate,
-    unreadable,
-    fromReference,
-    hasUnusedFiles,
-    ...(best.hasSkippedUpload ? { hasSkippedUpload: true } : {}),
-    ...(exported === undefined ? {} : { exported }),
-    ...(match === undefined ? {} : { match }),
-  };
-  const about = JSON.stringify({ version: 1, submission: id, ...record }, null, 2);
-  await directory.store(id, new Map([['submission.json', `${about}\n`], ...best.files]));
+  const owners = { people, exported, match };
+  const files = graded.flatMap((attempt, at) => {
+    const { grade: _, files: own, ...facts } = attempt;
+    const place = graded.length > 1 && { attempt: at + 1, attempts: graded.length };
+    const head = { version: place ? 2 : 1, submission: id };
+    const record = { ...head, ...facts, ...(attempt === best && { hash, ...owners }), ...place };
+    const all = new Map([['submission.json', `${JSON.stringify(record, null, 2)}\n`], ...own]);
+    return attempt === best ? [...all] : asOtherAttempt(all, attemptFolder(at + 1));
+  });
+  await directory.store(id, new Map(files));
   return summary(best.grade);
+}
+
+/** Moves the grade, the code and the texts of an attempt into a folder. The staff's commands follow the code. */
+function asOtherAttempt(files: SubmissionFiles, folder: string): [string, string | Buffer][] {
+  return [...files]
+    .filter(([name]) => /^(code\/|\w+\.(json|txt)$)/.test(name))
+    .map(([name, content]) => [
+      `${folder}/${name}`,
+      name === 'staff.txt'
+        ? `${content}`.replace(/(submissions\/[^/\n]+)\/code\b/g, `$1/${folder}/code`)
+        : content,
+    ]);
 }
 
 interface GradedAttempt extends Omit<SubmissionRecord, 'people'> {

@@ -5,13 +5,13 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Lab } from '../run/lab.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { ClassError } from './class-error.ts';
-import { type ResultsDirectory, submissionFolder } from './directory.ts';
+import type { ResultsDirectory } from './directory.ts';
 import type { Person } from './formats/person.ts';
 import { filesInFolder } from './intake/handed-in.ts';
 import { NOTHING } from './intake/open-submission.ts';
 import { identifiedBy } from './intake/people.ts';
 import { PeopleIndex } from './intake/people-index.ts';
-import type { ClassSubmission } from './intake/submissions.ts';
+import type { Attempt, ClassSubmission } from './intake/submissions.ts';
 import { saltHash } from './manifest.ts';
 import { readUngraded, ungradedWork } from './ungraded.ts';
 
@@ -87,12 +87,22 @@ export async function submissionsOf(from: ResultsDirectory): Promise<readonly Cl
       `the grading in ${from.path} was interrupted; first finish it with --resume`,
     );
   }
-  const all = await from.readAll();
-  const graded = all
-    .filter(({ unreadable }) => unreadable !== NOTHING)
-    .map(({ id, people, exported = people, submitted, isLate }): ClassSubmission => {
-      const files = () => filesInFolder(join(submissionFolder(from.path, id), 'code'));
-      return { id, people: exported, attempts: [{ submitted, isLate, files }], isEarlier: true };
-    });
+  const graded: ClassSubmission[] = [];
+  for (const stored of await from.readAll()) {
+    const { id, people, exported = people, unreadable } = stored;
+    if (unreadable === NOTHING) continue;
+    const { otherAttempts = [] } = await from.withAttempts(stored);
+    const attempts = [
+      stored,
+      ...otherAttempts.filter(({ storedAs = id }) => from.hasCode(storedAs)),
+    ]
+      .sort((one, other) => (one.attempt ?? 0) - (other.attempt ?? 0))
+      .map(({ folder = id, submitted, isLate }): Attempt => {
+        const code = join(from.path, 'submissions', folder, 'code');
+        const files = async () => (existsSync(code) ? filesInFolder(code) : []);
+        return { submitted, isLate, files };
+      });
+    graded.push({ id, people: exported, attempts, isEarlier: true });
+  }
   return [...graded, ...(await ungradedWork(from))];
 }

@@ -211,6 +211,7 @@ describe('the grading worksheet of Moodle', () => {
     const remarks = quiet();
     fillWorksheet(all, null, remarks);
     expect(remarks.warnings()).toEqual([
+      'Warning: if groups have handed in, this file grades the wrong students. To check, add --worksheet <csv>.',
       'Warning: graded, but not in the worksheet; enter these by hand: eve.',
     ]);
   });

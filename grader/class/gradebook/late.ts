@@ -4,13 +4,12 @@ import { ClassError } from '../class-error.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { hasClock, readDue, readTime, zoneOf } from '../intake/times.ts';
 import { printable } from '../intake/unreadable.ts';
-import { matchRows } from '../lists/match-rows.ts';
+import { byPlatformId, matchRows } from '../lists/match-rows.ts';
 import { type Deadline, deadlineOf } from './deadline.ts';
-import { warnOfOtherDays, warnOfUnequalPartners } from './late-doubts.ts';
 import { daysLate, type LatePolicy } from './late-policy.ts';
 import { type ListedTime, listedTimes } from './listed-times.ts';
 import type { Remarks } from './remarks.ts';
-import { fileOf, type GradedClass, isMissing, type Student } from './students.ts';
+import { attemptsOf, fileOf, type GradedClass, isMissing, type Student } from './students.ts';
 
 export interface LateRules {
   readonly policy: LatePolicy;
@@ -44,7 +43,7 @@ interface GrantedDays {
 }
 
 /**
- * Returns the late days in each graded lab that a student handed in.
+ * Returns the late days in each graded lab that a student handed in, for each stored attempt.
  *
  * @throws ClassError if a due date or the time of a submission is missing or unlikely.
  */
@@ -61,12 +60,18 @@ export function latenessOf(
       remarks.warn(oneUploadText(grading));
     const listed = listedTimes(grading, students, remarks);
     const works = students.flatMap((student) =>
-      student.works.filter((work) => work.grading === grading).map((work) => ({ student, work })),
+      student.works
+        .filter((work) => work.grading === grading)
+        .flatMap((first) =>
+          attemptsOf(first).map((work) => ({ student, work, time: listed.get(first) })),
+        ),
     );
-    return works.flatMap(({ student, work }) => {
+    return works.flatMap(({ student, work, time: last }) => {
       const { submission } = work;
       if (!('results' in submission) || isMissing(work)) return [];
-      const own = listed.get(work);
+      // A list has the time of the last attempt. An earlier one needs it only if nothing else dates it.
+      const isDated = submission.submitted !== null || submission.isLate === false;
+      const own = submission.attempt !== submission.attempts && isDated ? undefined : last;
       const stored = submission.submitted && {
         time: submission.submitted,
         source: fileOf(work, 'submission.json'),
@@ -93,8 +98,6 @@ export function latenessOf(
       `no submission time found for ${quoted([...missing])}; list their times in a file, with the names from the first column of grades.csv, and name it with --submitted`,
     );
   }
-  for (const late of all) warnOfOtherDays(late, rules.policy, remarks);
-  warnOfUnequalPartners(all, remarks);
   return all;
 }
 
@@ -156,6 +159,7 @@ function extensionsOf(
 ): ReadonlyMap<Student, (lab: string) => GrantedDays | null> {
   const found = new Map<Student, (lab: string) => GrantedDays | null>();
   const entries = Object.entries(extensions);
+  const numbered = byPlatformId(students);
   const matches = matchRows(
     entries.map(([id]) => ({ id, person: {} })),
     students,
@@ -170,6 +174,11 @@ function extensionsOf(
     }
     if (matches[at]?.isByName) {
       remarks.warn('these extensions match by name only', [
+        `${printable(name)} = ${printable(student.id)} (${source})`,
+      ]);
+    }
+    if (numbered(name).includes(student)) {
+      remarks.warn('these extensions match by a Canvas id or a participant number', [
         `${printable(name)} = ${printable(student.id)} (${source})`,
       ]);
     }

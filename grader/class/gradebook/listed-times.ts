@@ -4,6 +4,7 @@ import type { StoredSubmission } from '../directory.ts';
 import { readTime } from '../intake/times.ts';
 import { printable } from '../intake/unreadable.ts';
 import {
+  byPlatformId,
   grouped,
   hasOtherNumber,
   matchRows,
@@ -51,6 +52,7 @@ export function listedTimes(
   );
   const matchOf = matchTimes(rows, entries, groups);
 
+  const numbered = byPlatformId(entries);
   const own = new Map<StudentWork, ListedTime>();
   const timeOf = ({ submitted }: TimeRow): number => (submitted ? readTime(submitted, 'Z') : 0);
   for (const row of [...rows].sort((one, other) => timeOf(other) - timeOf(one))) {
@@ -76,6 +78,13 @@ export function listedTimes(
     else {
       own.set(student.work, { time: row.submitted, source, due: row.due });
       if (isByName) warn('match by name only');
+      const { canvas, moodle } = row.person;
+      for (const other of (canvas ?? moodle) === undefined ? numbered(labelOf(row)) : []) {
+        const owner = other === student ? '' : `, but count for ${printable(student.id)}`;
+        remarks.warn(`lines of ${file} whose number is a Canvas id or a participant number`, [
+          `${row.line} (of ${printable(other.id)}${owner})`,
+        ]);
+      }
       if (hasOtherNumber(student, { id: '', ...row })) {
         warn('have another student number than the results');
       }

@@ -85,7 +85,9 @@ function isOther(one: NamedPerson, other: NamedPerson): boolean {
     const [first, second] = [one.person[field], other.person[field]];
     return first !== undefined && second !== undefined && idKey(first) !== idKey(second);
   };
-  if (isSamePerson(one.person, other.person)) return false;
+  // Participant numbers say nothing across assignments.
+  const { moodle: _, ...ids } = one.person;
+  if (isSamePerson(ids, other.person)) return false;
   if (hasOtherNumber(one, other) || differs('canvas')) return true;
   // Logins and addresses can differ between platforms.
   const isNamesake = namesakesOf(one.person.name ?? '', [other.person]).length > 0;
@@ -104,6 +106,12 @@ export function possibleDoubles(all: readonly Student[]): (student: Student) => 
 /** True if the student is on the class list, and handed in nothing. */
 export function isMissing({ submission }: StudentWork): boolean {
   return 'results' in submission && submission.unreadable === NOTHING;
+}
+
+/** Returns a work, and a copy of it for each other attempt that was graded. */
+export function attemptsOf(work: StudentWork): readonly StudentWork[] {
+  const others = ('results' in work.submission && work.submission.otherAttempts) || [];
+  return [work, ...others.map((submission) => ({ ...work, submission }))];
 }
 
 /** The path of a file in the folder of a graded submission. */

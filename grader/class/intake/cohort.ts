@@ -58,9 +58,9 @@ export async function findCohort(
   const kept = new Map([...begun, ...earlier].map((one) => [one.id, one]));
   const all = [...found, ...[...kept.values()].filter(({ id }) => !current.has(id))];
   all.sort((one, other) => (one.id < other.id ? -1 : 1));
-  const { submissions, partners, conflicts } =
+  const { submissions, partners, conflicts, unknownGroups } =
     list === null
-      ? { submissions: withoutReplaced(all), partners: [], conflicts: [] }
+      ? { submissions: withoutReplaced(all), partners: [], conflicts: [], unknownGroups: [] }
       : withClassList(all, list);
   if (found.length === 0) {
     close();
@@ -102,6 +102,10 @@ export async function findCohort(
     ),
     ...conflicts.map(describeConflict),
     ...remark('Not on the class list', strangers),
+    ...remark(
+      "These may be groups, so students without a submission get no grade; use Moodle's grading worksheet as --roster, or remove them",
+      unknownGroups,
+    ),
     ...remark(
       'Several students have the name of these; rename each submission to the login of its student',
       namesakesAmong(submissions, list ?? []),
@@ -212,7 +216,17 @@ function withCountingAttempts(
   if (last === undefined) return submission;
   const others = submission.attempts.slice(0, -1);
   const before = [...replaced.flatMap(({ attempts }) => attempts), ...others].reverse();
-  return { ...submission, attempts: [...(choice === 'best' ? others : []), { ...last, before }] };
+  if (choice === 'last') return { ...submission, attempts: [{ ...last, before }] };
+  // A new export may lack the attempts that were graded before.
+  const first = others[0] ?? last;
+  const older = replaced
+    .flatMap(({ attempts }) => attempts)
+    .filter(({ submitted, isLate }) =>
+      submitted !== null && first.submitted !== null
+        ? submitted < first.submitted
+        : isLate === false && first.isLate,
+    );
+  return { ...submission, attempts: [...older, ...others, { ...last, before }] };
 }
 
 const NAMES_SHOWN = 50;

@@ -22,8 +22,9 @@ export interface ExportName {
  * early as it can.
  */
 const PLATFORMS: readonly (readonly RegExp[])[] = [
-  // Moodle: `Ada Lovelace_1234501_assignsubmission_file_`, a folder or the start of a file's name
-  [/^(?<name>.+?)_(?<moodle>\d+)_assignsubmission_[a-z]+_?(?<file>.*)$/su],
+  // Moodle: `Ada Lovelace_1234501_assignsubmission_file_`, a folder or the start of a file's name. For groups,
+  // see moodle-groups.ts.
+  [/^(?<name>.+?)(?:_(?<moodle>\d+))?_assignsubmission_[a-z]+_?(?<file>.*)$/su],
   // Blackboard: `gradebook_Raft_ada_attempt_2026-11-30-22-15-00_raft.zip`. Comes before Canvas, because a course
   // name can contain numbers.
   [/^(?<attempt>.+?_(?<login>[^_]+)_attempt_(?<time>\d{4}(?:-\d\d){5}))(?:_(?<file>.+)|\.txt)$/s],

@@ -1,5 +1,6 @@
 /** Matches the submissions of a class to the people on its class list. */
 import { PERSON_FIELDS, type Person } from '../formats/person.ts';
+import { foreignNumbers, moodleGroups } from './moodle-groups.ts';
 import {
   contains,
   defined,
@@ -90,15 +91,22 @@ export function withClassList(
   readonly submissions: readonly ClassSubmission[];
   readonly partners: readonly string[];
   readonly conflicts: readonly MatchConflict[];
+  /** The names of the submissions that seem to be from groups which the list lacks. */
+  readonly unknownGroups: readonly string[];
 } {
   const tutorials = tutorialsIn(list);
   const inTeams = list.filter(({ group }) => group !== undefined && !tutorials.includes(group));
-  const numbers = new Set(
-    submissions.flatMap(({ people }) => people.flatMap(({ moodle }) => moodle ?? [])),
+  const groups = moodleGroups(submissions, list);
+  const participants = submissions.flatMap((one) =>
+    groups.has(one) ? [] : one.people.filter(({ moodle }) => moodle !== undefined),
   );
+  const foreign = foreignNumbers(participants, list);
+  const numbers = new Set(participants.map(({ moodle }) => moodle));
   // Moodle numbers the participants of each assignment anew. The numbers of another assignment are useless.
   const isOtherAssignment =
-    numbers.size > 0 && !list.some(({ moodle = '' }) => numbers.has(moodle));
+    numbers.size > 0 &&
+    groups.size === 0 &&
+    !list.some(({ moodle }) => numbers.has(moodle) && !foreign.has(moodle));
   const usable = (person: Person): Person =>
     isOtherAssignment ? defined({ ...person, moodle: undefined }) : person;
   const listed = list.map(usable);
@@ -110,7 +118,10 @@ export function withClassList(
     ),
     common: commonWords(submissions),
   };
-  const filled = submissions.map((one) => ({ ...matched(one, context), exported: one.people }));
+  const filled = submissions.map((one) => ({
+    ...(groups.has(one) ? { ...one, ...groups.get(one) } : matched(one, context)),
+    exported: one.people,
+  }));
   const known = withoutReplaced(filled, isListedAs);
   const conflicts = known.flatMap(({ id, exported = [] }) =>
     exported.flatMap((record) => {
@@ -119,7 +130,15 @@ export function withClassList(
     }),
   );
   const records = new Set(conflicts.map(({ record }) => record));
-  const contested = new Set(conflicts.flatMap(({ people }) => people));
+  // If no folder of Moodle is a student's, an unknown one can be the group of anybody without a submission.
+  const ofMoodle = known.filter(({ exported = [] }) => exported[0]?.moodle !== undefined);
+  const unknown = ofMoodle.filter(({ match }) => match === 'none').map(({ id }) => id);
+  const isStranger = unknown.length === 1 && inTeams.length > 0;
+  const areGroups = groups.size > 0 || (unknown.length === ofMoodle.length && !isStranger);
+  const unknownGroups = areGroups ? unknown : [];
+  const contested = new Set(
+    unknownGroups.length > 0 ? listed : conflicts.flatMap(({ people }) => people),
+  );
   const present = new PeopleIndex(
     known.flatMap(({ people, match }) =>
       match === 'none' ? [] : people.filter((one) => !records.has(one)),
@@ -142,7 +161,7 @@ export function withClassList(
       one.people.some((person) => contested.has(person)) ? { ...one, match: 'contested' } : one,
   );
   const all = [...shared, ...absent].sort((one, other) => (one.id < other.id ? -1 : 1));
-  return { submissions: all, partners: partners.map(idFor), conflicts };
+  return { submissions: all, partners: partners.map(idFor), conflicts, unknownGroups };
 }
 
 /** Returns a submission without attempts for each person. If two have the same id, the second gets a number. */

@@ -32,7 +32,8 @@ export interface ClassSubmission {
 
 /**
  * `none`: nobody on the class list matches. `partial`: somebody matches only a part of a name that was typed by hand.
- * `contested`: the student has no submission, but is one of several people whom the fields of a submission name.
+ * `contested`: the student has no submission, but is one of several people whom the fields of a submission name,
+ * or may be in a group that the list lacks.
  */
 export type DoubtfulMatch = 'none' | 'partial' | 'contested';
 

@@ -3,7 +3,15 @@
  * submissions of a further grading.
  */
 import type { Person } from '../formats/person.ts';
-import { findPerson, ID_FIELDS, identifiedBy, idKey, namesakesOf } from '../intake/people.ts';
+import { foreignNumbers } from '../intake/moodle-groups.ts';
+import {
+  defined,
+  findPerson,
+  ID_FIELDS,
+  identifiedBy,
+  idKey,
+  namesakesOf,
+} from '../intake/people.ts';
 import { PeopleIndex } from '../intake/people-index.ts';
 
 /** A student or a row. */
@@ -27,8 +35,10 @@ export function matchRows<Student extends NamedPerson>(
   rows: readonly NamedPerson[],
   students: readonly Student[],
 ): readonly RowMatch<Student>[] {
-  const graded = new NamedIndex(students);
-  const listed = new NamedIndex(rows);
+  const peopleOf = (all: readonly NamedPerson[]): Person[] => all.map(({ person }) => person);
+  const foreign = foreignNumbers(peopleOf(students), peopleOf(rows));
+  const graded = new NamedIndex(students, foreign);
+  const listed = new NamedIndex(rows, foreign);
   const exact = grouped(students, ({ id, aliases = [] }) => [id, ...aliases]);
   const byAnyId = grouped(students, ({ id, person }) => [id, ...idsOf(person)].map(idKey));
   const unknown = students.filter(({ person }) => Object.keys(person).length === 0);
@@ -45,7 +55,8 @@ export function matchRows<Student extends NamedPerson>(
     ({ id }) => exact(id),
     (row) =>
       [
-        ...byAnyId(idKey(row.id)),
+        // A number of a platform is known as such, and matches no id of another kind.
+        ...(idsOf(row.person, PLATFORM_IDS).includes(row.id) ? [] : byAnyId(idKey(row.id))),
         // If nothing is known about a student, the name of the submission can be any id of the university.
         ...idsOf(row.person, ['login', 'email', 'student']).flatMap((id) => byOnlyId(idKey(id))),
       ].filter((student) => !hasOtherNumber(student, row)),
@@ -63,6 +74,16 @@ export function matchRows<Student extends NamedPerson>(
     }
   }
   return rows.map((row) => matches.get(row) ?? { students: [], isByName: false });
+}
+
+const PLATFORM_IDS: typeof ID_FIELDS = ['canvas', 'moodle'];
+
+/** Returns a function that finds the students for whom a text is a Canvas id or a participant number. */
+export function byPlatformId<Student extends NamedPerson>(
+  students: readonly Student[],
+): (text: string) => readonly Student[] {
+  const find = grouped(students, ({ person }) => idsOf(person, PLATFORM_IDS).map(idKey));
+  return (text) => find(idKey(text));
 }
 
 /** True if two records have different student numbers. Logins and addresses can differ between platforms. */
@@ -99,8 +120,11 @@ class NamedIndex<Entry extends NamedPerson> {
   readonly #entries: ReadonlyMap<Person, Entry>;
   readonly #people: PeopleIndex;
 
-  constructor(entries: readonly Entry[]) {
-    this.#entries = new Map(entries.map((entry) => [{ ...entry.person }, entry]));
+  /** @param foreign - The numbers of Moodle that identify nobody. */
+  constructor(entries: readonly Entry[], foreign: ReadonlySet<string | undefined>) {
+    const usable = ({ moodle, ...others }: Person): Person =>
+      defined({ ...others, moodle: foreign.has(moodle) ? undefined : moodle });
+    this.#entries = new Map(entries.map((entry) => [usable(entry.person), entry]));
     this.#people = new PeopleIndex([...this.#entries.keys()]);
   }
 

@@ -1,0 +1,66 @@
+/** Chooses among the attempts of a grading with `--attempt best`, after the course's weights and the late penalty. */
+import { printable } from '../intake/unreadable.ts';
+import type { Lateness } from './late.ts';
+import type { Remarks } from './remarks.ts';
+import { attemptsOf, fileOf, type Student, type StudentWork } from './students.ts';
+
+/** See `LabAccount`. */
+interface LabOutcome {
+  readonly work: StudentWork | null;
+  readonly points: number | null;
+  readonly days: number;
+  readonly percent: number;
+}
+
+/**
+ * Returns a student's labs, each with the attempt that keeps the most points. In a tie, fewer late days win. The gradings
+ * take turns in order of due date, so a later lab never changes an earlier one.
+ *
+ * @param labsOf - Returns all labs of a student who has handed in these works.
+ */
+export function withBestAttempts<Outcome extends LabOutcome>(
+  student: Student,
+  lateness: readonly Lateness[],
+  labsOf: (works: readonly StudentWork[]) => readonly Outcome[],
+  remarks: Remarks,
+): readonly Outcome[] {
+  const dueOf = ({ submission }: StudentWork): number =>
+    Math.min(
+      ...lateness.flatMap((one) => (one.submission === submission ? one.due.deadline(0) : [])),
+    );
+  let { works } = student;
+  for (const stored of works.toSorted((one, other) => dueOf(one) - dueOf(other))) {
+    const attempts = attemptsOf(stored);
+    if (attempts.length === 1) continue;
+    const outcomes = attempts.map((attempt) => {
+      const chosen = works.map((work) => (work === stored ? attempt : work));
+      const labs = labsOf(chosen).filter(({ work }) => work === attempt);
+      const points = labs.reduce((tenths, lab) => tenths + Math.round(10 * (lab.points ?? 0)), 0);
+      const days = points === 0 ? 0 : labs.reduce((sum, lab) => sum + lab.days, 0);
+      return { chosen, points, days };
+    });
+    const [best] = outcomes.sort(
+      (one, other) => other.points - one.points || one.days - other.days,
+    );
+    works = best?.chosen ?? works;
+  }
+  const labs = labsOf(works);
+  for (const { work, percent } of labs) {
+    if (work === null || !('results' in work.submission)) continue;
+    const { hash = '', attempt, attempts } = work.submission;
+    const name = printable(student.id);
+    if (!student.works.includes(work))
+      remarks.note('Another attempt counts than in grades.csv', [`${name} (${fileOf(work, '')})`]);
+    // Version 1 of submission.json has a hash for each attempt, and the grade of only one.
+    if (attempts === undefined && hash.includes('-') && percent < 100)
+      remarks.warn(ONLY_ONE, [name]);
+    if (attempt !== attempts && work.submission.submitted === null && percent < 100)
+      remarks.warn(WITHOUT_TIME, [name]);
+  }
+  return labs;
+}
+
+const ONLY_ONE =
+  'an older kit chose the best attempt before the late penalty, and kept no other. Run `class regrade` with all uploads of these students';
+const WITHOUT_TIME =
+  'an earlier attempt counts with the listed time, which may be that of the last one, for these students';

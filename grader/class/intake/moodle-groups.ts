@@ -1,0 +1,105 @@
+/**
+ * Tells Moodle's groups from its participants. Their folders look the same: `Ada Lovelace_101_assignsubmission_file` has
+ * a participant's number, and `Team Red_1_assignsubmission_file` a group's. Older versions of Moodle give each member
+ * a copy instead, `Team Red-Ada Lovelace_101_assignsubmission_file_`, with the participant's number.
+ */
+import type { Person } from '../formats/person.ts';
+import { defined, namesakesOf, wordsOf } from './people.ts';
+import type { ClassSubmission } from './submissions.ts';
+
+/**
+ * Returns the numbers that stand for one name among the records, and for another among the others. If most of the
+ * shared numbers have the same name, all are participants', and the rest have changed their names.
+ */
+export function foreignNumbers(
+  records: readonly Person[],
+  others: readonly Person[],
+): ReadonlySet<string | undefined> {
+  const numbered = (all: readonly Person[]): readonly Person[] => {
+    const named = all.filter(({ moodle, name }) => moodle !== undefined && name !== undefined);
+    return isAnonymous(named) ? [] : named;
+  };
+  const owners = new Map(numbered(others).map((one) => [one.moodle, one]));
+  const shared = numbered(records).filter(({ moodle }) => owners.has(moodle));
+  const foreign = shared.filter((one) => !hasName(one, owners.get(one.moodle) ?? {}));
+  return new Set(2 * foreign.length < shared.length ? [] : foreign.map(({ moodle }) => moodle));
+}
+
+/** In anonymous marking, everybody is called "Participant", in the language of the site. */
+function isAnonymous(all: readonly Person[]): boolean {
+  const [name = '', ...others] = all.map((one) => one.name?.replace(/^.*-/, ''));
+  if (others.length === 0) return /^(part[ie]cipante?|teilnehmer.*|deelnemer)$/i.test(name);
+  return others.every((other) => other === name);
+}
+
+/** True if two names are the same, or if one only adds words, such as a middle name or a group. */
+function hasName({ name = '' }: Person, other: Person): boolean {
+  const [few = [], many = []] = [name, other.name ?? '']
+    .map(wordsOf)
+    .sort((first, second) => first.length - second.length);
+  const isPart = few.length > 1 && few.every((word) => many.includes(word));
+  return isPart || namesakesOf(name, [other]).length > 0;
+}
+
+/** Returns the name of a group as Moodle writes it into that of a folder. */
+function inFolder(group: string): string {
+  return group
+    .replace(/&(?!amp;)/g, '&amp;')
+    .replace(/[&<>"`|':\\/]/g, '')
+    .replaceAll('_', ' ');
+}
+
+/** Returns the people of the only group with this name. The exact spelling counts first. */
+function membersOf(name: string, list: readonly Person[]): readonly Person[] {
+  const loosely = (text: string): string => wordsOf(text.replaceAll('amp;', '')).join('');
+  const inGroups = (isNamed: (group: string) => boolean): readonly Person[] =>
+    list.filter(({ group }) => group !== undefined && isNamed(inFolder(group)));
+  const exact = inGroups((group) => group === name);
+  const key = loosely(name);
+  const members = exact.length > 0 ? exact : inGroups((one) => key !== '' && loosely(one) === key);
+  return new Set(members.map(({ group }) => group)).size === 1 ? members : [];
+}
+
+/** The folder of all students without a group. It has no number. A class list leaves their group empty. */
+const DEFAULT_GROUP = /^(default group|standardgruppe)$/i;
+
+/** Returns each submission that is no participant's, with the members of its group. A group's number is dropped. */
+export function moodleGroups(
+  all: readonly ClassSubmission[],
+  list: readonly Person[],
+): ReadonlyMap<ClassSubmission, Pick<ClassSubmission, 'people' | 'match'>> {
+  const records = all.flatMap(({ people }) => people.filter(({ moodle }) => moodle !== undefined));
+  const foreign = foreignNumbers(records, list);
+  const groups = [...new Map(list.map((one) => [one.group, one])).values()];
+  const namesGroup = ({ name = '' }: Person): boolean => membersOf(name, groups).length > 0;
+  const namesStudent = (record: Person): boolean => list.some((one) => hasName(record, one));
+  // An assignment takes the submissions of groups or of students, but never both.
+  const hasGroups = records.some((one) => namesGroup(one) && !namesStudent(one));
+  const found = new Map<ClassSubmission, Pick<ClassSubmission, 'people' | 'match'>>();
+  for (const submission of all) {
+    const [record = {}] = submission.people;
+    const { name = '', moodle } = record;
+    if (DEFAULT_GROUP.test(name) && list.some(({ group }) => group !== undefined)) {
+      const people = list.filter(({ group }) => group === undefined);
+      if (people.length > 0) found.set(submission, { people, match: 'partial' });
+    } else if (moodle !== undefined && (hasGroups || foreign.has(moodle))) {
+      const people = membersOf(name, list);
+      if (people.length > 0) found.set(submission, { people });
+      else if (!namesStudent(record))
+        found.set(submission, { people: [defined({ name })], match: 'none' });
+    }
+  }
+  return found;
+}
+
+/** Returns the name and the number in the folder of a group; `undefined` for all other submissions. */
+export function moodleGroupOf({
+  people,
+  exported: [record] = [],
+}: Pick<ClassSubmission, 'people' | 'exported'>): Person | undefined {
+  if (record?.moodle === undefined) return undefined;
+  const owner = people.find(({ moodle }) => moodle === record.moodle);
+  if (owner === undefined) return record;
+  const isGroup = membersOf(record.name ?? '', people).length === people.length;
+  return isGroup && !hasName(record, owner) ? record : undefined;
+}
