@@ -102,8 +102,13 @@ export function versioned(fields: Omit<Manifest, 'version'>): Manifest {
   return { version, ...fields };
 }
 
+/** A lab, or its grade with the `scoring` of the course. */
+export type ScoredLab = Pick<Lab, 'id' | 'title' | 'scoring'> & {
+  readonly scenarios: readonly { readonly id: string; readonly points: number }[];
+};
+
 /** The fields of a manifest that say which scenarios count, and how much. */
-export function scoringOf(labs: readonly Lab[]): Pick<Manifest, 'labs' | 'course'> {
+export function scoringOf(labs: readonly ScoredLab[]): Pick<Manifest, 'labs' | 'course'> {
   const played = labs.map(({ id, scenarios }) => ({
     id,
     scenarios: scenarios.map((one) => one.id),

@@ -26,7 +26,7 @@ export async function merge(
 ): Promise<number> {
   const shards = await Promise.all(paths.map((path) => ResultsDirectory.open(path)));
   checkShards(shards);
-  const scored = shards.map((shard) => asScoredBy(course, shard));
+  const scored = await Promise.all(shards.map((shard) => asScoredBy(course, shard)));
   return writeAll(scored, out, others);
 }
 

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { Lab } from '../run/lab.ts';
+import { type Lab, withScenarios } from '../run/lab.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { ClassError } from './class-error.ts';
 import type { ResultsDirectory } from './directory.ts';
@@ -48,7 +48,7 @@ export async function labsOf(from: ResultsDirectory, all: readonly Lab[]): Promi
     if (graded.some((one) => one.id === lab.id && one.points === points)) return [lab];
     const ids = from.manifest.labs.flatMap(({ scenarios }) => scenarios);
     const scenarios = lab.scenarios.filter((scenario) => ids.includes(scenario.id));
-    return scenarios.length === 0 ? [] : [{ ...lab, scenarios }];
+    return scenarios.length === 0 ? [] : [withScenarios(lab, scenarios)];
   });
 }
 

@@ -213,7 +213,7 @@ Examples:
       const { classListOf, labsOf, seedChoiceOf } = await import('../class/regrade.ts');
       const { allLabs } = await import('../../labs/optional.ts');
       const course = await openWholeCourse(named);
-      const from = asScoredBy(course, await ResultsDirectory.open(results));
+      const from = await asScoredBy(course, await ResultsDirectory.open(results));
       requireCourse(course, from);
       const list = await readRoster({ roster, columns, encoding }, folder, from);
       await gradeAll({

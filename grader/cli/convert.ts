@@ -31,7 +31,8 @@ docs/look-up/grading-formats.md describes the formats.`,
       const { redactFor } = await import('../class/formats/redact.ts');
       if (out !== undefined) checkOutput(out);
       const { openCourse } = await import('./common/course.ts');
-      const course = findsCourse || named !== undefined ? await openCourse(named) : null;
+      const { weighLabs } = await import('../grade/course/apply.ts');
+      const course = findsCourse || named !== undefined ? await openCourse(named, weighLabs) : null;
       const all = await Promise.all(
         files.map(async (file) => {
           const stored = await readResultsFile(file);

@@ -1,7 +1,8 @@
 /** Reads a results file. */
 
 import { Ajv2020, type ErrorObject, type ValidateFunction } from 'ajv/dist/2020.js';
-import type { ScenarioGrade } from '../../run/points.ts';
+import { releasedBases } from '../../grade/course/released-labs.ts';
+import type { LabGrade, ScenarioGrade } from '../../run/points.ts';
 import { isUnloaded } from '../../run/report/failure-text.ts';
 import schema from '../../run/report/results.schema.json' with { type: 'json' };
 import type { RunVerdict } from '../../run/verdict.ts';
@@ -25,24 +26,38 @@ export function readResults(content: FileContent): Results {
     throw new ResultsError(`it is not JSON (${error.message}); ${advice}`);
   }
   const [document, fits] = [migrated(stored), validator()];
-  if (fits(document)) return document === stored ? document : withFields(document);
-  throw new ResultsError(complaint(document, fits.errors?.[0]));
+  if (!fits(document)) throw new ResultsError(complaint(document, fits.errors?.[0]));
+  const version = isRecord(stored) ? Number(stored['version']) : 5;
+  const results = version < 4 ? withFields(document) : document;
+  // Version 2 does not tell the release. Results without a Node.js were played before 0.4.0, and only rescored later.
+  return (version === 3 || version === 4) && results.node !== null
+    ? withBases(results, version)
+    : results;
 }
 
-/** Turns older versions into version 4, and changes no points. The labs of kit 0.1.0 have a `forfeit` and no `cap`. */
+/** Turns older versions into version 5, and changes no points. The labs of kit 0.1.0 have a `forfeit` and no `cap`. */
 function migrated(document: unknown): unknown {
   if (!isRecord(document)) return document;
-  if (document['version'] === 2 || document['version'] === 3) return { ...document, version: 4 };
+  if ([2, 3, 4].some((old) => old === document['version'])) return { ...document, version: 5 };
   if (document['version'] !== 1) return document;
   const withCap = (lab: unknown): unknown =>
     isRecord(lab) && 'forfeit' in lab ? { cap: null, ...lab } : lab;
   const { labs } = document;
   return {
     ...document,
-    version: 4,
+    version: 5,
     node: null,
     labs: Array.isArray(labs) ? labs.map(withCap) : labs,
   };
+}
+
+/** Adds the field of version 5, from the release that wrote this version. */
+function withBases(results: Results, version: number): Results {
+  const labs = results.labs.map((lab): LabGrade => {
+    const [base] = releasedBases(lab, version);
+    return base === undefined ? lab : { ...lab, base };
+  });
+  return { ...results, labs };
 }
 
 /** Adds the fields of version 4. Earlier versions have these facts only in their sentences. */
@@ -85,8 +100,8 @@ function validator(): ValidateFunction<Results> {
 
 function complaint(document: unknown, error: ErrorObject | undefined): string {
   if (typeof document === 'object' && document !== null && 'version' in document) {
-    if (document.version !== 4) {
-      return `its version is ${JSON.stringify(document.version)}; this kit reads versions 1 to 4`;
+    if (document.version !== 5) {
+      return `its version is ${JSON.stringify(document.version)}; this kit reads versions 1 to 5`;
     }
   }
   const field = error === undefined || error.instancePath === '' ? 'it' : error.instancePath;

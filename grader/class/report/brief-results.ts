@@ -14,7 +14,10 @@ export async function readBrief(directory: ResultsDirectory): Promise<readonly S
   const all: StoredSubmission[] = [];
   for (const id of await directory.ids()) {
     const { results, ...record } = await directory.read(id);
-    const labs = results.labs.map((lab) => ({ ...lab, scenarios: lab.scenarios.map(shared) }));
+    const labs = results.labs.map(({ base: _, ...lab }) => ({
+      ...lab,
+      scenarios: lab.scenarios.map(shared),
+    }));
     all.push({ ...record, results: { ...results, labs } });
   }
   return all;

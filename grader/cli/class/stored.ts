@@ -31,9 +31,9 @@ export function addRescore(group: CommandUnknownOpts): void {
     .addHelpText('after', '\nExample:\n  npx raft-lab class rescore results --out results-2')
     .action(async (results, { out, course: named }) => {
       const { rescore } = await import('../../class/merge.ts');
-      const { openWholeCourse } = await import('../common/course.ts');
+      const { openCourseOfResults } = await import('../common/course.ts');
       const { openResults } = await import('../common/stored-results.ts');
-      const course = await openWholeCourse(named);
+      const course = await openCourseOfResults(named);
       if (course === null) {
         throw new UsageError('There is no course.yaml here. Name the file: --course <file>');
       }
@@ -60,8 +60,8 @@ export function addMerge(group: CommandUnknownOpts): void {
     )
     .action(async (parts, { out, earlier, course: named }) => {
       const { merge } = await import('../../class/merge.ts');
-      const { openWholeCourse } = await import('../common/course.ts');
-      const course = await openWholeCourse(named);
+      const { openCourseOfResults } = await import('../common/course.ts');
+      const course = await openCourseOfResults(named);
       const count = await merge(parts, out, {
         course,
         earlierClasses: await openEarlier(earlier, parts),
@@ -110,11 +110,11 @@ Examples:
   npx raft-lab class report results --earlier ../2025/results`,
     )
     .action(async (paths, { earlier, course: named }) => {
-      const { openWholeCourse } = await import('../common/course.ts');
+      const { openCourseOfResults } = await import('../common/course.ts');
       const { openResults } = await import('../common/stored-results.ts');
       const { isRescored } = await import('../../class/rescored.ts');
       const { writeSummaries } = await import('../../class/summaries.ts');
-      const course = await openWholeCourse(named);
+      const course = await openCourseOfResults(named);
       const directories = await Promise.all(paths.map((path) => openResults(path, course)));
       const last = directories.at(-1);
       if (last === undefined) return;
@@ -140,11 +140,11 @@ export async function compareResults(
   const { compare } = await import('../../class/compare.ts');
   const { ResultsDirectory } = await import('../../class/directory.ts');
   const { asScoredBy } = await import('../../class/rescored.ts');
-  const { openWholeCourse } = await import('../common/course.ts');
+  const { openCourseOfResults } = await import('../common/course.ts');
   const { readUngraded } = await import('../../class/ungraded.ts');
-  const course = file === undefined ? null : await openWholeCourse(file);
+  const course = file === undefined ? null : await openCourseOfResults(file);
   const grading = async (name: string) => {
-    const directory = asScoredBy(course, await ResultsDirectory.open(name));
+    const directory = await asScoredBy(course, await ResultsDirectory.open(name));
     const ungraded = (await readUngraded(directory)).map(({ id }) => id);
     return { name, manifest: directory.manifest, all: await directory.readAll(), ungraded };
   };

@@ -4,7 +4,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
 import { languageIn } from '../../grade/code.ts';
 import { AppliedCourse } from '../../grade/course/applied-course.ts';
-import { isSameId } from '../../grade/course/apply.ts';
+import { applyCourse, isSameId, weighLabs } from '../../grade/course/apply.ts';
 import {
   COURSE_FILES,
   type Course,
@@ -67,18 +67,29 @@ function usualCourseFile(): string | undefined {
 }
 
 /** Finds the course as `findCourse` does, and applies it to the kit's labs. */
-export async function openCourse(named: string | undefined): Promise<AppliedCourse | null> {
+export async function openCourse(
+  named: string | undefined,
+  apply = applyCourse,
+): Promise<AppliedCourse | null> {
   const course = await findCourse(named);
-  return course === null ? null : new AppliedCourse(course, await labsWithPrivate(course));
+  return course === null ? null : new AppliedCourse(course, await labsWithPrivate(course), apply);
 }
 
 /** Like {@link openCourse}, for the grades of a class. The students' copy would leave out the private scenarios. */
-export async function openWholeCourse(named: string | undefined): Promise<AppliedCourse | null> {
-  const applied = await openCourse(named);
+export async function openWholeCourse(
+  named: string | undefined,
+  apply = applyCourse,
+): Promise<AppliedCourse | null> {
+  const applied = await openCourse(named, apply);
   if (!applied?.course.labs.some(({ withheld }) => withheld > 0)) return applied;
   throw new CourseError(
     `${applied.course.file} is the students' copy, which lacks the private scenarios. Name your own file with --course.`,
   );
+}
+
+/** Like {@link openWholeCourse}, for a command that plays nothing. The results decide which scenarios the file can name. */
+export function openCourseOfResults(named: string | undefined): Promise<AppliedCourse | null> {
+  return openWholeCourse(named, weighLabs);
 }
 
 /** All labs of the kit, and the private scenarios of the course in them. */

@@ -1,7 +1,8 @@
 /** The results folders that a command line names. */
 import { ResultsDirectory } from '../../class/directory.ts';
 import { asScoredBy } from '../../class/rescored.ts';
-import type { AppliedCourse } from '../../grade/course/applied-course.ts';
+import { type AppliedCourse, isWholeLab } from '../../grade/course/applied-course.ts';
+import { isSameId } from '../../grade/course/apply.ts';
 import { plainly } from '../../run/report/terminal.ts';
 
 /** Opens a results folder with the points of a course. Says so if course and folder do not fit each other fully. */
@@ -11,21 +12,31 @@ export async function openResults(
   print = (line: string): void => console.error(`Note: ${line}`),
 ): Promise<ResultsDirectory> {
   const stored = await ResultsDirectory.open(path);
-  for (const note of notesOn(stored, applied)) print(plainly(`${path} ${note}`));
+  for (const note of await notesOn(stored, applied)) print(plainly(`${path} ${note}`));
   return asScoredBy(applied, stored);
 }
 
-function notesOn({ manifest }: ResultsDirectory, applied: AppliedCourse | null): readonly string[] {
+async function notesOn(
+  stored: ResultsDirectory,
+  applied: AppliedCourse | null,
+): Promise<readonly string[]> {
+  const { manifest } = stored;
   if (applied === null) {
     return manifest.course === undefined
       ? []
       : ['was graded with a course file, and keeps those points. To read the file, add --course.'];
   }
+  const [first] = await stored.ids();
+  const graded = first === undefined ? [] : (await stored.read(first)).results.labs;
   return manifest.labs.flatMap(({ id, scenarios: played }) => {
-    const lab = applied.labs.find((one) => one.id === id);
-    if (lab === undefined) return [`has lab ${id}, which does not count and is left out.`];
-    const { length } = lab.scenarios.filter((scenario) => !played.includes(scenario.id));
-    if (length === 0 || lab.scoring === undefined) return [];
-    return [`has no result for ${length} of the ${lab.scenarios.length} scenarios of lab ${id}.`];
+    const rules = applied.course.labs.find((one) => one.id === id);
+    if (rules === undefined) return [`has lab ${id}, which does not count and is left out.`];
+    const later = Object.entries(rules.weights).flatMap(([named, weight]) =>
+      weight === 0 || [...played, ...rules.drop].some((one) => isSameId(one, named)) ? [] : named,
+    );
+    if (later.length === 0 || !graded.some((lab) => lab.id === id && isWholeLab(lab))) return [];
+    return [
+      `has no result for ${later.join(', ')}, to which ${applied.course.file} gives a weight.`,
+    ];
   });
 }

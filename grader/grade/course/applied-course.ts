@@ -1,16 +1,9 @@
 /** A course with its labs. It scores stored results without playing again, because they have the passed seeds. */
 import type { Lab } from '../../run/lab.ts';
-import {
-  earnedBy,
-  type Grade,
-  gradeAll,
-  gradeLab,
-  type LabGrade,
-  type ScenarioGrade,
-  worth,
-} from '../../run/points.ts';
-import { applyCourse, changesPoints, pointsIn } from './apply.ts';
+import { type Grade, gradeAll, type LabGrade } from '../../run/points.ts';
+import { applyCourse, changesPoints, checkScenarios } from './apply.ts';
 import { type Course, CourseError, type CourseLab } from './course.ts';
+import { baseOf, pointsOf, rescoreLab } from './rescore-lab.ts';
 
 /** The points of a whole lab with the weight 1. */
 const LAB_POINTS = 100;
@@ -24,18 +17,22 @@ export class AppliedCourse {
   readonly course: Course;
   /** See the constructor. */
   readonly known: readonly Lab[];
-  /** See `applyCourse`. */
+  /** Today's labs, see `applyCourse`. Stored results can have other scenarios and points. */
   readonly labs: readonly Lab[];
 
-  /** @param known - All labs of the kit, with the private scenarios of the course. */
-  constructor(course: Course, known: readonly Lab[]) {
+  /**
+   * @param known - All labs of the kit, with the private scenarios of the course.
+   * @param apply - `weighLabs` for stored results, whose course can name scenarios that the kit has lost since.
+   */
+  constructor(course: Course, known: readonly Lab[], apply = applyCourse) {
     this.course = course;
     this.known = known;
-    this.labs = applyCourse(course, known);
+    this.labs = apply(course, known);
   }
 
   /**
-   * Returns the grade that the course gives, without the labs that do not count.
+   * Returns the grade that the course gives, without the labs that do not count. The scenarios, their points and the
+   * default cap are those of the kit that graded.
    *
    * @param where - The place of the results, for error messages.
    * @throws CourseError if a scenario counts but was not played, or if none of the labs counts.
@@ -43,13 +40,10 @@ export class AppliedCourse {
   rescore(grade: Grade, where: string): Grade {
     const labs = grade.labs.flatMap((stored) => {
       const rules = this.course.labs.find(({ id }) => id === stored.id);
-      const lab = this.labs.find(({ id }) => id === stored.id);
+      const lab = this.known.find(({ id }) => id === stored.id);
       if (rules === undefined || lab === undefined) return [];
       // Only results of the releases before 0.4.0 do not name their Node.js.
-      if (grade.node === null) return [this.#ofEarlierKit(stored, rules, where)];
-      const points = new Map(lab.scenarios.map(({ id, points }) => [id, points]));
-      this.#refuseUnplayed(stored, [...points.keys()], where);
-      return [regraded(stored, lab, points)];
+      return this.#rescoreLab(stored, { rules, lab, isBeforeCourses: grade.node === null }, where);
     });
     if (labs.length > 0)
       return gradeAll(grade.submission, grade.firstSeed, labs, grade.node, grade.go);
@@ -59,24 +53,29 @@ export class AppliedCourse {
     );
   }
 
-  /** An earlier kit had other scenarios and points, so the weights multiply the stored points. */
-  #ofEarlierKit(stored: LabGrade, rules: CourseLab, where: string): LabGrade {
-    const title = rules.title ?? stored.title;
-    const lab = this.labs.find(({ id }) => id === stored.id);
-    const isAsGraded = stored.basePoints === undefined && !changesPoints(this.course, rules);
-    if (lab === undefined || isAsGraded) return { ...stored, title };
-    const basePoints =
-      stored.basePoints ?? Object.fromEntries(stored.scenarios.map((one) => [one.id, one.points]));
-    const base = Object.entries(basePoints).map(([id, points]) => ({ id, points }));
-    const points = pointsIn({ ...rules, withheld: 0 }, base);
-    const hidden = lab.scenarios.filter(({ isPrivate }) => isPrivate).map(({ id }) => id);
-    this.#refuseUnplayed(stored, [...points.keys(), ...hidden], where);
-    const graded = { ...regraded(stored, lab, points), title, basePoints };
-    const keepsForfeit = stored.forfeit !== undefined && this.course.safetyCap === null;
-    return keepsForfeit ? withForfeit(graded) : graded;
+  #rescoreLab(
+    stored: LabGrade,
+    of: { readonly rules: CourseLab; readonly lab: Lab; readonly isBeforeCourses: boolean },
+    where: string,
+  ): LabGrade {
+    const { lab, isBeforeCourses } = of;
+    const rules = isBeforeCourses ? { ...of.rules, withheld: 0 } : of.rules;
+    const title = rules.title ?? (isBeforeCourses ? stored.title : lab.title);
+    const isAsGraded = isBeforeCourses && (stored.base ?? stored.basePoints) === undefined;
+    if (isAsGraded && !changesPoints(this.course, of.rules)) return { ...stored, title };
+    const base = baseOf(stored, { rules, lab, isBeforeCourses });
+    const lost = Object.keys(base.points).filter((id) =>
+      lab.scenarios.every((one) => one.id !== id),
+    );
+    const scenarios = [...lab.scenarios, ...lost.map((id) => ({ id, name: id }))];
+    checkScenarios(rules, { id: lab.id, basis: base.basis, scenarios });
+    const points = pointsOf(base, rules, lab);
+    this.#refuseUnplayed(stored, [...points.keys()], where);
+    const scoring = { weight: rules.weight, safetyCap: this.course.safetyCap };
+    return rescoreLab(stored, { ...lab, title, scoring }, base, points);
   }
 
-  /** A grading with `--scenario` lacks scenarios on purpose, and has fewer points. It must still have one. */
+  /** A grading with `--scenario` must still have one scenario that counts. */
   #refuseUnplayed(stored: LabGrade, counting: readonly string[], where: string): void {
     const missing = counting.filter((id) => stored.scenarios.every((one) => one.id !== id));
     if (missing.length === 0 || (!isWholeLab(stored) && missing.length < counting.length)) return;
@@ -85,22 +84,4 @@ export class AppliedCourse {
       `${where} has no result for ${named.join(', ')}, which ${this.course.file} counts. Grade again with this course, or drop what was not played.`,
     );
   }
-}
-
-function regraded(stored: LabGrade, lab: Lab, points: ReadonlyMap<string, number>): LabGrade {
-  const scenarios = stored.scenarios.flatMap((grade): ScenarioGrade[] => {
-    const share = points.get(grade.id);
-    return share === undefined ? [] : [worth(share, grade)];
-  });
-  return gradeLab(lab, scenarios);
-}
-
-/** The rule of version 0.1.0: a broken safety rule costs the points of all safety scenarios. */
-function withForfeit(lab: LabGrade): LabGrade {
-  const unsafe = lab.scenarios.find(({ id }) => id === lab.cap?.scenario);
-  const rule = unsafe?.violation?.rule;
-  if (unsafe === undefined || !rule) return { ...lab, forfeit: null };
-  const points = earnedBy(lab.scenarios.filter(({ kind }) => kind === 'safety'));
-  const earned = earnedBy(lab.scenarios.filter(({ kind }) => kind !== 'safety'));
-  return { ...lab, earned, cap: null, forfeit: { points, scenario: unsafe.id, rule } };
 }

@@ -26,13 +26,19 @@ function valuesIn(content: string, file: string): readonly unknown[] {
   return parts.map((part) => JSON.parse(part));
 }
 
-const results = (stored: string): string => resultsText(readResults(stored));
+/** Leaves out `base`, which the reader adds. */
+function results(stored: string): string {
+  const { labs, ...grade } = readResults(stored);
+  return resultsText({ ...grade, labs: labs.map(({ base: _, ...lab }) => lab) });
+}
+
 const manifest = (stored: string): string => manifestText(readManifest(stored, 'manifest.json'));
 
 describe.each([
   { release: '0.4.0', schedule: 2, grades: 2 },
   { release: '0.5.0', schedule: 3, grades: 2 },
   { release: '0.6.0', schedule: 4, grades: 3 },
+  { release: '0.7.0', schedule: 5, grades: 4 },
 ])('release $release', ({ release, schedule, grades }) => {
   const at = filesOfRelease(release);
   const text = (path: string): string => readFileSync(at(path), 'utf8');
@@ -65,7 +71,7 @@ describe.each([
   ])('%s has version %i, and is read and written without loss', (file, version, again) => {
     const stored = valuesIn(text(file), file);
     expect(stored[0]).toMatchObject({ version });
-    const written = again === results ? [{ ...JSON.parse(text(file)), version: 4 }] : stored;
+    const written = again === results ? [{ ...JSON.parse(text(file)), version: 5 }] : stored;
     expect(valuesIn(again(text(file)), file)).toEqual(written);
   });
 

@@ -6,7 +6,7 @@ import stored from './results-3.json' with { type: 'json' };
 const results = readResults(JSON.stringify(stored));
 
 it('results of version 3 keep every field, and gain those that their sentences imply', () => {
-  expect(results).toMatchObject({ ...stored, version: 4 });
+  expect(results).toMatchObject({ ...stored, version: 5 });
   const facts = results.labs
     .flatMap(({ scenarios }) => scenarios)
     .map(({ failure, failedBasis }) => failedBasis ?? failure?.unfinished ?? null);
@@ -22,7 +22,7 @@ it('results of version 3 keep every field, and gain those that their sentences i
   expect(readResults(resultsText(results))).toEqual(results);
 });
 
-it('no sentence has a meaning in version 4', () => {
-  const current = { ...stored, version: 4 };
-  expect(readResults(JSON.stringify(current))).toEqual(current);
+it.each([4, 5])('no sentence has a meaning in version %i', (version) => {
+  const { labs } = readResults(JSON.stringify({ ...stored, version }));
+  expect(labs.map(({ base: _, ...lab }) => lab)).toEqual(stored.labs);
 });
