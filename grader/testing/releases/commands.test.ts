@@ -7,7 +7,7 @@ import { emptyProgram } from '../../cli/command-line.ts';
 import { addGrade } from '../../cli/grade.ts';
 import { raftLab as program } from '../../cli/raft-lab.ts';
 import { ROOT } from '../../grade/root.ts';
-import { inventoryOf, RELEASES } from './releases.test-helper.ts';
+import { COURSE_RELEASES, inventoryOf, RELEASES } from './releases.test-helper.ts';
 
 const kit: { scripts: Record<string, string> } = JSON.parse(
   readFileSync(join(ROOT, 'package.json'), 'utf8'),
@@ -48,7 +48,7 @@ describe.each(RELEASES)('release %s', (version) => {
   });
 });
 
-it.each(['0.4.0', '0.5.0', '0.6.0'])(
+it.each(COURSE_RELEASES)(
   'the package keeps the command, the exports and the library of %s',
   (version) => {
     const { bin, exports, library } = inventoryOf(version).package ?? expect.fail('no package');

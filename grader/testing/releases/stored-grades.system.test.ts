@@ -1,0 +1,109 @@
+/** Today's kit gives the stored results of every lab the grades that their release gave. */
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { readResults } from '../../class/formats/read-results.ts';
+import { raftLab } from '../run.test-helper.ts';
+import { COURSE_RELEASES, filesOfRelease } from './releases.test-helper.ts';
+
+const text = (path: string): string => readFileSync(path, 'utf8');
+const RESULT = 'submissions/ada/result.json';
+
+/** Each results folder, and the course file that fits it. */
+const AS_GRADED = [
+  ['plain', 'plain'],
+  ['plain-trial', 'plain'],
+  ['weighted', 'weighted'],
+  ['trial', 'weighted'],
+  ['private-results', 'private'],
+];
+
+describe.each(COURSE_RELEASES)('the results of release %s', (version) => {
+  const at = filesOfRelease(`${version}-labs`);
+  const course = (name: string) => ['--course', at(`${name}.yaml`)];
+
+  it.each(readdirSync(at('gradebooks')))('give the gradebook %s', async (file) => {
+    const [results = '', name = ''] = file.replace('.csv', '').split('+');
+    const out = ['--out', at(file), '--reasons', at(`${file}.reasons`)];
+    const printed = await raftLab('class', 'gradebook', at(results), ...course(name), ...out);
+    expect(printed.code, printed.text).toBe(0);
+    expect(text(at(file))).toBe(text(at(`gradebooks/${file}`)));
+    const isAsGraded = AS_GRADED.some((pair) => pair.join() === `${results},${name}`);
+    expect(text(at(`${file}.reasons`)).includes('changed since the grading')).toBe(!isAsGraded);
+  });
+
+  it.each(AS_GRADED)('in %s stay as they are with %s.yaml', async (results, name) => {
+    const [from, copy] = [at(results), at(`${results}-copy`)];
+    const grades = text(`${from}/grades.csv`);
+    const report = await raftLab('class', 'report', from, ...course(name));
+    expect(report.text).not.toMatch(/Note:|earlier points/);
+    expect([report.code, text(`${from}/grades.csv`)]).toEqual([0, grades]);
+    await raftLab('class', 'rescore', from, ...course(name), '--out', copy);
+    for (const file of [RESULT, 'manifest.json']) {
+      expect(JSON.parse(text(`${copy}/${file}`))).toEqual(JSON.parse(text(`${from}/${file}`)));
+    }
+    const convert = ['convert', `${from}/${RESULT}`, '--to', 'gradescope', '--out', at('out.json')];
+    await raftLab(...convert, ...course(name));
+    expect(JSON.parse(text(at('out.json'))).score).toBe(
+      readResults(text(`${from}/${RESULT}`)).earned,
+    );
+  });
+
+  it('are rescored as that release did it, and can be rescored again', async () => {
+    await raftLab('class', 'rescore', at('plain'), ...course('weighted'), '--out', at('again'));
+    expect(await raftLab('class', 'compare', at('weighted'), at('again'))).toEqual({
+      code: 0,
+      text: 'Unchanged grades: 1. Changed: 0.\n',
+    });
+    await raftLab(
+      'class',
+      'gradebook',
+      at('again'),
+      ...course('changed'),
+      '--out',
+      at('again.csv'),
+    );
+    expect(text(at('again.csv'))).toBe(text(at('gradebooks/plain+changed.csv')));
+  });
+
+  it('are merged with their points', async () => {
+    const own = filesOfRelease(`${version}-labs`);
+    const manifest = JSON.parse(text(own('weighted/manifest.json')));
+    const shard = { index: 1, of: 1, class: '' };
+    writeFileSync(own('weighted/manifest.json'), JSON.stringify({ ...manifest, shard }));
+    await raftLab('class', 'merge', own('weighted'), ...course('weighted'), '--out', own('merged'));
+    expect(text(own('merged/grades.csv'))).toBe(text(own('weighted/grades.csv')));
+    expect(JSON.parse(text(own('merged/manifest.json')))).toEqual(manifest);
+  });
+});
+
+describe('lab 2F of 0.6.0, which has gained scenarios since', () => {
+  const at = filesOfRelease('0.6.0-labs');
+  const gradebook = async (labs: string, ...results: string[]) => {
+    writeFileSync(at('own.yaml'), `version: 1\nlabs: { ${labs} }`);
+    const args = ['--course', at('own.yaml'), '--out', at('own.csv')];
+    const printed = await raftLab('class', 'gradebook', at('2F'), ...results, ...args);
+    return { ...printed, row: printed.code === 0 ? text(at('own.csv')).split(/\r?\n/)[1] : null };
+  };
+
+  it.each([
+    ['2F: { due: 2026-11-30 23:59 Europe/Berlin }', false],
+    ['2F: { drop: [2F.28, 2F.29, 2F.30, 2F.31, 2F.32] }', false],
+    ['2F: { weights: { 2F.30: 2 } }', true],
+  ])('keeps its 83 points with %s', async (labs, isNoted) => {
+    const { row, text: printed } = await gradebook(labs);
+    expect(row).toBe('ada,83,0,100,83,100,83');
+    expect(printed.includes('has no result for')).toBe(isNoted);
+  });
+
+  it('refuses a scenario that no version has', async () => {
+    expect(await gradebook('2F: { drop: [2F.999] }')).toMatchObject({
+      code: 2,
+      text: expect.stringContaining('lab 2F has no scenario "2F.999"'),
+    });
+  });
+
+  it('shares a gradebook with lab 2A of 0.4.0', async () => {
+    const other = filesOfRelease('0.4.0')('results');
+    expect((await gradebook('2A: {}, 2F: {}', other)).row).toMatch(/^ada,.*,83,200,183$/);
+  });
+});
