@@ -13,6 +13,8 @@ import type { Remarks } from './remarks.ts';
 /** The content of a results folder, and the list of times that belongs to it. */
 export interface GradedClass {
   readonly path: string;
+  /** The version of the kit in its manifest. */
+  readonly kit?: string;
   /** The labs that count. */
   readonly labs: readonly string[];
   readonly submissions: readonly StoredSubmission[];

@@ -2,8 +2,8 @@
 import type { Lab } from '../../run/lab.ts';
 import { type Grade, gradeAll, type LabGrade } from '../../run/points.ts';
 import { applyCourse, changesPoints, checkScenarios } from './apply.ts';
-import { type Course, CourseError, type CourseLab } from './course.ts';
-import { baseOf, pointsOf, rescoreLab } from './rescore-lab.ts';
+import { type Course, CourseError } from './course.ts';
+import { baseOf, pointsOf, type Rescoring, rescoreLab } from './rescore-lab.ts';
 
 /** The points of a whole lab with the weight 1. */
 const LAB_POINTS = 100;
@@ -35,15 +35,20 @@ export class AppliedCourse {
    * default cap are those of the kit that graded.
    *
    * @param where - The place of the results, for error messages.
+   * @param kit - The version in the manifest of the results, if they have one.
    * @throws CourseError if a scenario counts but was not played, or if none of the labs counts.
    */
-  rescore(grade: Grade, where: string): Grade {
+  rescore(grade: Grade, where: string, kit?: string): Grade {
     const labs = grade.labs.flatMap((stored) => {
       const rules = this.course.labs.find(({ id }) => id === stored.id);
       const lab = this.known.find(({ id }) => id === stored.id);
       if (rules === undefined || lab === undefined) return [];
       // Only results of the releases before 0.4.0 do not name their Node.js.
-      return this.#rescoreLab(stored, { rules, lab, isBeforeCourses: grade.node === null }, where);
+      return this.#rescoreLab(
+        stored,
+        { rules, lab, kit, isBeforeCourses: grade.node === null },
+        where,
+      );
     });
     if (labs.length > 0)
       return gradeAll(grade.submission, grade.firstSeed, labs, grade.node, grade.go);
@@ -53,17 +58,13 @@ export class AppliedCourse {
     );
   }
 
-  #rescoreLab(
-    stored: LabGrade,
-    of: { readonly rules: CourseLab; readonly lab: Lab; readonly isBeforeCourses: boolean },
-    where: string,
-  ): LabGrade {
+  #rescoreLab(stored: LabGrade, of: Rescoring, where: string): LabGrade {
     const { lab, isBeforeCourses } = of;
     const rules = isBeforeCourses ? { ...of.rules, withheld: 0 } : of.rules;
     const title = rules.title ?? (isBeforeCourses ? stored.title : lab.title);
     const isAsGraded = isBeforeCourses && (stored.base ?? stored.basePoints) === undefined;
     if (isAsGraded && !changesPoints(this.course, of.rules)) return { ...stored, title };
-    const base = baseOf(stored, { rules, lab, isBeforeCourses });
+    const base = baseOf(stored, { ...of, rules });
     const lost = Object.keys(base.points).filter((id) =>
       lab.scenarios.every((one) => one.id !== id),
     );
@@ -72,7 +73,7 @@ export class AppliedCourse {
     const points = pointsOf(base, rules, lab);
     this.#refuseUnplayed(stored, [...points.keys()], where);
     const scoring = { weight: rules.weight, safetyCap: this.course.safetyCap };
-    return rescoreLab(stored, { ...lab, title, scoring }, base, points);
+    return rescoreLab(stored, { ...of, lab: { ...lab, title, scoring } }, base, points);
   }
 
   /** A grading with `--scenario` must still have one scenario that counts. */
