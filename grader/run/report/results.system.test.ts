@@ -118,7 +118,7 @@ describe('the schema', () => {
       labs: [],
     };
     expect(complaints(document)).toEqual([]);
-    expect(complaints({ ...document, version: 5 })).toEqual(['/version must be equal to constant']);
+    expect(complaints({ ...document, version: 4 })).toEqual(['/version must be equal to constant']);
     expect(complaints({ ...document, extra: 1 })).toEqual([' must NOT have additional properties']);
     const { labs: _, ...without } = document;
     expect(complaints(without)).toEqual([" must have required property 'labs'"]);
