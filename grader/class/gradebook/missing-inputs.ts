@@ -1,6 +1,5 @@
 /** Names the inputs without which a late submission loses fewer points than it may have to. */
 import { printable } from '../intake/unreadable.ts';
-import type { LabAccount } from './account.ts';
 import { deadlineOf } from './deadline.ts';
 import type { Lateness, LateRules } from './late.ts';
 import type { Remarks } from './remarks.ts';
@@ -17,9 +16,15 @@ export function remarkOnNoPolicy(students: readonly Student[], remarks: Remarks)
   );
 }
 
+interface StudentLabs {
+  /** The labs of the gradings. The points are `null` if a lab is not graded yet. */
+  readonly labs: readonly { readonly id: string; readonly points: number | null }[];
+  readonly lateness: readonly Lateness[];
+}
+
 /** Warns if a student's late days come from the budget, and a lab without a grade may have used them. */
 export function warnOfOpenBudget(
-  { labs, lateness }: { labs: readonly LabAccount[]; lateness: readonly Lateness[] },
+  { labs, lateness }: StudentLabs,
   { policy, labs: sharing }: LateRules,
   remarks: Remarks,
 ): void {

@@ -13,8 +13,8 @@ function gradebook(...options: readonly string[]) {
 
 it('class gradebook fills the column that the options name', async () => {
   const { code, text } = await gradebook('--into', '2A=Project', '--columns', 'login=Jina');
-  expect(text).toContain('Kept as in the export: zoe 3');
-  expect(text.endsWith(`Jina,${HEADING}\r\nbob,14\r\n`)).toBe(true);
+  expect(text).toContain('Kept in "Project": zoe 3');
+  expect(text.match(/.*\r\n/g)).toEqual([`Jina,${HEADING}\r\n`, 'bob,14\r\n']);
   expect(code).toBe(0);
 });
 

@@ -222,7 +222,7 @@ it('in a class of 200, the routine is counted, and the one doubt comes last', as
   const times = people.slice(0, 16).map(({ login }) => `${login},2026-12-02 09:30`);
   const earlier = readFileSync(term.export(people), 'utf8').replaceAll(',A,', ',A,10');
   const { text } = await term.gradebook(
-    term.results('results', ['2A'], all),
+    term.results('results', ['2A'], all, 1),
     ...[
       '--course',
       term.write('course.yaml', COURSE),

@@ -176,7 +176,7 @@ function secondLab(made: typeof terms extends fc.Arbitrary<infer T> ? T : never,
       return listed === null ? [] : `${login},${timeOf(listed)}`;
     });
     const list = term.write(`${lab}.csv`, ['login,submitted', 'zed,', ...rows].join('\n'));
-    return { folder: term.results(lab, [lab], submissions), list };
+    return { folder: term.results(lab, [lab], submissions, 1), list };
   });
   const used = fault === 'results' ? labs.slice(1) : labs;
   const course = `version: 1
