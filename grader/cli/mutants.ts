@@ -16,6 +16,8 @@ import { RAFT_LAB } from './places.ts';
 const BASE_STEP = 1_000;
 /** The options that neither `--generated` nor `--search-alone` can follow. */
 const OF_GRADINGS = ['services', 'scenario', 'bases', 'seeds', 'explained', 'out'];
+/** The default number of Stryker's mutants. */
+const SAMPLE = 640;
 /** The program of the processes that play trials. */
 const TRIAL_PROGRAM = [RAFT_LAB, 'mutants', '--part'];
 
@@ -46,15 +48,14 @@ export function addMutants(program: CommandUnknownOpts): void {
       ).conflicts(OF_GRADINGS),
     )
     .addOption(
-      new Option('--generated', 'mutants from a mutation tool instead').conflicts([
-        ...OF_GRADINGS,
-        'variants',
-        'variant',
-        'lab',
-        'searchAlone',
-      ]),
+      new Option(
+        '--generated',
+        'generated mutants instead: all of state fields, and a sample of others',
+      ).conflicts([...OF_GRADINGS, 'variants', 'variant', 'searchAlone']),
     )
-    .addOption(sampleOption('--sample <count>', 'number of generated mutants').default(640))
+    .addOption(
+      sampleOption('--sample <count>', `only a sample of Stryker's mutants (default: ${SAMPLE})`),
+    )
     .addOption(sampleOption('--sample-seed <number>', 'selects another sample').default(1))
     .addOption(new Option('--part', 'play trials for the parent process').hideHelp())
     .addHelpText(
@@ -65,7 +66,8 @@ Examples:
   npx raft-lab mutants --variants --scenario 2B.10
   npx raft-lab mutants --services --variants
   npx raft-lab mutants --bases 20 --out grader/mutants/catalogues/mutants.md
-  npx raft-lab mutants --generated --sample 20`,
+  npx raft-lab mutants --generated --sample 20
+  npx raft-lab mutants --generated --lab 2H --mutant fields`,
     )
     .action(async (options) => {
       if (options.part) await (await import('../mutants/generated/play-trial.ts')).serveTrials();
@@ -94,7 +96,7 @@ interface MutantsOptions {
   readonly jobs?: number;
   readonly explained?: true;
   readonly out?: string;
-  readonly sample: number;
+  readonly sample?: number;
   readonly sampleSeed: number;
 }
 
@@ -138,7 +140,7 @@ async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions)
 /** Grades generated mutants, and tries to refute those that survive. */
 async function testGenerated(options: MutantsOptions): Promise<void> {
   const { outcomesOf } = await import('../mutants/generated/outcomes.ts');
-  const { outcomeLines, outcomeSummary, meetsTarget, progressText } = await import(
+  const { isSettled, outcomeLines, outcomeSummary, meetsTarget, progressText } = await import(
     '../mutants/generated/report.ts'
   );
   const mutants = await selectGenerated(options);
@@ -146,7 +148,7 @@ async function testGenerated(options: MutantsOptions): Promise<void> {
   const known: GeneratedResult[] = [];
   const onResult = (result: GeneratedResult): void => {
     known.push(result);
-    if (result.outcome !== 'caught' || options.mutant !== undefined) {
+    if (!isSettled(result) || options.mutant?.includes(result.mutant.id)) {
       progress.clear();
       print(outcomeLines(result));
     }
@@ -155,6 +157,7 @@ async function testGenerated(options: MutantsOptions): Promise<void> {
   const results = await outcomesOf(mutants, {
     program: TRIAL_PROGRAM,
     jobs: options.jobs,
+    onProbed: ({ id }, done, total) => progress.show(`${id} with probes: ${done} of ${total} runs`),
     onResult,
   });
   progress.clear();
@@ -162,22 +165,34 @@ async function testGenerated(options: MutantsOptions): Promise<void> {
   process.exitCode = meetsTarget(results) ? 0 : 1;
 }
 
-/** The named generated mutants, or a sample. */
-async function selectGenerated({ mutant: ids, sample, sampleSeed }: MutantsOptions) {
+/** The generated mutants of the selected labs: the named ones, a sample, or those of state fields and a sample. */
+async function selectGenerated({ mutant: ids, lab, sample, sampleSeed }: MutantsOptions) {
+  const { allLabs } = await import('../../labs/optional.ts');
   const { hosts, mutantsOfHost, sampleOf } = await import('../mutants/generated/generate.ts');
-  const all = (await Promise.all(hosts.map(mutantsOfHost))).flat();
-  if (ids === undefined) {
-    const chosen = sampleOf(all, { count: sample, seed: sampleSeed });
-    print([`Playing ${chosen.length} of ${all.length} generated mutants.`]);
-    return chosen;
-  }
-  const unknown = ids.find((name) => all.every(({ id }) => id !== name));
+  const { labsOf } = await import('../mutants/labs.ts');
+  const { requireSupport, selectLabs } = await import('./common/selection.ts');
+  const labs = lab === undefined ? allLabs : selectLabs({ lab });
+  if (lab !== undefined) requireSupport(labs, 'mutants');
+  const own = hosts.filter((host) =>
+    labsOf(host).some(({ id }) => labs.some((one) => one.id === id)),
+  );
+  const all = (await Promise.all(own.map(mutantsOfHost))).flat();
+  const unknown = ids?.find((name) => name !== 'fields' && all.every(({ id }) => id !== name));
   if (unknown !== undefined) {
     throw new UsageError(
-      `There is no generated mutant ${unknown}. An id is host/file:line:column:number, such as ${all[0]?.id}, and changes when its line moves.`,
+      `There is no generated mutant ${unknown}${lab === undefined ? '' : ' in these labs'}. An id is host/file:line:column:number, such as ${all[0]?.id}, and changes when its line moves.`,
     );
   }
-  return all.filter(({ id }) => ids.includes(id));
+  const ofStryker = all.filter(({ field }) => field === undefined);
+  const drawn = new Set(
+    ids ? [] : sampleOf(ofStryker, { count: sample ?? SAMPLE, seed: sampleSeed }),
+  );
+  const hasFields = ids?.includes('fields') ?? sample === undefined;
+  const chosen = all.filter(
+    (one) => drawn.has(one) || ids?.includes(one.id) || (hasFields && one.field),
+  );
+  print([`Playing ${chosen.length} of ${all.length} generated mutants.`]);
+  return chosen;
 }
 
 /** Plays Rafts against the search alone. A missed mutant is no failure, but a blamed correct Raft is. */

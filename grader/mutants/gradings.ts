@@ -128,7 +128,7 @@ interface PlayableScenario {
   playSeed(seed: number): RunResult;
 }
 
-const UNWATCHED: JobWatch = { calling() {}, alive() {}, keepTrace() {} };
+export const UNWATCHED: JobWatch = { calling() {}, alive() {}, keepTrace() {} };
 
 function playableScenarios(
   bundle: Bundle,

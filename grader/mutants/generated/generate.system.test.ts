@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { allLabs } from '../../../labs/optional.ts';
+import { moduleOf, supports } from '../../run/lab.ts';
+import { labsOf } from '../labs.ts';
 import { hosts, mutantsOfHost, sampleOf } from './generate.ts';
 import { mutationsOf } from './mutations.ts';
+import { verdicts } from './verdicts.ts';
 
 /** The texts of all mutants of a file. Each edit must find its text exactly once. */
 async function mutated(text: string): Promise<readonly string[]> {
@@ -68,16 +72,38 @@ describe('a sample', () => {
   });
 });
 
-it('every host has hundreds of mutants, each with its own id and key', async () => {
-  expect(hosts.map(({ id }) => id)).toEqual(
-    expect.arrayContaining(['reference', 'least', 'conversing']),
-  );
-  for (const host of hosts) {
-    const mutants = await mutantsOfHost(host);
-    expect(mutants.length).toBeGreaterThan(200);
-    expect(new Set(mutants.map(({ id }) => id)).size).toBe(mutants.length);
-    expect(new Set(mutants.map(({ key }) => key)).size).toBe(mutants.length);
-    expect(mutants.filter(({ id }) => !/^[a-z-]+\/[a-z-]+\.ts(:\d+){3}$/.test(id))).toEqual([]);
+describe('the hosts', async () => {
+  const byHost = await Promise.all(hosts.map(mutantsOfHost));
+  const mutants = byHost.flat();
+
+  it('cover every lab that has code, each with the reference and with another host', () => {
+    for (const lab of allLabs.filter((one) => moduleOf(one) === null && supports(one, 'mutants'))) {
+      const own = hosts.filter((host) => labsOf(host).includes(lab));
+      expect(new Set(own.map(({ id }) => id === 'reference')), lab.id).toEqual(
+        new Set([true, false]),
+      );
+    }
+  });
+
+  it('have hundreds of mutants, each with its own id, key and name', () => {
+    for (const own of byHost) {
+      expect(own.length).toBeGreaterThan(200);
+      expect(own.filter(({ field }) => field).length).toBeGreaterThan(50);
+    }
+    for (const part of ['id', 'key', 'name'] as const) {
+      expect(new Set(mutants.map((one) => one[part])).size).toBe(mutants.length);
+    }
+    expect(mutants.filter(({ id }) => !/^[a-z/-]+\.ts(:\d+){2}:f?\d+$/.test(id))).toEqual([]);
     expect(mutants.filter(({ edit }) => edit.file === 'assert.ts')).toEqual([]);
-  }
+  });
+
+  it('still have the mutant of each verdict, and no mutant has two', () => {
+    const names = new Set(mutants.map(({ name }) => name));
+    expect(verdicts.flatMap((one) => one.mutants).filter((name) => !names.delete(name))).toEqual(
+      [],
+    );
+    expect(
+      verdicts.filter(({ verdict }) => !/^(equivalent|harmless|harmful)$/.test(verdict)),
+    ).toEqual([]);
+  });
 });

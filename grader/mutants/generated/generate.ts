@@ -1,47 +1,97 @@
-/** Generated mutants: all small changes to the reference and to the correct Rafts that are written from scratch. */
+/** Generated mutants: all small changes to the reference and to the correct code that is written from scratch. */
 import { readdir, readFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { Stream } from '../../sim/random.ts';
 import { type Variant, withoutAssertions } from '../mutant.ts';
 import { folderOf } from '../mutation-test.ts';
+import { correctServices } from '../services.ts';
 import { variants } from '../variants.ts';
+import { fieldMutator } from './field-mutations.ts';
 import { type Mutation, mutationsOf } from './mutations.ts';
 
-/** A correct Raft with one change. Unlike a hand-written mutant, it may still be correct. */
+/** A correct Raft or service with one change. Unlike a hand-written mutant, it may still be correct. */
 export interface GeneratedMutant extends Mutation {
-  /** Host, file, line, column and number: `reference/log.ts:41:7:2`. */
+  /** Host, file, line, column and number: `reference/log.ts:41:7:2`. The number of a change to a field is `f2`. */
   readonly id: string;
-  /** The Raft that is changed. */
+  /** The Raft or service that is changed. */
   readonly host: Variant;
+  /** The text of the unchanged file. */
+  readonly source: string;
   /** Like the id, but with the text of the line for its number, so that it outlasts changes to other lines. */
   readonly key: string;
+  /** Its name in `verdicts.json`: the file, the top-level declaration and the change, without any position. */
+  readonly name: string;
 }
 
-/** The plain Rafts that have a folder of their own, without assertions. */
-export const hosts: readonly Variant[] = variants.flatMap((variant) => {
-  if (variant.id === 'reference') return [{ ...variant, edits: [withoutAssertions] }];
-  if (variant.isExtended || variant.hasSlowDisk) return [];
-  return variant.folder !== undefined && variant.edits.length === 0 ? [variant] : [];
-});
+interface Host extends Variant {
+  /** Matches the files that are changed. */
+  readonly files: RegExp;
+}
+
+const reference = {
+  kind: 'variant',
+  id: 'reference',
+  story: '',
+  edits: [withoutAssertions],
+} as const;
+
+/** The four parts of the reference, and the variants that have a folder of their own. None has assertions. */
+export const hosts: readonly Host[] = [
+  { ...reference, files: /^(?!kv)[\w-]+\.ts$/ },
+  { ...reference, files: /^extensions\//, isExtended: true },
+  { ...reference, files: /^disk\//, hasSlowDisk: true },
+  { ...reference, files: /^(service\/|kv)/, lastLab: '3D' },
+  ...[...variants, ...correctServices]
+    .filter(({ folder, edits }) => folder !== undefined && edits.length === 0)
+    .map((variant) => ({ ...variant, files: /\.ts$/ })),
+];
 
 /** All mutants of a host, by file. */
-export async function mutantsOfHost(host: Variant): Promise<readonly GeneratedMutant[]> {
+export async function mutantsOfHost(host: Host): Promise<readonly GeneratedMutant[]> {
   const folder = folderOf(host);
-  const files = (await readdir(folder)).filter((name) => /^[^.]+\.ts$/.test(name)).sort();
-  const all = await Promise.all(files.map((file) => mutantsOfFile(host, join(folder, file))));
-  return all.flat();
+  const paths = (await readdir(folder, { recursive: true })).map((path) =>
+    path.replaceAll('\\', '/'),
+  );
+  const files = paths.filter((file) => host.files.test(file)).sort();
+  const fieldMutationsOf = fieldMutator(folder, files);
+  const all = files.map(async (file) => {
+    const text = (await readFile(join(folder, file), 'utf8')).replaceAll('\r\n', '\n');
+    return named([...(await mutationsOf({ file, text })), ...fieldMutationsOf(file)], host, text);
+  });
+  return (await Promise.all(all)).flat();
 }
 
-async function mutantsOfFile(host: Variant, path: string): Promise<readonly GeneratedMutant[]> {
-  const [file, text] = [basename(path), await readFile(path, 'utf8')];
-  const lines = text.split(/\r?\n/);
-  return (await mutationsOf({ file, text })).map((mutation) => {
-    const { line, column, number } = mutation;
-    const code = lines[line - 1];
-    const repeats = lines.slice(0, line).filter((other) => other === code).length;
-    const at = (place: string): string => `${host.id}/${file}:${place}:${column}:${number}`;
-    return { ...mutation, host, id: at(`${line}`), key: at(`${code}:${repeats}`) };
+/** Gives the mutations of one file their ids, keys and names. */
+export function named(
+  mutations: readonly Mutation[],
+  host: Variant,
+  source: string,
+): readonly GeneratedMutant[] {
+  const lines = source.split('\n');
+  const counts = new Map<string, number>();
+  const count = (text: string): number => {
+    counts.set(text, (counts.get(text) ?? 0) + 1);
+    return counts.get(text) ?? 1;
+  };
+  return mutations.map((mutation) => {
+    const { line, column, edit, field } = mutation;
+    const [file, code, above] = [`${host.id}/${edit.file}`, lines[line - 1], lines.slice(0, line)];
+    // A read can begin in the same column as a write of its value.
+    const number = field ? `f${count(`${line}:${column}`)}` : mutation.number;
+    const at = (place: string): string => `${file}:${place}:${column}:${number}`;
+    const repeats = above.filter((other) => other === code).length;
+    const declarations = above.flatMap(
+      (one) => /^(?:export )?(?:function|const|class) (\w+)/.exec(one)?.[1] ?? [],
+    );
+    const change = `${file} ${declarations.at(-1) ?? ''}: ${short(mutation.old)} → ${field?.label ?? short(mutation.new)}`;
+    const nth = count(change);
+    const name = nth === 1 ? change : `${change} #${nth}`;
+    return { ...mutation, host, source, name, id: at(`${line}`), key: at(`${code}:${repeats}`) };
   });
+}
+
+function short(code: string): string {
+  return code.replace(/\s+/g, ' ').replace(/(?<=^.{60}).+/, '…');
 }
 
 /**

@@ -10,7 +10,14 @@ import { testedRaft } from '../tested-rafts.ts';
 import { hosts } from './generate.ts';
 import { type OutcomeOptions, outcomesOf } from './outcomes.ts';
 import { TrialProcess } from './trial-process.ts';
-import { defaultSeeds, hasSearch, type MutantTrial, stagesOf, type TrialStage } from './trials.ts';
+import {
+  defaultSeeds,
+  hasSearch,
+  labsReaching,
+  type MutantTrial,
+  stagesOf,
+  type TrialStage,
+} from './trials.ts';
 
 const program = [
   fileURLToPath(new URL('../../cli/raft-lab.mjs', import.meta.url)),
@@ -44,7 +51,17 @@ async function outcomes(
   stages: readonly TrialStage[],
   { host = reference, ...options }: Partial<OutcomeOptions> & { readonly host?: Variant } = {},
 ): Promise<readonly string[]> {
-  const place = { id: '', key: '', line: 1, column: 1, number: 1, old: '', new: '' };
+  const place = {
+    id: '',
+    key: '',
+    name: '',
+    source: '',
+    line: 1,
+    column: 1,
+    number: 1,
+    old: '',
+    new: '',
+  };
   const mutants = edits.map((edit) => ({ ...place, host, edit }));
   const results = await outcomesOf(mutants, { program, jobs: 1, stages: () => stages, ...options });
   return results.map(({ outcome, text }) => `${outcome}: ${text}`);
@@ -52,7 +69,7 @@ async function outcomes(
 
 describe.each(hosts)('the trials of $id', (host) => {
   const stages = stagesOf(host);
-  const scenarios = labsOf(host).flatMap((lab) => lab.scenarios);
+  const scenarios = labsReaching(host).flatMap((lab) => lab.scenarios);
 
   it.each([
     ['caught', scenarios.filter((one) => !hasSearch(one))],
@@ -75,7 +92,7 @@ describe.each(hosts)('the trials of $id', (host) => {
       'differs',
     ]);
     const search = { kind: 'search', scenario: last?.id, seeds: [1_001], times: 10 };
-    expect(stages.at(-2)?.trials.at(-1)).toEqual(search);
+    expect(stages.at(-2)?.trials.at(-1)).toEqual(host.lastLab === undefined ? search : undefined);
   });
 });
 
@@ -146,6 +163,7 @@ describe('a process that plays trials', () => {
 describe('raft-lab mutants', () => {
   it.each([
     [['--generated', '--variants'], "'--generated' cannot be used with option '--variants'"],
+    [['--generated', '--lab', '2S'], 'lab 2S judges Specify.tla'],
     [['--sample', '0'], 'It must be an integer from 1'],
     [['--sample', '5', '--mutant', 'x'], "cannot be used with option '--mutant <id...>'"],
     [['--mutant', 'reference/log.ts:41:7:2'], 'For a generated mutant, add --generated.'],

@@ -1,10 +1,13 @@
 /** Decides for each generated mutant whether the grade catches it, and whether a survivor is wrong. */
 
-import { type Bundle, bundle, UnusedEdit } from '../../grade/sandbox/bundle.ts';
+import { type Bundle, bundle, type Edit, UnusedEdit } from '../../grade/sandbox/bundle.ts';
+import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { Variant } from '../mutant.ts';
-import { codeOf, folderOf } from '../mutation-test.ts';
+import { folderOf } from '../mutation-test.ts';
+import { isService } from '../services.ts';
 import type { GeneratedMutant } from './generate.ts';
+import { probeEdits } from './probes.ts';
 import {
   mapInProcesses,
   type TrialProcess,
@@ -12,38 +15,88 @@ import {
   type TrialResult,
 } from './trial-process.ts';
 import { type MutantTrial, stagesOf, type TrialOutcome, type TrialStage } from './trials.ts';
+import { verdictOn } from './verdicts.ts';
 
-/** A mutant is `unrefuted` if it passes all trials, and `unjudged` after a fault of the kit or the machine. */
-export type MutantOutcome = TrialOutcome | 'unrefuted' | 'unjudged';
+/**
+ * A mutant is `cleared` if it survives the grade and has a verdict, `unrefuted` if it has none and passes all trials, and
+ * `unjudged` after a fault of the kit or the machine.
+ */
+export type MutantOutcome = TrialOutcome | 'cleared' | 'unrefuted' | 'unjudged';
 
 export interface GeneratedResult {
   readonly mutant: GeneratedMutant;
   readonly outcome: MutantOutcome;
-  /** The failure that decided the outcome; empty if there is none. */
+  /** The failure that decided the outcome, or a remark on a survivor. */
   readonly text: string;
 }
 
 export interface OutcomeOptions extends TrialProcessOptions {
   /** Default: {@link stagesOf}. */
   stages?(host: Variant): readonly TrialStage[];
+  /** Called after each run with probes. */
+  onProbed?(host: Variant, done: number, total: number): void;
   /** Called with each result as soon as it is known. */
   onResult?(result: GeneratedResult): void;
 }
 
 /** Returns the results in the order of the mutants. */
-export function outcomesOf(
+export async function outcomesOf(
   mutants: readonly GeneratedMutant[],
   options: OutcomeOptions,
 ): Promise<readonly GeneratedResult[]> {
   const { stages = stagesOf, onResult } = options;
   const controls = new HostControls();
-  const decide = async (mutant: GeneratedMutant, player: TrialProcess) => {
-    const outcome = await outcomeOf(mutant, { stages: stages(mutant.host), player, controls });
-    const result = { mutant, ...outcome };
-    onResult?.(result);
-    return result;
+  const results = new Map<GeneratedMutant, GeneratedResult>();
+  for (const host of new Set(mutants.map((one) => one.host))) {
+    const own = mutants.filter((one) => one.host === host);
+    const stagesFor = await probedStages(own, stages(host), options);
+    const decide = async (mutant: GeneratedMutant, player: TrialProcess): Promise<void> => {
+      const outcome = await outcomeOf(mutant, { stages: stagesFor(mutant), player, controls });
+      results.set(mutant, { mutant, ...outcome });
+      onResult?.({ mutant, ...outcome });
+    };
+    await mapInProcesses(own, decide, options);
+  }
+  return mutants.flatMap((mutant) => results.get(mutant) ?? []);
+}
+
+/**
+ * Plays the grade of one host with the probes of its mutants. Returns the stages of a mutant, without the runs in which
+ * it changes no value. The runs with the same seed are sorted by their cost.
+ */
+async function probedStages(
+  mutants: readonly GeneratedMutant[],
+  stages: readonly TrialStage[],
+  options: OutcomeOptions,
+): Promise<(mutant: GeneratedMutant) => readonly TrialStage[]> {
+  const probed = mutants.filter(({ field }) => field !== undefined);
+  const host = probed[0]?.host;
+  if (host === undefined) return () => stages;
+  const code = await changedCode(host, probeEdits(probed));
+  const runs = stages.flatMap(({ trials }) => trials.filter(({ kind }) => kind === 'scenario'));
+  const seen = new Map<
+    MutantTrial,
+    { readonly events?: number; readonly hits?: readonly number[] }
+  >();
+  const probe = async (run: MutantTrial, player: TrialProcess): Promise<void> => {
+    const result = await player.play(code, run);
+    // If the run fails, each mutant plays it.
+    seen.set(run, result.kind === 'passed' ? result : {});
+    options.onProbed?.(host, seen.size, runs.length);
   };
-  return mapInProcesses(mutants, decide, options);
+  await mapInProcesses(runs, probe, options);
+  const seed = (trial: MutantTrial): number =>
+    trial.kind === 'scenario' ? (trial.seeds[0] ?? 0) : 0;
+  const events = (trial: MutantTrial): number => seen.get(trial)?.events ?? 0;
+  return (mutant) => {
+    const id = probed.indexOf(mutant);
+    return stages.map(({ outcome, trials }) => ({
+      outcome,
+      trials: trials
+        .filter((trial) => id === -1 || (seen.get(trial)?.hits?.includes(id) ?? true))
+        .sort((one, other) => seed(one) - seed(other) || events(one) - events(other)),
+    }));
+  };
 }
 
 interface OutcomeTools {
@@ -58,12 +111,13 @@ async function outcomeOf(
 ): Promise<Omit<GeneratedResult, 'mutant'>> {
   let code: Bundle;
   try {
-    code = await mutantCode(mutant);
+    code = await changedCode(mutant.host, [mutant.edit]);
   } catch (error) {
     if (!(error instanceof SubmissionError)) throw error;
     return { outcome: 'unloadable', text: error.message };
   }
   for (const { outcome, trials } of stages) {
+    if (outcome === 'refuted' && verdictOn(mutant)) return { outcome: 'cleared', text: '' };
     for (const trial of trials) {
       const result = await player.play(code, trial);
       if (result.kind === 'passed') continue;
@@ -73,15 +127,19 @@ async function outcomeOf(
       return { outcome: 'unjudged', text: `the unchanged host fails too: ${control.text}` };
     }
   }
-  return { outcome: 'unrefuted', text: '' };
+  const isPlayed = stages.some(({ trials }) => trials.some(({ kind }) => kind === 'scenario'));
+  return {
+    outcome: 'unrefuted',
+    text: isPlayed ? '' : 'It changes no value in any run of the labs.',
+  };
 }
 
-async function mutantCode({ host, edit }: GeneratedMutant): Promise<Bundle> {
-  const folder = folderOf(host);
+async function changedCode(host: Variant, edits: readonly Edit[]): Promise<Bundle> {
+  const [folder, main] = [folderOf(host), isService(host) ? SERVICE_FILE : RAFT_FILE] as const;
   // A change can leave no import of `assert.ts`. The bundler then refuses the edit that switches assertions off.
-  return bundle(folder, { edits: [...host.edits, edit] }).catch((error: unknown) => {
+  return bundle(folder, { main, edits: [...host.edits, ...edits] }).catch((error: unknown) => {
     if (!(error instanceof UnusedEdit)) throw error;
-    return bundle(folder, { edits: [edit] });
+    return bundle(folder, { main, edits });
   });
 }
 
@@ -91,7 +149,8 @@ class HostControls {
 
   resultOf(host: Variant, trial: MutantTrial, player: TrialProcess): Promise<TrialResult> {
     const key = JSON.stringify([host.id, trial]);
-    const result = this.#known.get(key) ?? codeOf(host).then((code) => player.play(code, trial));
+    const result =
+      this.#known.get(key) ?? changedCode(host, []).then((code) => player.play(code, trial));
     this.#known.set(key, result);
     return result;
   }

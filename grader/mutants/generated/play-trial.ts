@@ -1,35 +1,66 @@
 /** Plays trials. This code runs in a process of its own, because a mutant may use up the memory. */
 
+import { allLabs } from '../../../labs/optional.ts';
 import type { Property } from '../../checkers/property.ts';
 import { judged, judgedById } from '../../formal/conformance/judged-scenario.ts';
 import type { Specification } from '../../formal/conformance/spec-query.ts';
 import { loadSpecification } from '../../formal/conformance/spec-source.ts';
 import { handlersOf, walk } from '../../formal/conformance/walk.ts';
 import { serveTasks } from '../../grade/process/task-process.ts';
+import type { Bundle } from '../../grade/sandbox/bundle.ts';
 import { type LoadedRaft, load } from '../../grade/sandbox/load.ts';
+import type { JobHandler } from '../../grade/worker/job-handler.ts';
+import { LOADERS } from '../../grade/worker/loaders.ts';
+import { labWith, mainFilesOf } from '../../run/lab.ts';
+import type { MainFile } from '../../run/lab-kinds.ts';
 import { play } from '../../run/play.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { RunResult } from '../../run/verdict.ts';
+import { UNWATCHED } from '../gradings.ts';
 import { allRaftLabs as labs } from '../labs.ts';
+import { installProbes } from './probes.ts';
 import type { TrialRequest, TrialResult } from './trial-process.ts';
 import { hasSearch, type MutantTrial } from './trials.ts';
 
 type TrialOf<Kind> = Extract<MutantTrial, { readonly kind: Kind }>;
 
-interface RaftOnTrial {
-  readonly subject: LoadedRaft;
+/** A Raft or a service. It is loaded when a trial first needs it. */
+class CodeOnTrial {
+  readonly #bundle: Bundle;
   readonly specification: Specification;
+  #subject: LoadedRaft | undefined;
+  #jobs: JobHandler | undefined;
+
+  constructor(bundle: Bundle, specification: Specification) {
+    this.#bundle = bundle;
+    this.specification = specification;
+  }
+
+  get subject(): LoadedRaft {
+    this.#subject ??= load(this.#bundle);
+    return this.#subject;
+  }
+
+  jobs(main: MainFile = 'raft.ts'): JobHandler {
+    this.#jobs ??= LOADERS[main](
+      this.#bundle,
+      {},
+    )({ labs: allLabs, specification: () => this.specification });
+    return this.#jobs;
+  }
 }
 
 /** Answers the requests of a `TrialProcess`, until the parent process ends. */
 export async function serveTrials(): Promise<void> {
   const specification = await loadSpecification();
-  let subject: LoadedRaft | undefined;
+  const hits = installProbes();
+  let code: CodeOnTrial | undefined;
   serveTasks(async ({ trial, bundle }: TrialRequest): Promise<TrialResult> => {
     try {
-      if (bundle !== undefined) subject = load(bundle);
-      if (subject === undefined) throw new Error('the first request has no Raft');
-      const text = await failureOf(trial, { subject, specification });
+      if (bundle !== undefined) code = new CodeOnTrial(bundle, specification);
+      if (code === undefined) throw new Error('the first request has no Raft');
+      if (trial.kind === 'scenario') return playSeeds(trial, code, hits);
+      const text = await failureOf(trial, code);
       return text === null ? { kind: 'passed' } : { kind: 'failed', text };
     } catch (error) {
       if (error instanceof SubmissionError) return { kind: 'failed', text: error.message };
@@ -38,13 +69,31 @@ export async function serveTrials(): Promise<void> {
   });
 }
 
+function playSeeds(
+  { scenario, seeds }: TrialOf<'scenario'>,
+  code: CodeOnTrial,
+  hits: Set<number>,
+): TrialResult {
+  const doJob = code.jobs(mainFilesOf([labWith(allLabs, scenario)])[0]);
+  let events = 0;
+  hits.clear();
+  for (const seed of seeds) {
+    const { result } = doJob({ kind: 'play', scenario, seed, checkDeterminism: false }, UNWATCHED);
+    if (result.verdict !== 'passed') return { kind: 'failed', text: runText(result) };
+    events += result.events;
+  }
+  return { kind: 'passed', events, hits: [...hits] };
+}
+
 /** The first failure in one line; `null` if the Raft passes. */
-async function failureOf(trial: MutantTrial, raft: RaftOnTrial): Promise<string | null> {
+async function failureOf(
+  trial: Exclude<MutantTrial, TrialOf<'scenario'>>,
+  raft: CodeOnTrial,
+): Promise<string | null> {
   switch (trial.kind) {
     case 'load':
+      raft.jobs(trial.main);
       return null;
-    case 'scenario':
-      return failedSeed(trial, raft);
     case 'search':
       return searchFinding(trial, raft);
     case 'steps':
@@ -54,16 +103,7 @@ async function failureOf(trial: MutantTrial, raft: RaftOnTrial): Promise<string 
   }
 }
 
-function failedSeed(trial: TrialOf<'scenario'>, raft: RaftOnTrial): string | null {
-  const part = judgedById(labs, trial.scenario, () => raft.specification);
-  for (const seed of trial.seeds) {
-    const result = play({ ...part, subject: raft.subject, seed });
-    if (result.verdict !== 'passed') return runText(result);
-  }
-  return null;
-}
-
-function searchFinding(trial: TrialOf<'search'>, raft: RaftOnTrial): string | null {
+function searchFinding(trial: TrialOf<'search'>, raft: CodeOnTrial): string | null {
   const part = judgedById(labs, trial.scenario, () => raft.specification);
   const { search } = part.scenario;
   if (search === undefined) throw new Error(`${trial.scenario} has no search`);
@@ -76,7 +116,7 @@ function searchFinding(trial: TrialOf<'search'>, raft: RaftOnTrial): string | nu
   return null;
 }
 
-function forbiddenStep(trial: TrialOf<'steps'>, raft: RaftOnTrial): string | null {
+function forbiddenStep(trial: TrialOf<'steps'>, raft: CodeOnTrial): string | null {
   const { subject, specification } = raft;
   for (const lab of labs.filter(({ id }) => trial.labs.includes(id))) {
     for (const scenario of lab.scenarios.filter((one) => !hasSearch(one))) {
@@ -105,7 +145,7 @@ function endsAfter(events: number): Property {
 
 async function modelDifference(
   { model, states }: TrialOf<'model'>,
-  { subject }: RaftOnTrial,
+  { subject }: CodeOnTrial,
 ): Promise<string | null> {
   const results = await walk({ raft: handlersOf(subject.boot()) }, { model, stateLimit: states });
   const text = results.get('raft')?.difference?.text;

@@ -5,7 +5,15 @@ import { meetsTarget, outcomeLines, outcomeSummary } from './report.ts';
 
 function resultOf(outcome: MutantOutcome, text = ''): GeneratedResult {
   const host = { kind: 'variant', id: 'reference', story: '', edits: [] } as const;
-  const place = { id: 'reference/log.ts:41:7:2', key: '', line: 41, column: 7, number: 2 };
+  const place = {
+    id: 'reference/log.ts:41:7:2',
+    key: '',
+    name: 'log.ts f: a < b',
+    source: '',
+    line: 41,
+    column: 7,
+    number: 2,
+  };
   const texts = { old: 'a <\n    b', new: 'a <= b', edit: change.log('<', '<=') };
   return { mutant: { host, ...place, ...texts }, outcome, text };
 }
@@ -23,6 +31,7 @@ describe('the report on generated mutants', () => {
       '  - a < b',
       '  + a <= b',
       '  a search',
+      '  Name in verdicts.json: "log.ts f: a < b"',
     ]);
   });
 

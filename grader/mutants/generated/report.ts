@@ -1,5 +1,6 @@
 /** The outcomes of generated mutants, as lines for the terminal. */
 import type { GeneratedResult, MutantOutcome } from './outcomes.ts';
+import { verdictOn } from './verdicts.ts';
 
 /** The grade must catch this many of 1,000 wrong mutants. */
 const TARGET_PER_MILLE = 995;
@@ -12,6 +13,7 @@ const LABELS: Readonly<Record<MutantOutcome, string>> = {
   refuted: 'survives and is refuted (wrong)',
   differs: 'survives, not refuted, but differs from a model',
   unrefuted: 'survives, not refuted',
+  cleared: 'survives, and is equivalent or harmless by its verdict',
   unloadable: 'does not load (not counted)',
   unjudged: 'not judged, because of a fault of the kit or the machine',
 };
@@ -25,16 +27,26 @@ export function meetsTarget(results: readonly GeneratedResult[]): boolean {
 export function progressText(results: readonly GeneratedResult[], total: number): string {
   const { caught, wrong } = shareOf(results);
   const survivors = `${wrong - caught} refuted, ${countOf(results, 'unrefuted') + countOf(results, 'differs')} not refuted`;
-  return `${results.length} of ${total} mutants: ${caught} caught, ${survivors}`;
+  return `${results.length} of ${total} mutants: ${caught} caught, ${countOf(results, 'cleared')} with a verdict, ${survivors}`;
 }
 
-/** A mutant's place and outcome, its change, and the failure that decided. */
+/** True for a result that needs no attention. */
+export function isSettled({ mutant, outcome }: GeneratedResult): boolean {
+  const isCaught = outcome === 'caught' || outcome === 'searched';
+  return outcome === 'cleared' || (isCaught && verdictOn(mutant) === undefined);
+}
+
+/** A mutant's place and outcome, its change, the failure that decided, and its verdict or the name for one. */
 export function outcomeLines({ mutant, outcome, text }: GeneratedResult): readonly string[] {
+  const known = verdictOn(mutant);
+  const isNew = ['refuted', 'differs', 'unrefuted'].includes(outcome);
   return [
     `${mutant.id}  ${LABELS[outcome]}`,
     `  - ${quoted(mutant.old)}`,
     `  + ${quoted(mutant.new)}`,
     ...(text === '' ? [] : [`  ${quoted(text)}`]),
+    ...(known ? [`  Its verdict is "${known.verdict}": ${known.reason}`] : []),
+    ...(isNew ? [`  Name in verdicts.json: ${JSON.stringify(mutant.name)}`] : []),
   ];
 }
 
@@ -44,7 +56,7 @@ export function outcomeSummary(results: readonly GeneratedResult[]): readonly st
     .filter(({ outcome }) => outcome === 'refuted')
     .map(({ mutant }) => mutant.id);
   const outcomes = (Object.keys(LABELS) as MutantOutcome[]).filter(
-    (outcome) => outcome !== 'unjudged' || countOf(results, outcome) > 0,
+    (outcome) => !['cleared', 'unjudged'].includes(outcome) || countOf(results, outcome) > 0,
   );
   return [
     ...(refuted.length === 0 ? [] : [`Refuted survivors: ${refuted.join(' ')}`, '']),

@@ -14,7 +14,8 @@ export interface TrialRequest {
 
 /** A `fault` lies with the kit or the machine, and says nothing about the Raft. */
 export type TrialResult =
-  | { readonly kind: 'passed' }
+  /** A scenario also tells its cost, and the probes that saw another value. */
+  | { readonly kind: 'passed'; readonly events?: number; readonly hits?: readonly number[] }
   | { readonly kind: 'failed' | 'fault'; readonly text: string };
 
 export interface TrialProcessOptions {

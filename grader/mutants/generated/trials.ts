@@ -1,13 +1,16 @@
 /** The trials of a generated mutant, in the order in which they are played. The first failure decides its outcome. */
 import type { LabId } from '../../../skeleton/contract/index.ts';
 import type { ConformanceModel } from '../../formal/conformance/walk.ts';
+import { type Lab, mainFilesOf } from '../../run/lab.ts';
+import type { MainFile } from '../../run/lab-kinds.ts';
 import type { Scenario } from '../../run/scenario.ts';
-import { labsOf } from '../labs.ts';
+import { allRaftLabs, hasExtensions, labsOf } from '../labs.ts';
 import type { Variant } from '../mutant.ts';
+import { isService } from '../services.ts';
 
 /** One test of a Raft, as plain data for another process. */
 export type MutantTrial =
-  | { readonly kind: 'load' }
+  | { readonly kind: 'load'; readonly main?: MainFile }
   /** Plays a scenario as a grade does. */
   | { readonly kind: 'scenario'; readonly scenario: string; readonly seeds: readonly number[] }
   /** Runs only the search of a scenario, with `times` its budget. */
@@ -38,14 +41,24 @@ const MODELS: readonly ConformanceModel[] = ['Conflicts', 'Compacting', 'Joining
 const STATES_PER_MODEL = 1_000;
 
 export function stagesOf(host: Variant): readonly TrialStage[] {
-  const scenarios = inTurns(labsOf(host).map((lab) => lab.scenarios));
+  const scenarios = inTurns(labsReaching(host).map((lab) => lab.scenarios));
+  const [main = 'raft.ts'] = mainFilesOf(labsOf(host));
   return [
-    { outcome: 'unloadable', trials: [{ kind: 'load' }] },
+    { outcome: 'unloadable', trials: [{ kind: 'load', main }] },
     { outcome: 'caught', trials: gradeTrials(scenarios.filter((one) => !hasSearch(one))) },
     { outcome: 'searched', trials: gradeTrials(scenarios.filter(hasSearch)) },
     { outcome: 'refuted', trials: refutingTrials(host) },
     { outcome: 'differs', trials: modelTrials(host) },
   ];
+}
+
+/** The labs that run a host's files. The later Raft labs also run the core of the reference. */
+export function labsReaching(host: Variant): readonly Lab[] {
+  return isCore(host) ? allRaftLabs : labsOf(host);
+}
+
+function isCore(host: Variant): boolean {
+  return host.folder === undefined && !hasExtensions(host) && !isService(host);
 }
 
 export function hasSearch(scenario: Scenario): boolean {
@@ -67,21 +80,26 @@ function inTurns<Item>(lists: readonly (readonly Item[])[]): readonly Item[] {
 
 /** The first seed of every scenario comes before all other seeds, because most mutants fail with any seed. */
 function gradeTrials(scenarios: readonly Scenario[]): readonly MutantTrial[] {
-  const round = (from: number, to?: number): readonly MutantTrial[] =>
-    scenarios.flatMap((scenario) => {
-      const seeds = defaultSeeds(scenario).slice(from, to);
-      return seeds.length === 0 ? [] : [{ kind: 'scenario', scenario: scenario.id, seeds }];
-    });
-  return [...round(0, 1), ...round(1)];
+  const runs = scenarios.map((scenario) =>
+    defaultSeeds(scenario).map(
+      (seed): MutantTrial => ({ kind: 'scenario', scenario: scenario.id, seeds: [seed] }),
+    ),
+  );
+  return inTurns(runs);
 }
 
-/** The cheapest come first. The last lab has all features of the host. */
+/** The cheapest come first. The last lab has all features of the host. The specification has no slow disks. */
 function refutingTrials(host: Variant): readonly MutantTrial[] {
+  if (isService(host)) return [];
   const labs = labsOf(host);
   const { times, seed } = LONG_SEARCH;
   const searches = labs.at(-1)?.scenarios.filter(hasSearch) ?? [];
   return [
-    { kind: 'steps', labs: labs.map(({ id }) => id), events: EVENTS_PER_RUN },
+    {
+      kind: 'steps',
+      labs: host.hasSlowDisk ? [] : labs.map(({ id }) => id),
+      events: EVENTS_PER_RUN,
+    },
     ...searches.map(
       ({ id }): MutantTrial => ({ kind: 'search', scenario: id, seeds: [seed], times }),
     ),
@@ -94,6 +112,6 @@ function refutingTrials(host: Variant): readonly MutantTrial[] {
  * is wrong.
  */
 function modelTrials(host: Variant): readonly MutantTrial[] {
-  const models = host.folder === undefined ? MODELS : [];
+  const models = isCore(host) ? MODELS : [];
   return models.map((model) => ({ kind: 'model', model, states: STATES_PER_MODEL }));
 }

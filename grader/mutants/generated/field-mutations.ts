@@ -1,0 +1,198 @@
+/**
+ * Lists mistakes in the life of a state field. Unlike Stryker's changes, they need the types.
+ *
+ * Each passes the value of one expression through a function without side effects. So the expression is still evaluated
+ * exactly once, and a probe can call the same function to see whether it would change the value (`probes.ts`).
+ */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import ts from 'typescript';
+import { editOf, type FieldOperator, type Mutation } from './mutations.ts';
+import { isPath, StateRecords } from './state-records.ts';
+
+/** A wrong value as code, in which `$` is the correct value. */
+type WrongValue = readonly [operator: FieldOperator, code: string, chosen?: string];
+
+/** An expression whose value is written to a field, or read from one. */
+interface Site {
+  readonly node: ts.Node;
+  /** The code that names a written field: `role: ` or `s.role = `. */
+  readonly target: string;
+  readonly wrong: readonly WrongValue[];
+}
+
+/** Returns a function that lists the mutations of one of these files. */
+export function fieldMutator(
+  folder: string,
+  files: readonly string[],
+): (file: string) => readonly Mutation[] {
+  const options = {
+    strict: true,
+    lib: ['lib.es2023.d.ts'],
+    types: [],
+    module: ts.ModuleKind.Preserve,
+  };
+  const host = ts.createCompilerHost(options);
+  host.readFile = (path) => readFileSync(path, 'utf8').replaceAll('\r\n', '\n');
+  const program = ts.createProgram(
+    files.map((file) => join(folder, file)),
+    options,
+    host,
+  );
+  const records = new StateRecords(program);
+  return (file) => {
+    const source = program.getSourceFile(join(folder, file));
+    return source ? sitesIn(source, records).flatMap((site) => mutationsAt(site, file)) : [];
+  };
+}
+
+function mutationsAt({ node, target, wrong }: Site, file: string): readonly Mutation[] {
+  const [source, start, end, value] = [
+    node.getSourceFile(),
+    node.getStart(),
+    node.end,
+    node.getText(),
+  ];
+  const { line, character } = source.getLineAndCharacterOfPosition(start);
+  const lead = ts.isShorthandPropertyAssignment(node) ? target : '';
+  return wrong.map(([operator, code, chosen = ''], at) => ({
+    line: line + 1,
+    column: character + 1,
+    number: at + 1,
+    old: target + value,
+    new:
+      target +
+      code
+        .replaceAll(/\([^\s(]+ === undefined \? \S+ : (\S+?)\)/g, '$1')
+        .replaceAll('$', () => value),
+    edit: editOf(
+      { file, text: source.text },
+      { start, end },
+      `${lead}(($) => (${code}))(${value})`,
+    ),
+    field: { operator, label: `${operator} ${chosen}`.trim(), code, start, end, lead },
+  }));
+}
+
+function sitesIn(node: ts.Node, records: StateRecords): readonly Site[] {
+  if (ts.isCallExpression(node) && node.expression.getText() === 'assert') return [];
+  const sites = ts.isObjectLiteralExpression(node) ? literalSites(node, records) : [];
+  if (ts.isPropertyAccessExpression(node) || ts.isElementAccessExpression(node)) {
+    sites.push(...accessSites(node, records));
+  }
+  ts.forEachChild(node, (child) => void sites.push(...sitesIn(child, records)));
+  return sites;
+}
+
+/** The writes in `{ ...s, role: 'leader', ...noVotes }`. */
+function literalSites(literal: ts.ObjectLiteralExpression, records: StateRecords): Site[] {
+  const record = records.writtenBy(literal);
+  if (record === undefined) return [];
+  const base = records.replacedBy(literal, record);
+  return literal.properties.flatMap((one): Site[] => {
+    if (ts.isSpreadAssignment(one)) {
+      const fields = records.typeAt(one.expression).getProperties();
+      const isGroup = fields.every(({ valueDeclaration: at }) => at && ts.isPropertyAssignment(at));
+      if (!isGroup || base === undefined || base === one.expression.getText()) return [];
+      const kept = (name: string): string =>
+        `{ ...$, ${name}: ${before(base, name, `$.${name}`)} }`;
+      return [
+        {
+          node: one.expression,
+          target: '...',
+          wrong: fields.map(({ name }) => ['omit', kept(name), name]),
+        },
+      ];
+    }
+    const name = one.name.getText();
+    const node = ts.isPropertyAssignment(one) ? one.initializer : one;
+    return [
+      { node, target: `${name}: `, wrong: wrongWrites({ record, base, name, node }, records) },
+    ];
+  });
+}
+
+/** The write `s.role = 'leader'` or `s.nextIndex[id] = 1`, or the read `s.commitIndex`. */
+function accessSites(access: ts.AccessExpression, records: StateRecords): readonly Site[] {
+  const { parent, expression } = access;
+  const [base, record] = [expression.getText(), records.typeAt(expression).getNonNullableType()];
+  const name = ts.isPropertyAccessExpression(access)
+    ? access.name.text
+    : access.getText().slice(base.length);
+  const field = record.getProperty(name);
+  const isState = field ? records.ownerOf(field) : record.getStringIndexType();
+  if (!isState || !isPath(access.getText())) return [];
+  const sign =
+    ts.isBinaryExpression(parent) && parent.left === access ? parent.operatorToken.getText() : '';
+  if (sign === '=' && ts.isBinaryExpression(parent)) {
+    const wrong = wrongWrites({ record, base, name, node: parent.right }, records);
+    return [{ node: parent.right, target: `${access.getText()} = `, wrong }];
+  }
+  const isUpdated =
+    /^[-+|&?]+=$/.test(sign) || /^(\+\+|--|delete )|(\+\+|--)$/.test(parent.getText());
+  // A call around `a?.b` in `a?.b.c` would end the optional chain.
+  const isInChain = ts.isOptionalChain(access) && ts.isOptionalChain(parent);
+  if (field === undefined || isUpdated || isInChain) return [];
+  const owner = access.getText().slice(0, -name.length);
+  return [
+    {
+      node: access,
+      target: '',
+      wrong: records.siblingsOf(field).map((other) => ['sibling', owner + other, other]),
+    },
+  ];
+}
+
+interface Write {
+  readonly record: ts.Type;
+  /** Code for the record before the write, if there is one. */
+  readonly base: string | undefined;
+  /** A field, or the key of a map in brackets. */
+  readonly name: string;
+  readonly node: ts.Node;
+}
+
+function wrongWrites(
+  { record, base, name, node }: Write,
+  records: StateRecords,
+): readonly WrongValue[] {
+  const field = record.getProperty(name);
+  const type = field ? records.typeOf(field) : record.getStringIndexType();
+  if (type === undefined || !isPath(name)) return [];
+  const value = node.getText();
+  const old = before(
+    base ?? '',
+    name,
+    field && field.flags & ts.SymbolFlags.Optional ? 'null' : '$',
+  );
+  const [initial, rise, fall] = boundsOf(type, old);
+  // For a constant at either end of the order, "only rise" and "only fall" are the same as "omit", or change nothing.
+  const isEnd = value === initial || value === 'true';
+  const wrong: WrongValue[] =
+    initial === undefined || value === initial ? [] : [['initial', initial]];
+  if (base === undefined) return wrong;
+  wrong.push(['omit', old]);
+  if (rise !== undefined && !isEnd) wrong.push(['rise', rise]);
+  if (fall !== undefined && !isEnd) wrong.push(['fall', fall]);
+  for (const other of field ? records.siblingsOf(field) : []) {
+    if (value !== `${base}.${other}`) wrong.push(['sibling', before(base, other, '$'), other]);
+  }
+  return wrong;
+}
+
+/** Code for a field's value before a write. A state must not contain `undefined`. */
+function before(base: string, name: string, otherwise: string): string {
+  return `(${base}?.${name} === undefined ? ${otherwise} : ${base}${name.startsWith('[') ? '' : '.'}${name})`;
+}
+
+/** The initial value of a type, and the larger and the smaller of the values `old` and `$`. */
+function boundsOf(type: ts.Type, old: string): readonly string[] {
+  const has = (flags: ts.TypeFlags): boolean =>
+    (type.isUnion() ? type.types : [type]).some((one) => one.flags & flags);
+  const longer = (sign: string): string => `${old}.length ${sign} $.length ? ${old} : $`;
+  if (has(ts.TypeFlags.Null | ts.TypeFlags.Undefined)) return ['null', `${old} ?? $`];
+  if (has(ts.TypeFlags.Number)) return ['0', `Math.max(${old}, $)`, `Math.min(${old}, $)`];
+  if (has(ts.TypeFlags.BooleanLike)) return ['false', `${old} || $`, `${old} && $`];
+  if (type.getProperty('findLast')) return ['[]', longer('>'), longer('<')];
+  return type.getStringIndexType() ? ['{}', `{ ...$, ...${old} }`] : [];
+}

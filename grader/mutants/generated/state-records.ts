@@ -1,0 +1,86 @@
+/** The records that make up the state of a Raft or a service, as the type checker sees them. */
+import ts from 'typescript';
+
+export class StateRecords {
+  readonly #checker: ts.TypeChecker;
+  readonly #records: ts.Type[] = [];
+  readonly #seen = new Set<ts.Type>();
+
+  /** The state is all that a type contains whose name ends in `State` or `Server`. */
+  constructor(program: ts.Program) {
+    this.#checker = program.getTypeChecker();
+    for (const node of program.getSourceFiles().flatMap((file) => file.statements)) {
+      const isType = ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node);
+      if (isType && /(State|Server)$/.test(node.name.text)) this.#add(this.typeAt(node.name));
+    }
+  }
+
+  #add(type: ts.Type): void {
+    const isMessage = type.getProperty('type') ?? type.getProperty('kind');
+    if (isMessage || this.#seen.has(type)) return;
+    this.#seen.add(type);
+    const parts = [...(type.aliasTypeArguments ?? []), ...(type.isUnion() ? type.types : [])];
+    if (this.#checker.isArrayLikeType(type)) parts.push(type.getNumberIndexType() ?? type);
+    else if (type.flags & (ts.TypeFlags.Object | ts.TypeFlags.Intersection)) {
+      this.#records.push(type);
+      parts.push(...type.getProperties().map((field) => this.typeOf(field)));
+    }
+    for (const part of parts) this.#add(part);
+  }
+
+  typeAt(node: ts.Node): ts.Type {
+    return this.#checker.getTypeAtLocation(node);
+  }
+
+  typeOf(symbol: ts.Symbol): ts.Type {
+    return this.#checker.getTypeOfSymbol(symbol);
+  }
+
+  /** The record that has this field. */
+  ownerOf({ name, declarations: [place] = [] }: ts.Symbol): ts.Type | undefined {
+    return place && this.#records.find((one) => one.getProperty(name)?.declarations?.[0] === place);
+  }
+
+  /** The names of the other fields with the same type in the same declaration. */
+  siblingsOf(field: ts.Symbol): readonly string[] {
+    const isLike = (one: ts.Symbol): boolean =>
+      one.declarations?.[0]?.parent === field.declarations?.[0]?.parent &&
+      this.typeOf(one).getNonNullableType() === this.typeOf(field).getNonNullableType();
+    const all = this.ownerOf(field)?.getProperties() ?? [];
+    return all.flatMap((one) => (one.name !== field.name && isLike(one) ? [one.name] : []));
+  }
+
+  /** The record, or the map of numbers, of which a literal writes some fields. */
+  writtenBy(literal: ts.ObjectLiteralExpression): ts.Type | undefined {
+    const type = this.typeAt(literal);
+    if (type.getStringIndexType() === this.#checker.getNumberType()) return type;
+    const names = type.getProperties().map(({ name }) => name);
+    const expected = this.#checker.getContextualType(literal)?.getNonNullableType();
+    const first = expected?.getProperty(names[0] ?? '');
+    const isDeclared = first?.valueDeclaration && ts.isPropertySignature(first.valueDeclaration);
+    if (isDeclared && !this.ownerOf(first)) return undefined; // It only looks like a record.
+    return this.#records.find((one) => names.every((name) => one.getProperty(name)));
+  }
+
+  /** Code for the record that a literal replaces: its spread, a variable of its type, or a field of a variable. */
+  replacedBy(literal: ts.ObjectLiteralExpression, record: ts.Type): string | undefined {
+    const spread = literal.properties.find(ts.isSpreadAssignment)?.expression.getText();
+    if (spread !== undefined && isPath(spread)) return spread;
+    for (const variable of this.#checker.getSymbolsInScope(literal, ts.SymbolFlags.Variable)) {
+      const place = variable.valueDeclaration;
+      if (!place || place.end > literal.pos || !ts.findAncestor(place, ts.isFunctionLike)) continue;
+      const type = this.typeOf(variable).getNonNullableType();
+      if (type === record) return variable.name;
+      const isRecord = (one: ts.Symbol): boolean =>
+        this.typeOf(one).getNonNullableType() === record;
+      const field = type.getProperties().find(isRecord);
+      if (field && this.#records.includes(type)) return `${variable.name}?.${field.name}`;
+    }
+    return undefined;
+  }
+}
+
+/** True for code such as `s.peers[id]`, which can be evaluated again without a side effect. */
+export function isPath(code: string): boolean {
+  return /^[\w.?#[\]]+$/.test(code);
+}
