@@ -56,6 +56,27 @@ export const diskHints: readonly Hint[] = [
     ],
   },
   {
+    about: ['2H.12'],
+    read: '"What must wait" and "A server counts itself" in the handout of lab 2H',
+    lookAt: ['settle', 'handleStored', 'startWrites'],
+    mistakes: [
+      'The response to a late or repeated request leaves at once, although the memory is ahead of the disk.',
+      'The step of one handler does not pass through `settle`. A response with a newer term also begins a write.',
+      'The stored index only rises. It must fall when a write stores a shorter log.',
+      'The stored index is 0 after a restart, so a message waits for a write that never begins.',
+    ],
+  },
+  {
+    about: ['2H.13', '2H.14'],
+    read: '"A server counts itself" in the handout of lab 2H',
+    lookAt: ['awaitOwnVote', 'handleStored'],
+    mistakes: [
+      'A server that is alone has no election timer while it waits for its write.',
+      'It stores its new term without its vote, and can then vote for another server.',
+      'It keeps the votes of its last election, or counts its vote when the write of an earlier term is done.',
+    ],
+  },
+  {
     about: ['2H.7', '2H.8', '2H.10'],
     read: 'dissertation §10.2.1 and §10.2.2, and step 3 in the handout of lab 2H',
     lookAt: ['settle', 'commitIndexOfLeader'],
