@@ -97,10 +97,10 @@ export async function submissionsOf(from: ResultsDirectory): Promise<readonly Cl
       ...otherAttempts.filter(({ storedAs = id }) => from.hasCode(storedAs)),
     ]
       .sort((one, other) => (one.attempt ?? 0) - (other.attempt ?? 0))
-      .map(({ folder = id, submitted, isLate }): Attempt => {
+      .map(({ folder = id, submitted, isLate, hasSkippedUpload }): Attempt => {
         const code = join(from.path, 'submissions', folder, 'code');
         const files = async () => (existsSync(code) ? filesInFolder(code) : []);
-        return { submitted, isLate, files };
+        return { submitted, isLate, files, ...(hasSkippedUpload && { hasSkippedUpload }) };
       });
     graded.push({ id, people: exported, attempts, isEarlier: true });
   }

@@ -77,9 +77,16 @@ export async function withOpen<T>(
   const openOne = async (one: Openable | null): Promise<OpenSubmission> => {
     const path = join(await mkdtemp(join(desk.folder, 'attempt-')), 'raft');
     await mkdir(path);
-    const { submitted = null, isLate = null } = one ?? {};
+    const { submitted = null, isLate = null, hasSkippedUpload } = one ?? {};
     const opened = await open(one, { reader, path, skeleton, labs, hasOldHash });
-    return { ...opened, path, reader, submitted, isLate };
+    return {
+      ...opened,
+      path,
+      reader,
+      submitted,
+      isLate,
+      ...(hasSkippedUpload && { hasSkippedUpload }),
+    };
   };
   const last = await openOne(attempt);
   const problem = lackOf(last);

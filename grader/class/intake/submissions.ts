@@ -42,6 +42,8 @@ export interface Attempt {
   readonly submitted: string | null;
   /** `null` if the platform does not say. */
   readonly isLate: boolean | null;
+  /** Set if an earlier grading took this attempt in place of a later upload. */
+  readonly hasSkippedUpload?: true;
   files(): Promise<readonly HandedInFile[]>;
   /** The attempts that are tried if this one has no Raft, newest first. */
   readonly before?: readonly Attempt[];

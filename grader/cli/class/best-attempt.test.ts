@@ -2,6 +2,7 @@
 import { cpSync } from 'node:fs';
 import papa from 'papaparse';
 import { expect, it } from 'vitest';
+import { raftLab } from '../../testing/run.test-helper.ts';
 import { type MadeUpSubmission, Term } from './term.test-helper.ts';
 
 const PUNCTUAL = '2026-11-30 20:00:00';
@@ -47,6 +48,14 @@ it.each([
   const term = new Term();
   const results = attempts(term, `2026-12-${day} 09:00:00`, { isUnsafe });
   expect((await gradebook(term, results, policy)).outcome).toEqual(outcome);
+});
+
+it('a rescore gives the new points to each attempt', async () => {
+  const term = new Term();
+  const results = attempts(term, '2026-12-07 09:00:00', {});
+  const course = term.write('course.yaml', 'version: 1\nlabs: { 2A: { weight: 2 } }');
+  await raftLab('class', 'rescore', results, '--course', course, '--out', term.at('rescored'));
+  expect((await gradebook(term, term.at('rescored'))).outcome).toEqual([200, 0]);
 });
 
 it('a record of version 1 keeps its grade, with a warning', async () => {
