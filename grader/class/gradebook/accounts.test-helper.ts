@@ -38,7 +38,8 @@ export function accountsFor(
       isWhole: true,
       times: times[at] === undefined ? null : readTimeList(Buffer.from(times[at]), 'times.csv'),
     })),
-    late: late === undefined ? null : { policy: { ...POLICY, ...policy }, due, labs: [] },
+    late:
+      late === undefined ? null : { policy: { ...POLICY, ...policy }, due, labs: [], course: null },
   };
   return accountsOf({ ...book, course: null, safetyCap: null, audience: 'staff' }, remarks);
 }

@@ -1,4 +1,5 @@
 /** Counts the late days of each student, with the time and the extension that they rest on. */
+import type { Course } from '../../grade/course/course.ts';
 import { DAY_MS, offsetIn, splitZone } from '../../grade/course/zones.ts';
 import { ClassError } from '../class-error.ts';
 import type { StoredSubmission } from '../directory.ts';
@@ -17,6 +18,7 @@ export interface LateRules {
   readonly due: string | null;
   /** The ids of the labs that share the budget of late days, also those without results. */
   readonly labs: readonly string[];
+  readonly course: Course | null;
 }
 
 /** The late days of one student in one lab. */
@@ -58,7 +60,7 @@ export function latenessOf(
     const dates = grading.labs.map((lab) => [lab, dueDateOf(lab, rules, remarks)] as const);
     if (new Set(dates.map(([, due]) => due.deadline(0))).size > 1)
       remarks.warn(oneUploadText(grading));
-    const listed = listedTimes(grading, students, remarks);
+    const listed = listedTimes(grading, students, rules.course?.columns ?? [], remarks);
     const works = students.flatMap((student) =>
       student.works
         .filter((work) => work.grading === grading)
@@ -105,7 +107,7 @@ const WITHOUT_TIME =
   'an earlier upload was graded, and the worksheet has only the time of the last one. Unless your own list of times says otherwise, these students are on time';
 
 /** Also says which offset a named zone has, because an old Node.js can have outdated rules for it. */
-function dueDateOf(lab: string, { policy, due }: LateRules, remarks: Remarks): DueDate {
+function dueDateOf(lab: string, { policy, due, course }: LateRules, remarks: Remarks): DueDate {
   const text = policy.due?.[lab] ?? due;
   if (text === null) {
     throw new ClassError(
@@ -122,6 +124,9 @@ function dueDateOf(lab: string, { policy, due }: LateRules, remarks: Remarks): D
   if (due !== null && due !== text) {
     remarks.warn(`lab ${lab} is due ${text}, as ${policy.file} says. --due does not apply to it.`);
   }
+  const announced = course?.labs.find(({ id }) => id === lab)?.due ?? text;
+  if (deadlineOf(announced)(0) !== deadline(0))
+    remarks.warn(`lab ${lab} is due ${text}, although ${course?.file} says ${announced}.`);
   if (!hasClock(text)) {
     remarks.warn('a due date without a time of day counts as 00:00; add the time for', [
       `lab ${lab}`,

@@ -1,8 +1,10 @@
 /** Matches a list of submission times to the students of one grading, and names each row that is not used. */
 import { ClassError } from '../class-error.ts';
 import type { StoredSubmission } from '../directory.ts';
+import { NOTHING } from '../intake/open-submission.ts';
 import { readTime } from '../intake/times.ts';
 import { printable } from '../intake/unreadable.ts';
+import { folded } from '../lists/headings.ts';
 import {
   byPlatformId,
   grouped,
@@ -15,7 +17,7 @@ import { inQuotes } from '../lists/table.ts';
 import type { TimeList, TimeRow } from '../lists/time-list.ts';
 import type { Remarks } from './remarks.ts';
 import { type GradedClass, isMissing, nameOf, type Student, type StudentWork } from './students.ts';
-import { namesAnyLab, namesLab } from './targets.ts';
+import { namesAnyLab, namesLab, type WantedColumn } from './targets.ts';
 
 export interface ListedTime {
   readonly time: string;
@@ -33,6 +35,7 @@ export interface ListedTime {
 export function listedTimes(
   grading: GradedClass,
   students: readonly Student[],
+  columns: readonly WantedColumn[],
   remarks: Remarks,
 ): ReadonlyMap<StudentWork, ListedTime> {
   if (grading.times === null) {
@@ -40,7 +43,7 @@ export function listedTimes(
     return new Map();
   }
   const { file, isWorksheet = false } = grading.times;
-  const rows = rowsOfLabs(grading.times, grading.labs, remarks);
+  const rows = rowsOfLabs(grading.times, grading, columns, remarks);
   const entries = entriesOf(grading, students);
   const works = entries.flatMap(({ work }) => work ?? []);
   const partners = grouped(works, ({ submission }) => [submission]);
@@ -103,18 +106,23 @@ export function listedTimes(
 }
 
 /**
- * Returns the rows that are about these labs, if the list has a column of assignments.
+ * Returns the rows that are about the graded labs, if the list has a column of assignments.
  *
+ * @param columns - The course's names of its assignments.
  * @throws ClassError if it has several assignments, and their names do not decide.
  */
 function rowsOfLabs(
   { file, rows, assignments }: TimeList,
-  labs: readonly string[],
+  { labs, submissions }: GradedClass,
+  columns: readonly WantedColumn[],
   remarks: Remarks,
 ): readonly TimeRow[] {
   const all = [...new Set(rows.flatMap(({ assignment }) => assignment ?? []))];
-  const [chosen, other] = all.some(namesAnyLab)
-    ? all.filter((name) => labs.some((lab) => namesLab(name, lab)))
+  const labsIn = (name: string): readonly string[] =>
+    columns.flatMap((one) => (folded(one.column) === folded(name) ? one.labs : []));
+  const isKnown = (name: string): boolean => namesAnyLab(name) || labsIn(name).length > 0;
+  const [chosen, other] = all.some(isKnown)
+    ? all.filter((name) => labs.some((lab) => namesLab(name, lab) || labsIn(name).includes(lab)))
     : all;
   const about = `lab ${labs.join(' + ')}`;
   if (other !== undefined) {
@@ -123,7 +131,9 @@ function rowsOfLabs(
     );
   }
   const others = all.filter((name) => name !== chosen).map(inQuotes);
-  if (chosen !== undefined && namesAnyLab(chosen))
+  // A report of late work has no row for a lab in which nobody is late.
+  const needsNone = submissions.every((one) => one.isLate === false || one.unreadable === NOTHING);
+  if (chosen === undefined ? needsNone : isKnown(chosen))
     remarks.note(`Assignments in ${file} that are not ${about}`, others);
   else if (chosen !== undefined)
     remarks.warn(`the rows of ${inQuotes(chosen)} in ${file} count for ${about}.`);

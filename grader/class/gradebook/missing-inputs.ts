@@ -1,18 +1,33 @@
 /** Names the inputs without which a late submission loses fewer points than it may have to. */
+import type { Course } from '../../grade/course/course.ts';
+import { readTime, zoneOf } from '../intake/times.ts';
 import { printable } from '../intake/unreadable.ts';
 import { deadlineOf } from './deadline.ts';
 import type { Lateness, LateRules } from './late.ts';
 import type { Remarks } from './remarks.ts';
-import type { Student } from './students.ts';
+import type { Student, StudentWork } from './students.ts';
 
-export function remarkOnNoPolicy(students: readonly Student[], remarks: Remarks): void {
+export function remarkOnNoPolicy(
+  students: readonly Student[],
+  course: Course | undefined,
+  remarks: Remarks,
+): void {
   remarks.print('No late days count, because neither a course file nor --late has a late policy.');
-  const marked = students.filter(({ works }) =>
-    works.some(({ submission }) => 'results' in submission && submission.isLate),
-  );
+  const isLate = ({ grading, submission }: StudentWork): boolean => {
+    if (!('results' in submission)) return false;
+    const { submitted, isLate: isMarked } = submission;
+    if (isMarked) return true;
+    if (submitted === null || course === undefined) return false;
+    return course.labs.some(
+      ({ id, due }) =>
+        due !== null &&
+        grading.labs.includes(id) &&
+        readTime(submitted, zoneOf(due)) > deadlineOf(due)(0),
+    );
+  };
   remarks.warn(
-    'without a late policy, nothing is deducted from these submissions that are marked as late',
-    marked.map(({ id }) => printable(id)),
+    'without a late policy, nothing is deducted from these late submissions',
+    students.filter(({ works }) => works.some(isLate)).map(({ id }) => printable(id)),
   );
 }
 
