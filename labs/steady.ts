@@ -60,9 +60,17 @@ export function keepsLeading(world: World, leader: ServerId, ms = THREE_TIMEOUTS
   });
 }
 
-/** Rule: a leader that has just lost its majority steps down in time. */
-export function mustStepDown(world: World, leader: ServerId): void {
-  if (comes(world, THREE_TIMEOUTS, () => !leads(world, leader), 10)) return;
+/**
+ * Rule: a leader that has just lost its majority steps down in time.
+ *
+ * @param meanwhile - Called every 10 ms until then.
+ */
+export function mustStepDown(world: World, leader: ServerId, meanwhile?: () => void): void {
+  const hasSteppedDown = (): boolean => {
+    if (leads(world, leader)) meanwhile?.();
+    return !leads(world, leader);
+  };
+  if (comes(world, THREE_TIMEOUTS, hasSteppedDown, 10)) return;
   const seen = `${leader} still leads, although no majority has answered it for ${THREE_TIMEOUTS / 1_000} s`;
   world.breach(leaderChecksQuorum, seen);
 }

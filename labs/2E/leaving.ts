@@ -1,4 +1,4 @@
-/** A leader that crashes or is partitioned while it removes itself (dissertation §4.2.2). */
+/** A leader that crashes or is partitioned while it removes itself, or just after (dissertation §4.2.2). */
 import type { World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { leaderAmong, mustAccept, mustApply, mustChange, show } from '../changes.ts';
@@ -127,6 +127,34 @@ export const leaving = scenarios(defaults, {
       network.heal();
       mustChange(world, servers, rest);
       mustApply(world, rest, 'c');
+    },
+  },
+  '2E.49': {
+    name: 'removed-leader-votes-again',
+    title: 'A leader that has removed itself votes for a server that it does not know',
+    story: `The leader of two servers removes itself, steps down, and is partitioned. The other one adds a third server,
+      then the first one again, and crashes. The third server needs the vote of the former leader. That server has heard
+      from no leader for a long time, so it must not ignore the candidate.`,
+    seeds: 3,
+    sometimes: ['elected', 'reelected', 'committed', 'applied'],
+    setup: clusterOf(2, 1),
+    play(world) {
+      const [one, two, third] = take(3, world.servers);
+      mustApply(world, [one, two], 'a');
+      const old = waitForLeader(world);
+      const other = old === one ? two : one;
+      mustAccept(world, old, [other]);
+      world.reach(`${old} steps down`, () => world.state(old).role !== 'leader');
+      world.network.isolate(old);
+      mustChange(world, [other], [other, third]);
+      mustApply(world, [other, third], 'b');
+      // A leader may let a new server catch up first.
+      if (world.changeServers(other, world.servers) === null) return;
+      mustApply(world, [other, third], 'c');
+      world.crash(other);
+      world.run(100);
+      world.network.heal();
+      mustApply(world, [old, third], 'd');
     },
   },
 });

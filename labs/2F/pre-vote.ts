@@ -34,7 +34,6 @@ export const preVote = scenarios(defaults, {
     title: 'A server that returns from a partition does not depose the leader',
     story: `A follower is partitioned for several election timeouts, and misses a command. When it returns, it must
       follow the same leader in the same term.`,
-    points: 4,
     play(world) {
       const [leader, away] = settled(world);
       world.network.isolate(away);

@@ -14,3 +14,10 @@ export const learnersStayLearners: Rule = {
   paper: 'the handout of lab 2G',
   ...HARMLESS.misleads,
 };
+
+export const requestEndsWithTerm: Rule = {
+  id: 'request-ends-with-term',
+  sentence: 'A leader forgets the request of the administrator when it stops leading.',
+  paper: 'the handout of lab 2G',
+  ...HARMLESS.unsettles,
+};

@@ -11,7 +11,7 @@ export const swarm = scenarios(defaults, {
     story: `The administrator keeps changing its mind, while servers restart and messages are lost or repeated. When the
       faults end, all five servers must become voters and apply a command.`,
     kind: 'safety',
-    points: 6,
+    points: 4,
     seeds: 4,
     play(world) {
       const { random, network } = world;

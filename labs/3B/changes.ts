@@ -1,5 +1,6 @@
 /** Lab 3B: requests and replies across a change of leader (dissertation §6.3). */
 import { take } from '../clusters.ts';
+import { mustLeadAgain } from '../service-again.ts';
 import { type ServiceDefaults, serviceCluster, serviceScenarios } from '../service-scenarios.ts';
 import { append, cas, get, MOMENT_MS, put, type ServiceStage } from '../service-stage.ts';
 
@@ -57,7 +58,6 @@ export const changes = serviceScenarios(defaults, {
     title: 'A write returns only when its entry is committed',
     story: `A partitioned leader accepts a write. The others elect a new leader, whose entries replace it. If the old
       leader has replied, the client has seen a write that never happened.`,
-    points: 7,
     play(stage) {
       const [client, other] = [stage.regular(), stage.regular()];
       const old = stage.leader();
@@ -106,7 +106,6 @@ export const changes = serviceScenarios(defaults, {
     title: 'The next leader recognizes a retry',
     story: `A write is committed, its reply is lost, and the leader crashes. The retry goes to a server that has never
       heard from this client. It knows the session only if every server updates the sessions in apply, in every term.`,
-    points: 7,
     play(stage, world) {
       const client = stage.regular();
       client.missesReplyTo(append('x', 'a'));
@@ -159,6 +158,20 @@ export const changes = serviceScenarios(defaults, {
       stage.restart([old]);
       client.retriesAt(old);
       client.waits();
+    },
+  },
+  '3B.16': {
+    name: 'second-time',
+    title: 'A server that leads again serves the writes that waited in its earlier term',
+    story: `Three writes wait at a leader when its term ends, and the same server leads again. Their entries were
+      replaced, or committed by another leader, or are still uncommitted. Once, the service lags so much that it never
+      sees its server as a follower. Each retry must return, and each write must be executed once.`,
+    points: 2,
+    needsIdealLog: true,
+    play(stage) {
+      const clients = stage.regulars(3);
+      const writer = stage.regular();
+      mustLeadAgain(stage, { callers: () => clients, operation: append('x', 'a'), writer });
     },
   },
   '3B.13': {

@@ -126,6 +126,16 @@ export const jointHints: readonly Hint[] = [
     ],
   },
   {
+    about: ['2G.32', 'request-ends-with-term'],
+    read: '"A request" and "What you can choose" in the handout of lab 2G',
+    lookAt: ['reconfigure', 'hasCaughtUp', 'leaveJoint'],
+    mistakes: [
+      'A leader continues a request of its earlier term, and undoes the work of the leader in between.',
+      'The noted commitIndex of an earlier term still counts, or its term is never replaced.',
+      'A flag says that a change is under way, and stays set after the entry is replaced. Ask the log instead.',
+    ],
+  },
+  {
     about: ['2G.21', '2G.24'],
     read: '§6, and "What is required" in the handout of lab 2G',
     lookAt: ['configuration', 'reconfigure', 'mayLead'],

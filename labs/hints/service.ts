@@ -98,13 +98,14 @@ const replication: readonly Hint[] = [
     ],
   },
   {
-    about: ['3B.6', '3B.7', '3B.8', '3B.13', '3C.6'],
+    about: ['3B.6', '3B.7', '3B.8', '3B.13', '3B.16', '3C.6', '3C.18'],
     read: '"The idea" in the handout of lab 3B',
     lookAt: ['receive', 'proposed', 'apply', 'statusChanged'],
     mistakes: [
       'The server replies when its proposal is accepted, or answers a get from its store.',
       '`apply` replies to the client that waits at the index, although the entry is another request.',
       'The server ignores a retry because it has proposed the request before, but that entry is lost or in a snapshot.',
+      '`statusChanged` drops the work of a leader only if the role is another one. The server may lead again by then.',
     ],
   },
   {
@@ -171,6 +172,7 @@ const memory: readonly Hint[] = [
     lookAt: ['execute', 'restore'],
     mistakes: [
       'The service evicts the session that was opened first, instead of the one that has not written for longest.',
+      'A registration does not count as a use, so the next one evicts the new session.',
       'The order of use is outside `replicated`, so a restart or a snapshot loses it.',
       {
         typescript: 'The service evicts one session too early.',
@@ -188,16 +190,18 @@ const reads: readonly Hint[] = [
     mistakes: [
       'The leader does not count itself, or checks for a majority only when an answer arrives.',
       'A read waits for an entry of the current term, but nobody proposes one.',
+      'A read compares `lastApplied` with a term, and not with an index.',
       'A lost question is never repeated, and its round blocks all later reads.',
       'A read that arrives during a round replaces the waiting one, or goes through the log.',
     ],
   },
   {
-    about: ['3D.6', '3D.7', '3D.8', '3D.9', '3D.10', '3D.14', '3D.16'],
+    about: ['3D.6', '3D.7', '3D.8', '3D.9', '3D.10', '3D.14', '3D.16', '3D.17'],
     read: 'dissertation §6.4, step 3',
     lookAt: ['receiveRead', 'receive', 'statusChanged'],
     mistakes: [
       'An answer does not name its round and its term, so a copy of an old one counts.',
+      'The number of a round comes from the log or the term, so it repeats while nobody writes.',
       'A read joins a round whose questions were sent before it arrived.',
       'The leader counts answers instead of servers.',
       'The rounds and the reads of an earlier term stay in the state.',

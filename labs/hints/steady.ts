@@ -121,4 +121,15 @@ export const steadyHints: readonly Hint[] = [
       'The target ignores TimeoutNow while it asks for pre-votes, or knows no leader.',
     ],
   },
+  {
+    about: ['2F.33'],
+    read: '"Transfer" in the handout of lab 2F',
+    lookAt: ['transferLeadership', 'abortTransfer', 'listen', 'requestPreVotes'],
+    mistakes: [
+      'A new transfer keeps the term, the target or the age of the last one. Set all its fields.',
+      'Only some of the ways to step down end the transfer. Store its term, and compare that.',
+      'The leader aborts at its next heartbeat, before the target can have answered.',
+      'The grants of an earlier pre-vote, or the silent servers of an earlier term, still count.',
+    ],
+  },
 ];

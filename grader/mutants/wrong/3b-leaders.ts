@@ -228,4 +228,23 @@ export const mutants3B = mutantsOf('3B', {
       ),
     ],
   },
+  'only-a-follower-drops-its-notes': {
+    story: `A leader ignores the retry of a request that it has proposed. statusChanged drops these notes only if the
+      server does not lead. If that call lags until the server leads again, a lost request is ignored for ever.`,
+    source: 'the contract, `Service`',
+    edits: [
+      inService.server(
+        LINES.takesRequest,
+        `if (s.noted?.[request.client] === request.number && lookup(s.replicated.sessions, request.client)?.number !== request.number)
+          return { state: s, effects: [] };
+        s = { ...s, noted: { ...s.noted, [request.client]: request.number } };
+        ${LINES.takesRequest}`,
+      ),
+      inService.server(
+        'return dropWork(s, env);',
+        "return dropWork(env.raft.role === 'leader' ? s : { ...s, noted: {} }, env);",
+      ),
+      serverImports,
+    ],
+  },
 });

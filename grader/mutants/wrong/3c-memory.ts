@@ -276,4 +276,31 @@ export const mutants3C = mutantsOf('3C', {
       "(reply.number === s.number || reply.type === 'registered')",
     ),
   },
+  'registration-is-proposed-once': {
+    story: `A leader ignores a repeated registration until it has applied the first one, also in a later term. If that
+      entry was replaced, the client never gets a session from this server.`,
+    source: 'dissertation §6.3',
+    edits: [
+      inService.server(
+        LINES.takesRequest,
+        `if (request.type === 'register' && lookup(s.replicated.sessions, request.client) === undefined) {
+          if (s.registering === request.client) return { state: s, effects: [] };
+          s = { ...s, registering: request.client };
+        }
+        ${LINES.takesRequest}`,
+      ),
+      inService.server(
+        'const { state } = applied;',
+        `const isOpen = lookup(applied.state.replicated.sessions, s.registering ?? '') === undefined;
+        const state = isOpen ? applied.state : { ...applied.state, registering: null };`,
+      ),
+      serverImports,
+    ],
+  },
+  'new-session-is-the-oldest': {
+    story: `A registration does not count as a use of its session. If two clients register at the same time, the second
+      one evicts the first, which gives up its first write.`,
+    source: 'dissertation §6.3',
+    edits: inService.sessions('usedAt: clock, number: 0', 'usedAt: 0, number: 0'),
+  },
 });

@@ -170,4 +170,29 @@ export const mutants3D = mutantsOf('3D', {
       '{ ...s, ...noWork, old: [...(s.old ?? []), ...(s.round === null ? [] : [s.round])] }',
     ),
   },
+  'round-number-from-read-index': {
+    story: `A leader numbers a round by the index that the last one noted. While nobody writes, the numbers repeat. A copy
+      of an old confirmation then lets a replaced leader return an old value.`,
+    source: 'dissertation §6.4, step 3',
+    edits: inService.reads('rounds: round.number', 'rounds: round.readIndex'),
+  },
+  'read-waits-for-term': {
+    story: `A read waits until lastApplied has reached the term of its round, and not the noted index. After more
+      elections than entries, reads hang.`,
+    source: 'dissertation §6.4, step 4',
+    edits: inService.reads('s.lastApplied >= round.readIndex', 's.lastApplied >= round.term'),
+  },
+  'confirmations-outlive-their-term': {
+    story: `A leader that steps down drops its round, but not the list of those who have confirmed it. They count for its
+      first round in a later term, so two servers of five can return an old value.`,
+    source: 'dissertation §6.4, step 3',
+    edits: [
+      inService.server(
+        '{ ...s, ...noWork }',
+        '{ ...s, ...noWork, left: s.round?.confirmedBy ?? s.left ?? null }',
+      ),
+      inService.reads('confirmedBy: [env.id],', 'confirmedBy: s.left ?? [env.id],'),
+      inService.reads('nextReads: [], rounds', 'nextReads: [], left: null, rounds'),
+    ],
+  },
 });

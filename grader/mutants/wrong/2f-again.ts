@@ -1,0 +1,74 @@
+/** Mutants of labs 2F and 2G in which a field has the wrong life: it is left from an earlier term, or ends too soon. */
+import { editsOf, mutantsOf } from '../mutant.ts';
+
+const transfer = editsOf('extensions/transfer.ts');
+const learners = editsOf('extensions/learners.ts');
+const joint = editsOf('extensions/joint.ts');
+
+const newTransfer = '{ term: s.currentTerm, to, beats: 0 }';
+
+export const mutants2FAgain = mutantsOf('2F', {
+  'old-transfer-stays': {
+    story: `A leader begins a transfer only if it has none from an earlier term. Its second transfer stops no commands,
+      and never waits for a target that is behind.`,
+    source: 'dissertation §3.10',
+    edits: transfer(newTransfer, `s.transfer ?? ${newTransfer}`),
+  },
+  'transfer-keeps-old-target': {
+    story: `A new transfer keeps the target of the one from an earlier term. The wrong server takes over.`,
+    source: 'dissertation §3.10',
+    edits: transfer('to, beats: 0', 'to: s.transfer?.to ?? to, beats: 0'),
+  },
+  'transfer-keeps-old-age': {
+    story: `A new transfer keeps the age of the one from an earlier term. It is aborted before the target has answered.`,
+    source: 'dissertation §3.10',
+    edits: transfer('beats: 0', 'beats: s.transfer?.beats ?? 0'),
+  },
+  'transfer-ends-at-first-heartbeat': {
+    story: `A leader aborts a transfer at its next heartbeat. Under load, a distant target never takes over.`,
+    source: 'dissertation §3.10',
+    edits: transfer('isOver ? null', 'true ? null'),
+  },
+});
+
+export const mutants2GAgain = mutantsOf('2G', {
+  'noted-index-outlives-its-term': {
+    story: `A server that leads again measures a learner by the commitIndex that it noted in its earlier term. It promotes
+      a learner that lacks everything since then.`,
+    source: 'dissertation §4.2.1',
+    edits: learners('s.round?.term === s.currentTerm ?', 's.round ?'),
+  },
+  'noted-index-keeps-its-term': {
+    story: `A leader's notes keep the first term that it led, so they never count again. Under load, it never promotes a
+      distant learner in a later term.`,
+    source: 'dissertation §4.2.1',
+    edits: learners(
+      '{ term: s.currentTerm, index',
+      '{ term: s.round?.term ?? s.currentTerm, index',
+    ),
+  },
+  'request-outlives-its-term': {
+    story: `A server that leads again continues the request of its earlier term. It undoes what the administrator has
+      asked of the leader in between.`,
+    source: 'the handout of lab 2G',
+    edits: [
+      joint(
+        '? reconfigure(s, m.body, env)',
+        "? reconfigure(s.role === 'leader' ? { ...s, wanted: m.body } : s, m.body, env)",
+      ),
+      joint(
+        '?? inner.heartbeatTimeout(s, env),',
+        '?? andThen(inner.heartbeatTimeout(s, env), (t) => (t.wanted && hasCommitted(t) ? reconfigure(t, t.wanted, env) : only(t))),',
+      ),
+    ],
+  },
+  'joint-flag-outlives-its-entry': {
+    story: `A leader sets a flag when it enters a joint configuration, and clears it when it leaves. If another leader
+      replaces or leaves that configuration, the flag stays, and this server never changes the voters again.`,
+    source: '§6',
+    edits: [
+      joint('isReady ? enter(s,', 'isReady && !s.isChanging ? enter({ ...s, isChanging: true },'),
+      joint('const left = enter(s,', 'const left = enter({ ...s, isChanging: false },'),
+    ],
+  },
+});
