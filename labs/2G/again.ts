@@ -81,10 +81,9 @@ export const again = scenarios(defaults, {
         forgetsItsRequest(world, a, e);
         mustPromoteUnderLoad(world, servers);
         mustLeaveJoint(world, a);
-        // No client gives its next term an entry.
-        mustTransfer(world, a, b);
-        mustLeadAgain(world, a);
+        mustBeginTerm(world, a, b);
         mustReach(world, atFirst);
+        mustBeginTerm(world, a, b);
       }
       forgetsItsRounds(world, servers);
     },
@@ -95,6 +94,12 @@ export const again = scenarios(defaults, {
 function mustLeadAgain(world: World, server: ServerId): void {
   const leader = aLeader(world);
   if (leader !== server) mustTransfer(world, leader, server);
+}
+
+/** Goal: the leader hands over, and takes over again. No client gives its new term an entry. */
+function mustBeginTerm(world: World, leader: ServerId, other: ServerId): void {
+  mustTransfer(world, leader, other);
+  mustLeadAgain(world, leader);
 }
 
 /** Goal: a server leads, leaves its joint configuration without a request, and commits the new one. */

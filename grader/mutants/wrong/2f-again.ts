@@ -71,4 +71,17 @@ export const mutants2GAgain = mutantsOf('2G', {
       joint('const left = enter(s,', 'const left = enter({ ...s, isChanging: false },'),
     ],
   },
+  'joint-commit-outlives-its-term': {
+    story: `A leader notes that its joint configuration is committed, and keeps that note when it steps down. In a later
+      term, it leaves its next joint configuration before the commit.`,
+    source: '§6',
+    breaksSafety: true,
+    edits: [
+      joint(
+        '|| !mayAppend(s)) return null',
+        "|| !(mayAppend(s) || (s.role === 'leader' && s.committedIn < s.currentTerm))) return null",
+      ),
+      joint('const left = enter(s,', 'const left = enter({ ...s, committedIn: s.currentTerm },'),
+    ],
+  },
 });
