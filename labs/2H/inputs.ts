@@ -54,6 +54,7 @@ export const inputs = scenarios(defaults, {
     title: 'A server that is alone leads and commits, whatever arrives during its write',
     story: `A server has removed the only other one. It writes its vote or an entry, and gets timeouts, proposals and
       messages of the removed server. Then it crashes, or its disk goes on.`,
+    seeds: 6,
     setup: (random) => ({ ...oneAmongPuppets(2)(random), ...QUICK }),
     play: amongPuppets((world, server, removed) => {
       const { id } = server;
