@@ -267,6 +267,15 @@ export const mutants3C = mutantsOf('3C', {
     source: 'dissertation §6.3',
     edits: inService.sessions('if (known !== undefined) {', 'if (known?.number === 0) {'),
   },
+  'evicts-by-number-of-writes': {
+    story: `A session notes the number of its last request in place of the time. A client that wrote often and left long
+      ago keeps its session, and a new one that is at work must give up.`,
+    source: 'dissertation §6.3',
+    edits: inService.sessions(
+      'usedAt: clock, number, output',
+      'usedAt: session.number, number, output',
+    ),
+  },
   'takes-an-old-registration': {
     story: `A client without a session takes any reply to a registration. A late one gives it the evicted session back,
       and it gives up a second write.`,
