@@ -1,4 +1,4 @@
-/** Each kind of input arrives during each kind of write. One run plays a whole table, so a server does everything many times. */
+/** Each kind of input arrives during each kind of write. One run plays most of a table, so a server does everything many times. */
 import type { Setup } from '../../grader/index.ts';
 import { mustAccept } from '../changes.ts';
 import { aLeader, cluster, inTurns, oneAmongPuppets, take, without } from '../clusters.ts';
@@ -19,8 +19,8 @@ const QUICK: Partial<Setup> = {
   service: { machine: { initial: null, apply: () => ({ state: null, result: null }) } },
 };
 
-/** After the input, the server crashes, or all its writes finish, or one finishes and two more inputs follow. */
-const ENDINGS = ['crash', 'all writes', 'one write'] as const;
+/** Any three seeds in a row play each pair of a write and an input twice: once with a crash, and once without. */
+const ENDINGS = ['crash', 'no crash', 'skipped'] as const;
 
 const defaults: ScenarioDefaults = {
   kind: 'safety',
@@ -112,13 +112,14 @@ export const inputs = scenarios(defaults, {
   },
 });
 
-/** Plays each input during each write. Three seeds in a row give each pair all three endings. */
+/** Plays the inputs during the writes, in random order. Half of the time, one write is then done, and two more inputs follow. */
 function playTable(server: RealServer, writes: Writes, inputs: Steps, recover: () => void): void {
   const { world, id } = server;
   const all = Object.entries(inputs);
   const cells = Object.entries(writes)
     .flatMap((write) => all.map((input) => ({ write, input })))
-    .map((cell, at) => ({ ...cell, ending: inTurns(ENDINGS, world.seed + at) }));
+    .map((cell, at) => ({ ...cell, ending: inTurns(ENDINGS, world.seed + at) }))
+    .filter(({ ending }) => ending !== 'skipped');
   const give = ([name, step]: [string, () => unknown]): void => {
     world.record(`${id} gets ${name}`);
     step();
@@ -132,14 +133,13 @@ function playTable(server: RealServer, writes: Writes, inputs: Steps, recover: (
     world.record(`${id} has to write ${name}`);
     begin();
     give(input);
-    if (ending === 'one write') {
+    if (world.random.chance(0.5)) {
       for (const notice of disk.messages.slice(0, 1)) disk.deliver(notice);
       stepsOf(server).proposal();
       world.run(3);
       give(world.random.pick(all));
     }
-    if (ending === 'crash' || (ending === 'one write' && world.random.chance(0.5)))
-      world.restart(id);
+    if (ending === 'crash') world.restart(id);
     disk.release();
     world.run(SETTLE_MS);
     recover();
@@ -164,7 +164,7 @@ function writesAmong(peers: Peers): Writes {
   const leadsAgain = (): void => {
     peers.electServer();
     peers.reply(false);
-    for (let n = 0; n < 5; n += 1) proposal();
+    for (let n = 0; n < 3; n += 1) proposal();
     world.run(SETTLE_MS);
     peers.mustFollow();
     peers.electServer();

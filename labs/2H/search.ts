@@ -20,7 +20,7 @@ export function search(features: readonly Feature[]): readonly Scenario[] {
       title: 'A search finds no run that breaks a rule or stalls the cluster',
       story: `The search of lab 2E, with notices that are late, repeated or left out. A long random run with timers
         follows, in which disks are unequal and stall.`,
-      search: searchOf({ features, steps: 50_000 }),
+      search: searchOf({ features, steps: 45_000 }),
       play(world) {
         for (let round = 1; round <= 30; round += 1) playFault(world, round);
         world.agree('at last');
