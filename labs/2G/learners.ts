@@ -1,11 +1,40 @@
 /** Learners get the log, and decide nothing (dissertation §4.2.1). */
 
-import { mustReach, settled } from '../admin.ts';
+import { hasName, type World } from '../../grader/index.ts';
+import type { ServerId } from '../../skeleton/contract/index.ts';
+import { ask, mustReach, settled } from '../admin.ts';
 import { mustChange } from '../changes.ts';
+import type { Tuple } from '../clusters.ts';
 import { scenarios } from '../scenarios.ts';
-import { askForTransfer, keepsLeading, loseRequestsOf, mustStepDown } from '../steady.ts';
+import {
+  askForTransfer,
+  keepsLeading,
+  leads,
+  loseRequestsOf,
+  mustStepDown,
+  THREE_HEARTBEATS,
+} from '../steady.ts';
 import { defaults, mustServe, onlyVotesOf, TWO_TIMEOUTS, withLearners } from '../voters.ts';
 import { learnersStayLearners } from './rules.ts';
+
+/** `b` wins while its next pre-vote is under way, if it stays a candidate. It gets those grants when it is a learner. */
+function grantsReachALearner(world: World, [a, b, c, d, e]: Tuple<ServerId, 5>): void {
+  const repair = loseRequestsOf(world, a, c);
+  const votes = world.network.hold((m) => m.type === 'RequestVoteResponse');
+  for (const voter of [a, b, c]) world.restart(voter);
+  world.expect(`${b} becomes a candidate, and gets a reply`, () => votes.messages[0]);
+  const grants = world.network.hold((m) => hasName(m, 'PreVoteResponse'));
+  world.run(TWO_TIMEOUTS / 2 + THREE_HEARTBEATS);
+  votes.release();
+  world.run(THREE_HEARTBEATS);
+  for (let tries = 0; tries < 30 && leads(world, b); tries += 1) {
+    ask(world, b, 'Reconfigure', { voters: [a, c], learners: [b, d, e] });
+    world.run(100);
+  }
+  grants.release();
+  world.run(THREE_HEARTBEATS);
+  repair();
+}
 
 export const learners = scenarios(defaults, {
   '2G.1': {
@@ -91,7 +120,8 @@ export const learners = scenarios(defaults, {
     name: 'learners-wait',
     title: 'A learner starts no election',
     story: `The leader crashes, and the voters' requests are lost for a while. The voters would elect a learner, but it
-      must not start an election, even after a restart from a snapshot.`,
+      must not start an election, even after a restart from a snapshot. Later a leader makes itself a learner, and then
+      gets pre-votes for which it asked before it won.`,
     seeds: 3,
     play(world) {
       const [a, b, c, d, e] = withLearners(world);
@@ -102,6 +132,7 @@ export const learners = scenarios(defaults, {
       world.run(TWO_TIMEOUTS);
       repair();
       mustServe(world, [b, c, d, e]);
+      grantsReachALearner(world, [a, b, c, d, e]);
     },
   },
   '2G.7': {

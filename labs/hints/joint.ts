@@ -58,7 +58,7 @@ export const jointHints: readonly Hint[] = [
     mistakes: [
       'A server starts elections because it is in `servers`.',
       'A voter refuses a snapshot in which it is a learner.',
-      'The election timer checks for a learner, but TimeoutNow does not.',
+      'The election timer checks for a learner, but TimeoutNow or a late pre-vote does not.',
       'The leader accepts any member as the target of a transfer.',
     ],
   },

@@ -2,6 +2,8 @@
 import { editsOf, mutantsOf } from '../mutant.ts';
 
 const transfer = editsOf('extensions/transfer.ts');
+const preVote = editsOf('extensions/pre-vote.ts');
+const checkQuorum = editsOf('extensions/check-quorum.ts');
 const learners = editsOf('extensions/learners.ts');
 const joint = editsOf('extensions/joint.ts');
 
@@ -23,6 +25,15 @@ export const mutants2FAgain = mutantsOf('2F', {
     story: `A new transfer keeps the age of the one from an earlier term. It is aborted before the target has answered.`,
     source: 'dissertation §3.10',
     edits: transfer('beats: 0', 'beats: s.transfer?.beats ?? 0'),
+  },
+  'silent-list-never-shrinks': {
+    story: `A new round keeps the list of silent servers if that is longer than the list of peers. After the cluster has
+      shrunk, the list has only removed servers, and the leader never steps down.`,
+    source: 'dissertation §6.2',
+    edits: checkQuorum(
+      'servers: peers(s, env) }',
+      'servers: s.silent?.servers.length > peers(s, env).length ? s.silent.servers : peers(s, env) }',
+    ),
   },
   'transfer-ends-at-first-heartbeat': {
     story: `A leader aborts a transfer at its next heartbeat. Under load, a distant target never takes over.`,
@@ -46,6 +57,12 @@ export const mutants2GAgain = mutantsOf('2G', {
       '{ term: s.currentTerm, index',
       '{ term: s.round?.term ?? s.currentTerm, index',
     ),
+  },
+  'pre-vote-outlives-a-win': {
+    story: `A candidate that asks again and then wins with late votes keeps its pre-vote open. If it becomes a learner in
+      that term, late grants make it start an election.`,
+    source: 'the handout of lab 2F',
+    edits: preVote("s.role === 'leader' && s.preVotes ?", 'false ?'),
   },
   'request-outlives-its-term': {
     story: `A server that leads again continues the request of its earlier term. It undoes what the administrator has
