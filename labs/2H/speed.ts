@@ -1,7 +1,7 @@
 /** A leader writes in parallel with its followers, and one write stores many commands. */
 import { lastIndex, type World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { accepts, aLeader, cluster } from '../clusters.ts';
+import { accepts, cluster } from '../clusters.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { atRest, stall, WRITE_MS_MAX, writesTake } from './stage.ts';
 
@@ -12,17 +12,6 @@ const defaults: ScenarioDefaults = {
   sometimes: ['applied'],
   setup: cluster(3),
 };
-
-/** Goal: the leader applies a command within half a second, while more arrive during each write. */
-function commitsUnderLoad(world: World, leader: ServerId): void {
-  world.network.weather({ delay: [1, 1] });
-  const { index } = accepts(world, leader, 'under load');
-  const isApplied = (): boolean => world.state(leader).lastApplied >= index;
-  for (const end = world.now + 500; !isApplied() && world.now < end; world.run(15)) {
-    accepts(world, leader, `at ${world.now}`);
-  }
-  world.expect('the leader applies a command within 500 ms of steady load', isApplied, 0);
-}
 
 export const speed = scenarios(defaults, {
   '2H.7': {
@@ -44,8 +33,7 @@ export const speed = scenarios(defaults, {
   '2H.8': {
     name: 'group-commit',
     title: 'One write stores many commands',
-    story: `A write takes ${WRITE_MS_MAX} ms, and 50 commands arrive at once. The leader has five writes to store them.
-      Then a command arrives during every write, and the first one must be applied within 500 ms.`,
+    story: `A write takes ${WRITE_MS_MAX} ms, and 50 commands arrive at once. The leader has five writes to store them.`,
     play(world) {
       const [leader] = atRest(world);
       writesTake(world, WRITE_MS_MAX);
@@ -55,7 +43,6 @@ export const speed = scenarios(defaults, {
         lastIndex(world.disk(leader) ?? { log: [], snapshot: null }) >= index;
       world.expect('the leader has stored all commands', hasAll, 5 * WRITE_MS_MAX + 1);
       world.agree('at last');
-      commitsUnderLoad(world, aLeader(world));
     },
   },
 });

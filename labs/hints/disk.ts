@@ -84,7 +84,6 @@ export const diskHints: readonly Hint[] = [
       'The requests of a leader wait for its write, or queue behind a message that waits.',
       'The leader never commits beyond its own disk, even if a majority of other servers has the entry.',
       'Each change begins a write, so the writes queue in front of the disk.',
-      'An input during a write drops the responses that wait for it, or makes them wait for the next write.',
       'The leader sends new entries only with a heartbeat, or only one in each request.',
     ],
   },
