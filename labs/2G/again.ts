@@ -126,6 +126,7 @@ function forgetsItsRequest(world: World, leader: ServerId, learner: ServerId): v
 function forgetsItsRounds(world: World, [a, b, c, d, e]: Servers): void {
   mustServe(world, [a, b, c, d, e]);
   mustTransfer(world, a, b);
+  mustServe(world, [b, d]);
   for (const learner of [d, e]) world.network.isolate(learner);
   for (let n = 0; n < 100; n += 1) world.propose(b, n);
   const old = world.lastIndex(b);
