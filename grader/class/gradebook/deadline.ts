@@ -1,6 +1,6 @@
 /** A due date, and the ends of the days after it. */
 import { clockIn, DAY_MS, splitZone, timesOf } from '../../grade/course/zones.ts';
-import { readDue } from '../intake/times.ts';
+import { readDue } from '../times.ts';
 
 /** Returns the time at which a number of days after a due date ends. */
 export type Deadline = (days: number) => number;

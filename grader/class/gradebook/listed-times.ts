@@ -2,7 +2,6 @@
 import { ClassError } from '../class-error.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { NOTHING } from '../intake/open-submission.ts';
-import { readTime } from '../intake/times.ts';
 import { printable } from '../intake/unreadable.ts';
 import { folded } from '../lists/headings.ts';
 import {
@@ -15,6 +14,7 @@ import {
 } from '../lists/match-rows.ts';
 import { inQuotes } from '../lists/table.ts';
 import type { TimeList, TimeRow } from '../lists/time-list.ts';
+import { readTime } from '../times.ts';
 import type { Remarks } from './remarks.ts';
 import { type GradedClass, isMissing, nameOf, type Student, type StudentWork } from './students.ts';
 import { namesAnyLab, namesLab, type WantedColumn } from './targets.ts';

@@ -1,7 +1,7 @@
 /** Names the inputs without which a late submission loses fewer points than it may have to. */
 import type { Course } from '../../grade/course/course.ts';
-import { readTime, zoneOf } from '../intake/times.ts';
 import { printable } from '../intake/unreadable.ts';
+import { readTime, zoneOf } from '../times.ts';
 import { deadlineOf } from './deadline.ts';
 import type { Lateness, LateRules } from './late.ts';
 import type { Remarks } from './remarks.ts';

@@ -1,6 +1,6 @@
 /** Reads the times in the names of an export. Brightspace writes them in the language of the instructor. */
 import { ClassError } from '../class-error.ts';
-import { type DateOrder, dateOrdersOf, plainTime, readTime } from './times.ts';
+import { type DateOrder, dateOrdersOf, plainTime, readTime } from '../times.ts';
 
 /** A date with its year, and a clock time such as `912 PM`, `2215` or `22 h 15`. A file name cannot have a colon. */
 const DATE_AND_CLOCK = /^(.*20\d\d.*?)(?<!\d)(\d{1,2})(?: ?[h._:] ?)?(\d\d)(\D*)$/su;

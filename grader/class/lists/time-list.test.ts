@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type DateOrder, readTime } from '../intake/times.ts';
+import { type DateOrder, readTime } from '../times.ts';
 import { readTimeList } from './time-list.ts';
 
 /** Returns the times of a list in UTC, to the minute. */

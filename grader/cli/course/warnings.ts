@@ -1,5 +1,5 @@
 /** Warnings of what will cost a student points in a valid course, for a reason other than their Raft. */
-import { readDue } from '../../class/intake/times.ts';
+import { readDue } from '../../class/times.ts';
 import type { Course } from '../../grade/course/course.ts';
 import type { Lab } from '../../run/lab.ts';
 

@@ -1,7 +1,7 @@
 /** Reads the times of submissions. Platforms write them in the notation and language of the instructor. */
-import { dueProblem, offsetIn, splitZone, timesOf, unknownZone } from '../../grade/course/zones.ts';
-import { ClassError } from '../class-error.ts';
-import { printable } from './unreadable.ts';
+import { dueProblem, offsetIn, splitZone, timesOf, unknownZone } from '../grade/course/zones.ts';
+import { ClassError } from './class-error.ts';
+import { printable } from './intake/unreadable.ts';
 
 /** The order of day, month and year in a date that has only numbers. */
 export type DateOrder = 'dmy' | 'mdy' | 'ymd';
