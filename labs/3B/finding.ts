@@ -65,7 +65,7 @@ export const finding = serviceScenarios(defaults, {
     name: 'no-leader',
     title: 'A client pauses while there is no leader',
     story: `No server reaches another one, so each says at once that it is not the leader. A client that asks again
-      without a pause floods the servers just when they need the network for an election.`,
+      without a pause floods the servers just when they need the network for an election. A new client must pause too.`,
     kind: 'efficiency',
     setup: serviceCluster([3], { weather: { delay: [1, 1] } }),
     play(stage, world) {
@@ -75,6 +75,9 @@ export const finding = serviceScenarios(defaults, {
       client.calls(append('x', 'a'));
       mustPause(world, client);
       client.waits(3_000);
+      const newcomer = stage.client();
+      newcomer.calls(append('x', 'b'));
+      mustPause(world, newcomer);
     },
   },
   '3B.5': {

@@ -156,6 +156,11 @@ export const mutants3B = mutantsOf('3B', {
       'return attempt({ ...s, leaderId: reply.leaderId }, env);',
     ),
   },
+  'first-call-has-no-pause': {
+    story: `The pause of a client is 0 during its first call. A new client floods a cluster without a leader.`,
+    source: 'dissertation §6.2',
+    edits: inService.client('armTimer(PAUSE_MS)', 'armTimer(s.number === 1 ? 1 : PAUSE_MS)'),
+  },
   'fails-on-a-no-op': {
     story: `The service expects a command in every entry, and throws an error at a no-op.`,
     source: '§8',

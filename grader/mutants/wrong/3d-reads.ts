@@ -176,6 +176,34 @@ export const mutants3D = mutantsOf('3D', {
     source: 'dissertation §6.4, step 3',
     edits: inService.reads('rounds: round.number', 'rounds: round.readIndex'),
   },
+  'round-continues-in-a-later-term': {
+    story: `A leader repeats the probes of its open round with its current term. If it leads again before statusChanged is
+      called, a round that began while it was replaced is confirmed, and the read returns an old value.`,
+    source: 'dissertation §6.4, step 3',
+    edits: [
+      inService.reads('term: round.term, round', 'term: env.raft.currentTerm, round'),
+      inService.reads('confirm.term === round?.term', 'confirm.term >= round?.term'),
+    ],
+  },
+  'writes-put-off-the-probes': {
+    story: `A timer repeats the probes of the open round, and every input arms it again. After lost probes, no read returns
+      while a client keeps writing.`,
+    source: 'dissertation §6.4, step 3',
+    edits: [
+      inService.reads('isRetry ? probes(s.round, env) : []', '[]'),
+      inService.reads('function probes(', 'export function probes('),
+      inService.server('import { beginRound,', 'import { probes, beginRound,'),
+      inService.server(
+        '  }, step);',
+        `  }, { ...step, effects: [...step.effects, { type: 'setTimer', ms: 100 }] });
+        }
+        export function timeout(s, env) {
+          return { state: s, effects: s.round ? [...probes(s.round, env), { type: 'setTimer', ms: 100 }] : [] };`,
+      ),
+      inService.kv('  apply,\n', '  apply,\n  timeout as probeAgain,\n'),
+      inService.kv('restore, statusChanged };', 'restore, statusChanged, timeout: probeAgain };'),
+    ],
+  },
   'read-waits-for-term': {
     story: `A read waits until lastApplied has reached the term of its round, and not the noted index. After more
       elections than entries, reads hang.`,
