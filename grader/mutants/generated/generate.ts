@@ -19,7 +19,7 @@ export interface GeneratedMutant extends Mutation {
   readonly source: string;
   /** Like the id, but with the text of the line for its number, so that it outlasts changes to other lines. */
   readonly key: string;
-  /** Its name in `verdicts.json`: the file, the top-level declaration and the change, without any position. */
+  /** Its name in `verdicts.json`: the file, the function and the change, without any position. */
   readonly name: string;
 }
 
@@ -80,14 +80,22 @@ export function named(
     const number = field ? `f${count(`${line}:${column}`)}` : mutation.number;
     const at = (place: string): string => `${file}:${place}:${column}:${number}`;
     const repeats = above.filter((other) => other === code).length;
-    const declarations = above.flatMap(
-      (one) => /^(?:export )?(?:function|const|class) (\w+)/.exec(one)?.[1] ?? [],
-    );
-    const change = `${file} ${declarations.at(-1) ?? ''}: ${short(mutation.old)} → ${field?.label ?? short(mutation.new)}`;
+    const change = `${file} ${declarationAt(above)}: ${short(mutation.old)} → ${field?.label ?? short(mutation.new)}`;
     const nth = count(change);
     const name = nth === 1 ? change : `${change} #${nth}`;
     return { ...mutation, host, source, name, id: at(`${line}`), key: at(`${code}:${repeats}`) };
   });
+}
+
+/** The name of the last top-level declaration in these lines, or of its last member if it is a class or an object. */
+function declarationAt(lines: readonly string[]): string {
+  const start = lines.findLastIndex((line) => /^(export )?(function|const|class) /.test(line));
+  const [head = '', ...body] = lines.slice(start);
+  const member = body.findLast((line) => /^ {2}(get )?\w+[(:]/.test(line));
+  const hasMembers = /class |= \{$/.test(head) && member !== undefined;
+  return (
+    /^(?:export |function |const |class |get | )*(\w*)/.exec(hasMembers ? member : head)?.[1] ?? ''
+  );
 }
 
 function short(code: string): string {

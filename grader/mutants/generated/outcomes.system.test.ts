@@ -88,6 +88,7 @@ describe.each(hosts)('the trials of $id', (host) => {
       'unloadable',
       'caught',
       'searched',
+      'earlier',
       'refuted',
       'differs',
     ]);

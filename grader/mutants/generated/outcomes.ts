@@ -73,7 +73,7 @@ async function probedStages(
   const host = probed[0]?.host;
   if (host === undefined) return () => stages;
   const code = await changedCode(host, probeEdits(probed));
-  const runs = stages.flatMap(({ trials }) => trials.filter(({ kind }) => kind === 'scenario'));
+  const runs = gradeOf(stages);
   const seen = new Map<
     MutantTrial,
     { readonly events?: number; readonly hits?: readonly number[] }
@@ -117,7 +117,7 @@ async function outcomeOf(
     return { outcome: 'unloadable', text: error.message };
   }
   for (const { outcome, trials } of stages) {
-    if (outcome === 'refuted' && verdictOn(mutant)) return { outcome: 'cleared', text: '' };
+    if (outcome === 'earlier' && verdictOn(mutant)) return { outcome: 'cleared', text: '' };
     for (const trial of trials) {
       const result = await player.play(code, trial);
       if (result.kind === 'passed') continue;
@@ -127,11 +127,18 @@ async function outcomeOf(
       return { outcome: 'unjudged', text: `the unchanged host fails too: ${control.text}` };
     }
   }
-  const isPlayed = stages.some(({ trials }) => trials.some(({ kind }) => kind === 'scenario'));
+  const isPlayed = gradeOf(stages).length > 0;
   return {
     outcome: 'unrefuted',
     text: isPlayed ? '' : 'It changes no value in any run of the labs.',
   };
+}
+
+/** The runs of the host's own labs. */
+function gradeOf(stages: readonly TrialStage[]): readonly MutantTrial[] {
+  return stages.flatMap(({ outcome, trials }) =>
+    outcome === 'caught' || outcome === 'searched' ? trials : [],
+  );
 }
 
 async function changedCode(host: Variant, edits: readonly Edit[]): Promise<Bundle> {

@@ -7,9 +7,12 @@ const TARGET_PER_MILLE = 995;
 /** The maximum number of characters of a quoted text. */
 const QUOTE_MAX = 600;
 
+const CAUGHT: readonly MutantOutcome[] = ['caught', 'searched', 'earlier'];
+
 const LABELS: Readonly<Record<MutantOutcome, string>> = {
   caught: 'caught by a hand-written scenario',
   searched: 'caught only by the search scenario',
+  earlier: 'caught only by labs 2A to 2E',
   refuted: 'survives and is refuted (wrong)',
   differs: 'survives, not refuted, but differs from a model',
   unrefuted: 'survives, not refuted',
@@ -32,7 +35,7 @@ export function progressText(results: readonly GeneratedResult[], total: number)
 
 /** True for a result that needs no attention. */
 export function isSettled({ mutant, outcome }: GeneratedResult): boolean {
-  const isCaught = outcome === 'caught' || outcome === 'searched';
+  const isCaught = CAUGHT.includes(outcome);
   return outcome === 'cleared' || (isCaught && verdictOn(mutant) === undefined);
 }
 
@@ -56,7 +59,8 @@ export function outcomeSummary(results: readonly GeneratedResult[]): readonly st
     .filter(({ outcome }) => outcome === 'refuted')
     .map(({ mutant }) => mutant.id);
   const outcomes = (Object.keys(LABELS) as MutantOutcome[]).filter(
-    (outcome) => !['cleared', 'unjudged'].includes(outcome) || countOf(results, outcome) > 0,
+    (outcome) =>
+      !['earlier', 'cleared', 'unjudged'].includes(outcome) || countOf(results, outcome) > 0,
   );
   return [
     ...(refuted.length === 0 ? [] : [`Refuted survivors: ${refuted.join(' ')}`, '']),
@@ -86,7 +90,7 @@ function shareLines(results: readonly GeneratedResult[]): readonly string[] {
 }
 
 function shareOf(results: readonly GeneratedResult[]): { caught: number; wrong: number } {
-  const caught = countOf(results, 'caught') + countOf(results, 'searched');
+  const caught = results.filter(({ outcome }) => CAUGHT.includes(outcome)).length;
   return { caught, wrong: caught + countOf(results, 'refuted') };
 }
 

@@ -62,10 +62,14 @@ export class StateRecords {
     return this.#records.find((one) => names.every((name) => one.getProperty(name)));
   }
 
-  /** Code for the record that a literal replaces: its spread, a variable of its type, or a field of a variable. */
+  /** Code for the record that a literal replaces: its spread, its target, a variable of its type, or a field of a variable. */
   replacedBy(literal: ts.ObjectLiteralExpression, record: ts.Type): string | undefined {
     const spread = literal.properties.find(ts.isSpreadAssignment)?.expression.getText();
     if (spread !== undefined && isPath(spread)) return spread;
+    const call = ts.isCallExpression(literal.parent) ? literal.parent : undefined;
+    const callee = call?.expression.getText() ?? '';
+    if (callee === 'Object.assign') return call?.arguments[0]?.getText();
+    if (callee.endsWith('.set')) return callee.replace(/set$/, 'state'); // See `Draft` in `unlayered`.
     for (const variable of this.#checker.getSymbolsInScope(literal, ts.SymbolFlags.Variable)) {
       const place = variable.valueDeclaration;
       if (!place || place.end > literal.pos || !ts.findAncestor(place, ts.isFunctionLike)) continue;

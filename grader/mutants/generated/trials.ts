@@ -1,4 +1,5 @@
 /** The trials of a generated mutant, in the order in which they are played. The first failure decides its outcome. */
+import { labs as plainLabs } from '../../../labs/index.ts';
 import type { LabId } from '../../../skeleton/contract/index.ts';
 import type { ConformanceModel } from '../../formal/conformance/walk.ts';
 import { type Lab, mainFilesOf } from '../../run/lab.ts';
@@ -26,7 +27,7 @@ export type MutantTrial =
   | { readonly kind: 'model'; readonly model: ConformanceModel; readonly states: number };
 
 /** The outcome of a mutant that fails a trial. */
-export type TrialOutcome = 'unloadable' | 'caught' | 'searched' | 'refuted' | 'differs';
+export type TrialOutcome = 'unloadable' | 'caught' | 'searched' | 'earlier' | 'refuted' | 'differs';
 
 export interface TrialStage {
   readonly outcome: TrialOutcome;
@@ -47,6 +48,7 @@ export function stagesOf(host: Variant): readonly TrialStage[] {
     { outcome: 'unloadable', trials: [{ kind: 'load', main }] },
     { outcome: 'caught', trials: gradeTrials(scenarios.filter((one) => !hasSearch(one))) },
     { outcome: 'searched', trials: gradeTrials(scenarios.filter(hasSearch)) },
+    { outcome: 'earlier', trials: earlierTrials(host) },
     { outcome: 'refuted', trials: refutingTrials(host) },
     { outcome: 'differs', trials: modelTrials(host) },
   ];
@@ -86,6 +88,12 @@ function gradeTrials(scenarios: readonly Scenario[]): readonly MutantTrial[] {
     ),
   );
   return inTurns(runs);
+}
+
+/** A host of a later lab that is written from scratch is a plain Raft too, and labs 2A to 2E test that part. */
+function earlierTrials(host: Variant): readonly MutantTrial[] {
+  const isWhole = host.folder !== undefined && hasExtensions(host);
+  return isWhole ? gradeTrials(inTurns(plainLabs.map((lab) => lab.scenarios))) : [];
 }
 
 /** The cheapest come first. The last lab has all features of the host. The specification has no slow disks. */
