@@ -8,13 +8,17 @@ import { mutants3A } from './wrong/3a-sessions.ts';
 import { mutants3B } from './wrong/3b-leaders.ts';
 import { mutants3C } from './wrong/3c-memory.ts';
 import { mutants3D } from './wrong/3d-reads.ts';
+import { reported3B, reported3C, reported3D } from './wrong/reported-services.ts';
 
 /** The wrong services, by lab. Their edits apply after those of {@link hostOf}. */
 export const wrongServices: readonly Mutant[] = [
   ...mutants3A,
   ...mutants3B,
+  ...reported3B,
   ...mutants3C,
+  ...reported3C,
   ...mutants3D,
+  ...reported3D,
 ];
 
 /** The correct services, the reference first. */
