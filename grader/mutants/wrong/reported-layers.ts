@@ -152,6 +152,7 @@ export const reported2G = mutantsOf('2G', {
     story: `A leader adds a learner although its last configuration is uncommitted. It is partitioned, and the
       administrator asks for one learner and then for another. Its log has two uncommitted configurations.`,
     source: 'openraft c8fccb22',
+    breaksSafety: true,
     edits: joint(
       'if (!mayAppend(s) || next !== undefined',
       `const isMissing = without([...wanted.voters, ...wanted.learners], configuration(s, env)).length > 0;
