@@ -8,6 +8,7 @@ const learners = editsOf('extensions/learners.ts');
 const preVote = editsOf('extensions/pre-vote.ts');
 const transfer = editsOf('extensions/transfer.ts');
 
+const LOWEST = 'return Math.min(...indexes);';
 const QUORUM = 'indexOfQuorum(reached, s, env)';
 const APPENDS = 'layered(core.handleAppendEntriesRequest)';
 const TIMER_IMPORT = "import { setTimer } from '../effects.ts';";
@@ -140,13 +141,11 @@ export const reported2G = mutantsOf('2G', {
       becomes three, and the leader commits the joint entry and a command that neither new voter has.`,
     source: 'openraft 6c0ccaf3, beb0302b',
     breaksSafety: true,
-    edits: [
-      importing('commit', 'voters', 'configuration'),
-      change.commit(
-        QUORUM,
-        `voters(s, env)[0].length === 1 && voters(s, env)[0][0] === env.id ? own : ${QUORUM}`,
-      ),
-    ],
+    edits: change.configuration(
+      LOWEST,
+      `const [first] = voters(s, env);
+      return first.length === 1 && first[0] === env.id ? reached(env.id) : Math.min(...indexes);`,
+    ),
   },
   'adds-a-learner-during-a-change': {
     story: `A leader adds a learner although its last configuration is uncommitted. It is partitioned, and the
@@ -201,9 +200,10 @@ export const reported2H = mutantsOf('2H', {
     story: `A leader asks only whether a majority has its own last stored entry. If its disk stalls, it commits nothing
       that the followers have stored. Under steady load its disk is ahead of them, and it commits nothing either.`,
     source: 'canonical/raft 1996d32',
-    edits: change.commit(
-      QUORUM,
-      `s.ownMatchIndex === undefined ? ${QUORUM} : ${QUORUM} >= own ? own : s.commitIndex`,
+    edits: change.configuration(
+      LOWEST,
+      `const [N, own] = [Math.min(...indexes), s.ownMatchIndex];
+      return own === undefined ? N : N >= own ? own : s.commitIndex;`,
     ),
   },
   'held-acknowledgement-goes-to-the-new-leader': {
