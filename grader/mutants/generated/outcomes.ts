@@ -116,8 +116,9 @@ async function outcomeOf(
     if (!(error instanceof SubmissionError)) throw error;
     return { outcome: 'unloadable', text: error.message };
   }
+  const isCleared = (verdictOn(mutant)?.verdict ?? 'harmful') !== 'harmful';
   for (const { outcome, trials } of stages) {
-    if (outcome === 'earlier' && verdictOn(mutant)) return { outcome: 'cleared', text: '' };
+    if (outcome === 'earlier' && isCleared) return { outcome: 'cleared', text: '' };
     for (const trial of trials) {
       const result = await player.play(code, trial);
       if (result.kind === 'passed') continue;

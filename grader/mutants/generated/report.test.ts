@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { change } from '../mutant.ts';
 import type { GeneratedResult, MutantOutcome } from './outcomes.ts';
-import { meetsTarget, outcomeLines, outcomeSummary } from './report.ts';
+import { isSettled, meetsTarget, outcomeLines, outcomeSummary } from './report.ts';
+import { verdicts } from './verdicts.ts';
 
 function resultOf(outcome: MutantOutcome, text = ''): GeneratedResult {
   const host = { kind: 'variant', id: 'reference', story: '', edits: [] } as const;
@@ -33,6 +34,15 @@ describe('the report on generated mutants', () => {
       '  a search',
       '  Name in verdicts.json: "log.ts f: a < b"',
     ]);
+  });
+
+  it('lists a mutant that has a verdict and is caught, and hides a cleared one', () => {
+    const [{ reason, mutants } = expect.fail()] = verdicts;
+    const caught = resultOf('caught');
+    const stale = { ...caught, mutant: { ...caught.mutant, name: mutants[0] ?? '' } };
+    const results = [caught, stale, resultOf('cleared'), resultOf('unrefuted')];
+    expect(results.map(isSettled)).toEqual([true, false, true, false]);
+    expect(outcomeLines(stale).at(-1)).toContain(reason);
   });
 
   it('counts only caught and refuted mutants in the share', () => {

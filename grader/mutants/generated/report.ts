@@ -42,7 +42,7 @@ export function isSettled({ mutant, outcome }: GeneratedResult): boolean {
 /** A mutant's place and outcome, its change, the failure that decided, and its verdict or the name for one. */
 export function outcomeLines({ mutant, outcome, text }: GeneratedResult): readonly string[] {
   const known = verdictOn(mutant);
-  const isNew = ['refuted', 'differs', 'unrefuted'].includes(outcome);
+  const isNew = !known && ['refuted', 'differs', 'unrefuted'].includes(outcome);
   return [
     `${mutant.id}  ${LABELS[outcome]}`,
     `  - ${quoted(mutant.old)}`,

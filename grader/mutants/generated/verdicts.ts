@@ -11,7 +11,6 @@ export interface SurvivorVerdict {
 
 export const verdicts: readonly SurvivorVerdict[] = file.verdicts;
 
-/** The verdict that clears a survivor. */
 export function verdictOn({ name }: { readonly name: string }): SurvivorVerdict | undefined {
-  return verdicts.find(({ verdict, mutants }) => verdict !== 'harmful' && mutants.includes(name));
+  return verdicts.find(({ mutants }) => mutants.includes(name));
 }
