@@ -11,14 +11,14 @@ import { editOf, type FieldOperator, type Mutation } from './mutations.ts';
 import { isPath, StateRecords } from './state-records.ts';
 
 /** A wrong value as code, in which `$` is the correct value. */
-type WrongValue = readonly [operator: FieldOperator, code: string, chosen?: string];
+type FieldMistake = readonly [operator: FieldOperator, code: string, chosen?: string];
 
 /** An expression whose value is written to a field, or read from one. */
 interface Site {
   readonly node: ts.Node;
   /** The code that names a written field: `role: ` or `s.role = `. */
   readonly target: string;
-  readonly wrong: readonly WrongValue[];
+  readonly wrong: readonly FieldMistake[];
 }
 
 /** Returns a function that lists the mutations of one of these files. */
@@ -155,7 +155,7 @@ interface Write {
 function wrongWrites(
   { record, base, name, node }: Write,
   records: StateRecords,
-): readonly WrongValue[] {
+): readonly FieldMistake[] {
   const field = record.getProperty(name);
   const type = field ? records.typeOf(field) : record.getStringIndexType();
   if (type === undefined || !isPath(name)) return [];
@@ -168,7 +168,7 @@ function wrongWrites(
   const [initial, rise, fall] = boundsOf(type, old);
   // For a constant at either end of the order, "only rise" and "only fall" are the same as "omit", or change nothing.
   const isEnd = value === initial || value === 'true';
-  const wrong: WrongValue[] =
+  const wrong: FieldMistake[] =
     initial === undefined || value === initial ? [] : [['initial', initial]];
   if (base === undefined) return wrong;
   wrong.push(['omit', old]);

@@ -23,7 +23,7 @@ export interface GeneratedMutant extends Mutation {
   readonly name: string;
 }
 
-interface Host extends Variant {
+interface MutatedHost extends Variant {
   /** Matches the files that are changed. */
   readonly files: RegExp;
 }
@@ -36,7 +36,7 @@ const reference = {
 } as const;
 
 /** The four parts of the reference, and the variants that have a folder of their own. None has assertions. */
-export const hosts: readonly Host[] = [
+export const hosts: readonly MutatedHost[] = [
   { ...reference, files: /^(?!kv)[\w-]+\.ts$/ },
   { ...reference, files: /^extensions\//, isExtended: true },
   { ...reference, files: /^disk\//, hasSlowDisk: true },
@@ -47,7 +47,7 @@ export const hosts: readonly Host[] = [
 ];
 
 /** All mutants of a host, by file. */
-export async function mutantsOfHost(host: Host): Promise<readonly GeneratedMutant[]> {
+export async function mutantsOfHost(host: MutatedHost): Promise<readonly GeneratedMutant[]> {
   const folder = folderOf(host);
   const paths = (await readdir(folder, { recursive: true })).map((path) =>
     path.replaceAll('\\', '/'),
