@@ -17,11 +17,12 @@ export default async function setup({ vitest }: TestProject): Promise<() => Prom
   for (const name of ['TMPDIR', 'TEMP', 'TMP']) process.env[name] = folder;
   // In watch mode the sources can change, so each test file builds the programs itself.
   if (!vitest.config.watch) {
-    for (const entry of ['grader/cli/entries/worker.ts', 'grader/cli/entries/reader.ts']) {
+    const build = async (entry: string): Promise<void> => {
       // Users' programs have no source map, and it would slow the start of each process.
       const [code = ''] = (await readFile(await buildProgram(entry), 'utf8')).split(SOURCE_MAP);
       await writeFile(join(folder, builtName(entry)), code);
-    }
+    };
+    await Promise.all(['grader/cli/entries/worker.ts', 'grader/cli/entries/reader.ts'].map(build));
     process.env['RAFT_LAB_BUILT'] = folder;
   }
   return () => rm(folder, { recursive: true, force: true });
