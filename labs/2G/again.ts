@@ -131,6 +131,8 @@ function forgetsItsRounds(world: World, [a, b, c, d, e]: Servers): void {
   for (let n = 0; n < 100; n += 1) world.propose(b, n);
   const old = world.lastIndex(b);
   mustServe(world, [a, b, c]);
+  // With a snapshot, `d` acknowledges a part of what it lacks, even if `a` sends all entries at once.
+  world.takeSnapshot(a, old - 50);
   world.run(THREE_TIMEOUTS);
   loseEntry(world, d, old);
   mustLeadAgain(world, a);

@@ -17,13 +17,15 @@ export function withLongLogs(): Setup {
 /** A learner gets only the entries before this index. */
 export function loseEntry(world: World, learner: ServerId, index: number): void {
   world.record(`the network loses all requests that would give ${learner} entry ${index}`);
-  world.network.lose(
-    (m) =>
-      m.to === learner &&
+  world.network.lose((m) => {
+    if (m.to !== learner) return false;
+    if (m.type === 'InstallSnapshotRequest') return m.snapshot.lastIncludedIndex >= index;
+    return (
       m.type === 'AppendEntriesRequest' &&
       m.prevLogIndex <= world.lastIndex(learner) &&
-      m.prevLogIndex + m.entries.length >= index,
-  );
+      m.prevLogIndex + m.entries.length >= index
+    );
+  });
 }
 
 /** Goal: the leader `a` promotes `d`, whose responses take 30 ms, while a command arrives every 10 ms. */
