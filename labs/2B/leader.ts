@@ -177,7 +177,7 @@ export const leader = scenarios(defaults, {
     title:
       'A leader computes the right commitIndex when its followers’ logs end at indexes 8 to 11',
     story: `The followers’ logs end at different indexes between 8 and 11, and their acknowledgements arrive in any
-      order. The leader must commit the entries that a majority has. In JavaScript \`[12, 10, 9].sort()\` compares text:
+      order. The leader must commit the entries that a majority has. In TypeScript, \`[12, 10, 9].sort()\` compares text:
       the result is 10, 12, 9, and the middle one is 12, an entry that only the leader has.`,
     seeds: 8,
     setup: oneAmongPuppets(3, 3, 5),

@@ -39,8 +39,8 @@ export const store = serviceScenarios(defaults, {
   '3A.3': {
     name: 'any-string',
     title: 'Keys and values can be any strings',
-    story: `A plain object already has a "constructor", and assigning to "__proto__" stores nothing. The empty string
-      is a value, although JavaScript takes it for false: it is not the same as null.`,
+    story: `Some keys look like numbers, or like names that a language reserves. Each is a key of its own. The empty
+      string is a key and a value: it is not the same as \`null\`.`,
     play(stage) {
       const client = stage.client();
       for (const [one, other] of AWKWARD_KEYS) {

@@ -2,6 +2,7 @@
 
 import { allLabs } from '../../../labs/optional.ts';
 import { codeIn } from '../../grade/code.ts';
+import { labInLanguage } from '../../run/in-language.ts';
 import {
   fileOf,
   hasFeature,
@@ -12,7 +13,6 @@ import {
   raftLabs,
   serviceLabs,
 } from '../../run/lab.ts';
-import { inLanguage } from '../../student/round/in-language.ts';
 import { UsageError } from '../command-line.ts';
 import { beginLabs } from '../common/begin-labs.ts';
 import { labsOnOffer, openCourse } from '../common/course.ts';
@@ -42,7 +42,9 @@ export async function labsToPlay(
 ): Promise<{ readonly labs: readonly Lab[]; readonly course: readonly Lab[] }> {
   const selection = { lab: id === undefined ? [] : [id], scenario: test === '' ? [] : [test] };
   const applied = await openCourse(named);
-  const offered = labsOnOffer(applied, selection).map((lab) => withStepsFor(folder, lab));
+  const inOwnLanguage = (lab: Lab): Lab =>
+    labInLanguage(lab, codeIn(folder, fileOf(lab)).language.id);
+  const offered = labsOnOffer(applied, selection).map(inOwnLanguage);
   const selected = selectByName(id, test, offered);
   if (coverage) requireAnySupport(selected, '--coverage');
   if (past) requireAnySupport(selected, '--past');
@@ -56,21 +58,13 @@ export async function labsToPlay(
   checkWork(folder, labs);
   if (raft !== undefined) checkWork(folder, []);
   if (coverage && labs.some(isRaftLab)) requireLanguage(folder, '--coverage');
-  const course = applied === null ? (trackOf(labs, folder) ?? offered) : offered;
-  return { labs, course };
+  const track = applied === null ? trackOf(labs) : null;
+  return { labs, course: track?.map(inOwnLanguage) ?? offered };
 }
 
 /** Without a course file, an optional lab leads to the next one that builds on it. */
-function trackOf(labs: readonly Lab[], folder: string): readonly Lab[] | null {
+function trackOf(labs: readonly Lab[]): readonly Lab[] | null {
   if (labs.some(isServiceLab)) return serviceLabs(allLabs);
   if (!labs.some((lab) => hasFeature(lab, 'steady'))) return null;
-  const track = raftLabs(allLabs).filter((lab) => !hasFeature(lab, 'disks'));
-  return track.map((lab) => withStepsFor(folder, lab));
-}
-
-/** A lab whose steps name files and handlers in the language of the student's code. */
-function withStepsFor(folder: string, lab: Lab): Lab {
-  const { language } = codeIn(folder, fileOf(lab));
-  if (lab.steps === undefined) return lab;
-  return { ...lab, steps: lab.steps.map((step) => inLanguage(step, language.id)) };
+  return raftLabs(allLabs).filter((lab) => !hasFeature(lab, 'disks'));
 }

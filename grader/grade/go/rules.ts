@@ -3,10 +3,12 @@ import { SubmissionError } from '../../run/submission-error.ts';
 import { type GoToken, goTokens, lineAt } from './tokens.ts';
 import { GRADERS_MODULE } from './versions.ts';
 
+/** The student guide has the same list. Each grading compiles or checks all of them, so large packages are missing. */
 export const STANDARD_PACKAGES: readonly string[] = [
-  ...['bytes', 'cmp', 'container/heap', 'container/list', 'encoding/json', 'errors', 'fmt', 'iter'],
-  ...['log', 'maps', 'math', 'math/bits', 'reflect', 'slices', 'sort', 'strconv', 'strings'],
-  ...['unicode', 'unicode/utf8'],
+  ...['bufio', 'bytes', 'cmp', 'container/heap', 'container/list', 'container/ring'],
+  ...['encoding/base64', 'encoding/binary', 'encoding/hex', 'encoding/json', 'errors', 'fmt'],
+  ...['hash/fnv', 'io', 'iter', 'log', 'maps', 'math', 'math/bits', 'reflect', 'slices', 'sort'],
+  ...['strconv', 'strings', 'unicode', 'unicode/utf16', 'unicode/utf8'],
 ];
 
 const NO_THREADS = 'The grader calls one handler at a time, and a handler never waits.';
@@ -20,6 +22,11 @@ const REASONS: readonly (readonly [RegExp, string])[] = [
   [/(^|\/)contract$/, `${GRADERS_MODULE} Import "raft/contract".`],
   [/\/rand(\/|$)/, 'Use `env.Random()`, so that a run can be replayed.'],
   [/^sync(\/|$)/, `You need no locks. ${NO_THREADS}`],
+  [
+    /^encoding\/gob$/,
+    'Its bytes depend on the order of maps, and on the types that other servers have encoded. Effects take your values as they are. For JSON, use `contract.Encode` and `contract.Decode`.',
+  ],
+  [/^(hash|crypto)(\/|$)/, 'For a hash, use "hash/fnv".'],
   [/^os$/, 'A server has no files. To print, use `fmt.Println`.'],
   [
     /^[^/]*\./,

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { goName } from '../debug/go/go-code.ts';
+import { goName } from '../../run/in-language.ts';
 import { ROOT } from '../root.ts';
 import { globalsIn } from './tokens.ts';
 

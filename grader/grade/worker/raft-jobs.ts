@@ -8,9 +8,10 @@ import { toLines } from '../../trace/file.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { type JobOf, type JobReport, NOTHING_EXPLAINED, shortLines } from '../jobs.ts';
 import { explainRun } from './explain-run.ts';
+import { inOwnLanguage } from './in-go.ts';
 import type { JobHandler, JobSetting, JobWatch } from './job-handler.ts';
 import { scheduleJob } from './play-schedule.ts';
-import { judgedIn, type RaftContext, raftRuns, withOwnHandlers } from './raft-runs.ts';
+import { judgedIn, type RaftContext, raftRuns } from './raft-runs.ts';
 import { replayRun } from './replay-run.ts';
 import { Searching } from './searching.ts';
 
@@ -19,7 +20,7 @@ export function raftJobs(own: Subject, { raft, ...setting }: JobSetting): JobHan
   const context = { ...setting, subject };
   const doRun = raftRuns(subject, setting);
   let searching: Searching | undefined;
-  return withOwnHandlers(own, (job, watch) => {
+  return inOwnLanguage({ raft: own }, (job, watch) => {
     switch (job.kind) {
       case 'record':
         return recordJob(context, job, watch);

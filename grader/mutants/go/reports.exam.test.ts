@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { shard } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
+import { typeScriptIn } from '../../testing/go-words.test-helper.ts';
 import { editsOf } from '../mutant.ts';
 import { mutants } from '../mutants.ts';
 import { graded, namesChange, REFERENCE } from './graded.test-helper.ts';
@@ -14,6 +15,7 @@ it.each(shard(twins))('$id has the points of its twin, and a line', async ({ id,
   const typescript = await graded(REFERENCE, edits, `--lab=${lab}`);
   expect.soft(go.points).toBeLessThan(100);
   expect.soft(go.points).toBe(typescript.points);
+  expect.soft(typeScriptIn(go.report)).toEqual([]);
   expect.soft(namesChange(go), 'Go').toBe(true);
   expect.soft(namesChange(typescript), 'TypeScript').toBe(true);
 });

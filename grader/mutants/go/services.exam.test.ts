@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { shard } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
+import { typeScriptIn } from '../../testing/go-words.test-helper.ts';
 import { hostOf, wrongServices } from '../services.ts';
 import { graded, namesChange, REFERENCE } from './graded.test-helper.ts';
 import { goHosts, goServices } from './services.test-helper.ts';
@@ -21,6 +22,7 @@ it.each(shard(twins))('$id has the points of its twin', async (twin) => {
   const typescript = await graded(goCopy(hostOf(twin), REFERENCE), edits, `--lab=${lab}`);
   expect.soft(go.points).toBeLessThan(100);
   expect.soft(go.points).toBe(typescript.points);
+  expect.soft(typeScriptIn(go.report, true)).toEqual([]);
   if (WITHOUT_LINE.includes(id)) return;
   expect.soft(namesChange(go), 'Go').toBe(true);
   expect.soft(namesChange(typescript), 'TypeScript').toBe(true);

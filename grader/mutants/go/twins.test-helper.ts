@@ -118,7 +118,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
   'commit-capped-by-old-length': {
     scenario: '2B.10',
     edits: [replication('min(m.LeaderCommit, ', 'min(m.LeaderCommit, len(before.Log), ')],
-    report: 'but left commitIndex at 4. .*The event ran .*@',
+    report: 'but left CommitIndex at 4. .*The event ran .*@',
   },
   'snapshot-of-one-entry-ignored': {
     scenario: '2D.51',
@@ -200,7 +200,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
         's.VotedFor = ""\ns.persist()\ns.CurrentTerm, s.VotedFor, s.Role',
       ),
     ],
-    report: 'persisted an outdated currentTerm. It made its Persist at @',
+    report: 'persisted an outdated CurrentTerm. It made its Persist at @',
   },
   'restart-forgets-last-applied': {
     scenario: '2D.19',
@@ -211,7 +211,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
       ),
     ],
     report:
-      '.restart. on s\\d left lastApplied at 0, but its state machine is at index \\d+. The event ran @',
+      '.restart. on s\\d left LastApplied at 0, but its state machine is at index \\d+. The event ran @',
   },
   'inner-loop-uses-the-outer-index': {
     scenario: '2B.1',

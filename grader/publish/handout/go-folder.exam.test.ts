@@ -64,6 +64,17 @@ describeSlow("the students' folder of a course in Go", () => {
     expect(text('skeleton/kv/server.go')).toBe(own);
   });
 
+  it('gives a service of 0.7.0 the example test in an update, and replaces no test', async () => {
+    const file = 'skeleton/kv/example_test.go';
+    const example = text(file);
+    const updated = () =>
+      writeStudentsFolder(out, { lab2T: false, language: 'go' }).then(() => text(file));
+    writeFileSync(join(out, file), 'package main\n');
+    expect(await updated()).toBe('package main\n');
+    rmSync(join(out, file));
+    expect(await updated()).toBe(example);
+  });
+
   it('keeps a service in TypeScript in an update, until the student deletes it', async () => {
     const course = allLabs.filter(({ id }) => id === '3A');
     const update = () => writeStudentsFolder(out, { lab2T: false, language: 'go', course });

@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
@@ -15,6 +15,14 @@ import {
   writeGoFolder,
 } from './go-folder.test-helper.ts';
 import { addStarters } from './starters.ts';
+
+/** Runs `go test` or `go vet` as the guide has it. */
+function fromGuide(tool: string) {
+  const [line = ''] =
+    RegExp(`(?<=^ {4}go )${tool} .*?(?= {2})`, 'm').exec(text('docs/students/student-guide.md')) ??
+    [];
+  return run('go', ...line.split(' '));
+}
 
 it('a course in two languages leaves the choice to --language', async () => {
   const folder = join(top, 'mixed');
@@ -45,8 +53,8 @@ describe("the students' folder of a course in Go", () => {
     writeFileSync(join(out, 'skeleton/heartbeat_test.go'), test);
     const file = 'skeleton/replication.go';
     writeFileSync(join(out, file), text(file).replace(stub, handler));
-    expect(await run('go', 'vet', '-C', 'skeleton')).toMatchObject({ exitCode: 0, all: '' });
-    const { all } = await run('go', 'test', '-C', 'skeleton', '-v');
+    expect(await fromGuide('vet')).toMatchObject({ exitCode: 0, all: '' });
+    const { all } = await fromGuide('test');
     expect(all).toMatch(/SKIP: TestFollower.*PASS: TestLeader.*\nok/s);
   });
 
@@ -76,12 +84,31 @@ describe("the students' folder of a course in Go", () => {
     expect(text(file)).toBe(contract);
   });
 
+  it("covers lab 3 with the guide's commands", async () => {
+    const file = join(out, 'skeleton/kv/own_test.go');
+    const test = 'func TestOwn(t *testing.T) { x := 1; x = x; t.Fail() }';
+    writeFileSync(file, `package main\nimport "testing"\n${test}\n`);
+    const tested = await fromGuide('test');
+    expect(tested.all).toMatch(/SKIP: TestExample.*FAIL: TestOwn/s);
+    expect([tested.exitCode, (await fromGuide('vet')).exitCode]).toEqual([1, 1]);
+    rmSync(file);
+  });
+
   it('passes a scenario and the example test with the solution', async () => {
     installSolution();
     const grade = ['grader/engine/raft-lab.mjs', 'grade', 'skeleton', '--scenario', '2A.1'];
     const graded = await run(process.execPath, ...grade);
     expect(graded.all).toMatch(/2A\.1 +initial-election +4\/4/);
-    const tested = await run('go', 'test', '-C', 'skeleton', '-v', '-run', 'Follower');
-    expect(tested.all).toContain('PASS: TestFollowerThatHasNotVotedGrantsItsVote');
+    const tested = await run(
+      'go',
+      'test',
+      '-C',
+      'skeleton',
+      '-v',
+      '-run',
+      'Follower|Example',
+      './...',
+    );
+    expect(tested.all).toMatch(/PASS: TestFollowerThatHas.*PASS: TestExampleOfClient/s);
   });
 });

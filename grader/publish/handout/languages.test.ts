@@ -6,8 +6,8 @@ import { jointHints } from '../../../labs/hints/joint.ts';
 import { serviceHints } from '../../../labs/hints/service.ts';
 import { labs } from '../../../labs/index.ts';
 import { ROOT } from '../../grade/root.ts';
+import { inLanguage } from '../../run/in-language.ts';
 import { mistakesOf, placesOf } from '../../student/round/hints.ts';
-import { inLanguage } from '../../student/round/in-language.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 

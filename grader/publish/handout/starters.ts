@@ -25,6 +25,7 @@ export const GO_STEADY_FILE = 'steady_leader.go';
 export const GO_JOINT_FILE = 'with_joint.go';
 /** The first file of lab 3 in Go. */
 const GO_SERVICE_FILE = 'kv/kv.go';
+export const GO_SERVICE_EXAMPLE = 'skeleton/kv/example_test.go';
 const FIRST_FILES = [LAYERS_FILE, DISK_FILE, GO_STEADY_FILE, GO_JOINT_FILE, GO_SERVICE_FILE];
 
 const TYPESCRIPT_CONTRACT = /^skeleton\/contract\/.*\.ts$/;

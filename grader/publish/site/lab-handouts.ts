@@ -4,7 +4,7 @@ import { join, posix } from 'node:path';
 import MarkdownIt from 'markdown-it';
 import { allLabs } from '../../../labs/optional.ts';
 import { ROOT } from '../../grade/root.ts';
-import { inLanguage } from '../../student/round/in-language.ts';
+import { inLanguage } from '../../run/in-language.ts';
 import { goalOf } from '../../student/round/path.ts';
 import type { HandoutRest, HandoutSection, WebHandout } from '../../student/web/lab-site.ts';
 import type { FileMap } from '../handout/files.ts';

@@ -1,16 +1,17 @@
 /** The hints for a scenario or a rule, in stages that reveal more and more. */
+import { NONDETERMINISTIC } from '../../../labs/hints/every-lab.ts';
 import type { Hint } from '../../../labs/hints/hint.ts';
 import { hints } from '../../../labs/hints/index.ts';
 import { labs } from '../../../labs/index.ts';
 import { firstStepFor } from '../../../labs/steps.ts';
 import { harmlessText } from '../../checkers/harmless.ts';
 import type { Rule } from '../../checkers/property.ts';
-import { isRaftLab, isServiceLab, kindOf, type Lab } from '../../run/lab.ts';
+import { inLanguage } from '../../run/in-language.ts';
+import { isRaftLab, isServiceLab, kindOf, type Lab, serviceLabs } from '../../run/lab.ts';
 import { milestoneClauses } from '../../run/milestones.ts';
 import { SIMILARITY_MIN, similarity } from '../../run/report/similar-words.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { Stream } from '../../sim/random.ts';
-import { inLanguage } from './in-language.ts';
 import { rules } from './rules.ts';
 
 const PUPPETS = 'Your code runs on one server only, "the server". The scenario plays its peers.';
@@ -43,6 +44,8 @@ export function hintsFor(
   language = 'typescript',
 ): readonly (readonly string[])[] {
   const key = keyOf(name);
+  if (key === 'nondeterministic')
+    return [NONDETERMINISTIC[language === 'go' ? 'go' : 'typescript']];
   const isAbout = (subject: string) => (hint: Hint) => hint.about.includes(subject);
   const hintAbout = (subject: string): Hint | undefined =>
     [...hints, ...more].find(isAbout(subject));
@@ -56,7 +59,9 @@ export function hintsFor(
     [keyOf(scenario.id), scenario.name, scenario.definition?.toLowerCase()].includes(key),
   );
   const namedRules = rulesWith(course, key);
-  const isOfService = named.some(({ lab }) => isServiceLab(lab));
+  const isOfService =
+    named.some(({ lab }) => isServiceLab(lab)) ||
+    namedRules.some((rule) => optionalRulesOf(serviceLabs(course)).includes(rule));
   const checks = checksOf(named, namedRules, handoutOf).map((text) =>
     inLanguage(text, language, isOfService),
   );

@@ -1,5 +1,6 @@
 /** Names the lines of Go behind a step, in the sentences of `step-lines.ts`. */
 import type { Step } from '../../../../skeleton/contract/index.ts';
+import { goName, withGoNames } from '../../../run/in-language.ts';
 import { firstDivergence } from '../../../run/replay.ts';
 import type { Subject } from '../../../run/subject.ts';
 import type { Recording } from '../../../run/verdict.ts';
@@ -9,14 +10,7 @@ import { parseReply, stepOf } from '../../wasm/reply.ts';
 import { isGivenFile } from '../given-files.ts';
 import { sentencesAbout } from '../step-lines.ts';
 import { kindOfEffect, type SuspectStep } from '../suspect.ts';
-import {
-  functionOf,
-  type GoCode,
-  type GoLine,
-  goName,
-  placeOf,
-  withGoHandlers,
-} from './go-code.ts';
+import { functionOf, type GoCode, type GoLine, placeOf } from './go-code.ts';
 import type { GoSubject, ProbedCall } from './probed-go.ts';
 import { lostChanges, zeroValues } from './traps.ts';
 import { callsOf, computersOf, isPassedOn, setsField } from './value-source.ts';
@@ -54,7 +48,7 @@ export function goLines(
   const inner = part === 'state' ? computersOf(goName(field), call.ran, probed.code) : [];
   const named = call.ran.filter(({ file }) => facts.some((fact) => fact.includes(` ${file}:`)));
   const ran = { ran: [...inner, ...named, ...call.ran], all };
-  const remark = about.remark && withGoHandlers(about.remark);
+  const remark = about.remark && withGoNames(about.remark);
   return [
     ...traps,
     ...(step === null ? [] : zeroValues(step, call.ran)),
@@ -108,7 +102,7 @@ function factsOf(
   code: GoCode,
 ): readonly string[] {
   const { ran, stacks, effects } = call;
-  const handler = withGoHandlers(handlerOf(event.input));
+  const handler = withGoNames(handlerOf(event.input));
   const text = (line: GoLine): string => {
     const name = functionOf(line) ?? handler;
     return name === handler ? placeOf(line) : `${placeOf(line)} (${name})`;

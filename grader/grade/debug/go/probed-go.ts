@@ -1,11 +1,12 @@
 /** A module that the kit has built from Go. Its probes tell which lines ran, see `go/probes.ts`. */
+import { goName } from '../../../run/in-language.ts';
 import type { Subject } from '../../../run/subject.ts';
 import type { GoSource } from '../../go/probes.ts';
 import { Abort } from '../../wasm/abort.ts';
 import { GLOBAL, type ModuleSubject, type WatchedModule } from '../../wasm/module-subject.ts';
 import { parseReply } from '../../wasm/reply.ts';
 import { NO_SLOT, type Slots } from '../../wasm/slots.ts';
-import { GoCode, type GoLine, goName, withGoHandlers } from './go-code.ts';
+import { GoCode, type GoLine } from './go-code.ts';
 import { globalUses, mapLoops } from './traps.ts';
 
 export interface ProbedCall {
@@ -87,7 +88,6 @@ export class ProbedGo extends ProbedModule<Subject> {
     return {
       probed: this,
       explain: plain.explain,
-      withOwnHandlers: withGoHandlers,
       boot: (server, name) => ({ ...plain.boot(server, name), inOwnWords }),
       forRun: () => this.subject(plain.forRun?.()),
       apart: () => this.withLines(this.#module.apart()),

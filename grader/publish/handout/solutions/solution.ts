@@ -4,7 +4,7 @@ import { optionalLabs } from '../../../../labs/optional.ts';
 import type { LabId } from '../../../../skeleton/contract/index.ts';
 import type { SkeletonLanguage } from '../../../grade/course/course.ts';
 import { ROOT } from '../../../grade/root.ts';
-import { inLanguage } from '../../../student/round/in-language.ts';
+import { inLanguage } from '../../../run/in-language.ts';
 import { filesOf } from '../files.ts';
 import { kitText } from '../kit-files.ts';
 import { firstFilesOf, starterOf } from '../starters.ts';

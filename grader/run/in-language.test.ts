@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { inLanguage } from './in-language.ts';
+import { inLanguage, withGoNames } from './in-language.ts';
 
 describe('inLanguage', () => {
   const page = [
@@ -45,9 +45,29 @@ describe('inLanguage', () => {
 
   it.each([
     'kv.ts, service/effects.ts, contract/service.ts and my-log.ts',
-    'Seed 1 failed in handleAppendEntriesRequest on s1.',
+    'Figure 2 says "votedFor is null", and body.lastLogIndex is JSON.',
+    '    console: votedFor is null',
     '`restart` returns `electionTimeoutMinMs`',
   ])('leaves %j as it is', (text) => {
     expect(inLanguage(text, 'go')).toBe(text);
+  });
+});
+
+describe('withGoNames', () => {
+  it.each([
+    ['role: follower → leader; votedFor: null → s1', 'Role: follower → leader; VotedFor: "" → s1'],
+    [
+      'clientRequest on s1 panics (log.go:3): commitIndex',
+      'ClientRequest on s1 panics (log.go:3): commitIndex',
+    ],
+  ])('changes %j', (text, go) => expect(withGoNames(text)).toBe(go));
+
+  it.each([
+    ['client.receive, service.start', 'Client.Receive, startService'],
+    ['├─ put("null") → null ─┤ ✗', '├─ put("null") → nil ──┤ ✗'],
+    ['lastApplied: 1 → 2; replicated.lastApplied', 'LastApplied: 1 → 2; Replicated.lastApplied'],
+    ['{commitIndex: 1, lastApplied: null}', '{commitIndex: 1, lastApplied: nil}'],
+  ])('changes %j in lab 3, and keeps the names of the service', (text, go) => {
+    expect(withGoNames(text, true)).toBe(go);
   });
 });
