@@ -52,6 +52,7 @@ export const diskHints: readonly Hint[] = [
     mistakes: [
       'A server that is alone leads before its term and vote are stored, or commits from its memory.',
       'A server that is alone stays a candidate, because nothing counts its vote when the write is done.',
+      'It is in `votesGranted` while it waits, so your plain Raft ignores its vote as a duplicate.',
       'The numbers of the writes do not begin again after a restart.',
     ],
   },
