@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Custom, Raft, RequestVoteResponse } from '../../skeleton/contract/index.ts';
+import type { Custom, Json, Raft, RequestVoteResponse } from '../../skeleton/contract/index.ts';
+import { emptyDisk } from '../trace/log.ts';
 import type { Scenario } from './scenario.ts';
 import {
   type ChatterState,
@@ -128,10 +129,7 @@ describe('a custom message', () => {
   };
 
   function answersTo(what: Scenario['play']) {
-    const { recording } = play(polite, what);
-    return (recording?.events ?? []).flatMap((event) =>
-      event.kind === 'puppet' && event.direction === 'says' ? [event.message] : [],
-    );
+    return said(play(polite, what));
   }
 
   const answer = {
@@ -169,10 +167,88 @@ describe('a custom message', () => {
 
   it('gets no answer if the submission has no handler for it', () => {
     const { handleCustom: _, ...deaf } = polite;
-    const { recording } = play(deaf, (world) => world.run(150));
-    const said = recording?.events.filter(
-      (event) => event.kind === 'puppet' && event.direction === 'says',
-    );
-    expect(said).toEqual([]);
+    expect(said(play(deaf, (world) => world.run(150)))).toEqual([]);
   });
+});
+
+/** Sends one message after 100 ms, in term 2. */
+function asking(name: string, body: Json, answer: (request: Custom) => Json | undefined): Raft {
+  const message = { type: 'Custom', from: 's1', to: 'p', term: 2, name, body } as const;
+  return {
+    ...chatter,
+    electionTimeout: (state) => ({ state, effects: [{ type: 'send', message }] }),
+    handleCustom(state, m, { id }) {
+      const reply = id === 'p' ? answer(m) : undefined;
+      if (reply === undefined) return { state, effects: [] };
+      const response = { ...m, from: id, to: m.from, name: 'PreVoteResponse', body: reply };
+      return { state, effects: [{ type: 'send', message: response }] };
+    },
+  };
+}
+
+function said({ recording }: RunResult) {
+  return recording?.events.flatMap((event) =>
+    event.kind === 'puppet' && event.direction === 'says' ? [event.message] : [],
+  );
+}
+
+describe('in labs 2F and 2G, a puppet', () => {
+  const position = { lastLogIndex: 0, lastLogTerm: 0 };
+  const extended = (raft: Raft, what: Scenario['play'] = (world) => world.run(150)) =>
+    playOn(subjectOf(raft), scenarioOf(what, { setup, isExtended: true }), { record: true });
+  const fails = (): never => {
+    throw new Error('the disk lacks my field');
+  };
+
+  it.each([
+    ['denies', {}, () => ({ granted: false }), {}],
+    ['is silent', { round: 4 }, () => undefined, { round: 4 }],
+    ['throws', { round: 4 }, fails, { round: 4 }],
+    ['grants with a field', { round: 4 }, () => ({ granted: true, of: 4 }), { of: 4 }],
+    ['denies with a field', {}, () => ({ granted: false, of: 4 }), { of: 4 }],
+  ])('grants a pre-vote if the submission %s', (_, asked, answer, fields) => {
+    const result = extended(asking('PreVoteRequest', { ...position, ...asked }, answer));
+    expect(said(result)).toEqual([
+      expect.objectContaining({ term: 2, body: { granted: true, ...fields } }),
+    ]);
+  });
+
+  it('denies a pre-vote of an older term, and tells its own', () => {
+    const raft = asking('PreVoteRequest', position, () => ({ granted: true }));
+    const result = extended(raft, (world) => {
+      world.puppet('p').send(noVote);
+      world.run(150);
+    });
+    expect(said(result)?.at(-1)).toMatchObject({ term: 3, body: { granted: false } });
+  });
+
+  it('does not pass TimeoutNow to the submission', () => {
+    expect(extended(asking('TimeoutNow', null, fails)).verdict).toBe('passed');
+  });
+
+  it.each([
+    ['expect', 'Poll', 500, true],
+    ['reach', 'Poll', 500, true],
+    ['expect', 'Poll', 5_000, false],
+    ['expect', 'PreVoteRequest', 500, false],
+  ] as const)('says whose code has answered: %s, %s, %i ms', (wait, name, ms, isSaid) => {
+    const raft = asking(name, position, () => undefined);
+    const { verdict, text } = extended(raft, (world) => world[wait]('s1 leads', () => false, ms));
+    expect(verdict).toBe('no progress');
+    expect(text.includes(`, but your own code handles ${name}`)).toBe(isSaid);
+  });
+});
+
+it('on a slow disk, a puppet gives an answer that waits for a write', () => {
+  const plain = asking('Poll', null, () => undefined);
+  const message = { ...word, from: 'p' };
+  const raft: Raft = {
+    ...plain,
+    handleCustom(state, { name }) {
+      if (name === 'Poll') return { state, effects: [{ type: 'persist', state: emptyDisk }] };
+      return { state, effects: name === 'Stored' ? [{ type: 'send', message }] : [] };
+    },
+  };
+  const scenario = scenarioOf((world) => world.run(150), { setup, hasSlowDisks: true });
+  expect(said(playOn(subjectOf(raft), scenario, { record: true }))).toEqual([message]);
 });

@@ -26,6 +26,10 @@ export function hasName<N extends keyof Bodies>(message: Message, name: N): mess
   return message.type === 'Custom' && message.name === name && problemOf(message) === null;
 }
 
+export function isReserved({ name }: Custom): boolean {
+  return FIELDS.has(name);
+}
+
 /** Judges the sender, so that no report blames the receiver. A body may have further fields. */
 export const wellFormedBodies: Property = {
   id: 'well-formed-bodies',

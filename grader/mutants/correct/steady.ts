@@ -7,6 +7,18 @@ const preVote = editsOf('extensions/pre-vote.ts');
 const check = editsOf('extensions/check-quorum.ts');
 const transfer = editsOf('extensions/transfer.ts');
 
+/** A restarted server acts as if it had a lease, until one of its timers fires. */
+const leaseAfterRestart = [
+  preVote(
+    'electionTimeout: (s, env) => requestPreVotes(inner, s, env),',
+    `restart: (disk, env) => andThen(inner.restart(disk, env), (s) =>
+      disk === null ? only(s) : only({ ...s, isFresh: true }, setTimer('heartbeat', electionTimeoutMinMs))),
+    electionTimeout: (s, env) => requestPreVotes(inner, { ...s, isFresh: false }, env),`,
+  ),
+  preVote('only({ ...s, leaderId: null });', 'only({ ...s, leaderId: null, isFresh: false });'),
+  preVote('state.leaderId !== null;', 'state.leaderId !== null || state.isFresh === true;'),
+];
+
 export const steady = variantsOf({
   'steady-and-slow': {
     story:
@@ -63,6 +75,27 @@ export const steady = variantsOf({
           return only(s, tell(s, { to: s.leaderId, name: 'TransferLeadership', body: { to } }, env));
         if (!mayBegin)`,
       ),
+    ],
+  },
+  'lease-after-restart': {
+    story: `As in braft, a server denies pre-votes for an election timeout after a restart. It may have had a lease.`,
+    isExtended: true,
+    edits: leaseAfterRestart,
+  },
+  'numbers-its-pre-votes': {
+    story: `A server numbers its pre-votes, and counts only grants that repeat the number. It has a lease after a
+      restart, and denies by silence.`,
+    isExtended: true,
+    edits: [
+      ...leaseAfterRestart,
+      preVote(
+        'lastLogTerm: lastTerm(s) };',
+        'lastLogTerm: lastTerm(s), asked: (s.asked ?? 0) + 1 };',
+      ),
+      preVote('leaderId: null, preVotes }', 'leaderId: null, preVotes, asked: body.asked }'),
+      preVote(' && logOk;', ' && logOk;\nif (!granted && m.term >= s.currentTerm) return only(s);'),
+      preVote('body: { granted }', 'body: { granted, asked: m.body.asked }'),
+      preVote('counts = m.body.granted', 'counts = m.body.asked === s.asked && m.body.granted'),
     ],
   },
   'pre-vote-always-tells-the-term': {
