@@ -12,8 +12,10 @@ import { type Caller, get, MOMENT_MS, put, type ServiceStage } from './service-s
 
 /** The most characters in the JSON of a state whose store has a few short values. */
 export const STATE_MAX = 4_000;
-/** The most growth of a global variable, in three servers and a client together. */
-const GLOBAL_GROWTH_MAX = 4 * STATE_MAX;
+/** The growth that a global variable is always allowed, in three servers and a client together. */
+export const GLOBAL_GROWTH_MAX = 500_000;
+/** The handler calls in which a larger one must stop growing. */
+const GLOBAL_CALLS = 125_000;
 /** The least number of rounds without growth after which a state counts as bounded. */
 const PATIENCE = 8;
 /** A run that has made this many handler calls begins no further round. */
@@ -48,12 +50,6 @@ export function statesMustStaySmall(world: ServiceWorld, repetition: Repetition)
     (world.servers.includes(id) ? world.server(id) : world.client(id))?.state ?? null;
   const isTooLarge = (id: string): boolean => sizeOf(stateOf(id)) > STATE_MAX;
   const peaks = new Map<string, number>();
-  const globals = new Map(
-    [...world.globalSizes(nodes)].map(([name, size]) => [
-      name,
-      { first: size, peak: size, counted: 0 },
-    ]),
-  );
   for (let round = 1, last = least; round <= Math.max(last, 1); round++) {
     const goOn = round + Math.max(PATIENCE, round >> 1);
     play(round);
@@ -69,19 +65,42 @@ export function statesMustStaySmall(world: ServiceWorld, repetition: Repetition)
       peaks.set(id, size);
       last = Math.max(last, goOn);
     }
-    for (const [name, size] of world.globalSizes(nodes)) {
-      const known = globals.get(name);
-      if (known === undefined || size <= known.peak) continue;
-      // A table that is filled at its first use, or with the start of a client, rises once and by much.
-      known.counted += Math.min(size - known.peak, GLOBAL_GROWTH_MAX / PATIENCE);
-      known.peak = size;
-      last = Math.max(last, goOn);
-      if (known.counted <= GLOBAL_GROWTH_MAX) continue;
-      const grown = `has grown by about ${size - known.first} characters after ${round} ${rounds}`;
-      world.breach(BOUNDED, `the global variable ${name} ${grown}, and keeps growing`);
-      return;
-    }
     if (round >= least && world.handlerCalls > CALLS_MAX) return;
+  }
+}
+
+/**
+ * Rule: the states stay small, and no global variable still grows when it is beyond its limit and its time.
+ *
+ * It takes thousands of rounds to tell a leak from a debug log that drops its oldest lines. So the run goes on only while a
+ * variable grows fast enough to exceed the limit in that time.
+ */
+export function memoryMustStayBounded(world: ServiceWorld, repetition: Repetition): void {
+  const { rounds, client } = repetition;
+  const nodes = [...world.servers, ...(client === undefined ? [] : [client.id])];
+  const [start, first] = [world.handlerCalls, world.globalSizes(nodes)];
+  const peaks = new Map(first);
+  let [round, before] = [0, { round: 0, calls: 0 }];
+  const play = (): void => repetition.play(++round);
+  statesMustStaySmall(world, { ...repetition, play });
+  while (!world.onlySafety) {
+    const calls = world.handlerCalls - start;
+    let isGrowing = false;
+    for (const [name, size] of world.globalSizes(nodes)) {
+      const [grown, rise] = [size - (first.get(name) ?? 0), size - (peaks.get(name) ?? 0)];
+      if (rise > 0) peaks.set(name, size);
+      if (rise / (calls - before.calls) <= GLOBAL_GROWTH_MAX / GLOBAL_CALLS) continue;
+      isGrowing = true;
+      if (before.calls < GLOBAL_CALLS || grown <= GLOBAL_GROWTH_MAX) continue;
+      const seen = `has grown by about ${grown} characters after ${round} ${rounds}, and by ${rise} during the last ${round - before.round}`;
+      world.breach(
+        BOUNDED,
+        `the global variable ${name} ${seen}; the limit is ${GLOBAL_GROWTH_MAX}`,
+      );
+    }
+    if (!isGrowing || before.calls >= GLOBAL_CALLS) return;
+    before = { round, calls };
+    while (round <= 1.125 * before.round) play();
   }
 }
 

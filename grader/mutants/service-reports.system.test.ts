@@ -37,6 +37,7 @@ it.each([
   ['takes-an-old-registration', '3C.11', 'no progress'],
   ['waiter-outlives-its-entry', '3C.16', 'wrong'],
   ['cleans-up-late', '3C.16', 'passed'],
+  ['last-1000-lines', '3C.7', 'passed'],
   ['trusts-a-lease', '3D.6', 'wrong'],
 ])('%s in %s: %s', async (id, scenario, verdict) => {
   expect(playServiceRun(await runOf(id, scenario), false).verdict).toBe(verdict);

@@ -141,6 +141,7 @@ const memory: readonly Hint[] = [
       'A session keeps all outputs, or a table keeps requests that are answered.',
       'A request waits until its own entry is applied, but that entry was replaced, or a snapshot covers it.',
       'A list or a map gains an item for each term, timeout or retry.',
+      'A debug log is part of the state, or is a global variable that keeps all its lines.',
       'A deleted key or an evicted client stays in its map with an empty value.',
       'The service never evicts a session, or does not take the limit from `env.limits.sessions`.',
     ],

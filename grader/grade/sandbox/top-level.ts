@@ -2,8 +2,12 @@
 import type { Identifier, Node, Program, Statement } from 'acorn';
 import { full } from 'acorn-walk';
 
-/** The maximum number of values that count in one variable. */
-const VALUES_MAX = 10_000;
+/** The maximum number of values that are read in one variable. */
+const VALUES_MAX = 200_000;
+/** In a collection with more parts, a sample of at most this size stands for all. */
+const SAMPLE = 1_000;
+/** Its multiples spread a sample evenly, also over parts that repeat a pattern. */
+const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
 
 /** The statements in `var $submission = (() => { ... })();`; `null` for a script of another shape. */
 export function topStatements({ body }: Program): readonly Statement[] | null {
@@ -45,16 +49,23 @@ export function measurerOf(variables: () => object): () => readonly (readonly [s
 
 /** Estimates the length of a value's JSON, as `sizeOf` in Go's contract does. It accepts cycles, and calls no getter. */
 function sizeOf(root: unknown): { readonly size: number; readonly isWhole?: boolean } {
-  const [values, seen] = [[root], new Set<unknown>()];
-  let size = '0,'.length;
+  const [values, seen] = [[{ value: root, weight: 1 }], new Set<unknown>()];
+  let [size, read] = ['0,'.length, 0];
   try {
-    for (const value of values) {
-      if (typeof value === 'string') size += value.length;
+    for (const { value, weight } of values) {
+      if (typeof value === 'string') size += weight * value.length;
       if (Object(value) !== value || seen.has(value)) continue;
       seen.add(value);
+      const parts: unknown[] = [];
       for (const part of partsOf(value as object)) {
-        size += '0,'.length;
-        if (values.push(part) > VALUES_MAX) return { size };
+        size += weight * '0,'.length;
+        if (++read > VALUES_MAX) return { size };
+        parts.push(part);
+      }
+      const step = Math.ceil(parts.length / SAMPLE);
+      for (let nth = 0; nth * step < parts.length; nth++) {
+        const at = Math.floor((nth + ((nth * GOLDEN_RATIO) % 1)) * step);
+        values.push({ value: parts[at], weight: weight * step });
       }
     }
     return { size, isWhole: true };

@@ -130,6 +130,18 @@ export const services = variantsOf({
       ),
     ],
   },
+  'last-1000-lines': {
+    story: `A global variable has a line for each of the last 1,000 applied entries, for debugging.`,
+    lastLab: '3D',
+    edits: [
+      inService.server('const noWork =', 'const trace = [];\nconst noWork ='),
+      inService.server(
+        'const { state } = applied;',
+        `if (trace.push(env.id + ' applies entry ' + index + ' of term ' + entry.term) > 1_000) trace.shift();
+        const { state } = applied;`,
+      ),
+    ],
+  },
   'reads-through-the-log': {
     story: `A read has a log entry, like a write. The wrong services of lab 3C are edits of this one.`,
     lastLab: '3C',

@@ -1,11 +1,11 @@
 /** The points and the first reports of wrong services in Go, beside those of their twins in TypeScript. */
 import { expect, it } from 'vitest';
-import { shard } from '../../testing/exam.test-helper.ts';
+import { describeSlow, shard } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { typeScriptIn } from '../../testing/go-words.test-helper.ts';
 import { hostOf, wrongServices } from '../services.ts';
 import { graded, namesChange, REFERENCE } from './graded.test-helper.ts';
-import { goHosts, goServices } from './services.test-helper.ts';
+import { goHosts, goServices, withGlobals } from './services.test-helper.ts';
 
 const twins = wrongServices.filter(({ id }) => id in goServices);
 
@@ -26,4 +26,19 @@ it.each(shard(twins))('$id has the points of its twin', async (twin) => {
   if (WITHOUT_LINE.includes(id)) return;
   expect.soft(namesChange(go), 'Go').toBe(true);
   expect.soft(namesChange(typescript), 'TypeScript').toBe(true);
+});
+
+describeSlow('a debug log in a global variable', () => {
+  const gradedWith = (line: string) =>
+    graded(goCopy(withGlobals('var seen []string', line)), [], '--scenario=3C.7');
+  const logs = 'seen = append(seen, string(text))';
+
+  it('fails if it keeps growing', async () => {
+    const { report } = await gradedWith(logs);
+    expect(report).toMatch(/variable `seen` \(kv.globals.go:2\) has grown.* limit is 500000/);
+  });
+
+  it('passes if it keeps its last lines', async () => {
+    expect((await gradedWith(`${logs}; if len(seen) > 3_000 { seen = seen[1:] }`)).points).toBe(4);
+  });
 });

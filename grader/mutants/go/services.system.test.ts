@@ -3,15 +3,7 @@ import { expect, it } from 'vitest';
 import type { Edit } from '../../grade/sandbox/bundle.ts';
 import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { graded } from './graded.test-helper.ts';
-import { goHosts, goServices, inGo } from './services.test-helper.ts';
-
-/** Adds a file with declarations, and a line to `Receive`. */
-function withGlobals(declarations: string, line: string): readonly Edit[] {
-  return [
-    { file: 'kv/globals.go', find: '', replace: `package main\n${declarations}` },
-    inGo.server('\tswitch body :=', `\t${line}\n\tswitch body :=`),
-  ];
-}
+import { goHosts, goServices, inGo, withGlobals } from './services.test-helper.ts';
 
 async function reportOn(edits: readonly Edit[], scenario: string): Promise<string> {
   return (await graded(goCopy(edits), [], `--scenario=${scenario}`)).report;
@@ -20,11 +12,6 @@ async function reportOn(edits: readonly Edit[], scenario: string): Promise<strin
 it('the edits of all wrong services fit the Go solution', () => {
   for (const edits of [...Object.values(goHosts), ...Object.values(goServices)]) goCopy(edits);
   expect(Object.keys(goServices)).toHaveLength(12);
-});
-
-it('a leak in a global variable fails a scenario on memory', async () => {
-  const leak = withGlobals('var seen []string', 'seen = append(seen, string(text))');
-  expect(await reportOn(leak, '3C.7')).toMatch(/variable `seen` \(kv.globals.go:2\) has grown/);
 });
 
 it('global variables that do not keep growing cost nothing', async () => {

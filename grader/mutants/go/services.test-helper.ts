@@ -56,3 +56,11 @@ export const goServices: Readonly<Record<string, readonly Edit[]>> = {
   'reads-without-a-majority': [reads(' || 2*len(s.round.confirmedBy) <= len(s.env.Servers)', '')],
   'counts-an-earlier-round': [reads(' && confirm.round == r.number', '')],
 };
+
+/** Adds a file with declarations, and a line to `Receive`. */
+export function withGlobals(declarations: string, line: string): readonly Edit[] {
+  return [
+    { file: 'kv/globals.go', find: '', replace: `package main\n${declarations}` },
+    inGo.server('\tswitch body :=', `\t${line}\n\tswitch body :=`),
+  ];
+}

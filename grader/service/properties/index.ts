@@ -30,7 +30,7 @@ export const serviceProperties: readonly ServiceProperty[] = [
 
 export const BOUNDED: Rule = {
   id: 'bounded',
-  sentence: 'The log and the state do not grow with operations, clients, leader changes or time.',
+  sentence: 'The log, the state and each global variable stay within the limits of the handout.',
   paper: '§7; dissertation §6.3',
   ...HARMLESS.wastes,
 };

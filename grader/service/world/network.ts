@@ -31,10 +31,11 @@ export class PacketNetwork {
   readonly #held: Parcel[] = [];
   readonly #released: Parcel[] = [];
   /** The number of packets that have been looked at. */
-  #seen = 0;
+  #seen: number;
 
   constructor(parts: TransitParts, weather: Weather) {
     this.#parts = parts;
+    this.#seen = parts.packets.firstFlying();
     this.weather = weather;
   }
 

@@ -28,10 +28,17 @@ export class Packets {
   /** The start of the present second, and the number of packets that each node has sent in it. */
   #second = 0;
   readonly #sentInSecond = new Map<string, number>();
+  #firstFlying = 0;
 
   constructor(eventLog: EventLog, links: NodeLinks) {
     this.#eventLog = eventLog;
     this.#links = links;
+  }
+
+  /** The place of the oldest packet that is still on its way. */
+  firstFlying(): number {
+    while ((this.parcels[this.#firstFlying]?.fate ?? 'flying') !== 'flying') this.#firstFlying++;
+    return this.#firstFlying;
   }
 
   send(packet: Packet, sentAt: number): void {
