@@ -2,7 +2,7 @@
 import { hasName, type World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { administered, real, settled } from '../admin.ts';
-import { mustApply } from '../changes.ts';
+import { mustAccept, mustApply } from '../changes.ts';
 import { accepts, aLeader, QUIET } from '../clusters.ts';
 import { scenarios } from '../scenarios.ts';
 import {
@@ -62,7 +62,8 @@ export const again = scenarios(defaults, {
     title: 'A server that leads again keeps nothing from its earlier terms',
     story: `The same server leads again and again. Its terms end with a transfer that succeeds, is aborted or is
       unfinished. Each time it must win a new pre-vote, accept a command at once, deny pre-votes, and hand over to another
-      target. That target's acknowledgement takes ${SLOW_ACK_MS} ms, and one request must be enough.`,
+      target. That target's acknowledgement takes ${SLOW_ACK_MS} ms, and one request must be enough. At last, it must accept
+      a configuration.`,
     setup: administered(5),
     play(world) {
       const [a, b, c] = settled(world);
@@ -76,6 +77,7 @@ export const again = scenarios(defaults, {
         mustTransfer(world, c, a);
         mustBeSteady(world, a);
       }
+      mustAccept(world, a, othersThan(world, b));
     },
   },
 });
@@ -111,12 +113,12 @@ function mustLeadAgain(world: World, server: ServerId): void {
   repair();
 }
 
-/** Goal: a new leader accepts a command at once. Rule: it stays, although two followers miss its heartbeats. */
+/** Goal: a new leader accepts a command at once. Rule: it stays, although its former targets miss its heartbeats. */
 function mustBeSteady(world: World, leader: ServerId): void {
   const what = `${leader} accepts a command, because its transfer ended with its term`;
   world.expect(what, () => world.propose(leader, 'at once'), 0);
   keepsLeading(world, leader, THREE_HEARTBEATS);
-  const deaf = othersThan(world, leader).slice(-2);
+  const deaf = othersThan(world, leader).slice(0, 2);
   world.record(`the network loses all AppendEntries requests to ${deaf.join(' and ')}`);
   const repair = world.network.lose(
     (m) => deaf.includes(m.to) && m.type === 'AppendEntriesRequest',

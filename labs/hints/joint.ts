@@ -140,7 +140,7 @@ export const jointHints: readonly Hint[] = [
     read: '§6, and "What is required" in the handout of lab 2G',
     lookAt: ['configuration', 'reconfigure', 'mayLead'],
     mistakes: [
-      'A copy of the voters, or a remembered request, outlives its entry or its leader.',
+      'A copy of the voters, the index of a change, or a remembered request outlives its entry or its leader.',
       'A server starts no election although the entry that makes it a learner is uncommitted.',
       'A new leader has no entry of its term, so the last configuration is never committed.',
     ],

@@ -108,6 +108,21 @@ export const mutants2EChanges = mutantsOf('2E', {
       ),
     ],
   },
+  'pending-index-outlives-its-entry': {
+    story: `A leader notes the index of its change, and accepts no other until that index is committed. Another leader
+      makes the log shorter. When the first one leads again, it rejects all changes while no client writes.`,
+    source: 'dissertation §4.1',
+    edits: [
+      change.membership(
+        "append(leader, { kind: 'config'",
+        "append({ ...leader, pending: lastIndex(s) + 1 }, { kind: 'config'",
+      ),
+      change.membership(
+        '&& !isUnderWay(s);',
+        '&& !isUnderWay(s) && !(s.pending > s.commitIndex && hasCommitted(s));',
+      ),
+    ],
+  },
   'changes-in-a-quiet-moment': {
     story: `A leader accepts a configuration change only when its whole log is committed. While clients send commands,
       it accepts none.`,

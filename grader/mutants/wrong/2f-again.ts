@@ -40,6 +40,24 @@ export const mutants2FAgain = mutantsOf('2F', {
     source: 'dissertation §3.10',
     edits: transfer('isOver ? null', 'true ? null'),
   },
+  'old-transfer-stops-changes': {
+    story: `Only clientRequest compares the term of a transfer. A server that has handed over and leads again rejects all
+      configurations.`,
+    source: 'dissertation §3.10',
+    edits: transfer(
+      'transferOf(s) ? only(s, rejected(null)) : inner.changeServers',
+      's.transfer ? only(s, rejected(null)) : inner.changeServers',
+    ),
+  },
+  'old-target-gets-the-pre-vote': {
+    story: `A leader grants the pre-vote of its target, also in a later term. With one more server that misses its
+      heartbeats, the former target deposes a healthy leader.`,
+    source: 'dissertation §9.6',
+    edits: preVote(
+      'state.leaderId !== null;',
+      'state.leaderId !== null && state.transfer?.to !== m.from;',
+    ),
+  },
 });
 
 export const mutants2GAgain = mutantsOf('2G', {
@@ -99,6 +117,45 @@ export const mutants2GAgain = mutantsOf('2G', {
         "|| !(mayAppend(s) || (s.role === 'leader' && s.committedIn < s.currentTerm))) return null",
       ),
       joint('const left = enter(s,', 'const left = enter({ ...s, committedIn: s.currentTerm },'),
+    ],
+  },
+  'new-voters-outlive-their-entry': {
+    story: `A leader notes the new voters when it enters a joint configuration, and that entry is replaced. Later it
+      leaves the joint configuration of another leader for the noted voters, which had no part in that one.`,
+    source: '§6',
+    breaksSafety: true,
+    edits: [
+      joint('isReady ? enter(s,', 'isReady ? enter({ ...s, goal: next },'),
+      joint('const left = enter(s,', 'const left = enter({ ...s, goal: null },'),
+      joint('voters: [next] }', 'voters: [s.goal ?? next] }'),
+    ],
+  },
+  'joint-index-outlives-its-entry': {
+    story: `A leader notes the index of its joint configuration, and leaves once that index is committed. In a later term,
+      it leaves the uncommitted joint configuration of another leader at once.`,
+    source: '§6',
+    breaksSafety: true,
+    edits: [
+      joint(
+        'isReady ? enter(s,',
+        'isReady ? enter({ ...s, jointAt: (s.snapshot?.lastIncludedIndex ?? 0) + s.log.length + 1 },',
+      ),
+      joint(
+        '|| !mayAppend(s)) return null',
+        "|| !(mayAppend(s) || (s.role === 'leader' && !transferOf(s) && s.jointAt <= s.commitIndex))) return null",
+      ),
+    ],
+  },
+  'demoted-leader-retires': {
+    story: `A leader that has made itself a learner never starts an election again. If it becomes the only voter, the
+      cluster stops.`,
+    source: '§6',
+    edits: [
+      learners('stepDown(only(s))', 'stepDown(only({ ...s, isRetired: true }))'),
+      learners(
+        'mayLead(s, env) ? inner.electionTimeout',
+        'mayLead(s, env) && !s.isRetired ? inner.electionTimeout',
+      ),
     ],
   },
 });
