@@ -138,6 +138,7 @@ const memory: readonly Hint[] = [
     lookAt: ['apply', 'execute', 'statusChanged', 'restore'],
     mistakes: [
       'Only the leader takes snapshots, or the path for a no-op or a duplicate skips the check.',
+      'A server puts off its snapshot while a proposal is open, and that proposal was lost.',
       'A session keeps all outputs, or a table keeps requests that are answered.',
       'A request waits until its own entry is applied, but that entry was replaced, or a snapshot covers it.',
       'A list or a map gains an item for each term, timeout or retry.',
@@ -206,6 +207,8 @@ const reads: readonly Hint[] = [
       'A read joins a round whose questions were sent before it arrived.',
       'The leader counts answers instead of servers.',
       'The rounds and the reads of an earlier term stay in the state.',
+      'A flag says that the timer is armed, but the timer has fired while the server did not lead.',
+      'A follower ignores rounds below the last one that it has answered, even in a later term.',
       'A server confirms although its Raft has a later term. Read `env.raft`: `statusChanged` may come late.',
     ],
   },

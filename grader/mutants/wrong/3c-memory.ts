@@ -312,4 +312,20 @@ export const mutants3C = mutantsOf('3C', {
     source: 'dissertation §6.3',
     edits: inService.sessions('usedAt: clock, number: 0', 'usedAt: 0, number: 0'),
   },
+  'lost-proposal-stops-snapshots': {
+    story: `A follower takes no snapshot while one of its proposals is open. If that entry was replaced, the log grows until
+      the server leads again.`,
+    source: '§7',
+    edits: [
+      inService.batches('isProposing: true,', 'isProposing: true, isOpen: true,'),
+      inService.batches(
+        'replicated, isProposing:',
+        'replicated, isOpen: !!s.isOpen && !isOwn, isProposing:',
+      ),
+      inService.server(
+        'logEntries === 0;',
+        "logEntries === 0 && (!state.isOpen || env.raft.role === 'leader');",
+      ),
+    ],
+  },
 });

@@ -4,6 +4,22 @@ import { asInLab3C, everyServerReplies, inService, serverImports } from '../serv
 
 const waitsForNextRound = 'const state = { ...s, nextReads: enqueue(s.nextReads, read) };';
 
+/** A timeout with this code repeats the probes, and a retry does not. `again` also arms the timer. */
+const probesByTimer = (timeout: string) => [
+  inService.reads('isRetry ? probes(s.round, env) : []', '[]'),
+  inService.reads(
+    'function probes(',
+    `const again = (s, env) => [...probes(s.round, env), { type: 'setTimer', ms: 100 }];
+    export function probeAgain(s, env) { ${timeout} }
+    function probes(`,
+  ),
+  inService.kv(
+    'import type { State }',
+    "import { probeAgain } from './service/reads.ts';\nimport type { State }",
+  ),
+  inService.kv('restore, statusChanged };', 'restore, statusChanged, timeout: probeAgain };'),
+];
+
 export const mutants3D = mutantsOf('3D', {
   'reads-without-a-majority': {
     story: `A leader answers a read from its store without asking anybody. A partitioned leader returns an old value.`,
@@ -190,18 +206,11 @@ export const mutants3D = mutantsOf('3D', {
       while a client keeps writing.`,
     source: 'dissertation §6.4, step 3',
     edits: [
-      inService.reads('isRetry ? probes(s.round, env) : []', '[]'),
-      inService.reads('function probes(', 'export function probes('),
-      inService.server('import { beginRound,', 'import { probes, beginRound,'),
+      ...probesByTimer('return { state: s, effects: s.round ? again(s, env) : [] };'),
       inService.server(
         '  }, step);',
-        `  }, { ...step, effects: [...step.effects, { type: 'setTimer', ms: 100 }] });
-        }
-        export function timeout(s, env) {
-          return { state: s, effects: s.round ? [...probes(s.round, env), { type: 'setTimer', ms: 100 }] : [] };`,
+        "  }, { ...step, effects: [...step.effects, { type: 'setTimer', ms: 100 }] });",
       ),
-      inService.kv('  apply,\n', '  apply,\n  timeout as probeAgain,\n'),
-      inService.kv('restore, statusChanged };', 'restore, statusChanged, timeout: probeAgain };'),
     ],
   },
   'read-waits-for-term': {
@@ -222,5 +231,29 @@ export const mutants3D = mutantsOf('3D', {
       inService.reads('confirmedBy: [env.id],', 'confirmedBy: s.left ?? [env.id],'),
       inService.reads('nextReads: [], rounds', 'nextReads: [], left: null, rounds'),
     ],
+  },
+  'timer-flag-outlives-its-term': {
+    story: `A flag says that the timer for lost probes is armed, and a follower ignores that timer. When the server leads
+      again, it never arms the timer, and lost probes block all reads.`,
+    source: 'dissertation §6.4, step 3',
+    edits: [
+      ...probesByTimer(`if (env.raft.role !== 'leader') return { state: s, effects: [] };
+        return s.round ? { state: s, effects: again(s, env) } : { state: { ...s, isArmed: false }, effects: [] };`),
+      inService.reads(
+        'return { state, effects: probes(round, env) };',
+        'return { state: { ...state, isArmed: true }, effects: s.isArmed ? probes(round, env) : again(state, env) };',
+      ),
+    ],
+  },
+  'follower-remembers-the-last-round': {
+    story: `A follower ignores a probe below the last round of the same server, even in a later term. After that server
+      has restarted and leads again, no read returns.`,
+    source: 'dissertation §6.4, step 3',
+    edits: inService.server(
+      'const confirm = confirmation(body, env);',
+      `if (body.round < s.seen?.[packet.from]) return { state: s, effects: [] };
+      s = { ...s, seen: { ...s.seen, [packet.from]: body.round } };
+      const confirm = confirmation(body, env);`,
+    ),
   },
 });
