@@ -7,17 +7,19 @@ import { describeService } from '../grade/worker/describe-service.ts';
 import { playServiceRun, serviceScenarioIn } from '../grade/worker/play-service.ts';
 import { gradeScenario } from '../run/points.ts';
 import { failureText } from '../run/report/failure-text.ts';
+import { type Mutant, mutantsOf } from './mutant.ts';
 import { codeOf } from './mutation-test.ts';
+import { inService } from './service-edits.ts';
 import { testedServices } from './services.ts';
 
-async function runOf(id: string, scenario: string) {
-  const tested = testedServices.find((one) => one.id === id);
+async function runOf(id: string | Mutant, scenario: string) {
+  const tested = typeof id === 'string' ? testedServices.find((one) => one.id === id) : id;
   if (tested === undefined) throw new Error(`there is no service ${id}`);
   const subject = loadService(await codeOf(tested));
   return { subject, scenario: serviceScenarioIn(allLabs, scenario), seed: 1 };
 }
 
-async function reportOn(id: string, scenario: string): Promise<string> {
+async function reportOn(id: string | Mutant, scenario: string): Promise<string> {
   const choice = await runOf(id, scenario);
   const result = playServiceRun(choice, false);
   const described = describeService(choice, { traceUpTo: 0, alive() {} });
@@ -74,6 +76,25 @@ it.each([
   ['replies-to-the-index', '3B.8', /of virtual time. This report shows a shorter run/],
 ])('the report on %s in %s names the step behind the failure', async (id, scenario, text) => {
   expect(await reportOn(id, scenario)).toMatch(text);
+});
+
+const skips = (type: string) =>
+  inService.sessions(
+    '{ store, sessions,',
+    `{ store: operation.type === '${type}' ? r.store : store, sessions,`,
+  );
+
+it.each([
+  ['put', '3A.1', inService.client('number: 0,', 'number: -1,')],
+  ['append', '3A.2', skips('append')],
+  ['cas', '3A.2', skips('cas')],
+  ['delete', '3A.2', skips('delete')],
+])('a report names the %s that was never executed, and its call', async (type, scenario, edits) => {
+  const [mutant = expect.fail()] = mutantsOf('3A', { skips: { story: '', source: '', edits } });
+  const steps = `(#\\d+): c1 calls ${type}.* Event \\1 applies c1's ${type}\\S.* from \\2, .* never executed`;
+  expect(await reportOn(mutant, scenario)).toMatch(
+    new RegExp(`Event (#\\d+) applied c1's ${type}.* service/sessions.ts:.* ${steps}`),
+  );
 });
 
 it('a report does not guess that a call ran twice if the log has it once', async () => {

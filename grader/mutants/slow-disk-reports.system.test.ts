@@ -7,11 +7,16 @@ import { load } from '../grade/sandbox/load.ts';
 import { describeFailedRun } from '../grade/worker/describe-run.ts';
 import { scenarioIn } from '../run/lab.ts';
 import { play } from '../run/play.ts';
+import { pictureOf } from '../viewer/drawing/picture.ts';
+import { failureOf } from '../viewer/recorder/film.tsx';
+import { WAITS, writes } from './correct/slow-disk.ts';
+import { type Mutant, mutantsOf } from './mutant.ts';
 import { codeOf } from './mutation-test.ts';
 import { testedRaft } from './tested-rafts.ts';
 
-async function played(id: string, name: string) {
-  const judged = { subject: load(await codeOf(testedRaft(id))), properties: lab.properties };
+async function played(id: string | Mutant, name: string) {
+  const tested = typeof id === 'string' ? testedRaft(id) : id;
+  const judged = { subject: load(await codeOf(tested)), properties: lab.properties };
   const { id: found = name } = lab.scenarios.find((one) => one.name === name) ?? {};
   const result = play({ ...judged, scenario: scenarioIn([lab], found), seed: 1, record: true });
   return { result, judged };
@@ -45,9 +50,12 @@ it.each([
   [
     'takes-any-notice-for-the-last',
     'write-after-write',
-    /made its AppendEntriesResponse/,
+    /made and held the AppendEntriesResponse that (#\d+) sent. Either step.*Event \1 ran disk/s,
     'is done',
   ],
+  ['snapshot-renews-held-responses', '2H.11', /held the RequestVoteResponse/, 'holds'],
+  ['second-snapshot-hides-a-write', '2H.11', /It is from (#\d+).*Event \1 ran/s, 'holds'],
+  ['stored-index-zero-after-restart', '2H.12', /no write was in flight.*set `held`/s, 'holds'],
   ['alone-leads-before-its-vote', 'power-failure', /made its `accepted` at/, 'begins write'],
 ])('describes %s', async (id, scenario, lines, words) => {
   const { result, judged } = await played(id, scenario);
@@ -55,6 +63,25 @@ it.each([
   expect(code.join('\n')).toMatch(lines);
   expect(steps.join('\n')).toContain(words);
   expect([...code, ...steps].join('\n')).not.toMatch(/outside the state|Stored|\{"|not persist/);
+});
+
+it.each([
+  ['AppendEntriesResponse', '2H.2', 12],
+  ['RequestVoteResponse', '2H.11', 14],
+  ['InstallSnapshotResponse', '2H.11', 11],
+])('names the step that held the %s for the wrong write', async (type, scenario, n) => {
+  const isEarly = `message.type === '${type}' && s.stored < s.begun`;
+  const edits = writes(WAITS, `${isEarly} ? s.begun : ${WAITS}`);
+  const [mutant = expect.fail()] = mutantsOf('2H', { early: { story: '', source: '', edits } });
+  const { result, judged } = await played(mutant, scenario);
+  const { code, steps, shorter } = describeFailedRun(result, judged);
+  expect(code[0]).toMatch(`made and held the ${type} that #${n + 1} sent.`);
+  expect(code[0]).toMatch(`Event #${n} on`);
+  expect(code[1]).toMatch(/^It set `held` at disk.writes.ts:\d+ \(holdMessages\)/);
+  expect(steps.join()).toContain(`See #${n}.`);
+  const recorded = shorter ?? expect.fail('no shorter run');
+  const film = { recorded, picture: pictureOf(recorded) };
+  expect(failureOf(film)?.since?.event.n).toBe(n);
 });
 
 it('the specification refuses a run with slow disks', async () => {

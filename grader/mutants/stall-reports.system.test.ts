@@ -117,6 +117,48 @@ it.each([
   expect((await reportOf('2B.4', edit)).named).toContain(name);
 });
 
+it.each([
+  [
+    '2A.19',
+    'but its term did not rise above 5',
+    'electionTimeout',
+    change.election('currentTerm + 1,', "currentTerm + (state.role === 'candidate' ? 0 : 1),"),
+  ],
+  ['2A.1', 'but stayed a follower', 'electionTimeout', change.election("role: 'candidate',", '')],
+  ['2A.2', 'but kept its vote for s1', 'becomeFollower', change.term('votedFor: null, ', '')],
+  [
+    '2A.2',
+    'without its own vote',
+    'electionTimeout',
+    change.election('Granted: [env.id]', 'Granted: []'),
+  ],
+  [
+    '2A.1',
+    'votesGranted lacks s1',
+    'handleRequestVoteResponse',
+    change.election('[...s.votesGranted, m.from]', '[m.from]'),
+  ],
+  [
+    '2B.2',
+    'left matchIndex[s2] at 0',
+    'advance',
+    change.replication('matchIndex: { ...s.matchIndex, [m.from]: matchIndex },', ''),
+  ],
+  [
+    '2B.4',
+    'but left nextIndex[s2] at 7',
+    'goBack',
+    change.replication(
+      '{ state: leader, effects: [replicate(leader,',
+      '{ state: s, effects: [replicate(s,',
+    ),
+  ],
+])('names the step that failed to change a field in %s: %s', async (id, text, name, edit) => {
+  const { code, named } = await reportOf(id, edit);
+  expect(code[0]).toContain(text);
+  expect(named).toContain(name);
+});
+
 it('makes no guess if no step neglects a duty', async () => {
   const sameTimeouts = change.timing('Math.floor(env.random() * spreadMs)', '0');
   expect((await reportOf('2A.1', sameTimeouts)).code).toEqual([]);

@@ -1,6 +1,7 @@
 /** For tests: the report of a mutant that stalls, and the functions that it names. */
 import { judged } from '../formal/conformance/judged-scenario.ts';
 import { ParsedBundle } from '../grade/debug/program.ts';
+import { isStall } from '../grade/debug/suspect.ts';
 import type { Bundle } from '../grade/sandbox/bundle.ts';
 import { load } from '../grade/sandbox/load.ts';
 import { type DescribedRun, describeFailedRun } from '../grade/worker/describe-run.ts';
@@ -31,7 +32,7 @@ export async function stallReportOf(mutant: Mutant, id: string): Promise<StallRe
   const run = { ...judged(lab, scenarioIn([lab], id), () => null), subject: load(bundle) };
   for (let seed = 1; seed <= run.scenario.seeds; seed++) {
     const result = play({ ...run, seed, record: true });
-    if (result.verdict !== 'no progress') continue;
+    if (!isStall(result)) continue;
     const { code, steps } = describeFailedRun(result, run);
     const lines = code.filter((line) => !/^(The event|Event #\d+) ran /.test(line));
     const places = [...lines.join().matchAll(/(\w+\.ts):(\d+)/g)];

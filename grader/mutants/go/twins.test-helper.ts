@@ -1,6 +1,7 @@
 /** Wrong Rafts in Go. Each is the Go solution with the bug of a mutant, and has that mutant's id. */
 import type { Edit } from '../../grade/sandbox/bundle.ts';
 import { editsOf } from '../mutant.ts';
+import { inGo } from './services.test-helper.ts';
 
 const commit = editsOf('commit.go');
 const election = editsOf('election.go');
@@ -104,6 +105,19 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
       ),
     ],
     report: 'made its RequestVoteResponse at @. The event ran election.go:',
+  },
+  'candidate-keeps-its-term': {
+    scenario: '2A.19',
+    edits: [election('s.CurrentTerm++', 'if s.Role != contract.Candidate {\ns.CurrentTerm++\n\t}')],
+    report: 'its term did not rise above 5. It did not reach @',
+  },
+  'first-number-zero': {
+    scenario: '3A.1',
+    edits: [
+      inGo.client('c.number++', ''),
+      inGo.client('c.env.Return(', 'c.number++\n\t\tc.env.Return('),
+    ],
+    report: "applied c1's put.* kv/sessions.go:.* never executed",
   },
   'defer-copies-the-reply': {
     scenario: '2A.1',

@@ -10,6 +10,7 @@ import { describeUntimed, lastSteps, lostWriteLines, wrap } from './story.ts';
 import type { RunEvents } from './timers.ts';
 import { unpersisted } from './unpersisted.ts';
 import { counted } from './words.ts';
+import { earlyMessageMadeAt } from './writes.ts';
 
 /**
  * The maximum number of events in a report. Longer runs are rare, because they appear only if the search for a shorter
@@ -41,12 +42,13 @@ export function describeShortRun(
   const [, ...timedSteps] = isTimed
     ? describeLastSteps(ended.verdict, { run, events: all }, output, untimed)
     : [];
+  const since = earlyMessageMadeAt(all, ended.message) ?? ended.blame.since;
   const length = steps === 0 ? 'only the start' : counted(steps, 'step');
   return [
     `${name} that ${what}: ${length}`,
-    ...indented(untimedLines(events, output, ended.blame.since)),
+    ...indented(untimedLines(events, output, since)),
     ...(isTimed ? ['Then time passes on a calm network:', ...timedSteps] : []),
-    ...indented(verdictLines({ run, events: all }, ended)),
+    ...indented(verdictLines({ run, events: all }, ended, since)),
   ];
 }
 
@@ -78,9 +80,9 @@ export function untimedLines(
 /** The verdict, and the earlier step that is to blame or that the last one contradicts. */
 function verdictLines(
   { run, events }: RunEvents,
-  { verdict, message, blame }: RunEnded,
+  { verdict, message, blame: { rule } }: RunEnded,
+  since: number | undefined,
 ): readonly string[] {
-  const { rule, since } = blame;
   // On a slow disk, a change may be missing although its step has persisted it.
   const places = rule?.id === durability.id && !run.slowDisks ? unpersisted(events, message) : [];
   const isNamed = since === undefined || places.length > 0 || message.includes(`#${since} `);

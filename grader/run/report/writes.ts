@@ -1,8 +1,10 @@
 /** The writes of a slow disk (lab 2H), and the messages that wait for them. */
 import type { Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
+import { isRefusal, showType } from '../../checkers/entry.ts';
 import { isStored } from '../../trace/disks.ts';
 import type { Input, StepEvent, TraceEvent } from '../../trace/event.ts';
 import { isRecord, sameJson } from '../../trace/json.ts';
+import { nameOf } from '../../trace/server-name.ts';
 
 /** The number of the write in a notice; `null` for any other message. */
 export function writeIn(message: Message): number | null {
@@ -84,4 +86,59 @@ export function newlyHeld({ server, before, state, effects }: StepEvent): readon
   if (sent.length === 0 && known.length > 0 && sameJson(known, held.slice(0, known.length)))
     return held.slice(known.length);
   return held.filter((one) => !isIn(known, one) && !isIn(sent, one));
+}
+
+function copiesIn(state: ServerState | null, message: Message): number {
+  return heldBy(message.from, state).filter((one) => sameJson(one, message)).length;
+}
+
+/** The step since which the sender has held a message, up to this step. */
+export function holderOf(
+  message: Message,
+  last: StepEvent,
+  events: readonly TraceEvent[],
+): StepEvent | undefined {
+  return events
+    .filter((event) => event.kind === 'step')
+    .findLast(
+      ({ server, n, before }) =>
+        server === last.server && n <= last.n && copiesIn(before, message) === 0,
+    );
+}
+
+/** True if a step sends a message that was held. A new message can equal one that stays held. */
+export function isReleased(message: Message, { before, state }: StepEvent): boolean {
+  return copiesIn(before, message) > copiesIn(state, message);
+}
+
+/** The field of a state that holds a message. */
+export function fieldWith(message: Message, state: ServerState): string {
+  const has = (value: unknown): boolean => messagesIn(value).some((one) => sameJson(one, message));
+  return Object.entries(state).find(([, value]) => has(value))?.[0] ?? '';
+}
+
+/** The message of a step that a verdict is about. One step can release many. */
+export function messageNamedIn({ effects }: StepEvent, verdict: string): Message | undefined {
+  const sent = effects.flatMap((one) => (one.type === 'send' ? [one.message] : []));
+  return sent.find((m) => {
+    const to = nameOf(m.to);
+    const vote = m.type === 'RequestVoteRequest' ? `asked ${to} for its vote` : `voted for ${to}`;
+    const deed = 'matchIndex' in m ? `acknowledged index ${m.matchIndex} to ${to}` : vote;
+    const deeds = [
+      `sent ${to} ${showType(m.type)}`,
+      ...(/Vote|Response/.test(m.type) ? [deed] : []),
+    ];
+    return !isRefusal(m) && deeds.some((one) => verdict.includes(`${one} in term ${m.term}`));
+  });
+}
+
+/** The number of the step that made the message of a run's last step, if that message was held, but not long enough. */
+export function earlyMessageMadeAt(
+  events: readonly TraceEvent[],
+  verdict: string,
+): number | undefined {
+  const last = events.at(-1);
+  if (last?.kind !== 'step' || !verdict.includes('Hold the message')) return undefined;
+  const message = messageNamedIn(last, verdict);
+  return message && isReleased(message, last) ? holderOf(message, last, events)?.n : undefined;
 }

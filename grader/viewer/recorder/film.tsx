@@ -1,6 +1,7 @@
 /** One run of the flight recorder: its picture, the current step, and the servers after it. */
 import { useMemo } from 'preact/hooks';
 import { durability } from '../../checkers/properties/durability.ts';
+import { earlyMessageMadeAt } from '../../run/report/writes.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { type Recorded, recordedIn, type TraceLine } from '../../trace/lines.ts';
 import { Lanes } from '../drawing/lanes.tsx';
@@ -81,10 +82,13 @@ function isApplying(event: TraceEvent): boolean {
   );
 }
 
-function failureOf({ picture: { moments }, recorded: { ended } }: Film): FailedMoment | null {
+export function failureOf({
+  picture: { moments },
+  recorded: { events, ended },
+}: Pick<Film, 'picture' | 'recorded'>): FailedMoment | null {
   const moment = moments.at(-1);
   if (moment === undefined || ended === null || ended.verdict === 'passed') return null;
   if (ended.verdict === 'no progress') return null;
-  const since = ended.since === null ? null : (moments[ended.since - 1] ?? null);
-  return { moment, since, text: ended.text };
+  const n = earlyMessageMadeAt(events, ended.text) ?? ended.since;
+  return { moment, since: n === null ? null : (moments[n - 1] ?? null), text: ended.text };
 }

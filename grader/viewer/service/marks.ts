@@ -87,6 +87,7 @@ const SUSPICIONS: Readonly<Record<ReplyCause['kind'], string>> = {
   repeated: 'ran twice?',
   misreported: 'wrong reply?',
   stale: 'missed?',
+  skipped: 'never executed?',
 };
 
 /** The remark above the failed call, and above the calls that would explain its reply. */

@@ -154,5 +154,10 @@ function factsOf(
   const returned = ran.find(
     (line) => /^\s+return$/.test(line.code) && functionOf(line) === handler,
   );
-  return remark === undefined || returned === undefined ? [] : [`returned at ${text(returned)}.`];
+  if (remark === undefined) return [];
+  if (returned !== undefined) return [`returned at ${text(returned)}.`];
+  const skipped = code.lines.filter(
+    (line) => part === 'state' && sets(line) && ran.some(({ within }) => within === line.within),
+  );
+  return skipped.length === 0 ? [] : [`did not reach ${both(skipped)}, where \`${field}\` is set.`];
 }

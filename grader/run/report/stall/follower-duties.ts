@@ -3,10 +3,11 @@
 import { configurationAt } from '../../../checkers/servers.ts';
 import { matches, snapshotIndex } from '../../../trace/log.ts';
 import { nameOf } from '../../../trace/server-name.ts';
-import { heldBy, writeDoneBy } from '../writes.ts';
+import { fieldWith, heldBy, writeDoneBy } from '../writes.ts';
 import { DELAY_MAX_MS, type Duty, type DutyOutcome, type DutyStep, sentIn } from './duty.ts';
 
 export const followerDuties: readonly Duty[] = [
+  releases,
   acceptsEntries,
   acknowledgesAll,
   pointsBack,
@@ -14,7 +15,6 @@ export const followerDuties: readonly Duty[] = [
   followsCommit,
   applies,
   takesSnapshot,
-  releases,
 ];
 
 function acceptsEntries(step: DutyStep): DutyOutcome {
@@ -79,13 +79,14 @@ function applies({ state: { commitIndex, lastApplied } }: DutyStep): DutyOutcome
   return { text, field: 'lastApplied', waitMs: DELAY_MAX_MS, kind: lastApplied };
 }
 
-function releases({ server, input, state }: DutyStep): DutyOutcome {
-  const held = heldBy(server, state);
-  if (held.length === 0) return 'met';
-  const due = held.find(({ term }) => term === state.currentTerm);
-  if (due === undefined || writeDoneBy(input) === null) return null;
-  const text = `still held its ${due.type} to ${nameOf(due.to)}, although no write was in flight`;
-  return { text, hasNoDecision: true };
+function releases({ server, input, state, run }: DutyStep): DutyOutcome {
+  const held = heldBy(server, state).find(({ term }) => term === state.currentTerm);
+  if (held === undefined || !run.slowDisks) return 'met';
+  const text = `held its ${held.type} to ${nameOf(held.to)}, although no write was in flight`;
+  // A server may put off a write.
+  const waitMs = writeDoneBy(input) === null ? DELAY_MAX_MS : 0;
+  const [field, kind] = [fieldWith(held, state), JSON.stringify(held)];
+  return { text, held, field, kind, waitMs, hasNoDecision: true };
 }
 
 function takesSnapshot({ server, input, before, state, run: { initial } }: DutyStep): DutyOutcome {
