@@ -34,6 +34,8 @@ interface Repetition {
   readonly rounds: string;
   /** The number of rounds to play even if nothing grows. */
   readonly least?: number;
+  /** The limit on sessions, if it is above the usual one. A state may be larger in proportion. */
+  readonly sessions?: number;
   /** A client whose state counts too. */
   readonly client?: Caller;
   /** Plays one round, counted from 1. It must leave the store as small as it was. */
@@ -44,11 +46,12 @@ interface Repetition {
 
 /** Rule: no state exceeds its limit, however often a round is repeated. */
 export function statesMustStaySmall(world: ServiceWorld, repetition: Repetition): void {
-  const { rounds, least = 0, client, play, settle } = repetition;
+  const { rounds, least = 0, sessions = LIMITS.sessions, client, play, settle } = repetition;
+  const limit = (STATE_MAX * sessions) / LIMITS.sessions;
   const nodes = [...world.servers, ...(client === undefined ? [] : [client.id])];
   const stateOf = (id: string): unknown =>
     (world.servers.includes(id) ? world.server(id) : world.client(id))?.state ?? null;
-  const isTooLarge = (id: string): boolean => sizeOf(stateOf(id)) > STATE_MAX;
+  const isTooLarge = (id: string): boolean => sizeOf(stateOf(id)) > limit;
   const peaks = new Map<string, number>();
   for (let round = 1, last = least; round <= Math.max(last, 1); round++) {
     const goOn = round + Math.max(PATIENCE, round >> 1);
@@ -56,7 +59,7 @@ export function statesMustStaySmall(world: ServiceWorld, repetition: Repetition)
     if (nodes.some(isTooLarge)) settle?.();
     for (const id of nodes) {
       if (isTooLarge(id)) {
-        world.breach(BOUNDED, excessText(id, stateOf(id), `${round} ${rounds}`));
+        world.breach(BOUNDED, excessText(id, stateOf(id), `${round} ${rounds}`, limit));
         return;
       }
       // A counter that gains a digit is no leak.
@@ -173,11 +176,11 @@ function write(client: Caller, count: number): void {
   for (let left = count; left > 0; left--) client.does(put('y', 'a'));
 }
 
-function excessText(id: string, state: unknown, after: string): string {
+function excessText(id: string, state: unknown, after: string, limit: number): string {
   const size = sizeOf(state);
   const bulk = bulkOf(state, size).join('.');
   const where = bulk === '' ? '' : `. Most of them are in ${bulk}`;
-  return `the state of ${id} has ${size} characters of JSON after ${after}; the limit is ${STATE_MAX}${where}`;
+  return `the state of ${id} has ${size} characters of JSON after ${after}; the limit is ${limit}${where}`;
 }
 
 /** The path of the innermost field that has more than half of the characters. */

@@ -1,6 +1,6 @@
 /** Wrong services of lab 3C: snapshots, and the eviction of sessions. */
 import type { Edit } from '../../grade/sandbox/bundle.ts';
-import { mutantsOf } from '../mutant.ts';
+import { editsOf, mutantsOf } from '../mutant.ts';
 import { inService, LINES, serverImports } from '../service-edits.ts';
 
 const saves = 'saveSnapshot(index, state.replicated)';
@@ -311,6 +311,11 @@ export const mutants3C = mutantsOf('3C', {
       one evicts the first, which gives up its first write.`,
     source: 'dissertation §6.3',
     edits: inService.sessions('usedAt: clock, number: 0', 'usedAt: 0, number: 0'),
+  },
+  'large-map-has-no-size': {
+    story: `A map of more than 16 keys forgets its size. With a higher limit than that, no session is evicted.`,
+    source: 'dissertation §6.3',
+    edits: editsOf('service/map.ts')('{ size: pairs.length,', '{ size: 0,'),
   },
   'lost-proposal-stops-snapshots': {
     story: `A follower takes no snapshot while one of its proposals is open. If that entry was replaced, the log grows until
