@@ -243,6 +243,9 @@ function writing({ name, type, isOptional }: GoField, all: readonly GoField[]): 
 
 function written(type: string, value: string, to: string): string {
   if (['int', 'string', 'bool'].includes(type)) return `${to}.${type}(${value})`;
+  const owner = { 'v.Own': 'Own', 'v.Body': 'Custom.Body' }[value];
+  // Commands and the data of snapshots come from the grader, so they need no check.
+  if (owner !== undefined) return `${to}.json("${owner}", ${value})`;
   if (type === 'JSON') return `${to}.raw(string(${value}))`;
   if (/^(Role|TimerName|\w+Kind)$/.test(type)) return `${to}.string(string(${value}))`;
   if (type.startsWith('map')) return `${to}.indexes(${value})`;

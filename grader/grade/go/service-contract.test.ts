@@ -30,7 +30,7 @@ it.each([
 
 it.each([
   ['Operation', /(?<=OperationType = ")\w+/g],
-  ['CommonEffect', /(?<=\*Node\).*emit\(")(?!note)\w+/g],
+  ['CommonEffect', /(?<=\*Node\).*\s+emit\(")(?!note)\w+/g],
   ['ServiceEffect', /(?<=\*ServiceEnvironment\) .*\s+emit\(")\w+/g],
   ['ClientEffect', /(?<=\*ClientEnvironment\) .*\s+emit\(")\w+/g],
 ])('%s has the same types in Go', (name, pattern) => {

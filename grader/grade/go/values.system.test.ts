@@ -4,8 +4,13 @@ import { expect, it } from 'vitest';
 import { GO_SKELETON, goCopy } from '../../testing/go.test-helper.ts';
 
 it('Encode and Decode keep a value, or say why they cannot', async () => {
-  const replace = readFileSync(new URL('values_test.go', import.meta.url), 'utf8');
-  const cwd = goCopy([{ file: 'contract/values_test.go', find: '', replace }], GO_SKELETON);
-  const { stdout } = await execa('go', ['test', '-vet=off', './contract'], { cwd });
+  const tests = ['values_test.go', 'generated_values_test.go'].map((name) => ({
+    file: `contract/${name}`,
+    find: '',
+    replace: readFileSync(new URL(name, import.meta.url), 'utf8'),
+  }));
+  const env = { NODE: process.execPath, SEED: process.env['RAFT_LAB_TEST_SEED'] ?? '1' };
+  const cwd = goCopy(tests, GO_SKELETON);
+  const { stdout } = await execa('go', ['test', '-vet=off', './contract'], { cwd, env });
   expect(stdout).toMatch(/^ok/);
 });

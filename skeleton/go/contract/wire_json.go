@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf16"
+	"unicode/utf8"
 )
 
 type reader struct {
@@ -75,8 +77,42 @@ func (r *reader) string() string {
 			}
 		}
 	}
-	text, _ := strconv.Unquote(r.raw())
-	return text
+	if text := r.raw(); text[0] == '"' {
+		return unescaped(text[1 : len(text)-1])
+	}
+	return ""
+}
+
+// unescaped reverses writer.string, also for halves of surrogate pairs.
+func unescaped(text string) string {
+	var plain []byte
+	for {
+		before, rest, isFound := strings.Cut(text, `\`)
+		if plain = append(plain, before...); !isFound {
+			return string(plain)
+		}
+		if rest[0] != 'u' {
+			plain, text = append(plain, "\b\f\n\r\t\"\\/"[strings.IndexByte(`bfnrt"\/`, rest[0])]), rest[1:]
+			continue
+		}
+		c := hexRune(rest[1:5])
+		if text = rest[5:]; strings.HasPrefix(text, `\u`) && utf16.DecodeRune(c, hexRune(text[2:6])) != utf8.RuneError {
+			c, text = utf16.DecodeRune(c, hexRune(text[2:6])), text[6:]
+		}
+		switch {
+		case c>>7 == 0xdc80>>7:
+			plain = append(plain, byte(c))
+		case utf16.IsSurrogate(c):
+			plain = append(plain, 0xed, 0x80|byte(c>>6)&0x3f, 0x80|byte(c)&0x3f)
+		default:
+			plain = utf8.AppendRune(plain, c)
+		}
+	}
+}
+
+func hexRune(digits string) rune {
+	number, _ := strconv.ParseUint(digits, 16, 16)
+	return rune(number)
 }
 
 func (r *reader) int() int {
@@ -132,14 +168,81 @@ func (w *writer) bool(value bool) { w.text = strconv.AppendBool(w.text, value) }
 func (w *writer) string(value string) {
 	const hex = "0123456789abcdef"
 	text := append(w.text, '"')
-	for at := range len(value) {
-		if c := value[at]; c < ' ' || c == '"' || c == '\\' {
-			text = append(text, '\\', 'u', '0', '0', hex[c/16], hex[c%16])
-		} else {
+	for at := 0; at < len(value); at++ {
+		if c := value[at]; c >= ' ' && c < utf8.RuneSelf && c != '"' && c != '\\' {
 			text = append(text, c)
+			continue
+		}
+		c, size := firstRune(value[at:])
+		if at += size - 1; c == '"' || c == '\\' {
+			text = append(text, '\\', byte(c))
+		} else if c < ' ' || utf16.IsSurrogate(c) {
+			text = append(text, '\\', 'u', hex[c>>12], hex[c>>8&15], hex[c>>4&15], hex[c&15])
+		} else {
+			text = utf8.AppendRune(text, c)
 		}
 	}
 	w.text = append(text, '"')
+}
+
+// firstRune turns a byte that is not UTF-8 into one of the surrogates U+DC80 to U+DCFF, like Python's surrogateescape.
+// The three bytes of any other surrogate become that one, unless it could form a pair with the next.
+func firstRune(text string) (rune, int) {
+	if c, size := utf8.DecodeRuneInString(text); c != utf8.RuneError || size > 1 {
+		return c, size
+	}
+	if len(text) >= 3 && text[0] == 0xed && text[1]>>5 == 0b101 && text[2]>>6 == 0b10 {
+		c := 0xd000 | rune(text[1]&0x3f)<<6 | rune(text[2]&0x3f)
+		if next, size := utf8.DecodeRuneInString(text[3:]); c>>7 != 0xdc80>>7 && (next != utf8.RuneError || size != 1) {
+			return c, 3
+		}
+	}
+	return 0xdc00 | rune(text[0]), 1
+}
+
+// json writes JSON that a submission has made.
+func (w *writer) json(owner string, text JSON) {
+	checkJSON(owner, string(text), true)
+	w.raw(string(text))
+}
+
+// checkJSON returns how deeply a text is nested. It checks the words and the brackets, and the grader checks the rest.
+// If the text travels, the grader must also be able to keep its numbers and bytes.
+func checkJSON(owner, text string, travels bool) (levels int) {
+	depth, isValid := 0, !travels || utf8.ValidString(text)
+	for at := 0; at < len(text) && isValid; at++ {
+		switch text[at] {
+		case '"':
+			for at++; at < len(text) && text[at] != '"'; at++ {
+				if text[at] == '\\' {
+					at++
+				}
+			}
+			isValid = at < len(text)
+		case '{', '[':
+			depth++
+			levels = max(levels, depth)
+		case '}', ']':
+			depth--
+		case ',', ':', ' ', '\t', '\r', '\n':
+		default:
+			from := at
+			for at+1 < len(text) && text[at+1] > ' ' && text[at+1] != ',' && text[at+1] != ']' && text[at+1] != '}' {
+				at++
+			}
+			if word := text[from : at+1]; word != "true" && word != "false" && word != "null" {
+				number, err := strconv.ParseFloat(word, 64)
+				isValid = err == nil
+				if isValid && travels && len(word) > 15 && !strings.ContainsAny(word, ".eE") && strconv.FormatFloat(number, 'f', -1, 64) != word {
+					panic(owner + " holds the number " + word + ", which the grader would round. Use a string")
+				}
+			}
+		}
+	}
+	if !isValid || depth != 0 {
+		panic(owner + " has the type JSON, but holds no valid JSON. Make it with contract.Encode")
+	}
+	return levels
 }
 
 func (id *ServerID) write(w *writer) {
