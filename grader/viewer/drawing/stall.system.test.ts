@@ -12,7 +12,7 @@ describe('the picture of a run without progress', () => {
     ['lonely-server-waits', '2A.6', 2, 'did not become leader'],
     ['never-goes-back', '2B.7', 126, 'but left nextIndex'],
     ['commit-index-never-in-heartbeats', '2B.2', 1848, 'leaderCommit 0'],
-    ['no-vote-for-oneself-counted', '2A.5', 23, 'did not become leader'],
+    ['no-vote-for-oneself-counted', '2A.5', 17, 'without its own vote'],
     // The server has no timer, but needs none: it waits to be added.
     ['votes-for-no-stranger', '2E.32', 15, 'did not give its free vote'],
   ] as const)('%s in %s opens at #%i, and has few columns', async (mutant, scenario, n, text) => {
