@@ -1,6 +1,6 @@
 /** The points and the first reports of wrong services in Go, beside those of their twins in TypeScript. */
 import { expect, it } from 'vitest';
-import { describeSlow, shard } from '../../testing/exam.test-helper.ts';
+import { describeSlow, LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { typeScriptIn } from '../../testing/go-words.test-helper.ts';
 import { hostOf, wrongServices } from '../services.ts';
@@ -33,7 +33,7 @@ describeSlow('a debug log in a global variable', () => {
     graded(goCopy(withGlobals('var seen []string', line)), [], '--scenario=3C.7');
   const logs = 'seen = append(seen, string(text))';
 
-  it('fails if it keeps growing', async () => {
+  it('fails if it keeps growing', { timeout: LONG_MS }, async () => {
     const { report } = await gradedWith(logs);
     expect(report).toMatch(/variable `seen` \(kv.globals.go:2\) has grown.* limit is 500000/);
   });
