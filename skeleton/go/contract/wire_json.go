@@ -166,15 +166,21 @@ func (w *writer) int(value int)   { w.text = strconv.AppendInt(w.text, int64(val
 func (w *writer) bool(value bool) { w.text = strconv.AppendBool(w.text, value) }
 
 func (w *writer) string(value string) {
+	for at := range len(value) {
+		if c := value[at]; c < ' ' || c >= utf8.RuneSelf || c == '"' || c == '\\' {
+			w.escaped(value)
+			return
+		}
+	}
+	w.text = append(append(append(w.text, '"'), value...), '"')
+}
+
+func (w *writer) escaped(value string) {
 	const hex = "0123456789abcdef"
 	text := append(w.text, '"')
-	for at := 0; at < len(value); at++ {
-		if c := value[at]; c >= ' ' && c < utf8.RuneSelf && c != '"' && c != '\\' {
-			text = append(text, c)
-			continue
-		}
-		c, size := firstRune(value[at:])
-		if at += size - 1; c == '"' || c == '\\' {
+	for value != "" {
+		c, size := firstRune(value)
+		if value = value[size:]; c == '"' || c == '\\' {
 			text = append(text, '\\', byte(c))
 		} else if c < ' ' || utf16.IsSurrogate(c) {
 			text = append(text, '\\', 'u', hex[c>>12], hex[c>>8&15], hex[c>>4&15], hex[c&15])

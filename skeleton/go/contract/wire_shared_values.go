@@ -28,6 +28,7 @@ type block struct {
 
 type sharing struct {
 	uses   map[span]int
+	count  int
 	blocks map[span]*block
 	// The number of the last block that was written.
 	number int
@@ -75,6 +76,7 @@ func (e *encoder) reference(v reflect.Value, depth int) {
 	}
 	if s.from < s.to {
 		e.uses[s]++
+		e.count++
 	}
 	b, isNew := e.blocks[s], e.uses[s] <= 1
 	if !isNew && running != nil && running.replicated.from <= s.from && s.from < running.replicated.to &&
@@ -113,7 +115,7 @@ func (e *encoder) target(v reflect.Value, depth int) {
 
 // findBlocks ends the first pass, and returns true if a second one is needed.
 func (e *encoder) findBlocks() (isShared bool) {
-	if len(e.uses) == 0 {
+	if e.count < 2 {
 		return false
 	}
 	e.blocks = map[span]*block{}
