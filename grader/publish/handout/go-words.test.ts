@@ -1,6 +1,6 @@
 /** A student in Go reads no name and no trap of TypeScript. `mutants/go/words.exam.test.ts` reads whole reports. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { optionalHints } from '../../../labs/hints/optional.ts';
 import { allLabs } from '../../../labs/optional.ts';
@@ -36,22 +36,27 @@ it('the guide and the hints for all rules have only Go', () => {
   expect([GUIDE, ...hints].flatMap((text) => typeScriptIn(text))).toEqual([]);
 });
 
-/** The folders whose texts can become a verdict or a step of a report. True for those of lab 3. */
+/** The beginnings of the paths whose texts can become a verdict or a step of a report. True for those of lab 3. */
 const SOURCES = {
   'grader/checkers': false,
   'grader/run/report': false,
   'grader/run/search': false,
+  'grader/run/world': false,
+  'labs/puppet': false,
+  'labs/service-': true,
   'grader/service/properties': true,
   'grader/service/report': true,
   'grader/service/world': true,
   ...Object.fromEntries(inGo.map((lab) => [`labs/${lab.id}`, isServiceLab(lab)])),
 };
 
-it.each(Object.entries(SOURCES))('each sentence in %s has only Go', (folder, isOfService) => {
-  const files = readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' });
+it.each(Object.entries(SOURCES))('each sentence in %s has only Go', (start, isOfService) => {
+  const files = readdirSync(join(ROOT, dirname(start)), { recursive: true, encoding: 'utf8' })
+    .map((file) => `${dirname(start)}/${file}`)
+    .filter((file) => file.startsWith(start));
   const code = files
-    .filter((file) => file.endsWith('.ts') && !/test|disk|^file\.ts/.test(file))
-    .map((file) => read(`${folder}/${file}`))
+    .filter((file) => file.endsWith('.ts') && !/test|disk|\/file\.ts/.test(file))
+    .map((file) => read(file))
     .join('\n')
     .replace(/\/\*.*?\*\/|^ *\/\/.*?$/gms, '')
     // Rules and scenarios are in the tests above.
