@@ -239,6 +239,16 @@ describe('in labs 2F and 2G, a puppet', () => {
   });
 });
 
+it.each([
+  ['a denial of the contract', { granted: false }, { granted: true }],
+  ['silence', undefined, { granted: true }],
+  ['a response of its own', { vote: 'no' }, { vote: 'no' }],
+])("in other labs, a puppet answers the contract's pre-vote after %s", (_, own, body) => {
+  const raft = asking('PreVoteRequest', { lastLogIndex: 0, lastLogTerm: 0 }, () => own);
+  const scenario = scenarioOf((world) => world.run(150), { setup });
+  expect(said(playOn(subjectOf(raft), scenario, { record: true }))).toMatchObject([{ body }]);
+});
+
 it('on a slow disk, a puppet gives an answer that waits for a write', () => {
   const plain = asking('Poll', null, () => undefined);
   const message = { ...word, from: 'p' };

@@ -82,8 +82,15 @@ export class PuppetServer implements ScriptedServer {
       if (hasName(message, 'PreVoteRequest')) this.#answerPreVote(message);
       return;
     }
+    const answers = this.#answersOfSubmission(message);
+    // One Raft can serve all labs, as in Go. Its lease after a restart must not deny a pre-vote in the others either.
+    const isDue = hasName(message, 'PreVoteRequest') && message.term >= this.#term;
+    if (isDue && answers.every(isDenial)) {
+      this.#answerPreVote(message);
+      return;
+    }
     this.#borrowed = { message, at: now };
-    for (const answer of this.#answersOfSubmission(message)) this.send(answer);
+    for (const answer of answers) this.send(answer);
   }
 
   /**
@@ -134,4 +141,8 @@ export class PuppetServer implements ScriptedServer {
     answersTo({ type: 'restart' });
     return answersTo({ type: 'deliver', message });
   }
+}
+
+function isDenial(answer: Custom): boolean {
+  return hasName(answer, 'PreVoteResponse') && !answer.body.granted;
 }
