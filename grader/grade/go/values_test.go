@@ -119,6 +119,15 @@ func TestEnvironment(t *testing.T) {
 	expect(t, again(struct{ part inner }{inner{&ServiceEnvironment{}}}).part.env == running.env, true)
 }
 
+// Encode has always left out such a field, and submissions rely on it.
+func TestFieldWithFunction(t *testing.T) {
+	type request struct {
+		number int
+		done   func()
+	}
+	expect(t, Encode(request{1, func() {}}), `{"number":1}`)
+}
+
 func TestRefusals(t *testing.T) {
 	type hiding struct {
 		header
@@ -129,7 +138,7 @@ func TestRefusals(t *testing.T) {
 	}
 	type Body struct {
 		err  error
-		done func()
+		done []func()
 		raw  JSON
 		any  any
 	}
@@ -159,7 +168,7 @@ func TestRefusals(t *testing.T) {
 			env.Snapshot(1, s.Replicated)
 		},
 		"Server.wait holds a value of the type chan int":      func() { serve(&Server{wait: make(chan int)}) },
-		"Body.done holds a function":                          func() { env.Propose(Body{done: func() {}}) },
+		"Body.done holds a function":                          func() { env.Propose(Body{done: []func(){func() {}}}) },
 		"Body.raw has the type JSON, but":                     func() { Encode(Body{raw: "hello"}) },
 		"Body.raw holds the number 9007199254740993":          func() { Encode(Body{raw: "[9007199254740993]"}) },
 		"Own holds the number 9007199254740993":               func() { (&PersistentState{Own: "9007199254740993"}).write(&writer{slot: &slot{}}) },
