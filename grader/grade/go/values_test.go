@@ -128,6 +128,17 @@ func TestFieldWithFunction(t *testing.T) {
 	expect(t, Encode(request{1, func() {}}), `{"number":1}`)
 }
 
+type redirect struct{ leader ServerID }
+
+func (r *redirect) Error() string { return "ask " + string(r.leader) }
+
+func TestOwnErrorType(t *testing.T) {
+	type reply struct{ err error }
+	var found *redirect
+	expect(t, errors.As(again(reply{&redirect{"s2"}}).err, &found), true)
+	expect(t, found, &redirect{"s2"})
+}
+
 func TestRefusals(t *testing.T) {
 	type hiding struct {
 		header
@@ -152,9 +163,10 @@ func TestRefusals(t *testing.T) {
 	second := func() any { type twin bool; return twin(true) }()
 	env := &ServiceEnvironment{}
 	for message, action := range map[string]func(){
-		"Body.err holds an error, which the grader cannot copy. Use a string": func() {
+		"Body.err holds an error of the package errors, which the grader cannot copy. Use a string": func() {
 			env.Send("c1", Body{err: errors.New("wrong leader")})
 		},
+		"Body.err holds an error of the package fmt":         func() { Encode(Body{err: fmt.Errorf("%w", &redirect{})}) },
 		"Server.logger holds a value of the type log.Logger": func() { serve(&Server{logger: log.Default()}) },
 		"Server.text holds a value of the type strings.Builder": func() {
 			s := &Server{}
