@@ -206,6 +206,20 @@ func TestRefusals(t *testing.T) {
 	}
 }
 
+func TestParallelTests(t *testing.T) {
+	for first := range 4 {
+		t.Run("", func(t *testing.T) {
+			t.Parallel()
+			for number := first; number < 40_000; number += 4 {
+				new(Node).SetTimer(number)
+				if got := Decode[header](Encode(header{number})); got.number != number {
+					t.Fatal(got, number)
+				}
+			}
+		})
+	}
+}
+
 func panicOf(action func()) (text string) {
 	defer func() {
 		if value := recover(); value != nil {
