@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { inLanguage, withGoNames } from './in-language.ts';
+import { wrap } from './report/story.ts';
 
 describe('inLanguage', () => {
   const page = [
@@ -61,6 +62,14 @@ describe('withGoNames', () => {
       'ClientRequest on s1 panics (log.go:3): commitIndex',
     ],
   ])('changes %j', (text, go) => expect(withGoNames(text)).toBe(go));
+
+  it.each([`notes "${'votedFor null, '.repeat(9)}"`, `s1 panics: ${'votedFor null, '.repeat(9)}.`])(
+    'keeps the wrapped lines of %j',
+    (own) => {
+      const lines = (name: string): string => wrap(['#1', own, name]).join('\n');
+      expect(withGoNames(lines('commitIndex'))).toBe(lines('CommitIndex'));
+    },
+  );
 
   it.each([
     ['client.receive, service.start', 'Client.Receive, startService'],

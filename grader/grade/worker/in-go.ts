@@ -19,6 +19,9 @@ export function inOwnLanguage({ raft, service }: JobSubjects, doJob: JobHandler)
     // Only code that the kit has built from Go has probes.
     if (!(code && 'probed' in code && code.probed)) return report;
     const spell = (line: string): string => withGoNames(line, isOfService);
+    // A quote can span several lines.
+    const spellAll = (lines: readonly string[]): string[] =>
+      lines.length === 0 ? [] : spell(lines.join('\n')).split('\n');
     const prose = (line: string): string => inLanguage(line, 'go', isOfService);
     const result = {
       ...report.result,
@@ -31,13 +34,13 @@ export function inOwnLanguage({ raft, service }: JobSubjects, doJob: JobHandler)
           ...report,
           result: { ...result, handler: handler && goHandler(handler) },
           // The steps of a run that passed are the submission's own output.
-          steps: verdict === 'passed' ? report.steps : report.steps.map(spell),
+          steps: verdict === 'passed' ? report.steps : spellAll(report.steps),
           explanation: report.explanation.map(spell),
         };
       case 'searched':
-        return { ...report, result, steps: report.steps.map(spell) };
+        return { ...report, result, steps: spellAll(report.steps) };
       case 'replayed':
-        return { ...report, lines: report.lines.map(spell) };
+        return { ...report, lines: spellAll(report.lines) };
       case 'explained':
         return { ...report, result, forbidden: report.forbidden.map(spell) };
       default:
