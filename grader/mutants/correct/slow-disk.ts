@@ -127,8 +127,8 @@ export const diskVariants = variantsOf({
     edits: asksEarlyIf('s.next !== null && s.stored === s.begun'),
   },
   'alone-leads-and-rejects': {
-    story:
-      'A server that is alone leads at once, but rejects all proposals until its vote is stored.',
+    story: `A server that is alone leads at once. Until its vote is stored, it rejects all proposals, and holds its requests
+      to a server that it has just removed.`,
     hasSlowDisk: true,
     edits: [
       writes(
@@ -136,6 +136,7 @@ export const diskVariants = variantsOf({
         `core.electionTimeout(s.role === 'leader' ? s
           : { ...s, ownMatchIndex: 0, begunIndex: 0, voteIn: s.begun + 1 }, env)`,
       ),
+      writes('? needed : 0', '? needed : (s.voteIn ?? 0)'),
       ...['clientRequest', 'changeServers'].map((name) =>
         writes(
           `layered(core.${name})`,
