@@ -21,11 +21,12 @@ export function isLinkProved(
   proved: Set<string>,
   options: SpecOptions,
 ): boolean {
-  const { link } = plan;
+  const { link, replacements } = plan;
   const open = plan.obligations.filter(({ smt }) => !proved.has(smt));
   print([
     '',
     `Proving that ${link.of}.tla implements Core.tla: ${counted(open.length, 'obligation')}.`,
+    ...Object.entries(replacements).map(([name, by]) => `As in its models: ${name} <- ${by}`),
   ]);
   const progress = new ProgressLine();
   let done = 0;

@@ -84,6 +84,15 @@ it('refuses to replace its searches with a few walks', async () => {
   expect(code).toBe(2);
 });
 
+it('refuses a module of which the models read another copy', async () => {
+  const folder = folderWith();
+  mkdirSync(join(folder, 'models'));
+  writeFileSync(join(folder, 'models', 'Core.tla'), CORE);
+  const { code, text } = await raftLab('spec', 'prove', '--folder', folder);
+  expect(text).toMatch(/A model can read .*models.Core.tla instead of/);
+  expect(code).toBe(2);
+});
+
 it('refuses a module that is no file', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'raft-prove-'));
   mkdirSync(join(folder, 'Logs.tla'));

@@ -20,7 +20,7 @@ import {
 } from './scope.ts';
 import { anyMember } from './sets.ts';
 import { and, FALSE, implies, type SmtTerm, TRUE } from './terms.ts';
-import { either, type LinkValue, some, unknownsNamed } from './values.ts';
+import { either, type LinkValue, some } from './values.ts';
 
 export class CoreRun {
   /** Raft's variables keep their values, and Core's change with each step. */
@@ -105,7 +105,7 @@ export class CoreRun {
             some(set, () => TRUE),
           ),
         );
-        const { guard, value } = anyMember(set, unknownsNamed(this.#proof.newName()));
+        const { guard, value } = anyMember(set, this.#proof.newUnknowns());
         this.#proof.assume(implies(when, guard));
         return withLocal(inner, name, value);
       }, scope),

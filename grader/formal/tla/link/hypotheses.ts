@@ -4,6 +4,7 @@ import { IdentityCache } from './cache.ts';
 import type { ValueCondition } from './definedness.ts';
 import { script } from './script.ts';
 import { and, conjunctsOf, implies, not, type SmtTerm, subterms } from './terms.ts';
+import { type Unknowns, unknownsNamed } from './values.ts';
 
 /** An action with the branch that it takes, or another part of the proof. */
 export interface ProofTopic {
@@ -37,6 +38,9 @@ function asideIn(term: SmtTerm): readonly RegExp[] {
   });
 }
 
+/** Counts the choices of all proofs, because one proof can take over the hypotheses of another. */
+let choices = 0;
+
 /** A part of a proof: its hypotheses grow, and each claim may use those before it. */
 export class LinkProof {
   readonly given: SmtTerm[];
@@ -57,9 +61,9 @@ export class LinkProof {
     return part;
   }
 
-  /** Returns a name that no hypothesis has yet. */
-  newName(): string {
-    return `picked${this.#names++}`;
+  /** Returns unknowns that no other choice has. Their name only orders the solver's input. */
+  newUnknowns(): Unknowns {
+    return unknownsNamed(`picked${this.#names++}`, [], ++choices);
   }
 
   assume(hypothesis: SmtTerm): void {

@@ -5,15 +5,17 @@ import {
   definitionsOf,
   nameOf,
   type ProofModules,
+  readModule,
   required,
 } from '../proof/modules.ts';
 import { refuse, unsupported } from '../proof/symbolic.ts';
 import { standardModules } from '../standard/index.ts';
 import type { Definition, Expr, Instance, Module } from '../syntax/ast.ts';
+import { parseConfig } from '../syntax/config.ts';
 import type { Parse } from '../syntax/parse.ts';
 import { conditionsOf } from './definedness.ts';
 import { placed, setAt } from './evaluate.ts';
-import { isStandard } from './operators.ts';
+import { modelsOf, replacementsOf } from './replacements.ts';
 import { type LinkNames, scopeOf } from './scope.ts';
 import { LogSorts } from './sequences.ts';
 import { allOfSort, groupOf, SERVERS } from './sets.ts';
@@ -26,7 +28,7 @@ export interface LinkedModule {
   readonly spec: string;
   readonly root: string;
   readonly coupling: string;
-  /** As `Belongs <- JointBelongs` in a model. */
+  /** The definitions of the coupling that the link replaces. Those of the module come from its models. */
   readonly replaced: Readonly<Record<string, string>>;
   /** The model that can show a state in which a rule fails. */
   readonly model: string;
@@ -41,15 +43,7 @@ export const RAFT_LINK: LinkedModule = {
   model: 'MCRules',
 };
 
-const JOINT = [
-  'Belongs',
-  'Committable',
-  'CountVotes',
-  'CurrentVoters',
-  'StoredVoters',
-  'Entry',
-  'Snapshot',
-];
+const JOINT = ['CurrentVoters', 'StoredVoters', 'Entry', 'Snapshot'];
 
 export const EXTENSION_LINKS: readonly LinkedModule[] = [
   {
@@ -72,6 +66,8 @@ export const EXTENSION_LINKS: readonly LinkedModule[] = [
 
 export interface LinkModules {
   readonly link: LinkedModule;
+  /** The replacements that the models of the module share. */
+  readonly replacements: LinkedModule['replaced'];
   readonly proof: ProofModules;
   readonly names: LinkNames;
   readonly coreNames: LinkNames;
@@ -101,15 +97,17 @@ const CONSTANTS = new Map<string, LinkValue>([
   ['Nil', NIL],
 ]);
 
+/** @param models - The names of all models in the folder. */
 export function readLink(
   link: LinkedModule,
   proof: ProofModules,
   parse: Parse,
   readModuleText: (file: string) => string,
+  models: readonly string[],
 ): LinkModules {
   const parsed = new Map(Object.values(proof).map((module: Module) => [module.at.file, module]));
   const read = (name: string): Module => {
-    const module = parsed.get(`${name}.tla`) ?? parse(readModuleText(`${name}.tla`), `${name}.tla`);
+    const module = parsed.get(`${name}.tla`) ?? readModule(name, parse, readModuleText);
     parsed.set(`${name}.tla`, module);
     return module;
   };
@@ -122,16 +120,25 @@ export function readLink(
     assumption(text, modules, parse) ?? refuse(root, `the proof needs ASSUME ${text}`);
   ASSUMPTIONS.forEach(assumed);
   const instance = instanceOfProof(extended('Link'));
-  const names = namesOf(modules, link.replaced);
+  const rules = [...extendedBy(extended(link.of), read)].flatMap(definitionsOf);
+  const rule = rules.find(({ name }) => Object.hasOwn(link.replaced, name));
+  if (rule !== undefined) refuse(rule, `${link.root}.tla replaces ${rule.name}; rename this one`);
+  const configs = modelsOf(link, models).map((name) => `${name}.cfg`);
+  const replacements = replacementsOf(
+    rules,
+    new Map(configs.map((file) => [file, parseConfig(readModuleText(file), file)])),
+  );
+  const names = namesOf(modules, { ...link.replaced, ...replacements });
   const coreNames = coreNamesOf(proof, instance, extended('Link'), names);
   const coreVariables = [...coreNames.variables.values()];
   return {
     link,
+    replacements,
     proof,
     names: { ...names, instances: new Map([[String(instance.name), coreNames]]) },
     coreNames,
     raftVariables: [...names.variables.keys()].filter((name) => !coreVariables.includes(name)),
-    spec: required(extended(link.of), link.spec),
+    spec: names.definitions.get(required(extended(link.of), link.spec).name) as Definition,
     coupling: names.definitions.get(link.coupling) ?? required(root, link.coupling),
     properties: extended('RaftProperties'),
     counting: assumed(COUNTING),
@@ -179,8 +186,6 @@ export function namesOf(modules: readonly Module[], replaced: LinkedModule['repl
   const [root = null] = modules.slice(-1);
   const defined = (name: string): Definition =>
     own.get(name) ?? refuse(root as Module, `${name} is not defined; the proof needs it`);
-  const redefined = [...own.values()].find(({ name }) => isStandard(name));
-  if (redefined !== undefined) unsupported(redefined, `a new meaning of ${redefined.name}`);
   const definitions = new Map(own);
   for (const [old, name] of Object.entries(replaced))
     definitions.set(defined(old).name, defined(name));
@@ -214,6 +219,8 @@ function coreNamesOf(
   names: LinkNames,
 ): LinkNames {
   const renamed = new Map(instance.substitutions.map(({ name, value }) => [name, nameOf(value)]));
+  if (renamed.size < instance.substitutions.length)
+    refuse(instance, 'this INSTANCE substitutes a name twice');
   const variables = new Map(variablesOf(core).map((name) => [name, renamed.get(name) ?? name]));
   if (`${[...variables.values()].sort()}` !== `${variablesOf(link).sort()}`) {
     refuse(instance, 'the variables of Link.tla must stand for those of Core.tla, one for one');

@@ -74,9 +74,6 @@ const OPERATORS = new Map<string, (...args: LinkValue[]) => LinkValue>([
   ['Append', (a, item) => joined(expectKind('sequence', a), tupleOf([item]))],
 ]);
 
-/** True for a name that the translator, or an assumption on which it relies, takes from a standard module. */
-export const isStandard = (name: string): boolean => OPERATORS.has(name) || name === 'IsFiniteSet';
-
 export function applyStandard(
   name: string,
   args: readonly LinkValue[],

@@ -1,5 +1,5 @@
 /** The kit's link, with edits. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { SPEC } from '../../spec-folder.ts';
 import { tlaParser } from '../load.ts';
@@ -12,21 +12,30 @@ const parse = await tlaParser();
 
 export const specText = (file: string): string => readFileSync(join(SPEC, file), 'utf8');
 
-/** A file, a text in it, and what replaces that text. */
+const MODELS = readdirSync(SPEC).flatMap((file) => file.match(/.*(?=\.cfg$)/) ?? []);
+
+/** A file, a text in it, and what replaces that text. A file that does not exist is empty. */
 export type ModuleEdit = readonly [file: string, right: string | RegExp, wrong: string];
 
 export function linkWith(
   edits: readonly ModuleEdit[] = [],
   link: LinkedModule = RAFT_LINK,
+  models: readonly string[] = MODELS,
 ): LinkPlan {
   const readModuleText = (file: string): string =>
     edits
       .filter(([name]) => name === file)
-      .reduce((text, [, right, wrong]) => {
-        const edited = text.replace(right, wrong);
-        if (edited === text) throw new Error(`${file} lacks ${right}`);
-        return edited;
-      }, specText(file));
+      .reduce(
+        (text, [, right, wrong]) => {
+          const edited = text.replace(right, wrong);
+          if (edited === text) throw new Error(`${file} lacks ${right}`);
+          return edited;
+        },
+        existsSync(join(SPEC, file)) ? specText(file) : '',
+      );
   const modules = readModules(parse, readModuleText);
-  return planLink(readLink(link, modules, parse, readModuleText), lemmasOf(planProof(modules)));
+  return planLink(
+    readLink(link, modules, parse, readModuleText, models),
+    lemmasOf(planProof(modules)),
+  );
 }

@@ -40,7 +40,7 @@ const WRONG: readonly (readonly [string, readonly ModuleEdit[], string])[] = [
   ['a union with Nil', [guard(R`Nil \in UNION {{Nil}}`)], 'other sets than of servers'],
   ['a record that only some paths take for an entry', [guard(R`\E k \in Server : k \in {j \in {i} : "payload" \notin DOMAIN <<IF j = i THEN [term |-> 0] ELSE [payload |-> 0]>>[1]}`)], 'other records than entries'],
   ['a CHOOSE that compares with an undefined set', [guard(R`LET S == {1, 2} IN (CHOOSE a \in S : \A b \in <<S>>[2] : b <= a) # 2`)], 'anything but a name'],
-  ['a new meaning of Cardinality', [['Raft.tla', 'Sequences, FiniteSets', 'Sequences\nIsFiniteSet(S) == TRUE\nCardinality(S) == 1']], 'a new meaning of'],
+  ['a new meaning of Cardinality', [['Raft.tla', 'Sequences, FiniteSets', 'Sequences\nIsFiniteSet(S) == TRUE\nCardinality(S) == 1']], 'Cardinality already has a meaning'],
   ['an undefined Entry', [['RaftProperties.tla', '[term : Nat,', '[term : <<Nat>>[2],']], 'an Entry that may have no value'],
   ['a prime before its value', [only(R`\E i \in Server : role'[i] # Leader /\ Restart(i)`)], 'role has no value here'],
 ];

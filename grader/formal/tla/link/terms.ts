@@ -99,13 +99,14 @@ export const apply = (symbol: SmtSymbol, args: readonly SmtTerm[]): SmtTerm =>
 
 const symbols = new Map<string, SmtSymbol>();
 
-/** Applies a function about which the solver knows only its type. */
+/** Applies a function about which the solver knows only its type. `serial` tells apart functions of one name. */
 export function call(
   name: string,
   { sort, isNatural }: SmtType,
   args: readonly SmtTerm[],
+  serial = 0,
 ): SmtTerm {
-  const key = `${name} ${args.map((arg) => arg.sort)} ${sort} ${isNatural}`;
+  const key = `${name} ${serial} ${args.map((arg) => arg.sort)} ${sort} ${isNatural}`;
   const symbol = symbols.get(key) ?? { name, key, sort, isNatural };
   symbols.set(key, symbol);
   return apply(symbol, args);

@@ -17,7 +17,7 @@ export interface ProofModules {
 /** Reads the modules. Afterwards no name has two meanings, and no definition uses itself. */
 export function readModules(parse: Parse, readModuleText: (file: string) => string): ProofModules {
   const read = (name: string, bases: readonly string[], own: readonly Unit['type'][]): Module => {
-    const module = parse(readModuleText(`${name}.tla`), `${name}.tla`);
+    const module = readModule(name, parse, readModuleText);
     checkExtends(module, bases);
     for (const unit of module.units) {
       const isPlain = unit.type === 'definition' && !unit.local && !unit.isFunction;
@@ -34,15 +34,36 @@ export function readModules(parse: Parse, readModuleText: (file: string) => stri
   return { logs, core, proof };
 }
 
-/** Resolves the names of a module as the model checker does. */
+/** The translators know these operators by their names, so no module may give one another meaning. */
+export const STANDARD = ['Naturals', 'Sequences', 'FiniteSets'].flatMap(
+  (name) => standardModules.get(name) ?? [],
+);
+
+/** The parser gives these their meaning, and would ignore a definition. */
+const SYNTAX = String.raw`= # /= \in \notin /\ \land \/ \lor ~ \lnot \neg => <=> \equiv \X \times ' [] UNCHANGED TRUE FALSE`;
+
+/** Resolves the names of a module as the model checker does, and refuses each name with two meanings. */
 export function checkNames(root: Module, library: Library): void {
   const complaints: Complaint[] = [];
   const declared = (): Binding => ({ kind: 'value', value: false });
-  new Elaboration(
-    { library, complaints, base: baseScope() },
-    { constant: declared, variable: declared },
-  ).scopeOf(root);
-  if (complaints.length > 0) throw new SpecError(complaints);
+  const reserved = baseScope(STANDARD);
+  for (const name of SYNTAX.split(' ')) reserved.bind(name, declared());
+  for (const base of [baseScope(), reserved]) {
+    new Elaboration(
+      { library, complaints, base, isStrict: true },
+      { constant: declared, variable: declared },
+    ).scopeOf(root);
+    if (complaints.length > 0) throw new SpecError(complaints);
+  }
+}
+
+export function readModule(
+  name: string,
+  parse: Parse,
+  readModuleText: (file: string) => string,
+): Module {
+  const module = parse(readModuleText(`${name}.tla`), `${name}.tla`);
+  return module.name === name ? module : refuse(module, `this module must be named ${name}`);
 }
 
 function checkExtends(module: Module, bases: readonly string[]): void {

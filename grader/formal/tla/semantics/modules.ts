@@ -32,6 +32,8 @@ export interface ElaborationContext {
   readonly library: Library;
   readonly complaints: Complaint[];
   readonly base: Scope;
+  /** Also refuses a second meaning that EXTENDS or a named INSTANCE brings. TLC only warns of some of these. */
+  readonly isStrict?: boolean;
 }
 
 /** Returns the outermost scope, with the operators that are available in every module. */
@@ -96,7 +98,13 @@ export class Elaboration {
       if (!local) names.set(name, binding);
     };
     for (const { name, at } of module.extends) {
-      for (const [each, binding] of this.namesOf(name, at)) bind(each, binding);
+      for (const [each, binding] of this.namesOf(name, at)) {
+        const old = names.get(each) ?? binding;
+        const isSame = old === binding || (old.kind === 'builtin' && binding.kind === 'builtin');
+        if (this.#shared.isStrict && !isSame)
+          this.#refuse({ at, message: `${name} gives ${each} a second meaning; rename one` });
+        bind(each, binding);
+      }
     }
     const recursive = new Set<string>();
     for (const unit of module.units) this.#unit(unit, { scope, bind, recursive });
@@ -149,6 +157,7 @@ export class Elaboration {
       for (const [name, binding] of this.#instantiate(unit, scope)) bind(name, binding, unit.local);
       return;
     }
+    if (this.#shared.isStrict) checkNew(unit.name, unit.at, scope, this.#refuse);
     const { params } = unit;
     let known: Scope | null = null;
     const open = (args: readonly Binding[]): Scope => {

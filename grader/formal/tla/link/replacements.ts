@@ -1,0 +1,60 @@
+/** Reads the replacements of a module, such as `Belongs <- JointBelongs`, where TLC reads them: in its models. */
+import { STANDARD } from '../proof/modules.ts';
+import { refuse } from '../proof/symbolic.ts';
+import type { Definition } from '../syntax/ast.ts';
+import type { Config } from '../syntax/config.ts';
+import { familyOf } from '../tlc/models.ts';
+
+/** A model may narrow the choices of Raft.tla with its own definitions. The proof covers all choices. */
+const CHOICES =
+  /^(Remains|Answers|Replications|(Retry|Reply|Restart)Indexes|MayDisregard|FirstEntries)$/;
+
+/** The wide models add pre-votes, and MCThreeCandidates loses old messages. The proof makes no claim about either. */
+const OF_MODELS = [
+  'VoteCounts <- WideVoteCounts',
+  'Step <- StepAndLose',
+  'Receive <- ReceiveAndLose',
+];
+
+/** Returns the models of a module: for RaftJoint.tla, those whose names begin with `MCJoint`. */
+export function modelsOf(link: { readonly model: string }, all: readonly string[]): string[] {
+  return [...new Set([link.model, ...all])].filter(
+    (name) => name.startsWith('MC') && familyOf(name) === familyOf(link.model),
+  );
+}
+
+/**
+ * @param rules - The definitions of the module, and of those that it extends.
+ * @param configs - Its models, by file name.
+ * @throws SpecError unless all models have the same replacements.
+ */
+export function replacementsOf(
+  rules: readonly Definition[],
+  configs: ReadonlyMap<string, Config>,
+): Record<string, string> {
+  const isRule = (name: string): boolean => rules.some((each) => each.name === name);
+  const all = [...configs.values()].flatMap(({ constants }) =>
+    constants.flatMap(({ name, to, at }) => {
+      if (!isRule(name) && !STANDARD.some((each) => each.name === name)) return [];
+      const by = 'definition' in to ? to.definition : '';
+      if (isRule(name) && isRule(by)) return [{ name, by, at }];
+      if (CHOICES.test(name) || OF_MODELS.includes(`${name} <- ${by}`)) return [];
+      return refuse(
+        { at },
+        `the proof does not cover this meaning of ${name}; define it in the module, or move this model to models/`,
+      );
+    }),
+  );
+  for (const { name, by, at } of all) {
+    if (all.some((other) => other.name === by))
+      refuse({ at }, `${by} cannot replace ${name}, because it is replaced itself`);
+    for (const file of configs.keys()) {
+      if (all.some((other) => other.at.file === file && other.name === name && other.by === by))
+        continue;
+      refuse({ at }, `${file} lacks ${name} <- ${by}; all models of a module must share it`);
+    }
+    if (all.some((other) => other.name === name && other.by !== by))
+      refuse({ at }, `${name} has two replacements; remove one`);
+  }
+  return Object.fromEntries(all.map(({ name, by }) => [name, by]));
+}
