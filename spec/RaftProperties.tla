@@ -68,8 +68,15 @@ Electable(i) ==
 (* FIGURE 3                                                                *)
 
 \* At most one leader can be elected in a given term.
+\* This formula compares the leaders of one state. OneLeaderEver compares those of all states.
 ElectionSafety ==
     \A i, j \in Leaders : currentTerm[i] = currentTerm[j] => i = j
+
+\* Once a server has led a term, no other server ever leads it.
+\* It is proved (proof.md). A model needs a history variable for it, as in MCElected.tla.
+OneLeaderEver ==
+    \A i \in Server, t \in Nat :
+        [](i \in Leaders /\ currentTerm[i] = t => [](\A j \in Leaders : currentTerm[j] = t => j = i))
 
 \* A leader never overwrites or deletes entries in its log; it only appends new entries.
 LeaderAppendOnly ==
