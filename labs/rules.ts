@@ -8,6 +8,14 @@ export const heartbeatsAreRegular: Rule = {
   ...HARMLESS.unsettles,
 };
 
+export const leaderStays: Rule = {
+  id: 'leader-stays',
+  sentence:
+    'As long as heartbeats arrive, the leader stays leader and no server starts an election.',
+  paper: '§5.2',
+  ...HARMLESS.unsettles,
+};
+
 export const diskIsWhole: Rule = {
   id: 'disk-is-whole',
   sentence:

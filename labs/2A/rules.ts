@@ -12,14 +12,6 @@ export const majorityElects: Rule = {
   caps: true,
 };
 
-export const leaderStays: Rule = {
-  id: 'leader-stays',
-  sentence:
-    'As long as heartbeats arrive, the leader stays leader and no server starts an election.',
-  paper: '§5.2',
-  ...HARMLESS.unsettles,
-};
-
 export const freeVoteIsGranted: Rule = {
   id: 'free-vote-is-granted',
   sentence:

@@ -2,7 +2,9 @@
 import { lastIndex, type World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { accepts, cluster } from '../clusters.ts';
+import { EVERY_SINGLE } from '../journal.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
+import { ALL_HEARD } from '../stage.ts';
 import { atRest, stall, WRITE_MS_MAX, writesTake } from './stage.ts';
 
 const defaults: ScenarioDefaults = {
@@ -17,14 +19,21 @@ export const speed = scenarios(defaults, {
   '2H.7': {
     name: 'leader-writes-in-parallel',
     title: 'Two followers commit without the disk of their leader',
-    story: `The disk of the leader stalls for good. The leader must still apply the command. Then it crashes, and
-      restarts without the entry.`,
+    story: `The disk of the leader stalls for good, and one follower needs a snapshot. All servers must still apply two
+      commands. Then the leader crashes, and restarts without these entries.`,
+    setup: (random) => ({ ...cluster(3)(random), service: EVERY_SINGLE }),
     play(world) {
-      const [leader] = atRest(world);
+      const [leader, , other] = atRest(world);
+      world.crash(other);
+      world.agree('missed');
       const disk = stall(world, leader);
-      const { index } = accepts(world, leader, 'x');
-      const isApplied = (): boolean => world.state(leader).lastApplied >= index;
-      world.expect('the leader applies the command', isApplied, 2_000);
+      accepts(world, leader, 'x');
+      world.run(ALL_HEARD);
+      world.restart(other);
+      const { index } = accepts(world, leader, 'y');
+      const isApplied = (server: ServerId): boolean => world.state(leader).role === 'leader' && world.state(server).lastApplied >= index;
+      world.expect('the leader applies the commands', () => isApplied(leader));
+      world.expect('the followers apply the commands', () => world.servers.every(isApplied));
       world.restart(leader);
       disk.release();
       world.agree('at last');

@@ -84,6 +84,7 @@ export const diskHints: readonly Hint[] = [
     mistakes: [
       'The requests of a leader wait for its write, or queue behind a message that waits.',
       'The leader never commits beyond its own disk, even if a majority of other servers has the entry.',
+      'Some requests still wait: heartbeats, snapshots, or entries whose write has not begun.',
       'Each change begins a write, so the writes queue in front of the disk.',
       'The leader sends new entries only with a heartbeat, or only one in each request.',
     ],

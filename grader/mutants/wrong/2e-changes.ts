@@ -211,6 +211,24 @@ export const mutants2EChanges = mutantsOf('2E', {
     source: '§6, dissertation §4.2.2',
     edits: change.replication(STEPS_DOWN, ''),
   },
+  'leaves-at-a-replaced-removal': {
+    story: `A leader keeps the index of its own removal after that entry is replaced. When it leads again and commits that
+      index, it steps down, and the cluster needs another election.`,
+    source: 'dissertation §4.1, §4.2.2',
+    edits: [
+      importing('replication', 'armElectionTimer', 'timing'),
+      change.replication(
+        '[entry]) };',
+        '[entry]), leavesAt: payload.servers?.includes(env.id) === false ? index : s.leavesAt ?? 0 };',
+      ),
+      change.replication(
+        'const leftBehind =',
+        `if (s.commitIndex < s.leavesAt && s.leavesAt <= committed.state.commitIndex)
+          return stepDown({ ...committed, effects: [...committed.effects, armElectionTimer(env)] });
+        const leftBehind =`,
+      ),
+    ],
+  },
   'removed-server-never-stands': {
     story: `A server that is not in its newest configuration never starts an election, even if that configuration is
       uncommitted. In Figure 4.6 of the dissertation, no other server can win.`,
