@@ -31,7 +31,8 @@ export const speed = scenarios(defaults, {
       world.run(ALL_HEARD);
       world.restart(other);
       const { index } = accepts(world, leader, 'y');
-      const isApplied = (server: ServerId): boolean => world.state(leader).role === 'leader' && world.state(server).lastApplied >= index;
+      const isApplied = (server: ServerId): boolean =>
+        world.state(leader).role === 'leader' && world.state(server).lastApplied >= index;
       world.expect('the leader applies the commands', () => isApplied(leader));
       world.expect('the followers apply the commands', () => world.servers.every(isApplied));
       world.restart(leader);
