@@ -245,6 +245,11 @@ export const mutants3D = mutantsOf('3D', {
       ),
     ],
   },
+  'each-read-replaces-the-round': {
+    story: `A new read replaces the open round. No read returns while reads arrive faster than a round ends.`,
+    source: 'dissertation §6.4',
+    edits: inService.reads('mayBegin = s.round === null && ', 'mayBegin = '),
+  },
   'follower-remembers-the-last-round': {
     story: `A follower ignores a probe below the last round of the same server, even in a later term. After that server
       has restarted and leads again, no read returns.`,
