@@ -37,7 +37,7 @@ const ENDINGS: readonly ((stage: ServiceStage, term: LostTerm) => void)[] = [
   },
 ];
 
-/** What a scenario does in each term. */
+/** The actions of a scenario in each term. */
 export interface SecondTime {
   /** The clients whose calls wait when the term ends. */
   callers(): readonly Caller[];
