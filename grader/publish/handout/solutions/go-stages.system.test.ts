@@ -103,8 +103,8 @@ it('the solution of 3D has exactly the declarations of the complete service', as
     parseChapter(text)
       .declarations.map(({ code }) => code)
       .sort();
-  const files = [...(goServiceStages.at(-1)?.files ?? [])].filter(([name]) =>
-    name.startsWith('kv/'),
+  const files = [...(goServiceStages.at(-1)?.files ?? [])].filter(
+    ([name]) => name.startsWith('kv/') && name !== 'kv/example_test.go',
   );
   expect(files).toHaveLength(7);
   for (const [name, text] of files)
