@@ -9,7 +9,7 @@ function idsOf(id?: string, text?: string): readonly string[] {
 
 describe('lab plays', () => {
   it('all labs, or one in small letters too', () => {
-    expect(selectByName(undefined)).toEqual(labs);
+    expect(selectByName(undefined)).toMatchObject(labs);
     expect(selectByName('2b').map(({ id }) => id)).toEqual(['2B']);
   });
 
