@@ -63,10 +63,13 @@ export const again = scenarios(defaults, {
     story: `The same server leads again and again. Its terms end with a transfer that succeeds, is aborted or is
       unfinished. Each time it must win a new pre-vote, accept a command at once, deny pre-votes, and hand over to another
       target. That target's acknowledgement takes ${SLOW_ACK_MS} ms, and one request must be enough. At last, it must accept
-      a configuration.`,
+      a configuration. Before all that, a target wins with late votes, and must step down without a majority.`,
     setup: administered(5),
     play(world) {
       const [a, b, c] = settled(world);
+      mustCheckQuorumAfterSlowWin(world, a, b);
+      mustLeadAgain(world, a);
+      mustApply(world, real(world), 'at first');
       for (const [ending, end] of Object.entries(ENDINGS)) {
         world.record(`${a} ${ending}`);
         end(world, a, b);
@@ -99,6 +102,23 @@ function mustHandOver(world: World, leader: ServerId, target: ServerId): void {
   mustRejectCommand(world, leader);
   acks.release();
   world.expect(`the target ${target} becomes leader`, () => leads(world, target), THREE_TIMEOUTS);
+}
+
+/** Rule: a leader checks its quorum, also if the lease of its time as a follower has ended while it was a candidate. */
+function mustCheckQuorumAfterSlowWin(world: World, leader: ServerId, target: ServerId): void {
+  const repair = world.network.lose((m) => m.to === target && m.type === 'AppendEntriesRequest');
+  world.run(50);
+  const votes = world.network.hold((m) => m.type === 'RequestVoteResponse');
+  askForTransfer(world, leader, target);
+  world.run(12);
+  repair();
+  world.reach(`${target} gets a vote`, () => votes.messages[0]);
+  world.run(110);
+  votes.release();
+  const winner = aLeader(world);
+  world.network.isolate(winner);
+  mustStepDown(world, winner);
+  world.network.heal();
 }
 
 /** Goal: a server wins an election, unless it leads already. */

@@ -35,6 +35,12 @@ export const mutants2FAgain = mutantsOf('2F', {
       'servers: s.silent?.servers.length > peers(s, env).length ? s.silent.servers : peers(s, env) }',
     ),
   },
+  'candidate-starts-the-round': {
+    story: `A candidate whose lease ends starts the first round of its term. Its win cancels that timer, so it never steps
+      down.`,
+    source: 'dissertation §6.2',
+    edits: checkQuorum("s.role === 'leader' && s.silent?.term", 's.silent?.term'),
+  },
   'transfer-ends-at-first-heartbeat': {
     story: `A leader aborts a transfer at its next heartbeat. Under load, a distant target never takes over.`,
     source: 'dissertation §3.10',
