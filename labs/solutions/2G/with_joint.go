@@ -6,13 +6,15 @@ type Joint struct {
 	round Position
 }
 
-// It also keeps a transfer from making a learner the leader.
+// It also keeps a transfer, or late pre-votes, from making a learner the leader.
 func (s *Joint) HandleCustom(m contract.Custom) {
 	lists := s.voters()
 	switch {
 	case m.Name == "Reconfigure":
 		s.reconfigure(bodyOf[Reconfigure](m))
 	case m.Name == "TimeoutNow" && !s.mayLead():
+	case m.Name == "PreVoteResponse" && !s.mayLead():
+		s.learnTerm(m.Envelope)
 	case m.Name == "TransferLeadership" && !slices.Contains(lists[len(lists)-1], bodyOf[TransferLeadership](m).To):
 	default:
 		s.Steady.HandleCustom(m)
