@@ -11,6 +11,26 @@ allVars == <<mcVars, diskVars>>
 \* A crash can take back a term, but none that has had a leader. It could get a second one.
 TermsOfLeadersNeverFall == [][\A i \in Leaders : currentTerm'[i] >= currentTerm[i]]_allVars
 
+\* The properties that a crash of all servers must preserve. So the early step fails, not the crash.
+OnDisk == INSTANCE RaftProperties WITH
+    currentTerm <- [i \in Server |-> stored[i].currentTerm], votedFor <- [i \in Server |-> stored[i].votedFor],
+    log         <- [i \in Server |-> stored[i].log],         snapshot <- [i \in Server |-> stored[i].snapshot]
+
+TermsAreStored == OnDisk!MessagesKnowTheirTerm /\ \A i \in Leaders : stored[i].currentTerm = currentTerm[i]
+VotesAreStored == OnDisk!VotesAreKept
+
+\* Each majority of the last committed configuration includes a disk with each committed entry.
+\* CommittedIsOnQuorum demands too much: a crash can lose the configuration that committed an entry.
+CommitsAreStored ==
+    LET last == CommittedConfiguration(Len(committed))
+    IN  \A n \in 1..Len(committed) : ~IsMajority({j \in last : ~OnDisk!Holds(j, n, committed[n])}, last)
+
+\* As AnswersAreTrue, for the disk of the follower and the memory of the leader.
+AnswersAreStored ==
+    \A m \in MessagesOf("AppendEntriesResponse") \cup MessagesOf("InstallSnapshotResponse") :
+        role[m.to] = Leader /\ currentTerm[m.to] = m.term /\ stored[m.from].currentTerm <= m.term =>
+            \A n \in 1..m.matchIndex : OnDisk!Holds(m.from, n, EntryOf(m.to, n))
+
 \* The model lists the actions again, with their budgets. DiskNext must have them, too.
 StepsAreDisk == [][DiskNext]_<<vars, diskVars>>
 

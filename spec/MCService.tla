@@ -83,6 +83,7 @@ NoIndexIsReused ==
 NoSnapshotIsAhead ==
     \A i \in Server, snapshot \in snapshots : snapshot.index \notin lastApplied[i] + 1 .. commitIndex[i]
 NoExecutedWriteIsGivenUp == \A k \in 1..Len(Value) : Value[k] \notin Items("append", "unknown")
+NobodyRegistersAgain == \A c \in Registered : session[c] \in {0, Nil}
 NoReadSeesAWrite == \A item \in Items("get", "returned") : CallOf(item).output = <<>>
 NoOldLeaderReads == \A i \in leaders : read[i] # Nil => read[i].index >= Len(committed)
 
@@ -92,6 +93,7 @@ Claim(witness) ==
       [] witness = "NoIndexIsReused"          -> NoIndexIsReused
       [] witness = "NoSnapshotIsAhead"        -> NoSnapshotIsAhead
       [] witness = "NoExecutedWriteIsGivenUp" -> NoExecutedWriteIsGivenUp
+      [] witness = "NobodyRegistersAgain"     -> NobodyRegistersAgain
       [] witness = "NoReadSeesAWrite"         -> NoReadSeesAWrite
       [] witness = "NoOldLeaderReads"         -> NoOldLeaderReads
 

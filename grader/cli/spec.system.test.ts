@@ -68,11 +68,11 @@ describe('spec', () => {
 
   it('tells a counterexample of the service in words', async () => {
     const { code, text } = await raftLab('spec', 'RepliesEarly');
-    expect(text).toContain(`
-  #1 s1 is elected in term 1, with the log []
-  #2 c1 calls append; sent: append c1.1
-  #3 s1 (term 1) accepts append c1.1 at index 1; sent: reply [c1.1] to c1.1
-  #4 c1's append returns [c1.1]
+    expect(text.replace(/, line \d+/g, '')).toContain(`
+  #1 Elect (IdealLog.tla): s1 is elected in term 1, with the log []
+  #2 Call (Service.tla): c1 calls append; sent: append c1.1
+  #3 ReceiveWrite (Service.tla): s1 (term 1) accepts append c1.1 at index 1; sent: reply [c1.1] to c1.1
+  #4 Return (Service.tla): c1's append returns [c1.1]
 `);
     expect(code).toBe(0);
   });

@@ -12,14 +12,17 @@ import type { Report } from '../../formal/tla/check/search.ts';
 import type { WalkReport } from '../../formal/tla/check/simulate.ts';
 import { SpecError, ValueError } from '../../formal/tla/error.ts';
 import { tlaParser } from '../../formal/tla/load.ts';
+import { definitionsOf } from '../../formal/tla/mistakes/expressions.ts';
 import { outcomeLine, reportLines, sizeLine } from '../../formal/tla/report.ts';
 import { needsWalks } from '../../formal/tla/tlc/default-check.ts';
 import { loadJob } from '../../formal/tla/tlc/embedded.ts';
 import { CORE_STEP } from '../../formal/tla/tlc/linked.ts';
+import { replayedWalk, withoutChance } from '../../formal/tla/tlc/replay-walk.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
 import { UsageError } from '../command-line.ts';
 import { counted, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
+import { diskStory, isOfDisk } from './disk-story.ts';
 import { findByName, type ModelSelection, type NamedModel } from './model-names.ts';
 import { isOfService, serviceStory } from './service-story.ts';
 
@@ -42,7 +45,7 @@ export interface SpecOptions extends ModelSelection {
   readonly depth: number;
 }
 
-type AnyReport = Report | WalkReport;
+type AnyReport = (Report | WalkReport) & Pick<Model, 'modules'>;
 
 /** Returns the command that checks models with TLC. */
 export function tlcCommand(names: readonly string[], options: SpecOptions): string {
@@ -129,21 +132,35 @@ async function judge(
   return { passed, lines: [`${found}.${expected}`, ...lines] };
 }
 
-/** Tells a counterexample of Raft or of the service in words. Returns `undefined` for any other. */
+/** Tells a counterexample of Raft, the disk or the service in words. Returns `undefined` for any other. */
 async function storyOf(name: string, report: AnyReport): Promise<readonly string[] | undefined> {
-  const { outcome, variables } = report;
+  const { outcome, variables, modules } = report;
   if (!('trace' in outcome)) return undefined;
   const steps = outcome.trace.filter(({ action }) => action !== CORE_STEP);
   const states = specStates(steps, variables);
-  if (isOfService(variables)) return serviceStory(states);
+  if (isOfService(variables)) {
+    const actions = steps.map(({ action }) => placed(action ?? '', modules));
+    return serviceStory(states, actions);
+  }
   // Imported lazily, because loading it takes longer than checking a small model.
   const { describeCounterexample, isOfRaft } = await import('./counterexample.ts');
   const hasAlias = outcome.trace.some(({ alias }) => alias !== undefined);
+  if (isOfDisk(variables) && !hasAlias) return diskStory(states, (one) => placed(one, modules));
   if (!isOfRaft(variables) || hasAlias) return undefined;
   const broken = outcomeLine(outcome, '');
   const story = 'property' in outcome ? { story: `${outcome.property} does not hold.` } : {};
   const file = join(inKit('out/spec'), name, 'counterexample.jsonl');
   return await describeCounterexample({ name, states, broken, ...story }, file);
+}
+
+/** Returns `Apply (Service.tla, line 124)` for the action `WideApply` of a model. */
+function placed(action: string, modules: Model['modules']): string {
+  const plain = action.replace(/^(MC|Wide)(?!Next$)/, '');
+  const found = modules
+    .filter(({ name }) => name !== 'AtomicStore') // It has a Call, too.
+    .flatMap(definitionsOf);
+  const one = found.find(({ name }) => name === plain) ?? found.find(({ name }) => name === action);
+  return one === undefined ? action : `${one.name} (${one.at.file}, line ${one.at.line})`;
 }
 
 /** A larger graph is unreadable, and Graphviz takes minutes to draw it. */
@@ -164,16 +181,23 @@ async function writeGraph(name: string, model: Model, file: string): Promise<voi
 async function run({ name, folder, job }: NamedModel, options: SpecOptions): Promise<AnyReport> {
   const kept = process.env['RAFT_LAB_BUILT'];
   const { coverage = false, states: stateLimit } = options;
-  const model = await loadJob(folder, job, { coverage, ...(kept === undefined ? {} : { kept }) });
+  const cache = kept === undefined ? {} : { kept };
+  const model = await loadJob(folder, job, { coverage, ...cache });
   if (options.dot !== undefined) await writeGraph(name, model, options.dot);
   const { seed, behaviours, depth } = options;
   const walks = options.simulate || needsWalks(job) ? { seed, behaviours, depth } : null;
   const progress = (line: string) => console.error(`  ${line}`);
-  const report = checkModel(model, { walks, stateLimit, isMemoryFull, progress });
+  const checked = checkModel(model, { walks, stateLimit, isMemoryFull, progress });
+  const report = { ...checked, modules: model.modules };
+  const { outcome, variables } = report;
   // Whether a few walks reach the goals of a model for searches is a matter of luck.
-  const isExcused = report.outcome.kind === 'vacuous' && walks !== null && !needsWalks(job);
+  const isExcused = outcome.kind === 'vacuous' && walks !== null && !needsWalks(job);
   if (isExcused) return { ...report, outcome: { kind: 'holds' } };
-  return walks === null ? report : { ...report, outcome: shorterWalk(model, report.outcome) };
+  if (walks === null || !('property' in outcome)) return report;
+  if (!isOfService(variables) && !isOfDisk(variables))
+    return { ...report, outcome: shorterWalk(model, outcome) };
+  const certain = await loadJob(folder, withoutChance(job, model), cache);
+  return { ...report, outcome: replayedWalk(certain, outcome) };
 }
 
 /** The share of the heap at which a check stops. Near the end, V8 only collects garbage, and then aborts. */

@@ -1,9 +1,10 @@
 /** The work of `raft-lab spec mistakes`: selects mistakes, runs the default check on them, and judges the survivors. */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { cp, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { SpecError, ValueError } from '../../formal/tla/error.ts';
 import { tlaParser } from '../../formal/tla/load.ts';
+import { withParents } from '../../formal/tla/mistakes/expressions.ts';
 import {
   keyOf,
   mistakesOf,
@@ -30,8 +31,9 @@ import {
 } from '../../formal/tla/mistakes/survivors.ts';
 import type { TrialModel } from '../../formal/tla/mistakes/trial.ts';
 import type { Module } from '../../formal/tla/syntax/ast.ts';
-import { raftJobs } from '../../formal/tla/tlc/default-check.ts';
+import { defaultJobs, raftJobs } from '../../formal/tla/tlc/default-check.ts';
 import { loadJob } from '../../formal/tla/tlc/embedded.ts';
+import { familyOf, specFile } from '../../formal/tla/tlc/models.ts';
 import { defaultJobs as usableCores } from '../../grade/process/capacity.ts';
 import { JsonError, readJson } from '../../trace/saved-json.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
@@ -52,29 +54,45 @@ export interface MeasureOptions {
   readonly jobs?: number;
 }
 
-const TARGET = 'Raft';
-/** As in the default check. */
-const STATE_LIMIT = 1_000_000;
+/**
+ * The modules that get mistakes, with their lists of survivors, and the `familyOf` their models. The limit of states is
+ * that of the default check, except for the service, whose endless models would fill the memory first.
+ */
+const RAFT = { name: 'Raft', survivors: 'survivors.json', family: '', stateLimit: 1_000_000 };
+const TARGETS = [
+  RAFT,
+  { name: 'Service', survivors: 'service-survivors.json', family: 'Service', stateLimit: 100_000 },
+  { ...RAFT, name: 'RaftDisk', survivors: 'disk-survivors.json', family: 'Disk' },
+];
+
+type TargetModule = typeof RAFT;
 
 /** Returns the exit code: 1 if the list of survivors is wrong, or if a model fails without any mistake. */
 export async function measureCheck(
-  names: readonly string[],
+  args: readonly string[],
   options: MeasureOptions,
 ): Promise<0 | 1> {
+  const target = TARGETS.find(({ name }) => name === args[0]) ?? RAFT;
+  const names = args.slice(target.name === args[0] ? 1 : 0);
   try {
-    const file = `${TARGET}.tla`;
+    const file = `${target.name}.tla`;
     const text = await read(
       join(options.folder, file),
       ' Name the folder of the specification: --folder <folder>',
     );
-    const right = (await tlaParser())(text.toString(), file);
-    const all = mistakesOf(right);
+    const parse = await tlaParser();
+    const right = parse(text.toString(), file);
+    const library = (name: string) => {
+      const path = specFile(options.folder, `${name}.tla`);
+      return existsSync(path) ? parse(readFileSync(path, 'utf8'), `${name}.tla`) : null;
+    };
+    const all = mistakesOf(right, withParents(right, library));
     const sample = options.all ? all : sampleOf(all, options.sample);
     const chosen = names.length === 0 ? sample : named(names, all);
     if (options.list) print(chosen.flatMap((mistake) => mistakeLines(mistake)));
     else if (options.out !== undefined)
       await writeWrong(right, chosen, { ...options, out: options.out });
-    else return await measure({ all, chosen, isNamed: names.length > 0 }, options);
+    else return await measure({ target, all, chosen, isNamed: names.length > 0 }, options);
     return 0;
   } catch (error) {
     if (
@@ -99,7 +117,7 @@ function named(names: readonly string[], all: readonly SpecMistake[]): SpecMista
   const unknown = names.find((name) => !all.some((mistake) => matches(name, mistake)));
   if (unknown !== undefined) {
     throw new UsageError(
-      `There is no mistake ${unknown}. To list all: npx raft-lab spec mistakes --all --list`,
+      `There is no mistake ${unknown}. Name Service or RaftDisk first if it is not in Raft.tla. To list all: npx raft-lab spec mistakes --all --list`,
     );
   }
   return all.filter((mistake) => names.some((name) => matches(name, mistake)));
@@ -125,6 +143,7 @@ async function writeWrong(
 }
 
 interface ChosenMistakes {
+  readonly target: TargetModule;
   readonly all: readonly SpecMistake[];
   readonly chosen: readonly SpecMistake[];
   /** True if the command line names them. Then each outcome is printed, and otherwise only the survivors. */
@@ -132,12 +151,12 @@ interface ChosenMistakes {
 }
 
 async function measure(
-  { all, chosen, isNamed }: ChosenMistakes,
+  { target, all, chosen, isNamed }: ChosenMistakes,
   options: MeasureOptions,
 ): Promise<0 | 1> {
-  const file = join(options.folder, 'survivors.json');
+  const file = join(options.folder, target.survivors);
   const survivors = await readSurvivors(file);
-  const models = await trialModels(options);
+  const models = await trialModels(target, options);
   print([
     `Trying ${chosen.length} of ${counted(all.length, 'mistake')} in ${counted(models.length, 'check')}.`,
   ]);
@@ -162,8 +181,14 @@ async function readSurvivors(file: string): Promise<ReadonlyMap<string, SafeSurv
 }
 
 /** Reads all models before the first check, so that an edit during the run changes nothing. */
-async function trialModels({ folder, model: only }: MeasureOptions): Promise<TrialModel[]> {
-  const jobs = await raftJobs(folder);
+async function trialModels(
+  { name: target, family, stateLimit }: TargetModule,
+  { folder, model: only }: MeasureOptions,
+): Promise<TrialModel[]> {
+  const jobs =
+    family === ''
+      ? await raftJobs(folder)
+      : (await defaultJobs(folder)).filter(({ job }) => familyOf(job.name) === family);
   const names = [...new Set(jobs.map(({ job }) => job.name))];
   if (names.length === 0)
     throw new UsageError(
@@ -180,8 +205,7 @@ async function trialModels({ folder, model: only }: MeasureOptions): Promise<Tri
     const modules = Object.fromEntries(loaded.modules.map(({ name, text }) => [name, text]));
     const title = walks === null ? job.name : `${job.name}, seed ${walks.seed}`;
     const { root, config } = job;
-    if (TARGET in modules)
-      models.push({ title, root, config, walks, modules, target: TARGET, stateLimit: STATE_LIMIT });
+    if (target in modules) models.push({ title, root, config, walks, modules, target, stateLimit });
   }
   return models;
 }

@@ -52,6 +52,22 @@ describe('spec mistakes', () => {
     expect(code).toBe(0);
   });
 
+  it('makes mistakes in the module that is named first, and none in its properties', async () => {
+    const listing = await mistakes('Service', '--all', '--list');
+    expect(listing.text).toContain('IsDuplicate.2, line');
+    expect(listing.text).not.toMatch(/^(StateAt|AtMostOnce)\./m);
+    const { code, text } = await mistakes(
+      'RaftDisk',
+      'MustWait',
+      '--model',
+      'MCDisk',
+      '--jobs',
+      '1',
+    );
+    expect(text).toMatch(/MustWait\.1, .* is caught by MCDisk\. TermsAreStored does not hold/);
+    expect(code).toBe(0);
+  });
+
   it('writes a copy of the specification with one mistake', async () => {
     const out = join(newFolder(), 'wrong');
     const { code } = await mistakes('HasRoom.3', '--folder', roomWith([]), '--out', out);

@@ -1,4 +1,4 @@
-/** `raft-lab spec mistakes`: measures the default check with machine-made mistakes in `Raft.tla`. */
+/** `raft-lab spec mistakes`: measures the default check with machine-made mistakes in a module. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { jobsOption, upTo } from '../common/options.ts';
 import { inKit } from '../places.ts';
@@ -9,10 +9,10 @@ const SAMPLE = 260;
 export function addMistakes(program: CommandUnknownOpts): void {
   program
     .command('mistakes')
-    .description('Make small mistakes in Raft.tla, and run the default check on each.')
+    .description('Make small mistakes in the specification, and run the default check on each.')
     .argument(
       '[names...]',
-      'only the mistakes in these definitions, or single ones such as CommitTo.2',
+      'only the mistakes in these definitions, or single ones such as CommitTo.2; Service or RaftDisk as the first name selects that module instead of Raft',
     )
     .option('--sample <count>', 'number of mistakes, if none is named', upTo(1_000_000), SAMPLE)
     .addOption(new Option('--all', 'all mistakes instead of a sample').conflicts('sample'))
@@ -27,6 +27,7 @@ export function addMistakes(program: CommandUnknownOpts): void {
       `
 Examples:
   npx raft-lab spec mistakes
+  npx raft-lab spec mistakes Service
   npx raft-lab spec mistakes LogUpToDate
   npx raft-lab spec mistakes LogUpToDate.3 --out wrong`,
     )

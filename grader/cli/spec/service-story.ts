@@ -14,14 +14,23 @@ export function isOfService(variables: readonly string[]): boolean {
   return ['replicated', 'leaderLog', 'calls', 'packets'].every((name) => variables.includes(name));
 }
 
-/** Returns one numbered line for each step. */
-export function serviceStory(states: readonly SpecState[]): readonly string[] {
+/**
+ * Returns one numbered line for each step.
+ *
+ * @param actions - For each state, the action that led to it.
+ */
+export function serviceStory(
+  states: readonly SpecState[],
+  actions: readonly string[] = [],
+): readonly string[] {
   const steps = states.slice(1).map((after, at) => {
     const step = { before: states[at] ?? after, after };
     const parts = [...logEvents(step), ...serverEvents(step), ...clientEvents(step)];
     const packets = added(step, 'packets').map(packetText);
     const sent = packets.length === 0 ? [] : [`sent: ${packets.join(', ')}`];
-    return `${`#${at + 1}`.padStart(4)} ${[...parts, ...sent].join('; ')}`;
+    const head = `#${at + 1}`.padStart(4);
+    const action = actions[at + 1] === undefined ? '' : `${actions[at + 1]}: `;
+    return `${head} ${action}${[...parts, ...sent].join('; ')}`;
   });
   return ['c1.2 is call 2 of client c1. Each write appends this name to the only key.', ...steps];
 }
@@ -53,7 +62,13 @@ function logEvents(step: ModelTransition): readonly string[] {
       ? `${id} commits up to index ${index}`
       : `${id} follows in term ${termOf(id)}, and learns that index ${index} is committed`;
   });
-  return [...accepted, ...learned];
+  const led = members(variable(before, 'leaders')).map(word);
+  const followers = [
+    ...led.filter((id) => !leaders.includes(id)),
+    ...changed(step, 'currentTerm').map(([id]) => id),
+  ];
+  const followed = followers.slice(0, 1).map((id) => `${id} follows in term ${termOf(id)}`);
+  return [...accepted, ...(learned.length > 0 ? learned : followed)];
 }
 
 function serverEvents(step: ModelTransition): readonly string[] {
@@ -93,8 +108,9 @@ function packetText(packet: Value | undefined): string {
   const request = `${of('client')}.${of('number')}`;
   switch (of('type')) {
     case 'register':
+      return `register ${of('client')}`;
     case 'registered':
-      return `${of('type')} ${of('client')}`;
+      return `session ${of('id')} for ${of('client')}`;
     case 'reply':
       return `reply ${valueText(part(packet, 'output'))} to ${request}`;
     case 'probe':

@@ -1,4 +1,4 @@
-/** Describes what TLC has found: a counterexample of Raft or of the service in words, and any other as its states. */
+/** Describes what TLC has found: a counterexample of Raft, the disk or the service in words, and any other as its states. */
 
 import { traceOf } from '../../formal/conformance/counterexample.ts';
 import type { SpecState } from '../../formal/conformance/spec-state.ts';
@@ -11,6 +11,7 @@ import { readValue, UnreadableValue } from '../../formal/tla/values/read.ts';
 import { visible } from '../../run/report/visible.ts';
 import { counted } from '../common/terminal.ts';
 import { describeCounterexample, isOfRaft } from './counterexample.ts';
+import { diskStory, isOfDisk } from './disk-story.ts';
 import { isOfService, serviceStory } from './service-story.ts';
 
 /** The number of lines of `Print` that are shown. An action can print in every state. */
@@ -27,6 +28,9 @@ export async function endingLines(
   const variables = Object.keys(ending.trace[0]?.variables ?? {});
   const ofService = isOfService(variables) ? readStates(ending.trace) : undefined;
   if (ofService) return serviceStory(ofService);
+  const ofDisk = isOfDisk(variables) ? readStates(ending.trace) : undefined;
+  const told = ofDisk && diskStory(ofDisk);
+  if (told) return told;
   const states = isOfRaft(variables) ? readStates(ending.trace) : undefined;
   const broken = `${ending.property} does not hold.`;
   const story = states && (await describeCounterexample({ name, states, broken }, file));

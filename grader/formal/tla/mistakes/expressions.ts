@@ -5,6 +5,13 @@ export function definitionsOf({ units }: Module): Definition[] {
   return units.filter((unit) => unit.type === 'definition');
 }
 
+/** Returns a module with the declarations of all that it extends, so that their actions and numbers are known. */
+export function withParents(module: Module, library: (name: string) => Module | null): Module {
+  const parents = module.extends.flatMap(({ name }) => library(name) ?? []);
+  const units = parents.flatMap((parent) => withParents(parent, library).units);
+  return { ...module, units: [...units, ...module.units] };
+}
+
 /** Types of nodes that have a place, but are no expressions. */
 const UNITS: readonly unknown[] = ['definition', 'instance', 'recursive'];
 

@@ -26,11 +26,17 @@ export function keyOf({ definition, right, wrong }: ChangedLine): string {
   return [definition, right, wrong].map(squeezed).join('\n');
 }
 
-/** Returns all mistakes, in the order of the text. */
-export function mistakesOf(module: Module): SpecMistake[] {
+/**
+ * Returns all mistakes, in the order of the text. The properties that follow the specification get none.
+ *
+ * @param whole - The module with the declarations that it inherits.
+ */
+export function mistakesOf(module: Module, whole = module): SpecMistake[] {
   const { text } = module;
-  const editor = new Editor(module);
-  return definitionsOf(module).flatMap(({ name, body }) =>
+  const editor = new Editor(whole);
+  const all = definitionsOf(module);
+  const end = all.findLastIndex(({ name }) => name.endsWith('Spec')) + 1;
+  return all.slice(0, end || all.length).flatMap(({ name, body }) =>
     editor
       .edits(body)
       .sort((one, other) => one.start - other.start)

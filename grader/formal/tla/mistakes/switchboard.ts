@@ -8,7 +8,7 @@
 import { evaluationError } from '../check/outcome.ts';
 import type { Builtin, EvaluateNow } from '../semantics/builtin.ts';
 import type { Definition, Expr, Module } from '../syntax/ast.ts';
-import { actionTest, childrenOf, definitionsOf } from './expressions.ts';
+import { childrenOf, definitionsOf } from './expressions.ts';
 
 /** A wrong expression in place of a correct one. */
 interface Rival {
@@ -29,14 +29,14 @@ export class Switchboard {
 
   /**
    * @param mistakes - For the id of each mistake, the definition that contains it.
-   * @param replaced - The operators that the model replaces. They may be random, so they are never evaluated twice.
+   * @param isAction - True for expressions that are never evaluated twice: actions, and those that may be random.
    */
   constructor(
     right: Module,
     mistakes: ReadonlyMap<string, Definition>,
-    replaced: readonly string[],
+    isAction: (expr: Expr) => boolean,
   ) {
-    this.#isAction = actionTest(right, replaced);
+    this.#isAction = isAction;
     const bodies = new Map(definitionsOf(right).map(({ name, body }) => [name, body]));
     for (const [id, { name, body }] of mistakes) {
       const [place, wrong] = this.#narrowed(bodies.get(name) ?? body, body);

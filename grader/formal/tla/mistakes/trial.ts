@@ -8,6 +8,7 @@ import type { Builtin } from '../semantics/builtin.ts';
 import type { Module } from '../syntax/ast.ts';
 import { type Config, parseConfig } from '../syntax/config.ts';
 import type { Parse } from '../syntax/parse.ts';
+import { actionTest, withParents } from './expressions.ts';
 import { moduleWith, type SpecMistake, wrongDefinition } from './mistakes.ts';
 import { Switchboard } from './switchboard.ts';
 
@@ -108,7 +109,9 @@ export class MistakeChecker {
     const replaced = configOf(model).constants.flatMap(({ name, to }) =>
       'definition' in to ? [name] : [],
     );
-    const board = new Switchboard(right, wrong, replaced);
+    const whole = withParents(right, (name) => this.#module(model, name));
+    // An operator that the model replaces may be random.
+    const board = new Switchboard(right, wrong, actionTest(whole, replaced));
     const compiled = this.#compiled(model, board.module, board.builtins);
     const { kept } = compiled.machine;
     const registers = [...kept];

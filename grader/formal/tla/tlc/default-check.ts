@@ -46,7 +46,9 @@ const SERVICE: readonly Planned[] = [
   'MCServiceLeaders',
   'MCServiceSnapshots',
   'MCServiceEviction',
+  'MCServiceRegistration',
   'MCServiceReads',
+  { ...wide(1, 40), model: 'MCServiceWide' },
 ];
 
 /** The models of labs 2F to 2H. */
@@ -63,6 +65,7 @@ const EXTENSIONS: readonly Planned[] = [
   'MCDiskAlone',
   'MCDiskParallel',
   { ...wide(1, 20), model: 'MCDiskWide' },
+  { ...wide(1, 10), model: 'MCDiskAloneWide' },
 ];
 
 /** Models that take minutes or hours. They are checked only if they are named. */

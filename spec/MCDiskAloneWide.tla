@@ -1,0 +1,4 @@
+----- MODULE MCDiskAloneWide -----
+\* The walks of MCDiskWide from a cluster of one, which soon has commits, snapshots and new servers.
+EXTENDS MCDiskWide
+=====
