@@ -12,7 +12,7 @@ export function addProve(program: CommandUnknownOpts, checker: () => SpecOptions
     .option('--folder <folder>', 'folder that contains the specification', inKit('spec'))
     .option(
       '--extensions',
-      'also prove RaftSteady.tla and RaftJoint.tla, which takes much longer',
+      'also prove RaftSteady.tla, RaftJoint.tla and RaftDisk.tla, which takes much longer',
       false,
     )
     .option('--smt <file>', 'only write the obligations in SMT-LIB, for another solver')

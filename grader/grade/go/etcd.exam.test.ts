@@ -38,6 +38,7 @@ const CASES: readonly Case[] = [
     options: { labs: ['2F'] },
     failures: {
       '2F.3': 'grants-of-own-term',
+      '2F.13': 'commit-rule',
       '2F.15': 'commit-rule',
       '2F.16': 'commit-rule',
       '2F.23': expect.stringContaining('although it asks for pre-votes'),

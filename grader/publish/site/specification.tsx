@@ -12,7 +12,7 @@ import { SPEC_PLAYGROUND } from './slow/bundles.ts';
 import { withoutPage } from './without-page.tsx';
 
 const MODULES = ['Raft', 'RaftProperties'];
-const PROOF_MODULES = ['Logs', 'Core', 'Proof', 'Link', 'SteadyLink', 'JointLink'];
+const PROOF_MODULES = ['Logs', 'Core', 'Proof', 'Link', 'SteadyLink', 'JointLink', 'DiskLink'];
 const SERVICE_MODULES = ['AtomicStore', 'Service', 'IdealLog'];
 
 /** The look-up pages, in the order of the table in `spec/README.md`. */

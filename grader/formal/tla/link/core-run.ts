@@ -27,17 +27,23 @@ export class CoreRun {
   state: LinkedState;
   readonly #modules: LinkModules;
   readonly #lemmas: ReadonlySet<string>;
+  readonly #before: (clause: string) => SmtTerm | undefined;
   readonly #proof: LinkProof;
 
-  /** @param lemmas - They hold in every state that Core can reach. */
+  /**
+   * @param lemmas - They hold in every state that Core can reach.
+   * @param before - Returns what a clause of the coupling says before the action, if a list may name that clause.
+   */
   constructor(
     modules: LinkModules,
     lemmas: ReadonlySet<string>,
+    before: (clause: string) => SmtTerm | undefined,
     proof: LinkProof,
     state: LinkedState,
   ) {
     this.#modules = modules;
     this.#lemmas = lemmas;
+    this.#before = before;
     this.#proof = proof;
     this.state = state;
   }
@@ -71,7 +77,9 @@ export class CoreRun {
     const scope = { ...outer, now: this.state };
     if (when === FALSE) return;
     const [first, second] = list.type === 'apply' ? list.args : [];
-    if (list.type === 'tuple') for (const item of list.items) this.play(item, scope, when);
+    const clause = list.type === 'apply' ? this.#before(list.name) : undefined;
+    if (clause !== undefined) this.#proof.assume(clause);
+    else if (list.type === 'tuple') for (const item of list.items) this.play(item, scope, when);
     else if (list.type === 'let') this.play(list.body, withLet(list, scope), when);
     else if (list.type === 'exists') this.play(list.body, this.#pick(list, scope, when), when);
     else if (list.type !== 'apply') refuse(list, 'expected a step of Core, a lemma, When or Have');

@@ -25,7 +25,9 @@ export const linkTitle = ({ topic, clause, at }: LinkObligation): string =>
   `${topic.name}, ${clause} (${at.file}, line ${at.line})`;
 
 /** These variables only distract the solver from a claim that does not mention them. */
-const ASIDE = [/^\$\$committed/, /^\$\$notes/, /^\$\$signals/];
+const ASIDE = ['committed', 'notes', 'signals', 'writing', 'covered', 'held'].map(
+  (name) => new RegExp(`^\\$\\$${name}`),
+);
 
 const mentioned = new IdentityCache<readonly RegExp[]>();
 
@@ -70,7 +72,8 @@ export class LinkProof {
     this.given.push(...conjunctsOf(hypothesis));
   }
 
-  claim(clause: string, at: Place, claimed: SmtTerm): void {
+  /** @param counts - False if the claim needs no axioms of `Cardinality`, which slow the solver down. */
+  claim(clause: string, at: Place, claimed: SmtTerm, counts = true): void {
     const open = conjunctsOf(claimed).filter((part) => !this.given.includes(part));
     if (open.length === 0) return;
     const goal = and(...open);
@@ -81,7 +84,7 @@ export class LinkProof {
       topic: this.#topic,
       clause,
       at,
-      smt: script([...new Set(given), not(goal)]),
+      smt: script([...new Set(given), not(goal)], counts),
     });
   }
 

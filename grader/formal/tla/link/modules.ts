@@ -43,7 +43,8 @@ export const RAFT_LINK: LinkedModule = {
   model: 'MCRules',
 };
 
-const JOINT = ['CurrentVoters', 'StoredVoters', 'Entry', 'Snapshot'];
+const prefixed = (prefix: string, names: readonly string[]): Record<string, string> =>
+  Object.fromEntries(names.map((name) => [name, prefix + name]));
 
 export const EXTENSION_LINKS: readonly LinkedModule[] = [
   {
@@ -60,7 +61,15 @@ export const EXTENSION_LINKS: readonly LinkedModule[] = [
     spec: 'JointSpec',
     root: 'JointLink',
     model: 'MCJointRules',
-    replaced: Object.fromEntries(JOINT.map((name) => [name, `Joint${name}`])),
+    replaced: prefixed('Joint', ['CurrentVoters', 'StoredVoters', 'Entry', 'Snapshot']),
+  },
+  {
+    of: 'RaftDisk',
+    spec: 'DiskSpec',
+    root: 'DiskLink',
+    coupling: 'DiskCoupled',
+    model: 'MCDisk',
+    replaced: prefixed('Disk', ['Elect', 'Grow', 'Lead', 'Copied']),
   },
 ];
 

@@ -16,7 +16,14 @@ import {
 } from './scope.ts';
 import { anyMember } from './sets.ts';
 import { FALSE, not, type SmtTerm } from './terms.ts';
-import { equal, type LinkSet, type LinkValue, type SetMember, unknownsNamed } from './values.ts';
+import {
+  either,
+  equal,
+  type LinkSet,
+  type LinkValue,
+  type SetMember,
+  unknownsNamed,
+} from './values.ts';
 
 export interface LinkedAction {
   readonly name: string;
@@ -93,10 +100,9 @@ export class PathFinder {
         return expr.items.flatMap((item) => branch(item, [path]));
       case 'if': {
         const test = this.#test(expr.test, scope, path);
-        return [
-          ...branch(expr.yes, guarded(path, test)),
-          ...branch(expr.no, guarded(path, not(test))),
-        ];
+        const yes = branch(expr.yes, guarded(path, test));
+        const no = branch(expr.no, guarded(path, not(test)));
+        return placed(expr, () => merged(path, test, yes, no)) ?? [...yes, ...no];
       }
       case 'let':
         return this.through(expr.body, withLet(expr, scope), path);
@@ -172,6 +178,24 @@ export class PathFinder {
 
 const guarded = (path: ActionPath, guard: SmtTerm): ActionPath[] =>
   guard === FALSE ? [] : [{ ...path, guards: [...path.guards, guard] }];
+
+/** If both branches of an `IF` only give values to the same variables, they are one path. */
+function merged(
+  path: ActionPath,
+  test: SmtTerm,
+  [yes, ...moreYes]: readonly ActionPath[],
+  [no, ...moreNo]: readonly ActionPath[],
+): ActionPath[] | null {
+  const onlyAssigns = ({ action, choices, guards }: ActionPath): boolean =>
+    action === path.action && choices === path.choices && guards.length === path.guards.length + 1;
+  const assigned = ({ next }: ActionPath): string => `${[...next.keys()].sort()}`;
+  if (!yes || !no || moreYes.length + moreNo.length > 0) return null;
+  if (!onlyAssigns(yes) || !onlyAssigns(no) || assigned(yes) !== assigned(no)) return null;
+  const values = [...yes.next].map(
+    ([name, value]) => [name, either(test, value, no.next.get(name) as LinkValue)] as const,
+  );
+  return [{ ...path, next: new Map(values) }];
+}
 
 /** Each shape gets its own path, except for a choice of sets: there are many of those, and they merge well. */
 function casesOf(set: LinkSet, name: string): SetMember[] {

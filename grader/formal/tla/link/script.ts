@@ -1,5 +1,5 @@
 /** Writes formulas in SMT-LIB, with the axioms of the functions that they use. */
-import { asSum, type SmtSymbol, type SmtTerm, subterms } from './terms.ts';
+import { asSum, conjunctsOf, type SmtSymbol, type SmtTerm, subterms } from './terms.ts';
 
 const SORTS = ['Server', 'Log', 'Entry', 'Group', 'Text', 'Value'];
 
@@ -14,8 +14,18 @@ const SHARED_LENGTH = 60;
 const list = (head: string, args: readonly string[]): string =>
   args.length === 0 ? head : `(${head} ${args.join(' ')})`;
 
-/** Returns a script without `check-sat`. Equal formulas give the same text, whatever was translated before. */
-export function script(formulas: readonly SmtTerm[]): string {
+/** Z3 would try every log for `l \in written`, also those that the formula itself brings in, and so without end. */
+const isTrigger = (part: SmtTerm, bound: readonly SmtTerm[]): boolean =>
+  part.op === 'call' &&
+  /^\$\$(written|elections)\./.test(part.symbol.name) &&
+  bound.every((v) => part.args.includes(v));
+
+/**
+ * Returns a script without `check-sat`. Equal formulas give the same text, whatever was translated before.
+ *
+ * @param counts - False leaves out the axioms of `Cardinality`.
+ */
+export function script(formulas: readonly SmtTerm[], counts = true): string {
   const seen = new Set<SmtTerm>();
   const all = subterms(formulas, seen);
   const calls = new Map<SmtSymbol, SmtTerm>();
@@ -38,7 +48,7 @@ export function script(formulas: readonly SmtTerm[]): string {
     ...texts.map((each) => `(declare-const ${each} Text)`),
     ...(texts.length > 1 ? [`(assert ${list('distinct', texts)})`] : []),
     ...declarations,
-    ...(uses('size') && uses('in') ? [CARDINALITY] : []),
+    ...(counts && uses('size') && uses('in') ? [CARDINALITY] : []),
     ...printer.macros,
     ...axioms,
     ...claims,
@@ -146,8 +156,12 @@ class SmtPrinter {
           this.#side(term.of, -1),
           this.#side(term.of, 1),
         ]);
-      case 'exists':
-        return `(exists (${this.#declare(term.bound)}) ${this.#ifNatural('and', term.bound, term.body)})`;
+      case 'exists': {
+        const body = this.#ifNatural('and', term.bound, term.body);
+        const trigger = conjunctsOf(term.body).find((part) => isTrigger(part, term.bound));
+        const marked = trigger ? `(! ${body} :pattern (${this.show(trigger)}))` : body;
+        return `(exists (${this.#declare(term.bound)}) ${marked})`;
+      }
       default:
         return list(term.op, args());
     }

@@ -51,6 +51,12 @@ const BROKEN_RULES: readonly (readonly [string, string, string, string])[] = [
     '',
     'ChangesAreCareful, step Write',
   ],
+  [
+    'a crash takes back a vote that was counted',
+    'i \\in e.voters => KeepsVote',
+    'i = e.leader => KeepsVote',
+    'ElectionsHaveVotes, step Relapse',
+  ],
 ];
 
 /** Z3 reaches its limit on this one. `cvc5 --finite-model-find` refutes it. */
