@@ -89,8 +89,10 @@ export class MistakeChecker {
     }
   }
 
-  /** `null` if the switches do not compile, for example because an ASSUME depends on one. */
+  /** `null` if the switches do not compile, for example because an ASSUME depends on one, or if they do not pay. */
   #wired(group: MistakeGroup): WiredModel | null {
+    // The service's properties execute the whole log in each state, through all switches. A walk has a long log.
+    if (group.model.target === 'Service' && group.model.walks !== null) return null;
     const key = JSON.stringify(group);
     try {
       if (this.#last?.key !== key) this.#last = { key, wired: this.#wire(group) };
