@@ -1,7 +1,7 @@
 /** Each of the three claims behind `OneLeaderEver` can fail. */
 import { expect, it } from 'vitest';
 import { openSolver } from '../proof/solver.ts';
-import { EVER } from './ever.ts';
+import { EVER } from '../proof/theorems.ts';
 import { linkWith, type ModuleEdit } from './plan.test-helper.ts';
 
 const R = String.raw;

@@ -6,6 +6,7 @@ import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { SPEC } from '../../spec-folder.ts';
 import { openSolver } from '../proof/solver.ts';
+import { parseConfig } from '../syntax/config.ts';
 import { EXTENSION_LINKS, RAFT_LINK } from './modules.ts';
 import { linkWith, type ModuleEdit } from './plan.test-helper.ts';
 
@@ -100,6 +101,34 @@ it('proves a module with the replacements that all its models have', () => {
     ({ topic, clause }) => topic.name === 'Restart' && clause === 'VotesAreRemembered',
   );
   expect(votes.some(({ smt }) => solver.proveLink(smt) !== 'proved')).toBe(true);
+});
+
+it('gives the action of Spec its arguments', () => {
+  const usurps = R`\E i \in Server : ~Careful /\ Step(i, [State(i) EXCEPT !.role = Leader], {})`;
+  const edits: ModuleEdit[] = [
+    ['Raft.tla', /^Next ==.*?\n\n/ms, `Next(Careful) == ${usurps}\n\n`],
+    ['Raft.tla', '[Next]_', '[Next(FALSE)]_'],
+    ...inLink('Careful == TRUE'),
+  ];
+  expect(() => linkWith(edits)).toThrow('Step has no steps in Core');
+});
+
+it('refuses a property that uses a definition which the link replaces', () => {
+  const edits: ModuleEdit[] = [
+    ['RaftProperties.tla', /^StateMachineSafety ==.*/m, ''],
+    ['RaftProperties.tla', /^(?=TypeOK)/m, 'Some == Snapshot\nStateMachineSafety == Some = {}\n'],
+  ];
+  expect(() => linkWith(edits, JOINT)).toThrow('JointLink.tla replaces Entry');
+});
+
+it.each([
+  ['between strings with the signs of a comment', 'A = "(*" IsQuorum <- Always B = "*)"', true],
+  ['after a string with an escaped quote', R`A = "\" (*" IsQuorum <- Always B = "*)"`, true],
+  ['after a string with the sign of a line comment', R`A = "\\*" IsQuorum <- Always`, true],
+  ['in a nested comment', R`(* (* *) IsQuorum <- Always \* *) A = 1`, false],
+])('reads a replacement %s as TLC does', (_, text, isRead) => {
+  const { constants } = parseConfig(`CONSTANTS ${text}`, 'M.cfg');
+  expect(constants.some(({ name }) => name === 'IsQuorum')).toBe(isRead);
 });
 
 const jar = process.env['TLA2TOOLS_JAR'] ?? '';

@@ -9,6 +9,7 @@ import {
   required,
 } from '../proof/modules.ts';
 import { refuse, unsupported } from '../proof/symbolic.ts';
+import { EVER, FIGURE_3 } from '../proof/theorems.ts';
 import { standardModules } from '../standard/index.ts';
 import type { Definition, Expr, Instance, Module } from '../syntax/ast.ts';
 import { parseConfig } from '../syntax/config.ts';
@@ -16,7 +17,7 @@ import type { Parse } from '../syntax/parse.ts';
 import { conditionsOf } from './definedness.ts';
 import { placed, setAt } from './evaluate.ts';
 import { modelsOf, replacementsOf } from './replacements.ts';
-import { type LinkNames, scopeOf } from './scope.ts';
+import { appliedIn, type LinkNames, scopeOf } from './scope.ts';
 import { LogSorts } from './sequences.ts';
 import { allOfSort, groupOf, SERVERS } from './sets.ts';
 import { call, ofSort } from './terms.ts';
@@ -130,7 +131,8 @@ export function readLink(
   ASSUMPTIONS.forEach(assumed);
   const instance = instanceOfProof(extended('Link'));
   const rules = [...extendedBy(extended(link.of), read)].flatMap(definitionsOf);
-  const rule = rules.find(({ name }) => Object.hasOwn(link.replaced, name));
+  const claimed = usedBy([...FIGURE_3, EVER], modules.flatMap(definitionsOf));
+  const rule = [...rules, ...claimed].find(({ name }) => Object.hasOwn(link.replaced, name));
   if (rule !== undefined) refuse(rule, `${link.root}.tla replaces ${rule.name}; rename this one`);
   const configs = modelsOf(link, models).map((name) => `${name}.cfg`);
   const replacements = replacementsOf(
@@ -152,6 +154,14 @@ export function readLink(
     properties: extended('RaftProperties'),
     counting: assumed(COUNTING),
   };
+}
+
+/** Returns the definitions with these names, and all that they use. A definition stands before its uses. */
+function usedBy(names: readonly string[], all: readonly Definition[]): Definition[] {
+  const used = new Set(names);
+  for (const { name, body } of all.toReversed())
+    if (used.has(name)) for (const each of appliedIn(body)) used.add(each);
+  return all.filter(({ name }) => used.has(name));
 }
 
 function extendedBy(

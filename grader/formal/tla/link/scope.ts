@@ -133,7 +133,7 @@ export function variableOf(expr: Expr, { names, locals }: LinkEnvironment): stri
 /** The names that an expression applies. A prime or `UNCHANGED` counts as the name `'`. */
 const applied = new IdentityCache<ReadonlySet<string>>();
 
-function appliedIn(part: unknown): ReadonlySet<string> {
+export function appliedIn(part: unknown): ReadonlySet<string> {
   if (typeof part !== 'object' || part === null) return new Set();
   return applied.get([part], () => {
     const names = new Set(Object.values(part).flatMap((each) => [...appliedIn(each)]));

@@ -27,6 +27,9 @@ export interface Theorem {
 }
 
 export const OF_STEPS = 'LeaderAppendOnly';
+
+/** The property of whole runs, which only the link proves. */
+export const EVER = 'OneLeaderEver';
 export const FIGURE_3 = [
   'ElectionSafety',
   OF_STEPS,

@@ -76,14 +76,23 @@ export function parseConfig(text: string, file: string): Config {
   return new ConfigReader(tokensOf(text, file), { file, line: 1, column: 1 }).config();
 }
 
+/** As in a module, comments nest, and a string can contain their signs. */
 function tokensOf(text: string, file: string): Token[] {
-  // Replaces comments with blanks, so that every token keeps its place.
-  const blank = (comment: string) => comment.replace(/[^\n]/g, ' ');
-  const bare = text.replace(/\(\*[\s\S]*?\*\)|\\\*.*/g, blank);
+  const outside = /\(\*|\\\*.*|"(?:\\.|[^"\\])*"|<-|-?\d+(?!\w)|\w+|\S/g;
+  const inside = /\(\*|\*\)/g;
   const tokens: Token[] = [];
-  bare.split('\n').forEach((line, index) => {
-    for (const match of line.matchAll(/"[^"]*"|<-|-?\d+(?![\w])|\w+|\S/g)) {
-      tokens.push({ text: match[0], at: { file, line: index + 1, column: match.index + 1 } });
+  let depth = 0;
+  text.split('\n').forEach((line, index) => {
+    for (let column = 0; ; ) {
+      const pattern = depth > 0 ? inside : outside;
+      pattern.lastIndex = column;
+      const match = pattern.exec(line);
+      if (match === null) return;
+      column = pattern.lastIndex;
+      if (match[0] === '(*') depth += 1;
+      else if (depth > 0) depth -= 1;
+      else if (!match[0].startsWith('\\*'))
+        tokens.push({ text: match[0], at: { file, line: index + 1, column: match.index + 1 } });
     }
   });
   return tokens;
