@@ -54,6 +54,19 @@ const CASES: readonly UnsafeEdit[] = [
     stepsMax: 35,
   },
   {
+    name: 'a finished write releases the reply to a later snapshot',
+    edits: [
+      [
+        '== From(i, covered)',
+        '== From(i, covered \\cup {m \\in held : m.type = "InstallSnapshotResponse"})',
+      ],
+    ],
+    model: 'MCDiskSnapshot',
+    violates: 'AnswersAreStored',
+    last: ['Stored', 'RaftDisk'],
+    stepsMax: 23,
+  },
+  {
     name: 'the vote of an earlier term counts as stored',
     edits: [['stored[i].currentTerm = s.currentTerm', 'stored[i].votedFor = i']],
     model: 'MCDiskAloneWide',

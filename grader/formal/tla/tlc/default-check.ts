@@ -64,6 +64,7 @@ const EXTENSIONS: readonly Planned[] = [
   'MCDisk',
   'MCDiskAlone',
   'MCDiskParallel',
+  'MCDiskSnapshot',
   { ...wide(1, 20), model: 'MCDiskWide' },
   { ...wide(1, 10), model: 'MCDiskAloneWide' },
 ];
