@@ -15,7 +15,7 @@ it.each(shard(['MCFigure8', 'MCTwoRightChanges', 'MCSnapshotOverConflict', 'MCJo
   'the proved invariant holds in the states of %s',
   async (model) => {
     const lemmas = [...read('Proof.tla').matchAll(/=>\s+(\w+)'$/gm)].map(([, name]) => `C!${name}`);
-    expect(lemmas).toHaveLength(23);
+    expect(lemmas).toHaveLength(24);
     const withProof = edited('INSTANCE Core', 'INSTANCE Proof', read('Shadow.tla'));
     const shadow = edited(/^====/m, `Lemmas == ${lemmas.join(' /\\ ')}\n====`, withProof);
     const job = linked(await modelJob('spec', model));
