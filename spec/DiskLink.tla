@@ -80,6 +80,7 @@ CountsAck(i, j, n) ==
     \/ role[i] = Leader /\ n <= matchIndex[i][j]
     \/ \E m \in From(j, messages) : IsAck(m) /\ m.term = term[i] /\ n <= m.matchIndex
 
+\* The next three are those of Link.tla, but with only these voters and holders.
 DiskElect(i) ==
     When(coreRole[i] = Candidate /\ role'[i] # Candidate,
          <<DisksLag, C!CandidatesAreNew, C!Win(i, {j \in Server : HasVoted(j, term[i], i) /\ CountsVote(i, j)})>>)
@@ -97,12 +98,15 @@ DiskLead(i) ==
       When(role'[i] = Leader, C!Send(i)),
       StepDown(i)>>
 
+\* A follower's reply waits for no further write only if the last one has its whole log.
 DiskCopied(i) == Have(Persistent(State(i))' = writing[i] => WholeLog(writing[i]) = coreLog[i])
 
 ForCountAgain(i) == <<Elect(i), Grow(i), Lead(i)>>
 ForStored(i)     == CoveredIsKept
 ForBeginWrite(i) ==
     <<Have(WholeLog(writing'[i]) = coreLog[i]), C!MemoryIsPossible, C!MemoryKeepsAcks, C!MemoryKeepsCampaigns>>
+
+\* The clauses before the steps give Relapse its guards.
 ForCrash(i) ==
     LET d == stored[i] IN
     <<DisksHaveSnapshots, DisksAreInHistory, DisksAreWritten, SentIsKept, GrantsAreKept, MatchesAreKept, CommitsAreKept,
