@@ -20,6 +20,7 @@ export const reported2E = mutantsOf('2E', {
       itself and is switched off, before the other server learns of the commit. That server restarts, and waits forever
       for a majority of two.`,
     source: 'camunda/camunda#58304; rabbitmq/ra 110b8d63',
+    breaksSafety: true,
     edits: [
       change.effects(
         'snapshot: s.snapshot,',
@@ -58,6 +59,7 @@ export const reported2E = mutantsOf('2E', {
     story: `A follower that has the removal of its leader counts that leader again when another of its requests arrives.
       Four servers have become three, but need three votes. With the old leader and one more server down, nobody wins.`,
     source: 'nats-io/nats-server#7649',
+    breaksSafety: true,
     edits: [
       importing('replication', 'configurationAt, configurationIndex', 'configuration'),
       change.replication(
