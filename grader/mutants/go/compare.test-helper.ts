@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect } from 'vitest';
 import { load } from '../../grade/sandbox/load.ts';
+import { inLanguage } from '../../run/in-language.ts';
 import { play } from '../../run/play.ts';
 import type { Grade } from '../../run/points.ts';
 import { shortestRun } from '../../run/search/shortest-run.ts';
@@ -16,10 +17,11 @@ import { mutants } from '../mutants.ts';
 import { codeOf } from '../mutation-test.ts';
 import { goTwins, twinFailures } from './twins.test-helper.ts';
 
-/** Expects the twin's failure at the same event, a shortest run of its length, and a picture. */
+/** Expects the twin's failure at the same event, in Go's names, a shortest run of its length, and a picture. */
 export async function expectFailureOfTwin(id: string): Promise<{ text: string; folder: string }> {
   const { result, shortest } = await failureOfMutant(id);
-  const { scenario, seed, verdict, rule, server, events } = result;
+  const { scenario, seed, verdict, server, events } = result;
+  const rule = result.rule && { ...result.rule, sentence: inLanguage(result.rule.sentence, 'go') };
   const folder = goCopy(goTwins[id]);
   const json = join(folder, 'grade.json');
   const run = [`--scenario=${scenario}`, `--seed=${seed}`, '--seeds=1', '--jobs=1'];
