@@ -18,11 +18,8 @@ export function addExam(program: CommandUnknownOpts): void {
       ]),
     )
     .action(async (words, { sample, share, shard = share }) => {
-      const { filesOf } = await import('../publish/handout/files.ts');
       const { runVitest } = await import('./lab/vitest-ui.ts');
-      const { inKit } = await import('./places.ts');
-      const all = (await filesOf(inKit('grader'))).filter((path) => path.endsWith(SUFFIX));
-      const names = all.map((path) => path.slice(0, -SUFFIX.length));
+      const names = await catalogues();
       const unknown = words.find((word) => !names.some((name) => name.includes(word)));
       if (unknown !== undefined) {
         throw new UsageError(
@@ -33,6 +30,15 @@ export function addExam(program: CommandUnknownOpts): void {
       const args = ['run', '--mode', 'exam', '--passWithNoTests', ...words];
       process.exitCode = runVitest(args, { RAFT_LAB_SHARD: sample ? 'sample' : shard });
     });
+}
+
+async function catalogues(): Promise<readonly string[]> {
+  const { filesOf } = await import('../publish/handout/files.ts');
+  const { inKit } = await import('./places.ts');
+  const paths: string[] = [];
+  for (const folder of ['grader', 'labs'])
+    paths.push(...(await filesOf(inKit(folder))).map((path) => `${folder}/${path}`));
+  return paths.filter((path) => path.endsWith(SUFFIX)).map((path) => path.slice(0, -SUFFIX.length));
 }
 
 function parseShard(text: string): string {
