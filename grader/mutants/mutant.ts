@@ -102,7 +102,6 @@ export function editsOf(file: string) {
 
 /** Edits of the reference: `change.log('old', 'new')` replaces a text that appears exactly once in `log.ts`. */
 export const change = {
-  arrays: editsOf('arrays.ts'),
   assert: editsOf('assert.ts'),
   commit: editsOf('commit.ts'),
   configuration: editsOf('configuration.ts'),

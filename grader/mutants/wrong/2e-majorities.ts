@@ -219,7 +219,17 @@ export const mutants2EMajorities = mutantsOf('2E', {
       and the cluster can have two leaders.`,
     source: 'caches; dissertation §4.1',
     losesData: true,
-    edits: change.arrays('else if (before < kept)', 'else if (before <= kept)'),
+    edits: [
+      importing('replication', 'configurationIndex', 'configuration'),
+      change.replication(
+        '{ ...s, log }, commitIndex',
+        '{ ...s, log, cached: firstMissing === configurationIndex(s, lastIndex(s)) ? firstMissing : (s.cached ?? 0) }, commitIndex',
+      ),
+      change.configuration(
+        'baseIndex(s) + 1 + lastConfiguration(s.log)',
+        'Math.max(s.cached ?? 0, baseIndex(s) + 1 + lastConfiguration(s.log))',
+      ),
+    ],
   },
   'remembers-servers-by-the-last-index': {
     story: `A server caches its configuration, keyed by the last index of its log. If another leader replaces the

@@ -54,12 +54,14 @@ export const mutants2ESnapshots = mutantsOf('2E', {
     source: 'caches; dissertation §4.1',
     losesData: true,
     edits: [
-      change.log(
-        'return entriesFrom(s, index + 1, s.log.length);',
-        'const rest = entriesFrom(s, index + 1, s.log.length);\n  lastConfigurations.set(rest, -1);\n  return rest;',
+      change.snapshot(
+        'log: entriesAfter(s, index) }',
+        'log: entriesAfter(s, index), hiddenUpTo: baseIndex(s) + s.log.length }',
       ),
-      change.log('import { copy,', 'import { copy, lastConfigurations,'),
-      change.arrays('const lastConfigurations =', 'export const lastConfigurations ='),
+      change.configuration(
+        'if (newest <= index) return newest;',
+        'if (newest <= s.hiddenUpTo) return baseIndex(s);\n  if (newest <= index) return newest;',
+      ),
     ],
   },
   'matching-snapshot-keeps-old-servers': {
