@@ -59,8 +59,8 @@ export const mutants2ESnapshots = mutantsOf('2E', {
         'log: entriesAfter(s, index), hiddenUpTo: baseIndex(s) + s.log.length }',
       ),
       change.configuration(
-        'if (newest <= index) return newest;',
-        'if (newest <= s.hiddenUpTo) return baseIndex(s);\n  if (newest <= index) return newest;',
+        'lastConfiguration(s.log);',
+        'lastConfiguration(s.log);\n  if (newest <= s.hiddenUpTo) return baseIndex(s);',
       ),
     ],
   },

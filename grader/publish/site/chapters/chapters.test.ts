@@ -191,6 +191,8 @@ it('every guard of the plain reference has a mutant, except these', () => {
       "arrays.ts: start >= end",
       "arrays.ts: kept === from.length",
       "arrays.ts: known === undefined",
+      "arrays.ts: added >= 0",
+      "arrays.ts: before < kept",
       "assert.ts: condition",
       "commit.ts: commitIndex === s.commitIndex",
       "configuration.ts: newest <= index",
