@@ -39,7 +39,7 @@ export async function clearestRun(mutant: Mutant): Promise<FailedRun | null> {
   const ordered = killersFirst(mutant);
   // A search takes seconds, so it is the last resort.
   for (const scenario of [...ordered.filter((one) => !isSlow(one)), ...ordered.filter(isSlow)]) {
-    if (isSlow(scenario) && others.length > 0) break;
+    if (isSlow(scenario) && others.some(shrinksWell)) break;
     // The other scenarios are played if the killers do not fail as recorded.
     const isAsRecorded = breaksProperty ? others.some(isBroken) : others.length > 0;
     if (isAsRecorded && !killers.includes(scenario.id)) continue;
@@ -48,7 +48,7 @@ export async function clearestRun(mutant: Mutant): Promise<FailedRun | null> {
     if (!mayBeBroken && others.some(hasShortLogs)) continue;
     const failed = firstFailedRun(scenario, { subject, properties });
     if (failed === null) continue;
-    if (isBroken(failed) && hasShortLogs(failed)) return failed;
+    if (isBroken(failed) && hasShortLogs(failed) && shrinksWell(failed)) return failed;
     others.push(failed);
   }
   return others.find(isBroken) ?? others.find(hasShortLogs) ?? others[0] ?? null;
@@ -74,4 +74,9 @@ function isBroken({ result: { rule, server, verdict } }: FailedRun): boolean {
 /** True if all logs stay short enough to read. Even a run with few events can have hundreds of entries. */
 function hasShortLogs({ recording }: FailedRun): boolean {
   return recording.events.every((event) => event.kind !== 'step' || event.state.log.length < 100);
+}
+
+/** False for a long run with puppets. Each of their messages depends on an earlier one, so few steps can be left out. */
+function shrinksWell({ recording: { run, events } }: FailedRun): boolean {
+  return run.puppets.length === 0 || events.length < 2_000;
 }

@@ -7,9 +7,6 @@ import { scheduleOf } from './recorded.ts';
 import { judgedReference } from './schedules.test-helper.ts';
 import { failureOf, shrink } from './shrink.ts';
 
-/** These fail late in a long run with puppets, whose messages depend on each other. The usual budget ends too early. */
-const BEYOND_THE_BUDGET = ['repeated-vote-overtakes-its-write'];
-
 describe('on mutants', () => {
   let reference: Judged;
   beforeAll(async () => {
@@ -19,13 +16,12 @@ describe('on mutants', () => {
   const some = mutants.filter((_, at) => at % 3 === 1);
   it.each(shard(some).map((mutant) => [mutant.id, mutant] as const))(
     '%s: the short run fails in the same way and needs each of its steps',
-    async (id, mutant) => {
+    async (_, mutant) => {
       const failed = await failedRun(mutant);
       if (failed === null) return;
       const schedule = scheduleOf(failed.recording);
       const { ended } = playSchedule(schedule, failed);
-      const budget = BEYOND_THE_BUDGET.includes(id) ? { eventsMax: Number.POSITIVE_INFINITY } : {};
-      const shrunk = shrink(schedule, { ...failed, ...budget });
+      const shrunk = shrink(schedule, failed);
       if (shrunk === null || ended === null) expect.fail('the schedule passes');
       const { steps } = shrunk.schedule;
       expect(failureOf(shrunk.ended)).toBe(failureOf(ended));
