@@ -11,6 +11,8 @@ export const linearizability: Rule = {
     'Each operation appears to happen instantaneously, exactly once, at some moment between its invocation and its response.',
   paper: '§8; dissertation §6.3',
   caps: true,
+  reason:
+    'A client has got a result that no single server could give: a stale value, a lost write, or a write that ran twice.',
 };
 
 /** The step limit for the check: a second or two of work. The labs' histories need far fewer steps. */

@@ -22,6 +22,8 @@ export const diskIsWhole: Rule = {
     'No log entry on the disk of a server has a higher term than the currentTerm on that disk.',
   paper: 'Figure 2, State, and the contract, `data.ts`',
   caps: true,
+  reason:
+    'After a crash, the server obeys a leader of an older term, which can delete entries that the server has acknowledged.',
 };
 
 export const fastBackup: Rule = {

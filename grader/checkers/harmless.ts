@@ -40,8 +40,14 @@ export function isSafetyRule(rule: Rule | null | undefined): boolean {
   return rule ? (rule.caps ?? !HARMLESS_IN_OLD_RESULTS.includes(rule.id)) : false;
 }
 
-/** Says that a rule's violation loses no data, and why the labs have the rule. Returns `null` if it gives no reason. */
-export function harmlessText({ caps, reason }: Rule): string | null {
-  if (caps !== false || reason === undefined) return null;
-  return `A violation of this rule alone loses no data, so it does not cap your points. ${reason}`;
+/** The id of a rule, for one that an earlier version had. */
+export function currentId(id: string): string {
+  return id === 'refusal-has-current-term' ? 'reply-has-current-term' : id;
+}
+
+/** Says whether a violation of the rule does harm, and why the labs have it. Returns `null` if it gives no reason. */
+export function harmText({ caps, reason }: Rule): string | null {
+  if (caps === undefined || reason === undefined) return null;
+  if (caps) return `A violation of this rule is unsafe, so it caps your points. ${reason}`;
+  return `A violation of this rule alone is harmless: it loses no data, so it does not cap your points. ${reason}`;
 }

@@ -4,6 +4,7 @@ import type { SpecSource } from '../formal/conformance/spec-query.ts';
 import type { PrivateScript } from '../run/private-script.ts';
 import { isKilled, type RunResult } from '../run/verdict.ts';
 import {
+  type JobOf,
   type JobReport,
   outOfTime,
   type Rafts,
@@ -71,12 +72,12 @@ export class Pool {
    * @param take - Gets a piece, and returns true when it wants the next one.
    */
   record(
-    run: Pick<RunJob, 'scenario' | 'seed'>,
+    run: Omit<JobOf<'record'>, 'kind'>,
     take: (piece: string) => Promise<boolean>,
   ): Promise<StreamedRun> {
-    const { scenario, seed } = run;
+    const { scenario, seed, excused } = run;
     const record = async (worker: WorkerProcess): Promise<StreamedRun> => {
-      const report = await this.#do({ kind: 'record', scenario, seed }, worker);
+      const report = await this.#do({ kind: 'record', scenario, seed, excused }, worker);
       if (report.kind !== 'recorded') throw new Error('a worker did not record the run');
       if (this.#lost.has(keyOf(run))) return report;
       for (;;) {

@@ -21,6 +21,8 @@ export interface PieceToCheck {
   readonly scenario: string;
   /** The next piece of the trace; an empty piece marks the end. */
   readonly piece: string;
+  /** The ids of the harmless rules for which the lab deducts points. The trace may break them. */
+  readonly excused?: readonly string[] | undefined;
   /** Needed only if the specification judges the scenario. */
   readonly specification?: SpecSource | null;
   /** Needed only for a private scenario. */

@@ -26,7 +26,7 @@ interface Verification extends JudgedScenario {
   readonly reader: Reader;
 }
 
-/** Returns the result of a passed run, or a failure if the run's trace does not confirm the pass. */
+/** Returns the result of a passed or excused run, or a failure if the run's trace does not confirm it. */
 export async function verifyPass(
   passed: RunResult,
   verification: Verification,
@@ -37,7 +37,10 @@ export async function verifyPass(
     // If the system ends the worker or the reader, a part of the trace is lost.
     const isLost = first.facts === null && first.again.verdict === 'passed';
     const seen = isLost ? await checkedReplay(passed, verification) : first;
-    return compared(passed, { ...seen, properties });
+    if (!passed.isExcused) return compared(passed, { ...seen, properties });
+    // The result describes only the start of this run, so the trace is compared with the second report.
+    const verified = compared({ ...seen.again, verdict: 'passed' }, { ...seen, properties });
+    return verified.verdict === 'passed' ? passed : verified;
   } catch (error) {
     if (!(error instanceof SubmissionError)) throw error;
     // Closes the reader, so that pieces of this trace do not end up in the next one.
@@ -53,13 +56,15 @@ async function checkedReplay(
   { scenario, specification, pool, reader }: Verification,
 ): Promise<{ readonly again: RunResult; readonly facts: TraceFacts | null }> {
   const { id, isSpecified, privateScript } = scenario;
+  const { harmless: excused } = passed;
   const input = {
     scenario: id,
+    excused,
     ...(isSpecified && { specification }),
     ...(privateScript && { privateScripts: [privateScript] }),
   };
   let length = 0;
-  const { result } = await pool.record(passed, async (piece) => {
+  const { result } = await pool.record({ ...passed, excused }, async (piece) => {
     length += piece.length;
     if (length > TRACE_MAX) throw new SubmissionError(`it is larger than ${TRACE_MAX / 1e6} MB.`);
     await reader.do(CHECK_TRACE, { ...input, piece });

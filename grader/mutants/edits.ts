@@ -5,7 +5,7 @@ import { runInNewContext } from 'node:vm';
 import type { AnyNode, Program } from 'acorn';
 import { applyEdit, type Edit } from '../grade/sandbox/bundle.ts';
 import { parseModule } from '../student/web/compiler/parse-module.ts';
-import type { TestedRaft } from './mutant.ts';
+import type { Habit, TestedRaft } from './mutant.ts';
 import { allEditsOf, folderOf } from './mutation-test.ts';
 
 /** The names of the language, without those of Node.js. */
@@ -24,7 +24,7 @@ const originals = new Map<string, string>();
 const checked = new Map<string, CheckedModule>();
 
 /** Returns a line for each edit that does not apply, each syntax error and each undeclared name, with its Raft. */
-export function findBrokenEdits(rafts: readonly TestedRaft[]): readonly string[] {
+export function findBrokenEdits(rafts: readonly (TestedRaft | Habit)[]): readonly string[] {
   return rafts.flatMap((raft) =>
     checkEdits(folderOf(raft), allEditsOf(raft)).map((text) => `${raft.kind} ${raft.id}: ${text}`),
   );

@@ -70,8 +70,8 @@ export interface GradingResult {
 const CRASHES: readonly Verdict[] = ['crashed', 'endless loop', 'forbidden', 'not written yet'];
 
 /** True if a run counts as a failure. */
-function isFailure(verdict: Verdict, ignoresCrashes: boolean): boolean {
-  return verdict !== 'passed' && !(ignoresCrashes && CRASHES.includes(verdict));
+function isFailure({ verdict, harmless }: RunResult, ignoresCrashes: boolean): boolean {
+  return verdict !== 'passed' && !(ignoresCrashes && CRASHES.includes(verdict) && !harmless);
 }
 
 /** A bug that only one scenario finds must be found with at least this many seeds. Otherwise it is found by luck. */
@@ -194,7 +194,7 @@ function failedSeeds(part: ScenarioRuns, first: number): number {
   let failed = 1;
   for (let seed = first + 1; seed < base + (seeds ?? scenario.seeds); seed += 1) {
     if (failed === SEEDS_MIN) break;
-    if (isFailure(playSeed(seed).verdict, ignoresCrashes)) failed += 1;
+    if (isFailure(playSeed(seed), ignoresCrashes)) failed += 1;
   }
   return failed;
 }
@@ -219,7 +219,7 @@ function playSeeds(part: ScenarioRuns): {
       continue;
     }
     const failure = { scenario: scenario.id, seed, verdict, rule: rule?.id ?? null, text, events };
-    if (isFailure(verdict, part.ignoresCrashes)) return { failure, setup, crash };
+    if (isFailure(result, part.ignoresCrashes)) return { failure, setup, crash };
     crash ??= failure;
   }
   return { failure: null, setup, crash };

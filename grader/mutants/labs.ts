@@ -2,7 +2,7 @@
 import { labs } from '../../labs/index.ts';
 import { allLabs } from '../../labs/optional.ts';
 import { hasFeature, type Lab, raftLabs, serviceLabs } from '../run/lab.ts';
-import type { Mutant, TestedRaft, Variant } from './mutant.ts';
+import type { Habit, Mutant, TestedRaft, Variant } from './mutant.ts';
 
 /** Labs 2A to 2H. */
 export const allRaftLabs: readonly Lab[] = raftLabs(allLabs);
@@ -26,8 +26,15 @@ export function labsOf({ lacks, lastLab, isExtended, hasSlowDisk }: Variant): re
   );
 }
 
+/** The labs in which a habit is harmless, from its first one on. */
+export function labsWithHabit({ lab: first, lacks }: Habit): readonly Lab[] {
+  const labs = allRaftLabs.some(({ id }) => id === first) ? allRaftLabs : serviceLabs(allLabs);
+  return labs.filter((lab) => lab.id >= first && (lacks === undefined || !hasFeature(lab, lacks)));
+}
+
 /** True for a Raft of labs 2F to 2H. */
-export function hasExtensions(raft: TestedRaft): boolean {
+export function hasExtensions(raft: TestedRaft | Habit): boolean {
+  if (raft.kind === 'habit') return true;
   return raft.kind === 'variant'
     ? raft.isExtended === true || raft.hasSlowDisk === true
     : [...extendedLabs, ...diskLabs].some(({ id }) => id === raft.lab);

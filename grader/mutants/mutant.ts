@@ -1,9 +1,9 @@
 /**
- * Mutants and variants: the Rafts with which the labs are tested. Nearly all are the reference with a few edits.
+ * Mutants, variants and habits: the Rafts with which the labs are tested. Nearly all are the reference with a few edits.
  *
  * A mutant has one bug, and its lab must kill it: some scenario fails. A variant is correct, and no
  * scenario may fail ("blame") it. Some variants are written from scratch, because an edit keeps most of the reference's
- * design.
+ * design. A habit is a harmless mistake that many students make, and must cost only a few points.
  *
  * Lab 3 has mutants and variants of the reference service, see `services.ts`.
  */
@@ -61,15 +61,24 @@ export interface Variant extends EditedRaft {
   readonly folder?: string;
 }
 
-/** A Raft with which the labs are tested. */
+/** A Raft or a service with one harmless mistake. */
+export interface Habit extends EditedRaft {
+  readonly kind: 'habit';
+  /** The first lab that must deduct points for it. */
+  readonly lab: LabId;
+  /** It is harmless only for the labs without this feature. */
+  readonly lacks?: Feature;
+}
+
+/** A Raft that the labs must kill, or must pass. */
 export type TestedRaft = Mutant | Variant;
 
 /** A row of a table. Its key is the id, a single edit needs no list, and line breaks in the story count as spaces. */
-type RaftRow<Raft extends TestedRaft> = Omit<Raft, 'id' | 'kind' | 'lab' | 'edits'> & {
+type RaftRow<Raft extends TestedRaft | Habit> = Omit<Raft, 'id' | 'kind' | 'lab' | 'edits'> & {
   readonly edits: Edit | readonly Edit[];
 };
 
-function normalized<Raft extends TestedRaft>(row: RaftRow<Raft>) {
+function normalized<Raft extends TestedRaft | Habit>(row: RaftRow<Raft>) {
   return { ...row, story: row.story.replace(/\s+/g, ' '), edits: [row.edits].flat() };
 }
 
@@ -83,6 +92,10 @@ export function mutantsOf(
     id,
     lab,
   }));
+}
+
+export function habitsOf(lab: LabId, table: Readonly<Record<string, RaftRow<Habit>>>): readonly Habit[] {
+  return Object.entries(table).map(([id, row]) => ({ ...normalized(row), kind: 'habit', id, lab }));
 }
 
 /** Variants by id, so that others can use their edits. */

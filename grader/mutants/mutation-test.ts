@@ -20,7 +20,7 @@ import { RAFT_FILE, SERVICE_FILE } from '../run/lab.ts';
 import { combined } from './correct/combined.ts';
 import { type GradingPlan, type GradingResult, isFirmlyFound } from './gradings.ts';
 import { hasExtensions, labsOf } from './labs.ts';
-import { PLAIN, type TestedRaft, withoutAssertions } from './mutant.ts';
+import { type Habit, PLAIN, type TestedRaft, withoutAssertions } from './mutant.ts';
 import { hostOf, isService } from './services.ts';
 import type { GradingTask } from './worker.ts';
 
@@ -85,7 +85,7 @@ export async function mutationTest(
 
 /** The code of a mutant or variant: the reference with its edits, or a folder of its own. */
 export async function codeOf(
-  raft: TestedRaft,
+  raft: TestedRaft | Habit,
   options: Pick<BundleOptions, 'minify'> = {},
 ): Promise<Bundle> {
   const main = isService(raft) ? SERVICE_FILE : RAFT_FILE;
@@ -93,18 +93,19 @@ export async function codeOf(
 }
 
 /** The edits of a mutant or variant and of its host, in their order. */
-export function allEditsOf(raft: TestedRaft): readonly Edit[] {
+export function allEditsOf(raft: TestedRaft | Habit): readonly Edit[] {
   const isPlain = folderOf(raft) === REFERENCE && !isService(raft) && !hasExtensions(raft);
   return [...editsOf(raft), ...(isPlain ? PLAIN : [])];
 }
 
 /** The folder to which the edits of a mutant or variant apply. */
-export function folderOf(raft: TestedRaft): string {
+export function folderOf(raft: TestedRaft | Habit): string {
   const own = raft.kind === 'variant' ? raft.folder : undefined;
   return own === undefined ? REFERENCE : fileURLToPath(new URL(own, import.meta.url));
 }
 
-function editsOf(raft: TestedRaft): readonly Edit[] {
+function editsOf(raft: TestedRaft | Habit): readonly Edit[] {
+  if (raft.kind === 'habit') return [withoutAssertions, ...raft.edits];
   if (raft.kind === 'variant') return raft.edits;
   if (isService(raft)) return [...hostOf(raft), ...raft.edits];
   const host = raft.host === 'batching' ? combined['one-entry-and-empty-heartbeats'].edits : [];

@@ -2,7 +2,7 @@
 import type { LabId } from '../../skeleton/contract/index.ts';
 import type { Edit } from '../grade/sandbox/bundle.ts';
 import { services } from './correct/services.ts';
-import type { Mutant, TestedRaft, Variant } from './mutant.ts';
+import type { Habit, Mutant, TestedRaft, Variant } from './mutant.ts';
 import { asInLab3B, asInLab3C } from './service-edits.ts';
 import { mutants3A } from './wrong/3a-sessions.ts';
 import { mutants3B } from './wrong/3b-leaders.ts';
@@ -28,8 +28,8 @@ export const correctServices: readonly Variant[] = Object.values<Variant>(servic
 export const testedServices: readonly TestedRaft[] = [...wrongServices, ...correctServices];
 
 /** True for a mutant or variant of the service, and false for one of Raft. */
-export function isService(tested: TestedRaft): boolean {
-  return tested.kind === 'mutant' ? tested.lab in HOSTS : tested.lastLab !== undefined;
+export function isService(tested: TestedRaft | Habit): boolean {
+  return tested.kind === 'variant' ? tested.lastLab !== undefined : tested.lab in HOSTS;
 }
 
 const HOSTS: Readonly<Record<LabId, readonly Edit[]>> = {

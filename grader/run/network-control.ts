@@ -7,8 +7,8 @@
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import type { Cluster } from '../sim/cluster.ts';
 import type { Hold } from '../sim/network.ts';
+import { runAs } from './past-failures.ts';
 import type { HeldMessages, MessageFilter, NetworkControl } from './scenario.ts';
-import { runAs } from './unsafe-first.ts';
 
 export function controlOf(cluster: Cluster): NetworkControl {
   const { network, machines } = cluster;

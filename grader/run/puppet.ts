@@ -19,9 +19,9 @@ import { isStored } from '../trace/disks.ts';
 import type { Input } from '../trace/event.ts';
 import { emptyDisk } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
+import { runAs } from './past-failures.ts';
 import type { ScriptedServer, Unsent } from './scenario.ts';
 import type { Subject } from './subject.ts';
-import { runAs } from './unsafe-first.ts';
 
 /** Twice the longest election timeout, in microseconds. A server that waits for an answer asks again in this time. */
 const RECENT = 2_000_000;

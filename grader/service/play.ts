@@ -5,14 +5,15 @@
  * functions throw an error.
  */
 
+import { playPastFailures, runAs } from '../run/past-failures.ts';
 import { TRIES } from '../run/play.ts';
-import { runAs, unsafeFirst } from '../run/unsafe-first.ts';
 import { endingOf, NotReached, RunEnded, resultOf } from '../run/verdict.ts';
 import { verdictOfError } from '../run/verdict-of-error.ts';
 import { Stream, seedOf } from '../sim/random.ts';
 import type { RunEnding } from '../trace/event.ts';
 import type { ServiceEvent } from './event.ts';
 import { RaftFailed } from './log/raft-layer.ts';
+import { serviceProperties } from './properties/index.ts';
 import type {
   ServiceOptions,
   ServiceResult,
@@ -26,6 +27,8 @@ import { SimulatedWorld, Stalled } from './world/world.ts';
 
 export interface ServicePlayOptions extends ServiceSearchOptions {
   readonly scenario: ServiceScenario;
+  /** True if other scenarios build on it, see `Lab.basis`. */
+  readonly isBasic?: boolean;
 }
 
 const PASSED = new RunEnded('passed', '');
@@ -33,8 +36,16 @@ const WIDE_LIMITS = { sessions: 10_000, logEntries: 10_000 };
 
 /** Plays a scenario with one seed. */
 export function playService(options: ServicePlayOptions): ServiceResult {
-  const hasSearch = options.raft === undefined && options.scenario.script.search !== undefined;
-  return unsafeFirst((onlySafety) => playOnce({ ...options, onlySafety }), hasSearch);
+  if (options.excuse !== undefined) return playOnce(options);
+  const lenient = { ...options, onlySafety: true };
+  return playPastFailures({
+    // A call that gives up without cause has made no progress, so that rule is not among them.
+    rules: serviceProperties.flatMap(({ harmless }) => harmless ?? []),
+    hasSearch: options.raft === undefined && options.scenario.script.search !== undefined,
+    withAllRules: (excuse) => playOnce({ ...options, excuse }),
+    withSafetyRules: () => playOnce(lenient),
+    withoutRules: options.isBasic ? () => playOnce({ ...lenient, excuse: () => true }) : undefined,
+  });
 }
 
 function playOnce(options: ServicePlayOptions): ServiceResult {

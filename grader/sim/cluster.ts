@@ -313,6 +313,7 @@ export class Cluster {
     };
     this.#emit(event);
     for (let at = 0; at < done.length; at++) this.#carryOut(machine, done[at] as Effect, event);
+    if (!event.crashed) machine.countSkipped(event);
     if (crashed) this.crash(machine);
     return done;
   }

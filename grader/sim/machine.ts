@@ -11,7 +11,8 @@ import type {
   TimerName,
 } from '../../skeleton/contract/index.ts';
 import { exportOf, type RaftExport } from '../trace/disks.ts';
-import type { Input, RunInfo } from '../trace/event.ts';
+import type { Input, RunInfo, StepEvent } from '../trace/event.ts';
+import { entryAt, snapshotIndex } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { Alarm } from './alarm.ts';
 import { dispatch } from './dispatch.ts';
@@ -104,6 +105,16 @@ export class Machine {
     this.booted = loader.boot(this.index, exportOf(run));
     this.boots += 1;
     this.writes = run.slowDisks ? new DiskWrites(this.id, this.boots) : null;
+  }
+
+  /** Counts the entries without a command that a step has passed over as applied. They change no state machine. */
+  countSkipped({ before, state }: StepEvent): void {
+    const first = Math.max(before?.lastApplied ?? 0, snapshotIndex(state)) + 1;
+    for (let index = first; index <= state.lastApplied; index += 1) {
+      const entry = entryAt(state, index);
+      if (entry === undefined) return;
+      if (entry.payload.kind !== 'command') this.applied[index - 1] ??= entry;
+    }
   }
 
   /** True if the state machine ever applied this index or restored a snapshot that covers it. */

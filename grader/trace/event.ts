@@ -172,6 +172,6 @@ export interface Rule {
   readonly paper: string;
   /** True for a safety rule: a violation can lose data, so it caps the points of a lab. */
   readonly caps?: boolean;
-  /** The reason why the labs demand a rule that does not cap, as a sentence. */
+  /** The harm that a violation can do, or the reason why the labs demand a harmless rule, in whole sentences. */
   readonly reason?: string;
 }

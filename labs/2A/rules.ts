@@ -10,6 +10,8 @@ export const majorityElects: Rule = {
     'A candidate wins an election if it receives votes from a majority of the servers in the full cluster for the same term.',
   paper: '§5.2',
   caps: true,
+  reason:
+    'Another server can lead the same term, or this one can lack a committed entry and overwrite it.',
 };
 
 export const freeVoteIsGranted: Rule = {

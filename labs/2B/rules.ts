@@ -12,6 +12,8 @@ export const majorityCommits: Rule = {
     'A log entry is committed once the leader that created the entry has replicated it on a majority of the servers.',
   paper: '§5.3',
   caps: true,
+  reason:
+    'A server without that entry can still win an election and overwrite it, after a client has got its result.',
 };
 
 export const ownTermCommits: Rule = {
@@ -20,6 +22,8 @@ export const ownTermCommits: Rule = {
     'Only log entries from the leader’s current term are committed by counting replicas. Earlier entries are committed together with them.',
   paper: '§5.4.2, Figure 8',
   caps: true,
+  reason:
+    'A server with a newer last term can still win an election and overwrite the entry, after a client has got its result.',
 };
 
 export const onlyCommittedIsApplied: Rule = {
@@ -27,6 +31,8 @@ export const onlyCommittedIsApplied: Rule = {
   sentence: 'A server applies an entry only when it knows that the entry is committed.',
   paper: '§5.3, Figure 2, Rules for All Servers',
   caps: true,
+  reason:
+    'A later leader can replace the entry, but the state machine has already run it. That also happens beside a correct leader that sends only a part of its log.',
 };
 
 export const onlyLeadersAccept: Rule = {
@@ -34,6 +40,8 @@ export const onlyLeadersAccept: Rule = {
   sentence: 'Only a leader accepts commands from clients. All other servers reject them.',
   paper: '§5.1, §5.3',
   caps: true,
+  reason:
+    'The client waits for an index that the real leader gives to another command, and takes that result for its own.',
 };
 
 export const idleClusterRests: Rule = {
@@ -82,6 +90,7 @@ export const commandsAreData: Rule = {
   sentence: 'The state machine gets each accepted command as the client gave it, at its own index.',
   paper: '§5.3 and the contract, `Payload`',
   caps: true,
+  reason: 'A client is told that its command ran, but the state machine got another one, or none.',
 };
 
 export const messageBudget: Rule = {

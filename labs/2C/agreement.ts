@@ -137,12 +137,12 @@ export const agreement = scenarios(defaults, {
   '2C.5': {
     name: 'nothing-but-the-disk',
     title: 'A command survives even if all servers crash as soon as one of them has applied it',
-    story: `Clusters have one to seven servers. As soon as one server has applied a command, the command is committed,
+    story: `Clusters have two to seven servers. As soon as one server has applied a command, the command is committed,
       although hardly any server knows that. Then all servers crash. If a server acknowledges entries before it stores
       them, or a leader never stores its own entries, the command is lost after a client got its reply.`,
     points: 2,
     seeds: 8,
-    setup: anyCluster(1, 2, 3, 3, 4, 5, 6, 7),
+    setup: anyCluster(3, 2, 3, 3, 4, 5, 6, 7),
     play(world) {
       const { random } = world;
       const commands = [1, 2, 3, 4, 5].map((round) => `round ${round}`);
@@ -188,7 +188,7 @@ export const agreement = scenarios(defaults, {
       format of its own may not read back exactly what it wrote. Its state machine then diverges from the others.`,
     points: 2,
     seeds: 3,
-    setup: anyCluster(1, 3),
+    setup: anyCluster(2, 3),
     play(world) {
       const { servers, random } = world;
       for (const command of random.shuffle(ODD_COMMANDS)) {

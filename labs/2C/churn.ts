@@ -144,7 +144,7 @@ export const churns = scenarios(defaults, {
         late: random.pick([0, 0.05, 0.1]),
         lateDelay: [100, 2_000],
       } as const;
-      return { ...anyCluster(1, 2, 3, 3, 3, 4, 5, 5, 6, 7)(random), weather };
+      return { ...anyCluster(2, 2, 3, 3, 3, 4, 5, 5, 6, 7)(random), weather };
     },
     play(world) {
       const { random } = world;

@@ -105,7 +105,7 @@ export const restarts = scenarios(defaults, {
       and matchIndex, and the others may already follow another leader. So it must send no AppendEntries until it is
       elected again.`,
     points: 2,
-    setup: anyCluster(1, 2, 3, 5),
+    setup: anyCluster(2, 3, 3, 5),
     play(world) {
       for (let round = 1; round <= 4; round += 1) {
         world.agree(`round ${round}`);

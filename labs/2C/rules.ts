@@ -12,6 +12,8 @@ export const promisesSurvive: Rule = {
     'After a crash, a server still has the term, the vote and the entries that it has told other servers about.',
   paper: 'Figure 2, State, "Updated on stable storage before responding to RPCs"',
   caps: true,
+  reason:
+    'A crash takes back a vote or an entry that another server has counted. A term can then have two leaders, or a committed entry is lost.',
 };
 
 export const freeVoteIsGranted: Rule = {
@@ -26,6 +28,8 @@ export const replacedStaysReplaced: Rule = {
   sentence: 'Entries that the leader’s entries have replaced do not come back after a restart.',
   paper: '§5.3, Figure 2, AppendEntries RPC, receiver 3',
   caps: true,
+  reason:
+    'The server has acknowledged the new entries, so the leader may have committed them. After the crash, a majority no longer has them.',
 };
 
 export const ownTermCommits: Rule = {
@@ -34,4 +38,6 @@ export const ownTermCommits: Rule = {
     'Only log entries from the leader’s current term are committed by counting replicas; earlier ones are committed with them.',
   paper: '§5.4.2, Figure 8',
   caps: true,
+  reason:
+    'A server with a newer last term can still win an election and overwrite the entry, after a client has got its result.',
 };

@@ -9,7 +9,12 @@ import { QUIET } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, comes, DEADLINE, type RealServer } from '../stage.ts';
-import { oldLeaderInstallsNothing, snapshotIsWhole } from './rules.ts';
+import {
+  oldLeaderInstallsNothing,
+  replyNamesItsSnapshot,
+  snapshotIsWhole,
+  snapshotNamesServers,
+} from './rules.ts';
 import { mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts';
 
 /** The maximum number of commands to propose while waiting for the server to take a snapshot. */
@@ -81,7 +86,7 @@ export const leader = scenarios(defaults, {
       const { data, servers } = request.snapshot;
       if ([...servers].sort().join() !== [...world.servers].sort().join()) {
         const seen = `${server.id} sends a snapshot with the servers [${servers.join(', ')}], but the cluster has [${world.servers.join(', ')}]`;
-        world.wrong(snapshotIsWhole, seen);
+        world.breach(snapshotNamesServers, seen);
       }
       if (JSON.stringify(data) !== JSON.stringify(server.state.snapshot?.data)) {
         world.wrong(
@@ -131,7 +136,7 @@ export const leader = scenarios(defaults, {
     title: 'A leader does not count the reply to an older snapshot as a reply to a newer one',
     story: `While the follower installs a snapshot, the leader takes the next one. The reply refers to the first
       snapshot. If the leader attributes it to the newer snapshot, it believes that the follower has entries that never
-      arrived, and commits entries that too few servers have.`,
+      arrived, and may never send them.`,
     points: 2,
     play: amongPuppets((world, server, behind) => {
       leadsWithSnapshot(server, behind, 5);
@@ -141,7 +146,7 @@ export const leader = scenarios(defaults, {
       for (let number = 1; number <= 4; number += 1) world.agree(`more ${number}`, { count: 1 });
       world.takeSnapshot(server.id);
       acceptSnapshot(behind, request);
-      world.watch(100, snapshotIsWhole, () => {
+      world.watch(100, replyNamesItsSnapshot, () => {
         const { role, matchIndex } = server.state;
         const known = matchIndex[behind.id] ?? 0;
         if (role !== 'leader' || known <= first) return null;

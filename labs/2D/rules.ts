@@ -12,6 +12,7 @@ export const sameState: Rule = {
     'State machines that have received the same entries are equal, even if one was restored from a snapshot.',
   paper: '§7, Figure 13, receiver 8',
   caps: true,
+  reason: 'A client gets other results from this server than from the others.',
 };
 
 export const suffixStays: Rule = {
@@ -20,6 +21,8 @@ export const suffixStays: Rule = {
     'If the log has an entry with the index and term of the snapshot’s last included entry, the entries that follow it stay.',
   paper: '§7, Figure 13, receiver 6',
   caps: true,
+  reason:
+    'The server may have acknowledged those entries. The leader still counts them, so a committed entry can be lost.',
 };
 
 export const conflictGoes: Rule = {
@@ -28,6 +31,8 @@ export const conflictGoes: Rule = {
     'If the log has no entry with the index and term of the snapshot’s last included entry, the snapshot replaces the whole log.',
   paper: '§7, Figure 13, receiver 7',
   caps: true,
+  reason:
+    'The old entries now follow a history that they never followed. They can pass a consistency check or win an election, and replace committed entries.',
 };
 
 export const logIsShort: Rule = {
@@ -48,9 +53,11 @@ export const snapshotIsHeartbeat: Rule = {
 export const snapshotIsWhole: Rule = {
   id: 'snapshot-is-whole',
   sentence:
-    'A leader sends the state that it got from its service, with the last included index and term, and the servers.',
+    'A leader sends the state that it got from its service, with the last included index and term.',
   paper: '§7, Figure 13',
   caps: true,
+  reason:
+    'The follower replaces its state machine with wrong data, and gives wrong results from then on.',
 };
 
 export const hintIsBehindSnapshot: Rule = {
@@ -73,7 +80,16 @@ export const onlyAppliedIsTaken: Rule = {
   sentence:
     'A snapshot covers only entries that the server has applied. Later entries stay in its log.',
   paper: '§7',
-  caps: true,
+  caps: false,
+  reason:
+    'The labs demand it because a bug in a service would otherwise make uncommitted entries permanent.',
+};
+
+export const replyNamesItsSnapshot: Rule = {
+  id: 'reply-names-its-snapshot',
+  sentence: 'A leader counts a snapshot for a follower only up to the matchIndex in its reply.',
+  paper: '§7 and the contract, `messages.ts`',
+  ...HARMLESS.stalls,
 };
 
 export const snapshotNamesServers: Rule = {

@@ -1,6 +1,6 @@
 /** Clusters and steps that the scenarios of lab 2D share. Their service is the list of all commands (`journal.ts`). */
 import type { Random, Setup, World } from '../../grader/index.ts';
-import type { Snapshot } from '../../skeleton/contract/index.ts';
+import type { Json, Snapshot } from '../../skeleton/contract/index.ts';
 import { anyCluster, oneAmongPuppets, take } from '../clusters.ts';
 import { EVERY_TENTH, journal } from '../journal.ts';
 import { commandsOf, type Puppet } from '../puppets.ts';
@@ -24,14 +24,26 @@ export function oneWithService(...sizes: readonly number[]): (random: Random) =>
 export function mustHaveJournalOf(server: RealServer, leader: Puppet): void {
   const { world, id } = server;
   const end = leader.lastIndex;
-  const isDone = (): boolean => server.state.lastApplied >= end;
+  const commands = commandsOf(leader.log);
+  const isDone = (): boolean => server.state.lastApplied >= end && !lagsBehind(server, commands);
   for (let times = 0; times < 2 && !isDone(); times += 1)
     leader.appendEntries({ leaderCommit: end });
   world.expect(`${id} applies all ${end} entries of ${leader.id}'s log`, isDone);
-  const expected = JSON.stringify(commandsOf(leader.log));
+  const expected = JSON.stringify(commands);
   const found = JSON.stringify(world.service(id));
   if (found === expected) return;
   world.wrong(sameState, `the state machine of ${id} is ${found} instead of ${expected}`);
+}
+
+/** True if the state machine has only the first of these commands. `apply-order` demands the rest before any other. */
+export function lagsBehind(
+  { world, id }: Pick<RealServer, 'world' | 'id'>,
+  commands: Json,
+): boolean {
+  const own = world.service(id);
+  if (!Array.isArray(own) || !Array.isArray(commands) || own.length >= commands.length)
+    return false;
+  return JSON.stringify(own) === JSON.stringify(commands.slice(0, own.length));
 }
 
 /** Goal: all servers apply one more command, and have applied their whole logs. Rule: their state machines are equal. */
@@ -42,6 +54,9 @@ export function allServicesAgree(world: World): void {
     const ends = servers.flatMap((id) => [world.state(id).lastApplied, world.lastIndex(id)]);
     return new Set(ends).size === 1;
   });
+  const lags = (id: string): boolean =>
+    servers.some((other) => lagsBehind({ world, id }, world.service(other)));
+  world.expect('all state machines have all commands', () => !servers.some(lags));
   const [first] = take(1, servers);
   const expected = JSON.stringify(world.service(first));
   for (const server of servers) {
@@ -74,8 +89,8 @@ export function burst(world: World, commands: number): void {
 }
 
 /**
- * Goal: after a snapshot, the real server has applied at least the last entry in it. Rule: its state machine then has
- * the data of the snapshot. If the log already had that entry, the server may ignore the snapshot (Figure 13, receiver 6).
+ * Goal: after a snapshot, the real server has applied at least the last entry in it. Rule: its state machine gets no
+ * other data. If the log already had that entry, the server may ignore the snapshot (Figure 13, receiver 6).
  */
 export function mustHaveInstalled(server: RealServer, snapshot: Snapshot): void {
   const { world, id } = server;
@@ -87,9 +102,10 @@ export function mustHaveInstalled(server: RealServer, snapshot: Snapshot): void 
   );
   const found = JSON.stringify(world.service(id));
   if (server.state.lastApplied > lastIncludedIndex || found === JSON.stringify(data)) return;
+  if (lagsBehind(server, data)) return;
   world.wrong(
     sameState,
-    `the state machine of ${id} is ${found} right after the snapshot. Return \`restore\` in the step that installs it.`,
+    `the state machine of ${id} is ${found} after the snapshot ${JSON.stringify(data)}`,
   );
 }
 

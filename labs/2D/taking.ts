@@ -44,11 +44,12 @@ export const taking = scenarios(defaults, {
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12), entries: 6 });
       applies(server, leader, { prevLogIndex: 0, count: 6, leaderCommit: 3 });
-      world.takeSnapshot(server.id, 5, 'too early');
-      world.takeSnapshot(server.id, 9, 'much too early');
-      const base = snapshotIndex(server.state);
-      if (base > 3 || server.lastIndex !== 6) {
-        const seen = `${server.id} has applied 3 of its 6 entries; after later snapshots, its own is up to index ${base} and its log ends at ${server.lastIndex}`;
+      for (const index of [5, 9]) {
+        world.takeSnapshot(server.id, index, 'too early');
+        const base = snapshotIndex(server.state);
+        if (base <= 3 && server.lastIndex === 6) continue;
+        // The run must end here, because the lie of the service would soon break safety rules.
+        const seen = `${server.id} has applied 3 of its 6 entries; after a later snapshot, its own is up to index ${base} and its log ends at ${server.lastIndex}`;
         world.wrong(onlyAppliedIsTaken, seen);
       }
       world.takeSnapshot(server.id, 3);

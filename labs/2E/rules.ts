@@ -9,6 +9,8 @@ export const oneServerAtATime: Rule = {
   sentence: 'A configuration change adds exactly one server or removes exactly one.',
   paper: 'dissertation §4.1',
   caps: true,
+  reason:
+    'An old and a new majority can have no server in common. Each can then elect a leader and commit its own commands.',
 };
 
 export const changeIsNew: Rule = {
@@ -23,6 +25,8 @@ export const oneChangeUnderWay: Rule = {
   sentence: 'A leader rejects a change until the last configuration in its log is committed.',
   paper: 'dissertation §4.1',
   caps: true,
+  reason:
+    'Two uncommitted changes can give majorities that have no server in common. Each can then commit its own commands.',
 };
 
 export const ownEntryFirst: Rule = {
@@ -30,6 +34,8 @@ export const ownEntryFirst: Rule = {
   sentence: 'A leader rejects a change until it has committed an entry of its own term.',
   paper: 'Ongaro, "bug in single-server membership changes", raft-dev 2015',
   caps: true,
+  reason:
+    'An uncommitted change of an earlier leader can come back. Its majority and the new one can have no server in common, so a committed entry is lost.',
 };
 
 export const onlyLeadersChange: Rule = {
@@ -37,6 +43,7 @@ export const onlyLeadersChange: Rule = {
   sentence: 'Only a leader accepts a new configuration. All other servers reject it.',
   paper: 'dissertation §4.1',
   caps: true,
+  reason: 'A server can make itself a majority, and commit commands beside the real leader.',
 };
 
 export const newestCounts: Rule = {
@@ -45,6 +52,8 @@ export const newestCounts: Rule = {
     'A server always uses the latest configuration in its log, regardless of whether the entry is committed.',
   paper: 'dissertation §4.1',
   caps: true,
+  reason:
+    'Majorities of an outdated and a newer configuration can have no server in common. Each can then commit its own commands.',
 };
 
 export const removedLeaderDoesNotCount: Rule = {
@@ -53,6 +62,8 @@ export const removedLeaderDoesNotCount: Rule = {
     'A leader that removes itself replicates log entries but does not count itself in majorities.',
   paper: 'dissertation §4.2.2',
   caps: true,
+  reason:
+    'The entry is not on a majority of the new configuration, so the next leader can lack it.',
 };
 
 export const newServersWait: Rule = {
@@ -91,4 +102,6 @@ export const snapshotHasItsServers: Rule = {
     'A snapshot has the configuration at its last included index. A server that does not know this configuration takes no snapshot.',
   paper: '§7 and the handout of lab 2E',
   caps: true,
+  reason:
+    'A server that starts from this snapshot counts majorities among the wrong servers, and can commit beside the real leader.',
 };

@@ -24,7 +24,18 @@ export const preVote = scenarios(defaults, {
     seeds: 4,
     setup: (_, seed) => administered(inTurns([3, 5, 2, 4], seed))(),
     play(world) {
+      let hasAsked = false;
+      world.network.lose((message) => {
+        hasAsked ||= message.type === 'Custom' && message.name === 'PreVoteRequest';
+        return false;
+      });
       const [leader] = settled(world);
+      // Without this goal, the plain Raft would earn most points of the lab.
+      world.expect(
+        'a server has sent a PreVoteRequest, as in step 1 of labs/2F/README.md',
+        () => hasAsked,
+        0,
+      );
       world.restart(leader);
       mustApply(world, real(world), 'second');
     },

@@ -3,7 +3,7 @@ import type { Hint } from './hint.ts';
 
 const oneServer: readonly Hint[] = [
   {
-    about: ['3A.1', 'last-applied'],
+    about: ['3A.1', 'last-applied', 'no-ops-are-counted'],
     read: '"The log" in the handout of lab 3A',
     lookAt: ['call', 'receive', 'apply', 'receiveReply'],
     mistakes: [
@@ -63,7 +63,7 @@ const oneServer: readonly Hint[] = [
     ],
   },
   {
-    about: ['3A.11', '3A.12', 'one-return'],
+    about: ['3A.11', '3A.12', 'one-return', 'ends-only-open-calls'],
     read: 'step 5 in the handout of lab 3A',
     lookAt: ['execute', 'receiveReply'],
     mistakes: [

@@ -121,7 +121,7 @@ export const snapshotHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['2D.25', '2D.32'],
+    about: ['2D.25', '2D.32', 'reply-names-its-snapshot'],
     read: '"matchIndex in an InstallSnapshotResponse" in the handout of lab 2D',
     lookAt: ['handleInstallSnapshotResponse', 'handleInstallSnapshotRequest'],
     mistakes: [

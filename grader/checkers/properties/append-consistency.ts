@@ -5,7 +5,10 @@
  * success to a heartbeat all the same. The leader now believes that the logs match, and the follower commits entries it
  * never got.
  */
-import type { AppendEntriesRequest } from '../../../skeleton/contract/index.ts';
+import type {
+  AppendEntriesRequest,
+  AppendEntriesResponse,
+} from '../../../skeleton/contract/index.ts';
 import type { StepEvent } from '../../trace/event.ts';
 import { entryAt, matches, snapshotIndex, termAt } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
@@ -25,11 +28,13 @@ export const appendConsistency: Property = {
     'A server replies success to an AppendEntriesRequest only if the request is not from an older term, the log matches at prevLogIndex, and the server stored all entries.',
   paper: '§5.3, Figure 2 "AppendEntries RPC, receiver 1–2"',
   caps: true,
+  reason:
+    'The leader counts entries that this server lacks. It commits them without a majority, and a later leader can lack them.',
   harmless: {
     id: 'handles-whole-request',
     sentence:
-      'A server that replies success has checked prevLogIndex and stored all entries of the request, even if it acknowledges fewer.',
-    paper: 'Figure 2 "AppendEntries RPC, receiver 2–4"',
+      'A server that replies success has checked the term and prevLogIndex, and stored all entries of the request, even if it acknowledges fewer.',
+    paper: 'Figure 2 "AppendEntries RPC, receiver 1–4"',
     caps: false,
     reason:
       'Figure 2 demands that a follower handles the whole request, even if it begins below commitIndex. The scripted leaders of the labs rely on that, and do not send the rest again.',
@@ -46,7 +51,7 @@ export const appendConsistency: Property = {
         const effect = effects[at];
         if (effect?.type !== 'send' || effect.message.type !== 'AppendEntriesResponse') continue;
         if (effect.message.success && effect.message.to === request.from) {
-          const fault = falseSuccess(event, request, effect.message.matchIndex);
+          const fault = falseSuccess(event, request, effect.message);
           return typeof fault === 'string' || puppets.includes(request.from) ? fault : null;
         }
       }
@@ -57,12 +62,14 @@ export const appendConsistency: Property = {
 function falseSuccess(
   event: StepEvent,
   request: AppendEntriesRequest,
-  matchIndex: number,
+  { matchIndex, term: replyTerm }: AppendEntriesResponse,
 ): string | HarmlessFault | null {
   const { server, state, before } = event;
   const { prevLogIndex, prevLogTerm, entries, term } = request;
   if (before !== null && term < before.currentTerm) {
-    return `${nameOf(server)} replied success to a request of term ${term}, but its own term is ${before.currentTerm}`;
+    const text = `${nameOf(server)} replied success to a request of term ${term}, but its own term is ${before.currentTerm}`;
+    // The newer term deposes the old leader before it counts anything. `honest-acks` judges the index.
+    return matchIndex === 0 || replyTerm > term ? harmless(text) : text;
   }
   if (!matches(state, prevLogIndex, prevLogTerm)) {
     const text =

@@ -17,7 +17,7 @@ import { entryAt, snapshotIndex } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { sameEntry, showEntry } from '../entry.ts';
 import { needs } from '../event-mask.ts';
-import type { Fault, Property } from '../property.ts';
+import { type Fault, harmless, type Property } from '../property.ts';
 import { perServer } from '../servers.ts';
 
 /** The commands that clients have proposed so far. */
@@ -73,6 +73,16 @@ export const applyOrder: Property = {
     'A server applies every committed entry once and in the order of the log, and only commands that a client proposed.',
   paper: '§5.3, Figure 2 "All servers"',
   caps: true,
+  reason:
+    'The state machine runs a command twice, never, or without a commit, and gives wrong results from then on.',
+  harmless: {
+    id: 'applies-every-kind',
+    sentence: 'A server emits `apply` for every committed entry, also for a no-op or a configuration.',
+    paper: 'Figure 2 "All servers", §8',
+    caps: false,
+    reason:
+      'The labs demand it because a service counts indexes, and waits for the no-op of a term.',
+  },
   needs: needs.restart | needs.proposal | needs.puppet | needs.apply | needs.restore,
   watch() {
     const proposals = watchProposals();
@@ -93,11 +103,18 @@ export const applyOrder: Property = {
       if (event.kind !== 'step') return null;
       const { n, effects, server } = event;
       if (event.before === null) machineOf(server).last = 0;
+      let skipped: Fault | null = null;
       for (let at = 0; at < effects.length; at += 1) {
         const effect = effects[at];
         let wrong: Fault | null = null;
         if (effect?.type === 'apply') {
           const machine = machineOf(server);
+          if (skipsNoCommand(event, effect, machine)) {
+            skipped ??= harmless(
+              `${nameOf(server)} did not apply the entry at index ${machine.last + 1}`,
+            );
+            machine.last = effect.index - 1;
+          }
           wrong = outOfOrder(event, effect, machine) ?? unproposed(server, effect);
           machine.last = effect.index;
           machine.since = n;
@@ -109,10 +126,20 @@ export const applyOrder: Property = {
         }
         if (wrong !== null) return wrong;
       }
-      return event.before === null ? startsAhead(event, machineOf(server)) : null;
+      return (event.before === null ? startsAhead(event, machineOf(server)) : null) ?? skipped;
     };
   },
 };
+
+function skipsNoCommand(
+  { state }: StepEvent,
+  { index }: Apply,
+  { last }: StateMachineNow,
+): boolean {
+  let next = last + 1;
+  while (next < index && (entryAt(state, next)?.payload.kind ?? 'command') !== 'command') next += 1;
+  return next > last + 1 && next === index;
+}
 
 /** Finds a restart whose lastApplied counts entries that only an earlier start has applied. */
 function startsAhead(event: StepEvent, { last }: StateMachineNow): string | null {

@@ -11,8 +11,10 @@ import type { RunInfo, StepEvent } from '../../trace/event.ts';
 import { entryAt, lastIndex } from '../../trace/log.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { votersOf } from '../../trace/voters.ts';
+import { sameVoters } from '../entry.ts';
 import { needs } from '../event-mask.ts';
-import type { Property } from '../property.ts';
+import { HARMLESS } from '../harmless.ts';
+import { harmless, type Property } from '../property.ts';
 import { configurationAt, firstChange } from '../servers.ts';
 
 /** A configuration that a leader appends, and the one that it replaces. */
@@ -25,6 +27,8 @@ export const oneServerAtATime: Property = {
   sentence: 'A configuration change adds or removes only one server.',
   paper: 'dissertation §4.1',
   caps: true,
+  reason:
+    'An old and a new majority can have no server in common. Each can then elect a leader and commit its own commands.',
   needs: needs.log,
   watch: (run) => (event) => {
     if (event.kind !== 'step') return null;
@@ -44,21 +48,38 @@ export const oneChangeUnderWay: Property = {
     'A leader starts a configuration change only after the last configuration in its log is committed.',
   paper: 'dissertation §4.1',
   caps: true,
+  reason:
+    'Two uncommitted changes can give majorities that have no server in common. Each can then commit its own commands.',
+  harmless: {
+    id: 'one-configuration-under-way',
+    sentence:
+      'A leader appends a configuration only after the last one is committed, even if one of them keeps the voters.',
+    paper: 'dissertation §4.1',
+    ...HARMLESS.misleads,
+  },
   needs: needs.log,
   watch: (run) => (event) => {
     if (event.kind !== 'step') return null;
     const { before, state, server } = event;
     // In lab 2G, the same step may commit the last configuration. `commit-rule` judges that commit by its voters.
     const committed = (isExtended(run) ? state : before)?.commitIndex ?? 0;
-    const early = changesOf(event, run).find(({ old }) => old.at > committed);
+    const all = changesOf(event, run).filter(({ old }) => old.at > committed);
+    const keepsVoters = (one: Configuration, other: Configuration): boolean =>
+      sameVoters(votersOf(one, run), votersOf(other, run));
+    // `NoChangeUnderWay` in Core.tla: only two changes of the voters can give majorities that do not meet.
+    const unsafe = all.find((change) => {
+      let { old } = change;
+      while (old.at > committed && keepsVoters(old, change.old))
+        old = configurationAt(state, old.at - 1, run.initial);
+      return !keepsVoters(change, change.old) && !keepsVoters(old, change.old);
+    });
+    const early = unsafe ?? all[0];
     if (early === undefined) return null;
-    if (votersOf(early.old, run).length > 1) {
-      return `${nameOf(server)} left the joint configuration at index ${early.old.at}, which is not committed`;
-    }
-    return (
-      `${nameOf(server)} changed the servers to ${namesOf(early.servers)}, but its last configuration, at index ` +
-      `${early.old.at}, is not committed`
-    );
+    const text =
+      votersOf(early.old, run).length > 1 && votersOf(early, run).length === 1
+        ? `${nameOf(server)} left the joint configuration at index ${early.old.at}, which is not committed`
+        : `${nameOf(server)} changed the servers to ${namesOf(early.servers)}, but its last configuration, at index ${early.old.at}, is not committed`;
+    return unsafe === undefined ? harmless(text) : text;
   },
 };
 

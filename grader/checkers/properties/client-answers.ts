@@ -15,6 +15,7 @@ import { sameServers, showEntry } from '../entry.ts';
 import { needs } from '../event-mask.ts';
 import { HARMLESS } from '../harmless.ts';
 import { harmless, type Property } from '../property.ts';
+import { firstChange } from '../servers.ts';
 
 /** The two inputs that need an answer. */
 type ProposalInput = Extract<Input, { type: 'clientRequest' | 'changeServers' }>;
@@ -26,6 +27,8 @@ export const clientAnswers: Property = {
     'A server answers every proposal exactly once. Only a leader accepts one, with the index and term of the new entry.',
   paper: '§5.3, §8',
   caps: true,
+  reason:
+    'The client watches the wrong entry, or retries a command that is in the log. So its command runs never or twice.',
   harmless: {
     id: 'answers-every-proposal',
     sentence: 'A server answers every proposal exactly once.',
@@ -62,7 +65,7 @@ function wrongAccept(event: StepEvent, input: ProposalInput, accepted: Accepted)
     `${nameOf(server)} accepted a ${input.type} at index ${index} in term ${term}, but ${why}`;
   if (state.role !== 'leader') return wrong(`it is a ${state.role} in term ${state.currentTerm}`);
   if (term !== state.currentTerm) return wrong(`its term is ${state.currentTerm}`);
-  if (index !== lastIndex(state)) return wrong(`its log ends at index ${lastIndex(state)}`);
+  if (index !== proposalIndex(event)) return wrong(`its log ends at index ${lastIndex(state)}`);
   if (holdsProposal(event, input)) return null;
   return wrong(`its log has ${showEntry(entryAt(state, index))} there`);
 }
@@ -72,12 +75,21 @@ function wrongReject(event: StepEvent, input: ProposalInput): string | null {
   if (changedFrom === null || !holdsProposal(event, input)) return null;
   return (
     `${nameOf(server)} rejected a ${input.type} in term ${state.currentTerm}, but appended it to its log at index ` +
-    `${lastIndex(state)}`
+    `${proposalIndex(event)}`
   );
 }
 
-function holdsProposal({ state }: StepEvent, input: ProposalInput): boolean {
-  const entry = entryAt(state, lastIndex(state));
+/** The last index, except for no-ops that the step has appended after another entry. */
+function proposalIndex(event: StepEvent): number {
+  let index = lastIndex(event.state);
+  while (index > firstChange(event) && entryAt(event.state, index)?.payload.kind === 'noop')
+    index -= 1;
+  return index;
+}
+
+function holdsProposal(event: StepEvent, input: ProposalInput): boolean {
+  const { state } = event;
+  const entry = entryAt(state, proposalIndex(event));
   if (entry === undefined || entry.term !== state.currentTerm) return false;
   const { payload } = entry;
   if (input.type === 'clientRequest') {

@@ -20,6 +20,8 @@ export const commitRule: Property = {
     'A leader advances commitIndex only to an entry of its own term that a majority of the servers has, itself included.',
   paper: '§5.3, §5.4.2, Figure 2 "Leaders"',
   caps: true,
+  reason:
+    'A server without that entry can still win an election and overwrite it, after a client has got its result (Figure 8).',
   needs: needs.log | needs.ack | needs.commit | needs.install,
   watch(run) {
     const members = watchMembers(run);

@@ -17,6 +17,8 @@ export const electionSafety: Property = {
   sentence: 'At most one leader can be elected in a given term.',
   paper: '§5.2, Figure 3',
   caps: true,
+  reason:
+    'Two leaders can give the same index and term to different commands, and no consistency check tells them apart.',
   needs: needs.role | needs.sendAppend | needs.sendInstall | needs.puppet,
   watch() {
     /** The first leader of each term, and the event that showed it. */

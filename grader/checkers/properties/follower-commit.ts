@@ -23,6 +23,8 @@ export const followerCommit: Property = {
     "A follower advances commitIndex only as far as the leader's commitIndex, and as far as its log is known to match the leader's.",
   paper: '§5.3, Figure 2 "AppendEntries RPC, receiver 5"',
   caps: true,
+  reason:
+    "A correct leader may send an empty heartbeat or only a part of its log, even if yours never does. This follower then applies an old leader's entries, which the cluster replaces.",
   needs: needs.append | needs.install | needs.commit,
   watch() {
     const knownOf = perServer(() => ({

@@ -41,6 +41,7 @@ export const leaderCompleteness: Property = {
     'If an entry is committed in a given term, it is present in the logs of the leaders of all higher terms.',
   paper: '§5.4, Figure 3',
   caps: true,
+  reason: 'This leader replaces a committed entry in all logs, after a client has got its result.',
   needs: needs.role | needs.commit,
   watch() {
     // Not an array: a snapshot can skip billions of indexes.

@@ -31,6 +31,8 @@ export const leaderHasQuorum: Property = {
     'A server becomes leader only with votes of that term from a majority of the servers, its own vote included.',
   paper: '§5.2, Figure 2 "Candidates"',
   caps: true,
+  reason:
+    'Another server can lead the same term, or this one can lack a committed entry and overwrite it.',
   harmless: startsAsFollower,
   needs: needs.restart | needs.vote | needs.role | needs.log | needs.install,
   watch(run) {

@@ -37,6 +37,8 @@ export const leaderAppendOnly: Property = {
   sentence: 'A leader never overwrites or deletes entries in its log; it only appends new entries.',
   paper: '§5.3, Figure 3',
   caps: true,
+  reason:
+    'Followers keep the old entry, which may be committed, while the leader gives its index and term to another command.',
   needs: needs.log,
   watch: () => (event) => {
     if (event.kind !== 'step' || event.changedFrom === null) return null;
@@ -55,6 +57,8 @@ export const logChanges: Property = {
     'A leader only appends entries of its own term. A follower deletes entries only from the first conflict onward, and appends only entries that the leader sent.',
   paper: '§5.3, Figure 2 "AppendEntries RPC, receiver 1–4", Figure 13',
   caps: true,
+  reason:
+    'A deleted entry may already count toward a commit, so a later leader can lack it. A wrong entry passes later checks, and is applied.',
   needs: needs.log | needs.install,
   watch: () => (event) => {
     if (event.kind !== 'step') return null;

@@ -46,6 +46,8 @@ export const logMatching: Property = {
     'If two logs contain an entry with the same index and term, then the logs are identical in all entries up through that index.',
   paper: '§5.3, Figure 3',
   caps: true,
+  reason:
+    'The consistency check compares only one index and term. It misses this difference, so the servers apply different commands.',
   needs: needs.log | needs.sendEntries | needs.puppet,
   watch() {
     const byIndex: (Sighting | undefined)[] = [];

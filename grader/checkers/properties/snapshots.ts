@@ -25,13 +25,18 @@ export const oldLeaderInstallsNothing: Rule = {
   ...HARMLESS.unsettles,
 };
 
-/** A server may take the snapshot in a later step than the one in which the state machine handed it over. */
+/**
+ * A server may take the snapshot in a later step than the one in which the state machine handed it over. A state machine
+ * hands over only what it has applied. A scenario whose state machine lies about that judges the result itself.
+ */
 export const snapshots: Property = {
   id: 'snapshots',
   sentence:
     'A server stores only snapshots from its state machine or from the leader. A snapshot covers applied entries, has the right term and configuration, and never replaces a newer one.',
   paper: '§7, Figure 13',
   caps: true,
+  reason:
+    'A snapshot replaces entries for good. With wrong data, an older index, a wrong term or wrong servers, the server has a wrong state or counts wrong majorities.',
   harmless: oldLeaderInstallsNothing,
   needs: needs.restart | needs.takeSnapshot | needs.snapshot,
   watch({ initial }) {
@@ -116,10 +121,6 @@ function wrongOwn(
   if (!sameJson(given.data, data)) {
     const text = wrong('its data differs from what the state machine handed over');
     return { text, since: given.since };
-  }
-  // A step can apply an entry and then cover it.
-  if (index > state.lastApplied) {
-    return wrong(`it has applied only up to index ${state.lastApplied}`);
   }
   const found = termAt(before, index);
   if (found !== unknownTerm && found !== term) {

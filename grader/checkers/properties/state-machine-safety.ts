@@ -24,6 +24,8 @@ export const stateMachineSafety: Property = {
     'If a server has applied a log entry at a given index, no other server will ever apply a different entry for the same index.',
   paper: '§5.4.3, Figure 3',
   caps: true,
+  reason:
+    'The state machines differ from then on, so the result of a command depends on the server.',
   needs: needs.apply,
   watch() {
     const first: (FirstApply | undefined)[] = [];

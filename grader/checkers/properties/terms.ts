@@ -3,11 +3,12 @@
 import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts';
 import type { StepEvent } from '../../trace/event.ts';
 import { nameOf } from '../../trace/server-name.ts';
-import { isRefusal, showType } from '../entry.ts';
+import { isOfLeader, isOutdatedReply, isRefusal, showType } from '../entry.ts';
 import { needs } from '../event-mask.ts';
 import { HARMLESS } from '../harmless.ts';
-import { harmless, type Property } from '../property.ts';
+import { type Fault, harmless, type Property } from '../property.ts';
 import { watchMembers } from '../servers.ts';
+import { watchReigns } from './reigns.ts';
 
 /**
  * Paper §5.1, §5.2. A leader of term 1 gets a response with term 4 and does not step down. It goes on accepting
@@ -25,6 +26,8 @@ export const stepDown: Property = {
     'A server that receives a higher term adopts it and becomes a follower. A candidate becomes a follower when the leader of its term contacts it.',
   paper: '§5.1, §5.2, Figure 2 "All servers", "Candidates"',
   caps: true,
+  reason:
+    'The server can still help an older leader to commit, or lead a term that another server has won. Either overwrites committed entries.',
   harmless: {
     id: 'hears-newer-terms',
     sentence:
@@ -45,8 +48,8 @@ export const stepDown: Property = {
       const wrong = (why: string) =>
         `${nameOf(server)} received ${showType(type)} of term ${term} from ${nameOf(from)}, but ${why}`;
       if (term === before.currentTerm) {
-        const leads = type === 'AppendEntriesRequest' || type === 'InstallSnapshotRequest';
-        if (!leads || before.role !== 'candidate' || state.currentTerm !== term) return null;
+        if (!isOfLeader(input.message) || before.role !== 'candidate' || state.currentTerm !== term)
+          return null;
         return state.role === 'follower'
           ? null
           : harmless(wrong(`is still a ${state.role} in that term`));
@@ -64,11 +67,15 @@ export const stepDown: Property = {
 };
 
 /** True if a step changed the log or commitIndex, or promised something to the sender of its input. */
-function hasObeyed({ before, state, changedFrom, effects }: StepEvent, sender: ServerId): boolean {
+function hasObeyed(event: StepEvent, sender: ServerId): boolean {
+  const { before, state, changedFrom, effects } = event;
   if (changedFrom !== null || state.commitIndex !== before?.commitIndex) return true;
   return effects.some((effect) => {
     if (effect.type !== 'send' || effect.message.to !== sender) return false;
-    return effect.message.type.endsWith('Response') && !isRefusal(effect.message);
+    const { message } = effect;
+    return (
+      message.type.endsWith('Response') && !isRefusal(message) && !isOutdatedReply(event, message)
+    );
   });
 }
 
@@ -110,21 +117,34 @@ export const onlyLeadersAppend: Property = {
     'Only the leader of a term sends AppendEntries and snapshots in that term. A leader that steps down stops sending them.',
   paper: '§5.1, §5.2',
   caps: true,
-  needs: needs.sendAppend | needs.sendInstall,
-  watch: () => (event) => {
-    if (event.kind !== 'step') return null;
-    const { effects, server, before, state } = event;
-    for (const effect of effects) {
-      if (effect.type !== 'send') continue;
-      const { type, term, to } = effect.message;
-      if (type !== 'AppendEntriesRequest' && type !== 'InstallSnapshotRequest') continue;
-      if (leads(state, term) || leads(before, term)) continue;
-      return (
-        `${nameOf(server)}, a ${state.role} in term ${state.currentTerm}, sent ${nameOf(to)} ${showType(type)} ` +
-        `of term ${term}`
-      );
-    }
-    return null;
+  reason:
+    'Followers obey a leader that nobody elected. It can lack committed entries, and overwrites them.',
+  harmless: {
+    id: 'old-leader-is-silent',
+    sentence: 'A leader that has stepped down sends no more requests of the term that it has led.',
+    paper: '§5.1, §5.2',
+    ...HARMLESS.unsettles,
+  },
+  needs: needs.role | needs.sendAppend | needs.sendInstall,
+  watch() {
+    const reigns = watchReigns();
+    return (event) => {
+      if (event.kind !== 'step') return null;
+      reigns.see(event);
+      const { effects, server, before, state } = event;
+      let late: Fault | null = null;
+      for (const effect of effects) {
+        if (effect.type !== 'send' || !isOfLeader(effect.message)) continue;
+        const { type, term, to } = effect.message;
+        if (leads(state, term) || leads(before, term)) continue;
+        const text =
+          `${nameOf(server)}, a ${state.role} in term ${state.currentTerm}, sent ${nameOf(to)} ${showType(type)} ` +
+          `of term ${term}`;
+        if (reigns.endOf(event, term) === undefined) return text;
+        late ??= harmless(text);
+      }
+      return late;
+    };
   },
 };
 

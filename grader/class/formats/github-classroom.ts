@@ -31,7 +31,7 @@ export function githubClassroom(results: Results, context: FormatContext): strin
   return `${base64(JSON.stringify(document))}\n`;
 }
 
-/** A test with a negative score for a lab that reached its cap, so that the sum is right. */
+/** A test with a negative score for a lab with a cap or a deduction, so that the sum is right. */
 function capOf(lab: LabGrade): readonly object[] {
   const message = capText(lab);
   if (message === '') return [];

@@ -27,7 +27,7 @@ export function readResults(content: FileContent): Results {
   }
   const [document, fits] = [migrated(stored), validator()];
   if (!fits(document)) throw new ResultsError(complaint(document, fits.errors?.[0]));
-  const version = isRecord(stored) ? Number(stored['version']) : 5;
+  const version = isRecord(stored) ? Number(stored['version']) : 6;
   const results = version < 4 ? withFields(document) : document;
   // Version 2 does not tell the release. Results without a Node.js were played before 0.4.0, and only rescored later.
   return (version === 3 || version === 4) && results.node !== null
@@ -35,17 +35,17 @@ export function readResults(content: FileContent): Results {
     : results;
 }
 
-/** Turns older versions into version 5, and changes no points. The labs of kit 0.1.0 have a `forfeit` and no `cap`. */
+/** Turns older versions into version 6, and changes no points. The labs of kit 0.1.0 have a `forfeit` and no `cap`. */
 function migrated(document: unknown): unknown {
   if (!isRecord(document)) return document;
-  if ([2, 3, 4].some((old) => old === document['version'])) return { ...document, version: 5 };
+  if ([2, 3, 4, 5].some((old) => old === document['version'])) return { ...document, version: 6 };
   if (document['version'] !== 1) return document;
   const withCap = (lab: unknown): unknown =>
     isRecord(lab) && 'forfeit' in lab ? { cap: null, ...lab } : lab;
   const { labs } = document;
   return {
     ...document,
-    version: 5,
+    version: 6,
     node: null,
     labs: Array.isArray(labs) ? labs.map(withCap) : labs,
   };
@@ -100,8 +100,8 @@ function validator(): ValidateFunction<Results> {
 
 function complaint(document: unknown, error: ErrorObject | undefined): string {
   if (typeof document === 'object' && document !== null && 'version' in document) {
-    if (document.version !== 5) {
-      return `its version is ${JSON.stringify(document.version)}; this kit reads versions 1 to 5`;
+    if (document.version !== 6) {
+      return `its version is ${JSON.stringify(document.version)}; this kit reads versions 1 to 6`;
     }
   }
   const field = error === undefined || error.instancePath === '' ? 'it' : error.instancePath;

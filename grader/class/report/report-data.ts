@@ -3,7 +3,7 @@
 import { MAIN_CODE } from '../../run/lab-kinds.ts';
 import { formsOf } from '../../run/languages.ts';
 import type { LabGrade } from '../../run/points.ts';
-import { capText } from '../../run/report/failure-text.ts';
+import { isCapped } from '../../run/report/failure-text.ts';
 import { CUT_SHORT, isCutShort } from '../cut-short.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
@@ -133,7 +133,7 @@ export function remarkOf(one: StoredSubmission): string {
 /** Returns `Capped, because 2A.3 and 2B.2 broke a safety rule.`; empty if no lab lost points to the safety cap. */
 function capRemark(labs: readonly LabGrade[]): string {
   const scenarios = labs.flatMap((lab) =>
-    capText(lab) === '' ? [] : ((lab.cap ?? lab.forfeit)?.scenario ?? []),
+    isCapped(lab) ? ((lab.cap ?? lab.forfeit)?.scenario ?? []) : [],
   );
   if (scenarios.length === 0) return '';
   return `Capped, because ${new Intl.ListFormat('en').format(scenarios)} broke a safety rule.`;

@@ -25,6 +25,8 @@ export interface JudgedScenario {
   readonly properties: readonly Property[];
   /** The specification, for the search of a scenario. */
   readonly sampledRule?: SampledRule;
+  /** See `PlayOptions`. */
+  readonly isBasic?: boolean;
 }
 
 /**
@@ -38,7 +40,8 @@ export function judged(
   specification: OpenSpecification,
 ): JudgedScenario {
   if (scenario.search) return { scenario, ...searchRules(lab, specification) };
-  if (!scenario.isSpecified) return { scenario, properties: lab.properties };
+  if (!scenario.isSpecified)
+    return { scenario, properties: lab.properties, isBasic: lab.basis.includes(scenario.id) };
   const play: Scenario['play'] = (world) => {
     try {
       scenario.play(world);
@@ -66,7 +69,7 @@ export function judgedById(
 export function searchRules(
   lab: Lab,
   specification: OpenSpecification,
-): Required<Omit<JudgedScenario, 'scenario'>> {
+): Required<Pick<JudgedScenario, 'properties' | 'sampledRule'>> {
   return {
     properties: [...lab.properties, keepsATimer],
     sampledRule: sampledRuleOf(lab, specification),

@@ -1,6 +1,7 @@
 /** Checks the trace of a passed run in a process in which no submission runs. */
 
 import { type Violation, watchAll } from '../../checkers/judge.ts';
+import { type Excuse, excusing, withExcuse } from '../../checkers/property.ts';
 import { type JudgedScenario, judgedById } from '../../formal/conformance/judged-scenario.ts';
 import { compiledOnce } from '../../formal/conformance/spec-query.ts';
 import { type Lab, serviceLabs } from '../../run/lab.ts';
@@ -68,6 +69,11 @@ class TraceJudge {
 /** Judges a trace of lab 3. It is read at its end, because the order of the replies is judged only then. */
 class ServiceTraceJudge {
   readonly #pieces: string[] = [];
+  readonly #excuse: Excuse;
+
+  constructor(excuse: Excuse) {
+    this.#excuse = excuse;
+  }
 
   add(piece: string): void {
     this.#pieces.push(piece);
@@ -75,7 +81,7 @@ class ServiceTraceJudge {
 
   finish(): TraceFacts {
     const recording = readServiceTrace(this.#pieces.join(''));
-    const { blame = {}, message = '' } = judgeRecording(recording) ?? {};
+    const { blame = {}, message = '' } = judgeRecording(recording, this.#excuse) ?? {};
     const { rule, since = null } = blame;
     const { scenario, seed } = recording.run;
     const events = recording.events.length;
@@ -96,12 +102,14 @@ class ServiceTraceJudge {
  * @param library - The module that private scenarios import.
  */
 export function traceChecking(labs: readonly Lab[], library: ScenarioLibrary = {}): TaskHandler {
-  const judgeOf = ({ scenario, specification, privateScripts = [] }: PieceToCheck) => {
+  const judgeOf = ({ scenario, specification, privateScripts = [], excused }: PieceToCheck) => {
+    const excuse = excusing(excused);
     if (serviceLabs(labs).some(({ scenarios }) => scenarios.some(({ id }) => id === scenario))) {
-      return new ServiceTraceJudge();
+      return new ServiceTraceJudge(excuse);
     }
     const all = withScripts(labs, privateScripts, library);
-    return new TraceJudge(judgedById(all, scenario, compiledOnce(specification ?? null)));
+    const judged = judgedById(all, scenario, compiledOnce(specification ?? null));
+    return new TraceJudge({ ...judged, properties: withExcuse(judged.properties, excuse) });
   };
   let current: TraceJudge | ServiceTraceJudge | 'invalid' | null = null;
   return handlerOf(CHECK_TRACE, async (input) => {

@@ -1,4 +1,5 @@
 /** All jobs of a worker that plays a Raft. */
+import { excusing } from '../../checkers/property.ts';
 import { scenarioIn } from '../../run/lab.ts';
 import { mixed } from '../../run/mixed.ts';
 import { play } from '../../run/play.ts';
@@ -54,6 +55,7 @@ function recordJob(
     subject,
     record: true,
     calling,
+    excuse: job.excused && excusing(job.excused),
   });
   const { run, events = [] } = result.recording ?? {};
   keepTrace(run === undefined ? [] : toLines(run, events, result));

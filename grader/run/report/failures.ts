@@ -27,9 +27,7 @@ export interface DistinctFailure extends Failure {
 }
 
 /**
- * Returns the shortest run for each broken rule, because one bug can make forty scenarios fail. Safety rules come
- * first, because they cap the points. The specification's verdicts come after the plain rules, which are easier to read.
- * "No progress" comes last, because a broken rule is often its cause. Only scenarios that are not judged follow it.
+ * Returns the shortest run for each broken rule, because one bug can make forty scenarios fail. The worst comes first.
  */
 export function distinct(failures: readonly Failure[]): readonly DistinctFailure[] {
   const causes = new Map<string, Failure[]>();
@@ -55,12 +53,17 @@ function shortestOf(failures: readonly Failure[]): DistinctFailure {
 }
 
 function bySeverity(one: Failure, other: Failure): number {
-  return vagueness(one) - vagueness(other) || one.result.events - other.result.events;
+  return rankOf(one) - rankOf(other) || one.result.events - other.result.events;
 }
 
-function vagueness({ scenario, result: { verdict, rule } }: Failure): number {
-  if (scenario.verdict === 'not judged') return 4;
-  if (verdict === 'no progress') return 3;
-  if (rule?.id === 'allowed-steps') return 2;
-  return rule === null || isSafetyRule(rule) ? 0 : 1;
+/**
+ * The place of a failure in a report: an unsafe step, a crash, a stall, a harmless rule that costs its scenario, and
+ * one that is excused. The specification's verdicts follow the plain rules, which are easier to read.
+ */
+export function rankOf({ scenario, result: { verdict, rule, isExcused } }: Failure): number {
+  if (scenario.verdict === 'not judged') return 6;
+  if (rule === null) return verdict === 'no progress' ? 2 : 1;
+  if (isSafetyRule(rule)) return 0;
+  if (rule.id === 'allowed-steps') return 5;
+  return isExcused ? 4 : 3;
 }

@@ -13,29 +13,30 @@ import { Cluster } from '../../sim/cluster.ts';
 import type { Machine } from '../../sim/machine.ts';
 import { CALM } from '../../sim/network.ts';
 import type { StateMachine } from '../../sim/service.ts';
-import type { Rule, RunInfo, TraceEvent } from '../../trace/event.ts';
+import type { RunInfo, TraceEvent } from '../../trace/event.ts';
 import { handlerOf } from '../../trace/handler.ts';
 import type { InFlight, SentMessage } from '../in-flight.ts';
 import type { Judged } from '../scenario-search.ts';
 import type { Healing, Schedule, ScheduleStep } from '../schedule.ts';
 import { ScheduledCluster } from '../scheduled-cluster.ts';
 import type { Subject } from '../subject.ts';
-import type { RunEnded } from '../verdict.ts';
+import type { RunEnded, RunResult } from '../verdict.ts';
 import { verdictOfError, verdictOfViolation } from '../verdict-of-error.ts';
 import { checkLiveness, majorityTest, startTimers } from './liveness-check.ts';
 
 export type { Judged };
 
 /**
- * The judge of a run that has failed. If a safety rule was broken, no harmless one ends the run before. If the sampled
- * rule was broken, it now judges every step of that handler.
+ * The judge of a run that has failed. If the failure is worse than a harmless violation, none ends the run before. If the
+ * sampled rule was broken, it now judges every step of that handler.
  */
 export function judgeOf(
   judged: Judged,
-  { rule, handler }: { readonly rule?: Rule | null; readonly handler?: string | null },
+  { rule, handler, harmless, isExcused }: Partial<RunResult>,
 ): Judged {
   const { sampledRule, properties } = judged;
-  if (isSafetyRule(rule)) return { ...judged, properties: safetyRulesOf(properties) };
+  if (isSafetyRule(rule) || (harmless && !isExcused))
+    return { ...judged, properties: safetyRulesOf(properties) };
   if (sampledRule === undefined || sampledRule.id !== rule?.id) return judged;
   const own = sampledRule.only((event) => 'input' in event && handlerOf(event.input) === handler);
   return { ...judged, properties: [...properties, own] };

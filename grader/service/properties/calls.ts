@@ -1,5 +1,8 @@
 /** The rules for the end of a call. */
+import type { ClientEffect } from '../../../skeleton/contract/service.ts';
 import { HARMLESS } from '../../checkers/harmless.ts';
+import { type Fault, harmless } from '../../checkers/property.ts';
+import { sameJson } from '../../trace/json.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { ServiceProperty } from './property.ts';
 
@@ -8,22 +11,34 @@ export const oneReturn: ServiceProperty = {
   sentence: 'Each call returns at most once.',
   paper: '§8',
   caps: true,
+  reason: 'The caller gets two different results for one operation, or a result for none.',
+  harmless: {
+    id: 'ends-only-open-calls',
+    sentence: 'A client neither repeats the output of a call that has ended, nor gives it up.',
+    paper: '§8',
+    ...HARMLESS.misleads,
+  },
   watch() {
     const open = new Set<string>();
-    const endedAt = new Map<string, number>();
+    /** The last end of a call of each client, and its event. */
+    const ends = new Map<string, { readonly effect: ClientEffect; readonly since: number }>();
     return {
       client({ n, node, input, effects }) {
         if (input.type === 'call') open.add(node);
-        for (const { type } of effects) {
-          if (type !== 'return' && type !== 'giveUp') continue;
-          if (!open.delete(node)) {
-            const verb = type === 'return' ? 'returns' : 'gives up';
-            const text = `${nameOf(node)} ${verb}, but it has no open call`;
-            return { text, since: endedAt.get(node) ?? n };
+        let needless: Fault | null = null;
+        for (const effect of effects) {
+          if (effect.type !== 'return' && effect.type !== 'giveUp') continue;
+          if (open.delete(node)) {
+            ends.set(node, { effect, since: n });
+            continue;
           }
-          endedAt.set(node, n);
+          const verb = effect.type === 'return' ? 'returns' : 'gives up';
+          const text = `${nameOf(node)} ${verb}, but it has no open call`;
+          const { effect: last, since = n } = ends.get(node) ?? {};
+          if (effect.type === 'return' && !sameJson(effect, last)) return { text, since };
+          needless ??= harmless(text);
         }
-        return null;
+        return needless;
       },
     };
   },

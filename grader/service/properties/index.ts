@@ -1,6 +1,6 @@
 /** The rules of lab 3, and the judge that applies them to the events of a run. */
 import { HARMLESS } from '../../checkers/harmless.ts';
-import type { Fault } from '../../checkers/property.ts';
+import { type Excuse, type Fault, isHarmless } from '../../checkers/property.ts';
 import { RunEnded } from '../../run/verdict.ts';
 import type { Rule } from '../../trace/event.ts';
 import type {
@@ -16,7 +16,7 @@ import { linearizability } from './linearizability.ts';
 import type { ServiceProperty, ServiceWatch } from './property.ts';
 import { lastApplied, onlyTheLogWrites, replicasAgree } from './replicas.ts';
 
-/** Every run of every lab must keep these. If one step breaks several, the first in this list counts. */
+/** Every run of every lab must keep these. If one step breaks several, the first safety rule in this list counts. */
 export const serviceProperties: readonly ServiceProperty[] = [
   lastApplied,
   onlyTheLogWrites,
@@ -58,28 +58,34 @@ export interface JudgedEnd {
 
 /** All properties in one run. */
 export class ServiceJudge {
-  readonly #watches: readonly { readonly rule: Rule; readonly watch: ServiceWatch }[];
+  readonly #watches: readonly { readonly rule: ServiceProperty; readonly watch: ServiceWatch }[];
+  readonly #excuse: Excuse;
 
-  constructor(run: ServiceRun, onlySafety = false) {
-    const rules = serviceProperties.filter(({ caps }) => caps || !onlySafety);
-    this.#watches = rules.map((rule) => ({ rule, watch: rule.watch(run) }));
+  constructor(run: ServiceRun, excuse: Excuse = () => false) {
+    this.#watches = serviceProperties.map((rule) => ({ rule, watch: rule.watch(run) }));
+    this.#excuse = excuse;
   }
 
   /** Returns the verdict if the event breaks a rule. Give it no further events then. */
   see(event: ServiceEvent): RunEnded | null {
     if (event.kind !== 'service' && event.kind !== 'client') return null;
+    let first: RunEnded | null = null;
     for (const { rule, watch } of this.#watches) {
       const fault = event.kind === 'service' ? watch.service?.(event) : watch.client?.(event);
-      if (fault !== undefined && fault !== null) return broken(rule, event, fault);
+      if (fault === undefined || fault === null) continue;
+      const part = (isHarmless(fault) && rule.harmless) || rule;
+      if (this.#excuse(part)) continue;
+      if (part.caps) return broken(part, event, fault);
+      first ??= broken(part, event, fault);
     }
-    return null;
+    return first;
   }
 
   /** Call this however the run has ended: it may find a fault before that end. */
   end(): JudgedEnd | null {
     for (const { rule, watch } of this.#watches) {
       const fault = watch.end?.() ?? null;
-      if (fault === null) continue;
+      if (fault === null || this.#excuse(rule)) continue;
       const { verdict, event, text } = fault;
       return {
         event,
@@ -91,11 +97,11 @@ export class ServiceJudge {
 }
 
 /** Judges a recorded run without its submission. Returns `null` if it breaks no property. */
-export function judgeRecording({
-  run,
-  events,
-}: Pick<ServiceRecording, 'run' | 'events'>): RunEnded | null {
-  const judge = new ServiceJudge(run);
+export function judgeRecording(
+  { run, events }: Pick<ServiceRecording, 'run' | 'events'>,
+  excuse?: Excuse,
+): RunEnded | null {
+  const judge = new ServiceJudge(run, excuse);
   let ended: RunEnded | null = null;
   for (const event of events) ended ??= judge.see(event);
   const late = judge.end()?.ended ?? null;

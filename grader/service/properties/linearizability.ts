@@ -20,6 +20,8 @@ export const linearizability: ServiceProperty = {
     'Each operation takes effect exactly once, at some moment between its call and its return.',
   paper: '§8',
   caps: true,
+  reason:
+    'A client has got a result that no single server could give: a stale value, a lost write, or a write that ran twice.',
   watch() {
     const calls: ClientCall[] = [];
     /** For each client, the place of its last call. */
@@ -36,7 +38,7 @@ export const linearizability: ServiceProperty = {
           if (effect.type !== 'return') continue;
           const place = places.get(client) ?? -1;
           const call = calls[place];
-          if (call === undefined) continue;
+          if (call === undefined || call.answer !== null) continue;
           calls[place] = { ...call, answer: { at: n, output: effect.output } };
           returns.push(event);
         }

@@ -19,5 +19,7 @@ export interface ServiceWatch {
 }
 
 export interface ServiceProperty extends Rule {
+  /** The part of this rule whose violation gives no wrong result. */
+  readonly harmless?: Rule;
   watch(run: ServiceRun): ServiceWatch;
 }

@@ -5,6 +5,7 @@
  * Steps keep their ids, so a later step still finds the packet that it delivers.
  */
 import { isSafetyRule } from '../../checkers/harmless.ts';
+import { excusing } from '../../checkers/property.ts';
 import { playSchedule } from '../play.ts';
 import type { ServiceOptions, ServiceResult } from '../scenario.ts';
 import type { ServiceAction, ServiceSchedule, TakenAction } from '../schedule.ts';
@@ -33,6 +34,7 @@ export function shortestServiceRun(
     raft: undefined,
     record: false,
     onlySafety: isSafetyRule(result.rule),
+    excuse: result.harmless && !result.isExcused ? excusing(result.harmless) : undefined,
   };
   // A stall needs its liveness check. Any other failure gets the check's single steps, so that they can be left
   // out too.

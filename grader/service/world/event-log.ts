@@ -1,6 +1,6 @@
 /** The clock of a run, its steps and its events. Each event is judged as it happens. */
 
-import { runAs } from '../../run/unsafe-first.ts';
+import { runAs } from '../../run/past-failures.ts';
 import { OutOfBudget } from '../../sim/fault.ts';
 import type { ServiceEvent } from '../event.ts';
 import { ServiceJudge } from '../properties/index.ts';
@@ -26,8 +26,8 @@ export class EventLog {
   /** For each step, the number of events before it. */
   readonly #starts: number[] = [];
 
-  constructor(run: ServiceRun, { record = false, onlySafety = false }: ServiceOptions) {
-    this.judge = new ServiceJudge(run, onlySafety);
+  constructor(run: ServiceRun, { record = false, onlySafety = false, excuse }: ServiceOptions) {
+    this.judge = new ServiceJudge(run, excuse ?? (({ caps }) => onlySafety && !caps));
     this.isRecording = record;
   }
 

@@ -1,6 +1,6 @@
 /** The progress in a lab whose points wait for its basic scenario. Until that passes, a student sees steps and no zero. */
 import type { Lab } from '../../run/lab.ts';
-import { earnedBy, type ScenarioGrade } from '../../run/points.ts';
+import { earnedBy, makesNoProgress, type ScenarioGrade } from '../../run/points.ts';
 import { passedText, pointsText } from '../../run/report/lab-screen.ts';
 import { counted } from '../../run/report/words.ts';
 import { pathOf } from './path.ts';
@@ -10,7 +10,7 @@ import { gradesOf, isPassed, type LabResults, labGradeOf } from './results.ts';
 export function awaitedScenario(lab: Lab, { labs, grades }: LabResults): string | undefined {
   return labs
     .flatMap((one) => gradesOf(one, { grades }))
-    .find(({ id, passed, violation }) => lab.basis.includes(id) && passed === 0 && !violation)?.id;
+    .find((one) => lab.basis.includes(one.id) && makesNoProgress(one))?.id;
 }
 
 /** `2 points, once 2A.1 passes`; `null` if none of these scenarios has passed without earning its points. */

@@ -4,7 +4,7 @@ import type { Hint } from '../../../labs/hints/hint.ts';
 import { hints } from '../../../labs/hints/index.ts';
 import { labs } from '../../../labs/index.ts';
 import { firstStepFor } from '../../../labs/steps.ts';
-import { harmlessText } from '../../checkers/harmless.ts';
+import { currentId, harmText } from '../../checkers/harmless.ts';
 import type { Rule } from '../../checkers/property.ts';
 import { inLanguage } from '../../run/in-language.ts';
 import { isRaftLab, isServiceLab, kindOf, type Lab, serviceLabs } from '../../run/lab.ts';
@@ -43,7 +43,7 @@ export function hintsFor(
   more: readonly Hint[] = [],
   language = 'typescript',
 ): readonly (readonly string[])[] {
-  const key = keyOf(name);
+  const key = currentId(keyOf(name));
   if (key === 'nondeterministic')
     return [NONDETERMINISTIC[language === 'go' ? 'go' : 'typescript']];
   const isAbout = (subject: string) => (hint: Hint) => hint.about.includes(subject);
@@ -124,17 +124,17 @@ function checksOf(
   const [first, ...others] = named;
   const [rule] = namedRules;
   const sentences = [...new Set(namedRules.map(({ sentence, paper }) => `${sentence} (${paper})`))];
-  const harmless = (rule && harmlessText(rule)) ?? [];
+  const harm = (rule && harmText(rule)) ?? [];
   if (first === undefined) {
     if (rule === undefined) return [];
-    return [`${rule.id}: a rule that the grader checks`, ...sentences].concat(harmless);
+    return [`${rule.id}: a rule that the grader checks`, ...sentences].concat(harm);
   }
   return [
     ...(others.length === 0
       ? scenarioText(first, handoutOf(first.lab.id))
       : namesakesText(first.scenario, named)),
     ...sentences.map((sentence) => `A rule has the same name: ${sentence}`),
-  ].concat(harmless);
+  ].concat(harm);
 }
 
 function scenarioText({ lab, scenario }: LabScenario, handout: string): readonly string[] {

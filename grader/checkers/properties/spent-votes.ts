@@ -1,0 +1,53 @@
+/**
+ * The votes that a server can replace without harm, although Figure 2 keeps `votedFor` for the whole term.
+ *
+ * A vote for the term's leader elects nobody else. A candidate's own vote is counted only by itself, so it is free again
+ * once the server has given up without winning (`Vote` in Core.tla).
+ */
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { isOfLeader } from '../entry.ts';
+import { needs } from '../event-mask.ts';
+import { perServer } from '../servers.ts';
+
+/** A change of a server's vote within one term. */
+interface VoteChange {
+  readonly term: number;
+  readonly old: ServerId | null;
+  readonly next: ServerId | null;
+}
+
+export interface SpentVotes {
+  /** Must see the steps of {@link needsSpentVotes}. */
+  see(event: StepEvent): void;
+  /** True if the server of a step has set `votedFor` to a leader when it heard that leader. */
+  isForLeader(event: StepEvent, change: Omit<VoteChange, 'old'>): boolean;
+  /** True if the change cannot give its term a second leader. */
+  isHarmless(event: StepEvent, change: VoteChange): boolean;
+}
+
+export const needsSpentVotes: number = needs.votedFor | needs.role;
+
+export function watchSpentVotes(): SpentVotes {
+  /** For each server, the leaders that it knows by term, itself included. */
+  const leadersOf = perServer(() => new Map<number, ServerId>());
+  const isForLeader: SpentVotes['isForLeader'] = ({ server }, { term, next }) =>
+    next !== server && leadersOf(server).get(term) === next;
+  return {
+    see({ server, before, state, input }) {
+      if (before?.role === state.role && before.votedFor === state.votedFor) return;
+      const leaders = leadersOf(server);
+      if (state.role === 'leader') leaders.set(state.currentTerm, server);
+      if (input.type !== 'deliver' || leaders.has(state.currentTerm)) return;
+      const { term, from } = input.message;
+      if (isOfLeader(input.message) && term === state.currentTerm) leaders.set(term, from);
+    },
+    isForLeader,
+    isHarmless(event, change) {
+      const { server, state } = event;
+      if (isForLeader(event, change)) return true;
+      const hasGivenUp = state.role === 'follower' || state.currentTerm > change.term;
+      return change.old === server && hasGivenUp && leadersOf(server).get(change.term) !== server;
+    },
+  };
+}

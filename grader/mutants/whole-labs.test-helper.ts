@@ -1,0 +1,20 @@
+/** Grades whole labs in this process, with the points that `grade` gives. */
+import { compiledOnce } from '../formal/conformance/spec-query.ts';
+import { readableSpec } from '../formal/conformance/spec-source.ts';
+import type { Bundle } from '../grade/sandbox/bundle.ts';
+import { gradeOf, playJobs } from '../grade/scenario-jobs.ts';
+import { LOADERS } from '../grade/worker/loaders.ts';
+import { type Lab, mainFilesOf, RAFT_FILE } from '../run/lab.ts';
+import { gradeLab, type LabGrade, skipIfBasisFailed } from '../run/points.ts';
+import { UNWATCHED } from './gradings.ts';
+
+const specification = compiledOnce(await readableSpec());
+
+export function gradeWholeLab(code: Bundle, lab: Lab): LabGrade {
+  const [main = RAFT_FILE] = mainFilesOf([lab]);
+  const doJob = LOADERS[main](code, {})({ labs: [lab], specification });
+  const grades = lab.scenarios.map((scenario) =>
+    gradeOf(scenario, playJobs(scenario).map((job) => doJob(job, UNWATCHED))),
+  );
+  return gradeLab(lab, grades.map((one, at) => skipIfBasisFailed(one, lab.basis, grades.slice(0, at))));
+}
