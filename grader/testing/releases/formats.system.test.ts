@@ -26,8 +26,9 @@ function valuesIn(content: string, file: string): readonly unknown[] {
   return parts.map((part) => JSON.parse(part));
 }
 
-/** Leaves out `base`, which the reader adds. */
+/** Leaves out `base` if the reader has added it. */
 function results(stored: string): string {
+  if (JSON.parse(stored).version >= 5) return resultsText(readResults(stored));
   const { labs, ...grade } = readResults(stored);
   return resultsText({ ...grade, labs: labs.map(({ base: _, ...lab }) => lab) });
 }
@@ -39,6 +40,7 @@ describe.each([
   { release: '0.5.0', schedule: 3, grades: 2 },
   { release: '0.6.0', schedule: 4, grades: 3 },
   { release: '0.7.0', schedule: 5, grades: 4 },
+  { release: '0.8.0', schedule: 5, grades: 5 },
 ])('release $release', ({ release, schedule, grades }) => {
   const at = filesOfRelease(release);
   const text = (path: string): string => readFileSync(at(path), 'utf8');
@@ -155,5 +157,25 @@ describe.each([
         data.close();
       }
     });
+  });
+});
+
+describe('the new formats of release 0.8.0', () => {
+  const at = filesOfRelease('0.8.0');
+  const text = (path: string): string => readFileSync(at(path), 'utf8');
+
+  it('a trace of version 3 is read and written without loss', () => {
+    const file = 'disk-trace.jsonl';
+    const stored = valuesIn(text(file), file);
+    expect(stored[0]).toMatchObject({ version: 3, slowDisks: true });
+    expect(valuesIn(traceText(readTrace(text(file))), file)).toEqual(stored);
+  });
+
+  it('the attempts in submission.json of version 2 give the same gradebook', async () => {
+    const record = JSON.parse(text('attempts/results/submissions/ada/submission.json'));
+    expect(record).toMatchObject({ version: 2, attempt: 2, attempts: 2 });
+    const args = ['--course', at('attempts/course.yaml'), '--out', at('now.csv')];
+    expect((await raftLab('class', 'gradebook', at('attempts/results'), ...args)).code).toBe(0);
+    expect(text('now.csv')).toBe(text('attempts/gradebook.csv'));
   });
 });

@@ -1,5 +1,5 @@
 /** Today's kit gives the stored results of every lab the grades that their release gave. */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { readResults } from '../../class/formats/read-results.ts';
 import { raftLab } from '../run.test-helper.ts';
@@ -15,11 +15,13 @@ const AS_GRADED = [
   ['weighted', 'weighted'],
   ['trial', 'weighted'],
   ['private-results', 'private'],
-];
+  ['harmless', 'plain'],
+] as const;
 
 describe.each(COURSE_RELEASES)('the results of release %s', (version) => {
   const at = filesOfRelease(`${version}-labs`);
   const course = (name: string) => ['--course', at(`${name}.yaml`)];
+  const stored = AS_GRADED.filter(([results]) => existsSync(at(results)));
 
   it.each(readdirSync(at('gradebooks')))('give the gradebook %s', async (file) => {
     const [results = '', name = ''] = file.replace('.csv', '').split('+');
@@ -31,7 +33,7 @@ describe.each(COURSE_RELEASES)('the results of release %s', (version) => {
     expect(text(at(`${file}.reasons`)).includes('changed since the grading')).toBe(!isAsGraded);
   });
 
-  it.each(AS_GRADED)('in %s stay as they are with %s.yaml', async (results, name) => {
+  it.each(stored)('in %s stay as they are with %s.yaml', async (results, name) => {
     const [from, copy] = [at(results), at(`${results}-copy`)];
     const grades = text(`${from}/grades.csv`);
     const report = await raftLab('class', 'report', from, ...course(name));
@@ -73,6 +75,32 @@ describe.each(COURSE_RELEASES)('the results of release %s', (version) => {
     await raftLab('class', 'merge', own('weighted'), ...course('weighted'), '--out', own('merged'));
     expect(text(own('merged/grades.csv'))).toBe(text(own('weighted/grades.csv')));
     expect(JSON.parse(text(own('merged/manifest.json')))).toEqual(manifest);
+  });
+});
+
+describe('a grade of 0.8.0 that broke only a harmless rule', () => {
+  const at = filesOfRelease('0.8.0-labs');
+
+  it('keeps the loss of each failed scenario, and has no cap', () => {
+    const { earned, labs } = readResults(text(at(`harmless/${RESULT}`)));
+    const failed = labs.flatMap((lab) => lab.scenarios).filter((one) => one.verdict !== 'passed');
+    const lost = { earned: 0, violation: { rule: { id: 'hears-newer-terms', caps: false } } };
+    expect(failed).toMatchObject([
+      { id: '2A.24', points: 3, ...lost },
+      { id: '2A.41', points: 10, ...lost },
+    ]);
+    expect({ earned, labs }).toMatchObject({ earned: 87, labs: [{ earned: 87, cap: null }] });
+  });
+
+  it.each([
+    ['plain', 87],
+    ['changed', 62.4],
+    ['harmless-changed', 181.3],
+  ])('is rescored with %s.yaml to %d points', async (name, earned) => {
+    const args = ['--course', at(`${name}.yaml`), '--out', at(`as-${name}`)];
+    const printed = await raftLab('class', 'rescore', at('harmless'), ...args);
+    expect(printed.code, printed.text).toBe(0);
+    expect(readResults(text(at(`as-${name}/${RESULT}`))).earned).toBe(earned);
   });
 });
 
