@@ -18,7 +18,7 @@ import { leaderAppendOnly, logChanges } from './properties/log-changes.ts';
 import { logMatching } from './properties/log-matching.ts';
 import { honestRequests, messageTerm } from './properties/messages.ts';
 import { monotonic } from './properties/monotonic.ts';
-import { snapshots } from './properties/snapshots.ts';
+import { onlyAppliedIsTaken, snapshots } from './properties/snapshots.ts';
 import { stateMachineSafety } from './properties/state-machine-safety.ts';
 import { onlyLeadersAppend, staleMessages, stepDown } from './properties/terms.ts';
 import { oneVotePerTerm, upToDateVotes } from './properties/votes.ts';
@@ -60,6 +60,7 @@ export {
  * in this list. So mistakes of a single handler come before their consequences in the cluster.
  */
 export const safetyProperties: readonly Property[] = [
+  onlyAppliedIsTaken,
   monotonic,
   oneVotePerTerm,
   upToDateVotes,

@@ -44,7 +44,7 @@ export function watchAll(
       const fault = watcher.judge(event);
       if (fault === null) continue;
       const violation = violationOf(watcher.property, event, fault);
-      if (isSafetyRule(violation.property)) return violation;
+      if (watcher.property.isFinal || isSafetyRule(violation.property)) return violation;
       first ??= violation;
     }
     return first;

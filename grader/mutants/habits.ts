@@ -22,11 +22,16 @@ const elections = habitsOf('2A', {
     ),
   },
   'vote-for-the-leader': {
-    story: 'A server that hears a leader sets votedFor to it. The term has its winner, so no other vote matters.',
-    edits: change.replication(FOLLOWS, "  return { ...s, role: 'follower', leaderId, votedFor: leaderId };"),
+    story:
+      'A server that hears a leader sets votedFor to it. The term has its winner, so no other vote matters.',
+    edits: change.replication(
+      FOLLOWS,
+      "  return { ...s, role: 'follower', leaderId, votedFor: leaderId };",
+    ),
   },
   'loser-drops-own-vote': {
-    story: 'A candidate that hears the winner clears its vote. Only the candidate itself has counted that vote.',
+    story:
+      'A candidate that hears the winner clears its vote. Only the candidate itself has counted that vote.',
     edits: change.replication(
       FOLLOWS,
       `  const votedFor = s.role === 'candidate' ? null : s.votedFor;
@@ -34,7 +39,8 @@ const elections = habitsOf('2A', {
     ),
   },
   'yields-to-a-rival': {
-    story: 'A candidate gives up for a rival with a longer log, and votes for it before the term has a leader.',
+    story:
+      'A candidate gives up for a rival with a longer log, and votes for it before the term has a leader.',
     edits: change.election(
       'm: RequestVoteRequest,\n  env: Environment,\n): Step {\n  const s = updateTerm(state, m);',
       `m: RequestVoteRequest,
@@ -46,7 +52,8 @@ const elections = habitsOf('2A', {
     ),
   },
   'role-before-term': {
-    story: 'A server that is no candidate drops a reply to a vote request before it looks at the term.',
+    story:
+      'A server that is no candidate drops a reply to a vote request before it looks at the term.',
     edits: change.election(
       'm: RequestVoteResponse,\n  env: Environment,\n): Step {',
       `m: RequestVoteResponse,
@@ -60,7 +67,8 @@ const elections = habitsOf('2A', {
     edits: change.election('s.votedFor === null || s.votedFor === m.from;', 's.votedFor === null;'),
   },
   'no-cluster-of-one': {
-    story: 'A candidate counts its votes only when a reply arrives, so a server that is alone never leads.',
+    story:
+      'A candidate counts its votes only when a reply arrives, so a server that is alone never leads.',
     lacks: 'membership',
     edits: change.election('hasQuorum(candidate.votesGranted, state, env);', 'false;'),
   },
@@ -92,36 +100,48 @@ function start(state: ServerState, env: Environment): Step {`,
 
 const replication = habitsOf('2B', {
   'does-not-apply-no-ops': {
-    story: 'A leader appends a no-op after the first command of its term, and no server emits `apply` for a no-op.',
+    story:
+      'A leader appends a no-op after the first command of its term, and no server emits `apply` for a no-op.',
     lacks: 'membership',
     edits: [
       change.replication(
         'log: replaceFrom(s, index, [entry]) };',
         "log: replaceFrom(s, index, termAt(s, index - 1) === s.currentTerm ? [entry] : [entry, { ...entry, payload: { kind: 'noop' } }]) };",
       ),
-      change.commit('effects.push(apply(index, entry));', "if (entry.payload.kind !== 'noop') effects.push(apply(index, entry));"),
+      change.commit(
+        'effects.push(apply(index, entry));',
+        "if (entry.payload.kind !== 'noop') effects.push(apply(index, entry));",
+      ),
     ],
   },
 });
 
 const persistence = habitsOf('2C', {
   'persists-only-vote-and-log': {
-    story: `A server persists only when its vote or its log changes. In a term that its disk lacks, it acknowledges only
+    story: `A server persists only when it votes or its log changes. In a term that its disk lacks, it acknowledges only
       stored entries of older terms, and no leader commits those by counting (\`Relapse\` in Core.tla).`,
-    edits: change.term('return sameTerm && sameVote', 'return sameVote'),
+    edits: change.term(
+      'return sameTerm && sameVote',
+      'return (sameTerm || after.votedFor === null) && sameVote',
+    ),
   },
 });
 
 const snapshots = habitsOf('2D', {
   'trusts-the-service': {
-    story: 'A server does not check that it has applied the index of a snapshot. Only a service that lies shows that.',
+    story:
+      'A server does not check that it has applied the index of a snapshot. Only a service that lies shows that.',
     edits: change.snapshot('index <= s.lastApplied;', 'true;'),
   },
   'snapshot-without-servers': {
-    story: 'A Raft without membership changes leaves the servers of its snapshots empty, and never reads them.',
+    story:
+      'A Raft without membership changes leaves the servers of its snapshots empty, and never reads them.',
     lacks: 'membership',
     edits: [
-      change.snapshot('lastIncludedTerm, servers, data };', 'lastIncludedTerm, servers: [], data };'),
+      change.snapshot(
+        'lastIncludedTerm, servers, data };',
+        'lastIncludedTerm, servers: [], data };',
+      ),
       change.configuration('return s.snapshot?.servers ?? env.servers;', 'return env.servers;'),
     ],
   },
@@ -134,7 +154,10 @@ const snapshots = habitsOf('2D', {
         'handleRequestVoteResponse,\n  handleAppendEntriesRequest,',
         'handleRequestVoteResponse,\n  handleAppendEntriesRequest: restoring(handleAppendEntriesRequest),',
       ),
-      change.raft('restart,\n  electionTimeout,', 'restart,\n  electionTimeout: restoring(electionTimeout),'),
+      change.raft(
+        'restart,\n  electionTimeout,',
+        'restart,\n  electionTimeout: restoring(electionTimeout),',
+      ),
       change.raft(
         'export const raft: Raft = {',
         `const restoring = (handler) => (s, ...rest) => {
@@ -149,7 +172,8 @@ export const raft: Raft = {`,
 
 const services = habitsOf('3A', {
   'returns-for-each-reply': {
-    story: 'A client returns the same output again when a copy of the reply arrives before its next call.',
+    story:
+      'A client returns the same output again when a copy of the reply arrives before its next call.',
     edits: inService.client(
       'if (!isAwaited) return { state: s, effects: [] };',
       `const isCopy = s.operation === null && reply.number === s.number && reply.type === 'done' && reply.output === s.output;
@@ -160,4 +184,10 @@ const services = habitsOf('3A', {
 });
 
 /** In the order of their labs. */
-export const habits: readonly Habit[] = [...elections, ...replication, ...persistence, ...snapshots, ...services];
+export const habits: readonly Habit[] = [
+  ...elections,
+  ...replication,
+  ...persistence,
+  ...snapshots,
+  ...services,
+];

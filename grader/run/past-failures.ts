@@ -45,7 +45,7 @@ export function runAs<Output>(origin: ErrorOrigin, work: () => Output): Output {
 
 /** The ways to play one scenario with one seed. */
 export interface Plays<Result> {
-  /** The rules that are checked in every run. */
+  /** The rules of every run. It can go on after the harmless ones. */
   readonly rules: readonly Rule[];
   readonly hasSearch: boolean;
   withAllRules(excuse?: Excuse): Result;

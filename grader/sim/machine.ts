@@ -12,7 +12,7 @@ import type {
 } from '../../skeleton/contract/index.ts';
 import { exportOf, type RaftExport } from '../trace/disks.ts';
 import type { Input, RunInfo, StepEvent } from '../trace/event.ts';
-import { entryAt, snapshotIndex } from '../trace/log.ts';
+import { changesNoState, entryAt, snapshotIndex } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { Alarm } from './alarm.ts';
 import { dispatch } from './dispatch.ts';
@@ -113,7 +113,7 @@ export class Machine {
     for (let index = first; index <= state.lastApplied; index += 1) {
       const entry = entryAt(state, index);
       if (entry === undefined) return;
-      if (entry.payload.kind !== 'command') this.applied[index - 1] ??= entry;
+      if (changesNoState(entry)) this.applied[index - 1] ??= entry;
     }
   }
 

@@ -1,6 +1,6 @@
 /**
  * The rules that lab 2D's scenarios check themselves. The grader checks at every step that a snapshot contains no entry
- * that is not applied yet (`snapshots`), and that no state machine rolls back (`apply-order`).
+ * that is not applied yet (`only-applied-is-taken`), and that no state machine rolls back (`apply-order`).
  */
 import { HARMLESS, type Rule } from '../../grader/index.ts';
 
@@ -73,16 +73,6 @@ export const snapshotOnlyWhenGone: Rule = {
     'A leader sends its snapshot only when it has discarded the next log entry that the follower needs.',
   paper: '§7',
   ...HARMLESS.wastes,
-};
-
-export const onlyAppliedIsTaken: Rule = {
-  id: 'only-applied-is-taken',
-  sentence:
-    'A snapshot covers only entries that the server has applied. Later entries stay in its log.',
-  paper: '§7',
-  caps: false,
-  reason:
-    'The labs demand it because a bug in a service would otherwise make uncommitted entries permanent.',
 };
 
 export const replyNamesItsSnapshot: Rule = {

@@ -7,7 +7,7 @@ import { EVERY_SINGLE, EVERY_TENTH } from '../journal.ts';
 import { heartbeatsAreRegular } from '../rules.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets, applies, type RealServer } from '../stage.ts';
-import { onlyAppliedIsTaken, snapshotNamesServers } from './rules.ts';
+import { snapshotNamesServers } from './rules.ts';
 import {
   agreeOn,
   allServicesAgree,
@@ -44,14 +44,8 @@ export const taking = scenarios(defaults, {
     play: amongPuppets((world, server, leader) => {
       leader.lead({ term: world.random.int(1, 12), entries: 6 });
       applies(server, leader, { prevLogIndex: 0, count: 6, leaderCommit: 3 });
-      for (const index of [5, 9]) {
-        world.takeSnapshot(server.id, index, 'too early');
-        const base = snapshotIndex(server.state);
-        if (base <= 3 && server.lastIndex === 6) continue;
-        // The run must end here, because the lie of the service would soon break safety rules.
-        const seen = `${server.id} has applied 3 of its 6 entries; after a later snapshot, its own is up to index ${base} and its log ends at ${server.lastIndex}`;
-        world.wrong(onlyAppliedIsTaken, seen);
-      }
+      world.takeSnapshot(server.id, 5, 'too early');
+      world.takeSnapshot(server.id, 9, 'much too early');
       world.takeSnapshot(server.id, 3);
       if (server.state.snapshot?.servers.length === 0) {
         const seen = `${server.id} took a snapshot without servers, but the cluster has [${world.servers.join(', ')}]`;

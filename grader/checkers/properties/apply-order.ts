@@ -13,7 +13,7 @@ import type {
 } from '../../../skeleton/contract/index.ts';
 import type { StepEvent, TraceEvent } from '../../trace/event.ts';
 import { canonical } from '../../trace/json.ts';
-import { entryAt, snapshotIndex } from '../../trace/log.ts';
+import { changesNoState, entryAt, snapshotIndex } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { sameEntry, showEntry } from '../entry.ts';
 import { needs } from '../event-mask.ts';
@@ -77,7 +77,8 @@ export const applyOrder: Property = {
     'The state machine runs a command twice, never, or without a commit, and gives wrong results from then on.',
   harmless: {
     id: 'applies-every-kind',
-    sentence: 'A server emits `apply` for every committed entry, also for a no-op or a configuration.',
+    sentence:
+      'A server emits `apply` for every committed entry, also for a no-op or a configuration.',
     paper: 'Figure 2 "All servers", §8',
     caps: false,
     reason:
@@ -137,7 +138,7 @@ function skipsNoCommand(
   { last }: StateMachineNow,
 ): boolean {
   let next = last + 1;
-  while (next < index && (entryAt(state, next)?.payload.kind ?? 'command') !== 'command') next += 1;
+  while (next < index && changesNoState(entryAt(state, next))) next += 1;
   return next > last + 1 && next === index;
 }
 

@@ -25,10 +25,27 @@ export const oldLeaderInstallsNothing: Rule = {
   ...HARMLESS.unsettles,
 };
 
-/**
- * A server may take the snapshot in a later step than the one in which the state machine handed it over. A state machine
- * hands over only what it has applied. A scenario whose state machine lies about that judges the result itself.
- */
+/** A state machine hands over only what it has applied, so a violation needs a scenario whose state machine lies. */
+export const onlyAppliedIsTaken: Property = {
+  id: 'only-applied-is-taken',
+  sentence:
+    'A snapshot covers only entries that the server has applied. Later entries stay in its log.',
+  paper: '§7',
+  caps: false,
+  reason:
+    'The labs demand it because a bug in a service would otherwise make uncommitted entries permanent.',
+  isFinal: true,
+  needs: needs.takeSnapshot,
+  watch: () => (event) => {
+    if (event.kind !== 'step' || event.input.type !== 'takeSnapshot') return null;
+    const { server, before, state, input } = event;
+    if (before === null || before.snapshot === state.snapshot) return null;
+    if (input.index <= before.lastApplied || input.index !== snapshotIndex(state)) return null;
+    return `${nameOf(server)} took a snapshot up to index ${input.index}, but it has applied only up to index ${before.lastApplied}`;
+  },
+};
+
+/** A server may take the snapshot in a later step than the one in which the state machine handed it over. */
 export const snapshots: Property = {
   id: 'snapshots',
   sentence:
@@ -121,6 +138,10 @@ function wrongOwn(
   if (!sameJson(given.data, data)) {
     const text = wrong('its data differs from what the state machine handed over');
     return { text, since: given.since };
+  }
+  // A step can apply an entry and then cover it.
+  if (index > state.lastApplied) {
+    return wrong(`it has applied only up to index ${state.lastApplied}`);
   }
   const found = termAt(before, index);
   if (found !== unknownTerm && found !== term) {

@@ -51,9 +51,9 @@ export const mutants2CDisk = mutantsOf('2C', {
   },
   'term-persisted-only-with-the-vote': {
     story: `A server does not write to disk if only its term has changed. After a crash, it has forgotten the new term
-      and follows an old leader. That loses no data: it has acknowledged no entry of the new term, and no leader commits
-      older ones by counting.`,
+      and follows an old leader. A vote for the same candidate as in the term before is lost, too.`,
     source: `${MIT_SUITE}, mutant 04`,
+    breaksSafety: true,
     edits: change.term(IF_CHANGED, 'return sameVote && sameLog ? nothing : [persist(after)];'),
   },
   'candidacy-not-persisted': {

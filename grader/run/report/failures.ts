@@ -56,13 +56,15 @@ function bySeverity(one: Failure, other: Failure): number {
   return rankOf(one) - rankOf(other) || one.result.events - other.result.events;
 }
 
+export const STALL_RANK = 2;
+
 /**
  * The place of a failure in a report: an unsafe step, a crash, a stall, a harmless rule that costs its scenario, and
  * one that is excused. The specification's verdicts follow the plain rules, which are easier to read.
  */
 export function rankOf({ scenario, result: { verdict, rule, isExcused } }: Failure): number {
   if (scenario.verdict === 'not judged') return 6;
-  if (rule === null) return verdict === 'no progress' ? 2 : 1;
+  if (rule === null) return verdict === 'no progress' ? STALL_RANK : 1;
   if (isSafetyRule(rule)) return 0;
   if (rule.id === 'allowed-steps') return 5;
   return isExcused ? 4 : 3;

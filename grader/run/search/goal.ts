@@ -3,7 +3,7 @@ import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts'
 import { configurationAt } from '../../checkers/servers.ts';
 import type { Cluster } from '../../sim/cluster.ts';
 import type { Machine } from '../../sim/machine.ts';
-import { lastIndex, lastTerm } from '../../trace/log.ts';
+import { changesNoState, entryAt, lastIndex, lastTerm } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { Healing } from '../schedule.ts';
 
@@ -49,8 +49,9 @@ export class Goal {
     const { until } = this.#options;
     const leads = `the leader ${nameOf(leader.id)}`;
     if (this.#needsCommand(leader)) return `${leads} still accepts no command`;
-    const { id, service, state } = this.#laggard(leader) ?? leader;
-    const [applied, index] = [service?.index ?? 0, this.#dueIndex(leader.state)];
+    const laggard = this.#laggard(leader) ?? leader;
+    const { id, state } = laggard;
+    const [applied, index] = [appliedBy(laggard), this.#dueIndex(leader.state)];
     if (applied >= index && until !== 'applied')
       return `${nameOf(id)} still does not follow ${leads}`;
     if (!this.#options.servers.includes(id))
@@ -89,10 +90,10 @@ export class Goal {
   #laggard({ id, state: leader }: Machine): Machine | undefined {
     if (leader === null) return undefined;
     const index = this.#dueIndex(leader);
-    const isBehind = ({ state, service }: Machine): boolean =>
-      state?.currentTerm !== leader.currentTerm ||
-      state.role === 'candidate' ||
-      (service?.index ?? 0) < index;
+    const isBehind = (one: Machine): boolean =>
+      one.state?.currentTerm !== leader.currentTerm ||
+      one.state.role === 'candidate' ||
+      appliedBy(one) < index;
     const { servers: connected } = this.#options;
     if (!connected.includes(id)) return this.#group.find((one) => one.id === id && isBehind(one));
     const servers = this.#membersOf(leader);
@@ -121,4 +122,12 @@ export function leaderAmong(machines: readonly Machine[]): Machine | undefined {
     term = state.currentTerm;
   }
   return leader;
+}
+
+/** The last index in a server's state machine. It needs no `apply` for an entry without a command. */
+function appliedBy({ service, state }: Machine): number {
+  let index = service?.index ?? 0;
+  while (state !== null && index < state.lastApplied && changesNoState(entryAt(state, index + 1)))
+    index += 1;
+  return index;
 }

@@ -24,8 +24,8 @@ const ODD_COMMANDS: readonly Json[] = [
   { kind: 'config', servers: [] },
   'x'.repeat(20_000),
 ];
-/** How far a snapshot lags behind the last applied entry. At -1 it covers an unapplied entry, so it is invalid. */
-const BEHIND = [0, 0, 0, 1, 2, -1];
+/** How far a snapshot lags behind the last applied entry. */
+const BEHIND = [0, 0, 0, 0, 1, 2];
 /** The probability that a request goes to a random server instead of a leader. */
 const ASTRAY = 0.05;
 /** The probability that an administrator asks for a random list of servers, which may name one twice. */

@@ -1,7 +1,6 @@
-/** A lab as a path of steps, and the one scenario on it that the student should look at next. */
+/** A lab as a path of steps. */
 import { firstStepFor, type HandoutStep } from '../../../labs/steps.ts';
 import type { Lab } from '../../run/lab.ts';
-import type { ScenarioGrade } from '../../run/points.ts';
 import { capitalized } from '../../run/report/words.ts';
 import type { Scenario } from '../../run/scenario.ts';
 
@@ -33,23 +32,4 @@ export function pathOf(lab: Lab, isWhole: boolean): readonly PathStep[] {
 /** The text of a step without its list of scenarios, so that it begins with its goal. */
 export function goalOf(text: string): string {
   return capitalized(text.replace(/^(?:[0-9A-Z]+\.\d+(?:,? and |, | to )?)+: /, ''));
-}
-
-/** The plainest failure among the scenarios of a step. Of equally plain ones, it is the first in the handout. */
-export function plainestOf(grades: readonly ScenarioGrade[]): ScenarioGrade | undefined {
-  const failed = grades.filter(({ verdict }) => verdict !== 'passed');
-  return failed.sort((one, other) => vagueness(one) - vagueness(other))[0];
-}
-
-/** True if no later scenario of the step can be plainer than this one. */
-export function isPlainest(grade: ScenarioGrade): boolean {
-  return grade.verdict !== 'passed' && vagueness(grade) === 0;
-}
-
-/** A broken rule is often the cause of "no progress", and a plain rule is easier to read than the specification. */
-function vagueness({ verdict, violation }: ScenarioGrade): number {
-  if (violation !== null) return violation.rule?.id === 'allowed-steps' ? 1 : 0;
-  return ['no progress', 'not written yet', 'not judged'].includes(verdict)
-    ? 2 + Number(verdict !== 'no progress')
-    : 0;
 }

@@ -37,7 +37,8 @@ import { labsOfSchedule } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { type FlightTraces, PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
 import type { Workload } from './batch.ts';
-import { isPlainest, type PathStep, pathOf, plainestOf } from './path.ts';
+import { nextFailure } from './next-failure.ts';
+import { type PathStep, pathOf } from './path.ts';
 import {
   choiceOptions,
   doneLabs,
@@ -274,25 +275,21 @@ export class LabRound {
     this.#update({ saved });
   }
 
-  /** Shows the plainest failure of the first step that fails. A saved schedule is plainer than a search or a stub. */
+  /** Shows the next failure. A saved schedule is plainer than a search or a stub. */
   async #findNext(runner: JobRunner, savedPlayed: Promise<void>): Promise<void> {
     await savedPlayed;
     const [saved] = this.#results.saved.failed;
-    let lab = labsFor('schedules', this.#results.labs).at(-1);
-    for (const step of this.#path) {
-      const grades: ScenarioGrade[] = [];
-      for (const scenario of step.scenarios) {
-        grades.push(await this.#grade(runner, step.lab, scenario));
-        if (grades.some(isPlainest)) break;
-      }
-      const grade = plainestOf(grades);
-      if (grade === undefined) continue;
-      const isSearch = step.scenarios.some(({ id, search }) => id === grade.id && search);
+    const next = await nextFailure(this.#path, {
+      grade: (lab, scenario) => this.#grade(runner, lab, scenario),
+      preview: (found) => this.#focus(runner, found, found.grade),
+    });
+    if (next !== undefined) {
+      const { scenarios, grade } = next;
+      const isSearch = scenarios.some(({ id, search }) => id === grade.id && search);
       const isVague = isSearch || failuresOf([grade]).length === 0;
-      if (saved === undefined || !isVague) return await this.#focus(runner, step, grade);
-      lab = step.lab;
-      break;
+      if (saved === undefined || !isVague) return await this.#focus(runner, next, grade);
     }
+    const lab = next?.lab ?? labsFor('schedules', this.#results.labs).at(-1);
     if (saved === undefined || lab === undefined) return;
     this.#traced = saved;
     const { details: failure } = saved;
