@@ -1,8 +1,9 @@
 /** The harmless and the dangerous direction of each property that has both. */
 import { expect, test } from 'vitest';
+import type { Payload } from '../../skeleton/contract/index.ts';
 import { snapshotAt } from '../trace/events.test-helper.ts';
 import { durability, judge, safetyProperties } from './index.ts';
-import { safetyRulesOf } from './property.ts';
+import { pastRules, safetyRulesOf } from './property.ts';
 import {
   append,
   appended,
@@ -39,6 +40,26 @@ const asks = (lastLogIndex: number) =>
     send(askVote('n2>n3@3', lastLogIndex, 1)),
   ]);
 const leader = () => follower().deliver(vote('n3>n2@2'), leading(2, 'n2')).crash('n2');
+const acksInTerm = (term: number) =>
+  follower().deliver(append('n1>n2@3', { entries: log(1) }), { currentTerm: 3 }, [
+    send(appended(`n2>n1@${term}`, 1)),
+  ]);
+const votedFor = (candidate: string) => follower().timeout('n2', { votedFor: candidate });
+const winner = () => asks(1).deliver(vote('n3>n2@3'), leading(3, 'n2'));
+const yields = (role: 'follower' | 'candidate') =>
+  asks(1).deliver(askVote('n1>n2@3', 1, 1), { role, votedFor: 'n1' }, [send(vote('n2>n1@3'))]);
+const deposedSends = (term: number) =>
+  winner()
+    .deliver(refused('n3>n2@4'), { role: 'follower', currentTerm: 4, votedFor: null })
+    .timeout('n2', {}, [send(append(`n2>n3@${term}`))]);
+function skips(payload: Payload): TraceBuilder {
+  const entry = { term: 2, payload: { kind: 'noop' } } as const;
+  const entries = [{ term: 2, payload }, entry];
+  const state = { log: entries, commitIndex: 2, lastApplied: 2 };
+  return follower().deliver(append('n1>n2@2', { entries, leaderCommit: 2 }), state, [
+    { type: 'apply', index: 2, entry },
+  ]);
+}
 const stale = install('n1>n2@1', snapshotAt(3, 1));
 
 test.each<[string, TraceBuilder, string, TraceBuilder]>([
@@ -52,13 +73,46 @@ test.each<[string, TraceBuilder, string, TraceBuilder]>([
     'hears-newer-terms',
     follower().deliver(append('n1>n2@3')),
     'step-down',
-    follower().deliver(append('n1>n2@3'), {}, [send(appended('n2>n1@2', 0))]),
+    follower().deliver(append('n1>n2@3', { leaderCommit: 1 }), { commitIndex: 1 }),
   ],
   [
-    'refusal-has-current-term',
+    'reply-has-current-term',
     follower().deliver(append('n1>n2@1'), {}, [send(refused('n2>n1@1'))]),
     'message-term',
-    follower().deliver(append('n1>n2@1'), {}, [send(appended('n2>n1@1', 0))]),
+    follower().deliver(append('n1>n2@1'), {}, [send(appended('n2>n1@1', 1))]),
+  ],
+  ['reply-has-current-term', acksInTerm(2), 'message-term', acksInTerm(4)],
+  [
+    'handles-whole-request',
+    follower().deliver(append('n1>n2@1'), {}, [send(appended('n2>n1@2', 0))]),
+    'honest-acks',
+    follower().deliver(append('n1>n2@1'), {}, [send(appended('n2>n1@2', 1))]),
+  ],
+  [
+    'vote-stays',
+    votedFor('n3').deliver(append('n1>n2@2'), { votedFor: 'n1' }),
+    'monotonic',
+    votedFor('n3').deliver(append('n1>n2@2'), { votedFor: null }),
+  ],
+  [
+    'vote-stays',
+    asks(1).deliver(append('n1>n2@3'), { role: 'follower', votedFor: null }),
+    'monotonic',
+    winner().timeout('n2', { role: 'follower', votedFor: null }),
+  ],
+  ['vote-stays', yields('follower'), 'one-vote-per-term', yields('candidate')],
+  [
+    'vote-stays',
+    yields('follower'),
+    'one-vote-per-term',
+    yields('follower').deliver(vote('n3>n2@3'), { ...leading(3, 'n2'), votedFor: 'n1' }),
+  ],
+  ['old-leader-is-silent', deposedSends(3), 'only-leaders-append', deposedSends(4)],
+  [
+    'applies-every-kind',
+    skips({ kind: 'noop' }),
+    'apply-order',
+    skips({ kind: 'command', command: 1 }),
   ],
   [
     'commit-index-stays',
@@ -107,17 +161,17 @@ test.each<[string, TraceBuilder, string, TraceBuilder]>([
 });
 
 test('a refusal promises nothing, so its term may be missing on the disk', () => {
-  const replies = (reply: ReturnType<typeof refused>) =>
+  const replies = (reply: Parameters<typeof send>[0]) =>
     new TraceBuilder().deliver(append('n1>n2@1'), { currentTerm: 1 }, [send(reply)]);
   expect(brokenIn(replies(refused('n2>n1@1')), [durability])).toBe('refusal-has-stored-term');
-  expect(brokenIn(replies(appended('n2>n1@1', 0)), [durability])).toBe('durability');
+  expect(brokenIn(replies(vote('n2>n1@1')), [durability])).toBe('durability');
   expect(brokenIn(replies(refused('n2>n1@1')), safetyRulesOf([durability]))).toBe(undefined);
 });
 
 test('durability still follows the disk and the messages after a harmless refusal', () => {
   const refusal = send(refused('n2>n1@1'));
-  const ack = send(appended('n2>n1@1', 0));
-  const state = { currentTerm: 1, votedFor: null, log: [], snapshot: null };
+  const ack = send(vote('n2>n1@1'));
+  const state = { currentTerm: 1, votedFor: 'n1', log: [], snapshot: null };
   const stored = new TraceBuilder()
     .deliver(append('n1>n2@1'), state, [refusal, { type: 'persist', state }])
     .deliver(append('n1>n2@1'), {}, [ack]);
@@ -136,4 +190,22 @@ test('a follower may store less than a real leader sends, if it acknowledges no 
 test('a harmless violation does not hide a safety rule that the same step breaks', () => {
   const run = follower().deliver(twoEntries, { commitIndex: 1 }, [send(appended('n2>n1@2', 1))]);
   expect(brokenIn(run)).toBe('follower-commit');
+});
+
+test('an acknowledgement in a term that the disk lacks is harmless for stored entries of older terms', () => {
+  const state = { currentTerm: 1, votedFor: null, log: log(1), snapshot: null };
+  const acks = (entries: ReturnType<typeof log>) =>
+    new TraceBuilder()
+      .deliver(append('n1>n2@1', { entries: log(1) }), state, [{ type: 'persist', state }])
+      .deliver(append('n3>n2@2', { entries }), { currentTerm: 2, log: entries }, [
+        send(appended('n2>n3@2', entries.length)),
+      ]);
+  expect(brokenIn(acks(log(1)), [durability])).toBe('refusal-has-stored-term');
+  expect(brokenIn(acks(log(1, 2)), [durability])).toBe('durability');
+});
+
+test('a rule keeps its earlier id for --past', () => {
+  expect(brokenIn(acksInTerm(2), pastRules(safetyProperties, ['refusal-has-current-term']))).toBe(
+    undefined,
+  );
 });

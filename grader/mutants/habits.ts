@@ -14,13 +14,6 @@ const elections = habitsOf('2A', {
       drops the reply.`,
     edits: change.replication('send(response),', 'send({ ...response, term: state.currentTerm }),'),
   },
-  'old-term-in-refusal': {
-    story: 'The same, but only if the consistency check fails.',
-    edits: change.replication(
-      'send(response),',
-      'send(logOk ? response : { ...response, term: state.currentTerm }),',
-    ),
-  },
   'vote-for-the-leader': {
     story:
       'A server that hears a leader sets votedFor to it. The term has its winner, so no other vote matters.',
@@ -99,6 +92,13 @@ function start(state: ServerState, env: Environment): Step {`,
 });
 
 const replication = habitsOf('2B', {
+  'old-term-in-refusal': {
+    story: 'A follower replies with its old term only if the consistency check fails.',
+    edits: change.replication(
+      'send(response),',
+      'send(logOk ? response : { ...response, term: state.currentTerm }),',
+    ),
+  },
   'does-not-apply-no-ops': {
     story:
       'A leader appends a no-op after the first command of its term, and no server emits `apply` for a no-op.',

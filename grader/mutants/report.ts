@@ -9,6 +9,7 @@ import {
   type ScenarioFailure,
   SEEDS_MIN,
 } from './gradings.ts';
+import { habits } from './habits.ts';
 import { type Kills, killsText } from './killers.ts';
 import type { Mutant } from './mutant.ts';
 import { mutants } from './mutants.ts';
@@ -68,7 +69,7 @@ function hardestSetupLine(ofVariants: readonly MutationResult[]): readonly strin
 
 const RAFT_PAGE = {
   opening: [
-    '# Mutants and variants',
+    '# Mutants, variants and habits',
     '',
     'For maintainers of the labs. `npx raft-lab mutants --out grader/mutants/catalogues/mutants.md` records the killers, here and as JSON.',
     '',
@@ -130,6 +131,15 @@ export function page(
     ...words.onVariants,
     '',
     ...words.variants.map(({ id, story }) => `- **${id}**: ${story}`),
+    '',
+    '## Habits',
+    '',
+    'A habit is a harmless mistake. It costs points in the lab that is named, but no lab may cap it or deduct more than 10 points.',
+    '`npm run exam -- habits` checks this.',
+    '',
+    ...habits
+      .filter((habit) => isService(habit) === (words === SERVICE_PAGE))
+      .map(({ id, lab, story }) => `- **${id}** (${lab}): ${story}`),
     '',
   ].join('\n');
 }

@@ -39,8 +39,8 @@ const runs: Readonly<Record<string, readonly [string, string, string]>> = {
   ],
   'append-answers-echo-the-term': [
     '2A.28',
-    'refusal-has-current-term',
-    'explained     append-answers-echo-the-term: 2A.28 seed 1 breaks refusal-has-current-term at event 5. ' +
+    'reply-has-current-term',
+    'explained     append-answers-echo-the-term: 2A.28 seed 1 breaks reply-has-current-term at event 5. ' +
       'event 5, HandleAppendEntriesRequest, AppendEntriesResponse',
   ],
   'deaf-to-a-newer-leader': [

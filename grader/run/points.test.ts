@@ -8,6 +8,7 @@ import {
   gradeScenario,
   type ScenarioGrade,
   skipIfBasisFailed,
+  worth,
 } from './points.ts';
 import { propertyOf, scenarioOf } from './scenarios.test-helper.ts';
 import { type RunResult, resultWithoutRun, type Verdict } from './verdict.ts';
@@ -151,7 +152,7 @@ describe('a lab', () => {
 it('the grade has the sum of all labs, the submission and the seeds', () => {
   const lab = labWith(graded({ points: 1 }, runs(1, 9)));
   expect(gradeAll('alice', 5, [lab, lab, lab])).toEqual({
-    version: 5,
+    version: 6,
     node: null,
     submission: 'alice',
     firstSeed: 5,
@@ -208,4 +209,53 @@ it('remembers a killed run behind an earlier failure', () => {
     gradeScenario(about, [stall, run(2, 'crashed', { events: 0, unfinished: 'killed' })])
       .isCutShort,
   ).toBe(true);
+});
+
+describe('a harmless rule', () => {
+  const habit = (seed: number, ...harmless: string[]) =>
+    run(seed, 'wrong', { rule: { ...rule, caps: false }, harmless, isExcused: true });
+  const ofRules = (...ids: string[]) =>
+    graded({ points: 50 }, [habit(1, ...ids), habit(2, ...ids)]);
+
+  it('is charged once, however many runs break it', () => {
+    expect(labWith(ofRules('a'), ofRules('a'))).toMatchObject({ earned: 98, deduction: 2 });
+    expect(labWith(ofRules('a'), ofRules('a', 'b')).earned).toBe(96);
+  });
+
+  it('costs at most 20 points together with all others, and no more than the lab has earned', () => {
+    expect(labWith(ofRules(...'abcdefghijkl'), ofRules('a')).earned).toBe(80);
+    expect(labWith(graded({ points: 1 }, [habit(1, 'a')])).earned).toBe(0);
+  });
+
+  it('hides no stall, and the report shows the stall', () => {
+    const grade = graded({ points: 4 }, [
+      habit(1, 'a'),
+      run(2, 'no progress', { harmless: ['b'] }),
+    ]);
+    expect(grade).toMatchObject({
+      earned: 2,
+      verdict: 'no progress',
+      violation: null,
+      harmless: ['a', 'b'],
+    });
+  });
+
+  it('costs nothing in a scenario without points', () => {
+    expect(labWith(worth(0, ofRules('a')), graded({ points: 5 }, runs(1, 0))).earned).toBe(5);
+  });
+
+  it.each([
+    ['a harmless rule', run(1, 'no progress', { harmless: ['a'] })],
+    ['a safety rule', run(1, 'wrong', { isStalled: true })],
+  ])('or any other lifts no "not judged": %s in the basic scenario', (_, stalled) => {
+    const basis = graded({ id: '0X.1' }, [stalled]);
+    for (const results of [runs(2, 0), runs(1, 1, 'wrong'), [habit(1, 'a')]]) {
+      const grade = skipIfBasisFailed(
+        graded({ id: '0X.2', points: 4 }, results),
+        ['0X.1'],
+        [basis],
+      );
+      expect([grade.earned, worth(8, grade).earned]).toEqual([0, 0]);
+    }
+  });
 });

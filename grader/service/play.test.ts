@@ -60,7 +60,7 @@ const lying: Client['receive'] = (...inputs) => {
 describe('a mistake gets its verdict', () => {
   it.each<[string, Partial<Service>, Partial<Client>, RegExp]>([
     [
-      'last-applied',
+      'no-ops-are-counted',
       { apply: (state) => ({ state, effects: [] }) },
       {},
       /lastApplied 0; it must be 1/,
@@ -88,7 +88,7 @@ describe('a mistake gets its verdict', () => {
       {},
       /replicated.by\[0\] is "s\d" on/,
     ],
-    ['one-return', {}, { receive: twice }, /has no open call/],
+    ['ends-only-open-calls', {}, { receive: twice }, /has no open call/],
     [
       'gives-up-only-if-evicted',
       {},

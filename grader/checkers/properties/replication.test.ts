@@ -36,7 +36,8 @@ describe('append-consistency', () => {
     ).toBe(
       'n2 replied success in term 2, but its log does not match at prevLogIndex 5. Request: term 2. Log: no entry.',
     );
-    expect(start().deliver(append('n1>n2@1'), {}, yes(0)).verdict(appendConsistency)).toBe(
+    const echo = [send(appended('n2>n1@1', 1))];
+    expect(start().deliver(append('n1>n2@1'), {}, echo).verdict(appendConsistency)).toBe(
       'n2 replied success to a request of term 1, but its own term is 2',
     );
     const request = append('n1>n2@2', {

@@ -17,9 +17,12 @@ import { STUDENT_PAGES } from './students.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const labs = serviceLabs(allLabs);
-const rules = [...serviceProperties, BOUNDED, MESSAGE_BUDGET, READS_SKIP_THE_LOG].map(
-  ({ id }) => id,
-);
+const rules = [
+  ...serviceProperties.flatMap((one) => [one, one.harmless ?? []].flat()),
+  BOUNDED,
+  MESSAGE_BUDGET,
+  READS_SKIP_THE_LOG,
+].map(({ id }) => id);
 
 describe.each(labs)('the handout of lab $id', ({ id, steps = [], scenarios }) => {
   const page = read(`labs/${id}/README.md`);

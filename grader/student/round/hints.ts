@@ -5,7 +5,7 @@ import { hints } from '../../../labs/hints/index.ts';
 import { labs } from '../../../labs/index.ts';
 import { firstStepFor } from '../../../labs/steps.ts';
 import { currentId, harmText } from '../../checkers/harmless.ts';
-import type { Rule } from '../../checkers/property.ts';
+import { type Rule, withHarmlessParts } from '../../checkers/property.ts';
 import { inLanguage } from '../../run/in-language.ts';
 import { isRaftLab, isServiceLab, kindOf, type Lab, serviceLabs } from '../../run/lab.ts';
 import { milestoneClauses } from '../../run/milestones.ts';
@@ -107,7 +107,7 @@ function rulesWith(course: readonly Lab[], key: string): readonly Rule[] {
 function optionalRulesOf(course: readonly Lab[]): readonly Rule[] {
   return course
     .filter(({ isOptional }) => isOptional)
-    .flatMap((lab) => [...lab.properties, ...(lab.rules ?? [])]);
+    .flatMap((lab) => [...withHarmlessParts(lab.properties), ...(lab.rules ?? [])]);
 }
 
 /** Ignores case, and the punctuation around a name that was copied from a report. */

@@ -73,7 +73,7 @@ describe.each([
   ])('%s has version %i, and is read and written without loss', (file, version, again) => {
     const stored = valuesIn(text(file), file);
     expect(stored[0]).toMatchObject({ version });
-    const written = again === results ? [{ ...JSON.parse(text(file)), version: 5 }] : stored;
+    const written = again === results ? [{ ...JSON.parse(text(file)), version: 6 }] : stored;
     expect(valuesIn(again(text(file)), file)).toEqual(written);
   });
 
