@@ -3,6 +3,7 @@ import { GO_SOLUTION } from '../testing/go.test-helper.ts';
 import { safeHabits } from './cap.test-helper.ts';
 import { checkEdits, findBrokenEdits } from './edits.ts';
 import { goSlips, goTwins } from './go/twins.test-helper.ts';
+import { habits } from './habits.ts';
 import { change, importing, mutantsOf } from './mutant.ts';
 import { pairs } from './pairs.test-helper.ts';
 import { testedServices } from './services.ts';
@@ -10,7 +11,7 @@ import { testedRafts } from './tested-rafts.ts';
 
 it('the edits of all mutants and variants apply, and leave no undeclared name', () => {
   const all = [...testedRafts, ...testedServices, ...Object.values(safeHabits)];
-  expect(findBrokenEdits(all).join('\n')).toBe('');
+  expect(findBrokenEdits([...all, ...habits]).join('\n')).toBe('');
 });
 
 it('the edits of each pair of mutants apply together', () => {

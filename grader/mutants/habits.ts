@@ -3,7 +3,7 @@
  *
  * Most come from published solutions of MIT's lab. A model has read them, and has labelled their decisions.
  */
-import { change, type Habit, habitsOf } from './mutant.ts';
+import { change, type Habit, habitsOf, importing } from './mutant.ts';
 import { inService } from './service-edits.ts';
 
 const FOLLOWS = "  return follows ? s : { ...s, role: 'follower', leaderId };";
@@ -143,6 +143,26 @@ const snapshots = habitsOf('2D', {
         'lastIncludedTerm, servers: [], data };',
       ),
       change.configuration('return s.snapshot?.servers ?? env.servers;', 'return env.servers;'),
+    ],
+  },
+  'needless-snapshot': {
+    story:
+      'A leader also sends its snapshot to a follower that has just its last entry, and the next entries after the reply.',
+    edits: [
+      change.replication(
+        '<= baseIndex(s);\n  if (snapshot',
+        '<= baseIndex(s) + (s.hasReplied ? 0 : 1);\n  if (snapshot',
+      ),
+      importing('snapshot', 'replicateToAll', 'replication'),
+      change.snapshot(
+        'if (counts) return advance(s, m, env);',
+        `if (counts) {
+    const step = advance(s, m, env);
+    if (step.state.role !== 'leader' || m.matchIndex !== baseIndex(s)) return step;
+    const requests = replicateToAll({ ...step.state, hasReplied: true }, env);
+    return { ...step, effects: [...step.effects, ...requests.filter(({ message }) => message.to === m.from && message.entries)] };
+  }`,
+      ),
     ],
   },
   'restores-one-step-later': {

@@ -1,8 +1,7 @@
 /**
  * One real leader that has discarded log entries, and puppets that need them.
  *
- * The puppets reply to RequestVote and AppendEntries requests by themselves. They reply to a snapshot only when the play
- * says so.
+ * The puppets reply to requests by themselves. One that needs a snapshot replies to it only when the play says so.
  */
 import type { InstallSnapshotRequest, LogEntry } from '../../skeleton/contract/index.ts';
 import { QUIET } from '../clusters.ts';
@@ -24,6 +23,8 @@ const COMMANDS_MAX = 60;
 export function leadsWithSnapshot(server: RealServer, behind: Puppet, commands: number): void {
   const { world, id } = server;
   world.network.isolate(behind.id);
+  // A leader may also send its snapshot to a follower that does not need it.
+  for (const peer of server.peers.slice(1)) peer.replyTo({ snapshots: true });
   server.becomesLeader(server.peers.slice(1));
   behind.replyTo({ votes: true, acks: true });
   for (let number = 1; number <= COMMANDS_MAX; number += 1) {

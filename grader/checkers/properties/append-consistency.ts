@@ -68,8 +68,9 @@ function falseSuccess(
   const { prevLogIndex, prevLogTerm, entries, term } = request;
   if (before !== null && term < before.currentTerm) {
     const text = `${nameOf(server)} replied success to a request of term ${term}, but its own term is ${before.currentTerm}`;
+    const obeys = state.role !== before.role || state.leaderId !== before.leaderId;
     // The newer term deposes the old leader before it counts anything. `honest-acks` judges the index.
-    return matchIndex === 0 || replyTerm > term ? harmless(text) : text;
+    return !obeys && (matchIndex === 0 || replyTerm > term) ? harmless(text) : text;
   }
   if (!matches(state, prevLogIndex, prevLogTerm)) {
     const text =

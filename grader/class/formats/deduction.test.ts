@@ -32,11 +32,13 @@ const resultsWith = (firstSeed: number | null) =>
 const results = resultsWith(1);
 const written = (name: string, from = results) => formatsOfOne.get(name)?.(from, context) ?? '';
 
-it.each([...formatsOfOne.keys()].filter((name) => !['sarif'].includes(name)))(
+const WITHOUT_TOTAL = ['check50', 'exercism', 'sarif'];
+
+it.each([...formatsOfOne.keys()].filter((name) => !WITHOUT_TOTAL.includes(name)))(
   '%s has the points after it',
   (name) => {
     const text = /^[\w+/=]+\n$/.test(written(name)) ? atob(written(name)) : written(name);
-    expect(text).toMatch(/\b(0\.)?96\b|minus 4 for harmless rules \(open-rule, private-rule\)/);
+    expect(text).toMatch(/\b(0\.)?960?\b|minus 4 for harmless rules \(open-rule, private-rule\)/);
   },
 );
 

@@ -3,6 +3,7 @@
  *
  * The values in these blocks are JSON, which is also YAML.
  */
+import { capText } from '../../run/report/failure-text.ts';
 import type { Results } from './results.ts';
 import {
   dataOf,
@@ -16,7 +17,15 @@ import { wellFormed } from './text.ts';
 export function tap(results: Results, context: FormatContext): string {
   const tests = testResults(results, context);
   const plan = tests.length === 0 ? '1..0 # SKIP no scenario was graded' : `1..${tests.length}`;
-  const lines = ['TAP version 14', plan, ...tests.flatMap((test, at) => testLines(test, at + 1))];
+  const remarks = results.labs.flatMap((lab) =>
+    capText(lab) === '' ? [] : `# Lab ${lab.id}: ${escaped(capText(lab))}`,
+  );
+  const lines = [
+    'TAP version 14',
+    plan,
+    ...tests.flatMap((test, at) => testLines(test, at + 1)),
+    ...remarks,
+  ];
   return `${lines.join('\n')}\n`;
 }
 

@@ -252,9 +252,8 @@ export const mutants2DLog = mutantsOf('2D', {
   },
   'snapshot-counts-when-it-is-sent': {
     story: `A leader counts a snapshot as installed when it sends it. If the snapshot is lost, the leader ignores the
-      follower’s rejections, and the follower never catches up.`,
+      follower’s rejections, and the follower never catches up. The counted entries are committed already.`,
     source: 'common mistake',
-    breaksSafety: true,
     edits: change.replication(
       'return { state: s, effects: [...replicateToAll(s, env), armHeartbeatTimer()] };',
       `const effects = replicateToAll(s, env);

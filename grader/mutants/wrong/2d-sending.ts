@@ -41,9 +41,8 @@ export const mutants2DSending = mutantsOf('2D', {
   },
   'answer-means-the-newest-snapshot': {
     story: `A leader treats the response to any snapshot as an acknowledgement of its newest snapshot. It counts entries
-      that the follower does not have.`,
+      that the follower does not have. They are committed already, so no commit follows from that.`,
     source: 'common mistake',
-    breaksSafety: true,
     edits: change.snapshot(
       'if (counts) return advance(s, m, env);',
       'if (counts) return advance(s, { ...m, matchIndex: baseIndex(s) }, env);',

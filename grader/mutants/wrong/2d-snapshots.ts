@@ -13,10 +13,9 @@ export const mutants2DSnapshots = mutantsOf('2D', {
     edits: change.snapshot('mayReplace = isNew &&', 'mayReplace = isNew && index < 0 &&'),
   },
   'takes-what-is-not-applied': {
-    story: `A server accepts a snapshot of entries that it has not applied. The next leader may replace these entries,
-      but the snapshot keeps them.`,
+    story: `A server accepts a snapshot of entries that it has not applied. That makes uncommitted entries permanent, but
+      only if its service lies: a service cannot have the state of an entry that it never got.`,
     source: '§7',
-    losesData: true,
     edits: [
       change.snapshot('const isApplied = index <= s.lastApplied;', 'const isApplied = true;'),
       change.snapshot('termAt(s, index)', 'termAt(s, index) ?? s.currentTerm'),

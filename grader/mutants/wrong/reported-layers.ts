@@ -151,9 +151,9 @@ export const reported2G = mutantsOf('2G', {
   },
   'adds-a-learner-during-a-change': {
     story: `A leader adds a learner although its last configuration is uncommitted. It is partitioned, and the
-      administrator asks for one learner and then for another. Its log has two uncommitted configurations.`,
+      administrator asks for one learner and then for another. Its log has two uncommitted configurations. A learner
+      changes no majority, so Core.tla allows that.`,
     source: 'openraft c8fccb22',
-    breaksSafety: true,
     edits: joint(
       'if (!mayAppend(s) || next !== undefined',
       `const isMissing = without([...wanted.voters, ...wanted.learners], configuration(s, env)).length > 0;
