@@ -62,7 +62,6 @@ const elections = habitsOf('2A', {
   'no-cluster-of-one': {
     story:
       'A candidate counts its votes only when a reply arrives, so a server that is alone never leads.',
-    lacks: 'membership',
     edits: change.election('hasQuorum(candidate.votesGranted, state, env);', 'false;'),
   },
   'success-for-an-old-leader': {

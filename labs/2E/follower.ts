@@ -166,9 +166,9 @@ export const follower = scenarios(defaults, {
     points: 2,
     seeds: 3,
     sometimes: ['elected', 'committed'],
-    setup: clusterOf(1, 1),
+    setup: clusterOf(2, 1),
     play(world) {
-      const [member, waiting] = take(2, world.servers);
+      const [, , waiting] = take(3, world.servers);
       const accepted = [
         world.propose(waiting, 'too early'),
         world.changeServers(waiting, [waiting]),
@@ -184,10 +184,11 @@ export const follower = scenarios(defaults, {
         if (role === 'follower' && currentTerm === 0) return null;
         return `${waiting} is ${role} in term ${currentTerm}, but was never added to a cluster`;
       });
-      world.expect(`${member} adds ${waiting}, which applies an entry`, () => {
-        if (world.state(member).role !== 'leader') return false;
-        world.propose(member, 'before');
-        world.changeServers(member, [member, waiting]);
+      world.expect(`the leader adds ${waiting}, which applies an entry`, () => {
+        const leader = world.leader();
+        if (leader === undefined) return false;
+        world.propose(leader, 'before');
+        world.changeServers(leader, world.servers);
         world.run(50);
         return world.state(waiting).lastApplied > 0;
       });
