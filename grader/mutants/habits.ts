@@ -17,10 +17,16 @@ const elections = habitsOf('2A', {
   'vote-for-the-leader': {
     story:
       'A server that hears a leader sets votedFor to it. The term has its winner, so no other vote matters.',
-    edits: change.replication(
-      FOLLOWS,
-      "  return { ...s, role: 'follower', leaderId, votedFor: leaderId };",
-    ),
+    edits: [
+      change.replication(
+        FOLLOWS,
+        "  return { ...s, role: 'follower', leaderId, votedFor: leaderId };",
+      ),
+      change.election(
+        'thisTerm && voteFree && logOk;',
+        'thisTerm && (s.votedFor === m.from || (voteFree && logOk));',
+      ),
+    ],
   },
   'loser-drops-own-vote': {
     story:

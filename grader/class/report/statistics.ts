@@ -89,8 +89,11 @@ const knownPasses = new WeakMap<readonly StoredSubmission[], ReadonlyMap<string,
 function countPasses(all: readonly StoredSubmission[]): ReadonlyMap<string, number> {
   const passes = new Map<string, number>();
   for (const { results } of all) {
-    for (const { id, verdict } of results.labs.flatMap(({ scenarios }) => scenarios)) {
-      if (verdict === 'passed') passes.set(id, (passes.get(id) ?? 0) + 1);
+    for (const { id, verdict, excused, passed, seeds } of results.labs.flatMap(
+      ({ scenarios }) => scenarios,
+    )) {
+      const isExcused = verdict === 'wrong' && passed + (excused ?? 0) === seeds && seeds > 0;
+      if (verdict === 'passed' || isExcused) passes.set(id, (passes.get(id) ?? 0) + 1);
     }
   }
   return passes;

@@ -150,6 +150,7 @@ function adviceLines(
   const rule = failure?.run.rule?.id;
   const isHiding =
     supports(lab, '--past') &&
+    !failure?.run.isExcused &&
     sameRuleCount(results) >= HIDING_SCENARIOS &&
     withHarmlessParts(lab.properties).some(({ id }) => id === rule);
   const isScenario = failure !== null && (failure.replay !== null || kindOf(lab).form === 'module');

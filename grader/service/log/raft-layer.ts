@@ -2,6 +2,7 @@
 import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts';
 import type { RaftStatus } from '../../../skeleton/contract/service.ts';
 import { durability, safetyProperties, type Violation, watchAll } from '../../checkers/index.ts';
+import { type Property, safetyRulesOf } from '../../checkers/property.ts';
 import type { Subject } from '../../run/subject.ts';
 import { type Recording, RunEnded } from '../../run/verdict.ts';
 import { verdictOfError, verdictOfViolation } from '../../run/verdict-of-error.ts';
@@ -15,6 +16,9 @@ import type { ServerLog } from '../event.ts';
 import { outputsOf, type ReplicatedLog, statusOf } from '../host/log.ts';
 import type { ServiceOptions } from '../scenario.ts';
 import type { LayerParts, LogLayer } from './layer.ts';
+
+/** The rules for a Raft under a service. Its habits are left to lab 2, so that they hide no bug of the service. */
+export const RAFT_RULES: readonly Property[] = safetyRulesOf([...safetyProperties, durability]);
 
 /** A Raft that applies nothing for this many microseconds after it has accepted a command is stuck. */
 const STUCK_AFTER = 2_000_000;
@@ -58,7 +62,7 @@ export class RaftLayer implements LogLayer {
     this.#parts = parts;
     this.#raft = raft;
     this.#run = { scenario, seed, attempt, servers, puppets: [], initial: servers };
-    this.#judge = watchAll([...safetyProperties, durability], this.#run);
+    this.#judge = watchAll(RAFT_RULES, this.#run);
     this.#cluster = new Cluster({
       run: this.#run,
       weather: CALM,
