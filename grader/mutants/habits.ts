@@ -104,6 +104,22 @@ const replication = habitsOf('2B', {
       'send(logOk ? response : { ...response, term: state.currentTerm }),',
     ),
   },
+  'figure-2-literally': {
+    story:
+      'A follower takes rule 5 of Figure 2 word for word, so a request that ends early lowers its commitIndex.',
+    lacks: 'membership',
+    edits: [
+      change.replication(
+        'Math.max(s.commitIndex, Math.min(m.leaderCommit, lastNewEntry));',
+        'm.leaderCommit > s.commitIndex ? Math.min(m.leaderCommit, lastNewEntry) : s.commitIndex;',
+      ),
+      change.commit(
+        'lastApplied: commitIndex }',
+        'lastApplied: Math.max(s.lastApplied, commitIndex) }',
+      ),
+      change.snapshot('> follower.commitIndex;', '> follower.lastApplied;'),
+    ],
+  },
   'does-not-apply-no-ops': {
     story:
       'A leader appends a no-op after the first command of its term, and no server emits `apply` for a no-op.',

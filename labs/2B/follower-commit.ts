@@ -111,10 +111,11 @@ export const followerCommits = scenarios(defaults, {
   },
   '2B.20': {
     name: 'commit-never-goes-back',
-    title: 'A lower leaderCommit does not lower commitIndex',
+    title: 'No request lowers commitIndex',
     story: `The leaderCommit that a follower receives can decrease: old requests arrive late, and a new leader may know
       of fewer committed entries than the old one. The follower’s commitIndex must not decrease, and nothing may be
-      applied twice (a bug of PySyncObj, found by model checking).`,
+      applied twice (a bug of PySyncObj, found by model checking). A request can also end before commitIndex, and have a
+      higher leaderCommit. The minimum in rule 5 of Figure 2 is then too low.`,
     points: 1,
     sometimes: ['applied'],
     play: amongPuppets((world, server, old, next) => {
@@ -127,6 +128,7 @@ export const followerCommits = scenarios(defaults, {
       for (const leaderCommit of [1, 4, 2, 3]) next.appendEntries({ leaderCommit });
       next.addEntries(1);
       next.appendEntries({ prevLogIndex: 5, count: 1, leaderCommit: 3 });
+      next.appendEntries({ prevLogIndex: 1, count: world.random.int(0, 2), leaderCommit: 6 });
       next.appendEntries({ leaderCommit: 6 });
       server.mustHaveLogOf(next);
     }),
