@@ -39,6 +39,8 @@ WideReplyIndexes(s, last) == OneOf(Plain!ReplyIndexes(s, last))
 
 WideRestartIndexes(s, reached) == OneOf(Plain!RestartIndexes(s, reached))
 
+WideInstalls(s, m, isNew) == OneOf(Plain!Installs(s, m, isNew))
+
 \* The subsets of all requests are too many to list. A server draws some requests, and sends them
 \* if Raft.tla allows it. Usually a leader sends the requests of the paper instead.
 WideReplications(i, s) ==

@@ -112,8 +112,17 @@ export class RecordedValues {
     }
   }
 
-  /** The entries that the state machine has received by the end of a step. */
-  applied(before: readonly LogEntry[], { effects }: StepEvent): readonly LogEntry[] {
+  /**
+   * The entries that the state machine has received by the end of a step.
+   *
+   * @param committed - The server's committed entries before the step. A snapshot that ends within them stands for
+   *   these entries, unless the state machine goes back.
+   */
+  applied(
+    before: readonly LogEntry[],
+    committed: readonly LogEntry[],
+    { effects }: StepEvent,
+  ): readonly LogEntry[] {
     let applied: LogEntry[] | null = null;
     for (const effect of effects) {
       if (effect.type === 'apply') {
@@ -121,8 +130,9 @@ export class RecordedValues {
         applied.push(effect.entry);
       }
       if (effect.type === 'restore') {
-        const { lastIncludedIndex, data } = effect.snapshot;
-        applied = [...this.entries(lastIncludedIndex, data)];
+        const { lastIncludedIndex: index, data } = effect.snapshot;
+        const isKnown: boolean = (applied ?? before).length <= index && index <= committed.length;
+        applied = isKnown ? committed.slice(0, index) : [...this.entries(index, data)];
       }
     }
     return applied === null ? before : Object.freeze(applied);

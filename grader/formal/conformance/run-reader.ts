@@ -111,7 +111,11 @@ export class RunReader {
   #knownAfter(event: StepEvent): KnownServer {
     const { server, before, state, effects } = event;
     const known = before === null ? undefined : this.#servers.get(server);
-    const applied = this.#values.applied(known?.applied ?? NOTHING, event);
+    const applied = this.#values.applied(
+      known?.applied ?? NOTHING,
+      known?.committed ?? NOTHING,
+      event,
+    );
     const isRestored = known === undefined || effects.some(({ type }) => type === 'restore');
     const isSameTerm = state.role === 'candidate' && state.currentTerm === before?.currentTerm;
     const asks =

@@ -19,6 +19,7 @@ ScriptedFirstEntries(term)  == {IF move.hasNoop THEN <<NoopEntry(term)>> ELSE <<
 
 ScriptedReplyIndexes(s, last)      == {last}
 ScriptedRestartIndexes(s, reached) == {BaseIndex(s)}
+ScriptedInstalls(s, m, isNew)      == {isNew}
 
 Request(i, s, j) ==
     LET after == s.nextIndex[j] - 1

@@ -84,6 +84,7 @@ const SCRIPTED = [
   'RetryIndexes',
   'ReplyIndexes',
   'RestartIndexes',
+  'Installs',
   'MayDisregard',
   'FirstEntries',
   'Replications',

@@ -7,7 +7,7 @@ import { familyOf } from '../tlc/models.ts';
 
 /** A model may narrow the choices of Raft.tla with its own definitions. The proof covers all choices. */
 const CHOICES =
-  /^(Remains|Answers|Replications|(Retry|Reply|Restart)Indexes|MayDisregard|FirstEntries)$/;
+  /^(Remains|Answers|Replications|(Retry|Reply|Restart)Indexes|Installs|MayDisregard|FirstEntries)$/;
 
 /** The wide models add pre-votes, and MCThreeCandidates loses old messages. The proof makes no claim about either. */
 const OF_MODELS = [
