@@ -9,7 +9,7 @@ import type { ServerId } from '../../skeleton/contract/index.ts';
 import { accepts, aLeader, allAgree, cluster, downServers, take, without } from '../clusters.ts';
 import { waitForDisk } from '../disk.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
-import { comes, endOf, isAppend } from '../stage.ts';
+import { ALL_HEARD, comes, endOf, isAppend } from '../stage.ts';
 import { ownTermCommits } from './rules.ts';
 import { allHaveApplied, restart, restartAll, upServers } from './stage.ts';
 
@@ -29,8 +29,16 @@ function keepFrom(world: World, index: number, servers: readonly ServerId[]): ()
   );
 }
 
-/** Steps (a) to (c) of the figure. Returns the server that now plays the part of S1, and S5. */
-function playUntilC(world: World): { readonly s1: ServerId; readonly s5: ServerId } {
+interface AfterC {
+  /** The server that now plays the part of S1. */
+  readonly s1: ServerId;
+  readonly s5: ServerId;
+  /** False if S1 or S5 crashed before it stored its entry. Then other servers than in the figure can win. */
+  readonly isStored: boolean;
+}
+
+/** Steps (a) to (c) of the figure. */
+function playUntilC(world: World): AfterC {
   // (a) S1 is leader. When only S2 has its last entry, both crash.
   world.agree('all');
   const s1 = aLeader(world);
@@ -38,6 +46,8 @@ function playUntilC(world: World): { readonly s1: ServerId; readonly s5: ServerI
   const endOfA = keepFrom(world, world.lastIndex(s1) + 1, others);
   const { index } = accepts(world, s1, 'the entry of S1');
   world.reach('S2 has the entry of S1', () => world.lastIndex(s2) >= index);
+  // Both waits for a disk are shorter than an election timeout, because followers hear no leader meanwhile.
+  const s1HasStored = waitForDisk(world, s1, index, ALL_HEARD);
   world.crash(s1);
   world.crash(s2);
   endOfA();
@@ -45,7 +55,7 @@ function playUntilC(world: World): { readonly s1: ServerId; readonly s5: ServerI
   // (b) One of the others is S5: it becomes leader, accepts another entry, and crashes.
   const endOfB = loseEntriesAbove(world, world.state(s1).currentTerm);
   const s5 = world.reach('one of the other three servers becomes leader', () => world.leader());
-  waitForDisk(world, s5, accepts(world, s5, 'the entry of S5').index);
+  const s5HasStored = waitForDisk(world, s5, accepts(world, s5, 'the entry of S5').index, 100);
   world.crash(s5);
   endOfB();
 
@@ -68,7 +78,7 @@ function playUntilC(world: World): { readonly s1: ServerId; readonly s5: ServerI
   // If all requests of a leader carry its no-op, they are all lost here. So either S1 or S2 may lead by now.
   const leader = world.leader() === s2 ? s2 : s1;
   for (const end of endsOfC) end();
-  return { s1: leader, s5 };
+  return { s1: leader, s5, isStored: s1HasStored && s5HasStored };
 }
 
 /** True if no server hears this one. */
@@ -94,13 +104,13 @@ export const figure8 = scenarios(defaults, {
       term is higher, and replaces the entry everywhere. MIT’s test with this name is random and does not find leaders
       that count old entries.`,
     play(world) {
-      const { s1, s5 } = playUntilC(world);
+      const { s1, s5, isStored } = playUntilC(world);
       world.crash(s1);
       const stop = world.network.lose(
         ({ type, from, to }) => type === 'RequestVoteRequest' && from !== s5 && to !== s5,
       );
       restart(world, s5);
-      world.reach('S5 is leader again', () => world.leader() === s5);
+      if (isStored) world.reach('S5 is leader again', () => world.leader() === s5);
       stop();
       world.agree('S5 goes on', { count: 4 });
       restart(world, s1);
@@ -115,7 +125,7 @@ export const figure8 = scenarios(defaults, {
       term to a majority, and both entries are committed. S5 still has its entry on its disk, but it can no longer
       become leader, and must replace that entry.`,
     play(world) {
-      const { s5 } = playUntilC(world);
+      const { s5, isStored } = playUntilC(world);
       world.agree('an entry of its own term', { count: 1 });
       const leader = aLeader(world);
       world.crash(leader);
@@ -123,6 +133,7 @@ export const figure8 = scenarios(defaults, {
       world.agree('without that leader', { count: 3 });
       restart(world, leader);
       allAgree(world);
+      if (!isStored) return;
       const isDone = (): boolean => allHaveApplied(world, 'the entry of S1');
       world.expect('all servers have applied the entry of S1', isDone, 0);
     },

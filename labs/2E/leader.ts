@@ -229,7 +229,14 @@ export const leader = scenarios(defaults, {
       mustCommitFirst(server, members);
       const isApplied = () => server.state.lastApplied === server.lastIndex;
       world.reach(`${server.id} applies the second change`, isApplied);
+      const { lastIndex } = server;
       world.restart(server.id);
+      // A leader need not store an entry that its followers alone have committed.
+      if (server.lastIndex < lastIndex) {
+        world.reach(`${next.id} has the second change`, () => next.lastIndex === lastIndex);
+        next.lead({ term: server.newTerm(3) });
+        next.appendEntries({ prevLogIndex: 0, count: lastIndex });
+      }
       mustCommitFirst(server, servers);
       world.reach(`${server.id} applies the third change`, isApplied);
       world.takeSnapshot(server.id);
