@@ -26,6 +26,8 @@ export function counterexampleOf(
   const servers = whole.servers.filter((server) => named.includes(JSON.stringify(server)));
   const schedule = renumbered({ ...whole, servers, steps });
   const features = steps.flatMap(({ does }) => FEATURE_OF[does] ?? []);
+  // The contract has servers outside the first configuration only in labs with membership changes.
+  if (servers.length > whole.initial.length) features.push('membership');
   return { name, lab: firstLabWith(labs, features).id, story, source, violates, schedule };
 }
 
