@@ -4,7 +4,7 @@
  */
 import type { Edit } from '../../grade/sandbox/bundle.ts';
 import { change, newerTermRestartsTheTimer, variantsOf } from '../mutant.ts';
-import { elections } from './elections.ts';
+import { deniesSilently, elections } from './elections.ts';
 import { membership } from './membership.ts';
 import { replication } from './replication.ts';
 import { storage } from './storage.ts';
@@ -45,6 +45,11 @@ export const combined = variantsOf({
     story: `CheckQuorum as in etcd, and a no-op at the start of each term. Followers of a leader ignore vote requests,
       and a leader without a majority steps down.`,
     edits: editsOf('stickiness', 'check-quorum', 'noop-at-start'),
+  },
+  'pre-vote-stickiness-silent-denials': {
+    story: `Elections start with a pre-vote, followers of a leader ignore vote requests, and a server that denies a vote
+      stays silent. It still responds to a heartbeat from an older term.`,
+    edits: [...editsOf('pre-vote', 'stickiness'), deniesSilently],
   },
   'loud-and-wide': {
     story: `Every message is sent twice and has the whole log, the timeouts are long, and every message causes a write

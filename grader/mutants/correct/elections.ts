@@ -45,6 +45,29 @@ export function handleCustom(state: ServerState, m, env: Environment): Step {
 }
 
 function startElection(state: ServerState, env: Environment): Step {`;
+
+/** A server does not respond to a vote request that it denies. */
+export const deniesSilently = change.election(
+  `      send({
+        type: 'RequestVoteResponse',
+        from: env.id,
+        to: m.from,
+        term: next.currentTerm,
+        voteGranted: grant,
+      }),`,
+  `      ...(grant
+        ? [
+            send({
+              type: 'RequestVoteResponse',
+              from: env.id,
+              to: m.from,
+              term: next.currentTerm,
+              voteGranted: true,
+            }),
+          ]
+        : []),`,
+);
+
 export const elections = variantsOf({
   'wide-timers': {
     story: `Election timeouts are 250 to 1000 ms, and heartbeats come every 100 ms. The handouts allow this, and
@@ -133,26 +156,7 @@ export function unused(env: Environment): SetTimer {`,
     // A removed server with a newer term starts no election. Once it is added again, only its reply tells the leader.
     lacks: 'membership',
     edits: [
-      change.election(
-        `      send({
-        type: 'RequestVoteResponse',
-        from: env.id,
-        to: m.from,
-        term: next.currentTerm,
-        voteGranted: grant,
-      }),`,
-        `      ...(grant
-        ? [
-            send({
-              type: 'RequestVoteResponse',
-              from: env.id,
-              to: m.from,
-              term: next.currentTerm,
-              voteGranted: true,
-            }),
-          ]
-        : []),`,
-      ),
+      deniesSilently,
       change.replication('s, effects: [send(refusal(s, m, env))]', 's, effects: []'),
     ],
   },
@@ -206,6 +210,35 @@ export function unused(env: Environment): SetTimer {`,
       change.replication(
         'import { armHeartbeatTimer }',
         'import { armElectionTimer, armHeartbeatTimer }',
+      ),
+    ],
+  },
+  'check-quorum-by-election-timer': {
+    story: `A leader keeps its election timer. It steps down if no majority has responded since the last timeout, which
+      can be after 150 ms.`,
+    edits: [
+      change.election('forEach(others, 0),', 'forEach(others, 0), heardFrom: [],'),
+      change.election("cancelTimer('election')", 'armElectionTimer(env)'),
+      change.election(
+        'export function electionTimeout(state: ServerState, env: Environment): Step {',
+        `export function electionTimeout(state: ServerState, env: Environment): Step {
+  if (state.role === 'leader') {
+    const effects = [armElectionTimer(env)];
+    if (hasQuorum([env.id, ...state.heardFrom], state, env)) return { state: { ...state, heardFrom: [] }, effects };
+    return { state: { ...state, role: 'follower', leaderId: null }, effects: [cancelTimer('heartbeat'), ...effects] };
+  }`,
+      ),
+      change.raft(
+        '  changeServers,\n};',
+        `  changeServers,
+  handleAppendEntriesResponse: (s, m, env) => handleAppendEntriesResponse(hears(s, m), m, env),
+  handleInstallSnapshotResponse: (s, m, env) => handleInstallSnapshotResponse(hears(s, m), m, env),
+};
+
+function hears(s, m) {
+  const isNews = s.role === 'leader' && m.term === s.currentTerm && !s.heardFrom.includes(m.from);
+  return isNews ? { ...s, heardFrom: [...s.heardFrom, m.from] } : s;
+}`,
       ),
     ],
   },

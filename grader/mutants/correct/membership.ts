@@ -50,6 +50,16 @@ export const membership = variantsOf({
       change.replication('import { belongs, ', 'import { belongs, configurationIndex, '),
     ],
   },
+  'announces-its-removal': {
+    story: `A leader that has committed its own removal sends its commitIndex to the others before it steps down.`,
+    edits: change.replication(
+      'return stepDown(committed); // lab 2E',
+      `{
+    const news = replicateToAll(committed.state, env);
+    return stepDown({ ...committed, effects: [...committed.effects, ...news] });
+  }`,
+    ),
+  },
   'pre-vote-against-removed-servers': {
     story: `Servers handle the vote requests of removed servers, but elections start with a pre-vote. A server that
       hears from a leader grants no pre-vote, so a removed server never starts a real election.`,

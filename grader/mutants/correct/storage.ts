@@ -1,6 +1,7 @@
 /** Variants that write to disk or handle snapshots differently. */
 import type { Edit } from '../../grade/sandbox/bundle.ts';
 import { change, variantsOf } from '../mutant.ts';
+import { wrapped } from './replication.ts';
 
 const IF_CHANGED = 'return sameTerm && sameVote && sameLog ? nothing : [persist(after)];';
 const STARTED = 'return { state, effects: [...restored, armElectionTimer(env)] };';
@@ -22,6 +23,14 @@ export const appliesStoredCommit: readonly Edit[] = [
   return { state: known.state, effects: [...restored, ...known.effects, armElectionTimer(env)] };`,
   ),
 ];
+
+const IS_NEW = 'const isNew = lastIncludedIndex > follower.commitIndex;';
+
+/** A leader stores a new entry at once only if it is alone. */
+const appendsInMemory = change.replication(
+  '      persist(leader),\n',
+  '      ...(committed.effects.length > 0 ? [persist(leader)] : []),\n',
+);
 
 export const storage = variantsOf({
   'stores-the-term-first': {
@@ -60,6 +69,23 @@ export const storage = variantsOf({
     story: `A server stores its commitIndex whenever it writes to disk, and applies those entries when it restarts, as
       etcd does. Committed entries stay committed.`,
     edits: [storesCommit('s.commitIndex'), ...appliesStoredCommit],
+  },
+  'stores-in-every-step': {
+    story: `Every step ends with a write to disk, also a timeout or a restart. Only this write has the commitIndex, so a
+      server stores it after the entries that it covers.`,
+    edits: [
+      ...appliesStoredCommit,
+      change.raft(
+        'import { changeServers }',
+        "import { durable } from './effects.ts';\nimport { changeServers }",
+      ),
+      ...wrapped(`function wrap(handler) {
+  return (...input) => {
+    const { state, effects } = handler(...input);
+    return { state, effects: [...effects, { type: 'persist', state: { ...durable(state), commit: state.commitIndex } }] };
+  };
+}`),
+    ],
   },
   'recalls-its-commit-index-later': {
     story: `A server stores a commitIndex that lags by one. It returns to that index in the first step after its
@@ -109,6 +135,53 @@ export const raft: Raft = allRecalling({`,
       ),
     ],
   },
+  'stores-at-the-reply': {
+    story: `A leader sends new entries first, and stores them when a follower responds.`,
+    edits: [
+      appendsInMemory,
+      change.replication(
+        'if (counts) return m.success ? advance(s, m, env) : goBack(s, m, env);',
+        `if (counts) {
+    const { state, effects } = m.success ? advance(s, m, env) : goBack(s, m, env);
+    return { state, effects: [persist(s), ...effects] };
+  }`,
+      ),
+    ],
+  },
+  'stores-when-it-commits': {
+    story: `A leader stores its entries as late as it can: in the step in which its own copy counts toward a majority.`,
+    edits: [
+      appendsInMemory,
+      change.replication(
+        'const committed = commitTo(informed, commitIndexOfLeader(informed, env));',
+        `const { state, effects } = commitTo(informed, commitIndexOfLeader(informed, env));
+  const committed = { state, effects: effects.length > 0 ? [persist(s), ...effects] : [] };`,
+      ),
+    ],
+  },
+  'stores-with-heartbeats': {
+    story: `A leader stores its entries with the next heartbeat, and counts its own copy from then on. It skips
+      that write if its followers alone were the majority.`,
+    edits: [
+      appendsInMemory,
+      change.election(
+        'forEach(others, 0),',
+        'forEach(others, 0), ownMatchIndex: lastIndex(candidate),',
+      ),
+      change.replication(
+        'replaceFrom(s, index, [entry]) };',
+        'replaceFrom(s, index, [entry]) };\n  if (peers(leader, env).length === 0) leader.ownMatchIndex = index;',
+      ),
+      change.replication(
+        '  return { state: s, effects: [...replicateToAll(s, env), armHeartbeatTimer()] };',
+        `  const stored = s.commitIndex < lastIndex(s) ? { ...s, ownMatchIndex: lastIndex(s) } : s;
+  const { state, effects: applied } = commitTo(stored, commitIndexOfLeader(stored, env));
+  const effects = stored === s ? [] : [persist(s), ...applied];
+  if (!belongs(state, env)) return stepDown({ state, effects });
+  return { state, effects: [...effects, ...replicateToAll(state, env), armHeartbeatTimer()] };`,
+      ),
+    ],
+  },
   'back-to-the-match': {
     story: `After one rejection, a leader continues after the last entry that is known to match. It sends more than
       necessary and needs only one retry.`,
@@ -124,10 +197,38 @@ export const raft: Raft = allRecalling({`,
     story: `A follower whose log already contains a snapshot’s last entry responds and does nothing else, as in step 6
       of Figure 13. It applies its own entries.`,
     edits: change.snapshot(
-      'const isNew = lastIncludedIndex > follower.commitIndex;',
+      IS_NEW,
       `const isThere = termAt(follower, lastIncludedIndex) === m.snapshot.lastIncludedTerm;
   const isNew = lastIncludedIndex > follower.commitIndex && !isThere;`,
     ),
+  },
+  'installs-at-its-commit-index': {
+    story: `A follower also installs a snapshot that ends exactly at its commitIndex, unless it has that snapshot. The
+      state machine gets the state that it already has.`,
+    edits: [
+      change.snapshot(
+        IS_NEW,
+        'const isNew = lastIncludedIndex > baseIndex(follower) && lastIncludedIndex >= follower.commitIndex;',
+      ),
+      change.snapshot('lastIncludedIndex > s.lastApplied', 'lastIncludedIndex >= s.lastApplied'),
+    ],
+  },
+  'installs-what-it-has': {
+    story: `A follower stores every snapshot that is not older than its own. It restores the state machine unless that
+      has applied later entries.`,
+    edits: [
+      change.snapshot(IS_NEW, 'const isNew = lastIncludedIndex >= baseIndex(follower);'),
+      change.snapshot('...(isNew ?', '...(lastIncludedIndex >= follower.lastApplied ?'),
+      change.snapshot('lastIncludedIndex > s.lastApplied', 'true'),
+      change.snapshot(
+        'commitIndex = lastIncludedIndex;',
+        'commitIndex = Math.max(s.commitIndex, lastIncludedIndex);',
+      ),
+      change.snapshot(
+        'lastApplied: commitIndex',
+        'lastApplied: Math.max(s.lastApplied, lastIncludedIndex)',
+      ),
+    ],
   },
   'answers-with-its-commit-index': {
     story: `The response to a late snapshot has the follower’s commitIndex. The log of every later leader has the same
