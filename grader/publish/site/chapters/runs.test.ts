@@ -9,7 +9,7 @@ function mutantNamed(name: string) {
 it('a mutant that loses data has a second run, which shows the loss', async () => {
   const { run, loss } = await runsOf(mutantNamed('half-is-a-majority'));
   expect(run.ended.rule?.id).toBe('leader-has-quorum');
-  expect(loss?.ended.text).toMatch(/became leader of term 2 without a committed entry at index 1/);
+  expect(loss?.ended.text).toMatch(/became leader of term 2 without a committed entry at index 2/);
   expect(loss?.steps).toBeGreaterThan(run.steps ?? 0);
 });
 
