@@ -92,7 +92,7 @@ export function playGradings(
 ): readonly GradingResult[] {
   const { bases, extent, first = [], ignoresCrashes = false } = plan;
   const chosen = labs.filter(({ id }) => plan.labs.includes(id));
-  const parts = playableScenarios(plan.bundle, chosen, specification).filter(
+  const parts = playableScenarios(plan, chosen, specification).filter(
     ({ scenario }) => plan.only?.includes(scenario.id) ?? true,
   );
   const results: GradingResult[] = [];
@@ -131,7 +131,7 @@ interface PlayableScenario {
 export const UNWATCHED: JobWatch = { calling() {}, alive() {}, keepTrace() {} };
 
 function playableScenarios(
-  bundle: Bundle,
+  { bundle, extent }: GradingPlan,
   labs: readonly Lab[],
   specification: OpenSpecification,
 ): readonly PlayableScenario[] {
@@ -141,7 +141,8 @@ function playableScenarios(
     .flatMap((lab) => lab.scenarios)
     .map((scenario) => {
       // A search must find a mutant with the plain rules.
-      const doJob = work({ labs, specification: scenario.search ? () => null : specification });
+      const isPlain = scenario.search !== undefined && extent !== 'whole';
+      const doJob = work({ labs, specification: isPlain ? () => null : specification });
       const job = { kind: 'play', scenario: scenario.id, checkDeterminism: false } as const;
       return { scenario, playSeed: (seed) => doJob({ ...job, seed }, UNWATCHED).result };
     });

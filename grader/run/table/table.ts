@@ -13,6 +13,7 @@ import type { Input } from '../../trace/event.ts';
 import { lastIndex, lastTerm } from '../../trace/log.ts';
 import type { Feature } from '../lab.ts';
 import type { FindOptions } from '../scenario-search.ts';
+import type { Subject } from '../subject.ts';
 import type { RunResult } from '../verdict.ts';
 import { type NextInput, nextInputs, type TableCluster } from './inputs.ts';
 import { kindOfInput, kindOfOutcome } from './kinds.ts';
@@ -40,7 +41,9 @@ export class DecisionTable {
   readonly #seen = new Set<string>();
 
   constructor(options: FindOptions, features: readonly Feature[]) {
-    this.#options = options;
+    // A new instance of a module takes as long as dozens of runs, so they share one, as those of the search do.
+    const subject: Subject = { ...options.subject, forRun: () => subject };
+    this.#options = { ...options, subject };
     this.#features = features;
   }
 
