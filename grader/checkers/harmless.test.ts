@@ -101,12 +101,6 @@ test.each<[string, TraceBuilder, string, TraceBuilder]>([
     winner().timeout('n2', { role: 'follower', votedFor: null }),
   ],
   ['vote-stays', yields('follower'), 'one-vote-per-term', yields('candidate')],
-  [
-    'vote-stays',
-    yields('follower'),
-    'one-vote-per-term',
-    yields('follower').deliver(vote('n3>n2@3'), { ...leading(3, 'n2'), votedFor: 'n1' }),
-  ],
   ['old-leader-is-silent', deposedSends(3), 'only-leaders-append', deposedSends(4)],
   [
     'applies-every-kind',
@@ -208,4 +202,9 @@ test('a rule keeps its earlier id for --past', () => {
   expect(brokenIn(acksInTerm(2), pastRules(safetyProperties, ['refusal-has-current-term']))).toBe(
     undefined,
   );
+});
+
+test('a candidate that has given its vote away must not win after all', () => {
+  const wins = yields('follower').deliver(vote('n3>n2@3'), { ...leading(3, 'n2'), votedFor: 'n1' });
+  expect(brokenIn(wins, safetyRulesOf(safetyProperties))).toBe('one-vote-per-term');
 });

@@ -11,21 +11,22 @@ import { Specification } from '../formal/conformance/spec-query.ts';
 import { specSource } from '../formal/conformance/spec-source.ts';
 import { checkTrace } from '../formal/conformance/trace-check.ts';
 import { subjectOf } from '../run/scenarios.test-helper.ts';
-import { type Peer, type Peers, peerIn, termAt } from '../run/table/peers.ts';
+import { peerIn, type TablePeer, type TablePeers, termAt } from '../run/table/peers.ts';
 import { PEERS, SETUP } from '../run/table/play-path.ts';
 import { DecisionTable, type TablePath } from '../run/table/table.ts';
 import { dispatch } from '../sim/dispatch.ts';
 import { shard } from '../testing/exam.test-helper.ts';
 import type { Input } from '../trace/event.ts';
 
-type Act = { name: string; before: Peers; subject: string & Message; after: Peers };
+type Act = { name: string; before: TablePeers; subject: string & Message; after: TablePeers };
 const acts = vi.hoisted(() => new WeakMap<object, Act>());
 
 vi.mock('../run/table/peers.ts', async (original) => {
-  const all = await original<Record<string, (...given: unknown[]) => Peers & { peers?: Peers }>>();
+  const all =
+    await original<Record<string, (...given: unknown[]) => TablePeers & { peers?: TablePeers }>>();
   const noted = ['campaign', 'lead', 'grow', 'commit', 'learn', 'answer'].map((name) => [
     name,
-    (before: Peers, subject: Act['subject'], ...more: unknown[]) => {
+    (before: TablePeers, subject: Act['subject'], ...more: unknown[]) => {
       const result = all[name]?.(before, subject, ...more);
       const after = result?.peers ?? result;
       if (after && after !== before) acts.set(after, { name, before, subject, after });
@@ -42,7 +43,7 @@ class RealPeers {
   /** The steps of each act. A late request joins the act after which its leader could send it. */
   readonly steps: (Step | Message)[][] = [[]];
   readonly #states = new Map<string, ServerState>();
-  readonly #reigns = new Map<Peer, { steps: (Step | Message)[]; state: ServerState }>();
+  readonly #reigns = new Map<TablePeer, { steps: (Step | Message)[]; state: ServerState }>();
 
   constructor() {
     for (const id of PEERS) this.give(id, { type: 'restart' });
@@ -104,7 +105,7 @@ class RealPeers {
     return effects.flatMap((one) => (one.type === 'send' ? one.message : []));
   }
 
-  #campaign({ id, term }: Peer, voters: readonly Peer[]): void {
+  #campaign({ id, term }: TablePeer, voters: readonly TablePeer[]): void {
     const state = { ...this.state(id), role: 'follower', leaderId: null } as const;
     if (this.state(id).role === 'leader')
       this.note({ server: id, input: { type: 'heartbeatTimeout' }, state, effects: [] });
@@ -117,7 +118,7 @@ class RealPeers {
     }
   }
 
-  #grow({ id, log }: Peer): void {
+  #grow({ id, log }: TablePeer): void {
     for (const { payload } of log.slice(this.state(id).log.length))
       if (payload.kind === 'command')
         this.give(id, { type: 'clientRequest', command: payload.command });
@@ -128,7 +129,7 @@ class RealPeers {
     this.deliver(this.deliver(request)[0]);
   }
 
-  #learn({ reigns }: Peers, peer: Peer): void {
+  #learn({ reigns }: TablePeers, peer: TablePeer): void {
     const { length } = peer.log;
     const reign = reigns.find(
       (one) =>
@@ -156,13 +157,13 @@ function wholeLog(
   return { type: 'AppendEntriesRequest', from, to, term, ...body };
 }
 
-function actsOf(peers: Peers): readonly Act[] {
+function actsOf(peers: TablePeers): readonly Act[] {
   const act = acts.get(peers);
   return act === undefined ? [] : [...actsOf(act.before), act];
 }
 
 /** The steps of the peers up to the sending of a message. The table's own server is a puppet in it. */
-function traceOf(peers: Peers, message: Message): TraceBuilder {
+function traceOf(peers: TablePeers, message: Message): TraceBuilder {
   const real = new RealPeers();
   for (const act of actsOf(peers)) real.repeat(act);
   if (message.type === 'InstallSnapshotRequest')

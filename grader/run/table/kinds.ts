@@ -10,10 +10,10 @@ import type {
 } from '../../../skeleton/contract/index.ts';
 import type { Input } from '../../trace/event.ts';
 import { lastIndex, lastTerm, matches, snapshotIndex } from '../../trace/log.ts';
-import type { Situation } from './situation.ts';
+import type { ServerSituation } from './situation.ts';
 
 /** The kind of an input: how its terms and indexes compare with those of the server. */
-export function kindOfInput(situation: Situation, input: Input): string {
+export function kindOfInput(situation: ServerSituation, input: Input): string {
   const { state } = situation;
   if (input.type === 'takeSnapshot') return `takeSnapshot ${place(input.index, state)}`;
   if (input.type !== 'deliver') return input.type;
@@ -21,7 +21,7 @@ export function kindOfInput(situation: Situation, input: Input): string {
   return `${type} ${order(term, state.currentTerm)} ${contentOf(situation, input.message)}`;
 }
 
-function contentOf(situation: Situation, m: Message): string {
+function contentOf(situation: ServerSituation, m: Message): string {
   const { state } = situation;
   const isOld = m.term < state.currentTerm;
   switch (m.type) {
@@ -61,7 +61,7 @@ function entriesOf(state: ServerState, m: AppendEntriesRequest): string {
 }
 
 function responseOf(
-  { state, acks }: Situation,
+  { state, acks }: ServerSituation,
   m: AppendEntriesResponse | InstallSnapshotResponse,
 ): string {
   const isRefusal = m.type === 'AppendEntriesResponse' ? !m.success : m.matchIndex === 0;

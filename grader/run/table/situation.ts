@@ -12,7 +12,7 @@ import type { Feature } from '../lab.ts';
 /** The server that runs the submission. */
 export const SERVER: ServerId = 's1';
 
-export interface Situation {
+export interface ServerSituation {
   readonly state: ServerState;
   /** The state need not show its past, but may keep fields from it. */
   readonly past: 'restarted' | 'led' | null;
@@ -21,11 +21,15 @@ export interface Situation {
   readonly acks: Readonly<Record<ServerId, number>>;
 }
 
-export function firstSituation(state: ServerState): Situation {
+export function firstSituation(state: ServerState): ServerSituation {
   return { state, past: null, votes: [], acks: {} };
 }
 
-export function situationAfter(before: Situation, input: Input, state: ServerState): Situation {
+export function situationAfter(
+  before: ServerSituation,
+  input: Input,
+  state: ServerState,
+): ServerSituation {
   if (input.type === 'restart') return { ...firstSituation(state), past: 'restarted' };
   const isSameTerm = state.currentTerm === before.state.currentTerm;
   const next = {
@@ -43,7 +47,10 @@ export function situationAfter(before: Situation, input: Input, state: ServerSta
 }
 
 /** A term as leader leaves few traces unless an entry was acknowledged. Then it counts only while the log is empty. */
-function pastOf({ state, past, acks }: Situation, after: ServerState): Situation['past'] {
+function pastOf(
+  { state, past, acks }: ServerSituation,
+  after: ServerState,
+): ServerSituation['past'] {
   if (past === 'led') return lastIndex(state) === 0 && lastIndex(after) > 0 ? null : past;
   const hasTraces = lastIndex(after) === 0 || Object.keys(acks).length > 0;
   return state.role === 'leader' && after.role !== 'leader' && hasTraces ? 'led' : null;
@@ -55,7 +62,7 @@ function pastOf({ state, past, acks }: Situation, after: ServerState): Situation
  * Lab 2B tells all of them apart. Lab 2C needs less detail in the log, and lab 2D less in the others.
  */
 export function aspectsOf(
-  situation: Situation,
+  situation: ServerSituation,
   features: readonly Feature[],
   sender?: ServerId,
 ): readonly string[] {
@@ -72,7 +79,7 @@ export function aspectsOf(
   return aspects.map((aspect) => `${role} ${aspect}`);
 }
 
-function supportOf({ state, votes, acks }: Situation, sender?: ServerId): string {
+function supportOf({ state, votes, acks }: ServerSituation, sender?: ServerId): string {
   const who = (one: ServerId | null): string => {
     if (one === null) return 'nobody';
     return one === SERVER ? 'itself' : `${one === sender ? 'sender' : 'peer'}`;

@@ -15,20 +15,26 @@ import type { Feature } from '../lab.ts';
 import type { FindOptions } from '../scenario-search.ts';
 import type { Subject } from '../subject.ts';
 import type { RunResult } from '../verdict.ts';
-import { type NextInput, nextInputs, type TableCluster } from './inputs.ts';
+import { nextInputs, type TableCluster, type TableInput } from './inputs.ts';
 import { kindOfInput, kindOfOutcome } from './kinds.ts';
-import { type Peers, peersOf, termAt } from './peers.ts';
+import { peersOf, type TablePeers, termAt } from './peers.ts';
 import { PEERS, type PlayedPath, playPath, SETUP } from './play-path.ts';
-import { aspectsOf, firstSituation, SERVER, type Situation, situationAfter } from './situation.ts';
+import {
+  aspectsOf,
+  firstSituation,
+  SERVER,
+  type ServerSituation,
+  situationAfter,
+} from './situation.ts';
 
 const ENV: Environment = Object.freeze({ id: SERVER, servers: SETUP.servers, random: () => 0.5 });
 
 /** The inputs that lead to a cell, and the peers that have sent them. */
 export interface TablePath {
   readonly inputs: readonly Input[];
-  readonly peers: Peers;
+  readonly peers: TablePeers;
   /** The situation before the last input. */
-  readonly before?: Situation;
+  readonly before?: ServerSituation;
   /** True if an earlier lab has this cell. It then only leads to others. */
   readonly isEarlier?: boolean;
 }
@@ -117,7 +123,7 @@ function isOfEarlierLab({ features, state }: TableCluster, kind: string): boolea
 
 function clusterAfter(
   cluster: TableCluster,
-  { input, peers }: NextInput,
+  { input, peers }: TableInput,
   step: Step,
 ): TableCluster {
   const sent = step.effects.flatMap((effect) => (effect.type === 'send' ? effect.message : []));
