@@ -37,7 +37,7 @@ const elections = habitsOf('2A', {
   return follows ? s : { ...s, role: 'follower', leaderId, votedFor };`,
     ),
   },
-  'yields-to-a-rival': {
+  'votes-for-a-better-rival': {
     story:
       'A candidate gives up for a rival with a longer log, and votes for it before the term has a leader.',
     edits: change.election(

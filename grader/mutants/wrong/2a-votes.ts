@@ -188,6 +188,22 @@ export const mutants2AVotes = mutantsOf('2A', {
   const next = thisTerm && s.role === 'candidate' ? { ...chosen, role: 'follower' } : chosen;`,
     ),
   },
+  'votes-outlive-a-lost-election': {
+    story: `A candidate that follows the winner keeps its votes, and counts them in its next election. Every other path
+      clears them.`,
+    source: '§5.2',
+    breaksSafety: true,
+    edits: [
+      change.term(
+        "role: 'follower', leaderId: null };",
+        "role: 'follower', leaderId: null, votesGranted: [] };",
+      ),
+      change.election(
+        'votesGranted: [env.id],',
+        "votesGranted: [...new Set([env.id, ...(state.role === 'follower' && state.leaderId !== null ? state.votesGranted : [])])],",
+      ),
+    ],
+  },
   'three-of-six-elect': {
     story: `Majorities come from a table in which the majority of six servers is three. A cluster of six can elect two
       leaders in one term. All other sizes are correct.`,

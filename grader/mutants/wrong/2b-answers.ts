@@ -6,6 +6,16 @@ const FROM_OLD_LEADER =
   'if (fromOldLeader) return { state: s, effects: [send(refusal(s, m, env))] };';
 
 export const mutants2BAnswers = mutantsOf('2B', {
+  'old-vote-answers': {
+    story: `A server also grants its vote if its vote of an older term was for this candidate, whatever its log is. A
+      candidate that lost an earlier election wins without a committed entry.`,
+    source: '§5.4.1',
+    breaksSafety: true,
+    edits: change.election(
+      'thisTerm && voteFree && logOk;',
+      'thisTerm && voteFree && (logOk || state.votedFor === m.from);',
+    ),
+  },
   'candidate-shows-its-log': {
     story: `A leader treats the lastLogIndex in a late vote request as an acknowledgement. The candidate has different
       entries at those indexes, so the leader commits an entry that no other server has.`,

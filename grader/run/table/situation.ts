@@ -15,7 +15,7 @@ export const SERVER: ServerId = 's1';
 export interface ServerSituation {
   readonly state: ServerState;
   /** The state need not show its past, but may keep fields from it. */
-  readonly past: 'restarted' | 'led' | null;
+  readonly past: 'restarted' | 'led' | 'lost' | null;
   /** The votes and the acknowledgements that it has got in its term. */
   readonly votes: readonly ServerId[];
   readonly acks: Readonly<Record<ServerId, number>>;
@@ -46,14 +46,19 @@ export function situationAfter(
   return isNews ? { ...next, acks: { ...acks, [m.from]: m.matchIndex } } : next;
 }
 
-/** A term as leader leaves few traces unless an entry was acknowledged. Then it counts only while the log is empty. */
+/**
+ * An election that was lost with some votes counts while the log is empty. So does a term as leader. After an
+ * acknowledgement, that counts with any log.
+ */
 function pastOf(
-  { state, past, acks }: ServerSituation,
+  { state, past, votes, acks }: ServerSituation,
   after: ServerState,
 ): ServerSituation['past'] {
-  if (past === 'led') return lastIndex(state) === 0 && lastIndex(after) > 0 ? null : past;
-  const hasTraces = lastIndex(after) === 0 || Object.keys(acks).length > 0;
-  return state.role === 'leader' && after.role !== 'leader' && hasTraces ? 'led' : null;
+  const isEmpty = lastIndex(after) === 0;
+  if (past === 'led' || past === 'lost') return lastIndex(state) === 0 && !isEmpty ? null : past;
+  if (after.role !== 'follower') return null;
+  if (state.role === 'leader') return isEmpty || Object.keys(acks).length > 0 ? 'led' : null;
+  return state.role === 'candidate' && isEmpty && votes.length > 0 ? 'lost' : null;
 }
 
 /**
@@ -72,7 +77,7 @@ export function aspectsOf(
   const isOfTerm = last > 0 && lastTerm(state) === state.currentTerm;
   const log = `log ${base > 0} ${commitIndex > base} ${last > commitIndex} ${isOfTerm}`;
   const support = supportOf(situation, sender);
-  let aspects = [support, log, past];
+  let aspects = [support, log, past === 'lost' && features.includes('replication') ? null : past];
   if (features.includes('snapshots')) aspects = [role === 'follower' ? '' : support, log];
   else if (features.includes('crashes'))
     aspects = [support, `log ${last > commitIndex}`, past === 'restarted' ? past : null];
@@ -86,7 +91,9 @@ function supportOf({ state, votes, acks }: ServerSituation, sender?: ServerId): 
   };
   if (state.role === 'follower')
     return `voted ${who(state.votedFor)} follows ${who(state.leaderId)}`;
-  if (state.role === 'candidate') return `votes ${votes.map(who)}`;
+  // The state can differ from what the server has got, if it keeps a value of an earlier term.
+  const isCounted = state.votesGranted.some((one) => one === sender);
+  if (state.role === 'candidate') return `votes ${votes.map(who)} ${isCounted}`;
   const ahead = Object.keys(acks).filter((one) => (acks[one] ?? 0) > state.commitIndex);
   return `ahead ${[...new Set(ahead.map(who))].sort()}`;
 }

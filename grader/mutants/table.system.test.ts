@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { labs } from '../../labs/index.ts';
+import { load } from '../grade/sandbox/load.ts';
+import { DecisionTable } from '../run/table/table.ts';
+import { codeOf } from './mutation-test.ts';
+import { testedRaft } from './tested-rafts.ts';
+
+async function runsOf(raft: string, id: string, seed = 1) {
+  const { properties, features = [] } = labs.find((lab) => lab.id === id) ?? expect.fail();
+  const subject = load(await codeOf(testedRaft(raft)));
+  return new DecisionTable({ scenario: { id }, seed, subject, properties }, features).runs();
+}
+
+it.each([
+  ['old-vote-answers', '2B', 'up-to-date-votes'],
+  ['votes-outlive-a-lost-election', '2A', 'leader-has-quorum'],
+])('the table finds %s with the same inputs for every seed', async (mutant, lab, rule) => {
+  const failures = [];
+  for (const seed of [1, 77]) {
+    for (const { path, result } of await runsOf(mutant, lab, seed)) {
+      if (result.verdict === 'passed') continue;
+      failures.push({ rule: result.rule?.id, inputs: path.inputs });
+      break;
+    }
+  }
+  expect(failures).toEqual([{ rule, inputs: expect.anything() }, failures[0]]);
+});
+
+it.each(['votes-in-another-field', 'pre-vote'])(
+  '%s passes the table, also as leader',
+  async (id) => {
+    const runs = [...(await runsOf(id, '2A'))];
+    expect(runs.filter(({ result }) => result.verdict !== 'passed')).toEqual([]);
+    expect(runs.filter(({ path }) => path.before?.state.role === 'leader').length).toBeGreaterThan(
+      20,
+    );
+  },
+);
