@@ -12,7 +12,7 @@ export const linearizability: Rule = {
   paper: '§8; dissertation §6.3',
   caps: true,
   reason:
-    'A client has got a result that no single server could give: a stale value, a lost write, or a write that ran twice.',
+    'A client has got a result that no single server could give: a stale value, a lost write, or a repeated write.',
 };
 
 /** The step limit for the check: a second or two of work. The labs' histories need far fewer steps. */

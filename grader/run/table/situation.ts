@@ -91,9 +91,12 @@ function supportOf({ state, votes, acks }: ServerSituation, sender?: ServerId): 
   };
   if (state.role === 'follower')
     return `voted ${who(state.votedFor)} follows ${who(state.leaderId)}`;
-  // The state can differ from what the server has got, if it keeps a value of an earlier term.
-  const isCounted = state.votesGranted.some((one) => one === sender);
-  if (state.role === 'candidate') return `votes ${votes.map(who)} ${isCounted}`;
+  // A state that keeps a value of an earlier term counts more than the server has got.
+  const oldVotes = state.votesGranted.filter((one) => one !== SERVER && !votes.includes(one));
+  if (state.role === 'candidate') return `votes ${votes.map(who)} old ${oldVotes.map(who)}`;
+  const hasOldAcks = Object.entries(state.matchIndex).some(
+    ([one, index]) => one !== SERVER && index > (acks[one] ?? 0),
+  );
   const ahead = Object.keys(acks).filter((one) => (acks[one] ?? 0) > state.commitIndex);
-  return `ahead ${[...new Set(ahead.map(who))].sort()}`;
+  return `ahead ${[...new Set(ahead.map(who))].sort()} old ${hasOldAcks}`;
 }

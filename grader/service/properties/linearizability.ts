@@ -21,7 +21,7 @@ export const linearizability: ServiceProperty = {
   paper: '§8',
   caps: true,
   reason:
-    'A client has got a result that no single server could give: a stale value, a lost write, or a write that ran twice.',
+    'A client has got a result that no single server could give: a stale value, a lost write, or a repeated write.',
   watch() {
     const calls: ClientCall[] = [];
     /** For each client, the place of its last call. */
