@@ -1,10 +1,13 @@
 /** Reports of mistakes whose symptom appears in correct code. `go/twins.test-helper.ts` has them in Go. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Message } from '../../skeleton/contract/index.ts';
 import { judged, searchRules } from '../formal/conformance/judged-scenario.ts';
 import { compiledOnce } from '../formal/conformance/spec-query.ts';
 import { readableSpec } from '../formal/conformance/spec-source.ts';
 import { codeLines } from '../grade/debug/code-lines.ts';
+import { ROOT } from '../grade/root.ts';
 import type { Edit } from '../grade/sandbox/bundle.ts';
 import { load } from '../grade/sandbox/load.ts';
 import { scenarioIn } from '../run/lab.ts';
@@ -120,7 +123,7 @@ it('names a persist that comes before the new term', async () => {
   );
   expect(report.slice(1)).toEqual([
     'Event on s1 persisted an outdated currentTerm.',
-    'It made its `persist` at term.ts (persistIfChanged).',
+    expect.stringMatching(/^It made its `persist` at term.ts \(persistIfChanged\), called at /),
     'It set `currentTerm` at term.ts (becomeFollower).',
   ]);
 });
@@ -166,6 +169,89 @@ it.each([
   );
   expect(report[0]).toContain('handleRequestVoteRequest');
   expect(report.join('\n')).not.toContain('nextIndex');
+});
+
+it.each([
+  ['a copy', '', 'leader.nextIndex = { ...s.nextIndex, [m.from]: 0 };'],
+  ['an object', '{ ...s.nextIndex }', 'leader.nextIndex[m.from] = 0;'],
+  [
+    'a Map',
+    'new Map(Object.entries(s.nextIndex))',
+    'leader.nextIndex.set(m.from, 0); leader.nextIndex = Object.fromEntries(leader.nextIndex);',
+  ],
+])('shows the index that a failed handler wrote to %s', async (_, copy, write) => {
+  const report = await reportOf(
+    '2B.40',
+    change.replication(
+      'return { state: leader, effects: [replicate(leader, m.from, env)] };',
+      `${copy && `leader.nextIndex = ${copy};`} ${write}
+      return { state: leader, effects: [replicate(leader, m.from, env)] };`,
+    ),
+  );
+  expect(report).toContain('Event had written 0 to `nextIndex` at replication.ts (goBack).');
+});
+
+it('names the last write of the vote that a second vote ignores', async () => {
+  const report = await reportOf('2A.3', change.election('&& voteFree', '&& (voteFree || true)'));
+  expect(report.at(-2)).toMatch(
+    /^Event read `votedFor` at election.ts.* Before that, event last set it at election.ts/,
+  );
+});
+
+it('names the caller of a helper that sends, and follows a field through its spread', async () => {
+  const report = await reportOf(
+    '2A.2',
+    change.election(
+      'const logOk =',
+      `const sent = [];
+      function reply(body) { sent.push(send({ from: env.id, to: m.from, term: s.currentTerm, ...body })); }
+      const isFree = thisTerm;
+      reply({ type: 'RequestVoteResponse', voteGranted: isFree });
+      if (isFree) return { state: { ...s, votedFor: s.votedFor ?? m.from }, effects: sent };
+      const logOk =`,
+    ),
+  );
+  expect(report.slice(1, 3)).toEqual([
+    'Event made its RequestVoteResponse at election.ts (reply), called at election.ts.',
+    'Its field `voteGranted` comes from election.ts.',
+  ]);
+});
+
+it('says that a persisted dummy entry is one too many', async () => {
+  const dummy = "{ term: 0, payload: { kind: 'noop' } }";
+  const report = await reportOf(
+    '2C.1',
+    change.effects('state: durable(s)', `state: { ...durable(s), log: [${dummy}, ...s.log] }`),
+  );
+  expect(report[0]).toMatch(/index 1\. The persisted log has one entry too many/);
+  expect(report[1]).toMatch(/^Event made its `persist` at /);
+  const [inState] = await reportOf(
+    '2C.1',
+    change.effects('log: s.log', `log: [${dummy}, ...s.log]`),
+  );
+  expect(inState).toContain('Its log has one entry too many');
+});
+
+it.each([
+  [
+    '2B.35',
+    change.quorum('sort((a, b) => b - a)', 'sort().reverse()'),
+    /^`sort\(\)` at quorum.ts compares numbers as text, so 1\d comes before \d\./,
+  ],
+  [
+    '2A.2',
+    change.election(
+      'const logOk =',
+      "if (!(m.from in env.servers)) throw new Error('a stranger');\nconst logOk =",
+    ),
+    /^`in` at election.ts sees the positions of an array/,
+  ],
+])('leads from %s to a trap of TypeScript', async (id, edit, trap) => {
+  const [, line = ''] = await reportOf(id, edit);
+  expect(line).toMatch(trap);
+  const [, heading] = /See "(.*)" in the student guide/.exec(line) ?? [];
+  const guide = readFileSync(join(ROOT, 'docs/students/student-guide.md'), 'utf8');
+  expect(guide).toContain(`## ${heading}`);
 });
 
 it('follows a wrong majority into quorum.ts', async () => {

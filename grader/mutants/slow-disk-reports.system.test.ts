@@ -56,13 +56,19 @@ it.each([
   ['snapshot-renews-held-responses', '2H.11', /held the RequestVoteResponse/, 'holds'],
   ['second-snapshot-hides-a-write', '2H.11', /It is from (#\d+).*Event \1 ran/s, 'holds'],
   ['stored-index-zero-after-restart', '2H.12', /no write was in flight.*set `held`/s, 'holds'],
+  [
+    'stored-index-never-falls',
+    '2H.12',
+    /read `ownMatchIndex` at commit.ts.* #\d+ last set it to \d+ at disk.writes.ts:\d+ \(handleStored\)/,
+    'begins write',
+  ],
   ['alone-leads-before-its-vote', 'power-failure', /made its `accepted` at/, 'begins write'],
 ])('describes %s', async (id, scenario, lines, words) => {
   const { result, judged } = await played(id, scenario);
   const { code, steps } = describeFailedRun(result, judged);
   expect(code.join('\n')).toMatch(lines);
   expect(steps.join('\n')).toContain(words);
-  expect([...code, ...steps].join('\n')).not.toMatch(/outside the state|Stored|\{"|not persist/);
+  expect([...code, ...steps].join('\n')).not.toMatch(/outside the state|\bStored|\{"|not persist/);
 });
 
 it.each([

@@ -4,9 +4,11 @@
  */
 import type { AnyNode } from 'acorn';
 import { isRecord } from '../../trace/json.ts';
+import { changesInPlace } from './field-uses.ts';
 import { isGivenFile } from './given-files.ts';
 import type { ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
+import { contains, lastNameIn } from './program.ts';
 
 /** The keys that lead from a step to one of its parts, such as `effects`, `2`, `message`, `term`. */
 export type StepPath = readonly string[];
@@ -14,6 +16,8 @@ export type StepPath = readonly string[];
 export interface ValueOrigin {
   /** The place that set the field of the state, or made the effect. */
   readonly made: ProbeSite;
+  /** The call of the function that made a message or a `persist`. */
+  readonly caller?: ProbeSite | undefined;
   /** The other places through which the value came, the nearest first. */
   readonly sources: readonly ProbeSite[];
 }
@@ -23,18 +27,22 @@ export function originOf(hits: readonly ProbeHit[], path: StepPath): ValueOrigin
   const step = hits.findLast(({ site }) => site.use.kind === 'return')?.value;
   const valueAt = (length: number): unknown => path.slice(0, length).reduce(fieldOf, step);
   if (path[0] === 'state') {
-    const at = firstSetting(hits, path[1] ?? '', valueAt(2));
+    const at = settingOf(hits, path[1] ?? '', valueAt(2));
     const made = hits[at]?.site;
-    return made === undefined ? null : { made, sources: sourcesOf(hits, at, made) };
+    return made === undefined ? null : { made, sources: sourcesOf(hits, at, [made]) };
   }
   const effect = valueAt(2);
   if (!isRecord(effect)) return null;
-  const made = hits.find(
+  const maker = hits.findIndex(
     ({ site, value }) => value === effect && isOwn(site) && !isConstructor(site),
-  )?.site;
+  );
+  const made = hits[maker]?.site;
   if (made === undefined) return null;
   const at = settingIn(hits, valueAt(path.length - 1), path.at(-1) ?? '');
-  return { made, sources: sourcesOf(hits, at, made) };
+  // Many handlers share a helper that sends or persists, so its line alone says little.
+  const isShared = effect['type'] === 'send' || effect['type'] === 'persist';
+  const caller = isShared ? hits[callerOf(hits, maker)]?.site : undefined;
+  return { made, caller, sources: sourcesOf(hits, at, [made, caller ?? made]) };
 }
 
 /** True for a site that the student has written. */
@@ -46,6 +54,26 @@ export function isOwn({ place }: ProbeSite): boolean {
 export function fieldOf(owner: unknown, key: string): unknown {
   if (typeof owner !== 'object' || owner === null) return undefined;
   return Object.getOwnPropertyDescriptor(owner, key)?.value;
+}
+
+/** The hit that gave a field of the state its value. A collection that changes in place is often copied at the end. */
+export function settingOf(hits: readonly ProbeHit[], name: string, wanted: unknown): number {
+  const first = firstSetting(hits, name, wanted);
+  const inPlace = hits.findLastIndex(({ site }) => changesInPlace(site, name));
+  return inPlace >= 0 && (first < 0 || typeof wanted === 'object') ? inPlace : first;
+}
+
+/** The hit that called the function of a hit; -1 if there is none. */
+export function callerOf(hits: readonly ProbeHit[], at: number): number {
+  const within = hits[at]?.site.within;
+  if (!within) return -1;
+  const isCall = (node: AnyNode): boolean =>
+    node.type === 'CallExpression' && lastNameIn(node.callee) === within.id.name;
+  return lastBefore(hits, at, ({ site }) => {
+    if (site.within?.node === within.node) return false;
+    if (site.use.kind === 'argument') return site.use.callee === within.id.name;
+    return site.use.kind === 'statement' && contains(site.node, isCall);
+  });
 }
 
 /** The first hit that gave this value to a field of this name. */
@@ -65,8 +93,13 @@ export function isCopy(node: AnyNode, name: string): boolean {
 export function settingIn(hits: readonly ProbeHit[], owner: unknown, name: string): number {
   const made = hits.findIndex(({ value }) => value === owner);
   const literal = hits[made]?.site.node;
+  const parts = literal?.type === 'ObjectExpression' ? literal.properties : [];
+  // In `{ from, to, ...body }`, the field comes from an earlier literal.
+  const isSpread =
+    parts.length > 0 && !parts.some((one) => one.type === 'Property' && isNamed(one.key, name));
   return lastBefore(hits, made, ({ site: { use }, value }) => {
-    const isField = use.kind === 'field' && use.owner === literal && use.name === name;
+    const isField =
+      use.kind === 'field' && (isSpread || use.owner === literal) && use.name === name;
     return isField && Object.is(value, fieldOf(owner, name));
   });
 }
@@ -84,7 +117,7 @@ function isConstructor({ within }: ProbeSite): boolean {
 function sourcesOf(
   hits: readonly ProbeHit[],
   start: number,
-  made: ProbeSite,
+  named: readonly ProbeSite[],
 ): readonly ProbeSite[] {
   const chain: ProbeSite[] = [];
   for (let at = start; at >= 0; at = previous(hits, at)) chain.push((hits[at] as ProbeHit).site);
@@ -93,7 +126,7 @@ function sourcesOf(
   const shown = returns.length > 0 ? returns : own.slice(-1);
   const lineOf = ({ place }: ProbeSite): string => `${place.file}:${place.line}`;
   return shown.filter(
-    (site, at) => ![made, ...shown.slice(0, at)].map(lineOf).includes(lineOf(site)),
+    (site, at) => ![...named, ...shown.slice(0, at)].map(lineOf).includes(lineOf(site)),
   );
 }
 
@@ -131,13 +164,11 @@ export function binds({ use, within }: ProbeSite, name: string, reader: ProbeSit
   return isNamed(reader.within.node.params[use.position], name);
 }
 
-/** The function in `f(x)` and in `f(x)?.field`. */
+/** The function in `f(x)`, in `this.f(x)` and in `f(x)?.field`. */
 function calleeOf(node: AnyNode): string | null {
   if (node.type === 'ChainExpression') return calleeOf(node.expression);
   if (node.type === 'MemberExpression') return node.computed ? null : calleeOf(node.object);
-  return node.type === 'CallExpression' && node.callee.type === 'Identifier'
-    ? node.callee.name
-    : null;
+  return node.type === 'CallExpression' ? lastNameIn(node.callee) : null;
 }
 
 export function isMath(callee: AnyNode): boolean {

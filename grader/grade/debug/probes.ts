@@ -7,11 +7,13 @@
 import type { Function as AnyFunction, AnyNode, Identifier, Node, Statement } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { declaredVariables } from '../sandbox/top-level.ts';
-import type { CodePlace, ParsedBundle } from './program.ts';
+import { type CodePlace, contains, lastNameIn, type ParsedBundle } from './program.ts';
 
 /** The use that the code makes of a value. */
 export type ValueUse =
   | { readonly kind: 'statement' | 'return' | 'branch' | 'element' | 'operand' }
+  /** The array that `sort()` orders without a comparison, and the right side of `in`. See `traps.ts`. */
+  | { readonly kind: 'sorted' | 'keys' }
   /** The condition of `owner`, an `if` or a `?:`. */
   | { readonly kind: 'test'; readonly owner: Node }
   | { readonly kind: 'variable'; readonly name: string }
@@ -142,9 +144,21 @@ function innerValues(node: AnyNode): readonly ProbedChild[] {
         one ? [[one, { kind: 'element' }]] : [],
       );
     case 'CallExpression': {
-      const callee = node.callee.type === 'Identifier' ? node.callee.name : '';
+      const callee = lastNameIn(node.callee) ?? '';
+      if (node.arguments.length === 0 && /^(sort|toSorted)$/.test(callee))
+        return sorted(node.callee);
       return node.arguments.map((one, position) => [one, { kind: 'argument', callee, position }]);
     }
+    case 'ForInStatement': {
+      // A loop that looks up `list[at]` wants the positions.
+      const isLookup = (one: AnyNode): boolean =>
+        one.type === 'MemberExpression' &&
+        one.computed &&
+        lastNameIn(one.object) === lastNameIn(node.right);
+      return contains(node.body, isLookup) ? [] : [[node.right, { kind: 'keys' }]];
+    }
+    case 'BinaryExpression':
+      return node.operator === 'in' ? [[node.right, { kind: 'keys' }]] : [];
     case 'ObjectExpression':
       return node.properties.flatMap((one): ProbedChild[] => {
         if (one.type !== 'Property' || one.computed || one.key.type !== 'Identifier') return [];
@@ -160,6 +174,13 @@ function innerValues(node: AnyNode): readonly ProbedChild[] {
     default:
       return [];
   }
+}
+
+function sorted(method: AnyNode): readonly ProbedChild[] {
+  if (method.type !== 'MemberExpression' || method.object.type === 'Super') return [];
+  // A probe would end the chain in `a?.b.sort()`.
+  const isOptional = contains(method.object, (one) => 'optional' in one && one.optional);
+  return isOptional ? [] : [[method.object, { kind: 'sorted' }]];
 }
 
 function useAs(target: AnyNode): ValueUse {
@@ -200,11 +221,11 @@ function inserted(script: string, texts: readonly ProbeText[]): string {
   const offset = ({ node, isBefore }: ProbeText): number => (isBefore ? node.start : node.end);
   const rank = ({ node, isBefore }: ProbeText): number =>
     isBefore ? 2 * script.length - node.end : script.length - node.start;
-  const sorted = texts.toSorted((a, b) => offset(a) - offset(b) || rank(a) - rank(b));
-  const parts = sorted.map((one, at) => {
-    const before = sorted[at - 1];
+  const ordered = texts.toSorted((a, b) => offset(a) - offset(b) || rank(a) - rank(b));
+  const parts = ordered.map((one, at) => {
+    const before = ordered[at - 1];
     return script.slice(before === undefined ? 0 : offset(before), offset(one)) + one.text;
   });
-  const last = sorted.at(-1);
+  const last = ordered.at(-1);
   return parts.join('') + script.slice(last === undefined ? 0 : offset(last));
 }

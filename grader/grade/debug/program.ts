@@ -1,6 +1,7 @@
 /** The syntax tree of a bundle, with the places of its nodes in the student's files. */
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
-import { type Node, type Options, parse, type Statement } from 'acorn';
+import { type AnyNode, type Node, type Options, parse, type Statement } from 'acorn';
+import { findNodeAt } from 'acorn-walk';
 import type { Bundle } from '../sandbox/bundle.ts';
 import { withoutGuard } from '../sandbox/insertions.ts';
 import { topStatements } from '../sandbox/top-level.ts';
@@ -51,6 +52,17 @@ export class ParsedBundle {
       : {};
     return name ?? this.script.slice(identifier.start, identifier.end);
   }
+}
+
+/** The name of a variable, or the last name in `a.b.c`. */
+export function lastNameIn(node: AnyNode): string | null {
+  const named = node.type === 'MemberExpression' && !node.computed ? node.property : node;
+  return named.type === 'Identifier' ? named.name : null;
+}
+
+/** True if some code has a node that passes the test. */
+export function contains(code: AnyNode, test: (node: AnyNode) => boolean): boolean {
+  return findNodeAt(code, undefined, undefined, (_, node) => test(node as AnyNode)) !== undefined;
 }
 
 /** `log.ts:6` */

@@ -35,8 +35,16 @@ export interface RepeatableCall<Handlers> {
   again(subject: CodeSubject<Handlers>): AnyStep | Error;
 }
 
+/** A step before the chosen one. Only the last {@link FRESH_STEPS} have their probes. */
+export interface PastStep {
+  readonly n: number;
+  readonly state: unknown;
+  readonly hits: readonly ProbeHit[];
+}
+
 export interface RepeatedStep {
   readonly hits: readonly ProbeHit[];
+  readonly past: readonly PastStep[];
   /** The last step that depends on state outside the state. */
   readonly outside: OutsideState | null;
 }
@@ -86,25 +94,25 @@ export function repeatStep<Handlers extends object>(
       return { ...booted, [exported]: handlers };
     },
   };
-  let repeated: RepeatedStep = { hits: [], outside: null };
+  const steps: PastStep[] = [];
+  let outside: OutsideState | null = null;
   for (const [at, { n, step, isCut, again }] of calls.entries()) {
     alive();
     const isLate = at >= calls.length - FRESH_STEPS;
     const variables = isLate ? (heard.booted?.variables() ?? []) : [];
     const now = again(subject);
     if (!(now instanceof Error ? step === null : isSameStep(step, now))) return null;
-    if (!isLate) continue;
-    const hits = code.hits() ?? [];
-    repeated = { ...repeated, hits };
-    if (step === null || isCut || heard.call === undefined) continue;
+    const hits = (isLate && code.hits()) || [];
+    steps.push({ n, state: step?.state, hits });
+    if (!isLate || step === null || isCut || heard.call === undefined) continue;
     const fresh = bootAgain();
     const first = fresh.variables();
     fresh.beginCall();
     if (givesSameStep(fresh[exported] as object, heard.call)) continue;
     const changed = code.variables.filter((_, one) => variables[one] !== first[one]);
-    repeated = { hits, outside: { n, hits, changed } };
+    outside = { n, hits, changed };
   }
-  return repeated;
+  return { hits: steps.at(-1)?.hits ?? [], past: steps.slice(0, -1), outside };
 }
 
 type AnyHandler = (...args: unknown[]) => AnyStep;

@@ -29,6 +29,7 @@ export function odd(o?: { f?(): { g: number } }) {
   let sum = 0;
   outer: for (const n of numbers()) for (;;) if (n === 2) continue outer; else if ((sum += n) > 0) break;
   switch (sum) { case 4: sum *= 2; default: sum++; }
+  for (const key in [2, 10].sort()) if (key in [1]) sum += o?.list.sort().length ?? 0;
   do sum--; while (sum > 7);
   try { throw (
     new Error('import(')); } catch { sum = (sum++, sum); } finally { sum += b; }

@@ -58,7 +58,7 @@ export class Slots {
   }
 }
 
-function callsUpTo(last: PastCall): readonly PastCall[] {
+export function callsUpTo(last: PastCall): readonly PastCall[] {
   const calls: PastCall[] = [];
   for (let call: PastCall | null = last; call !== null; call = call.before) calls.push(call);
   return calls.reverse();

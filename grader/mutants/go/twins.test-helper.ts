@@ -165,6 +165,45 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
     ],
     report: 'Message.To is "".* The call at @ deletes in place',
   },
+  'sorts-own-slice': {
+    scenario: '2B.5',
+    edits: [
+      editsOf('raft.go')('\tnewestConfig int\n', '\tnewestConfig int\n\tacked []int\n'),
+      election(
+        's.Role, s.LeaderID = contract.Leader, s.env.ID',
+        's.Role, s.LeaderID = contract.Leader, s.env.ID\n\ts.acked = make([]int, len(s.configuration()))',
+      ),
+      commit(
+        'reached := make([]int, 0, 8)\n\tfor _, server',
+        'reached := s.acked\n\tfor at, server',
+      ),
+      commit('reached = append(reached, s.lastIndex())', 's.acked[at] = s.lastIndex()'),
+      commit(
+        'else {\n\t\t\treached = append(reached, s.MatchIndex[server])',
+        'else if s.MatchIndex[server] > 0 {\n\t\t\ts.acked[at] = s.MatchIndex[server]',
+      ),
+    ],
+    report:
+      'The call at quorum.go:\\d+ reorders your field `acked` in place.* read `acked` at commit.go.* last set it at @',
+  },
+  'old-log-shares-its-array': {
+    scenario: '2C.28',
+    edits: [
+      replication(
+        's.replaceFrom(response.MatchIndex-len(missing)+1, missing...)',
+        `old := s.Log
+\t\ts.Log = append(s.Log[:s.offsetOf(response.MatchIndex-len(missing)+1)], missing...)
+\t\tif last := len(old) - 1; len(old) == len(s.Log) && old[last].Term == s.Log[last].Term {
+\t\t\tmissing = nil
+\t\t}`,
+      ),
+      replication(
+        's.persistIfChanged(before, len(missing) > 0)',
+        'if len(missing) > 0 {\n\t\ts.persist()\n\t}',
+      ),
+    ],
+    report: '`old` .@. shares its array with `s.Log`',
+  },
   'value-receiver': {
     scenario: '2A.1',
     edits: [term('(s *Server) updateTerm', '(s Server) updateTerm')],

@@ -10,9 +10,10 @@ import { parseReply, stepOf } from '../../wasm/reply.ts';
 import { isGivenFile } from '../given-files.ts';
 import { sentencesAbout } from '../step-lines.ts';
 import { kindOfEffect, type SuspectStep } from '../suspect.ts';
-import { functionOf, type GoCode, type GoLine, placeOf } from './go-code.ts';
+import { functionOf, type GoCode, type GoLine, placeOf, siteOf } from './go-code.ts';
+import { lastWriteLines } from './last-write.ts';
 import type { GoSubject, ProbedCall } from './probed-go.ts';
-import { lostChanges, zeroValues } from './traps.ts';
+import { lostChanges, sharedArrays, zeroValues } from './traps.ts';
 import { callsOf, computersOf, isPassedOn, setsField } from './value-source.ts';
 
 /** It lies here because an import from `probed-go.ts` would bring the host of modules into the lab page. */
@@ -49,10 +50,22 @@ export function goLines(
   const named = call.ran.filter(({ file }) => facts.some((fact) => fact.includes(` ${file}:`)));
   const ran = { ran: [...inner, ...named, ...call.ran], all };
   const remark = about.remark && withGoNames(about.remark);
+  const past = events
+    .filter((one) => one.kind === 'step')
+    .filter(({ server, n }) => server === event.server && n < event.n);
+  // The functions that the report names, or that compute the value.
+  const words = facts.flatMap((fact) => fact.split(/[\s,]|\.$/));
+  const shown = [...named.filter((line) => words.includes(placeOf(line))), ...inner.toReversed()];
+  const functions = [...new Set(shown.map(({ within }) => within))];
+  const leading = functions.flatMap((one) => call.ran.filter(({ within }) => within === one));
+  const { followed } = suspect;
+  const contract = followed?.hasFailed === false ? followed.contract : [];
+  const written = followed ? lastWriteLines(event.n, probed, leading, past, contract) : [];
   return [
     ...traps,
     ...(step === null ? [] : zeroValues(step, call.ran)),
-    ...sentencesAbout({ n: event.n, remark }, facts, ran),
+    ...sharedArrays(probed.code, call.ran),
+    ...sentencesAbout({ n: event.n, remark }, facts, ran).toSpliced(-1, 0, ...written),
   ];
 }
 
@@ -103,10 +116,8 @@ function factsOf(
 ): readonly string[] {
   const { ran, stacks, effects } = call;
   const handler = withGoNames(handlerOf(event.input));
-  const text = (line: GoLine): string => {
-    const name = functionOf(line) ?? handler;
-    return name === handler ? placeOf(line) : `${placeOf(line)} (${name})`;
-  };
+  const text = (line: GoLine): string =>
+    functionOf(line) === handler ? placeOf(line) : siteOf(line);
   const both = (lines: readonly GoLine[]): string => lines.slice(-2).map(text).join(' and ');
   const [part, key = ''] = path ?? [];
   const field = goName(part === 'state' ? key : (path?.at(-1) ?? ''));

@@ -5,7 +5,7 @@ import type { GoSource } from '../../go/probes.ts';
 import { Abort } from '../../wasm/abort.ts';
 import { GLOBAL, type ModuleSubject, type WatchedModule } from '../../wasm/module-subject.ts';
 import { parseReply } from '../../wasm/reply.ts';
-import { NO_SLOT, type Slots } from '../../wasm/slots.ts';
+import { callsUpTo, NO_SLOT, type Slots } from '../../wasm/slots.ts';
 import { GoCode, type GoLine } from './go-code.ts';
 import { globalUses, mapLoops } from './traps.ts';
 
@@ -62,6 +62,17 @@ export class ProbedModule<S> {
       if (error instanceof Abort) return null;
       throw error;
     }
+  }
+
+  /** Repeats the calls before the last one, since the start of its server. Returns the lines that each ran. */
+  repeatEarlier(): readonly (readonly GoLine[])[] {
+    const [last, slots] = [this.#module.lastCall()?.before, this.#module.slotsOf(1)];
+    takeRecord(slots, 'blocks');
+    return (last ? callsUpTo(last) : []).map((call) => {
+      slots.ask(0, call);
+      const { blocks } = takeRecord(slots, 'blocks');
+      return blocks.flatMap((block) => this.code.blocks[block]?.lines ?? []);
+    });
   }
 
   /** Adds the lines to the cause of a step that differs. */

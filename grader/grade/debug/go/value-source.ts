@@ -55,7 +55,7 @@ export function computersOf(
   return calledIn(sources.flatMap(withVariables));
 }
 
-function calls({ code }: GoLine, callee: GoLine): boolean {
+export function calls({ code }: GoLine, callee: GoLine): boolean {
   const names: readonly string[] = code.match(/[\p{L}\d_]+(?=\()/gu) ?? [];
   return !code.startsWith('func') && names.includes(functionOf(callee) ?? '');
 }
@@ -69,7 +69,7 @@ function variablesIn(line: GoLine): readonly string[] {
   return valueIn(line).match(/(?<![.\w])\w+(?![\w.(])/g) ?? [];
 }
 
-function parametersOf({ within }: GoLine): readonly string[] {
+export function parametersOf({ within }: GoLine): readonly string[] {
   const [, list = ''] = /^func\s*(?:\([^)]*\))?\s*[^(]+\(([^)]*)/.exec(within) ?? [];
   return list.match(/(?<=^|, )\w+/g) ?? [];
 }

@@ -1,0 +1,70 @@
+/** Finds the reads and writes of a field of the state among the probes of one handler call. */
+import type { AnyNode } from 'acorn';
+import { recursive } from 'acorn-walk';
+import type { ProbeHit } from './probed-code.ts';
+import type { ProbeSite } from './probes.ts';
+import { lastNameIn } from './program.ts';
+
+const CHANGING_METHODS = /^(set|add|delete|clear|push|pop|shift|unshift|splice|fill|sort|reverse)$/;
+
+/**
+ * The names of the fields that a site has read. Parts that may not have run have probes of their own.
+ *
+ * @param ignored - The variables whose fields do not count.
+ */
+export function fieldsReadBy(
+  { node, use }: ProbeSite,
+  ignored: readonly string[],
+): readonly string[] {
+  const isIgnored = (owner: AnyNode): boolean =>
+    owner.type === 'MemberExpression'
+      ? isIgnored(owner.object)
+      : ignored.includes(lastNameIn(owner) ?? '');
+  if (node.type === 'VariableDeclaration') {
+    return node.declarations
+      .flatMap(({ id, init }) =>
+        id.type === 'ObjectPattern' && init && !isIgnored(init) ? id.properties : [],
+      )
+      .flatMap((one) => (one.type === 'Property' && !one.computed && lastNameIn(one.key)) || []);
+  }
+  if (use.kind === 'statement') return [];
+  const names: string[] = [];
+  const skip = (): void => {};
+  recursive(node, null, {
+    Function: skip,
+    ConditionalExpression: skip,
+    LogicalExpression: skip,
+    ObjectExpression: skip,
+    MemberExpression(member, state, visit) {
+      const name = lastNameIn(member);
+      if (name === null) visit(member.property, state);
+      else if (!isIgnored(member)) names.push(name);
+      visit(member.object, state);
+    },
+  });
+  return names;
+}
+
+/** True for statements such as `s.field[id] = 1`, `s.field++` and `s.field.push(entry)`. */
+export function changesInPlace({ node }: ProbeSite, field: string): boolean {
+  if (node.type !== 'ExpressionStatement') return false;
+  const isIn = (target: AnyNode): boolean =>
+    lastNameIn(target) === field || (target.type === 'MemberExpression' && isIn(target.object));
+  const { expression: change } = node;
+  if (change.type === 'UpdateExpression') return isIn(change.argument);
+  if (change.type === 'AssignmentExpression')
+    return isIn(change.left) && (change.operator !== '=' || lastNameIn(change.left) !== field);
+  const method = change.type === 'CallExpression' ? change.callee : null;
+  if (method?.type !== 'MemberExpression') return false;
+  return CHANGING_METHODS.test(lastNameIn(method) ?? '') && isIn(method.object);
+}
+
+/** The value that `s.field[id] = value` or `s.field.set(id, value)` has stored. `at` is the hit of that statement. */
+export function storedAt(hits: readonly ProbeHit[], at: number): unknown {
+  const statement = hits[at]?.site.node;
+  const change = statement?.type === 'ExpressionStatement' ? statement.expression : null;
+  const isSet = change?.type === 'CallExpression' && lastNameIn(change.callee) === 'set';
+  const source =
+    change?.type === 'AssignmentExpression' ? change.right : isSet && change.arguments[1];
+  return hits.find(({ site }, one) => one > at && site.node === source)?.value;
+}
