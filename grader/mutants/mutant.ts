@@ -94,7 +94,10 @@ export function mutantsOf(
   }));
 }
 
-export function habitsOf(lab: LabId, table: Readonly<Record<string, RaftRow<Habit>>>): readonly Habit[] {
+export function habitsOf(
+  lab: LabId,
+  table: Readonly<Record<string, RaftRow<Habit>>>,
+): readonly Habit[] {
   return Object.entries(table).map(([id, row]) => ({ ...normalized(row), kind: 'habit', id, lab }));
 }
 

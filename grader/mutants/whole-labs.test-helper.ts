@@ -14,7 +14,13 @@ export function gradeWholeLab(code: Bundle, lab: Lab): LabGrade {
   const [main = RAFT_FILE] = mainFilesOf([lab]);
   const doJob = LOADERS[main](code, {})({ labs: [lab], specification });
   const grades = lab.scenarios.map((scenario) =>
-    gradeOf(scenario, playJobs(scenario).map((job) => doJob(job, UNWATCHED))),
+    gradeOf(
+      scenario,
+      playJobs(scenario).map((job) => doJob(job, UNWATCHED)),
+    ),
   );
-  return gradeLab(lab, grades.map((one, at) => skipIfBasisFailed(one, lab.basis, grades.slice(0, at))));
+  return gradeLab(
+    lab,
+    grades.map((one, at) => skipIfBasisFailed(one, lab.basis, grades.slice(0, at))),
+  );
 }
