@@ -102,7 +102,6 @@ export const STALLS: Readonly<Record<string, readonly string[]>> = {
   ],
   '2E.33': ['newcomer-must-have-everything', 'removed-leader-waits-for-all-commands'],
   '2E.34': ['removed-leader-retires'],
-  '2E.35': ['members-as-text'],
   '2E.37': ['remembers-servers-by-the-last-index'],
   '2E.38': ['snapshot-hides-the-committed-configuration'],
   '2E.40': [
