@@ -3,9 +3,10 @@ import { allLabs } from '../../../labs/optional.ts';
 import * as library from '../../../labs/scenario-api.ts';
 import { compiledOnce, type SpecSource } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
-import type { CompiledCode } from '../../grade/code.ts';
+import { type CompiledCode, isWasm } from '../../grade/code.ts';
 import { compile } from '../../grade/local/compile.ts';
 import { withScripts } from '../../grade/private/load.ts';
+import type { LoadOptions } from '../../grade/sandbox/load.ts';
 import { loadRaft } from '../../grade/wasm/load-raft.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { LOADERS } from '../../grade/worker/loaders.ts';
@@ -13,9 +14,6 @@ import { fileOf, RAFT_FILE } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
 import type { Subject } from '../../run/subject.ts';
 import { type BatchHandler, batchHandler, labOf } from '../../student/round/batch.ts';
-
-/** The code behaves as in a grading, but without a sandbox. */
-const LOCAL = { copied: true } as const;
 
 export type LabBundles = readonly (readonly [MainFile, CompiledCode])[];
 
@@ -31,13 +29,24 @@ export async function loadCode(folder: string, mains: readonly MainFile[]): Prom
   return loadBundles(await bundlesOf(folder, mains), await readableSpec());
 }
 
-/** @throws SubmissionError if the code cannot be loaded. */
-export function loadBundles(bundles: LabBundles, source: SpecSource): BatchHandler {
+/**
+ * @param isLockedDown - Runs scripts in a compartment, as a grading does. A module needs none, and would not print there.
+ * @throws SubmissionError if the code cannot be loaded.
+ */
+export function loadBundles(
+  bundles: LabBundles,
+  source: SpecSource,
+  isLockedDown = false,
+): BatchHandler {
+  const optionsFor = (code: CompiledCode): LoadOptions => ({
+    confined: isLockedDown && !isWasm(code),
+    copied: true,
+  });
   // A specification keeps every value that it has computed, so each version gets a new one.
   const specification = compiledOnce(source);
   const loaded = bundles.map(([main, code]) => ({
     main,
-    work: quietly(() => LOADERS[main](code, LOCAL)),
+    work: quietly(() => LOADERS[main](code, optionsFor(code))),
   }));
   let ownRaft: Subject | undefined;
   return (batch, ...callbacks) => {
@@ -45,7 +54,7 @@ export function loadBundles(bundles: LabBundles, source: SpecSource): BatchHandl
     const { work } = loaded.find(({ main }) => main === fileOf(labOf(batch, labs))) ?? {};
     if (work === undefined) throw new Error(`the code of lab ${batch.lab} is not loaded`);
     const own = batch.onOwnRaft ? new Map(bundles).get(RAFT_FILE) : undefined;
-    ownRaft ??= own && quietly(() => loadRaft(own, LOCAL));
+    ownRaft ??= own && quietly(() => loadRaft(own, optionsFor(own)));
     const raft = own && ownRaft;
     return batchHandler(work, { labs, specification, raft })(batch, ...callbacks);
   };

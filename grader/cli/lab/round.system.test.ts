@@ -87,8 +87,9 @@ describe('a worker', () => {
       const choice = choiceOf(await studentRaft(withStatement(statement)), '2A.6');
       return (await played(choice, { workers })).grades.get('2A.6')?.verdict;
     };
-    expect(await verdictOf('Array.prototype.last = () => 1; [].last();')).toBe('passed');
-    expect(await verdictOf('[].last();')).toBe('crashed');
+    expect(await verdictOf('Array.prototype.last = () => 1;')).toBe('crashed');
+    expect(await verdictOf('console.last = () => 1; console.last();')).toBe('passed');
+    expect(await verdictOf('console.last();')).toBe('crashed');
   });
 
   it('drops an outdated round, even if it hangs in a built-in function', async () => {

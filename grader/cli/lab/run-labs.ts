@@ -13,7 +13,7 @@ import { withoutRules } from '../common/selection.ts';
 import { watchLabs } from '../watch/watch-labs.ts';
 import { courseWorkers } from './course-workers.ts';
 import { PlainPrinter } from './play-labs.ts';
-import { localOptions } from './round-options.ts';
+import { LOCAL_OPTIONS } from './round-options.ts';
 import { inThisProcess, inWorkers } from './workers.ts';
 
 export interface LabOptions {
@@ -66,7 +66,7 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
     return await printer.play(
       new LabRound(choice, {
         workers: announced(workers, printer.progress),
-        ...localOptions(folder),
+        ...LOCAL_OPTIONS,
         signal: running.signal,
         mayStop: true,
         onResults,

@@ -6,14 +6,16 @@
  */
 
 import { existsSync, readFileSync } from 'node:fs';
+import { format } from 'node-inspect-extracted';
 import type { SpecSource } from '../../formal/conformance/spec-query.ts';
 import { isEndlessLoop, type JobReport, type WorkerFault } from '../../grade/jobs.ts';
 import type { CallListener } from '../../grade/local/in-process.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../grade/process/frames.ts';
+import { completeStack, lockDown } from '../../grade/sandbox/compartment.ts';
+import { type ConsoleCall, consoleWith, printCall } from '../../grade/sandbox/console.ts';
 import { KitFault } from '../../run/installation-error.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { BatchHandler, JobBatch } from '../../student/round/batch.ts';
-import { rememberBuiltIns } from '../../student/round/built-ins.ts';
 import { type LabBundles, loadBundles } from './lab-code.ts';
 
 /** The file descriptor of the pipe for answers. */
@@ -43,8 +45,15 @@ export type LabAnswer =
   | { readonly kind: 'unloadable'; readonly text: string }
   | WorkerFault;
 
+/** Node's own formatter does not recognize a frozen `Map`, `Set` or `Error`. Discarded output is never formatted. */
+const print: ConsoleCall = (method, values) => {
+  const isLine = ['log', 'info', 'warn', 'error', 'debug'].includes(method);
+  printCall(method, isLine ? ['%s', { toString: () => format(...values) }] : values);
+};
+
 /** Serves jobs until standard input ends. */
-export function serveLabJobs(): void {
+export async function serveLabJobs(): Promise<void> {
+  await lockDown({ console: consoleWith(print) });
   const reader = new FrameReader(null);
   let server: JobServer | null = null;
   process.stdin.on('end', () => process.exit());
@@ -58,7 +67,6 @@ export function serveLabJobs(): void {
 
 class JobServer {
   readonly #start: LabWorkerStart;
-  readonly #restoreBuiltIns = rememberBuiltIns();
   #file = '';
   #code: BatchHandler | null = null;
   #looked = 0;
@@ -90,7 +98,7 @@ class JobServer {
       else
         this.#send({
           kind: 'fault',
-          text: (error instanceof Error && error.stack) || `${error}`,
+          text: (error instanceof Error && completeStack(error)) || `${error}`,
           isKit: error instanceof KitFault,
           isEndless: isEndlessLoop(error),
         });
@@ -102,8 +110,7 @@ class JobServer {
 
   #load(): BatchHandler {
     const bundles: LabBundles = JSON.parse(readFileSync(this.#file, 'utf8'));
-    this.#restoreBuiltIns();
-    return loadBundles(bundles, this.#start.specification);
+    return loadBundles(bundles, this.#start.specification, true);
   }
 
   /** @throws Error if the bundle is outdated. */

@@ -67,7 +67,7 @@ function workerReports(folder: string): (lab: Lab, scenario: Scenario) => Promis
   return async (lab, scenario) => {
     const round = new LabRound(
       { labs: [{ ...lab, scenarios: [scenario] }], earlier: [], folder, isWhole: false, past: [] },
-      { workers: { open }, signal, checksDeterminism: true },
+      { workers: { open }, signal },
     );
     await round.play();
     const { problem, next } = round.results;

@@ -3,7 +3,7 @@
 import { type LabChoice, type LabResults, labsBefore } from '../../student/round/results.ts';
 import { LabRound } from '../../student/round/round.ts';
 import type { Workers } from '../../student/round/runner.ts';
-import { localOptions } from '../lab/round-options.ts';
+import { LOCAL_OPTIONS } from '../lab/round-options.ts';
 import { watchSaves } from './saves.ts';
 
 export interface RoundsOptions {
@@ -39,7 +39,7 @@ export class WatchedRounds {
     this.#lastFailure = before?.next?.grade.id ?? this.#lastFailure;
     this.#round = new LabRound(this.#choice, {
       workers,
-      ...localOptions(this.#choice.folder),
+      ...LOCAL_OPTIONS,
       before,
       changed,
       signal,

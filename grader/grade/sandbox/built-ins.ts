@@ -7,6 +7,8 @@
  */
 import { GLOBAL_NAMES, NATIVE_NAMES } from './built-in-names.ts';
 import type { Bundle } from './bundle.ts';
+import { clone } from './clone.ts';
+import { consoleWith, printCall } from './console.ts';
 import { SCRIPT_NAME } from './explain.ts';
 import { loadPolyfills } from './polyfills.cjs';
 
@@ -144,7 +146,7 @@ export function scoped(bundle: Bundle, names: readonly string[]): Scoped {
  * `undefined` for it, as they are in a compartment. This is no protection.
  */
 export function unconfined(bundle: Bundle): Scoped & { readonly globals: object } {
-  const own = ownGlobals(bundle);
+  const own = { ...ownGlobals(bundle), console: consoleWith(printCall), structuredClone: clone };
   const hidden = [...new Set(bundle.code.match(/[A-Za-z_$][\w$]*/g))].filter(
     (word) => word in globalThis && word !== 'undefined' && !GLOBAL_NAMES.includes(word),
   );

@@ -1,7 +1,7 @@
 /**
- * `structuredClone` for servers in a compartment, where students use it to copy frozen states.
+ * `structuredClone` for servers. Students use it to copy frozen states.
  *
- * Node's own function would throw errors created outside the compartment, which code could use to escape.
+ * Node's own function would throw errors created outside a compartment, which code could use to escape.
  */
 
 /** Copies arrays, maps, sets and the fields of other objects. Supports cycles. */

@@ -13,24 +13,23 @@ import { GLOBAL_NAMES } from './built-in-names.ts';
 import { fixBuiltIns, ownGlobals, restoreProvided, scoped } from './built-ins.ts';
 import type { Bundle } from './bundle.ts';
 import { clone } from './clone.ts';
+import { consoleWith } from './console.ts';
 import { SCRIPT_NAME } from './explain.ts';
 import type { Guarded } from './instrument.ts';
 
-/** A console that discards the output of handlers. Only `raft-lab lab` prints that output. */
-const quietConsole = Object.fromEntries(
-  [
-    ...['log', 'info', 'warn', 'error', 'debug', 'table', 'assert', 'trace', 'dir', 'dirxml'],
-    ...['group', 'groupCollapsed', 'groupEnd', 'count', 'countReset'],
-    ...['time', 'timeEnd', 'timeLog', 'timeStamp', 'profile', 'profileEnd', 'clear'],
-  ].map((name) => [name, (): void => {}]),
-);
+type OwnGlobals = Readonly<Record<string, unknown>>;
 
-let locked = false;
+/** The globals that all compartments of this process get; `null` before {@link lockDown}. */
+let provided: OwnGlobals | null = null;
 
-/** Freezes all built-in objects of this process. Code that changes them must run first. */
-export async function lockDown(): Promise<void> {
-  if (locked) return;
-  locked = true;
+/**
+ * Freezes all built-in objects of this process. Code that changes them must run first.
+ *
+ * @param globals - Replacements for globals of the compartments, such as a console that prints.
+ */
+export async function lockDown(globals: OwnGlobals = {}): Promise<void> {
+  if (provided !== null) return;
+  provided = { console: consoleWith(() => {}), structuredClone: clone, ...globals };
   const { SuppressedError } = fixBuiltIns();
   // SES replaces the global `Error`.
   const RealError = Error;
@@ -92,7 +91,7 @@ export interface Confined {
  */
 export function confine(bundle: Bundle): Confined {
   const { source, bundle: moved } = scoped(bundle, GLOBAL_NAMES);
-  const globals = { ...ownGlobals(bundle), console: quietConsole, structuredClone: clone };
+  const globals = { ...ownGlobals(bundle), ...provided };
   const compartment = new Compartment({ globals, __options__: true });
   const names = new Set(GLOBAL_NAMES);
   for (const name of Reflect.ownKeys(compartment.globalThis)) {

@@ -86,8 +86,9 @@ export function instrument(
     text:
       `(()=>{const ${stop}=()=>{const error=new Error(${JSON.stringify(endlessLoopText())});` +
       `error.name="EndlessLoop";throw error},${isFull}=(error)=>error instanceof RangeError&&` +
-      `error.message===${JSON.stringify(FULL_STACK_TEXT)};` +
-      `return function(){"use strict";let ${ticks}=0,${full}=null,${variables};`,
+      `error.message===${JSON.stringify(FULL_STACK_TEXT)},${own}console=console;` +
+      // Each start has a console of its own. So `console.log = …` works, and servers share nothing through it.
+      `return function(){"use strict";let console={...${own}console},${ticks}=0,${full}=null,${variables};`,
   };
   const patches = [
     head,

@@ -123,7 +123,7 @@ function whileLoading<T>(bundle: Bundle, action: () => T): T {
     const { kind, name, message, where } = explainError(error, bundle);
     const hint =
       kind === 'mutation'
-        ? '. Built-in objects such as Array.prototype are read-only in a grading'
+        ? '. Built-in objects such as Array.prototype are read-only'
         : '';
     const text = `the submission cannot be loaded. ${name}: ${message}${hint}`;
     throw new SubmissionError(text, where);

@@ -69,16 +69,17 @@ async function openContext(
   const send: SendToGrader = (message) => writeFrame(REPORTS, frameOf(token, message));
   const { main = RAFT_FILE, bundle, beside, sandbox } = rafts;
   const confined = sandbox !== 'none';
+  const options = { confined, copied: true };
   // Warms up hashing, which is ten times slower in V8 if it first runs after the lockdown.
   new RunHash().digest();
   if (confined) await lockDown();
   writeFrame(REPORTS, READY);
   try {
     const own = labs.filter((lab) => fileOf(lab) === main);
-    const doJob = LOADERS[main](bundle, { confined })({
+    const doJob = LOADERS[main](bundle, options)({
       labs: withScripts(own, privateScripts, library),
       specification: compiledOnce(specification),
-      raft: beside === null ? undefined : loadRaft(beside, { confined }),
+      raft: beside === null ? undefined : loadRaft(beside, options),
     });
     return { doJob, send, pieces: piecesOf([]) };
   } catch (error) {

@@ -76,8 +76,6 @@ export interface RoundOptions {
     signal: AbortSignal,
     mains: readonly MainFile[],
   ): Promise<readonly string[]>;
-  /** Repeats the first run of each scenario, as a grading does, see `run/determinism.ts`. */
-  readonly checksDeterminism?: boolean;
   /** Lets `play` end early, see {@link stopText}. The other jobs go on until the signal ends them. */
   readonly mayStop?: boolean;
   onResults?(results: LabResults): void;
@@ -230,10 +228,9 @@ export class LabRound {
   /** Plays a scenario, at most once in a round. */
   #grade(runner: JobRunner, lab: Lab, scenario: Scenario, isBrief = false): Promise<ScenarioGrade> {
     const { id } = scenario;
-    const { checksDeterminism = false } = this.#options;
     const played =
       this.#plays.get(id) ??
-      this.#do(runner, lab, playJobs(scenario, { isBrief, checksDeterminism }))
+      this.#do(runner, lab, playJobs(scenario, { isBrief, checksDeterminism: true }))
         .then((reports) => gradeOf(scenario, reports))
         .catch(
           ifKilled((killed) => {

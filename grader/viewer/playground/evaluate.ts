@@ -7,16 +7,21 @@ declare function importScripts(address: string): void;
 /** The global through which a loaded script returns its value. */
 const RESULT = 'raftLabScript';
 
+// biome-ignore lint/security/noGlobalEval: this runs the student's own code, in a worker that cannot send requests
+const evaluate = globalThis.eval;
+
+/** True if an error in the code of an `eval` has its name and line. */
+export function placesEvalCode(): boolean {
+  return `${evaluate(`new Error().stack\n//# sourceURL=${SCRIPT_NAME}`)}`.includes(SCRIPT_NAME);
+}
+
 /**
  * Returns the value of an expression that names itself {@link SCRIPT_NAME} in a comment.
  *
  * WebKit ignores that name, and has no lines for the code of an `eval`. So it loads the script from an address.
  */
 export function evaluateScript(source: string): unknown {
-  // biome-ignore lint/security/noGlobalEval: this runs the student's own code, in a worker that cannot send requests
-  const evaluate = globalThis.eval;
-  const stack = evaluate(`new Error().stack\n//# sourceURL=${SCRIPT_NAME}`);
-  if (`${stack}`.includes(SCRIPT_NAME)) return evaluate(source);
+  if (placesEvalCode()) return evaluate(source);
   const script = new Blob([`self.${RESULT}=${source}`], { type: 'text/javascript' });
   const address = URL.createObjectURL(script);
   addScriptAddress(address);

@@ -5,16 +5,11 @@ import type { JobBatch } from '../../round/batch.ts';
 import type { SourceFiles } from '../lab-site.ts';
 
 export type WebRequest =
-  /** The first message. */
-  | { readonly kind: 'start'; readonly specification: SpecSource }
+  /** The first message. The inspector's script must run before the built-ins are frozen. */
+  | { readonly kind: 'start'; readonly specification: SpecSource; readonly inspector?: string }
   | { readonly kind: 'compile'; readonly files: SourceFiles }
-  /** Without a bundle, the batch is for the one before. A bundle that uses `console` comes with the inspector's script. */
-  | {
-      readonly kind: 'jobs';
-      readonly batch: JobBatch;
-      readonly bundle?: Bundle;
-      readonly inspector?: string | undefined;
-    };
+  /** Without a bundle, the batch is for the one before. */
+  | { readonly kind: 'jobs'; readonly batch: JobBatch; readonly bundle?: Bundle };
 
 export type WebAnswer =
   | { readonly kind: 'done'; readonly output: unknown }

@@ -1,13 +1,15 @@
 /** The part that the workers for a Raft and for a service share. They compile the student's code, and do jobs on it. */
 import { compiledOnce, type SpecSource } from '../../../formal/conformance/spec-query.ts';
 import type { Bundle } from '../../../grade/sandbox/bundle.ts';
+import { lockDown } from '../../../grade/sandbox/compartment.ts';
+import { consoleWith, printCall } from '../../../grade/sandbox/console.ts';
 import { quietly } from '../../../grade/worker/console.ts';
 import type { Loader } from '../../../grade/worker/job-handler.ts';
 import type { Lab } from '../../../run/lab.ts';
 import type { MainFile } from '../../../run/lab-kinds.ts';
 import { SubmissionError } from '../../../run/submission-error.ts';
+import { placesEvalCode } from '../../../viewer/playground/evaluate.ts';
 import { type BatchHandler, batchHandler } from '../../round/batch.ts';
-import { rememberBuiltIns } from '../../round/built-ins.ts';
 import { compile } from '../compiler/compile.ts';
 import { loadInspector } from './node-parts.ts';
 import type { WebAnswer, WebRequest } from './protocol.ts';
@@ -21,24 +23,23 @@ let signedSeed: number | null = null;
 
 /** Answers the page's requests for the code that begins at `main`. */
 export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly Lab[]): void {
-  const restoreBuiltIns = rememberBuiltIns();
   let source: SpecSource | null = null;
   let doBatch: BatchHandler | null = null;
-  function outputOf(request: WebRequest): unknown {
+  async function outputOf(request: WebRequest): Promise<unknown> {
     switch (request.kind) {
       case 'start':
         source = request.specification;
+        if (request.inspector !== undefined) loadInspector(request.inspector);
+        await lockDown({ console: consoleWith(printCall) });
         return null;
       case 'compile':
-        restoreBuiltIns();
         doBatch = null;
         return compile(request.files, main);
       case 'jobs': {
-        const { batch, bundle, inspector } = request;
+        const { batch, bundle } = request;
         if (bundle !== undefined) {
-          restoreBuiltIns();
-          if (inspector !== undefined) loadInspector(inspector);
-          const work = quietly(() => load(bundle, { copied: true }));
+          // In WebKit, errors in a compartment would have no lines. Its built-ins are frozen all the same.
+          const work = quietly(() => load(bundle, { confined: placesEvalCode(), copied: true }));
           // A specification keeps every value that it has computed, so each bundle gets a new one.
           doBatch = batchHandler(work, { labs, specification: compiledOnce(source) });
         }
@@ -48,9 +49,9 @@ export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly L
       }
     }
   }
-  addEventListener('message', ({ data }: MessageEvent<WebRequest>) => {
+  addEventListener('message', async ({ data }: MessageEvent<WebRequest>) => {
     try {
-      send({ kind: 'done', output: outputOf(data) });
+      send({ kind: 'done', output: await outputOf(data) });
     } catch (error) {
       if (error instanceof SubmissionError) send({ kind: 'unloadable', text: error.message });
       else send({ kind: 'fault', text: `${error}` });

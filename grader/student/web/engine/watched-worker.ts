@@ -35,13 +35,14 @@ export interface WorkerProgram {
   /** True if it gives signs of life, so that silence means an endless loop. */
   readonly givesSigns: boolean;
   /** Loads the first message. */
-  start(): Promise<unknown>;
+  start(inspector?: string): Promise<unknown>;
 }
 
 function jobProgram(address: string, specification: string): WorkerProgram {
-  const start = async (): Promise<WebRequest> => ({
+  const start = async (inspector?: string): Promise<WebRequest> => ({
     kind: 'start',
     specification: JSON.parse(await textAt(specification)),
+    ...(inspector !== undefined && { inspector }),
   });
   return { address, givesSigns: true, start };
 }
@@ -64,6 +65,8 @@ export class WatchedWorker {
   #worker: IsolatedWorker | null = null;
   /** The bundle that the worker has loaded. */
   #bundle: Bundle | null = null;
+  /** The inspector's script, once a bundle has needed it. A worker gets it only at its start. */
+  #inspector: string | undefined;
   /** The factor for the limits, measured at the last start. */
   #slowness = 1;
 
@@ -93,11 +96,14 @@ export class WatchedWorker {
     signal: AbortSignal,
     time: BatchTime,
   ): Promise<readonly JobReport[]> {
-    const inspector = await inspectorFor(bundle);
+    if (this.#inspector === undefined) {
+      this.#inspector = await inspectorFor(bundle);
+      if (this.#inspector !== undefined) this.close();
+    }
     const request = (): WebRequest => {
       const isLoaded = bundle === this.#bundle;
       this.#bundle = null;
-      return isLoaded ? { kind: 'jobs', batch } : { kind: 'jobs', batch, bundle, inspector };
+      return isLoaded ? { kind: 'jobs', batch } : { kind: 'jobs', batch, bundle };
     };
     const output = await this.request(request, signal, { time });
     this.#bundle = bundle;
@@ -148,7 +154,7 @@ export class WatchedWorker {
   async #started(): Promise<IsolatedWorker> {
     if (this.#worker !== null) return this.#worker;
     const { address, start } = this.#program;
-    const [request] = await Promise.all([start(), scriptsOf(address)]);
+    const [request] = await Promise.all([start(this.#inspector), scriptsOf(address)]);
     // Workers share a process, so another one can end this one while it starts.
     for (const limit of START_TICKS) {
       const worker = new IsolatedWorker(address);

@@ -94,7 +94,6 @@ export class WebGrader {
         },
       },
       keeper: this.#keeper,
-      checksDeterminism: true,
       before,
       signal: running.signal,
       onResults: (results) => {
