@@ -2,7 +2,7 @@
 import { nameFor, readSavedSchedules, saveSchedule } from '../../grade/local/saved-schedules.ts';
 import type { TracedFailure } from '../../grade/scenario-jobs.ts';
 import { plainly } from '../../run/report/terminal.ts';
-import type { FailureKeeper } from '../../student/round/round.ts';
+import type { FailureKeeper } from '../../student/round/round-options.ts';
 import { withPicture } from '../common/picture.ts';
 
 export const inFiles: FailureKeeper = { withPicture, keep, saved: readSavedSchedules };

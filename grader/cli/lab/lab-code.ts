@@ -30,16 +30,16 @@ export async function loadCode(folder: string, mains: readonly MainFile[]): Prom
 }
 
 /**
- * @param isLockedDown - Runs scripts in a compartment, as a grading does. A module needs none, and would not print there.
+ * @param forScripts - The options for code that is no module. A module needs no compartment, and would not print in one.
  * @throws SubmissionError if the code cannot be loaded.
  */
 export function loadBundles(
   bundles: LabBundles,
   source: SpecSource,
-  isLockedDown = false,
+  forScripts: LoadOptions = {},
 ): BatchHandler {
   const optionsFor = (code: CompiledCode): LoadOptions => ({
-    confined: isLockedDown && !isWasm(code),
+    ...(isWasm(code) ? {} : forScripts),
     copied: true,
   });
   // A specification keeps every value that it has computed, so each version gets a new one.

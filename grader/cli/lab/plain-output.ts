@@ -12,6 +12,7 @@ import { measurementsOf, type Painter, plainly } from '../../run/report/terminal
 import { visible } from '../../run/report/visible.ts';
 import { counted } from '../../run/report/words.ts';
 import { summaryText } from '../../student/round/first-steps.ts';
+import { labsForMoreSeeds } from '../../student/round/more-seeds.ts';
 import {
   brokenLabLines,
   choiceOptions,
@@ -21,6 +22,7 @@ import {
   intactLabLines,
   isPassed,
   type LabResults,
+  moreSeedsCommand,
   type NextThing,
   otherFailureLines,
   sameRuleCount,
@@ -157,6 +159,7 @@ function adviceLines(
   const isCut = size !== null && isScenario && lab.scenarios.length > 1;
   const without = choiceOptions(results);
   const others = results.stopped === null ? otherFailureLines(results) : [];
+  const isLuckOpen = !results.isWatched && labsForMoreSeeds(results).includes(lab);
   const all = ` To see all: npx raft-lab grade ${folder} --lab ${lab.id}`;
   return [
     ...(isCut ? [`The full report: ${command} --test ${grade.id}${without}${option}`] : []),
@@ -167,6 +170,7 @@ function adviceLines(
           `To see what else fails: ${command} --past ${[...past, rule].join(' ')}${option}`,
         ]
       : others.map((line) => `${line}${results.onOwnRaft ? '' : all}`)),
+    ...(isLuckOpen ? [`${moreSeedsCommand(results)}${option}`] : []),
     ...(step === null
       ? []
       : [

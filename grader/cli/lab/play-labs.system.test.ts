@@ -75,7 +75,7 @@ describe('a lab', () => {
 
       Lab 2A is done: 6 of 6 points. What to try next:
         Lab 2B, Log replication: npx raft-lab lab 2B --watch
-        More seeds: npx raft-lab grade skeleton --lab 2A --seeds 50
+        More seeds, as a grading may use: npx raft-lab lab 2A --watch
         A longer search for bugs: npx raft-lab search skeleton --lab 2A
       "
     `);

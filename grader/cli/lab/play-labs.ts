@@ -1,5 +1,6 @@
 /** Plays labs once, and prints the results as plain lines. */
 import type { TerminalSize } from '../../run/report/columns.ts';
+import { moreSeedsText } from '../../student/round/more-seeds.ts';
 import { isPassed, type LabResults, progressText } from '../../student/round/results.ts';
 import type { LabRound } from '../../student/round/round.ts';
 import { openInBrowser } from '../common/picture.ts';
@@ -19,8 +20,26 @@ export class PlainPrinter {
 
   /** Shows how far a round is, but only in a terminal. */
   readonly onResults = (results: LabResults): void => {
-    if (process.stdout.isTTY && results.isPlaying) this.progress.show(progressText(results));
+    const text = results.isPlaying ? progressText(results) : moreSeedsText(results);
+    if (process.stdout.isTTY && text !== null) this.progress.show(text);
   };
+
+  /** Follows {@link play}. Prints the failure that more seeds find, or that there is none. */
+  async playMoreSeeds(round: LabRound): Promise<void> {
+    const hasFailed = await round.playMoreSeeds().finally(() => this.progress.clear());
+    const { results } = round;
+    const output = { size: terminalSize(), paint };
+    const text = moreSeedsText(results);
+    if (text !== null) print([text]);
+    if (!hasFailed) return;
+    print([...openingLines(results, output), ...closingLines(results, output)]);
+    await this.#openPicture(results);
+  }
+
+  async #openPicture({ next }: LabResults): Promise<void> {
+    const picture = next?.failure?.picture;
+    if (this.#open && picture !== undefined) await openInBrowser(picture);
+  }
 
   /**
    * Plays a round. Prints its failure as soon as it is known, and the points at the end.
@@ -37,8 +56,7 @@ export class PlainPrinter {
     const early = round.results;
     this.progress.clear();
     print(openingLines(early, output));
-    const picture = early.next?.failure?.picture;
-    if (this.#open && picture !== undefined) await openInBrowser(picture);
+    await this.#openPicture(early);
     await played;
     const { results } = round;
     print(closingLines(results, output));

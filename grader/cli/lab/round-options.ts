@@ -1,5 +1,5 @@
 /** The options that all rounds on the student's machine share. */
-import type { RoundOptions } from '../../student/round/round.ts';
+import type { RoundOptions } from '../../student/round/round-options.ts';
 import { typeErrors } from '../../student/type-check/type-errors.ts';
 import { inFiles } from './in-files.ts';
 

@@ -50,6 +50,7 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
     isWhole,
     onOwnRaft,
     showsOutput: test !== undefined,
+    isWatched: watch === true,
   };
   const { length } = [...earlier, ...labs].flatMap(({ scenarios }) => scenarios);
   // The screen of `--watch` can go on to any later lab of the course.

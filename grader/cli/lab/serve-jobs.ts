@@ -8,15 +8,16 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { format } from 'node-inspect-extracted';
 import type { SpecSource } from '../../formal/conformance/spec-query.ts';
-import { isEndlessLoop, type JobReport, type WorkerFault } from '../../grade/jobs.ts';
-import type { CallListener } from '../../grade/local/in-process.ts';
+import { isEndlessLoop, type WorkerFault } from '../../grade/jobs.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../grade/process/frames.ts';
 import { completeStack, lockDown } from '../../grade/sandbox/compartment.ts';
 import { type ConsoleCall, consoleWith, printCall } from '../../grade/sandbox/console.ts';
 import { KitFault } from '../../run/installation-error.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { BatchHandler, JobBatch } from '../../student/round/batch.ts';
+import type { TimedReport } from '../../student/round/time-spent.ts';
 import { type LabBundles, loadBundles } from './lab-code.ts';
+import { Stopwatch } from './stopwatch.ts';
 
 /** The file descriptor of the pipe for answers. */
 const ANSWERS = 3;
@@ -38,12 +39,14 @@ export interface LabRequest {
 }
 
 export type LabAnswer =
-  | { readonly kind: 'done'; readonly reports: readonly JobReport[] }
+  | { readonly kind: 'done'; readonly reports: readonly TimedReport[] }
   | { readonly kind: 'alive'; readonly seed: number }
   | { readonly kind: 'calling'; readonly handler: string; readonly seed: number }
   | { readonly kind: 'outdated' }
   | { readonly kind: 'unloadable'; readonly text: string }
   | WorkerFault;
+
+const stopwatch = new Stopwatch();
 
 /** Node's own formatter does not recognize a frozen `Map`, `Set` or `Error`. Discarded output is never formatted. */
 const print: ConsoleCall = (method, values) => {
@@ -53,7 +56,7 @@ const print: ConsoleCall = (method, values) => {
 
 /** Serves jobs until standard input ends. */
 export async function serveLabJobs(): Promise<void> {
-  await lockDown({ console: consoleWith(print) });
+  await lockDown({ console: consoleWith(print), structuredClone: stopwatch.clone });
   const reader = new FrameReader(null);
   let server: JobServer | null = null;
   process.stdin.on('end', () => process.exit());
@@ -85,11 +88,16 @@ class JobServer {
       this.#file = file;
       this.#seed = null;
       this.#code ??= this.#load();
-      const reports = this.#code(
+      stopwatch.reset();
+      const [first, ...others] = this.#code(
         batch,
         (seed) => this.#tick(seed),
-        announce ? this.#announce : undefined,
+        (handler, seed) => {
+          if (announce) this.#send({ kind: 'calling', handler, seed });
+          stopwatch.onCall(handler);
+        },
       );
+      const reports = first ? [{ ...first, spent: stopwatch.spent }, ...others] : [];
       this.#send({ kind: 'done', reports });
     } catch (error) {
       if (!existsSync(file)) this.#send({ kind: 'outdated' });
@@ -105,12 +113,12 @@ class JobServer {
     }
   }
 
-  readonly #announce: CallListener = (handler, seed) =>
-    this.#send({ kind: 'calling', handler, seed });
-
   #load(): BatchHandler {
     const bundles: LabBundles = JSON.parse(readFileSync(this.#file, 'utf8'));
-    return loadBundles(bundles, this.#start.specification, true);
+    return loadBundles(bundles, this.#start.specification, {
+      confined: true,
+      onReturn: stopwatch.onReturn,
+    });
   }
 
   /** @throws Error if the bundle is outdated. */

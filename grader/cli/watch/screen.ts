@@ -5,6 +5,7 @@ import { gradeAll } from '../../run/points.ts';
 import { clipped, type TerminalSize, widthOf } from '../../run/report/columns.ts';
 import { type Painter, plainly } from '../../run/report/terminal.ts';
 import { promisedText, stepsText } from '../../student/round/first-steps.ts';
+import { moreSeedsText } from '../../student/round/more-seeds.ts';
 import { pathOf } from '../../student/round/path.ts';
 import {
   brokenLabLines,
@@ -132,7 +133,7 @@ function statusOf({ results, notice }: ScreenState): Span {
   const [broken] = brokenLabLines(results);
   if (broken !== undefined) return ['red', broken];
   const [news] = [...otherFailureLines(results), ...intactLabLines(results)];
-  return [null, news ?? `Waiting for changes in ${results.folder}`];
+  return [null, moreSeedsText(results) ?? news ?? `Waiting for changes in ${results.folder}`];
 }
 
 function pointsOf(results: LabResults): readonly Span[] {

@@ -47,6 +47,7 @@ function watchPlainly(
       console.clear(); // It does nothing unless the output is a terminal.
       await printer.play(round, first);
       print(['', `Waiting for changes in ${choice.folder}. To stop, press Ctrl-C.`]);
+      await printer.playMoreSeeds(round);
     },
     onError(error) {
       rounds.stop();
@@ -97,7 +98,7 @@ class WatchScreen {
         this.#state = { ...this.#state, view, notice: null };
         this.#wantsPicture = options.open;
         await round.play(first);
-        await round.typesChecked();
+        await Promise.all([round.typesChecked(), round.playMoreSeeds()]);
       },
     });
     this.#screen = new FullScreen({
@@ -111,7 +112,9 @@ class WatchScreen {
   }
 
   #show(results: LabResults): void {
-    const isProgress = results.isPlaying && results.next === this.#state.results.next;
+    const { next, moreSeeds } = this.#state.results;
+    const isProgress = (results.isPlaying || moreSeeds !== null) && results.next === next;
+    if (moreSeeds !== null && results.isPlaying) this.#wantsPicture = this.#options.open;
     this.#state = { ...this.#state, results };
     const isPictured = !results.isPlaying || results.next?.failure?.picture !== undefined;
     if (this.#wantsPicture && isPictured) this.#openPicture();

@@ -46,6 +46,8 @@ export interface LoadOptions {
   readonly confined?: boolean;
   /** Copies the results of handlers even without a compartment, so that the code behaves as it does in a grading. */
   readonly copied?: boolean;
+  /** Called when a handler has returned, and its result is copied. */
+  readonly onReturn?: () => void;
 }
 
 /**
@@ -67,7 +69,7 @@ export function load(bundle: Bundle, options: LoadOptions = {}): LoadedRaft {
  */
 export function loadWith<Handlers extends object>(
   bundle: Bundle,
-  { confined = false, copied = false }: LoadOptions,
+  { confined = false, copied = false, onReturn }: LoadOptions,
   handlersOf: (guarded: Guarded, isCopied: boolean, name?: ExportChoice) => Handlers,
 ): LoadedCode<Handlers> {
   // An error here is a fault of the kit, so it must not look like an error in the submission.
@@ -78,7 +80,11 @@ export function loadWith<Handlers extends object>(
     const guarded = run(code.factory, code.bundle);
     // An export may be a proxy or have getters, so reading it may throw an exception.
     const handlers = whileLoading(code.bundle, () => handlersOf(guarded, confined || copied, name));
-    const { beginCall, endCall } = guarded;
+    const { beginCall } = guarded;
+    const endCall = (): void => {
+      onReturn?.();
+      guarded.endCall();
+    };
     // A spread would give each start of a server an object of a new shape, which slows down every step.
     return Object.assign({ beginCall, endCall }, handlers);
   };
@@ -122,9 +128,7 @@ function whileLoading<T>(bundle: Bundle, action: () => T): T {
     if (error instanceof SubmissionError) throw error;
     const { kind, name, message, where } = explainError(error, bundle);
     const hint =
-      kind === 'mutation'
-        ? '. Built-in objects such as Array.prototype are read-only'
-        : '';
+      kind === 'mutation' ? '. Built-in objects such as Array.prototype are read-only' : '';
     const text = `the submission cannot be loaded. ${name}: ${message}${hint}`;
     throw new SubmissionError(text, where);
   }

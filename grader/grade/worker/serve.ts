@@ -76,7 +76,10 @@ async function openContext(
   writeFrame(REPORTS, READY);
   try {
     const own = labs.filter((lab) => fileOf(lab) === main);
-    const doJob = LOADERS[main](bundle, options)({
+    const doJob = LOADERS[main](
+      bundle,
+      options,
+    )({
       labs: withScripts(own, privateScripts, library),
       specification: compiledOnce(specification),
       raft: beside === null ? undefined : loadRaft(beside, options),

@@ -37,11 +37,21 @@ export interface LabChoice {
   readonly onOwnRaft?: boolean;
   /** Collects what the code prints in the first scenario, if all scenarios pass. */
   readonly showsOutput?: boolean;
+  /** True with `--watch`. */
+  readonly isWatched?: boolean;
 }
 
 /** The options of `lab` that change how a run is played, each after a space. */
 export function choiceOptions({ past, onOwnRaft }: LabChoice): string {
   return `${past.length === 0 ? '' : ` --past ${past.join(' ')}`}${onOwnRaft ? ' --raft own' : ''}`;
+}
+
+/** With `--past` or `--raft own`, only `lab` can play the run again. */
+export function replayable(lab: Lab, failure: FailureDetails, choice: LabChoice): FailureDetails {
+  const options = choiceOptions(choice);
+  if (options === '' || kindOf(lab).form === 'module') return failure;
+  const command = `npx raft-lab lab ${lab.id} --test ${failure.scenario.id}${options}`;
+  return { ...failure, replay: `${command} --folder ${shellWord(choice.folder)}` };
 }
 
 /** The number of runs that a round plays on a file. */
@@ -68,6 +78,11 @@ export interface SavedResults {
   readonly problems: readonly string[];
 }
 
+export interface SeedProgress {
+  readonly played: number;
+  readonly runs: number;
+}
+
 export interface LabResults extends LabChoice {
   /** The file that has changed since the last round. */
   readonly changed: string | null;
@@ -87,6 +102,12 @@ export interface LabResults extends LabChoice {
   readonly kept: string | null;
   /** The lines for {@link LabChoice.showsOutput}, with a heading; none if the code prints nothing. */
   readonly printed: readonly string[];
+  /** Says where the time went, if the student's code has taken most of it. */
+  readonly slowCode: readonly string[];
+  /** The runs after a lab has passed, see `more-seeds.ts`; `null` before they begin, and after one has failed. */
+  readonly moreSeeds: SeedProgress | null;
+  /** The seeds of those runs that have failed in this round or an earlier one, by scenario. */
+  readonly unlucky: ReadonlyMap<string, readonly number[]>;
 }
 
 /** The results before anything is played. */
@@ -104,6 +125,9 @@ export function noResults(choice: LabChoice): LabResults {
     stopped: null,
     kept: null,
     printed: [],
+    slowCode: [],
+    moreSeeds: null,
+    unlucky: new Map(),
   };
 }
 
@@ -184,12 +208,20 @@ export function savedLines({ saved: { passed, failed } }: LabResults): readonly 
   return all === 0 ? [] : [`${who}${counted(all, 'saved schedule')} passed.`];
 }
 
-/** Schedules that cannot be played, and scenarios that could not be judged. */
+/** Luck, schedules that cannot be played, scenarios that could not be judged, and slow code. */
 export function warningLines(results: LabResults): readonly string[] {
   const unjudged = [...results.grades.values()].filter(({ verdict }) => verdict === 'not judged');
+  const run = results.next?.failure?.run;
+  const isUnlucky = run !== undefined && results.unlucky.get(run.scenario)?.includes(run.seed);
   return [
+    ...(isUnlucky
+      ? [
+          `${run.scenario} passed by luck, and fails with seed ${run.seed}. Your points here now include that seed.`,
+        ]
+      : []),
     ...results.saved.problems,
     ...unjudged.map(({ id, failure }) => `${id} was ${failure?.text ?? ''}`),
+    ...results.slowCode,
   ].map(plainly);
 }
 
@@ -267,7 +299,9 @@ export function doneLines(results: LabResults, usualFolder: string): readonly st
     ...(newest === undefined
       ? [`  Write the file to hand in: npx raft-lab pack${argument} --lab ${last.id}`]
       : [
-          `  More seeds: npx raft-lab grade ${folder} --lab ${ids} --seeds 50`,
+          results.isWatched
+            ? `  Many more seeds: npx raft-lab grade ${folder} --lab ${ids} --seeds 50`
+            : `  ${moreSeedsCommand(results)}${option}`,
           ...(supports(newest, 'search')
             ? [`  A longer search for bugs: npx raft-lab search ${folder} --lab ${newest.id}`]
             : []),
@@ -279,6 +313,12 @@ export function doneLines(results: LabResults, usualFolder: string): readonly st
             : []),
         ]),
   ];
+}
+
+/** Names the command that goes on with more seeds, see `more-seeds.ts`. */
+export function moreSeedsCommand({ labs }: LabChoice): string {
+  const id = labs.length === 1 ? ` ${labs[0]?.id}` : '';
+  return `More seeds, as a grading may use: npx raft-lab lab${id} --watch`;
 }
 
 /** `Playing: 12 of 110 scenarios` */

@@ -31,55 +31,27 @@ import type { MainFile } from '../../run/lab-kinds.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
 import { type Failure, failuresOf } from '../../run/report/failures.ts';
-import { shellWord } from '../../run/report/replay-hint.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { labsOfSchedule } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { type FlightTraces, PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
+import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
 import type { Workload } from './batch.ts';
+import { findUnlucky, moreSeedsOf, seedJobs } from './more-seeds.ts';
 import { nextFailure } from './next-failure.ts';
 import { type PathStep, pathOf } from './path.ts';
 import {
-  choiceOptions,
   doneLabs,
   failedOf,
   type LabChoice,
   type LabResults,
   noResults,
+  replayable,
   runCount,
   stopText,
 } from './results.ts';
-import { ifKilled, type JobRunner, killedGrade, type Workers } from './runner.ts';
-
-/** Stores the failure that a round ends with, and has those of earlier rounds. */
-export interface FailureKeeper {
-  /** Returns the failure with the path of its picture, if it has one. */
-  withPicture(failure: FailureDetails, traces: FlightTraces): Promise<FailureDetails>;
-  /** Saves the run that a search has found as a test. Returns a sentence about that. */
-  keep(traced: TracedFailure, folder: string): Promise<string | null>;
-  /** Reads the runs that were saved as tests. A browser has none. */
-  saved?(folder: string): Promise<SavedSchedules>;
-}
-
-export interface RoundOptions {
-  readonly workers: Pick<Workers, 'open'>;
-  readonly keeper?: FailureKeeper;
-  /** The results of the round before, whether it ended or not. */
-  readonly before?: LabResults | undefined;
-  /** The file that has changed since then. */
-  readonly changed?: string | undefined;
-  /** Ends the round with its reason. */
-  readonly signal: AbortSignal;
-  /** See `student/type-check/type-errors.ts`. Without it, types are not checked. */
-  typeErrors?(
-    folder: string,
-    signal: AbortSignal,
-    mains: readonly MainFile[],
-  ): Promise<readonly string[]>;
-  /** Lets `play` end early, see {@link stopText}. The other jobs go on until the signal ends them. */
-  readonly mayStop?: boolean;
-  onResults?(results: LabResults): void;
-}
+import type { RoundOptions } from './round-options.ts';
+import { ifKilled, type JobRunner, killedGrade } from './runner.ts';
+import { slowCodeLines, type TimeSpent } from './time-spent.ts';
 
 export class LabRound {
   readonly #options: RoundOptions;
@@ -88,6 +60,7 @@ export class LabRound {
   /** The scenarios that had to be killed. They are not played again to describe them. */
   readonly #killed = new Set<string>();
   readonly #workloads = new Map<string, Workload>();
+  readonly #spent: TimeSpent[] = [];
   #results: LabResults;
   #runner: JobRunner | null = null;
   #traced: TracedFailure | null = null;
@@ -105,7 +78,8 @@ export class LabRound {
     this.#path = choice.labs.flatMap((lab) => pathOf(lab, choice.isWhole));
     const known = [...(before?.passedBefore ?? []), ...(before?.grades.keys() ?? [])];
     const passed = known.filter((id) => (before?.grades.get(id)?.verdict ?? 'passed') === 'passed');
-    this.#results = { ...noResults(choice), changed, passedBefore: new Set(passed) };
+    const { unlucky } = before ?? noResults(choice);
+    this.#results = { ...noResults(choice), changed, passedBefore: new Set(passed), unlucky };
   }
 
   get results(): LabResults {
@@ -124,7 +98,42 @@ export class LabRound {
       this.#update({ problem: error.message });
     }
     signal.throwIfAborted();
+    this.#update({ isPlaying: false, slowCode: slowCodeLines(this.#spent) });
+  }
+
+  /**
+   * Follows {@link play}, and plays more seeds of the labs that have passed. A scenario keeps a seed that fails, also in
+   * later rounds, and becomes the next thing.
+   *
+   * @returns Whether a seed has failed.
+   */
+  async playMoreSeeds(): Promise<boolean> {
+    const [runner, results] = [this.#runner, this.#results];
+    if (runner === null) return false;
+    const runs = moreSeedsOf(results).flatMap(({ seeds }) => seeds).length;
+    for (const [file, used] of this.#workloads) this.#workloads.set(file, { ...used, runs });
+    const found = await findUnlucky(results, {
+      size: runner.size,
+      do: (lab, jobs) => this.#do(runner, lab, jobs),
+      onProgress: (moreSeeds) => this.#update({ moreSeeds }),
+    });
+    const step = this.#path.find(({ scenarios }) =>
+      scenarios.some((one) => one === found?.scenario),
+    );
+    if (found === undefined || step === undefined) return false;
+    const { id } = found.scenario;
+    const seeds = new Set([...(results.unlucky.get(id) ?? []), ...found.seeds]);
+    const unlucky = new Map(results.unlucky).set(id, [...seeds]);
+    this.#update({ unlucky, moreSeeds: null, isPlaying: true });
+    this.#plays.delete(id);
+    const grade = await this.#grade(runner, step.lab, found.scenario);
+    if (grade.verdict !== 'passed') {
+      await this.#focus(runner, step, grade);
+      await this.#finishReport(runner);
+      await this.#keepFinding();
+    }
     this.#update({ isPlaying: false });
+    return grade.verdict !== 'passed';
   }
 
   /** Waits for the type errors. {@link play} does not, so they delay no verdict. */
@@ -228,9 +237,11 @@ export class LabRound {
   /** Plays a scenario, at most once in a round. */
   #grade(runner: JobRunner, lab: Lab, scenario: Scenario, isBrief = false): Promise<ScenarioGrade> {
     const { id } = scenario;
+    const own = playJobs(scenario, { isBrief, checksDeterminism: true });
+    const jobs = [...own, ...seedJobs(scenario, this.#results.unlucky.get(id) ?? [])];
     const played =
       this.#plays.get(id) ??
-      this.#do(runner, lab, playJobs(scenario, { isBrief, checksDeterminism: true }))
+      this.#do(runner, lab, jobs)
         .then((reports) => gradeOf(scenario, reports))
         .catch(
           ifKilled((killed) => {
@@ -299,7 +310,7 @@ export class LabRound {
     const [failed] = failuresOf([grade]);
     const show = (failure: FailureDetails | null): void =>
       this.#update({
-        next: { lab, step, grade, failure: failure && this.#replayable(lab, failure) },
+        next: { lab, step, grade, failure: failure && replayable(lab, failure, this.#results) },
       });
     this.#traced = null;
     if (failed === undefined) return show(null);
@@ -325,14 +336,6 @@ export class LabRound {
       diagnosisOf,
       ifKilled(() => []),
     );
-  }
-
-  /** With `--past` or `--raft own`, only `lab` can play the run again. */
-  #replayable(lab: Lab, failure: FailureDetails): FailureDetails {
-    const options = choiceOptions(this.#results);
-    if (options === '' || kindOf(lab).form === 'module') return failure;
-    const command = `npx raft-lab lab ${lab.id} --test ${failure.scenario.id}${options}`;
-    return { ...failure, replay: `${command} --folder ${shellWord(this.#results.folder)}` };
   }
 
   /** Adds the explanation and the picture. */
@@ -373,7 +376,11 @@ export class LabRound {
     if (first === undefined) return [];
     const { past, onOwnRaft = false } = this.#results;
     const batch = { lab: lab.id, jobs, past, onOwnRaft, privateScripts: privateScriptsOf([lab]) };
-    return await runner.do({ ...batch, workload: this.#workload(lab) }, first.kind !== 'play');
+    const isPlay = first.kind === 'play';
+    const reports = await runner.do({ ...batch, workload: this.#workload(lab) }, !isPlay);
+    const spent = reports[0]?.spent;
+    if (spent && isPlay && this.#results.isPlaying) this.#spent.push(spent);
+    return reports;
   }
 
   #workload(lab: Lab): Workload {

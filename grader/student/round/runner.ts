@@ -9,6 +9,7 @@ import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { type RunResult, resultWithoutRun, type Verdict } from '../../run/verdict.ts';
 import type { RoundBatch, Workload } from './batch.ts';
+import type { TimedReport } from './time-spent.ts';
 
 /** Runs jobs on one version of the student's code. */
 export interface JobRunner {
@@ -19,7 +20,7 @@ export interface JobRunner {
    *
    * @throws KilledJob, or SubmissionError if the code cannot be loaded.
    */
-  do(batch: RoundBatch, urgent?: boolean): Promise<readonly JobReport[]>;
+  do(batch: RoundBatch, urgent?: boolean): Promise<readonly TimedReport[]>;
 }
 
 export interface Workers {

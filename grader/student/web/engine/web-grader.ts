@@ -7,7 +7,8 @@ import type { FailureDetails } from '../../../run/report/failure-text.ts';
 import { SubmissionError } from '../../../run/submission-error.ts';
 import { type Flight, type FlightTraces, flightOf } from '../../../viewer/recorder/flight.ts';
 import { type LabResults, labsBefore } from '../../round/results.ts';
-import { type FailureKeeper, LabRound } from '../../round/round.ts';
+import { LabRound } from '../../round/round.ts';
+import type { FailureKeeper } from '../../round/round-options.ts';
 import { type JobRunner, pooledRunner } from '../../round/runner.ts';
 import type { LabSiteData, SourceFiles } from '../lab-site.ts';
 import type { TlaLab } from '../tla/tla-lab.ts';
@@ -68,7 +69,7 @@ export class WebGrader {
   }
 
   /**
-   * Plays a lab, and then the earlier labs briefly. It drops the round before.
+   * Plays a lab, the earlier labs briefly, and more seeds if the lab has passed. It drops the round before.
    *
    * @param tla - The judge of a lab with a module.
    */
@@ -86,7 +87,7 @@ export class WebGrader {
       isWhole: true,
       past: [],
     };
-    this.#round = new LabRound(choice, {
+    const round = new LabRound(choice, {
       workers: {
         open: async () => {
           this.#refuseAfterCrash();
@@ -100,16 +101,18 @@ export class WebGrader {
         this.#results.value = results;
       },
     });
+    this.#round = round;
     this.#flight.value = null;
     this.#fault.value = null;
     // A browser may discard a hidden tab.
     markPlaying(!document.hidden);
     try {
-      await this.#round.play(this.#first);
+      await round.play(this.#first);
+      markPlaying(false);
+      await round.playMoreSeeds();
     } catch (error) {
       if (!running.signal.aborted) this.#fail(error);
     }
-    if (!running.signal.aborted) markPlaying(false);
   }
 
   /** The report of any scenario of this round; `null` if it has no failed run, or if the round is dropped meanwhile. */

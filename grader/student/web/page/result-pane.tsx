@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../../run/report/words.ts';
 import { promisedText } from '../../round/first-steps.ts';
+import { moreSeedsText } from '../../round/more-seeds.ts';
 import {
   brokenLabLines,
   isPassed,
@@ -99,6 +100,7 @@ function NextToDo({ bench, results }: ResultsProps) {
   if (picked !== undefined && picked.verdict !== 'passed')
     return <PickedReport bench={bench} grade={picked} />;
   const notes = [...brokenLabLines(results), ...warningLines(results)];
+  const moreSeeds = moreSeedsText(results);
   return (
     <>
       {picked !== undefined && (
@@ -112,6 +114,7 @@ function NextToDo({ bench, results }: ResultsProps) {
       ) : (
         <NextFailure bench={bench} results={results} />
       )}
+      {moreSeeds !== null && <p class="quiet">{moreSeeds}</p>}
       {notes.map((note) => (
         <p key={note} class="quiet">
           {note}

@@ -1,0 +1,44 @@
+/** Measures where a worker of `raft-lab lab` spends the time of a batch. */
+import { performance } from 'node:perf_hooks';
+import { clone } from '../../grade/sandbox/clone.ts';
+import type { TimeSpent } from '../../student/round/time-spent.ts';
+
+export class Stopwatch {
+  #began = 0;
+  #cloneMs = 0;
+  #handlerMs: Record<string, number> = {};
+  #handler: string | null = null;
+  #called = 0;
+
+  get spent(): TimeSpent {
+    const totalMs = performance.now() - this.#began;
+    return { totalMs, cloneMs: this.#cloneMs, handlerMs: this.#handlerMs };
+  }
+
+  reset(): void {
+    this.#began = performance.now();
+    this.#cloneMs = 0;
+    this.#handlerMs = {};
+    this.#handler = null;
+  }
+
+  onCall(handler: string): void {
+    this.#handler = handler;
+    this.#called = performance.now();
+  }
+
+  readonly onReturn = (): void => {
+    if (this.#handler === null) return;
+    const before = this.#handlerMs[this.#handler] ?? 0;
+    this.#handlerMs[this.#handler] = before + performance.now() - this.#called;
+    this.#handler = null;
+  };
+
+  /** The submission's `structuredClone`. */
+  readonly clone = (value: unknown): unknown => {
+    const start = performance.now();
+    const copy = clone(value);
+    this.#cloneMs += performance.now() - start;
+    return copy;
+  };
+}

@@ -1,0 +1,104 @@
+/** Looks for luck in labs that have passed: a grading with a salt plays other seeds. */
+import type { JobReport, RunJob } from '../../grade/jobs.ts';
+import { playJobs } from '../../grade/scenario-jobs.ts';
+import { kindOf, type Lab } from '../../run/lab.ts';
+import { harmlessRulesOf } from '../../run/points.ts';
+import { counted } from '../../run/report/words.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { earnsPoints } from '../../run/verdict.ts';
+import { doneLabs, gradesOf, type LabResults, type SeedProgress } from './results.ts';
+import { ifKilled } from './runner.ts';
+
+/** Each scenario gets this many times its own number of seeds. */
+const TURNS = 5;
+
+/** Some seeds of a scenario. */
+export interface SeedBatch {
+  readonly lab: Lab;
+  readonly scenario: Scenario;
+  readonly seeds: readonly number[];
+}
+
+export interface SeedPlayer {
+  /** The number of batches that it plays at the same time. */
+  readonly size: number;
+  do(lab: Lab, jobs: readonly RunJob[]): Promise<readonly JobReport[]>;
+  onProgress(progress: SeedProgress): void;
+}
+
+/** The labs that are done, or whose only failures are excused habits. A module has no seeds. */
+export function labsForMoreSeeds(results: LabResults): readonly Lab[] {
+  const { isWhole, saved, next, labs, grades } = results;
+  const earns = ({ id }: Scenario): boolean => {
+    const failure = grades.get(id)?.failure;
+    return failure === null || (failure !== undefined && earnsPoints(failure));
+  };
+  const isHabit = isWhole && saved.failed.length === 0 && next?.grade.failure?.isExcused === true;
+  const passed = isHabit ? labs.filter((lab) => lab.scenarios.every(earns)) : doneLabs(results);
+  return passed.filter((lab) => kindOf(lab).form === 'code');
+}
+
+/** The seeds after each scenario's own. All scenarios have a turn before one has its next. */
+export function moreSeedsOf(results: LabResults): readonly SeedBatch[] {
+  return Array.from({ length: TURNS }, (_, turn) =>
+    labsForMoreSeeds(results).flatMap((lab) =>
+      lab.scenarios.map((scenario) => {
+        const seeds = playJobs(scenario).map(({ seed }) => seed + (turn + 1) * scenario.seeds);
+        return { lab, scenario, seeds };
+      }),
+    ),
+  ).flat();
+}
+
+export function seedJobs(scenario: Scenario, seeds: readonly number[]): readonly RunJob[] {
+  return seeds.flatMap((seed) => playJobs(scenario, { seeds: 1 }).map((job) => ({ ...job, seed })));
+}
+
+/** Plays {@link moreSeedsOf}, until some seeds would cost points. Returns those. */
+export async function findUnlucky(
+  results: LabResults,
+  player: SeedPlayer,
+): Promise<SeedBatch | undefined> {
+  const batches = moreSeedsOf(results);
+  const runs = batches.flatMap(({ seeds }) => seeds).length;
+  const waiting = batches.values();
+  let played = 0;
+  let found: SeedBatch | undefined;
+  async function play(): Promise<void> {
+    for (const batch of waiting) {
+      if (found !== undefined) return;
+      player.onProgress({ played, runs });
+      const seeds = await costlySeeds(batch, results, player);
+      if (seeds.length > 0) found ??= { ...batch, seeds };
+      played += batch.seeds.length;
+    }
+  }
+  // One core stays free for the student's editor.
+  await Promise.all(Array.from({ length: Math.max(player.size - 1, 1) }, play));
+  if (runs > 0 && found === undefined) player.onProgress({ played, runs });
+  return found;
+}
+
+/** The first seed that fails, except by a habit that the lab has already paid for. A killed batch does not tell which. */
+function costlySeeds(
+  { lab, scenario, seeds }: SeedBatch,
+  results: LabResults,
+  player: SeedPlayer,
+): Promise<readonly number[]> {
+  const paid = harmlessRulesOf(gradesOf(lab, results));
+  const isCostly = ({ result }: JobReport): boolean =>
+    !earnsPoints(result) || harmlessRulesOf([result]).some((rule) => !paid.includes(rule));
+  return player.do(lab, seedJobs(scenario, seeds)).then(
+    (reports) => reports.flatMap((one) => (isCostly(one) ? one.result.seed : [])).slice(0, 1),
+    ifKilled(() => seeds),
+  );
+}
+
+/** `More seeds: 120 of 855 runs played`, and the result when all have passed. */
+export function moreSeedsText({ moreSeeds }: LabResults): string | null {
+  if (moreSeeds === null) return null;
+  const { played, runs } = moreSeeds;
+  return played < runs
+    ? `More seeds: ${played} of ${counted(runs, 'run')} played`
+    : `More seeds: no new failure in ${counted(runs, 'run')}.`;
+}

@@ -1,0 +1,37 @@
+/** Tells a student whose own code makes a round slow where the time went. */
+import type { JobReport } from '../../grade/jobs.ts';
+
+/** Below this time, nobody minds the wait. In milliseconds. */
+const TOTAL_MS_MIN = 3_000;
+/** The handlers' share of the time from which they are slow. */
+const SHARE_MIN = 0.6;
+
+export interface TimeSpent {
+  readonly totalMs: number;
+  /** The time in each handler. It includes that of copying the results. */
+  readonly handlerMs: Readonly<Record<string, number>>;
+  /** The time in `structuredClone`. */
+  readonly cloneMs: number;
+}
+
+/** A worker of `lab` adds the time of a batch to its first report. */
+export type TimedReport = JobReport & { readonly spent?: TimeSpent };
+
+/** `Your handlers took 80% of the time, …` if they are slow. */
+export function slowCodeLines(batches: readonly TimeSpent[]): readonly string[] {
+  const sum = (of: (batch: TimeSpent) => number | undefined): number =>
+    batches.reduce((ms, batch) => ms + (of(batch) ?? 0), 0);
+  const totalMs = sum((batch) => batch.totalMs);
+  const names = new Set(batches.flatMap(({ handlerMs }) => Object.keys(handlerMs)));
+  const handlers = [...names].map((name) => ({ name, ms: sum((one) => one.handlerMs[name]) }));
+  const ownMs = handlers.reduce((all, { ms }) => all + ms, 0);
+  const [slowest] = handlers.toSorted((one, other) => other.ms - one.ms);
+  if (slowest === undefined || totalMs < TOTAL_MS_MIN || ownMs < SHARE_MIN * totalMs) return [];
+  const percent = (ms: number): string => `${Math.round((100 * ms) / totalMs)}%`;
+  const cloneMs = sum((batch) => batch.cloneMs);
+  const cause =
+    cloneMs > ownMs / 3
+      ? `structuredClone alone ${percent(cloneMs)}. Copy only what changes: { ...state, votedFor: id }.`
+      : `${slowest.name} alone ${percent(slowest.ms)}. Look for a deep copy of the state, or a loop over the whole log.`;
+  return [`Your handlers took ${percent(ownMs)} of the time, ${cause}`];
+}
