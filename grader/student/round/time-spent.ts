@@ -29,8 +29,9 @@ export function slowCodeLines(batches: readonly TimeSpent[]): readonly string[] 
   if (slowest === undefined || totalMs < TOTAL_MS_MIN || ownMs < SHARE_MIN * totalMs) return [];
   const percent = (ms: number): string => `${Math.round((100 * ms) / totalMs)}%`;
   const cloneMs = sum((batch) => batch.cloneMs);
+  // Checking a clone takes longer than making it.
   const cause =
-    cloneMs > ownMs / 3
+    cloneMs > ownMs / 5
       ? `structuredClone alone ${percent(cloneMs)}. Copy only what changes: { ...state, votedFor: id }.`
       : `${slowest.name} alone ${percent(slowest.ms)}. Look for a deep copy of the state, or a loop over the whole log.`;
   return [`Your handlers took ${percent(ownMs)} of the time, ${cause}`];
