@@ -3,8 +3,8 @@ import type { JobReport } from '../../grade/jobs.ts';
 
 /** Below this time, nobody minds the wait. In milliseconds. */
 const TOTAL_MS_MIN = 3_000;
-/** The handlers' share of the time from which they are slow. */
-const SHARE_MIN = 0.6;
+/** The shares of the time that are worth a word. Plain handlers can take 60%, and checking a clone costs more than making it. */
+const SHARE_MIN = { handlers: 0.8, clone: 0.1 } as const;
 
 export interface TimeSpent {
   readonly totalMs: number;
@@ -26,12 +26,12 @@ export function slowCodeLines(batches: readonly TimeSpent[]): readonly string[] 
   const handlers = [...names].map((name) => ({ name, ms: sum((one) => one.handlerMs[name]) }));
   const ownMs = handlers.reduce((all, { ms }) => all + ms, 0);
   const [slowest] = handlers.toSorted((one, other) => other.ms - one.ms);
-  if (slowest === undefined || totalMs < TOTAL_MS_MIN || ownMs < SHARE_MIN * totalMs) return [];
-  const percent = (ms: number): string => `${Math.round((100 * ms) / totalMs)}%`;
   const cloneMs = sum((batch) => batch.cloneMs);
-  // Checking a clone takes longer than making it.
-  const cause =
-    cloneMs > ownMs / 5
+  const isCloning = cloneMs >= SHARE_MIN.clone * totalMs;
+  const isSlow = isCloning || ownMs >= SHARE_MIN.handlers * totalMs;
+  if (slowest === undefined || totalMs < TOTAL_MS_MIN || !isSlow) return [];
+  const percent = (ms: number): string => `${Math.round((100 * ms) / totalMs)}%`;
+  const cause = isCloning
       ? `structuredClone alone ${percent(cloneMs)}. Copy only what changes: { ...state, votedFor: id }.`
       : `${slowest.name} alone ${percent(slowest.ms)}. Look for a deep copy of the state, or a loop over the whole log.`;
   return [`Your handlers took ${percent(ownMs)} of the time, ${cause}`];
