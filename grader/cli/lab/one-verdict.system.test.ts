@@ -26,6 +26,19 @@ it('the console of lab prints values as Node.js does, until the code silences it
   expect(printed.slice(2)).toEqual([expect.stringMatching(/: 1: \{ a: Set\(1\) \{ 2 \} \}$/)]);
 });
 
+it('a worker of lab measures the handlers and structuredClone', async () => {
+  const raft = `import { raft as right } from './stubs.ts';
+export const raft = { ...right, heartbeatTimeout: (state, env) => right.heartbeatTimeout(structuredClone(state), env) };`;
+  const runner = await workers.open(
+    await withRaft('reference', raft),
+    new AbortController().signal,
+  );
+  const jobs = [{ kind: 'play', scenario: '2A.6', seed: 1, checkDeterminism: false }] as const;
+  const [report] = await runner.do({ lab: '2A', jobs, workload: { file: 'raft.ts', runs: 1 } });
+  expect(report?.spent?.cloneMs).toBeGreaterThan(0);
+  expect(report?.spent?.handlerMs['heartbeatTimeout']).toBeGreaterThan(0);
+});
+
 /** The reference with a silenced console, `-0` for every 0, and a log that its state has three times. */
 const UNUSUAL = `import { raft as right } from './stubs.ts';
 console.log = () => {};

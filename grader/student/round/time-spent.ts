@@ -3,7 +3,7 @@ import type { JobReport } from '../../grade/jobs.ts';
 
 /** Below this time, nobody minds the wait. In milliseconds. */
 const TOTAL_MS_MIN = 3_000;
-/** The shares of the time that are worth a word. Plain handlers can take 60%, and checking a clone costs more than making it. */
+/** The shares of the time that are worth a word. Checking a clone costs more than making it. */
 const SHARE_MIN = { handlers: 0.8, clone: 0.1 } as const;
 
 export interface TimeSpent {
@@ -30,9 +30,10 @@ export function slowCodeLines(batches: readonly TimeSpent[]): readonly string[] 
   const isCloning = cloneMs >= SHARE_MIN.clone * totalMs;
   const isSlow = isCloning || ownMs >= SHARE_MIN.handlers * totalMs;
   if (slowest === undefined || totalMs < TOTAL_MS_MIN || !isSlow) return [];
-  const percent = (ms: number): string => `${Math.round((100 * ms) / totalMs)}%`;
+  // The times are estimates from a sample of the calls.
+  const percent = (ms: number): string => `${Math.min(Math.round((100 * ms) / totalMs), 99)}%`;
   const cause = isCloning
-      ? `structuredClone alone ${percent(cloneMs)}. Copy only what changes: { ...state, votedFor: id }.`
-      : `${slowest.name} alone ${percent(slowest.ms)}. Look for a deep copy of the state, or a loop over the whole log.`;
+    ? `structuredClone alone ${percent(cloneMs)}. Copy only what changes: { ...state, votedFor: id }.`
+    : `${slowest.name} alone ${percent(slowest.ms)}. Look for a deep copy of the state, or a loop over the whole log.`;
   return [`Your handlers took ${percent(ownMs)} of the time, ${cause}`];
 }
