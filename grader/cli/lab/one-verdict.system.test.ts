@@ -9,7 +9,7 @@ vi.mock('node:crypto', async (original) => ({ ...(await original<object>()), ran
 const workers = await inWorkers(1);
 afterAll(() => workers.close());
 
-it.each(RULE_CASES)('in lab, %s is %s', async (...one) => {
+it.for(RULE_CASES)('in lab, %s is %s', async (one) => {
   const { problem, grades } = await inLab(
     workers,
     await withRaft('skeleton', raftFor(one)),

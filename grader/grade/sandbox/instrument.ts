@@ -80,15 +80,18 @@ export function instrument(
   const tick = `++${ticks}>${TICKS_PER_CALL_MAX}&&${stop}()`;
   // The call to `isFull` can itself overflow the stack. The original error then counts as a stack overflow.
   const note = `const before=${full};${full}=${thrown};if(!${isFull}(${thrown}))${full}=before`;
+  // Each start has a console of its own. So `console.log = …` works, and servers share nothing through it.
+  const [shared, copy] = /\bconsole\b/.test(script)
+    ? [`const ${own}console=console;`, `let console={...${own}console};`]
+    : ['', ''];
   const head: Patch = {
     at: 0,
     // The functions are outside of the script, whose own `Error` could replace the built-in one.
     text:
       `(()=>{const ${stop}=()=>{const error=new Error(${JSON.stringify(endlessLoopText())});` +
       `error.name="EndlessLoop";throw error},${isFull}=(error)=>error instanceof RangeError&&` +
-      `error.message===${JSON.stringify(FULL_STACK_TEXT)},${own}console=console;` +
-      // Each start has a console of its own. So `console.log = …` works, and servers share nothing through it.
-      `return function(){"use strict";let console={...${own}console},${ticks}=0,${full}=null,${variables};`,
+      `error.message===${JSON.stringify(FULL_STACK_TEXT)};${shared}` +
+      `return function(){"use strict";${copy}let ${ticks}=0,${full}=null,${variables};`,
   };
   const patches = [
     head,
