@@ -16,6 +16,7 @@ import { KitFault } from '../../run/installation-error.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { BatchHandler, JobBatch } from '../../student/round/batch.ts';
 import type { TimedReport } from '../../student/round/time-spent.ts';
+import { RunHash } from '../../trace/hash.ts';
 import { type LabBundles, loadBundles } from './lab-code.ts';
 import { Stopwatch } from './stopwatch.ts';
 
@@ -56,6 +57,8 @@ const print: ConsoleCall = (method, values) => {
 
 /** Serves jobs until standard input ends. */
 export async function serveLabJobs(): Promise<void> {
+  // Warms up hashing, which is ten times slower in V8 if it first runs after the lockdown.
+  new RunHash().digest();
   await lockDown({ console: consoleWith(print), structuredClone: stopwatch.clone });
   const reader = new FrameReader(null);
   let server: JobServer | null = null;

@@ -9,7 +9,6 @@
  * `instrument.ts` and the process limits handle those. Also, no host code with its own state runs on a submission's
  * stack.
  */
-import { RunHash } from '../../trace/hash.ts';
 import { GLOBAL_NAMES } from './built-in-names.ts';
 import { fixBuiltIns, ownGlobals, restoreProvided, scoped } from './built-ins.ts';
 import type { Bundle } from './bundle.ts';
@@ -31,8 +30,6 @@ let provided: OwnGlobals | null = null;
 export async function lockDown(globals: OwnGlobals = {}): Promise<void> {
   if (provided !== null) return;
   provided = { console: consoleWith(() => {}), structuredClone: clone, ...globals };
-  // Warms up hashing, which is ten times slower in V8 if it first runs after the lockdown.
-  new RunHash().digest();
   const { SuppressedError } = fixBuiltIns();
   // SES replaces the global `Error`.
   const RealError = Error;

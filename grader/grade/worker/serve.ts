@@ -11,6 +11,7 @@ import { KitFault } from '../../run/installation-error.ts';
 import { fileOf, type Lab, RAFT_FILE } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
+import { RunHash } from '../../trace/hash.ts';
 import {
   isEndlessLoop,
   type JobRequest,
@@ -69,6 +70,8 @@ async function openContext(
   const { main = RAFT_FILE, bundle, beside, sandbox } = rafts;
   const confined = sandbox !== 'none';
   const options = { confined, copied: true };
+  // Warms up hashing, which is ten times slower in V8 if it first runs after the lockdown.
+  new RunHash().digest();
   if (confined) await lockDown();
   writeFrame(REPORTS, READY);
   try {
