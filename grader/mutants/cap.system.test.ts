@@ -20,11 +20,13 @@ it.each([
 ] as const)('%s fails %s without a cap, and is told why', async (habit, id, rule) => {
   const lab = labWith(labs, id);
   const scenario = (await graderOf(safeHabits[habit], lab))(scenarioIn(labs, id), 1);
-  const run = scenario.violation ?? expect.fail('no rule was broken');
-  expect(run.rule?.id).toBe(rule);
+  const run = scenario.failure ?? expect.fail('the scenario passed');
+  expect(run.harmless ?? [run.rule?.id]).toEqual([rule]);
   expect(gradeLab(lab, [scenario]).cap).toBe(null);
   const why = /loses no data, so it does not cap.*below commitIndex.*scripted leaders/;
-  expect(failureText({ scenario, run, replay: null }).join('\n')).toMatch(why);
+  // If the run goes on and stalls, the report names the rule as a possible cause.
+  const told = run.rule === null ? `may be its cause: ${rule}.` : why;
+  expect(failureText({ scenario, run, replay: null }).join('\n')).toMatch(told);
   expect(hintsFor(rule)[0]?.join('\n')).toMatch(why);
 });
 
@@ -96,7 +98,8 @@ it.each([
   ['2E.23', safeHabits['resumes-as-leader']],
   ['2E.13', mutant('deaf-to-a-newer-leader')],
 ])('%s takes no old leader for a new one after a harmless violation', async (id, raft) => {
-  expect((await gradeOf(raft, id)).violation?.rule?.caps).toBe(false);
+  const { violation, harmless = [] } = await gradeOf(raft, id);
+  expect(violation === null ? harmless.length > 0 : violation.rule?.caps === false).toBe(true);
 });
 
 it('a search plays a cluster of one, however small its budget is', async () => {

@@ -156,7 +156,9 @@ function adviceLines(
     sameRuleCount(results) >= HIDING_SCENARIOS &&
     withHarmlessParts(lab.properties).some(({ id }) => id === rule);
   const isScenario = failure !== null && (failure.replay !== null || kindOf(lab).form === 'module');
-  const isCut = size !== null && isScenario && lab.scenarios.length > 1;
+  // `--test` would play only the scenario's own seeds.
+  const isUnlucky = results.unlucky.has(grade.id);
+  const isCut = size !== null && isScenario && !isUnlucky && lab.scenarios.length > 1;
   const without = choiceOptions(results);
   const others = results.stopped === null ? otherFailureLines(results) : [];
   const isLuckOpen = !results.isWatched && labsForMoreSeeds(results).includes(lab);

@@ -47,12 +47,19 @@ export type LabAnswer =
   | { readonly kind: 'unloadable'; readonly text: string }
   | WorkerFault;
 
+const LINE_METHODS = ['log', 'info', 'warn', 'error', 'debug', 'group'];
+
 const stopwatch = new Stopwatch();
 
 /** Node's own formatter does not recognize a frozen `Map`, `Set` or `Error`. Discarded output is never formatted. */
 const print: ConsoleCall = (method, values) => {
-  const isLine = ['log', 'info', 'warn', 'error', 'debug'].includes(method);
-  printCall(method, isLine ? ['%s', { toString: () => format(...values) }] : values);
+  const line = (shown: readonly unknown[]): unknown[] => [
+    '%s',
+    { toString: () => format(...shown) },
+  ];
+  if (method === 'assert') printCall(method, [values[0], ...line(values.slice(1))]);
+  else if (method === 'trace' || method === 'dir') printCall('log', line(values));
+  else printCall(method, LINE_METHODS.includes(method) ? line(values) : values);
 };
 
 /** Serves jobs until standard input ends. */

@@ -6,6 +6,7 @@ import { moreSeedsText } from './more-seeds.ts';
 import { doneLabs, warningLines } from './results.ts';
 import { LabRound } from './round.ts';
 import type { RoundOptions } from './round-options.ts';
+import { KilledJob } from './runner.ts';
 
 /** Two scenarios with three seeds each. */
 const scenarios = lab2A.scenarios
@@ -67,7 +68,7 @@ it('a seed that fails has a replay command, and is played first after the next s
 
   const again = roundWith({ '2A.7/8': STALL }, { before });
   await again.round.play(before.next?.grade.id);
-  expect(again.played.slice(0, 4)).toEqual(['2A.7/1', '2A.7/2', '2A.7/3', '2A.7/8']);
+  expect(again.played.slice(0, 4)).toEqual(['2A.7/8', '2A.7/1', '2A.7/2', '2A.7/3']);
   expect(again.round.results.next?.failure?.run.seed).toBe(8);
   await again.round.playMoreSeeds();
   expect(again.played).toHaveLength(7);
@@ -82,6 +83,30 @@ it.each([
   await round.play();
   expect(await round.playMoreSeeds()).toBe(isNews);
   expect(round.results.next?.grade.id).toBe(isNews ? '2A.7' : '2A.6');
+});
+
+it('a new habit is shown, although its scenario has another with its own seeds', async () => {
+  const { round } = roundWith({ '2A.6/1': habit('one'), '2A.6/5': habit('other') });
+  await round.play();
+  await round.playMoreSeeds();
+  expect(warningLines(round.results)[0]).toContain('fails with seed 5');
+});
+
+it.each([
+  ['a kill that does not repeat', 'killed', 1, 30],
+  ['the end of their time', 'not played', Infinity, 6],
+] as const)('%s blames no seed', async (_, unfinished, times, runs) => {
+  let kills = 0;
+  const { round } = roundWith({
+    get '2A.6/7'() {
+      if (kills++ < times) throw new KilledJob('out of budget', 'slow', undefined, unfinished);
+      return {};
+    },
+  });
+  await round.play();
+  expect(await round.playMoreSeeds()).toBe(false);
+  expect(round.results.unlucky.size).toBe(0);
+  expect(moreSeedsText(round.results)).toBe(`More seeds: no new failure in ${runs} runs.`);
 });
 
 it('a save stops them', async () => {

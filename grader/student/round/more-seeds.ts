@@ -54,7 +54,7 @@ export function seedJobs(scenario: Scenario, seeds: readonly number[]): readonly
   return seeds.flatMap((seed) => playJobs(scenario, { seeds: 1 }).map((job) => ({ ...job, seed })));
 }
 
-/** Plays {@link moreSeedsOf}, until some seeds would cost points. Returns those. */
+/** Plays {@link moreSeedsOf}, until some seeds would cost points or the time is used up. Returns those seeds. */
 export async function findUnlucky(
   results: LabResults,
   player: SeedPlayer,
@@ -69,29 +69,36 @@ export async function findUnlucky(
       if (found !== undefined) return;
       player.onProgress({ played, runs });
       const seeds = await costlySeeds(batch, results, player);
+      if (seeds === null) return;
       if (seeds.length > 0) found ??= { ...batch, seeds };
       played += batch.seeds.length;
     }
   }
   // One core stays free for the student's editor.
   await Promise.all(Array.from({ length: Math.max(player.size - 1, 1) }, play));
-  if (runs > 0 && found === undefined) player.onProgress({ played, runs });
+  if (runs > 0 && found === undefined) player.onProgress({ played, runs: played });
   return found;
 }
 
-/** The first seed that fails, except by a habit that the lab has already paid for. A killed batch does not tell which. */
+/**
+ * The first seed that fails, except by a habit that the lab has already paid for; `null` if the time is used up. A killed
+ * batch gets a second try, because the machine may have been busy. It does not tell which seed is to blame.
+ */
 function costlySeeds(
   { lab, scenario, seeds }: SeedBatch,
   results: LabResults,
   player: SeedPlayer,
-): Promise<readonly number[]> {
+): Promise<readonly number[] | null> {
   const paid = harmlessRulesOf(gradesOf(lab, results));
   const isCostly = ({ result }: JobReport): boolean =>
     !earnsPoints(result) || harmlessRulesOf([result]).some((rule) => !paid.includes(rule));
-  return player.do(lab, seedJobs(scenario, seeds)).then(
-    (reports) => reports.flatMap((one) => (isCostly(one) ? one.result.seed : [])).slice(0, 1),
-    ifKilled(() => seeds),
-  );
+  const play = (): Promise<readonly JobReport[]> => player.do(lab, seedJobs(scenario, seeds));
+  return play()
+    .catch(ifKilled(play))
+    .then(
+      (reports) => reports.flatMap((one) => (isCostly(one) ? one.result.seed : [])).slice(0, 1),
+      ifKilled(({ unfinished }) => (unfinished === 'not played' ? null : seeds)),
+    );
 }
 
 /** `More seeds: 120 of 855 runs played`, and the result when all have passed. */

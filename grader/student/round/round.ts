@@ -238,7 +238,8 @@ export class LabRound {
   #grade(runner: JobRunner, lab: Lab, scenario: Scenario, isBrief = false): Promise<ScenarioGrade> {
     const { id } = scenario;
     const own = playJobs(scenario, { isBrief, checksDeterminism: true });
-    const jobs = [...own, ...seedJobs(scenario, this.#results.unlucky.get(id) ?? [])];
+    // The report shows the first run that fails.
+    const jobs = [...seedJobs(scenario, this.#results.unlucky.get(id) ?? []), ...own];
     const played =
       this.#plays.get(id) ??
       this.#do(runner, lab, jobs)

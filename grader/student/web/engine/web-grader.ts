@@ -108,8 +108,8 @@ export class WebGrader {
     markPlaying(!document.hidden);
     try {
       await round.play(this.#first);
-      markPlaying(false);
       await round.playMoreSeeds();
+      if (!running.signal.aborted) markPlaying(false);
     } catch (error) {
       if (!running.signal.aborted) this.#fail(error);
     }
