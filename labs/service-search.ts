@@ -23,6 +23,9 @@ const FAULT_WORDS: Readonly<Record<ServiceFeature, string>> = {
   reads: 'Reads go to old and new leaders.',
 };
 
+const LAZY_WORDS = `In further runs nothing happens unless the open call needs it, and calls go to the servers that know
+  the least. These runs demand no progress.`;
+
 /** Returns a lab's `search` scenario. It uses only the lab's features. */
 export function serviceSearch(
   id: string,
@@ -45,7 +48,8 @@ export function serviceSearch(
       title: 'A search finds no run that breaks a rule or leaves a call open',
       story: `The grader tries many short random runs. Packets are lost, late and repeated, timers fire at any moment,
         and apply lags. ${features.map((feature) => FAULT_WORDS[feature]).join(' ')} After each run the faults end,
-        every call must return, and a new client reads each key. A random run with real timeouts follows.`,
+        every call must return, and a new client reads each key. ${isReplicated ? LAZY_WORDS : ''} A random run with real
+        timeouts follows.`,
       search: serviceSearchOf(features, isReplicated ? STEPS.replicated : STEPS.alone),
       play: (stage) => playStorm(stage, features),
     },

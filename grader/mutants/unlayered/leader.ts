@@ -49,7 +49,8 @@ export function heartbeat(s: Draft): void {
     s.stepDown();
     return;
   }
-  state.commits = [...state.commits, state.commitIndex].slice(-PATIENCE);
+  if (s.termAt(state.commitIndex) === state.currentTerm)
+    state.commits = [...state.commits, state.commitIndex].slice(-PATIENCE);
   if (state.transfer && state.now > state.transfer.until) state.transfer = null;
   s.arm('heartbeat', HEARTBEAT_MS);
   for (const id of s.others()) replicate(s, id);
@@ -148,7 +149,9 @@ function nextConfiguration(s: Draft): Configuration | null {
   const missing = without(all, servers);
   if (missing.length > 0) return { servers: [...servers, ...missing], voters };
   if (wanted && distance(old, wanted.voters) > 0) {
-    const isReady = without(wanted.voters, old).every((id) => s.matched(id) >= (commits[0] || 1));
+    const isReady = without(wanted.voters, old).every(
+      (id) => s.matched(id) >= (commits[0] ?? Infinity),
+    );
     return isReady ? { servers, voters: [old, [...new Set(wanted.voters)]] } : null;
   }
   return unwanted.length > 0 ? { servers: without(servers, unwanted), voters } : null;

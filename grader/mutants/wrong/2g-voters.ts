@@ -189,6 +189,17 @@ export const mutants2GVoters = mutantsOf('2G', {
     source: 'dissertation §4.2.1',
     edits: learners('Math.max(goal, 1)', '1'),
   },
+  'notes-an-old-commit-index': {
+    story: `A new leader notes its commitIndex before it has committed an entry. After all voters have restarted, that is
+      the index of their snapshot, and a learner that lacks all later entries becomes a voter.`,
+    source: 'dissertation §4.2.1',
+    edits: learners("s.role === 'leader' && hasCommitted(s)", "s.role === 'leader'"),
+  },
+  'promotes-before-its-first-commit': {
+    story: `A new leader promotes a learner before it has committed an entry, and so measures it by an old commitIndex.`,
+    source: 'dissertation §4.2.1',
+    edits: joint('if (!hasCommitted(s)) return', 'if (false) return'),
+  },
   'promotion-needs-whole-log': {
     story: `A learner becomes a voter only with the whole log. Under steady load, it never does.`,
     source: 'dissertation §4.2.1',

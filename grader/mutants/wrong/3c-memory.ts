@@ -333,4 +333,17 @@ export const mutants3C = mutantsOf('3C', {
       ),
     ],
   },
+  'session-id-is-the-highest-plus-one': {
+    story: `A new session gets the highest id in the table plus one. After evictions, a client gets its old id again, and
+      a late copy of its write is executed twice.`,
+    source: 'dissertation §6.3',
+    edits: [
+      inService.sessions(
+        'const sessions = withKey(others, client, { id: clock,',
+        `const id = Math.max(0, ...pairsOf(others).map(([, one]) => one.id)) + 1;
+        const sessions = withKey(others, client, { id,`,
+      ),
+      inService.sessions('sessionId: clock }', 'sessionId: id }'),
+    ],
+  },
 });

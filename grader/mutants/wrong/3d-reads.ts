@@ -261,4 +261,41 @@ export const mutants3D = mutantsOf('3D', {
       const confirm = confirmation(body, env);`,
     ),
   },
+  'own-entry-counts-when-accepted': {
+    story: `A new leader reads as soon as Raft has accepted an entry of its term, before that entry is applied. Its
+      commitIndex may be below a write that has returned.`,
+    source: 'dissertation §6.4, step 1',
+    edits: inService.server(
+      'if (result.accepted) return { state: s,',
+      'if (result.accepted) return { state: { ...s, appliedTerm: result.term },',
+    ),
+  },
+  'repeated-round-takes-waiting-reads': {
+    story: `After a timeout, a leader starts its round again under the same number, with the reads that wait. Delayed
+      confirmations are older than these reads.`,
+    source: 'dissertation §6.4, step 3',
+    edits: [
+      ...probesByTimer(`if (s.round === null) return { state: s, effects: [] };
+      const round = { ...s.round, confirmedBy: [env.id], reads: s.nextReads.reduce(enqueue, s.round.reads) };
+      const state = { ...s, round, nextReads: [] };
+      return { state, effects: again(state, env) };`),
+      inService.reads(
+        'return { state, effects: probes(round, env) };',
+        'return { state, effects: again(state, env) };',
+      ),
+    ],
+  },
+  'next-read-keeps-the-confirmations': {
+    story: `A client's next read replaces its last one in the open round. The round gets a new number, but keeps its
+      confirmations, which are older than that read.`,
+    source: 'dissertation §6.4, step 3',
+    edits: inService.reads(
+      waitsForNextRound,
+      `if (s.round?.reads.some((one) => one.client === read.client && one.number < read.number)) {
+        const round = { ...s.round, number: s.rounds + 1, reads: enqueue(s.round.reads, read) };
+        return { state: { ...s, round, rounds: round.number }, effects: probes(round, env) };
+      }
+      ${waitsForNextRound}`,
+    ),
+  },
 });

@@ -19,11 +19,12 @@ import { rangeText } from './log-words.ts';
 import { wordsOf } from './moment-words.ts';
 import { lastIndexOf, momentsIn, type ServiceMoment } from './moments.ts';
 import { type ServiceAtEvent, serversAt } from './servers.ts';
+import { stepsOfStaleRead } from './stale-read.ts';
 import { stallIn } from './stall.ts';
 import { textLanes } from './text-lanes.ts';
 
-/** The maximum number of steps of a shortest run and of any other run, and of the changes of one step. */
-const SHOWN = { shortest: 40, last: 12, changes: 4 } as const;
+/** The maximum number of steps of a shortest run, a stale read and any other run, and of the changes of one step. */
+const SHOWN = { shortest: 40, stale: 20, last: 12, changes: 4 } as const;
 
 export interface ServiceReportOptions {
   /** `The shortest run`, or another name for a run that is told from its start. Without it, only the end is told. */
@@ -50,9 +51,12 @@ export function describeServiceRun(
   ];
   const steps = all.filter(({ isQuiet, event }) => !isQuiet || output.has(event.n));
   const news = steps.filter((moment) => !stall?.repetitions.has(moment));
-  const latest = news.slice(-SHOWN[name === undefined ? 'last' : 'shortest']);
+  const told =
+    failed !== null && cause?.kind === 'stale' && news.length > SHOWN.stale
+      ? stepsOfStaleRead(failed.call, cause.call, all)
+      : news.slice(-SHOWN[name === undefined ? 'last' : 'shortest']);
   const isKept = (moment: ServiceMoment): boolean =>
-    latest.includes(moment) ||
+    told.includes(moment) ||
     named.includes(moment) ||
     (stall === null && moment.event.n === ended.since);
   const hasTimers = ended.verdict === 'no progress' || ended.rule?.id === 'message-budget';
@@ -61,7 +65,7 @@ export function describeServiceRun(
       moment,
       hasTimers,
       // A small screen may leave out every step before the last one.
-      moment !== all.at(-1) && latest.some(({ event }) => event.n === moment.origin),
+      moment !== all.at(-1) && told.some(({ event }) => event.n === moment.origin),
     ),
     ...linesUnder(moment.event, output),
   ];

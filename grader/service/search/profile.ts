@@ -24,7 +24,7 @@ export interface ServiceProfile {
   readonly duplicate: number;
 }
 
-const SERVERS = ['s1', 's2', 's3', 's4', 's5'];
+export const SERVERS = ['s1', 's2', 's3', 's4', 's5'];
 
 export function drawProfile(random: Random, features: readonly ServiceFeature[]): ServiceProfile {
   return {
