@@ -13,7 +13,7 @@ interface JobSubjects {
 export function inOwnLanguage({ raft, service }: JobSubjects, doJob: JobHandler): JobHandler {
   return (job, watch) => {
     const report = doJob(job, watch);
-    const { text, rule, handler, verdict } = report.result;
+    const { text, rule, handler, verdict, as070 } = report.result;
     const isOfService = service !== undefined && !text.startsWith(inTheRaft(''));
     const code = isOfService ? service : raft;
     // Only code that the kit has built from Go has probes.
@@ -26,6 +26,7 @@ export function inOwnLanguage({ raft, service }: JobSubjects, doJob: JobHandler)
     const result = {
       ...report.result,
       text: spell(text),
+      ...(as070 !== undefined && { as070: spell(as070) }),
       rule: rule && { ...rule, sentence: prose(rule.sentence), paper: prose(rule.paper) },
     };
     switch (report.kind) {

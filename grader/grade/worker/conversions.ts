@@ -1,0 +1,53 @@
+/**
+ * Lets a service in Go keep the points that it had with the conversions of version 0.7.0.
+ *
+ * Its code does not show which conversions it expects. So each failed run is played again with the older ones. The
+ * choice depends only on the run, so all commands and all workers agree on it.
+ */
+import { excusing } from '../../checkers/property.ts';
+import { earnsPoints } from '../../run/verdict.ts';
+import { playService, type ServicePlayOptions } from '../../service/play.ts';
+import type { ServiceResult } from '../../service/scenario.ts';
+import type { BootedService, ServiceSubject } from '../../service/subject.ts';
+
+/** Plays a run. Returns the result that counts, and the subject that has played it. */
+export function playWithFallback<S extends { readonly as070?: () => S } & ServiceSubject>(
+  options: Omit<ServicePlayOptions, 'subject'> & { readonly subject: S },
+): { readonly played: ServiceResult; readonly subject: S } {
+  const now = { played: playService(options), subject: options.subject };
+  const subject = now.played.verdict === 'passed' ? undefined : now.subject.as070?.();
+  if (subject === undefined) return now;
+  const old = { played: playService({ ...options, subject }), subject };
+  // If both fail, the choice can change the points only through the rule, which may cap the lab.
+  const isBetter = [old, now].some(({ played }) => earnsPoints(played))
+    ? rank(old.played) > rank(now.played)
+    : old.played.rule?.id !== now.played.rule?.id && returns(options, old) > returns(options, now);
+  return isBetter ? { played: { ...old.played, as070: now.played.text }, subject } : now;
+}
+
+function rank(played: ServiceResult): number {
+  return earnsPoints(played) ? -(played.harmless?.length ?? 0) : -Infinity;
+}
+
+/** Counts the operations that return before the first failure. The wrong conversions make a service fail earlier. */
+function returns(
+  options: ServicePlayOptions,
+  { played, subject }: { readonly played: ServiceResult; readonly subject: ServiceSubject },
+): number {
+  let count = 0;
+  const watched = ({ client, ...booted }: BootedService): BootedService => {
+    const receive: typeof client.receive = (...inputs) => {
+      const step = client.receive(...inputs);
+      if (step.effects.some(({ type }) => type === 'return')) count++;
+      return step;
+    };
+    return { ...booted, client: { ...client, receive } };
+  };
+  const counting = (plain: ServiceSubject): ServiceSubject => ({
+    ...plain,
+    boot: (node) => watched(plain.boot(node)),
+    forRun: () => counting(plain.forRun?.() ?? plain),
+  });
+  playService({ ...options, subject: counting(subject), excuse: excusing(played.harmless) });
+  return count;
+}
