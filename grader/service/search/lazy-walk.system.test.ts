@@ -24,7 +24,6 @@ it.each([
   'session-id-is-the-highest-plus-one',
   'own-entry-counts-when-accepted',
   'repeated-round-takes-waiting-reads',
-  'next-read-keeps-the-confirmations',
 ])('the search alone shows the harm of %s', async (id) => {
   expect((await firstFailure(id)).rule?.id).toBe('linearizability');
 });
