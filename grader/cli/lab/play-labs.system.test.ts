@@ -50,6 +50,8 @@ describe('a lab', () => {
         The servers at the end of this run:
           server  role      term  vote  commitIndex  timers    log
           s1      follower  3     s3    0            election  1–3 (terms 1, 1, 1)
+        A violation of this rule is unsafe, so it caps your points. The winner can lack a committed entry,
+        and deletes it from the other logs.
         About this scenario: npx raft-lab hint 2B.14
         Play it again:
           npx raft-lab grade skeleton --scenario 2B.14 --seed 1 --seeds 1 --trace trace.jsonl
@@ -196,6 +198,8 @@ describe('saved schedules', () => {
           Cause: s1 treats this as true, but it is false:
             the server has not voted for another candidate in this term (VoteFree in Raft.tla).
             state.currentTerm = 1, state.votedFor = s2, m.term = 1, m.from = s3
+        A violation of this rule is unsafe, so it caps your points. Two candidates can both count this
+        server and win the term. They then commit different commands at one index.
         See it in your browser: out/schedules-two-votes.html
 
       1 of 1 scenario passed.
