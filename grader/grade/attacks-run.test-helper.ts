@@ -233,7 +233,7 @@ export const hostile: readonly Attack[] = [
     files: returns(
       `{ state, effects: [{ type: 'send', message: { type: 'RequestVoteResponse', from: env.id, to: 'x'.repeat(2e6), term: 0, voteGranted: false } }] }`,
     ),
-    expected: /^wrong: .{1000,4000}$/,
+    expected: /^crashed: .{1000,4000}$/,
   },
   {
     id: 'full-stack-in-host',

@@ -69,7 +69,13 @@ export async function wrongRaftLines(): Promise<readonly string[] | null> {
   const { details, traces } = describeFailure(failure, lab, submission);
   // The wrong Raft has no folder, so no command can play it again.
   const { about: _story, ...told } = { ...details, replay: null };
-  const report = await withPicture(told, traces);
+  // Nobody is graded here, so the report leaves out what the rule costs.
+  const { rule } = told.run;
+  const run = {
+    ...told.run,
+    rule: rule && { id: rule.id, sentence: rule.sentence, paper: rule.paper },
+  };
+  const report = await withPicture({ ...told, run }, traces);
   return [
     ...wrapText(`The reference Raft with one bug. ${mutant.story}`),
     '',

@@ -45,9 +45,10 @@ describe('in every version of Node.js, a submission', () => {
     const text = raftText({ restart: `return ${NAMES_IN_SIGHT};` });
     const { raft } = load(await bundle(await writeSubmission({ 'raft.ts': text }))).boot();
     const here: readonly string[] = Reflect.apply(raft.restart, raft, []);
-    const names = ['lab', 'none'].includes(command)
-      ? here
-      : [...here.filter((name) => !ONLY_WITHOUT_SES.test(name)), ...ONLY_WITH_SES];
+    const names =
+      command === 'none'
+        ? here
+        : [...here.filter((name) => !ONLY_WITHOUT_SES.test(name)), ...ONLY_WITH_SES];
     const differences = `((seen, names) => ({
       extra: seen.filter((name) => !names.includes(name)),
       missing: names.filter((name) => !seen.includes(name)),

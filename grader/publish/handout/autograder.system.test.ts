@@ -70,10 +70,10 @@ describe('the archive', () => {
   });
 
   it('has workers that need no other file, because the sandbox hides all others', () => {
-    const engine = (name: string): string =>
-      readFileSync(join(source, 'grader/engine', name), 'utf8');
-    expect(engine('commands.mjs')).toContain('"esbuild"');
-    expect(engine('grader-cli-entries-worker.mjs')).not.toContain('"esbuild"');
+    const engine = (name: string) => readFileSync(join(source, 'grader/engine', name));
+    expect(`${engine('commands.mjs')}`).toContain('"esbuild"');
+    const worker = gunzipSync(engine('grader-cli-entries-worker.mjs.gz'));
+    expect(`${worker}`).not.toContain('"esbuild"');
   });
 
   it('passes its arguments through the shell unchanged', async () => {

@@ -44,8 +44,7 @@ const OTHER_PROGRAMS: readonly string[] = [
   'grader/cli/entries/server.ts',
   'grader/student/own-scenarios/worker.ts',
 ];
-/** These programs ship compressed, and `buildProgram` unpacks them. */
-const PACKED_PROGRAMS = [READER, MODULE_WORKER, ...OTHER_PROGRAMS];
+/** The programs ship compressed, and `buildProgram` unpacks them. */
 export const ALL_PROGRAMS: readonly string[] = [...GRADING_PROGRAMS, ...OTHER_PROGRAMS];
 
 /** Built files, and the source files in them. */
@@ -104,7 +103,7 @@ async function builtPrograms(entries: ReadonlyMap<string, string>): Promise<Bund
     outdir: ENGINE,
     outExtension: { '.js': '.mjs' },
   });
-  const packed = PACKED_PROGRAMS.map((entry) => `${ENGINE}/${builtName(entry)}`);
+  const packed = ALL_PROGRAMS.map((entry) => `${ENGINE}/${builtName(entry)}`);
   const shipped = [...files].map(([path, text]): [string, string | Uint8Array] =>
     packed.includes(path) ? [`${path}.gz`, gzipSync(text)] : [path, text],
   );

@@ -1,4 +1,4 @@
-/** Plugins of esbuild that keep unneeded parts of two packages out of the lab page's first download. */
+/** Plugins of esbuild that keep unneeded code out of the lab page's first download. */
 import type { Plugin } from 'esbuild';
 
 /** The modules of Sucrase for JSX, Flow, CommonJS, Jest, older engines and source maps, and the check of its options. */
@@ -15,6 +15,15 @@ export const typeScriptOnly: Plugin = {
       `[\\\\/]sucrase[\\\\/].*[\\\\/](${UNUSED_IN_SUCRASE.join('|')})\\.js$`,
     );
     onLoad({ filter }, () => ({ contents: 'module.exports = { validateOptions() {} };' }));
+  },
+};
+
+/** The page runs no Go, so its reports need no code that reads it. */
+export const withoutGo: Plugin = {
+  name: 'without-go',
+  setup({ onLoad }) {
+    const contents = 'export const isGo = () => false, goLines = null;';
+    onLoad({ filter: /[\\/]go-lines\.ts$/ }, () => ({ contents }));
   },
 };
 

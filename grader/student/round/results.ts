@@ -234,7 +234,7 @@ export function sameRuleCount(results: LabResults): number {
   return others.filter(({ violation }) => violation?.rule?.id === rule).length;
 }
 
-/** `14 more scenarios fail, 13 of them with commit-rule.` It names none of them: a student fixes one at a time. */
+/** `14 more scenarios fail, 13 with commit-rule.` It names none of them: a student fixes one at a time. */
 export function otherFailureLines(results: LabResults): readonly string[] {
   const { next } = results;
   if (next?.failure == null) return [];
@@ -242,7 +242,7 @@ export function otherFailureLines(results: LabResults): readonly string[] {
   if (length === 0) return [];
   const fail = `${counted(length, 'more scenario')} ${length === 1 ? 'fails' : 'fail'}`;
   const same = sameRuleCount(results);
-  const who = same === length ? '' : `, ${same} of them`;
+  const who = same === length ? '' : `, ${same}`;
   return [same === 0 ? `${fail}.` : `${fail}${who} with ${next.failure.run.rule?.id}.`];
 }
 

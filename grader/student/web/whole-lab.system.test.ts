@@ -28,9 +28,10 @@ withBrowser('the labs in a browser', () => {
       );
       await page.getByRole('tab', { name: 'Scenarios' }).click();
       await passed.waitFor();
-      const points = await pointsOn(page);
-      expect(points).toBeGreaterThan(0);
-      expect((await gradeOfDownload(page, ['--lab', '2A'])).labs[0]?.earned).toBe(points);
+      const [lab] = (await gradeOfDownload(page, ['--lab', '2A'])).labs;
+      expect(lab?.earned).toBe(await pointsOn(page));
+      // It earns points only after three servers elect a leader.
+      expect(lab?.scenarios.find(({ id }) => id === '2A.6')?.failedSeeds).toEqual([]);
     });
 
     it('loads at most 600 KB before types, and picks up a newer site', async () => {
