@@ -5,6 +5,7 @@
  */
 import { earnedBy, type LabGrade } from '../../run/points.ts';
 import { capText } from '../../run/report/failure-text.ts';
+import { conversionsNote } from '../../run/report/terminal.ts';
 import type { Results } from './results.ts';
 import { type FormatContext, testResults, titleOf, unplayable } from './test-result.ts';
 
@@ -26,6 +27,7 @@ export function githubClassroom(results: Results, context: FormatContext): strin
         ...NOWHERE,
       })),
       ...results.labs.flatMap(capOf),
+      ...results.labs.flatMap(noteOf),
     ],
   };
   return `${base64(JSON.stringify(document))}\n`;
@@ -37,6 +39,15 @@ function capOf(lab: LabGrade): readonly object[] {
   if (message === '') return [];
   const score = Math.round(10 * (lab.earned - earnedBy(lab.scenarios))) / 10;
   return [{ name: `Lab ${lab.id}`, status: 'fail', score, message, test_code: '', ...NOWHERE }];
+}
+
+/** A test without points for the note on older conversions. The reporter prints no `message` of a passed test. */
+function noteOf({ id, scenarios }: LabGrade): readonly object[] {
+  const message = conversionsNote(scenarios).join('\n');
+  if (message === '') return [];
+  return [
+    { name: `Lab ${id}: note`, status: 'pass', score: 0, message, test_code: message, ...NOWHERE },
+  ];
 }
 
 /** The reporter needs these fields, and does not show them. */

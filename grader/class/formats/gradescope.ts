@@ -8,6 +8,7 @@
  * file from loading.
  */
 import { capText } from '../../run/report/failure-text.ts';
+import { conversionsNote } from '../../run/report/terminal.ts';
 import { type Audience, isHidden } from './audience.ts';
 import { redactFor } from './redact.ts';
 import type { Results } from './results.ts';
@@ -67,7 +68,8 @@ function sums({ earned, points, labs }: Results): string[] {
       const hidden = lab.scenarios
         .filter(({ isPrivate }) => isPrivate)
         .map((one) => `  Private scenarios: ${one.earned} of ${one.points} points`);
-      return [sum, ...hidden, ...(cap === '' ? [] : [`  ${cap}`])];
+      const note = conversionsNote(lab.scenarios).map((line) => `  ${line}`);
+      return [sum, ...hidden, ...(cap === '' ? [] : [`  ${cap}`]), ...note];
     }),
   ];
 }

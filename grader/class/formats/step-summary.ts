@@ -1,6 +1,7 @@
 /** The summary of a step in GitHub Actions: Markdown for `$GITHUB_STEP_SUMMARY`. */
 import type { LabGrade } from '../../run/points.ts';
 import { capText } from '../../run/report/failure-text.ts';
+import { conversionsNote } from '../../run/report/terminal.ts';
 import type { Results } from './results.ts';
 import {
   type FormatContext,
@@ -49,6 +50,7 @@ function tableLines(lab: LabGrade, context: FormatContext): string[] {
     '',
     `### Lab ${lab.id} ${inline(lab.title)}: ${lab.earned} of ${lab.points} points`,
     ...(cap === '' ? [] : ['', inline(cap)]),
+    ...conversionsNote(lab.scenarios).flatMap((line) => ['', inline(line)]),
     '',
     '|   | Scenario | Points | Seeds | Verdict |',
     '| - | -------- | -----: | ----: | ------- |',

@@ -4,6 +4,7 @@
  * Its code does not show which conversions it expects. So each failed run is played again with the older ones. The
  * choice depends only on the run, so all commands and all workers agree on it.
  */
+import { isSafetyRule } from '../../checkers/harmless.ts';
 import { excusing } from '../../checkers/property.ts';
 import { earnsPoints } from '../../run/verdict.ts';
 import { playService, type ServicePlayOptions } from '../../service/play.ts';
@@ -18,11 +19,13 @@ export function playWithFallback<S extends { readonly as070?: () => S } & Servic
   const subject = now.played.verdict === 'passed' ? undefined : now.subject.as070?.();
   if (subject === undefined) return now;
   const old = { played: playService({ ...options, subject }), subject };
-  // If both fail, the choice can change the points only through the rule, which may cap the lab.
+  const { verdict, text, rule } = now.played;
+  const isDifferent = old.played.verdict !== verdict || old.played.text !== text;
   const isBetter = [old, now].some(({ played }) => earnsPoints(played))
     ? rank(old.played) > rank(now.played)
-    : old.played.rule?.id !== now.played.rule?.id && returns(options, old) > returns(options, now);
-  return isBetter ? { played: { ...old.played, as070: now.played.text }, subject } : now;
+    : isDifferent && returns(options, old) > returns(options, now);
+  const as070 = { seed: options.seed, text, isUnsafe: isSafetyRule(rule) };
+  return isBetter ? { played: { ...old.played, as070 }, subject } : now;
 }
 
 function rank(played: ServiceResult): number {

@@ -26,7 +26,7 @@ export function inOwnLanguage({ raft, service }: JobSubjects, doJob: JobHandler)
     const result = {
       ...report.result,
       text: spell(text),
-      ...(as070 !== undefined && { as070: spell(as070) }),
+      ...(as070 !== undefined && { as070: { ...as070, text: spell(as070.text) } }),
       rule: rule && { ...rule, sentence: prose(rule.sentence), paper: prose(rule.paper) },
     };
     switch (report.kind) {

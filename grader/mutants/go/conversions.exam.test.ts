@@ -1,4 +1,5 @@
 /** Services in Go that rely on the conversions of version 0.7.0, or on a type that no version has carried. */
+import { Buffer } from 'node:buffer';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -21,7 +22,7 @@ import { goServices, inGo } from './services.test-helper.ts';
 const { client, server, store } = inGo;
 const packets = editsOf('kv/packets.go');
 const NOTE =
-  /Note: 3\S+ ran with the conversions of version 0\.7\.0\..*kv.server\.go:\d+.* make a map/s;
+  /Note: 3\S+ ran with the conversions of version 0\.7\.0\..*kv.server\.go:\d+.* make a map.*\snpx raft-lab debug 3\S+ --seed \d+/s;
 
 /** Each server expects a plain `int`, a map that is made, and an empty slice as `nil`. */
 const of070 = [
@@ -47,6 +48,14 @@ const of080 = [
     'if tag := contract.Decode[Body](text).tag; tag == 7 { return }\nswitch body :=',
   ),
 ];
+/** Changes each written value if the tag keeps its type. */
+const unsafeNow = [
+  ...of080.slice(0, 2),
+  server(
+    'switch body := contract.Decode[Body](text); {',
+    'body := contract.Decode[Body](text)\nif body.tag == int64(7) { body.operation.Value += "!" }\nswitch {',
+  ),
+];
 const switchingOn = (type: string): readonly Edit[] => [
   packets('type Body', 'type Packet interface{ isPacket() }\nfunc (Body) isPacket() {}\ntype Body'),
   server(
@@ -69,7 +78,62 @@ describeSlow('conversions in Go', () => {
       expect(code).toBe(0);
     }
     const grade: Grade = JSON.parse(readFileSync(json, 'utf8'));
-    expect(grade.labs[0]?.scenarios[0]?.as070).toContain('interface conversion');
+    expect(grade.labs[0]?.scenarios[0]?.as070).toEqual({
+      seed: 1,
+      text: expect.stringContaining('interface conversion'),
+      isUnsafe: false,
+    });
+  });
+
+  it('says that a service is unsafe with the current conversions, and `debug` shows it', async () => {
+    const folder = goCopy(unsafeNow);
+    const { code, text } = await raftLab(
+      'grade',
+      folder,
+      '--scenario=3A.1',
+      '--seed=5',
+      '--seeds=1',
+      '--jobs=1',
+    );
+    expect(code).toBe(0);
+    expect(text.replace(/\s+/g, ' ')).toContain('With the current ones, the service is unsafe:');
+    expect(text).toMatch(/^ +npx raft-lab debug 3A\.1 --seed 5$/m);
+    const debugged = await raftLab('debug', '3A.1', '--seed=5', '--folder', folder);
+    expect(debugged.text).toMatch(/seed 5.*\nVerdict: wrong/);
+  });
+
+  it('prints the note after a search', async () => {
+    const { code, text } = await raftLab(
+      'search',
+      goCopy(of070),
+      '--lab=3A',
+      '--seconds=1',
+      '--jobs=1',
+    );
+    expect(text).toContain('No failure after');
+    expect(text.replace(/\s+/g, ' ')).toMatch(NOTE);
+    expect(code).toBe(0);
+  });
+
+  it('has the note in the formats of the platforms', async () => {
+    const folder = goCopy(of070);
+    const json = join(folder, 'grade.json');
+    await raftLab('grade', folder, '--scenario=3A.1', '--seeds=1', '--jobs=1', '--json', json);
+    const converted = async (to: string) => (await raftLab('convert', json, '--to', to)).text;
+    expect(JSON.parse(await converted('gradescope')).output).toMatch(NOTE);
+    const { tests } = JSON.parse(`${Buffer.from(await converted('github-classroom'), 'base64')}`);
+    expect(tests.at(-1)).toMatchObject({
+      status: 'pass',
+      score: 0,
+      message: expect.stringMatching(NOTE),
+    });
+    expect((await converted('step-summary')).replaceAll('&#47;', '/')).toMatch(NOTE);
+  });
+
+  it('reports the later crash if a service crashes with both conversions', async () => {
+    const bug = store('return len(old + operation.Value)', 'panic("the later crash")');
+    const { report } = await graded(goCopy(of070), [bug], '--scenario=3A.3');
+    expect(report).toMatch(/^Verdict: crashed: Service\.Apply [^#]*the later crash/);
   });
 
   it.each([
