@@ -7,7 +7,7 @@ import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import { describeFailedRun } from '../../grade/worker/describe-run.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
-import { play } from '../play.ts';
+import { play, playOnce } from '../play.ts';
 import { gradeLab, gradeScenario } from '../points.ts';
 import { judgeOf, playSchedule } from './player.ts';
 import { scheduleWith } from './schedules.test-helper.ts';
@@ -55,14 +55,17 @@ it.each(labs)('lab $id has one search, and it comes last', ({ scenarios }) => {
 
 describe('the search of a lab', () => {
   it.each([
-    ['2A', 'votes-for-everybody', 'one-vote-per-term', 70],
-    ['2A', 'deposed-leader-sleeps', 'keeps-a-timer', null],
-    ['2B', 'match-index-outlives-the-term', 'allowed-steps', null],
-  ])('%s finds %s, and shortens the run', async (id, raft, rule, cap) => {
+    ['2A', 'votes-for-everybody', 'one-vote-per-term', 'wrong', 70],
+    // The run goes on after the harmless rule, and then stalls.
+    ['2A', 'deposed-leader-sleeps', 'keeps-a-timer', 'no progress', null],
+    ['2B', 'match-index-outlives-the-term', 'allowed-steps', 'wrong', null],
+  ])('%s finds %s, and shortens the run', async (id, raft, rule, verdict, cap) => {
     const { lab, run } = await searchIn(id, raft);
-    const result = play(run);
+    const graded = play(run);
+    expect([graded.verdict, graded.harmless ?? [graded.rule?.id]]).toEqual([verdict, [rule]]);
+    expect(gradeLab(lab, [gradeScenario(run.scenario, [graded])]).cap?.points ?? null).toEqual(cap);
+    const result = verdict === 'wrong' ? graded : playOnce(run);
     expect(result.rule?.id).toEqual(rule);
-    expect(gradeLab(lab, [gradeScenario(run.scenario, [result])]).cap?.points ?? null).toEqual(cap);
     const schedule = describeFailedRun(result, run).schedule ?? expect.fail('no shortest run');
     expect(schedule.steps.length).toBeLessThan(20);
     const rules = judgeOf(run, result);

@@ -20,7 +20,8 @@ export function shortestRun(
   alive?: () => void,
 ): FailedSchedule | null {
   const { recording, rule, verdict } = result;
-  const isProperty = judged.properties.some(({ id }) => id === wholeRuleOf(rule?.id ?? ''));
+  const rules = judged.properties.concat(judged.sampledRule ?? []);
+  const isProperty = rules.some(({ id }) => id === wholeRuleOf(rule?.id ?? ''));
   if (recording === null) return null;
   const isError = verdict === 'crashed' || verdict === 'endless loop';
   const isUntimed = (isProperty || isError) && recording.events.length <= EVENTS_MAX;
