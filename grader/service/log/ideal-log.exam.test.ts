@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { LogEntry, ServerState } from '../../../skeleton/contract/index.ts';
+import type { Effect, LogEntry, ServerState } from '../../../skeleton/contract/index.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
 import { variants } from '../../mutants/variants.ts';
 import { play } from '../../run/play.ts';
@@ -181,14 +181,17 @@ it.each(shard(rafts.filter(({ lacks }) => lacks !== 'snapshots')))(
 );
 
 describe('a run on a Raft', () => {
-  it('names the Raft if it breaks a rule or commits nothing', async () => {
+  it('names the Raft if it breaks a rule, answers no command or commits nothing', async () => {
     const correct = await subjectWith(variants[0]?.id ?? '');
-    const resultWith = (handler: 'clientRequest' | 'handleAppendEntriesResponse') => {
+    const resultWith = (
+      handler: 'clientRequest' | 'handleAppendEntriesResponse',
+      effects: readonly Effect[] = [],
+    ) => {
       const boot: Subject['boot'] = (server) => {
         const booted = correct.boot(server);
         return {
           ...booted,
-          raft: { ...booted.raft, [handler]: (state: ServerState) => ({ state, effects: [] }) },
+          raft: { ...booted.raft, [handler]: (state: ServerState) => ({ state, effects }) },
         };
       };
       const subject = referenceWith();
@@ -201,7 +204,15 @@ describe('a run on a Raft', () => {
         world.take({ does: 'heal' });
       });
     };
-    expect(resultWith('clientRequest')).toMatchObject({ layer: 'raft', verdict: 'wrong' });
+    expect(resultWith('clientRequest', [{ type: 'accepted', index: 9, term: 1 }])).toMatchObject({
+      layer: 'raft',
+      verdict: 'wrong',
+    });
+    expect(resultWith('clientRequest')).toMatchObject({
+      layer: 'raft',
+      verdict: 'no progress',
+      text: expect.stringContaining('its leader neither accepts nor rejects a command'),
+    });
     expect(resultWith('handleAppendEntriesResponse')).toMatchObject({
       layer: 'raft',
       verdict: 'no progress',

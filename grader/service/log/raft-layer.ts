@@ -56,6 +56,8 @@ export class RaftLayer implements LogLayer {
   readonly #judge: (event: TraceEvent) => Violation | null;
   /** The time of the first command that was accepted after a leader last applied an entry. */
   #waitingSince = Number.POSITIVE_INFINITY;
+  /** True if the last command that a leader got had no answer. That breaks no safety rule, but can stall a service. */
+  #owesAnswer = false;
 
   constructor(parts: LayerParts, raft: Subject, { record, calling }: ServiceOptions) {
     const { scenario, seed, attempt, servers } = parts.run;
@@ -140,11 +142,12 @@ export class RaftLayer implements LogLayer {
   }
 
   requireProgress(hasLeader: boolean): void {
-    if (hasLeader && this.#parts.clock.now - this.#waitingSince < STUCK_AFTER) return;
-    const lack = hasLeader
-      ? 'its leader does not apply the commands that it accepts'
-      : 'it has no leader';
-    throw this.#failed(new RunEnded('no progress', `a majority is connected, but ${lack}`));
+    const stall = (lack: string): RaftFailed =>
+      this.#failed(new RunEnded('no progress', `a majority is connected, but ${lack}`));
+    if (!hasLeader) throw stall('it has no leader');
+    if (this.#owesAnswer) throw stall('its leader neither accepts nor rejects a command');
+    if (this.#parts.clock.now - this.#waitingSince >= STUCK_AFTER)
+      throw stall('its leader does not apply the commands that it accepts');
   }
 
   /** No handler of a service runs in here, so every error is the Raft's. */
@@ -165,7 +168,10 @@ export class RaftLayer implements LogLayer {
     const { server, before, state } = event;
     const { now } = this.#cluster;
     this.#parts.clock.now = now;
-    for (const output of outputsOf(event)) {
+    const outputs = outputsOf(event);
+    if (event.input.type === 'clientRequest' && state.role === 'leader' && !event.crashed)
+      this.#owesAnswer = !outputs.some(({ type }) => type === 'proposed');
+    for (const output of outputs) {
       if (output.type === 'proposed' && output.result.accepted) {
         this.#waitingSince = Math.min(this.#waitingSince, now);
       } else if (output.type === 'apply' && state.role === 'leader') {
