@@ -21,6 +21,8 @@ import type { Input } from '../trace/event.ts';
 type Act = { name: string; before: TablePeers; subject: string & Message; after: TablePeers };
 const acts = vi.hoisted(() => new WeakMap<object, Act>());
 
+// Test files share a process. An earlier one may have loaded the table with the peers that note nothing.
+vi.hoisted(() => vi.resetModules());
 vi.mock('../run/table/peers.ts', async (original) => {
   const all =
     await original<Record<string, (...given: unknown[]) => TablePeers & { peers?: TablePeers }>>();

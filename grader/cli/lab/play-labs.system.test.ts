@@ -104,7 +104,8 @@ it('a lab says why the specification could not judge a scenario', async () => {
 
 it('a finding of the search becomes a test, but only once, and only if nothing else fails', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'raft-lab-play-'));
-  const submission = { folder, subject: await subjectWith('votes-for-everybody'), specification };
+  // The decision table has five servers, so only the random search finds this bug.
+  const submission = { folder, subject: await subjectWith('three-of-six-elect'), specification };
   const played = async (...scenario: string[]) =>
     outputOf(
       await runOf('2A', 'reference', {
@@ -113,9 +114,9 @@ it('a finding of the search becomes a test, but only once, and only if nothing e
         isWhole: false,
       }),
     );
-  await played('2A.11', '2A.41');
+  await played('2A.35', '2A.41');
   expect(readdirSync(folder)).toEqual([]);
-  const file = join(folder, 'schedules/one-vote-per-term.json');
+  const file = join(folder, 'schedules/leader-has-quorum.json');
   expect(await played('2A.41')).toContain(
     `The run is in ${file}. From now on, it is played first.`,
   );

@@ -161,11 +161,13 @@ describe('the reference and the specification', () => {
     expect(joining?.actions.get('HandleInstallSnapshotRequest')).toBeGreaterThan(20);
   });
 
-  it('differ in choices only: the reference begins no term with a no-op, ignores old rejections, and stores no commitIndex', () => {
+  it('differ in choices only: the reference begins no term with a no-op, ignores old rejections and old snapshots, and stores no commitIndex', () => {
     const choices = results('reference').flatMap((result) => [...result.choices.keys()]);
     expect([...new Set(choices)].sort()).toEqual([
       'ElectionTimeout: log, commitIndex, applied',
       'HandleAppendEntriesResponse: nextIndex, matchIndex',
+      'HandleInstallSnapshotRequest: log, snapshot',
+      'HandleInstallSnapshotRequest: log, snapshot, messages',
       'HandleRequestVoteResponse: log',
       'Restart: commitIndex, applied',
     ]);

@@ -9,20 +9,22 @@ import { specStates } from './spec-state.ts';
 import { spec } from './trace-check.test-helper.ts';
 import { checkTrace } from './trace-check.ts';
 
+// Each seed gives a long walk, because a short one has few steps to leave out.
 it.each([
-  ['CommitsOldTerms', 'OfOwnTerm'],
-  ['VotesBlindly', 'LogUpToDate'],
+  ['CommitsOldTerms', 'OfOwnTerm', 3],
+  ['VotesBlindly', 'LogUpToDate', 1],
 ])(
   'the shorter walk of %s has no idle step, and is a run of Raft up to its mistake',
-  async (name, rule) => {
+  async (name, rule, seed) => {
     const change = { name, breaks: { [rule]: name }, model: 'MCWide', constants: {} };
     const model = await loadJob('spec', await weakeningJob('spec', change));
     const { outcome, variables } = checkModel(model, {
-      walks: { seed: 1, behaviours: 100, depth: 100 },
+      walks: { seed, behaviours: 100, depth: 100 },
     });
     const shorter = shorterWalk(model, outcome);
     if (!('property' in outcome && 'property' in shorter)) expect.fail('no counterexample');
     expect(shorter.property).toBe(outcome.property);
+    expect(outcome.trace.length, 'choose a seed with a long walk').toBeGreaterThan(50);
     expect(shorter.trace.length).toBeLessThan(0.6 * outcome.trace.length);
 
     const run = traceOf(name, specStates(shorter.trace, variables));

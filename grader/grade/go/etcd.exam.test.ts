@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { type Grade, type GradeFolderOptions, gradeFolder } from '../../cli/library.ts';
+import { harmlessRulesOf } from '../../run/points.ts';
 import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { GO_SKELETON } from '../../testing/go.test-helper.ts';
 import { ROOT } from '../root.ts';
@@ -17,6 +18,8 @@ interface Case {
   readonly options: GradeFolderOptions;
   /** The broken rule of each scenario that fails. */
   readonly failures: Readonly<Record<string, string>>;
+  /** The harmless rules after which runs go on. By default, they are not compared. */
+  readonly harmless?: readonly string[];
   readonly isCapped?: boolean;
 }
 
@@ -52,7 +55,9 @@ const CASES: readonly Case[] = [
     title: 'drops a request below its commit index if nothing is hidden',
     tags: 'unhidden',
     options: { scenarios: ['2B.1', '2B.17'] },
-    failures: { '2B.17': 'handles-whole-request' },
+    // The run goes on after the harmless rule. It stalls, because the scripted leader does not send the rest again.
+    failures: { '2B.17': expect.stringContaining('applies all 4 entries') },
+    harmless: ['handles-whole-request'],
   },
 ];
 
@@ -95,6 +100,7 @@ it.each((warning === '' ? cases : []).map((one) => [one.title, one] as const))(
     const failed = labs.flatMap((lab) => lab.scenarios).filter(({ passed }) => passed !== 1);
     const rules = failed.map(({ id, failure }) => [id, failure?.rule?.id ?? failure?.text]);
     expect(Object.fromEntries(rules)).toEqual(one.failures);
+    if (one.harmless) expect(harmlessRulesOf(failed)).toEqual(one.harmless);
     expect(labs.map(({ cap }) => cap !== null)).toEqual([one.isCapped ?? false]);
   },
   LONG_MS,
