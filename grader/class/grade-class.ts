@@ -27,7 +27,7 @@ import { classHash, type Shard, shardOf } from './shard.ts';
 import { skeletonRuns } from './similar/fingerprints.ts';
 import { writeSummaries } from './summaries.ts';
 import { asUngraded, UNGRADED, ungradedWork, writeUngraded } from './ungraded.ts';
-import { unreadableSummary } from './unreadable-summary.ts';
+import { unloadedLines, unreadableSummary } from './unreadable-summary.ts';
 
 export interface ClassGrading extends GradingSettings, ClassSource {
   /** The folder for the results. */
@@ -157,7 +157,8 @@ async function gradeCohort(
   const absent = ungraded.filter(({ isUngraded }) => isUngraded).map(({ id }) => id);
   const left = new Set([...faults, ...postponed, ...absent]);
   await writeUngraded(directory, ungraded.filter(({ id }) => left.has(id)).map(asUngraded));
-  const { unreadable, lines } = unreadableSummary(await directory.readAll());
+  const all = await directory.readAll();
+  const { unreadable, lines } = unreadableSummary(all);
   return {
     graded: waiting.length - faults.length - postponed.length,
     before: before + reused,
@@ -165,7 +166,7 @@ async function gradeCohort(
     postponed,
     absent,
     unreadable,
-    remarks: [...lines, ...found.remarks],
+    remarks: [...lines, ...unloadedLines(all), ...found.remarks],
   };
 }
 

@@ -145,12 +145,17 @@ export function readManifest(content: FileContent, file: string): Manifest {
   );
 }
 
+const COURSE = 'titles, weights or cap of the course file';
+
 /** Returns a text for each setting that differs, such as `number of seeds (1 → 2)`. */
 export function differences(one: Manifest, other: Manifest): readonly string[] {
   const after = settingsOf(other);
   return [...settingsOf(one)].flatMap(([name, value]) => {
     const now = after.get(name);
     if (JSON.stringify(value) === JSON.stringify(now)) return [];
+    // This hash also covers the kit's own points, so it can differ for an unchanged file.
+    if (name === COURSE && one.kitHash !== other.kitHash)
+      return ['points of the scenarios, which depend on the kit as well as on the course file'];
     return typeof value === 'object' ? [name] : [`${name} (${value} → ${now})`];
   });
 }
@@ -167,7 +172,7 @@ function settingsOf(manifest: Manifest): ReadonlyMap<string, unknown> {
     ['sandbox', sandbox],
     ['attempt that counts', manifest.attempt ?? 'last'],
     ['labs or scenarios', labs],
-    ['titles, weights or cap of the course file', [manifest.course]],
+    [COURSE, [manifest.course]],
     ['private scenarios', [manifest.privateHash]],
     ['shard', shard?.index ?? 'none'],
     ['number of shards', shard?.of ?? 'none'],

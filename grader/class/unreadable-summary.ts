@@ -1,4 +1,6 @@
 /** The last lines of a grading: who has no regular grade, and why. */
+import type { StoredSubmission } from './directory.ts';
+import { unplayable } from './formats/test-result.ts';
 import { NOTHING } from './intake/open-submission.ts';
 import { RAFT_FINDERS } from './intake/part-files.ts';
 
@@ -44,4 +46,14 @@ export function unreadableSummary(all: readonly Summarized[]): {
   }
   if (absent.length > 0) lines.push(`Handed in nothing: ${absent.length} (${absent.join(', ')}).`);
   return { unreadable, lines };
+}
+
+/** A line about the submissions that were read, but have a lab whose code cannot run. */
+export function unloadedLines(all: readonly StoredSubmission[]): readonly string[] {
+  const ids = all
+    .filter(({ unreadable }) => unreadable === null)
+    .filter(({ results }) => results.labs.some((lab) => unplayable({ labs: [lab] }) !== null))
+    .map(({ id }) => id);
+  const line = `0 points in a lab, because the code does not compile or load: ${ids.length} (${ids.join(', ')}).`;
+  return ids.length === 0 ? [] : [line];
 }

@@ -185,10 +185,21 @@ describe('the points of a column', () => {
 describe('an earlier entry', () => {
   const withMark = (mark: string): string => CANVAS.replace('al,A,9,', `al,A,9,"${mark}"`);
 
-  it.each(['B+', 'absent', '85%', 'TBD', '1,000'])('%s is named when it is replaced', (mark) => {
-    expect(fill([ada], withMark(mark)).lines).toContain(
-      `Replaced in "Raft lab 2A": Lovelace, Ada (al) ${mark} → 12.5.`,
-    );
+  it.each(['B+', 'absent', '85%', 'TBD', '1,000'])(
+    '%s may be better, and gets a warning',
+    (mark) => {
+      expect(fill([ada], withMark(mark)).lines.at(-1)).toMatch(
+        new RegExp(
+          `^Warning: .*"Raft lab 2A".*: Lovelace, Ada \\(al\\) ${mark.replace('+', '.')} → 12.5.$`,
+        ),
+      );
+    },
+  );
+
+  it('a lower grade is only noted', () => {
+    const { lines } = fill([ada], withMark('12'));
+    expect(lines).toContain('Replaced in "Raft lab 2A": Lovelace, Ada (al) 12 → 12.5.');
+    expect(lines.join()).not.toContain('Warning');
   });
 
   it.each(['-', '12,50', 'Needs Grading'])('%s is not another grade', (mark) => {

@@ -201,9 +201,9 @@ describe('the grading worksheet of Moodle', () => {
     const absent = kept([{ ...submission('Ada Lovelace_101', [ada]), unreadable: NOTHING }]);
     fillWorksheet(ann, sheetOf('12,00', '20'), remarks);
     expect(fillWorksheet(absent, sheetOf('12,00', '20'), remarks)).toContain('101,"12,00",20');
-    expect(remarks.notes()).toEqual([
-      'Replaced: Ada Lovelace_101 12,00 → 7.69.',
-      'Kept as in the worksheet: Ada Lovelace_101 12,00.',
+    expect(remarks.notes()).toEqual(['Kept as in the worksheet: Ada Lovelace_101 12,00.']);
+    expect(remarks.warnings()).toEqual([
+      expect.stringMatching(/lowers grades in the worksheet.*: Ada Lovelace_101 12,00 → 7\.69\.$/),
     ]);
   });
 

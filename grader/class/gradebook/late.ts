@@ -29,6 +29,8 @@ export interface Lateness {
   readonly due: DueDate;
   /** `null` if the submission counts as on time without a known time. */
   readonly submitted: ListedTime | null;
+  /** That time, in milliseconds. */
+  readonly time?: number;
   readonly extension: GrantedDays | null;
   /** The started days after the due date and the extension, free days included. */
   readonly days: number;
@@ -91,13 +93,13 @@ export function latenessOf(
         if (own !== undefined) refuseFarTime(own, facts);
         const deadline: Deadline = (days) => due.deadline((extension?.days ?? 0) + days);
         const time = readTime(submitted.time, zoneOf(due.text));
-        return { ...facts, days: daysLate(rules.policy, time, deadline) };
+        return { ...facts, time, days: daysLate(rules.policy, time, deadline) };
       });
     });
   });
   if (missing.size > 0) {
     throw new ClassError(
-      `no submission time found for ${quoted([...missing])}; list their times in a file, with the names from the first column of grades.csv, and name it with --submitted`,
+      `no submission time found for ${quoted([...missing])}; add --submitted with Canvas's report "Late Assignments", Moodle's grading worksheet, or your own list of times with the names from the first column of grades.csv`,
     );
   }
   return all;

@@ -24,7 +24,7 @@ export interface ListedTime {
   /** The file and the line. */
   readonly source: string;
   /** See `TimeRow`. */
-  readonly due?: string | undefined;
+  readonly dues?: readonly string[] | undefined;
 }
 
 /**
@@ -79,7 +79,7 @@ export function listedTimes(
       note('are not used, because an earlier upload was graded');
     } else if (own.has(student.work)) note('give way to a later time of the same student');
     else {
-      own.set(student.work, { time: row.submitted, source, due: row.due });
+      own.set(student.work, { time: row.submitted, source, dues: row.dues });
       if (isByName) warn('match by name only');
       const { canvas, moodle } = row.person;
       for (const other of (canvas ?? moodle) === undefined ? numbered(labelOf(row)) : []) {
@@ -125,14 +125,23 @@ function rowsOfLabs(
     ? all.filter((name) => labs.some((lab) => namesLab(name, lab) || labsIn(name).includes(lab)))
     : all;
   const about = `lab ${labs.join(' + ')}`;
+  // A report of late work has no row for a lab in which nobody is late.
+  const needsNone = submissions.every((one) => one.isLate === false || one.unreadable === NOTHING);
+  if (other !== undefined && !all.some(isKnown)) {
+    const text = `${file} has no row for ${about}, only for ${all.map(inQuotes).join(', ')}`;
+    if (!needsNone)
+      throw new ClassError(
+        `${text}; download it again, or write the lab into the name of its assignment`,
+      );
+    remarks.print(`${text}.`);
+    return [];
+  }
   if (other !== undefined) {
     throw new ClassError(
       `${file}: the column ${assignments} has several assignments that can be ${about}, such as ${inQuotes(chosen ?? '')} and ${inQuotes(other)}; keep only the rows of one`,
     );
   }
   const others = all.filter((name) => name !== chosen).map(inQuotes);
-  // A report of late work has no row for a lab in which nobody is late.
-  const needsNone = submissions.every((one) => one.isLate === false || one.unreadable === NOTHING);
   if (chosen === undefined ? needsNone : isKnown(chosen))
     remarks.note(`Assignments in ${file} that are not ${about}`, others);
   else if (chosen !== undefined)

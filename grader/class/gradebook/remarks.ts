@@ -43,7 +43,8 @@ export class Remarks {
     return [...this.#warnings].map(([label, items]) => {
       const rest = `and ${items.length - SHOWN_MAX} more in ${file}`;
       const isCut = file && items.length > SHOWN_MAX;
-      return lineOf(label, isCut ? [...items.slice(0, SHOWN_MAX), rest] : items);
+      const count = items.length > 1 ? ` (${items.length})` : '';
+      return lineOf(label + count, isCut ? [...items.slice(0, SHOWN_MAX), rest] : items);
     });
   }
 }

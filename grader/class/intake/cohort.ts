@@ -2,6 +2,7 @@
 
 import { ClassError } from '../class-error.ts';
 import type { Person } from '../formats/person.ts';
+import { CANVAS_GROUPS, canvasGroups } from '../lists/canvas-groups.ts';
 import { handedInClass } from './choose-owners.ts';
 import { isKnownTime } from './folder-times.ts';
 import {
@@ -87,6 +88,7 @@ export async function findCohort(
   const guesses = submissions
     .filter(({ match }) => match === 'partial')
     .map(({ id, people }) => `${id} → ${people.map((one) => one.name ?? idFor(one)).join(' + ')}`);
+  const hasAbsent = submissions.some(({ attempts }) => attempts.length === 0);
   const remarks = [
     ...layoutRemarks(handedIn),
     ...remark(
@@ -106,6 +108,7 @@ export async function findCohort(
       "These may be groups, so students without a submission get no grade; use Moodle's grading worksheet as --roster, or remove them",
       unknownGroups,
     ),
+    ...remark(`These ${CANVAS_GROUPS}`, hasAbsent ? canvasGroups(submissions) : []),
     ...remark(
       'Several students have the name of these; rename each submission to the login of its student',
       namesakesAmong(submissions, list ?? []),

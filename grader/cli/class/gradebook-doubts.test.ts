@@ -80,7 +80,7 @@ Points Possible,,,,,20,20
         ['Quiz', '8'],
       ],
       2,
-      'the column "Assignment Name" has several assignments',
+      'times.csv has no row for lab 2A, only for "Elections", "Quiz"',
     ],
     [
       [
@@ -109,11 +109,47 @@ Points Possible,,,,,20,20
     });
   });
 
+  it.each([
+    ['Dec 1, 2026, 11:59:00 PM CET', true],
+    ['Nov 30, 2026, 11:59:00 PM CET', false],
+  ])('a due date with seconds beside the due date %s', async (due, isLater) => {
+    const times = report(['Raft 2A', '2', 'X']).replace('X, 2026', due);
+    const { text } = await gradebook(times, { course: COURSE.replace('23:59', '23:59:59') });
+    expect(text.includes('a later due date for these students: eve')).toBe(isLater);
+  });
+
+  it('a report of two quizzes is enough if nobody is late', async () => {
+    const quizzes = report(['Quiz 1', '2'], ['Quiz 2', '8']);
+    const { grades, text } = await gradebook(quizzes, { isLate: false });
+    expect(grades).toEqual({ eve: 20 });
+    expect(text).toContain('times.csv has no row for lab 2A');
+  });
+
+  it.each([
+    ['teamred', true, true],
+    ['teamred', false, true],
+    ['evanseve', true, false],
+    ['evanseve', false, false],
+  ])('the download of %s, with a class list: %s', async (name, isListed, isGroup) => {
+    const term = new Term();
+    const record = { name, canvas: eve.canvas };
+    const own = { id: name, people: [isListed ? eve : record], exported: [record] };
+    const absent = { id: 'hal', people: [hal], unreadable: NOTHING };
+    const { text } = await term.gradebook(
+      term.results('results', ['2A'], isListed ? [own, absent] : [own], 1),
+      ...['--export', term.write('export.csv', EXPORT.replace('EX', ''))],
+    );
+    expect(/^Warning: .*Canvas's list of groups as --roster: teamred\.$/m.test(text)).toBe(isGroup);
+    expect(text.includes('groups')).toBe(isGroup);
+  });
+
   it.each(['login,submitted\n', report(), ''])(
     'the list %j is enough if nobody is late',
     async (times) => {
       expect(await gradebook(times, { isLate: false })).toMatchObject({ grades: { eve: 20 } });
-      expect((await gradebook(times)).text).toContain('no submission time found for eve;');
+      expect((await gradebook(times)).text).toMatch(
+        /no submission time found for eve;.*Late Assignments/,
+      );
     },
   );
 
@@ -187,9 +223,27 @@ Participant 103,Cat Cole,"${status}",,20.00,"Thursday, 3 December 2026, 10:15 PM
     expect(text).toContain(says);
   });
 
-  it("the kit's earlier comment is replaced", async () => {
-    const comment =
-      'Lab 2A: 63 of 100 points, 1 day late. 80 points, capped at 70: 2A.1 broke a safety rule.';
+  it.each([
+    ['Freitag, 4. Dezember 2026, 23:59', true],
+    ['Montag, 30. November 2026, 23:59', false],
+  ])('a worksheet with overrides has the due date %s under any heading', async (due, isLater) => {
+    const term = new Term();
+    const sheet = `ID,Vollständiger Name,Status,Ab,Bis,Ende,Bewertung,Bestwertung,Zuletzt geändert (Abgabe),Feedback
+Teilnehmer/in103,Cat Cole,Abgegeben,"Montag, 2. November 2026, 00:00","${due}","Montag, 7. Dezember 2026, 23:59",,"20,00","Donnerstag, 3. Dezember 2026, 22:15",`;
+    const { code, text } = await term.gradebook(
+      term.results('results', ['2A'], [{ id: 'cat', people: [cat] }]),
+      ...['--course', term.write('course.yaml', COURSE), '--to', 'moodle-worksheet'],
+      ...['--worksheet', term.write('worksheet.csv', sheet)],
+    );
+    expect(code, text).toBe(0);
+    expect(text.includes('a later due date for these students: cat')).toBe(isLater);
+  });
+
+  it.each([
+    'Lab 2A: 63 of 100 points, 1 day late. 80 points, capped at 70: 2A.1 broke a safety rule.',
+    'Lab 2A: 0 of 100 points. This submission cannot be graded: nothing was handed in.',
+    'Lab 2A: 0 of 100 points. [This submission cannot be graded: raft.ts:3: Expected ;]',
+  ])("the kit's earlier comment is replaced: %s", async (comment) => {
     expect((await gradebook({ comment })).file).toMatch(
       /,-,"Lab 2A: 70 of 100 points, 3 days late\."\r\n$/,
     );

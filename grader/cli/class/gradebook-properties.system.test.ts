@@ -3,16 +3,7 @@ import fc from 'fast-check';
 import papa from 'papaparse';
 import { expect, it } from 'vitest';
 import { NOTHING } from '../../class/intake/open-submission.ts';
-import { Term } from './term.test-helper.ts';
-
-const PEOPLE = ['Ada Quill', 'Bob Marsh', 'Cyd Fern', 'Dan Oak', 'Eve Pine'].map((name, at) => ({
-  name,
-  login: name.replace(/ .*/, '').toLowerCase(),
-  student: `410${at}`,
-}));
-
-const each = <T>(one: fc.Arbitrary<T>) =>
-  fc.array(one, { minLength: PEOPLE.length, maxLength: PEOPLE.length });
+import { each, PEOPLE, Term } from './term.test-helper.ts';
 
 const classes = fc.record({
   /** The group of each student. Its number selects the facts of its submissions. */

@@ -322,7 +322,7 @@ describe('two gradings', () => {
 });
 
 it.each([
-  [{ submitted: '2026-12-02 10:00' }, 'Earlier labs used 2 days of the budget. This leaves 80'],
+  [{ submitted: '2026-12-02 09:00' }, 'Earlier labs used 2 days of the budget. This leaves 80'],
   [
     { isUngraded: true },
     'lab 2A is not graded yet, and shares the budget of late days. These grades may still drop: bob in lab 2B.',

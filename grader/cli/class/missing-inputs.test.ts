@@ -40,7 +40,7 @@ it.each([
   [1, ['times_2A.csv', FIRST], ['times_2C.csv', SECOND]],
 ] as const)('%i doubts about the lists %j and %j', async (count, first, second) => {
   const { warnings } = await twoLabs([first, second], []);
-  expect(warnings).toEqual(
+  expect(warnings.filter((line) => !line.includes('0 points'))).toEqual(
     Array(count).fill(expect.stringMatching(/another lab.* counts for results-2B/)),
   );
 });
@@ -126,6 +126,7 @@ it.each([
 it('a submission that only the worksheet knows is a doubt', async () => {
   expect(warningsIn(await withWorksheet(['2A'], ['Cat Cole']))).toEqual([
     expect.stringMatching(/has a submission time.*: Cat Cole\.$/),
+    expect.stringMatching(/0 points, because nothing was handed in.*: Cat Cole \(lab 2A\)\.$/),
   ]);
 });
 
