@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { ScenarioGrade } from '../../run/points.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
 import { AUDIENCES, type Audience } from './audience.ts';
 import { gradescope } from './gradescope.ts';
@@ -99,6 +100,41 @@ describe('hidden tests', () => {
     const shown = redactFor('student', hidden(unloaded('raft.ts:1: unexpected end of file')));
     expect(unplayable(shown)).toBe('raft.ts:1: unexpected end of file');
     expect(JSON.stringify(shown)).not.toContain('2A.1');
+  });
+});
+
+describe('the seed in the note on older conversions', () => {
+  const NOTED = 700_000_004;
+  const as070 = { seed: NOTED, text: 'a nil map', isUnsafe: false };
+  const noted = (results: Results, more: Partial<ScenarioGrade> = {}): Results => ({
+    ...results,
+    labs: results.labs.map((lab) => ({
+      ...lab,
+      scenarios: lab.scenarios.map((scenario) => ({ ...scenario, as070, ...more })),
+    })),
+  });
+
+  it('is hidden before the due date', () => {
+    const early = hidden(unloaded());
+    const failure = { ...(early.labs[0]?.scenarios[0]?.failure ?? expect.fail()), as070 };
+    for (const one of [
+      noted(record),
+      noted(sample(), { isPrivate: true }),
+      noted(early, { failure }),
+    ])
+      expect(JSON.stringify(redactFor('student', one))).not.toContain(`${NOTED}`);
+  });
+
+  it('is shown after it only as the one seed of its scenario', () => {
+    const seedsIn = (results: Results) =>
+      redactFor('after', results)
+        .labs.flatMap((lab) => lab.scenarios)
+        .map((one) => [...new Set(JSON.stringify(one).match(/7000000\d\d/g))].map(Number));
+    expect(seedsIn(noted(record))).toEqual(
+      scenarios.map(({ failure }) => [failure ? TOLD : NOTED]),
+    );
+    const [lab] = redactFor('after', noted(record, { as070: { ...as070, seed: TOLD } })).labs;
+    expect(lab?.scenarios.filter((one) => one.as070 === undefined)).toEqual([]);
   });
 });
 

@@ -6,13 +6,15 @@ import type { Account, AccountStep, LabAccount } from './account.ts';
 import { isReplaced } from './marks.ts';
 import type { Remarks } from './remarks.ts';
 
-/** @param written - The student's labs whose points go into the file. */
+/** @param written - The ids of the student's labs whose points go into the file. */
 export function warnOfZeros(
-  { id }: Account,
-  written: readonly LabAccount[],
+  { id, labs: all }: Account,
+  written: readonly string[],
   remarks: Remarks,
 ): void {
-  const zeros = written.filter(({ points, possible }) => points === 0 && possible > 0);
+  const zeros = all.filter(
+    (lab) => written.includes(lab.id) && lab.points === 0 && lab.possible > 0,
+  );
   for (const reason of new Set(zeros.map(reasonOf))) {
     const labs = zeros.filter((lab) => reasonOf(lab) === reason).map((lab) => lab.id);
     remarks.warn(`0 points, because ${reason}`, [`${printable(id)} (lab ${labs.join(' + ')})`]);
@@ -20,11 +22,14 @@ export function warnOfZeros(
 }
 
 /** Says why a lab has 0 points, and what to check. */
-function reasonOf({ steps, grade }: LabAccount): string {
+function reasonOf({ id, steps, grade, work }: LabAccount): string {
   const has = (wanted: AccountStep['kind']): boolean => steps.some(({ kind }) => kind === wanted);
   if (has('missing')) return 'nothing was handed in. Check for a partner or an extension';
   if (has('unreadable')) return 'the upload cannot be read. Check its files in report.html';
-  if (grade !== null && unplayable({ labs: [grade] }) !== null)
+  // Only the first lab has the error. The labs that build on it are "not judged".
+  const stored = work !== null && 'results' in work.submission ? work.submission.results.labs : [];
+  const own = stored.filter((lab) => lab.id === id);
+  if (stored.some((lab) => unplayable({ labs: [lab, ...own] }) !== null))
     return 'the code does not compile or load. Check its error in report.html';
   if (grade !== null && grade.earned > 0) return 'of late days. Check the time and the due date';
   return 'the code earns none. Check in report.html that the right files were graded';

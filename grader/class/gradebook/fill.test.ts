@@ -83,7 +83,14 @@ Lovelace\tal\tYes\t\tNeeds Grading`;
 
   it('a course, without an export', () => {
     const wanted = [{ ...into('98', '2A'), points: 20 }, into('Later', '2D')];
-    expect(withOwnColumns(accountsFor([[ada]]), 'canvas', { wanted, outOf: null })).toBe(
+    expect(
+      withOwnColumns(
+        accountsFor([[ada]]),
+        'canvas',
+        { wanted, outOf: null },
+        new Remarks(() => {}),
+      ),
+    ).toBe(
       'Student,ID,SIS User ID,SIS Login ID,Section,Lab 2A (98)\r\nPoints Possible,,,,,20\r\nal,,,al,,12.5\r\n',
     );
   });

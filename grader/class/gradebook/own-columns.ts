@@ -4,7 +4,9 @@ import { ClassError } from '../class-error.ts';
 import { csv } from '../formats/csv.ts';
 import { inQuotes } from '../lists/table.ts';
 import { type Account, scaledPoints } from './account.ts';
+import { warnOfZeros } from './bad-news.ts';
 import { labIdsOf } from './gradebook.ts';
+import type { Remarks } from './remarks.ts';
 import { dueColumns, type TargetChoice } from './targets.ts';
 
 /** @throws ClassError if the points of a column are unknown: Canvas would take wrong ones from the file. */
@@ -12,6 +14,7 @@ export function withOwnColumns(
   all: readonly Account[],
   to: 'canvas' | 'moodle',
   { wanted, outOf }: TargetChoice,
+  remarks: Remarks,
 ): string {
   const targets = dueColumns(wanted, labIdsOf(all)).map(({ column, labs, points }) => {
     const scale = outOf ?? points;
@@ -26,6 +29,8 @@ export function withOwnColumns(
   });
   const rows = all.flatMap((student) => {
     const grades = targets.map((target) => scaledPoints(student, target) ?? '');
+    const written = targets.flatMap(({ labs }, at) => (grades[at] === '' ? [] : labs));
+    warnOfZeros(student, written, remarks);
     const person = Object.keys(student.person).length > 0 ? student.person : { login: student.id };
     const { name = student.id, canvas = '', student: number = '', login } = person;
     const who = to === 'canvas' ? [name, canvas, number, login ?? '', ''] : [login ?? student.id];

@@ -132,7 +132,7 @@ it("class grade names code that does not compile, and a group that Canvas's grad
   const term = new Term();
   term.write('uploads/teamred_4101_9001_raft.ts', 'export const = 1;');
   const grade = async (name: string, list: string) => {
-    const options = ['--scenario', '2A.1', '--seeds', '1', '--out', term.at(name)];
+    const options = ['--scenario', '2A.1', '2B.1', '--seeds', '1', '--out', term.at(name)];
     const roster = ['--roster', term.write(`${name}.csv`, list)];
     return (await raftLab('class', 'grade', term.at('uploads'), ...roster, ...options)).text;
   };
@@ -142,6 +142,8 @@ it("class grade names code that does not compile, and a group that Canvas's grad
   );
   expect(alone).toContain("Canvas's list of groups as --roster: teamred_4101.");
   expect(alone).toContain('because the code does not compile or load: 1 (teamred_4101).');
+  const { text } = await term.gradebook(term.at('alone'));
+  expect(text).toMatch(/^Warning: .*does not compile.*: teamred_4101 \(lab 2A \+ 2B\)\.$/m);
   const together = await grade(
     'together',
     `name,canvas_user_id,user_id,login_id,sections,group_name,canvas_group_id,group_id

@@ -55,7 +55,7 @@ export async function inOwnColumns(
     remarks.warn(
       'this file replaces all earlier entries of its students, also EX, and an empty cell erases a grade. To keep them, add --export <csv>.',
     );
-    return withOwnColumns(all, to, choice);
+    return withOwnColumns(all, to, choice, remarks);
   }
   if (to === 'moodle-worksheet' && into === undefined) return null;
   if (to !== 'blackboard' && to !== 'brightspace' && (into ?? outOf) === undefined) return null;

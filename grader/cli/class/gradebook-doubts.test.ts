@@ -242,6 +242,7 @@ Teilnehmer/in103,Cat Cole,Abgegeben,"Montag, 2. November 2026, 00:00","${due}","
   it.each([
     'Lab 2A: 63 of 100 points, 1 day late. 80 points, capped at 70: 2A.1 broke a safety rule.',
     'Lab 2A: 0 of 100 points. This submission cannot be graded: nothing was handed in.',
+    'Lab 2A: 0 of 100 points. Lab 2B: 0 of 100 points. Lab 2A cannot be graded: nothing was handed in.',
     'Lab 2A: 0 of 100 points. [This submission cannot be graded: raft.ts:3: Expected ;]',
   ])("the kit's earlier comment is replaced: %s", async (comment) => {
     expect((await gradebook({ comment })).file).toMatch(
@@ -263,6 +264,34 @@ it('a trial with --scenario is a doubt', async () => {
   expect(lastLine(text)).toMatch(
     /^Warning: results has only .* --scenario.*: 1 scenario of lab 2A\.$/,
   );
+});
+
+it.each([
+  [['2A=First', '2B=Second'], ['ada (lab 2A)']],
+  [['2B=Second'], []],
+  [['Both'], ['ada (lab 2A), bob (lab 2B)']],
+])('the columns %j without an export name only the zeros in the file', async (into, zeros) => {
+  const term = new Term();
+  const { text } = await term.gradebook(
+    term.results('first', ['2A'], [{ id: 'ada', unreadable: NOTHING }, { id: 'bob' }], 1),
+    term.results('second', ['2B'], [{ id: 'ada' }], 1),
+    ...['--to', 'canvas', '--out-of', '20', '--into', ...into],
+  );
+  expect(text).toContain('this file replaces all earlier entries');
+  expect(text.match(/(?<=^Warning: 0 points.*: ).*(?=\.$)/gm) ?? []).toEqual(zeros);
+});
+
+it('15 zeros are counted, and the file of reasons names them all', async () => {
+  const term = new Term();
+  const all = Array.from({ length: 40 }, (_, at) => ({
+    id: `s${10 + at}`,
+    unreadable: at < 15 ? NOTHING : null,
+  }));
+  const { text } = await term.gradebook(term.results('results', ['2A'], all, 1));
+  expect(lastLine(text)).toMatch(
+    /^Warning: 0 points.* \(15\): s10 .* and 5 more in import-reasons\.txt\.$/,
+  );
+  expect(readFileSync(term.at('import-reasons.txt'), 'utf8')).toMatch(/^Warning: 0 points.*s24 /m);
 });
 
 it('in a class of 200, the routine is counted, and the one doubt comes last', async () => {
