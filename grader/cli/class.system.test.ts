@@ -19,7 +19,7 @@ it('class grades, merges, regrades, compares, and fills the gradebook', async ()
     shard.push('--base', join(submissions, 'one'));
     const { code, text } = await raftLab(...grade, ...shard);
     expect(text).toMatch(
-      /\nGraded 1 submission, reused 0\.\nSee .*report\.html and .*grades\.csv\.\nVersion of the kit: .*\n$/,
+      /\nGraded 1 submission, reused 0\.\n0 points in a lab, .*: 1 \((one|two)\)\.\nSee .*report\.html and .*grades\.csv\.\nVersion of the kit: .*\n$/,
     );
     expect(code).toBe(0);
     expect(openPage).toHaveBeenLastCalledWith(at(`${part}/report.html`));
