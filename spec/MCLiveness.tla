@@ -30,7 +30,25 @@ Fairness ==
         \/ []<><<lastStep'.server = i /\ lastStep'.action \notin {"HeartbeatTimeout",
                 "ElectionTimeout", "ClientRequest"}>>_vars
 
-MCLiveSpec == MCSpec /\ Fairness
+\* Whether a response tells a leader nothing new, while it has nothing to send. MCReplications then
+\* offers no step, and the response would stay in the network for ever.
+IsOldNews(m) ==
+    LET s == State(m.to)
+    IN  /\ m.type \in {"AppendEntriesResponse", "InstallSnapshotResponse"}
+        /\ Leads(s) /\ m.term = s.currentTerm /\ m.matchIndex <= s.matchIndex[m.from]
+        /\ m.type = "AppendEntriesResponse" /\ ~m.success => s.nextIndex[m.from] = s.matchIndex[m.from] + 1
+        /\ MCReplications(m.to, s) = {}
+
+HearsOldNews == \E m \in messages : IsOldNews(m) /\ Lose(m) /\ Delivered("Handle" \o m.type, m.to, m)
+
+MCLiveSpec == MCInit /\ [][MCNext \/ HearsOldNews]_mcVars /\ Fairness
+
+\* Each step that Fairness demands is possible. Otherwise a run that is stuck would be unfair, and
+\* TLC would leave it out. The kit's checker adds this invariant, also before `raft-lab spec tlc`.
+FairnessHidesNothing ==
+    /\ \A i \in {m.to : m \in messages} :
+           \E m \in messages : m.to = i /\ (IsOldNews(m) \/ ENABLED Handle(m))
+    /\ Busy /\ messages = {} => ENABLED (MCNext /\ vars' # vars)
 
 \* A leader is elected.
 LeaderComes == <>(Leaders # {})

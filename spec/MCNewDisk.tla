@@ -6,7 +6,7 @@
 (* The server keeps its term and its vote. If it forgot these too, it could *)
 (* vote twice in one term, and would need a new name (dissertation, 3.8).   *)
 (****************************************************************************)
-EXTENDS MCRaft
+EXTENDS ModelChecks
 
 \* The server restarts without its log. No other server may still count it.
 LosesItsLog(i) ==

@@ -34,6 +34,11 @@ Waits == IsQuiet /\ UNCHANGED <<vars, steadyVars>> /\ \E i \in OneOf(Server) : T
 
 WideWatchGoals == MCWatchGoals /\ UNCHANGED connected
 
+\* Like RequestsCanBeHandled of ModelChecks.tla.
+PreVotesCanBeHandled ==
+    \A m \in signals :
+        m.type = "PreVoteRequest" /\ m.from \in Moved => ENABLED HandleSignal(m)
+
 SteadyWideNext ==
     \/ \E i \in Server :
            \/ Asks(i) \/ EndsLease(i) \/ StepsDown(i) \/ Transfers(i) \/ HandsOver(i) \/ Aborts(i)

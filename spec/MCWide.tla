@@ -9,11 +9,9 @@
 (* They make steps more or less likely, and rule none out.                 *)
 (* Check it with walks only: TLC needs the option -simulate.               *)
 (***************************************************************************)
-EXTENDS MCRaft
+EXTENDS ModelChecks
 
 VARIABLE connected  \* Messages among these servers arrive soon. Others usually wait.
-
-Plain == INSTANCE Raft
 
 Chance(perMille) == RandomElement(1..1000) <= perMille
 

@@ -13,10 +13,11 @@ import type { WalkReport } from '../../formal/tla/check/simulate.ts';
 import { SpecError, ValueError } from '../../formal/tla/error.ts';
 import { tlaParser } from '../../formal/tla/load.ts';
 import { definitionsOf } from '../../formal/tla/mistakes/expressions.ts';
-import { outcomeLine, reportLines, sizeLine } from '../../formal/tla/report.ts';
+import { outcomeLine, reportLines, sizeLine, traceLines } from '../../formal/tla/report.ts';
 import { needsWalks } from '../../formal/tla/tlc/default-check.ts';
 import { loadJob } from '../../formal/tla/tlc/embedded.ts';
 import { CORE_STEP } from '../../formal/tla/tlc/linked.ts';
+import { withModelChecks } from '../../formal/tla/tlc/model-checks.ts';
 import { replayedWalk, withoutChance } from '../../formal/tla/tlc/replay-walk.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
 import { UsageError } from '../command-line.ts';
@@ -24,6 +25,7 @@ import { counted, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
 import { diskStory, isOfDisk } from './disk-story.ts';
 import { findByName, type ModelSelection, type NamedModel } from './model-names.ts';
+import { kindLine, kindOf, PROVED, PROVED_LINE, withFigure3Alone } from './property-kinds.ts';
 import { isOfService, serviceStory } from './service-story.ts';
 
 /** The options of `raft-lab spec`. */
@@ -87,13 +89,57 @@ export async function checkSpec(names: readonly string[], options: SpecOptions):
 /** Checks a model or a weakening. A mistake in its modules is a failure. */
 export async function checkNamed(model: NamedModel, options: SpecOptions): Promise<Checked> {
   try {
-    const report = await run(model, options);
-    const verdict = await judge(model, report, options);
-    return { ...verdict, summary: summaryOf(report), unchecked: report.unchecked };
+    const job = model.weakening ? model.job : withModelChecks(model.folder, model.job);
+    const whole = await run({ ...model, job }, options);
+    const report = { ...whole, unchecked: whole.unchecked.filter((name) => name !== PROVED) };
+    const proved = whole.unchecked.includes(PROVED) ? [PROVED_LINE] : [];
+    const { passed, lines } = await judge(model, report, options);
+    return {
+      passed,
+      lines: [...proved, ...lines, ...(await meaningLines(model, report, options))],
+      summary: [summaryOf(report), ...proved].join(' '),
+      unchecked: report.unchecked,
+    };
   } catch (error) {
     if (!(error instanceof SpecError || error instanceof ValueError)) throw error;
     return { passed: false, lines: [await errorText(error, model)], summary: '', unchecked: [] };
   }
+}
+
+/** Names the kind of a failed property. After a helper or a duty, it checks Figure 3 alone. */
+async function meaningLines(
+  model: NamedModel,
+  { outcome, modules }: AnyReport,
+  options: SpecOptions,
+): Promise<readonly string[]> {
+  if (!('property' in outcome) || model.weakening !== null) return [];
+  const kind = kindOf(outcome.property, modules);
+  if (kind === null) return [];
+  const lines = ['', kindLine(outcome.property, kind)];
+  if (kind === 'Figure 3' || kind === 'model') return lines;
+  if (modules.some(({ name }) => name === 'MadeUp')) {
+    const walks = `${model.job.root.replace(/Rules$/, 'Wide')} ${folderFlag(options).join(' ')}`;
+    return [
+      ...lines,
+      `The states of this model are made up. For reachable ones: npx raft-lab spec ${walks.trim()}`,
+    ];
+  }
+  const { dot: _, ...manner } = options;
+  const job = { ...withFigure3Alone(model.job), name: `${model.job.name}-Figure3` };
+  const alone = await run({ ...model, job }, manner);
+  if ('property' in alone.outcome) {
+    const story = await storyOf(job.name, alone);
+    return [
+      ...lines,
+      `Figure 3 alone fails too, so this Raft is unsafe. ${outcomeLine(alone.outcome, '')}`,
+      ...(story ?? traceLines(alone.outcome.trace, alone.variables)),
+    ];
+  }
+  const holds =
+    'counts' in alone
+      ? 'It holds in all states of this model. A larger model can still break it.'
+      : 'It holds in these walks. Other walks can still break it.';
+  return [...lines, `Figure 3 alone: ${outcomeLine(alone.outcome, holds)}`];
 }
 
 function summaryOf(report: AnyReport): string {

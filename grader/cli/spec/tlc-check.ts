@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { traceJob } from '../../formal/conformance/trace-job.ts';
+import { checkModel } from '../../formal/tla/check/check.ts';
 import type { StateCounts } from '../../formal/tla/check/search.ts';
 import { vacuousLine } from '../../formal/tla/report.ts';
 import {
@@ -12,12 +13,15 @@ import {
 } from '../../formal/tla/tlc/coverage.ts';
 import { needsWalks, WALK_DEPTH } from '../../formal/tla/tlc/default-check.ts';
 import { runDistributed } from '../../formal/tla/tlc/distributed.ts';
+import { loadJob } from '../../formal/tla/tlc/embedded.ts';
 import { leftToTlc, watched } from '../../formal/tla/tlc/goals.ts';
 import { findJar, NoTlc } from '../../formal/tla/tlc/jar.ts';
+import { FAIRNESS_CHECK, withModelChecks } from '../../formal/tla/tlc/model-checks.ts';
 import { checksLiveness } from '../../formal/tla/tlc/models.ts';
 import { withNewActions } from '../../formal/tla/tlc/new-actions.ts';
 import { runTlc, type TlcRun } from '../../formal/tla/tlc/run.ts';
 import { VALIDATE_TRACE } from '../../grade/trace-file.ts';
+import { shellWord } from '../../run/report/replay-hint.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
@@ -25,6 +29,7 @@ import { counted, paint, print } from '../common/terminal.ts';
 import { inReader, readTraceText } from '../common/trace-file.ts';
 import { inKit } from '../places.ts';
 import { findByName, type ModelSelection, type NamedModel } from './model-names.ts';
+import { kindLine, kindOf, PROVED, PROVED_LINE } from './property-kinds.ts';
 import { endingLines, remarkLines } from './tlc-lines.ts';
 
 /** The options of `raft-lab spec tlc`. */
@@ -120,10 +125,13 @@ function checkerFor(jar: string, options: TlcOptions, onCoverage: (of: Coverage)
 async function checkOne(
   model: NamedModel,
   check: Check,
-  { workers }: TlcOptions,
+  { workers, folder }: TlcOptions,
 ): Promise<boolean> {
   const { name, job, weakening, violates } = model;
-  const outcome = await check(model);
+  if (weakening === null && !(await isFair(model))) return false;
+  const config = job.config.replace(new RegExp(`\\b${PROVED}\\b`), '');
+  if (config !== job.config) print([PROVED_LINE]);
+  const outcome = await check({ ...model, job: { ...job, config } });
   const { ending } = outcome;
   const broken = ending.kind === 'violated' ? ending.property : null;
   const isExpected = broken !== null && broken === (violates ?? broken);
@@ -135,7 +143,44 @@ async function checkOne(
   if (!passed || (weakening !== null && workers === 1)) {
     print(await endingLines(job.name, ending, join(OUT, job.name, 'counterexample.jsonl')));
   }
+  if (broken !== null && weakening === null) print(await meaningLines(model, broken, folder));
   return passed;
+}
+
+/** TLC passes a stuck run that fairness excludes, so the kit's checker looks for one first. */
+async function isFair({ name, folder, job }: NamedModel): Promise<boolean> {
+  const checked = checksLiveness(job) ? withModelChecks(folder, job) : job;
+  if (checked.config === job.config) return true;
+  const model = await loadJob(folder, checked).catch(leftToTlc);
+  if (model === null) return true;
+  const invariants = model.invariants.filter((one) => one.name === FAIRNESS_CHECK);
+  const { outcome } = checkModel({ ...model, invariants, steps: [] }, { walks: null });
+  if (outcome.kind !== 'invariant') return true;
+  print([
+    `${verdict(false)}  ${name}: ${FAIRNESS_CHECK} does not hold. The cluster can get stuck after ${counted(outcome.trace.length - 1, 'step')}, in a run that TLC would leave out as unfair.`,
+    `To see it: ${ownCheck(name, folder)}`,
+  ]);
+  return false;
+}
+
+async function meaningLines(
+  model: NamedModel,
+  property: string,
+  spec: string,
+): Promise<readonly string[]> {
+  const loaded = await loadJob(model.folder, model.job).catch(leftToTlc);
+  const kind = kindOf(property, loaded?.modules ?? []);
+  if (kind === null) return [];
+  // The kit's checker skips liveness, and checks the model's other properties.
+  const isOpen = (kind === 'helper' || kind === 'duty') && !loaded?.unchecked.includes(property);
+  const next = `To learn whether Figure 3 alone holds: ${ownCheck(model.name, spec)}`;
+  return [kindLine(property, kind), ...(isOpen ? [next] : [])];
+}
+
+/** The command for the kit's own checker. */
+function ownCheck(name: string, folder: string): string {
+  const isKnown = folder === inKit('spec') || name.endsWith('.tla');
+  return `npx raft-lab spec ${shellWord(name)}${isKnown ? '' : ` --folder ${shellWord(folder)}`}`;
 }
 
 function verdict(good: boolean): string {

@@ -32,15 +32,19 @@ export function shorterWalk(model: Model, outcome: CheckResult): CheckResult {
     return { action: outcome.trace[n + 1]?.action ?? null, before: rest[n - 1] ?? first, after };
   });
   let shortest = outcome;
-  // Backwards, because a step can go only after the steps that depend on it.
-  for (const step of steps.slice(0, -1).reverse()) {
-    const isLocal = (name: string): boolean =>
-      LOCAL.includes(name) || step.before[name] === step.after[name];
-    if (!variables.every(isLocal)) continue;
-    const fewer = steps.filter((other) => other !== step);
-    const trace = replayed(first, fewer);
-    const reason = trace && brokenAtEnd(model, outcome.property, trace);
-    if (trace && reason !== null) [steps, shortest] = [fewer, { ...outcome, reason, trace }];
+  // Another round can leave out a step whose message is now in the network anyway.
+  for (let length = Number.POSITIVE_INFINITY; steps.length < length; ) {
+    length = steps.length;
+    // Backwards, because a step can go only after the steps that depend on it.
+    for (const step of steps.slice(0, -1).reverse()) {
+      const isLocal = (name: string): boolean =>
+        LOCAL.includes(name) || step.before[name] === step.after[name];
+      if (!variables.every(isLocal)) continue;
+      const fewer = steps.filter((other) => other !== step);
+      const trace = replayed(first, fewer);
+      const reason = trace && brokenAtEnd(model, outcome.property, trace);
+      if (trace && reason !== null) [steps, shortest] = [fewer, { ...outcome, reason, trace }];
+    }
   }
   return shortest;
 }

@@ -46,6 +46,7 @@ export async function specification(weakenings: readonly Weakening[]): Promise<S
     title: 'Specification',
     pages: [
       { ...(await markdownPage('specification', 'spec/README.md')), path: 'specification/guide' },
+      await markdownPage('specification', 'spec/ideas.md'),
       playgroundPage(),
       withoutPage(cards),
       ...modules.map((module) => modulePage(module, pathOf(module))),

@@ -65,6 +65,7 @@ const EXTENSIONS: readonly Planned[] = [
   'MCDiskAlone',
   'MCDiskParallel',
   'MCDiskSnapshot',
+  'MCDiskRivals',
   { ...wide(1, 20), model: 'MCDiskWide' },
   { ...wide(1, 10), model: 'MCDiskAloneWide' },
 ];

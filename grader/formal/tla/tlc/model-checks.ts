@@ -1,0 +1,31 @@
+/** The invariants with ENABLED, which check the models themselves. They are too slow in TLC, so no `.cfg` lists them. */
+import { existsSync, readFileSync } from 'node:fs';
+import { checksLiveness, type Job, specFile } from './models.ts';
+
+export const FAIRNESS_CHECK = 'FairnessHidesNothing';
+
+/** One model of walks for each module of Raft. */
+const WALKS = ['MCDuties', 'MCSteadyWide', 'MCJointWide', 'MCDiskWide'];
+
+const CHECKS: readonly { name: string; file: string; isFor(job: Job): boolean }[] = [
+  { name: FAIRNESS_CHECK, file: 'MCLiveness.tla', isFor: checksLiveness },
+  {
+    name: 'RequestsCanBeHandled',
+    file: 'ModelChecks.tla',
+    isFor: ({ root }) => WALKS.includes(root),
+  },
+  {
+    name: 'PreVotesCanBeHandled',
+    file: 'MCSteadyWide.tla',
+    isFor: ({ root }) => root === 'MCSteadyWide',
+  },
+];
+
+/** Adds these invariants to a model. An older copy of `spec/` does not define them, and gets none. */
+export function withModelChecks(spec: string, job: Job): Job {
+  const added = CHECKS.filter(({ name, file, isFor }) => {
+    const path = specFile(spec, file);
+    return isFor(job) && existsSync(path) && readFileSync(path, 'utf8').includes(`\n${name} ==`);
+  });
+  return { ...job, config: job.config + added.map(({ name }) => `\nINVARIANT ${name}\n`).join('') };
+}
