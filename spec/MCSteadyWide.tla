@@ -37,7 +37,7 @@ WideWatchGoals == MCWatchGoals /\ UNCHANGED connected
 \* Like RequestsCanBeHandled of ModelChecks.tla.
 PreVotesCanBeHandled ==
     \A m \in signals :
-        m.type = "PreVoteRequest" /\ m.from \in Moved => ENABLED HandleSignal(m)
+        m.type = "PreVoteRequest" /\ m.from \in LastStepServers => ENABLED HandleSignal(m)
 
 SteadyWideNext ==
     \/ \E i \in Server :

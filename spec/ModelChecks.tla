@@ -9,11 +9,11 @@ EXTENDS MCRaft
 Plain == INSTANCE Raft
 
 \* A step changes one server, so it is enough to look at that one.
-Moved == {lastStep.server} \ {Nil}
+LastStepServers == {lastStep.server} \ {Nil}
 
 \* Each replacement of a choice only narrows it, in every role.
 ChoicesOnlyNarrow ==
-    \A i \in Moved :
+    \A i \in LastStepServers :
         LET s == State(i)
         IN  /\ \A sent \in Replications(i, s) : sent \in Plain!Replications(i, s)
             /\ FirstEntries(s.currentTerm) \subseteq Plain!FirstEntries(s.currentTerm)
@@ -33,6 +33,6 @@ ChoicesOnlyNarrow ==
 RequestsCanBeHandled ==
     \A m \in messages :
         /\ m.type \in {"RequestVoteRequest", "AppendEntriesRequest", "InstallSnapshotRequest"}
-        /\ m.from \in Moved
+        /\ m.from \in LastStepServers
         => ENABLED Handle(m)
 =============================================================================

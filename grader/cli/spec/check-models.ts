@@ -25,7 +25,14 @@ import { counted, print } from '../common/terminal.ts';
 import { inKit } from '../places.ts';
 import { diskStory, isOfDisk } from './disk-story.ts';
 import { findByName, type ModelSelection, type NamedModel } from './model-names.ts';
-import { kindLine, kindOf, PROVED, PROVED_LINE, withFigure3Alone } from './property-kinds.ts';
+import {
+  figure3Alone,
+  kindLine,
+  kindOf,
+  PROVED,
+  provedLines,
+  withFigure3,
+} from './property-kinds.ts';
 import { isOfService, serviceStory } from './service-story.ts';
 
 /** The options of `raft-lab spec`. */
@@ -91,14 +98,15 @@ export async function checkNamed(model: NamedModel, options: SpecOptions): Promi
   try {
     const job = model.weakening ? model.job : withModelChecks(model.folder, model.job);
     const whole = await run({ ...model, job }, options);
-    const report = { ...whole, unchecked: whole.unchecked.filter((name) => name !== PROVED) };
-    const proved = whole.unchecked.includes(PROVED) ? [PROVED_LINE] : [];
+    const proved = provedLines(whole);
+    const unchecked = whole.unchecked.filter((name) => proved.length === 0 || name !== PROVED);
+    const report = { ...whole, unchecked };
     const { passed, lines } = await judge(model, report, options);
     return {
       passed,
       lines: [...proved, ...lines, ...(await meaningLines(model, report, options))],
       summary: [summaryOf(report), ...proved].join(' '),
-      unchecked: report.unchecked,
+      unchecked,
     };
   } catch (error) {
     if (!(error instanceof SpecError || error instanceof ValueError)) throw error;
@@ -125,8 +133,8 @@ async function meaningLines(
     ];
   }
   const { dot: _, ...manner } = options;
-  const job = { ...withFigure3Alone(model.job), name: `${model.job.name}-Figure3` };
-  const alone = await run({ ...model, job }, manner);
+  const job = withFigure3(model.job);
+  const alone = await run({ ...model, job }, manner, figure3Alone);
   if ('property' in alone.outcome) {
     const story = await storyOf(job.name, alone);
     return [
@@ -224,11 +232,15 @@ async function writeGraph(name: string, model: Model, file: string): Promise<voi
 }
 
 /** Searches all states of a job, or walks at random. */
-async function run({ name, folder, job }: NamedModel, options: SpecOptions): Promise<AnyReport> {
+async function run(
+  { name, folder, job }: NamedModel,
+  options: SpecOptions,
+  narrowed = (model: Model): Model => model,
+): Promise<AnyReport> {
   const kept = process.env['RAFT_LAB_BUILT'];
   const { coverage = false, states: stateLimit } = options;
   const cache = kept === undefined ? {} : { kept };
-  const model = await loadJob(folder, job, { coverage, ...cache });
+  const model = narrowed(await loadJob(folder, job, { coverage, ...cache }));
   if (options.dot !== undefined) await writeGraph(name, model, options.dot);
   const { seed, behaviours, depth } = options;
   const walks = options.simulate || needsWalks(job) ? { seed, behaviours, depth } : null;
@@ -249,7 +261,7 @@ async function run({ name, folder, job }: NamedModel, options: SpecOptions): Pro
 /** The share of the heap at which a check stops. Near the end, V8 only collects garbage, and then aborts. */
 const HEAP_SHARE_MAX = 0.7;
 
-function isMemoryFull(): boolean {
+export function isMemoryFull(): boolean {
   const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
   return used > limit * HEAP_SHARE_MAX;
 }

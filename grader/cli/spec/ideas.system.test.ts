@@ -123,3 +123,21 @@ it('OneLeaderEver is called proved, and not liveness', async () => {
     expect(code).toBe(0);
   }
 });
+
+it('Figure 3 is checked alone, however the configuration is written', async () => {
+  const lists = 'INVARIANT CommittedIsOnQuorum  CONSTANT Copies = 1\n(*\nPROPERTY TypeOK\n*)\n';
+  const copy = copyWith(['Raft.tla', COMMITTABLE, unsafe], ['Idea.cfg', /$/, lists]);
+  expect((await copy.spec('Idea')).text).toContain('Figure 3 alone fails too');
+});
+
+it('a new action that breaks a helper gets a verdict on Figure 3', async () => {
+  const forgets = '    \\/ \\E i \\in Server : Step(i, [State(i) EXCEPT !.votedFor = Nil], {})\n';
+  const copy = copyWith(['Raft.tla', /^Next ==\n/m, `Next ==\n${forgets}`]);
+  const { text } = await copy.spec('MCWide', '--behaviours', '2');
+  expect(text).toMatch(/is a helper.*\nFigure 3 alone(?!: Error)/);
+});
+
+it('a rule of the made-up states is a helper', async () => {
+  const { text } = await copyWith(SAFE).spec('MCRules');
+  expect(text).toMatch(/is a helper.*\n.*For reachable ones: npx raft-lab spec MCWide --folder/);
+});

@@ -1,14 +1,27 @@
 /** Says what a failed property means for the safety of a changed Raft. */
+
+import type { Model } from '../../formal/tla/check/model.ts';
 import { definitionsOf } from '../../formal/tla/mistakes/expressions.ts';
 import type { Module } from '../../formal/tla/syntax/ast.ts';
-import { type Job, withoutGoals } from '../../formal/tla/tlc/models.ts';
+import type { Job } from '../../formal/tla/tlc/models.ts';
 
 const INVARIANTS = ['ElectionSafety', 'LogMatching', 'LeaderCompleteness', 'StateMachineSafety'];
 const OF_STEPS = 'LeaderAppendOnly';
 
 /** No checker can check this form of Election Safety, which quantifies over all terms. */
 export const PROVED = 'OneLeaderEver';
-export const PROVED_LINE = `${PROVED} is proved, and no model can check it. To prove it again: npx raft-lab spec prove`;
+
+/** Returns a line if a model lists that property of `RaftProperties.tla`. */
+export function provedLines({
+  unchecked,
+  modules,
+}: Pick<Model, 'unchecked' | 'modules'>): readonly string[] {
+  if (!unchecked.includes(PROVED) || !modules.some(({ name }) => name === 'RaftProperties'))
+    return [];
+  return [
+    `${PROVED} is proved for the kit's Raft.tla, and no model can check it. For a changed copy: npx raft-lab spec prove --folder <folder>`,
+  ];
+}
 
 const MEANINGS = {
   'Figure 3': 'a property of Figure 3, so this Raft is unsafe.',
@@ -23,6 +36,7 @@ export type PropertyKind = keyof typeof MEANINGS;
 
 const BY_NAME: readonly (readonly [PropertyKind, RegExp])[] = [
   ['Figure 3', new RegExp(`^(${[...INVARIANTS, OF_STEPS, 'OneLeaderATerm'].join('|')})$`)],
+  ['helper', /^(RequestIsLogged|RefinesRaft)$/],
   ['duty', /^(NobodyIsStuck|SomebodyCanLead|\w+CanBeHandled|FairnessHidesNothing)$/],
   [
     'model',
@@ -31,13 +45,13 @@ const BY_NAME: readonly (readonly [PropertyKind, RegExp])[] = [
 ];
 
 const BY_MODULE: readonly (readonly [PropertyKind, RegExp])[] = [
-  ['duty', /^(Duties|MCLiveness)$/],
-  ['helper', /^(RaftProperties|JointProperties|MC(Raft|Rules|JointRules|Steady|Disk))$/],
+  ['duty', /^(Duties|MCLiveness|MCSteady)$/],
+  ['helper', /^(RaftProperties|JointProperties|MC(Rules|JointRules|Disk))$/],
 ];
 
 /** Returns `null` for a user's own property, and for a model that is not about Raft. */
 export function kindOf(property: string, modules: readonly Module[]): PropertyKind | null {
-  if (!modules.some(({ name }) => name === 'RaftProperties')) return null;
+  if (!modules.some(({ name }) => name === 'RaftProperties' || name === 'MadeUp')) return null;
   const homes = modules.filter((one) => definitionsOf(one).some(({ name }) => name === property));
   const [kind = null] =
     BY_NAME.find(([, names]) => names.test(property)) ??
@@ -50,10 +64,15 @@ export function kindLine(property: string, kind: PropertyKind): string {
   return `${property} is ${MEANINGS[kind]}`;
 }
 
-/** The same model with only the five properties of Figure 3. */
-export function withFigure3Alone(job: Job): Job {
-  // A list of properties ends at the next keyword, and all keywords are in capitals.
-  const lists = /^\s*(INVARIANTS?|PROPERTY|PROPERTIES)\b[\s\S]*?(?=^\s*[A-Z_]{4,}\s|(?![\s\S]))/gm;
-  const config = `${job.config.replace(lists, '')}\nINVARIANTS ${INVARIANTS.join(' ')}\nPROPERTY ${OF_STEPS}\n`;
-  return withoutGoals({ ...job, config });
+/** Adds the five properties of Figure 3 to a model. */
+export function withFigure3(job: Job): Job {
+  const lists = `INVARIANTS ${INVARIANTS.join(' ')}\nPROPERTY ${OF_STEPS}`;
+  return { ...job, name: `${job.name}-Figure3`, config: `${job.config}\n${lists}\n` };
+}
+
+/** Leaves out all other properties of such a model. */
+export function figure3Alone(model: Model): Model {
+  const invariants = model.invariants.filter(({ name }) => INVARIANTS.includes(name));
+  const steps = model.steps.filter(({ name }) => name === OF_STEPS);
+  return { ...model, invariants, steps, initials: [] };
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { traceJob } from '../../formal/conformance/trace-job.ts';
 import { checkModel } from '../../formal/tla/check/check.ts';
 import type { StateCounts } from '../../formal/tla/check/search.ts';
-import { vacuousLine } from '../../formal/tla/report.ts';
+import { outcomeLine, vacuousLine } from '../../formal/tla/report.ts';
 import {
   type Coverage,
   coverageLines,
@@ -17,7 +17,7 @@ import { loadJob } from '../../formal/tla/tlc/embedded.ts';
 import { leftToTlc, watched } from '../../formal/tla/tlc/goals.ts';
 import { findJar, NoTlc } from '../../formal/tla/tlc/jar.ts';
 import { FAIRNESS_CHECK, withModelChecks } from '../../formal/tla/tlc/model-checks.ts';
-import { checksLiveness } from '../../formal/tla/tlc/models.ts';
+import { checksLiveness, type Job } from '../../formal/tla/tlc/models.ts';
 import { withNewActions } from '../../formal/tla/tlc/new-actions.ts';
 import { runTlc, type TlcRun } from '../../formal/tla/tlc/run.ts';
 import { VALIDATE_TRACE } from '../../grade/trace-file.ts';
@@ -28,8 +28,9 @@ import { refuseOn, UsageError } from '../command-line.ts';
 import { counted, paint, print } from '../common/terminal.ts';
 import { inReader, readTraceText } from '../common/trace-file.ts';
 import { inKit } from '../places.ts';
+import { isMemoryFull } from './check-models.ts';
 import { findByName, type ModelSelection, type NamedModel } from './model-names.ts';
-import { kindLine, kindOf, PROVED, PROVED_LINE } from './property-kinds.ts';
+import { kindLine, kindOf, PROVED, provedLines } from './property-kinds.ts';
 import { endingLines, remarkLines } from './tlc-lines.ts';
 
 /** The options of `raft-lab spec tlc`. */
@@ -129,9 +130,7 @@ async function checkOne(
 ): Promise<boolean> {
   const { name, job, weakening, violates } = model;
   if (weakening === null && !(await isFair(model))) return false;
-  const config = job.config.replace(new RegExp(`\\b${PROVED}\\b`), '');
-  if (config !== job.config) print([PROVED_LINE]);
-  const outcome = await check({ ...model, job: { ...job, config } });
+  const outcome = await check({ ...model, job: await withoutProved(model) });
   const { ending } = outcome;
   const broken = ending.kind === 'violated' ? ending.property : null;
   const isExpected = broken !== null && broken === (violates ?? broken);
@@ -147,6 +146,18 @@ async function checkOne(
   return passed;
 }
 
+/** TLC refuses the property that is proved. */
+async function withoutProved({ folder, job }: NamedModel): Promise<Job> {
+  const model = job.config.includes(PROVED) ? await loadJob(folder, job).catch(leftToTlc) : null;
+  const lines = model === null ? [] : provedLines(model);
+  if (lines.length === 0) return job;
+  print(lines);
+  return { ...job, config: job.config.replace(new RegExp(`\\b${PROVED}\\b`, 'g'), '') };
+}
+
+/** The kit's checker takes some minutes for this many states. */
+const FAIRNESS_STATES_MAX = 200_000;
+
 /** TLC passes a stuck run that fairness excludes, so the kit's checker looks for one first. */
 async function isFair({ name, folder, job }: NamedModel): Promise<boolean> {
   const checked = checksLiveness(job) ? withModelChecks(folder, job) : job;
@@ -154,7 +165,17 @@ async function isFair({ name, folder, job }: NamedModel): Promise<boolean> {
   const model = await loadJob(folder, checked).catch(leftToTlc);
   if (model === null) return true;
   const invariants = model.invariants.filter((one) => one.name === FAIRNESS_CHECK);
-  const { outcome } = checkModel({ ...model, invariants, steps: [] }, { walks: null });
+  const { outcome } = checkModel(
+    { ...model, invariants, steps: [] },
+    {
+      walks: null,
+      stateLimit: FAIRNESS_STATES_MAX,
+      isMemoryFull,
+      progress: (line) => print([`      ${line}`]),
+    },
+  );
+  if (outcome.kind === 'limit' || outcome.kind === 'error')
+    print([`${FAIRNESS_CHECK} is not checked completely. ${outcomeLine(outcome, '')}`]);
   if (outcome.kind !== 'invariant') return true;
   print([
     `${verdict(false)}  ${name}: ${FAIRNESS_CHECK} does not hold. The cluster can get stuck after ${counted(outcome.trace.length - 1, 'step')}, in a run that TLC would leave out as unfair.`,
