@@ -138,6 +138,7 @@ it('an unreadable submission gets its problem as verdict, and changes no other g
   expect(Object.keys(texts)).toHaveLength(17);
   expect(remarks).toEqual([
     '11 of 17 submissions could not be read: 4 × a link or a device, 2 × no raft.ts, 2 × a file that is not UTF-8, 1 × a path out of the archive, 1 × too much code, 1 × more than one Raft.',
+    '0 points in a lab, because the code does not compile or load: 1 (eve).',
     'Counted as one submission, but may hold several students; if so, move them up: two-folders.',
     'Ignored, because it is not a submission: .DS_Store, readme.txt.',
   ]);
