@@ -7,24 +7,24 @@ export const FAIRNESS_CHECK = 'FairnessHidesNothing';
 /** One model of walks for each module of Raft. */
 const WALKS = ['MCDuties', 'MCSteadyWide', 'MCJointWide', 'MCDiskWide'];
 
-const CHECKS: readonly { name: string; file: string; isFor(job: Job): boolean }[] = [
-  { name: FAIRNESS_CHECK, file: 'MCLiveness.tla', isFor: checksLiveness },
+const CHECKS: readonly { name: string; module: string; isFor(job: Job): boolean }[] = [
+  { name: FAIRNESS_CHECK, module: 'MCLiveness', isFor: checksLiveness },
   {
     name: 'RequestsCanBeHandled',
-    file: 'ModelChecks.tla',
+    module: 'ModelChecks',
     isFor: ({ root }) => WALKS.includes(root),
   },
   {
     name: 'PreVotesCanBeHandled',
-    file: 'MCSteadyWide.tla',
+    module: 'MCSteadyWide',
     isFor: ({ root }) => root === 'MCSteadyWide',
   },
 ];
 
 /** Adds these invariants to a model. An older copy of `spec/` does not define them, and gets none. */
 export function withModelChecks(spec: string, job: Job): Job {
-  const added = CHECKS.filter(({ name, file, isFor }) => {
-    const path = specFile(spec, file);
+  const added = CHECKS.filter(({ name, module, isFor }) => {
+    const path = specFile(spec, `${module}.tla`);
     return isFor(job) && existsSync(path) && readFileSync(path, 'utf8').includes(`\n${name} ==`);
   });
   return { ...job, config: job.config + added.map(({ name }) => `\nINVARIANT ${name}\n`).join('') };
