@@ -51,7 +51,7 @@ const SERVICE: readonly Planned[] = [
   { ...wide(1, 40), model: 'MCServiceWide' },
 ];
 
-/** The models of labs 2F to 2H. */
+/** The models of labs 2F to 2H, and of snapshots in chunks. */
 const EXTENSIONS: readonly Planned[] = [
   'MCSteady',
   'MCSteadyChanges',
@@ -68,6 +68,7 @@ const EXTENSIONS: readonly Planned[] = [
   'MCDiskRivals',
   { ...wide(1, 20), model: 'MCDiskWide' },
   { ...wide(1, 10), model: 'MCDiskAloneWide' },
+  'MCChunks',
 ];
 
 /** Models that take minutes or hours. They are checked only if they are named. */

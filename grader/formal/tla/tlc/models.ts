@@ -87,7 +87,7 @@ async function readTable(file: string): Promise<readonly Weakening[]> {
 
 /** The specification that a model checks, by the start of its name. It is empty for plain Raft. */
 export function familyOf(model: string): string {
-  return /^MC(Service|Steady|Joint|Disk)/.exec(model)?.[1] ?? '';
+  return /^MC(Service|Steady|Joint|Disk|Chunks)/.exec(model)?.[1] ?? '';
 }
 
 /** Returns the job for a model. */
