@@ -161,6 +161,8 @@ export const PLAIN: readonly Edit[] = [
   editsOf('raft.ts')('export const extended: Raft = extend(raft);', ''),
   editsOf('raft.ts')("import { withSlowDisk } from './disk/writes.ts';", ''),
   editsOf('raft.ts')('export const onSlowDisk: Raft = withSlowDisk(raft);', ''),
+  editsOf('raft.ts')("import { withFlowControl } from './flow/flow-control.ts';", ''),
+  editsOf('raft.ts')('export const pipelined: Raft = withFlowControl(raft);', ''),
 ];
 
 /** Adds an import to a chapter, for the code of another edit. */

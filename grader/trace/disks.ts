@@ -5,13 +5,17 @@ import { isExtended } from './administrator.ts';
 import type { Input, RunInfo } from './event.ts';
 
 /** The name of a Raft in `raft.ts`. Labs 2F and 2G play `extended`, and lab 2H plays `onSlowDisk`. */
-export type RaftExport = 'raft' | 'extended' | 'onSlowDisk';
+export type RaftExport = 'raft' | 'extended' | 'onSlowDisk' | 'pipelined';
+
+/** The `scenario` of a run on real servers that play `pipelined`, the reference with chapter 16. */
+export const PIPELINED_CLUSTER = 'pipelined-cluster';
 
 /** The name of an export. As in earlier releases, true means `extended`, and false means `raft`. */
 export type ExportChoice = RaftExport | boolean;
 
 export function exportOf(run: RunInfo): RaftExport {
   if (run.slowDisks) return 'onSlowDisk';
+  if (run.scenario === PIPELINED_CLUSTER) return 'pipelined';
   return isExtended(run) ? 'extended' : 'raft';
 }
 

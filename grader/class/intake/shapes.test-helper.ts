@@ -191,7 +191,7 @@ const right: readonly (readonly [name: string, handIn: Shape['handIn']])[] = [
 export function sourcesIn(folder: 'reference' | 'skeleton'): Files {
   const plain = (name: string): string =>
     readFileSync(join(folderOf(folder), name), 'utf8').replace(
-      /^(import \{ (extend|withSlowDisk) |export const (extended|onSlowDisk)).*/gm,
+      /^(import \{ (extend|withSlowDisk|withFlowControl) |export const (extended|onSlowDisk|pipelined)).*/gm,
       '',
     );
   return Object.fromEntries(

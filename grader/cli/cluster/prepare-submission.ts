@@ -1,5 +1,6 @@
 /** Prepares a submission for real servers. */
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
+import { relative } from 'node:path';
 import { buildProgram } from '../../grade/build.ts';
 import { codeIn, folderAround } from '../../grade/code.ts';
 import { compile } from '../../grade/local/compile.ts';
@@ -14,12 +15,12 @@ import type { ReadMode } from '../../student/cluster/service-choice.ts';
 import { whileBuilding } from '../common/building.ts';
 import { checkSubmission } from '../common/files.ts';
 import { print } from '../common/terminal.ts';
-import { inProject } from '../places.ts';
+import { inKit, inProject } from '../places.ts';
 import { type AnnouncedService, chooseService } from './choose-service.ts';
 
 /** A submission that can run as real servers. */
 export interface RealSubmission
-  extends Pick<RealClusterOptions, 'code' | 'program' | 'hasSnapshots'>,
+  extends Pick<RealClusterOptions, 'code' | 'isPipelined' | 'program' | 'hasSnapshots'>,
     AnnouncedService {
   readonly subject: Subject;
 }
@@ -43,7 +44,8 @@ export async function prepareSubmission(
     const chosen = await chooseService(folder, reads);
     const program = await buildProgram('grader/cli/entries/server.ts');
     const hasSnapshots = quietly(() => takesSnapshots({ subject }));
-    return { code, subject, program, hasSnapshots, ...chosen };
+    const isPipelined = relative(folderAround(folder), inKit('reference')) === '';
+    return { code, isPipelined, subject, program, hasSnapshots, ...chosen };
   } catch (error) {
     if (!(error instanceof SubmissionError)) throw error;
     print([`${folder} cannot be loaded. ${error.message}`, ...advice]);

@@ -1,5 +1,6 @@
 /** Judges what real servers did, and prints the result. */
 import { writeFile } from 'node:fs/promises';
+import { withChunks } from '../../checkers/extensions/chunks.ts';
 import { durability, safetyProperties } from '../../checkers/index.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { describeFailedRun } from '../../grade/worker/describe-run.ts';
@@ -7,12 +8,13 @@ import { gradeScenario } from '../../run/points.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
 import { failureReport } from '../../run/report/terminal.ts';
 import type { Subject } from '../../run/subject.ts';
-import type { RunResult } from '../../run/verdict.ts';
 import type { RealCluster } from '../../student/cluster/real-cluster.ts';
-import { judgeRealRun, type RealRun } from '../../student/cluster/recorded-run.ts';
+import { judgeRealRun, type RealResult, type RealRun } from '../../student/cluster/recorded-run.ts';
 import { withShortCommands } from '../../student/cluster/short-commands.ts';
+import { exportOf } from '../../trace/disks.ts';
+import type { RunInfo } from '../../trace/event.ts';
 import { toLines, traceText } from '../../trace/file.ts';
-import type { Recorded } from '../../trace/lines.ts';
+import { LineWriter } from '../../trace/lines.ts';
 import { savePicture, withPicture } from '../common/picture.ts';
 import { counted, paint, print } from '../common/terminal.ts';
 import { inProject } from '../places.ts';
@@ -40,12 +42,15 @@ export async function reportRealRun(
   real: RealRun,
   { command, folder, subject }: RealRunOptions,
 ): Promise<0 | 1> {
-  const judged = { subject, properties: [...safetyProperties, durability] };
+  const rules = [...safetyProperties, durability];
+  const properties = exportOf(real.run) === 'pipelined' ? withChunks(rules) : rules;
+  const judged = { subject, properties };
   const result = quietly(() => judgeRealRun(real, judged));
-  const whole = traceOf(result);
+  const whole = quietly(() => traceOf(real.run, result));
   const events = counted(result.events, 'event');
   if (result.verdict === 'passed') {
     print([`Your Raft broke no rule in ${events}.`]);
+    if (result.isCut) print(['The later events are not checked, because a recording was full.']);
     if (whole !== null) {
       const traces = { shortest: null, whole: shown(whole) };
       const about = { title: 'Real servers', story: '', specification: [], replay: null };
@@ -88,15 +93,13 @@ function shown(trace: string): string {
 }
 
 /** The trace of the run, or `null` if it is too long. */
-function traceOf(result: RunResult): string | null {
-  if (result.recording === null) return null;
-  const { run, events }: Omit<Recorded, 'ended'> = result.recording;
-  const lines: string[] = [];
+function traceOf(run: RunInfo, result: RealResult): string | null {
+  // The length comes first, because the hash of a trace reads the snapshot again for each event.
+  const writer = new LineWriter();
   let length = 0;
-  for (const line of toLines(run, events, result)) {
-    length += line.length + 1;
+  for (const event of result.replay()) {
+    length += JSON.stringify(writer.lineOf(event)).length + 1;
     if (length > TRACE_MAX) return null;
-    lines.push(line);
   }
-  return lines.join('\n');
+  return [...toLines(run, result.replay(), result)].join('\n');
 }

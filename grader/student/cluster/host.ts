@@ -14,6 +14,7 @@ import type { Subject } from '../../run/subject.ts';
 import { freezeJson } from '../../sim/json.ts';
 import { type Booted, environmentOf, Machine, type StepResult } from '../../sim/machine.ts';
 import { purposeOf, Stream, seedOf } from '../../sim/random.ts';
+import { exportOf } from '../../trace/disks.ts';
 import type { Input, RunInfo, StepEvent } from '../../trace/event.ts';
 import type { Journal } from './journal.ts';
 import { RealTimer } from './real-timer.ts';
@@ -51,7 +52,7 @@ export class Host {
     this.#options = options;
     this.#around = around;
     this.#machine = new Machine(id, place);
-    this.#machine.booted = withoutRunBudget(subject.boot(place));
+    this.#machine.booted = withoutRunBudget(subject.boot(place, exportOf(run)));
     this.#machine.disk = journal.state;
     freezeJson(journal.state);
     // A replay of the recording gives the server the same random numbers.
@@ -133,7 +134,7 @@ function mayPrecedeSync(effect: Effect, input: Input, { before, state }: StepRes
 }
 
 /** Each handler call keeps its budget of loop turns, but their sum has no limit: a real server may run for days. */
-function withoutRunBudget(booted: Booted): Booted {
+export function withoutRunBudget(booted: Booted): Booted {
   return {
     ...booted,
     beginCall() {

@@ -9,6 +9,7 @@ import type { Packet, ServiceLimits } from '../../../skeleton/contract/service.t
 import type { CompiledCode } from '../../grade/code.ts';
 import { newToken } from '../../grade/process/frames.ts';
 import { cannotStart, Startup } from '../../grade/process/startup.ts';
+import { PIPELINED_CLUSTER } from '../../trace/disks.ts';
 import type { Link, RunInfo, WorldChange } from '../../trace/event.ts';
 import { CLIENTS_FILE } from './data-folder.ts';
 import { LiveRun } from './live-run.ts';
@@ -31,6 +32,8 @@ import { type ChosenService, failureOf } from './service-choice.ts';
 export interface RealClusterOptions {
   /** The Raft. */
   readonly code: CompiledCode;
+  /** The servers run the export `pipelined`. */
+  readonly isPipelined?: boolean;
   readonly service: ChosenService;
   /** The number of servers. */
   readonly size: number;
@@ -89,7 +92,8 @@ export class RealCluster {
     this.#options = options;
     const servers = Array.from({ length: options.size }, (_, place) => `s${place + 1}`);
     const seed = randomInt(1, 1_000_000_000);
-    this.run = { scenario: 'cluster', seed, attempt: 1, servers, puppets: [], initial: servers };
+    const scenario = options.isPipelined ? PIPELINED_CLUSTER : 'cluster';
+    this.run = { scenario, seed, attempt: 1, servers, puppets: [], initial: servers };
     this.live = new LiveRun(this.run, SLOWNESS);
     this.#limits = { sessions: SESSIONS_MAX, logEntries: SNAPSHOT_EVERY, ...options.limits };
     this.#clients = new RealClients({

@@ -67,7 +67,7 @@ function properties(): readonly Property[] {
 
 /** Plays random schedules until one fails or time runs out. */
 function searched(seed: number): PlayResponse {
-  const added = { raft: [], extended: extensions, onSlowDisk: ['disks'] } as const;
+  const added = { raft: [], pipelined: [], extended: extensions, onSlowDisk: ['disks'] } as const;
   const search = new RandomSearch({
     subject: loaded(),
     properties: properties(),

@@ -100,8 +100,6 @@ const RAFT: WantedExport = {
   optional: ['handleCustom'],
 };
 
-const EXTENDED: WantedExport = { ...RAFT, name: 'extended' };
-
 /** No other export can stand in for it: a Raft that expects an instant disk would lose data. */
 const ON_SLOW_DISK: WantedExport = {
   ...RAFT,
@@ -113,8 +111,8 @@ const ON_SLOW_DISK: WantedExport = {
 /**
  * Returns the exported Raft, without calling it.
  *
- * @param name - The export. A submission without `extended` plays `raft` in its place, and one without
- *   `onSlowDisk` gets a stub.
+ * @param name - The export. A submission without `extended` or `pipelined` plays `raft` in its place, and one
+ *   without `onSlowDisk` gets a stub.
  * @throws SubmissionError if there is none, or if it lacks a handler.
  */
 export function checkedRaft(exported: unknown, name: ExportChoice = 'raft'): Raft {
@@ -123,7 +121,7 @@ export function checkedRaft(exported: unknown, name: ExportChoice = 'raft'): Raf
       return exportedHandlers(exported, ON_SLOW_DISK) as Raft;
     return { ...checkedRaft(exported), restart: () => notWrittenYet(name, '2H') };
   }
-  const isExtended = name === 'extended' || name === true;
-  const hasOwn = isExtended && isObject(exported) && EXTENDED.name in exported;
-  return exportedHandlers(exported, hasOwn ? EXTENDED : RAFT) as Raft;
+  const wanted = name === true ? 'extended' : name || RAFT.name;
+  const hasOwn = isObject(exported) && wanted in exported;
+  return exportedHandlers(exported, hasOwn ? { ...RAFT, name: wanted } : RAFT) as Raft;
 }
