@@ -126,7 +126,12 @@ export class LineReader {
   end: EndLine | null = null;
   readonly #states = new Map<ServerId, ServerState>();
   readonly #disks = new Map<ServerId, PersistentState>();
-  readonly #logs = new SharedLogs();
+  readonly #logs: SharedLogs | undefined;
+
+  /** @param sharesLogs - False if the caller discards events. {@link SharedLogs} would keep each of their logs. */
+  constructor(sharesLogs = true) {
+    this.#logs = sharesLogs ? new SharedLogs() : undefined;
+  }
 
   /** @throws Error if the line needs an earlier one that is missing. */
   add(line: TraceLine): void {

@@ -1,12 +1,14 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { bundle } from '../grade/sandbox/bundle.ts';
 import { load } from '../grade/sandbox/load.ts';
 import { play } from '../run/play.ts';
 import { pictureOf, serverAt } from '../viewer/drawing/picture.ts';
 import type { RunInfo, TraceEvent, WorldChange } from './event.ts';
+import { entry, servers, step } from './events.test-helper.ts';
 import { LineReader, LineWriter } from './lines.ts';
 import { RecentRun } from './recent-run.ts';
+import { SharedLogs } from './state-changes.ts';
 
 const scenarios = labs.flatMap((lab) => lab.scenarios);
 
@@ -69,4 +71,13 @@ it('keeps a partition and a pause until they end', () => {
     );
   expect(after(3)).toEqual([changes[0], changes[1], changes[2]]);
   expect(after(5)).toEqual([changes[2]]);
+});
+
+it('does not collect the logs of discarded events', () => {
+  const extended = vi.spyOn(SharedLogs.prototype, 'extended');
+  const run = { scenario: 'cluster', seed: 1, attempt: 1, servers, puppets: [], initial: servers };
+  const events = [[], [entry(1)], [entry(1), entry(1)]].map((log) => step({ to: { log } }));
+  recentOf(run, events, 0);
+  expect(new Set(extended.mock.contexts).size).toBe(2);
+  extended.mockRestore();
 });

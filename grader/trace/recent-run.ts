@@ -20,7 +20,7 @@ export class RecentRun {
   readonly #run: RunInfo;
   readonly #linesMax: number;
   readonly #lines: EventLine[] = [];
-  readonly #reader = new LineReader();
+  readonly #reader = new LineReader(false);
   readonly #past = new Past();
 
   constructor(run: RunInfo, linesMax: number) {

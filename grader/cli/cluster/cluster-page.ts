@@ -4,13 +4,12 @@ import type { Operation } from '../../../skeleton/contract/service.ts';
 import { HttpError } from '../../student/cluster/http-error.ts';
 import type { RealClient } from '../../student/cluster/real-clients.ts';
 import type { RealCluster } from '../../student/cluster/real-cluster.ts';
-import { withShortCommands } from '../../student/cluster/short-commands.ts';
 import { viewerFile } from '../../viewer/bundles/viewer-files.ts';
 import { answer, bodyOf, openStream, startPageServer, unescaped } from '../servers/page-server.ts';
 
 /** The timeout for a request to the key-value store, in milliseconds. An election takes far less time. */
 const ANSWER_MAX_MS = 10_000;
-/** A page that falls more than this many bytes behind is disconnected. */
+/** A page that falls more than this many bytes behind is disconnected. The logs at the start do not count. */
 const UNREAD_MAX = 10_000_000;
 
 /**
@@ -45,10 +44,12 @@ export function startClusterPage(
 /** Sends the newest events and all that follow, as the lines of a trace. */
 function sendEvents({ live }: RealCluster, response: ServerResponse): void {
   openStream(response);
+  let unreadMax: number | undefined;
   const end = live.watch((lines) => {
-    const text = lines.map((line) => `data: ${JSON.stringify(line, withShortCommands)}\n`).join('');
+    const text = lines.map((line) => `data: ${JSON.stringify(line)}\n`).join('');
+    unreadMax ??= text.length + UNREAD_MAX;
     // A page that lost its connection reconnects and continues with the newest events.
-    if (response.writableLength > UNREAD_MAX) response.destroy();
+    if (response.writableLength > unreadMax) response.destroy();
     else response.write(`${text}\n`);
   });
   response.on('close', end);

@@ -60,8 +60,8 @@ export class Links {
     const connection = this.#connections.get(to) ?? this.#connect(to, port);
     const { socket } = connection;
     const write = (): void => {
-      if (connection.unread >= ('message' in parcel ? UNREAD_MAX.message : UNREAD_MAX.packet))
-        return;
+      const unreadMax = 'message' in parcel ? UNREAD_MAX.message : UNREAD_MAX.packet;
+      if (socket.destroyed || connection.unread >= unreadMax) return;
       const frame = frameOf(this.#token, parcel);
       connection.unread += frame.length;
       socket.write(frame);

@@ -10,7 +10,6 @@ import { load } from '../../grade/sandbox/load.ts';
 import { codeOf } from '../../mutants/mutation-test.ts';
 import { testedRaft } from '../../mutants/tested-rafts.ts';
 import { replay } from '../../run/replay.ts';
-import type { Recording } from '../../run/verdict.ts';
 import { readTrace, traceText } from '../../trace/file.ts';
 import type { RealClient } from './real-clients.ts';
 import { RealCluster, type RealClusterOptions } from './real-cluster.ts';
@@ -58,12 +57,10 @@ describe('a cluster of real servers', () => {
     expect(await cluster.openClient().call({ type: 'get', key: 'log' })).toBe('a'.repeat(30));
 
     const subject = load(code);
-    const { verdict, text, recording } = judgeRealRun(await cluster.stop(), {
-      subject,
-      properties,
-    });
-    expect({ verdict, text }).toEqual({ verdict: 'passed', text: '' });
-    const trace = readTrace(traceText({ ...(recording as Recording), ended: null }));
+    const result = judgeRealRun(await cluster.stop(), { subject, properties });
+    expect(result).toMatchObject({ verdict: 'passed', text: '' });
+    const events = [...result.replay()];
+    const trace = readTrace(traceText({ run: cluster.run, events, ended: null }));
     expect(trace.events.filter(({ kind }) => kind === 'crash')).toHaveLength(3);
     expect(replay(trace, subject)).toEqual({ hash: trace.hash, divergence: null });
   });
@@ -74,6 +71,7 @@ describe('a cluster of real servers', () => {
     await cluster.openClient().call({ type: 'put', key: 'a', value: 'b' });
     const result = judgeRealRun(await cluster.stop(), { subject: load(code), properties });
     expect(result).toMatchObject({ verdict: 'wrong', rule: { id: 'durability' } });
+    expect(result.recording?.events).toHaveLength(result.events);
   });
 
   it('reports the error of a handler', async () => {

@@ -61,6 +61,9 @@ export interface RealClusterOptions {
 /** The timeout for a status request, in milliseconds. A paused server does not answer. */
 const STATUS_MS = 500;
 
+/** A server that has not read this many packets loses further ones. Clients repeat their requests to a paused server. */
+const UNREAD_MAX = 100;
+
 const SESSIONS_MAX = 10_000;
 const SNAPSHOT_EVERY = 2000;
 const CODE_FILE = 'code.json';
@@ -84,6 +87,8 @@ export class RealCluster {
   readonly #token = newToken();
   /** The running servers. */
   readonly #processes = new Map<ServerId, ChildProcess>();
+  /** The number of packets that wait in this process for each server. */
+  readonly #unread = new WeakMap<ChildProcess, number>();
   readonly #ports = new Map<ServerId, Ports>();
   readonly #isolated = new Set<ServerId>();
   readonly #changes: RecordedChange[] = [];
@@ -218,7 +223,12 @@ export class RealCluster {
   }
 
   #route(packet: Packet): void {
-    tell(this.#processes.get(homeOf(packet.to)), { packet });
+    const child = this.#processes.get(homeOf(packet.to));
+    if (!child?.connected) return;
+    const unread = (): number => this.#unread.get(child) ?? 0;
+    if (unread() >= UNREAD_MAX) return;
+    this.#unread.set(child, unread() + 1);
+    child.send({ packet } satisfies ParentMessage, () => this.#unread.set(child, unread() - 1));
   }
 
   /** Kills a server: `kill -9`. Resolves when its process is gone. */
@@ -312,6 +322,6 @@ export class RealCluster {
 }
 
 /** A message to a server that is down is lost. */
-function tell(child: ChildProcess | undefined, message: ParentMessage): void {
-  if (child?.connected) child.send(message);
+function tell(child: ChildProcess, message: ParentMessage): void {
+  if (child.connected) child.send(message);
 }

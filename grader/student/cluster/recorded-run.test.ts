@@ -1,11 +1,13 @@
-import { appendFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { bundle } from '../../grade/sandbox/bundle.ts';
 import { load } from '../../grade/sandbox/load.ts';
+import type { Subject } from '../../run/subject.ts';
 import type { Input, RunInfo, TraceEvent } from '../../trace/event.ts';
 import { judgeRealRun, type RealRun } from './recorded-run.ts';
+import { Recorder } from './recorder.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'raft-recorded-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -30,7 +32,7 @@ function realRun(lines: readonly string[], more: Partial<RealRun> = {}): RealRun
 }
 
 function eventsOf(real: RealRun): readonly TraceEvent[] {
-  return judgeRealRun(real, { subject, properties: [] }).recording?.events ?? [];
+  return [...judgeRealRun(real, { subject, properties: [] }).replay()];
 }
 
 const line = (at: number, type: Input['type'], persists?: number): string =>
@@ -68,6 +70,29 @@ describe('the recording of a real server', () => {
 
   it('ends with a crash if the server was down at the end', () => {
     expect(eventsOf(realRun([line(1, 'restart', 0)], { down: servers }))).toHaveLength(2);
+  });
+
+  it('ends before an input that is too large, also for later starts, and invents no crash there', () => {
+    const real = realRun([], { down: servers });
+    const folder = join(real.folder, 's1');
+    const recorder = new Recorder(folder, 's1');
+    recorder.add({ type: 'restart' });
+    recorder.add({ type: 'takeSnapshot', index: 1, data: 'x'.repeat(32_000_000) });
+    recorder.add({ type: 'electionTimeout' });
+    new Recorder(folder, 's1').add({ type: 'restart' });
+    expect(statSync(join(folder, 'inputs.jsonl')).size).toBeLessThan(1000);
+    const result = judgeRealRun(real, { subject, properties: [] });
+    expect(result).toMatchObject({ verdict: 'passed', events: 1, isCut: true, recording: null });
+  });
+
+  it('may take more loop turns than a simulated run', () => {
+    const busy: Subject = {
+      ...subject,
+      boot: (place) => ({ ...subject.boot(place), beginCall: () => 1e9 }),
+    };
+    const real = realRun([line(1, 'restart', 0), line(2, 'electionTimeout')]);
+    const result = judgeRealRun(real, { subject: busy, properties: [] });
+    expect(result).toMatchObject({ verdict: 'passed', events: 2, isCut: false });
   });
 
   it('has the changes of the network in their place', () => {

@@ -13,8 +13,9 @@ import type { Subject } from '../../run/subject.ts';
 import { RunEnded, type RunResult, resultOf } from '../../run/verdict.ts';
 import { verdictOfViolation } from '../../run/verdict-of-error.ts';
 import type { StepResult } from '../../sim/machine.ts';
-import type { RunInfo, StepEvent, TraceEvent, WorldEvent } from '../../trace/event.ts';
+import type { EventHead, RunInfo, StepEvent, TraceEvent, WorldEvent } from '../../trace/event.ts';
 import { EventOrder } from './event-order.ts';
+import { withoutRunBudget } from './host.ts';
 import { type RecordedInput, readInputs } from './recorder.ts';
 
 /** A change of the links, or a pause. */
@@ -35,30 +36,39 @@ export interface RealRun {
   readonly changes: readonly RecordedChange[];
 }
 
-/** Judges a real run. The recording in the result ends at the first failure. */
-export function judgeRealRun(real: RealRun, { subject, properties }: Judged): RunResult {
-  const watch = watchAll(properties, real.run);
-  const events: TraceEvent[] = [];
+/** The verdict on a real run. Only a failed run has a `recording`, which ends at the failure. */
+export interface RealResult extends RunResult {
+  /** True if a recording reached its size limit, so that the later steps of all servers are not judged. */
+  readonly isCut: boolean;
+  /** Replays the judged events. Each has its own log, so a long run does not fit in memory. */
+  replay(): Iterable<TraceEvent>;
+}
+
+export function judgeRealRun(real: RealRun, { subject, properties }: Judged): RealResult {
+  const { run } = real;
+  const { moments, isCut } = momentsOf(real);
+  const watch = watchAll(properties, run);
+  let ended = new RunEnded('passed', '');
+  let last: EventHead = { n: 0, at: 0 };
   try {
-    for (const event of eventsOf(real, subject)) {
-      events.push(event);
+    for (const event of eventsOf(real, moments, subject)) {
+      last = event;
       const violation = watch(event);
       if (violation !== null) throw verdictOfViolation(violation);
     }
-    return recordedResult(real.run, events, new RunEnded('passed', ''));
   } catch (error) {
-    if (error instanceof RunEnded) return recordedResult(real.run, events, error);
-    throw error;
+    if (!(error instanceof RunEnded)) throw error;
+    ended = error;
   }
-}
-
-function recordedResult(run: RunInfo, events: readonly TraceEvent[], ended: RunEnded): RunResult {
-  return {
-    ...resultOf(run, ended),
-    virtualMs: events.at(-1)?.at ?? 0,
-    events: events.length,
-    recording: { run, events },
-  };
+  function* replay(): Generator<TraceEvent> {
+    for (const event of eventsOf(real, moments, subject)) {
+      yield event;
+      if (event.n === last.n) return;
+    }
+  }
+  const result = { ...resultOf(run, ended), virtualMs: last.at, events: last.n, isCut, replay };
+  const recording = result.verdict === 'passed' ? null : { run, events: [...replay()] };
+  return { ...result, recording };
 }
 
 /** An input, and the crash that followed it, if any. */
@@ -67,12 +77,22 @@ interface RecordedMoment extends RecordedInput {
   readonly crashedWith?: number;
 }
 
+type RecordedMoments = readonly (RecordedMoment | RecordedChange)[];
+
 /** The events of all servers in chronological order. Throws a `RunEnded` if a handler fails. */
-function* eventsOf(real: RealRun, subject: Subject): Generator<TraceEvent> {
-  const { run, slowness } = real;
+function* eventsOf(
+  { run, slowness }: RealRun,
+  moments: RecordedMoments,
+  loaded: Subject,
+): Generator<TraceEvent> {
+  const fresh = loaded.forRun?.() ?? loaded;
+  const subject: Subject = {
+    ...fresh,
+    boot: (place, name) => withoutRunBudget(fresh.boot(place, name)),
+  };
   const servers = new Map(run.servers.map((id, place) => [id, new RecordedServer(run, id, place)]));
   const order = new EventOrder(slowness);
-  for (const moment of momentsOf(real)) {
+  for (const moment of moments) {
     if ('change' in moment) {
       const { text, change } = moment;
       yield { kind: 'world', ...order.next(moment.at), text, change };
@@ -92,25 +112,24 @@ function* eventsOf(real: RealRun, subject: Subject): Generator<TraceEvent> {
   }
 }
 
-/** All inputs and changes up to the time when the first recording reached its size limit. */
-function momentsOf({
-  run,
-  folder,
-  down,
-  changes,
-}: RealRun): readonly (RecordedMoment | RecordedChange)[] {
+/** All inputs and changes up to the last input of the first recording that reached its size limit. */
+function momentsOf({ run, folder, down, changes }: RealRun): {
+  readonly moments: RecordedMoments;
+  readonly isCut: boolean;
+} {
   let end = Number.POSITIVE_INFINITY;
   const moments = run.servers.flatMap((server) => {
     const { inputs, isFull } = readInputs(join(folder, server));
     if (isFull) end = Math.min(end, inputs.at(-1)?.at ?? 0);
     return inputs.map((input, place): RecordedMoment => {
       const next = inputs[place + 1];
-      const isLast = next === undefined && down.includes(server);
+      const isLast = next === undefined && !isFull && down.includes(server);
       const crashedWith = isLast ? Number.POSITIVE_INFINITY : next?.persists;
       return crashedWith === undefined ? input : { ...input, crashedWith };
     });
   });
-  return [...moments, ...changes].filter(({ at }) => at <= end).sort((a, b) => a.at - b.at);
+  const kept = [...moments, ...changes].filter(({ at }) => at <= end);
+  return { moments: kept.sort((a, b) => a.at - b.at), isCut: Number.isFinite(end) };
 }
 
 type Outcome = StepResult & Pick<StepEvent, 'crashed'>;

@@ -22,6 +22,8 @@ export interface RecordedInput {
 
 /** The size limit of a recording. */
 const BYTES_MAX = 32_000_000;
+/** The end of a recording that has no room for the next input. */
+const FULL = '\nfull\n';
 
 /** The current time; see {@link RecordedInput.at}. */
 export function clock(): number {
@@ -34,6 +36,7 @@ export class Recorder {
   readonly #server: ServerId;
   readonly #file: number;
   #bytes: number;
+  #isFull: boolean;
   #at = 0;
 
   constructor(folder: string, server: ServerId) {
@@ -41,6 +44,7 @@ export class Recorder {
     this.#file = openSync(pathIn(folder), 'a+', 0o600);
     const text = readFileSync(this.#file, 'utf8');
     this.#bytes = Buffer.byteLength(text);
+    this.#isFull = text.endsWith(FULL);
     // This cannot match inside a JSON string, where the quotation marks would be escaped.
     this.restarts = text.split('"input":{"type":"restart"}').length - 1;
   }
@@ -49,11 +53,12 @@ export class Recorder {
   add(input: Input, more: Pick<RecordedInput, 'sentAt' | 'persists'> = {}): number {
     const at = Math.max(clock(), this.#at + 1);
     this.#at = at;
-    if (this.#bytes < BYTES_MAX) {
+    if (!this.#isFull) {
       const line: RecordedInput = { at, server: this.#server, input, ...more };
       // The line before a restart can be incomplete.
       const text = `${input.type === 'restart' ? '\n' : ''}${JSON.stringify(line)}\n`;
-      this.#bytes += writeSync(this.#file, text);
+      this.#isFull = this.#bytes + Buffer.byteLength(text) > BYTES_MAX;
+      this.#bytes += writeSync(this.#file, this.#isFull ? FULL : text);
     }
     return at;
   }
@@ -70,10 +75,10 @@ export function readInputs(folder: string): {
     try {
       return [JSON.parse(line) as RecordedInput];
     } catch {
-      return []; // The server crashed while writing this line, and never handled the input.
+      return []; // The line is `FULL`, or the server crashed while writing it, and never handled the input.
     }
   });
-  return { inputs, isFull: Buffer.byteLength(text) >= BYTES_MAX };
+  return { inputs, isFull: text.endsWith(FULL) };
 }
 
 function pathIn(folder: string): string {

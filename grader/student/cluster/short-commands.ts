@@ -9,7 +9,7 @@ export function withShortCommands(name: string, value: unknown): unknown {
 }
 
 /** A service chooses the shape of its commands. This finds operations, and else objects with a `type`, at any depth. */
-function requestsIn(value: unknown): readonly string[] {
+export function requestsIn(value: unknown): readonly string[] {
   if (typeof value !== 'object' || value === null) return [];
   if (isOperation(value)) return [operationText(value)];
   const inner = Object.values(value).flatMap(requestsIn);

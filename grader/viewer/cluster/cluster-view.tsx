@@ -21,6 +21,10 @@ const END = 200;
 /** The servers do not report idle heartbeats, so the page does not know how much time a timer has left. */
 const SHOWN = RING_DETAILS.filter((detail) => detail !== 'timers');
 
+/** See `student/cluster/reporter.ts`. */
+const LEFT_OUT =
+  'Long values end with “…”, a message shows at most 64 entries, and a busy server skips steps.';
+
 export function ClusterView({
   live,
   store,
@@ -53,6 +57,7 @@ export function ClusterView({
           <p class="play-status" role="status">
             {isConnected ? status : 'The cluster has stopped.'}
           </p>
+          <small>{LEFT_OUT}</small>
         </div>
         <div class="play-buttons">
           <button type="button" class="main" onClick={toggle}>
