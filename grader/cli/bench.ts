@@ -10,6 +10,8 @@ import { inKit } from './places.ts';
 /** Two models with fewer than ten thousand states, and the largest that both checkers finish within three minutes. */
 const MODELS = ['MCFigure8', 'MCElected', 'MCPipelining'];
 
+const STORES_MB = ['30', '300'];
+
 const EXAMPLES = `
 Examples:
   npx raft-lab bench
@@ -60,6 +62,7 @@ export function addBench(program: CommandUnknownOpts): void {
       'instead, measure lab --watch: the time to a verdict, and the use of all cores',
     )
     .option('--etcd', 'instead, compare the write throughput of real servers with that of etcd')
+    .option('--catch-up [megabytes...]', 'instead, measure a follower that returns; needs Linux')
     .option('--go-cluster', 'instead, compare the writes of real servers in Go and TypeScript')
     .addOption(
       new Option(
@@ -75,6 +78,8 @@ export function addBench(program: CommandUnknownOpts): void {
         await measureWrites();
       } else if (others.goCluster) {
         await measureWritesInGo();
+      } else if (others.catchUp !== undefined) {
+        await measureReturns(others.catchUp === true ? STORES_MB : others.catchUp);
       } else if (grading !== undefined) {
         await measureGrading(grading);
       } else if (site !== undefined) {
@@ -88,8 +93,7 @@ export function addBench(program: CommandUnknownOpts): void {
       } else if (others.service) {
         await measureLab3();
       } else if (viewer) {
-        const { measureViewer } = await import('./bench/viewer.ts');
-        for await (const line of measureViewer()) print([line]);
+        await measurePictures();
       } else if (watch) {
         const { measureWatch } = await import('./bench/watch.ts');
         for await (const line of measureWatch()) print([line]);
@@ -172,6 +176,11 @@ async function measureInGo(scenarios: readonly string[], isService: boolean): Pr
   for await (const line of isService ? measureGoService() : measureGo(scenarios)) print([line]);
 }
 
+async function measurePictures(): Promise<void> {
+  const { measureViewer } = await import('./bench/viewer.ts');
+  for await (const line of measureViewer()) print([line]);
+}
+
 async function measureWrites(): Promise<void> {
   const { compareWithEtcd } = await import('./bench/etcd.ts');
   const { prepareSubmission, withDisks } = await import('./cluster/prepare-submission.ts');
@@ -194,6 +203,18 @@ async function measureWritesInGo(): Promise<void> {
   await withDisks(async (disks) => {
     for await (const line of compareLanguages([inGo, inTypeScript], disks)) print([line]);
   });
+}
+
+async function measureReturns(sizes: readonly string[]): Promise<void> {
+  const { canMeasure } = await import('./bench/cost.ts');
+  const { measureCatchUp } = await import('./bench/catch-up.ts');
+  if (!canMeasure) throw new UsageError('bench --catch-up needs Linux.');
+  const megabytes = sizes.map(Number);
+  if (!megabytes.every((size) => Number.isInteger(size) && size > 0)) {
+    throw new UsageError('--catch-up takes the sizes of stores in MB, such as 30.');
+  }
+  print(['Measuring, which takes minutes.', '']);
+  for await (const line of measureCatchUp(megabytes)) print([line]);
 }
 
 async function compareCheckers(names: readonly string[]): Promise<void> {

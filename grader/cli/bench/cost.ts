@@ -52,7 +52,7 @@ export async function costOf(
 }
 
 /** The peak memory so far in MB; 0 if the process has ended. */
-function peakMemory(pid: number): number {
+export function peakMemory(pid: number): number {
   try {
     const status = readFileSync(`/proc/${pid}/status`, 'utf8');
     return Number(/^VmHWM:\s+(\d+) kB$/m.exec(status)?.[1] ?? 0) / KB_A_MB;

@@ -1,0 +1,182 @@
+/**
+ * Measures `raft-lab cluster` while a follower returns under load, and needs the snapshot of a large store. Compares the
+ * plain Raft with chapter 16.
+ */
+import { readFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
+import { setTimeout as delay } from 'node:timers/promises';
+import { execa } from 'execa';
+import { request } from 'undici';
+import { withDisks } from '../cluster/prepare-submission.ts';
+import { counted } from '../common/terminal.ts';
+import { inKit } from '../places.ts';
+import { peakMemory } from './cost.ts';
+
+const VALUE_BYTES = 100_000;
+/** The number of clients that write a small value while the follower returns. */
+const CLIENTS = 4;
+/** A follower has caught up when it is at most one message behind. */
+const BEHIND_MAX = 64;
+const PATIENCE_SECONDS = 60;
+const LOOK_MS = 100;
+
+interface ServerStatus {
+  readonly id: string;
+  readonly role: string;
+  readonly currentTerm: number;
+  readonly commitIndex: number;
+  readonly firstIndex: number;
+}
+
+/** Yields two lines for each size of the store, in MB. */
+export async function* measureCatchUp(sizes: readonly number[]): AsyncGenerator<string> {
+  for (const megabytes of sizes) {
+    // Only the kit's own folder runs with chapter 16.
+    const plain = await withDisks(async (copy) => {
+      await cp(inKit('reference'), copy, { recursive: true });
+      return measure(copy, megabytes);
+    });
+    yield `${megabytes} MB, plain Raft: ${plain}`;
+    yield `${megabytes} MB, chapter 16: ${await measure(inKit('reference'), megabytes)}`;
+  }
+}
+
+async function measure(folder: string, megabytes: number): Promise<string> {
+  const cluster = new ClusterCommand(folder);
+  try {
+    const follower = (await cluster.leader()).id === 's1' ? 's2' : 's1';
+    await cluster.type(`kill ${follower}`, `${follower} is down.`);
+    const bytes = megabytes * 1_000_000;
+    const value = 'v'.repeat(VALUE_BYTES);
+    for (let key = 0; key < bytes / VALUE_BYTES; key++) await cluster.put(`k${key}`, value);
+    const { commitIndex } = await cluster.leader();
+    // Each server that may become the leader must have the whole store in its snapshot.
+    while ((await cluster.statuses()).some(({ firstIndex }) => firstIndex <= commitIndex)) {
+      for (let write = 0; write < 100; write++) await cluster.put('small', 'v');
+    }
+    const transfer = await returnUnderLoad(cluster, follower, bytes);
+    return `${transfer}; ${await cluster.stop()}`;
+  } finally {
+    await cluster.stop();
+  }
+}
+
+async function returnUnderLoad(
+  cluster: ClusterCommand,
+  follower: string,
+  bytes: number,
+): Promise<string> {
+  const before = await cluster.leader();
+  await cluster.type(`start ${follower}`, `${follower}  http`);
+  const [began, readBefore] = [performance.now(), cluster.bytesReadBy(follower)];
+  const seconds = (): number => (performance.now() - began) / 1000;
+  const over = new AbortController();
+  const load = Array.from({ length: CLIENTS }, async () => {
+    while (!over.signal.aborted) await cluster.put('small', 'v', over.signal);
+  });
+  let [hasCaughtUp, term] = [false, before.currentTerm];
+  while (!hasCaughtUp && seconds() < PATIENCE_SECONDS) {
+    await delay(LOOK_MS);
+    const all = await cluster.statuses();
+    const newest = Math.max(before.commitIndex, ...all.map((one) => one.commitIndex));
+    hasCaughtUp = all.some((one) => one.id === follower && one.commitIndex >= newest - BEHIND_MAX);
+    term = Math.max(term, ...all.map((one) => one.currentTerm));
+  }
+  const time = `${hasCaughtUp ? 'caught up in' : 'still behind after'} ${seconds().toFixed(1)} s`;
+  const multiple = ((cluster.bytesReadBy(follower) - readBefore) / bytes).toFixed(2);
+  over.abort();
+  await Promise.all(load);
+  return `${time}, got ${multiple} times the store, ${counted(term - before.currentTerm, 'election')}`;
+}
+
+/** The command `cluster` with three servers, as a user runs it. */
+class ClusterCommand {
+  readonly #process;
+  readonly #servers = new Map<string, { readonly address: string; readonly pid: number }>();
+  #output = '';
+  #leader = '';
+  /** The peak memory in MB: of the command, and of its largest server. */
+  readonly #peak = { command: 0, server: 0 };
+
+  constructor(folder: string) {
+    const args = [inKit('grader/cli/raft-lab.mjs'), 'cluster', folder];
+    this.#process = execa(process.execPath, args, { all: true, reject: false });
+    this.#process.all.on('data', (text: Buffer) => {
+      this.#output += text;
+      for (const [, id = '', address = '', pid] of this.#output.matchAll(
+        /(s\d) {2}(\S+) {2}process (\d+)\n/g,
+      )) {
+        this.#servers.set(id, { address, pid: Number(pid) });
+      }
+    });
+    const looking = setInterval(() => this.#look(), LOOK_MS);
+    void this.#process.then(() => clearInterval(looking));
+  }
+
+  /** Types a command, and waits for its answer. */
+  async type(command: string, answer: string): Promise<void> {
+    const start = this.#output.length;
+    this.#process.stdin.write(`${command}\n`);
+    while (!this.#output.includes(answer, start)) await this.#wait(1);
+  }
+
+  /** The status of each server that is up. */
+  async statuses(): Promise<readonly ServerStatus[]> {
+    const asked = [...this.#servers.values()].map(async ({ address }) => {
+      return (await (await request(`${address}/status`)).body.json()) as ServerStatus;
+    });
+    const answers = await Promise.allSettled(asked);
+    return answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
+  }
+
+  async leader(): Promise<ServerStatus> {
+    for (;;) {
+      const leader = (await this.statuses()).find(({ role }) => role === 'leader');
+      this.#leader = this.#servers.get(leader?.id ?? '')?.address ?? this.#leader;
+      if (leader !== undefined) return leader;
+      await this.#wait(LOOK_MS);
+    }
+  }
+
+  /** Repeats a write until it succeeds, or until `signal` aborts. */
+  async put(key: string, body: string, signal?: AbortSignal): Promise<void> {
+    while (!signal?.aborted) {
+      const sent = request(`${this.#leader}/kv/${key}`, { method: 'PUT', body });
+      const answer = await sent.catch(() => null);
+      await answer?.body.dump();
+      if (answer?.statusCode === 200) return;
+      await this.leader();
+    }
+  }
+
+  /** All bytes that a server has read. After its start, it reads only from sockets. */
+  bytesReadBy(server: string): number {
+    const counts = readFileSync(`/proc/${this.#servers.get(server)?.pid}/io`, 'utf8');
+    return Number(/^rchar: (\d+)$/m.exec(counts)?.[1]);
+  }
+
+  /** Stops the servers, waits for the verdict, and describes the peak memory. */
+  async stop(): Promise<string> {
+    this.#look();
+    this.#process.kill('SIGINT');
+    if ((await this.#process).exitCode !== 0) throw this.#failure();
+    const { command, server } = this.#peak;
+    return `peak memory ${Math.round(command)} MB in the command, ${Math.round(server)} MB in a server`;
+  }
+
+  #look(): void {
+    const peak = this.#peak;
+    peak.command = Math.max(peak.command, peakMemory(this.#process.pid ?? -1));
+    for (const { pid } of this.#servers.values())
+      peak.server = Math.max(peak.server, peakMemory(pid));
+  }
+
+  async #wait(ms: number): Promise<void> {
+    if ((this.#process.exitCode ?? this.#process.signalCode) !== null) throw this.#failure();
+    await delay(ms);
+  }
+
+  #failure(): Error {
+    return new Error(`cluster failed during the benchmark:\n${this.#output}`);
+  }
+}
