@@ -11,9 +11,9 @@ import {
 } from '../../publish/site/counterexample.ts';
 import { savePicture } from '../common/picture.ts';
 
-/** True for a Raft model, whose states record the last step. Its trace would lack `signals`, or the writes in flight. */
+/** True for a Raft model, whose states record the last step. Its trace would lack `signals`, `chunks` or the writes in flight. */
 export function isOfRaft(variables: readonly string[]): boolean {
-  if (variables.includes('signals') || variables.includes('writing')) return false;
+  if (['signals', 'chunks', 'writing'].some((name) => variables.includes(name))) return false;
   return ['lastStep', 'messages', 'currentTerm', 'log'].every((name) => variables.includes(name));
 }
 

@@ -98,6 +98,11 @@ describe('a check of the models finds', () => {
     },
   );
 
+  it('a guard that keeps a chunk out', async () => {
+    const copy = copyWith(['RaftChunks.tla', guard, guard.replace('IF', 'm.offset = 0 /\\ IF')]);
+    expect((await copy.spec('MCChunks')).text).toContain('ChunksCanBeHandled is a duty');
+  });
+
   it('a stuck run that fairness excludes', async () => {
     const copy = copyWith(DEAF);
     expect((await copy.spec('MCFollows')).text).toContain('FairnessHidesNothing does not hold');

@@ -40,13 +40,13 @@ const BY_NAME: readonly (readonly [PropertyKind, RegExp])[] = [
   ['duty', /^(NobodyIsStuck|SomebodyCanLead|\w+CanBeHandled|FairnessHidesNothing)$/],
   [
     'model',
-    /^(Choices(OnlyNarrow|AllowThePaper)|StepsAre(Raft|Steady|Joint|Disk)|IsPrefixIsRight|HistoryIsTrue)$/,
+    /^(Choices(OnlyNarrow|AllowThePaper)|StepsAre(Raft|Steady|Joint|Disk|Chunks)|IsPrefixIsRight|HistoryIsTrue)$/,
   ],
 ];
 
 const BY_MODULE: readonly (readonly [PropertyKind, RegExp])[] = [
   ['duty', /^(Duties|MCLiveness|MCSteady)$/],
-  ['helper', /^(RaftProperties|JointProperties|MC(Rules|JointRules|Disk))$/],
+  ['helper', /^(RaftProperties|JointProperties|MC(Rules|JointRules|Disk|Chunks))$/],
 ];
 
 /** Returns `null` for a user's own property, and for a model that is not about Raft. */

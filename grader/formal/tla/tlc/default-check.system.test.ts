@@ -54,7 +54,7 @@ describe('no empty success', () => {
   it('every witness is a goal of some model', async () => {
     const all = await Promise.all((await modelNames('spec')).map((name) => modelJob('spec', name)));
     const goals = all.map(({ config }) => config).join('');
-    const witnesses = ['MCRaft', 'MCService', 'MCSteady', 'MCJoint', 'MCDisk']
+    const witnesses = ['MCRaft', 'MCService', 'MCSteady', 'MCJoint', 'MCDisk', 'MCChunks']
       .map((name) => read(`${name}.tla`))
       .join('')
       .match(/(?<=witness = )"No\w+"/g);

@@ -69,6 +69,7 @@ const EXTENSIONS: readonly Planned[] = [
   { ...wide(1, 20), model: 'MCDiskWide' },
   { ...wide(1, 10), model: 'MCDiskAloneWide' },
   'MCChunks',
+  'MCChunksLeaders',
 ];
 
 /** Models that take minutes or hours. They are checked only if they are named. */

@@ -4,21 +4,22 @@ import { checksLiveness, type Job, specFile } from './models.ts';
 
 export const FAIRNESS_CHECK = 'FairnessHidesNothing';
 
-/** One model of walks for each module of Raft. */
-const WALKS = ['MCDuties', 'MCSteadyWide', 'MCJointWide', 'MCDiskWide'];
+/** One model for each module of Raft: one of walks, if the module has any. */
+const MODELS = ['MCDuties', 'MCSteadyWide', 'MCJointWide', 'MCDiskWide', 'MCChunks'];
 
 const CHECKS: readonly { name: string; module: string; isFor(job: Job): boolean }[] = [
   { name: FAIRNESS_CHECK, module: 'MCLiveness', isFor: checksLiveness },
   {
     name: 'RequestsCanBeHandled',
     module: 'ModelChecks',
-    isFor: ({ root }) => WALKS.includes(root),
+    isFor: ({ root }) => MODELS.includes(root),
   },
   {
     name: 'PreVotesCanBeHandled',
     module: 'MCSteadyWide',
     isFor: ({ root }) => root === 'MCSteadyWide',
   },
+  { name: 'ChunksCanBeHandled', module: 'MCChunks', isFor: ({ root }) => root === 'MCChunks' },
 ];
 
 /** Adds these invariants to a model. An older copy of `spec/` does not define them, and gets none. */
