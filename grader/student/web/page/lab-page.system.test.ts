@@ -15,7 +15,7 @@ import {
   visitLab,
   withoutTypes,
 } from '../lab-page.test-helper.ts';
-
+import { LAB_FILES } from '../lab-site.ts';
 import { SITE } from '../site.test-helper.ts';
 
 const MARKUP = '<img src=x onerror=alert(1)>';
@@ -57,6 +57,8 @@ withBrowser('the editor and the reports of the lab page', () => {
       browser = await openBrowser();
       visit = await visitLab(browser, 1);
       ({ page } = visit);
+      // Other tests have the service worker. Here it would install, and take over, in the middle of any test.
+      visit.files = new Map([...visit.files].filter(([path]) => path !== LAB_FILES.serviceWorker));
     });
     afterEach(() => expect(visit.errors).toEqual([]));
     afterAll(async () => {
