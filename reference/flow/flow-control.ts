@@ -148,7 +148,10 @@ function sendEntries(s: State, to: ServerId, env: Environment, isHeartbeat: bool
     leaderCommit: s.commitIndex,
   });
   const retriedFrom = isHeartbeat ? undefined : s.progress?.[to]?.retriedFrom;
-  const progress = { sentIndex: prevLogIndex + entries.length, ...(retriedFrom && { retriedFrom }) };
+  const progress = {
+    sentIndex: prevLogIndex + entries.length,
+    ...(retriedFrom && { retriedFrom }),
+  };
   return { state: withProgress(s, to, progress), effects: [request] };
 }
 
@@ -268,8 +271,13 @@ function handleChunk(core: Raft, state: State, m: Custom, env: Environment): Ste
 function handleChunkResponse(state: State, m: Custom, env: Environment): Step<State> {
   const { lastIncludedIndex, offset, success } = m.body as Receipt;
   const s: State = updateTerm(state, m);
-  const transfer = s.role === 'leader' && m.term === s.currentTerm && s.progress?.[m.from]?.transfer;
-  if (!transfer || transfer.chunk.lastIncludedIndex !== lastIncludedIndex || transfer.chunk.offset !== offset) {
+  const transfer =
+    s.role === 'leader' && m.term === s.currentTerm && s.progress?.[m.from]?.transfer;
+  if (
+    !transfer ||
+    transfer.chunk.lastIncludedIndex !== lastIncludedIndex ||
+    transfer.chunk.offset !== offset
+  ) {
     const timers = timersAfter(state, s, { restart: false }, env);
     return { state: s, effects: [...persistIfChanged(state, s), ...timers] };
   }

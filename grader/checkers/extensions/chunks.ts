@@ -7,15 +7,20 @@
  */
 import type { Effect, InstallSnapshotRequest, Message } from '../../../skeleton/contract/index.ts';
 import type { StepEvent } from '../../trace/event.ts';
+import { contentOf } from '../event-mask.ts';
 import type { Property } from '../property.ts';
 
 export function withChunks(properties: readonly Property[]): readonly Property[] {
-  return properties.map(({ needs: _, ...property }) => ({
+  // To `needs`, a chunk is no request.
+  return properties.map(({ needs, ...property }) => ({
     ...property,
     watch(run) {
       const check = property.watch(run);
       const requests = new Map<string, InstallSnapshotRequest>();
-      return (event) => check(event.kind === 'step' ? withWholeSnapshots(event, requests) : event);
+      return (event) => {
+        const whole = event.kind === 'step' ? withWholeSnapshots(event, requests) : event;
+        return needs === undefined || (needs & contentOf(whole)) !== 0 ? check(whole) : null;
+      };
     },
   }));
 }
@@ -25,6 +30,8 @@ function withWholeSnapshots(
   requests: Map<string, InstallSnapshotRequest>,
 ): StepEvent {
   const { input, state } = event;
+  const received = input.type === 'deliver' ? chunkIn(input.message) : null;
+  if (received === null && !event.effects.some(isChunk)) return event;
   const effects = event.effects.map((effect): Effect => {
     if (effect.type !== 'send' || state.snapshot === null) return effect;
     const chunk = chunkIn(effect.message);
@@ -40,9 +47,12 @@ function withWholeSnapshots(
   );
   // A crash can prevent the response.
   const ends = isInstalled || state.snapshot !== event.before?.snapshot;
-  const chunk = input.type === 'deliver' && ends ? chunkIn(input.message) : null;
-  const message = chunk === null ? undefined : requests.get(chunk.transfer);
+  const message = received !== null && ends ? requests.get(received.transfer) : undefined;
   return { ...event, effects, ...(message && { input: { type: 'deliver', message } }) };
+}
+
+function isChunk(effect: Effect): boolean {
+  return effect.type === 'send' && chunkIn(effect.message) !== null;
 }
 
 /** The offset of a chunk, and a name for its transfer. `null` for any other message. */

@@ -144,7 +144,7 @@ it('every mutant changes a rule of a chapter', () => {
 
 it('the chapters are in the order of their numbers', () => {
   const places = chaptersOf(texts).flatMap(({ place }) => place || []);
-  expect(places).toEqual(Array.from({ length: 15 }, (_, at) => `Chapter ${at + 1}`));
+  expect(places).toEqual(Array.from({ length: 16 }, (_, at) => `Chapter ${at + 1}`));
 });
 
 it('no mutant of labs 2F to 2H appears in chapters 1 to 7', () => {

@@ -3,8 +3,9 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ROOT } from '../../../grade/root.ts';
 import type { Mutant } from '../../../mutants/mutant.ts';
-import { definitionsIn } from '../../../viewer/spec/definitions.ts';
+import { type Definitions, definitionsIn } from '../../../viewer/spec/definitions.ts';
 import { kitText } from '../../handout/kit-files.ts';
+import { markdownPage } from '../guides.ts';
 import type { SitePart } from '../page.ts';
 import { awaitedFinding } from '../slow/awaited.tsx';
 import { chapterPage } from './chapter-page.tsx';
@@ -12,12 +13,12 @@ import { lemmaUsesIn } from './lemmas.ts';
 import { type Chapter, readChapter } from './source.ts';
 import { changesOf, type MutantChange } from './without.ts';
 
-const [EXTENSIONS, DISK] = ['extensions/', 'disk/'];
+const [EXTENSIONS, DISK, FLOW] = ['extensions/', 'disk/', 'flow/'];
 
 /** The source code of the reference Raft, by file name. */
 export async function readReference(): Promise<ReadonlyMap<string, string>> {
   const folder = join(ROOT, 'reference');
-  const listed = ['', EXTENSIONS, DISK].map(async (part) =>
+  const listed = ['', EXTENSIONS, DISK, FLOW].map(async (part) =>
     (await readdir(join(folder, part))).map((name) => `${part}${name}`),
   );
   const files = (await Promise.all(listed))
@@ -30,10 +31,9 @@ export async function readReference(): Promise<ReadonlyMap<string, string>> {
 /** Builds the chapter pages. The findings of the mutants are added later. */
 export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
   const texts = await readReference();
-  const plain = definitionsIn(await kitText('spec/Raft.tla'));
-  const extended = definitionsIn(
-    `${await kitText('spec/RaftSteady.tla')}${await kitText('spec/RaftJoint.tla')}${await kitText('spec/RaftDisk.tla')}`,
-  );
+  const plain = await definitionsOf('Raft');
+  const extended = await definitionsOf('RaftSteady', 'RaftJoint', 'RaftDisk');
+  const chunks = await definitionsOf('Raft', 'RaftChunks');
   const lemmas = lemmaUsesIn(await kitText('spec/proof.md'));
   const all = mutants.map((mutant) => ({
     mutant,
@@ -42,10 +42,20 @@ export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
   }));
   const chapters = chaptersOf(texts);
   const pages = chapters.map((chapter, at) => {
-    const specification = chapter.file.includes('/') ? extended : plain;
+    const ofLayer = chapter.file.startsWith(FLOW) ? chunks : extended;
+    const specification = chapter.file.includes('/') ? ofLayer : plain;
     return chapterPage({ chapter, specification, lemmas, all, next: chapters[at + 1] });
   });
-  return { title: 'The reference', pages };
+  const differences = await markdownPage('reference', 'reference/README.md');
+  return {
+    title: 'The reference',
+    pages: [...pages, { ...differences, path: 'reference/differences' }],
+  };
+}
+
+async function definitionsOf(...modules: readonly string[]): Promise<Definitions> {
+  const texts = await Promise.all(modules.map((name) => kitText(`spec/${name}.tla`)));
+  return definitionsIn(texts.join(''));
 }
 
 /** A mutant appears at its first change. For labs 2F to 2H, that must not be one in chapters 1 to 7. */

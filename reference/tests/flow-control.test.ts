@@ -1,0 +1,174 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { Json, Message } from '../../skeleton/contract/index.ts';
+import { chunkLength, windowEntries } from '../flow/flow-control.ts';
+import { open, read } from '../flow/json-text.ts';
+import { lastIndex } from '../log.ts';
+import { pipelined, raft } from '../raft.ts';
+import { Cluster } from './cluster.test-helper.ts';
+
+function led(by = pipelined): Cluster {
+  const cluster = new Cluster(['a', 'b', 'c'], [], by);
+  cluster.startElection('a');
+  cluster.calm();
+  return cluster;
+}
+
+function propose(cluster: Cluster, count: number): void {
+  for (let n = 0; n < count; n += 1) cluster.propose('a', `x${n}`);
+}
+
+const toC = (cluster: Cluster) => cluster.wire.filter(({ to }) => to === 'c');
+const entriesIn = (messages: readonly Message[]) =>
+  messages.flatMap((m) => (m.type === 'AppendEntriesRequest' ? m.entries : [])).length;
+const isChunk = (m: Message) => m.type === 'Custom' && m.name === 'SnapshotChunk';
+
+/** Delivers all messages in order, and returns them. */
+function deliverAll(cluster: Cluster): Message[] {
+  const all: Message[] = [];
+  for (; cluster.wire.length > 0; cluster.deliver(0)) all.push(...cluster.wire.slice(0, 1));
+  return all;
+}
+
+describe('pipelining', () => {
+  it('sends a silent follower each of 64 entries once, and not 2,080', () => {
+    const sent = [pipelined, raft].map((one) => {
+      const cluster = led(one);
+      propose(cluster, 64);
+      return entriesIn(toC(cluster));
+    });
+    expect(sent).toEqual([64, 2080]);
+  });
+
+  it('stops at the window, also in heartbeats, and goes on with the responses', () => {
+    const cluster = led();
+    propose(cluster, 200);
+    cluster.heartbeat('a');
+    expect(entriesIn(toC(cluster))).toBe(windowEntries);
+    expect(entriesIn(deliverAll(cluster))).toBe(2 * 200);
+    expect(cluster.machine('a').state.commitIndex).toBe(200);
+  });
+
+  it('sends the window once more after a loss, and not for each rejection', () => {
+    const cluster = led();
+    propose(cluster, 64);
+    cluster.wire = toC(cluster).slice(1);
+    expect(entriesIn(deliverAll(cluster))).toBe(63 + 64);
+    expect(lastIndex(cluster.machine('c').state)).toBe(64);
+  });
+
+  it('learns from a heartbeat that the last request was lost, also after a retry', () => {
+    const cluster = led();
+    propose(cluster, 2);
+    cluster.wire = toC(cluster).slice(1);
+    cluster.deliver(0);
+    cluster.deliver(0);
+    cluster.wire = [];
+    cluster.heartbeat('a');
+    cluster.calm();
+    expect(lastIndex(cluster.machine('c').state)).toBe(2);
+  });
+});
+
+describe('a snapshot of four chunks', () => {
+  /** `a` and `b` take a snapshot while `c` hears nothing. */
+  function compact(cluster: Cluster, command: string, among = ['a', 'b']): void {
+    cluster.propose('a', command);
+    cluster.calm(among);
+    cluster.heartbeat('a');
+    cluster.calm(among);
+    for (const machine of cluster.machines.slice(0, 2))
+      cluster.snapshot(machine, machine.applied.length);
+  }
+
+  /** The first chunk for `c` is in flight. */
+  function begun(): Cluster {
+    const cluster = led();
+    compact(cluster, 'x'.repeat(3.5 * chunkLength));
+    cluster.heartbeat('a');
+    while (!cluster.wire.some(isChunk)) cluster.deliver(0);
+    return cluster;
+  }
+
+  function expectCaughtUp(cluster: Cluster): void {
+    expect(cluster.machine('c').applied).toEqual(cluster.machine('b').applied);
+    expect(cluster.restores).toBeGreaterThan(0);
+  }
+
+  it('is sent once, whatever the clients do', () => {
+    const cluster = begun();
+    propose(cluster, 64);
+    expect(toC(cluster)).toHaveLength(1);
+    expect(deliverAll(cluster).filter(isChunk)).toHaveLength(4);
+    expect(lastIndex(cluster.machine('c').state)).toBe(65);
+  });
+
+  it('costs one more chunk for each heartbeat', () => {
+    const cluster = begun();
+    for (let n = 0; n < 3; n += 1) cluster.heartbeat('a');
+    expect(deliverAll(cluster).filter(isChunk)).toHaveLength(4 + 3);
+  });
+
+  it('is not sent again if its acknowledgement is lost', () => {
+    const cluster = begun();
+    while (cluster.restores === 0) cluster.deliver(0);
+    cluster.wire = [];
+    cluster.heartbeat('a');
+    expect(deliverAll(cluster).filter(isChunk)).toHaveLength(1);
+    expect(cluster.machine('a').state.matchIndex['c']).toBe(1);
+  });
+
+  it.each([
+    ['is finished although the leader takes a newer one', 1, 2],
+    ['gives way to a newer one if the follower has not answered yet', 0, 1],
+  ])('%s', (_, answered, restores) => {
+    const cluster = begun();
+    for (let n = 0; n < 2 * answered; n += 1) cluster.deliver(0);
+    compact(cluster, 'y');
+    cluster.heartbeat('a');
+    cluster.calm();
+    expectCaughtUp(cluster);
+    expect(cluster.restores).toBe(restores);
+  });
+
+  it('arrives whole after lost, late and repeated chunks, crashes and new leaders', () => {
+    const acts: Record<string, (cluster: Cluster, n: number) => void> = {
+      deliver: (cluster, n) => cluster.deliver(n % cluster.wire.length),
+      repeat: (cluster, n) => cluster.deliver(n % cluster.wire.length, true),
+      lose: (cluster, n) => void cluster.wire.splice(n % cluster.wire.length, 1),
+      beat: (cluster, n) => cluster.heartbeat(n % 2 === 0 ? 'a' : 'b'),
+      crash: (cluster) => cluster.restart(cluster.machine('c')),
+      elect: (cluster, n) => cluster.startElection(n % 2 === 0 ? 'a' : 'b'),
+    };
+    const names = [...Object.keys(acts), ...Array(10).fill('deliver')];
+    const steps = fc.array(fc.tuple(fc.constantFrom(...names), fc.nat(5)), { size: 'medium' });
+    const property = fc.property(steps, (played) => {
+      const cluster = begun();
+      for (const [name, n] of played) acts[name]?.(cluster, n);
+      cluster.calm();
+      cluster.startElection('b');
+      cluster.calm();
+      cluster.propose('b', 'last');
+      cluster.calm();
+      cluster.heartbeat('b');
+      cluster.calm();
+      expectCaughtUp(cluster);
+    });
+    fc.assert(property, { numRuns: 20 });
+  });
+});
+
+it('reads the JSON text of any value in pieces of any length', () => {
+  const property = fc.property(fc.jsonValue(), fc.integer({ min: 1, max: 20 }), (value, length) => {
+    const pieces: string[] = [];
+    for (let unread = open(value as Json); unread.length > 0; ) {
+      const { text, rest } = read(unread, length);
+      pieces.push(text);
+      unread = rest;
+    }
+    expect(pieces.join('')).toBe(JSON.stringify(value));
+    expect(pieces.slice(0, -1).filter((piece) => piece.length !== length)).toEqual([]);
+    expect(pieces.at(-1)).not.toBe('');
+  });
+  fc.assert(property);
+});
