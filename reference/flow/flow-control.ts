@@ -91,15 +91,10 @@ export function withFlowControl(core: Raft): Raft<State> {
   };
 }
 
-/**
- * Replaces the requests of a step with those that the followers still need.
- *
- * Why only a leader keeps `progress`: `a` sends entries up to 9 in term 1, and another leader cuts its log back to 5.
- * If `a` still knew of 9 when it leads term 3, it would never send its new entries 6 to 9.
- */
+/** Replaces the requests of a step with those that the followers still need. */
 function sendLess(step: Step<State>, env: Environment, isHeartbeat = false): Step<State> {
-  let s = step.state;
-  if (s.role !== 'leader') return s.progress ? { ...step, state: { ...s, progress: null } } : step;
+  let s = forgetOutdated(step.state);
+  if (s.role !== 'leader') return { ...step, state: s };
 
   const effects = step.effects.filter((effect) => !isReplication(effect));
   for (const to of peers(s, env)) {
@@ -112,11 +107,24 @@ function sendLess(step: Step<State>, env: Environment, isHeartbeat = false): Ste
 }
 
 /**
+ * A server drops chunks that it no longer needs, and its `progress` when it no longer leads.
+ *
+ * Why: `a` sends entries up to 9 in term 1, and another leader cuts its log back to 5. If `a` still knew of 9 when it
+ * leads term 3, it would never send its new entries 6 to 9.
+ */
+function forgetOutdated(state: State): State {
+  const s = state.progress && state.role !== 'leader' ? { ...state, progress: null } : state;
+  if (!s.received) return s;
+  const { term, lastIncludedIndex } = s.received;
+  return term === s.currentTerm && lastIncludedIndex > s.commitIndex ? s : { ...s, received: null };
+}
+
+/**
  * A leader sends the entries that it has not sent yet, as far as the window reaches.
  *
  * Paper   dissertation §10.2.2 "it updates the next index to send immediately after sending the previous entry, rather
  *         than waiting for the previous entry's acknowledgment"
- * Spec    AppendEntriesRequest(i, s, j, after, upTo)
+ * Spec    Replications(i, s)
  *
  * Why a window: `c` reads slowly. Without a limit, the queue to `c` would grow with each command until the leader has
  * no memory left. With it, the entries wait in the log, and leave in one batch when `c` responds.
@@ -255,8 +263,7 @@ function handleChunk(core: Raft, state: State, m: Custom, env: Environment): Ste
   }
   const snapshot: Snapshot = JSON.parse(all.join(''));
   const request = { type: 'InstallSnapshotRequest', from, to, term, snapshot } as const;
-  const emptied: State = { ...state, received: null };
-  return core.handleInstallSnapshotRequest(emptied, request, env);
+  return core.handleInstallSnapshotRequest(state, request, env);
 }
 
 /**

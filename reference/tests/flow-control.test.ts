@@ -118,6 +118,16 @@ describe('a snapshot of four chunks', () => {
     expect(cluster.machine('a').state.matchIndex['c']).toBe(1);
   });
 
+  it('leaves the memory of a follower when it is installed, or its term ends', () => {
+    const [whole, half] = [begun(), begun()];
+    whole.calm();
+    half.deliver(0);
+    expect(half.machine('c').state).toMatchObject({ received: { length: chunkLength } });
+    half.startElection('c');
+    for (const one of [whole, half])
+      expect(one.machine('c').state).toMatchObject({ received: null });
+  });
+
   it.each([
     ['is finished although the leader takes a newer one', 1, 2],
     ['gives way to a newer one if the follower has not answered yet', 0, 1],
