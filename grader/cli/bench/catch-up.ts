@@ -13,11 +13,12 @@ import { inKit } from '../places.ts';
 import { peakMemory } from './cost.ts';
 
 const VALUE_BYTES = 100_000;
+/** The number of clients that fill the store. Their writes share entries, so the first snapshot has them all. */
+const FILL_CLIENTS = 8;
 /** The number of clients that write a small value while the follower returns. */
 const CLIENTS = 4;
 /** A follower has caught up when it is at most one message behind. */
 const BEHIND_MAX = 64;
-const PATIENCE_SECONDS = 60;
 const LOOK_MS = 100;
 
 interface ServerStatus {
@@ -48,7 +49,11 @@ async function measure(folder: string, megabytes: number): Promise<string> {
     await cluster.type(`kill ${follower}`, `${follower} is down.`);
     const bytes = megabytes * 1_000_000;
     const value = 'v'.repeat(VALUE_BYTES);
-    for (let key = 0; key < bytes / VALUE_BYTES; key++) await cluster.put(`k${key}`, value);
+    let keys = 0;
+    const filling = Array.from({ length: FILL_CLIENTS }, async () => {
+      while (keys < bytes / VALUE_BYTES) await cluster.put(`k${keys++}`, value);
+    });
+    await Promise.all(filling);
     const { commitIndex } = await cluster.leader();
     // Each server that may become the leader must have the whole store in its snapshot.
     while ((await cluster.statuses()).some(({ firstIndex }) => firstIndex <= commitIndex)) {
@@ -74,8 +79,9 @@ async function returnUnderLoad(
   const load = Array.from({ length: CLIENTS }, async () => {
     while (!over.signal.aborted) await cluster.put('small', 'v', over.signal);
   });
+  const secondsMax = 30 + bytes / 2_000_000;
   let [hasCaughtUp, term] = [false, before.currentTerm];
-  while (!hasCaughtUp && seconds() < PATIENCE_SECONDS) {
+  while (!hasCaughtUp && seconds() < secondsMax) {
     await delay(LOOK_MS);
     const all = await cluster.statuses();
     const newest = Math.max(before.commitIndex, ...all.map((one) => one.commitIndex));
