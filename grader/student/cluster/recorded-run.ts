@@ -63,7 +63,7 @@ export function judgeRealRun(real: RealRun, { subject, properties }: Judged): Re
   function* replay(): Generator<TraceEvent> {
     for (const event of eventsOf(real, moments, subject)) {
       yield event;
-      if (event.n === last.n) return;
+      if (event.n === last.n || event.kind === 'fault') return;
     }
   }
   const result = { ...resultOf(run, ended), virtualMs: last.at, events: last.n, isCut, replay };
