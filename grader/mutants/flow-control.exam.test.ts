@@ -53,8 +53,8 @@ const CHANGES: [string, Edit, string | null][] = [
     ),
     'snapshots',
   ],
-  ['accepts a gap', flow('if (offset !== length)', 'if (offset < length)'), 'crashed'],
-  ['appends a chunk twice', flow('if (offset !== length)', 'if (offset > length)'), 'crashed'],
+  ['accepts a gap', flow('offset === length', 'offset >= length'), 'crashed'],
+  ['appends a chunk twice', flow('offset === length', 'offset <= length'), 'crashed'],
   [
     'acknowledges half a snapshot',
     flow('lastIncludedIndex <= s.commitIndex', 'lastIncludedIndex <= s.commitIndex || offset > 0'),

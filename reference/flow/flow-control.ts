@@ -36,7 +36,12 @@ export const chunkLength = 250_000;
 type Chunk = Readonly<{ lastIncludedIndex: number; offset: number; data: string; done: boolean }>;
 
 /** The body of the message `SnapshotChunkResponse`. It names the chunk that it answers. */
-type Receipt = Readonly<{ lastIncludedIndex: number; offset: number; success: boolean }>;
+type Receipt = Readonly<{
+  lastIncludedIndex: number;
+  offset: number;
+  isEmpty: boolean;
+  success: boolean;
+}>;
 
 /** What a leader has sent to one follower. */
 interface Progress {
@@ -63,7 +68,7 @@ interface State extends ServerState {
   readonly received?: Received | null;
 }
 
-/** Limits what the leader of a Raft sends. Every step of that Raft passes through `sendLess`. */
+/** Limits what the leader of a Raft sends. Every step that can send passes through `sendLess`. */
 export function withFlowControl(core: Raft): Raft<State> {
   const layered =
     <Input>(handler: (s: State, input: Input, env: Environment) => Step<State>) =>
@@ -182,21 +187,27 @@ function retry(step: Step<State>, to: ServerId): Step<State> {
 }
 
 /**
- * A leader begins to send its snapshot, unless one is on its way. A heartbeat repeats the chunk in flight.
+ * A leader begins to send its snapshot, unless one is on its way. Until a response comes, its heartbeat is an empty chunk.
  *
  * Paper   Figure 13 "Invoked by leader to send chunks of a snapshot to a follower. Leaders always send chunks in order"
  * Spec    BeginTransfer(i, j)
  *
- * Why it finishes an older snapshot: a transfer takes ten seconds, and the leader takes a snapshot every five. If it
- * always turned to the newest one, `c` would never get a whole one.
+ * Why a heartbeat has no data: on a slow link, a chunk takes two heartbeats. The next chunk would wait behind two copies,
+ * the one after it behind four, and so on.
  *
- * Why not before the first response: `c` is down for an hour. It would get an old snapshot, and then the new one too.
+ * Why a newer snapshot replaces a first chunk: `c` is down for an hour. It would get an old snapshot, and then the new
+ * one too.
+ *
+ * Why it replaces no later chunk: `c` would lose what it has collected, and might never get a whole snapshot. It then
+ * needs a second transfer. So it catches up only if a transfer is faster than the leader's next snapshot.
  */
 function sendSnapshot(s: State, to: ServerId, env: Environment, isHeartbeat: boolean): Step<State> {
   const chunk = s.progress?.[to]?.transfer?.chunk;
   if (chunk !== undefined && firstUnacknowledged(s, to) <= chunk.lastIncludedIndex) {
     if (!isHeartbeat) return { state: s, effects: [] };
-    if (chunk.offset > 0) return { state: s, effects: [tell(s, to, 'SnapshotChunk', chunk, env)] };
+    const goesOn = chunk.offset > 0 || chunk.lastIncludedIndex === baseIndex(s);
+    const empty: Chunk = { ...chunk, data: '', done: false };
+    if (goesOn) return { state: s, effects: [tell(s, to, 'SnapshotChunk', empty, env)] };
   }
   const start = { lastIncludedIndex: baseIndex(s), offset: 0 };
   return sendChunk(s, to, env, { ...start, unread: open(s.snapshot as Json) });
@@ -235,14 +246,15 @@ function sendChunk(
  * 4. "Reply and wait for more data chunks if done is false": this response promises nothing. Only the last one, from
  *    chapter 7, raises `matchIndex`.
  *
- * Why it acknowledges at once what it has committed: that last response can be lost, and the leader repeats its last
- * chunk. If `c` rejected it, it would get the whole snapshot again.
+ * Why it acknowledges at once what it has committed: that last response can be lost, and the chunks are gone.
+ * If `c` rejected the leader's next one, it would get the whole snapshot again.
  */
 function handleChunk(core: Raft, state: State, m: Custom, env: Environment): Step<State> {
   const { lastIncludedIndex, offset, data, done } = m.body as Chunk;
   const { from, to, term } = m;
+  const isEmpty = data === '';
   const respond = (s: State, success: boolean): Effect =>
-    tell(s, from, 'SnapshotChunkResponse', { lastIncludedIndex, offset, success }, env);
+    tell(s, from, 'SnapshotChunkResponse', { lastIncludedIndex, offset, isEmpty, success }, env);
   if (term < state.currentTerm) return { state, effects: [respond(state, false)] };
 
   const s: State = followLeader(updateTerm(state, m), from);
@@ -254,7 +266,8 @@ function handleChunk(core: Raft, state: State, m: Custom, env: Environment): Ste
 
   const isSame = s.received?.term === term && s.received.lastIncludedIndex === lastIncludedIndex;
   const { length, chunks } = isSame ? s.received : { length: 0, chunks: [] };
-  if (offset !== length) return { state: s, effects: [...before, respond(s, offset < length)] };
+  const fits = offset === length && !isEmpty;
+  if (!fits) return { state: s, effects: [...before, respond(s, offset < length)] };
 
   const all = [...chunks, data];
   if (!done) {
@@ -272,25 +285,26 @@ function handleChunk(core: Raft, state: State, m: Custom, env: Environment): Ste
  * Paper   Figure 13 "Results: currentTerm, for leader to update itself"
  * Spec    HandleSnapshotChunkResponse(i, m)
  *
- * Why only the response to the chunk in flight: a heartbeat repeats a chunk, and `c` responds twice. If each response
- * caused a chunk, every heartbeat would add one more to those in flight.
+ * Why only the response to the chunk in flight: the network delivers a chunk twice, and `c` responds twice. If each
+ * response caused a chunk, every duplicate would add one more to those in flight.
+ *
+ * Why it repeats the chunk after the response to a heartbeat: that heartbeat left after the chunk. So the chunk or its
+ * response is probably lost.
  */
 function handleChunkResponse(state: State, m: Custom, env: Environment): Step<State> {
-  const { lastIncludedIndex, offset, success } = m.body as Receipt;
+  const { lastIncludedIndex, offset, isEmpty, success } = m.body as Receipt;
   const s: State = updateTerm(state, m);
-  const transfer =
-    s.role === 'leader' && m.term === s.currentTerm && s.progress?.[m.from]?.transfer;
-  if (
-    !transfer ||
-    transfer.chunk.lastIncludedIndex !== lastIncludedIndex ||
-    transfer.chunk.offset !== offset
-  ) {
+  const counts = s.role === 'leader' && m.term === s.currentTerm;
+  const transfer = counts ? s.progress?.[m.from]?.transfer : undefined;
+  if (transfer?.chunk.lastIncludedIndex !== lastIncludedIndex || transfer.chunk.offset !== offset) {
     const timers = timersAfter(state, s, { restart: false }, env);
     return { state: s, effects: [...persistIfChanged(state, s), ...timers] };
   }
+  const { chunk, rest } = transfer;
+  if (isEmpty) return { state: s, effects: [tell(s, m.from, 'SnapshotChunk', chunk, env)] };
   if (!success) return { state: withProgress(s, m.from, { sentIndex: 0 }), effects: [] };
-  const next = { lastIncludedIndex, offset: offset + transfer.chunk.data.length };
-  return sendChunk(s, m.from, env, { ...next, unread: transfer.rest });
+  const next = { lastIncludedIndex, offset: offset + chunk.data.length };
+  return sendChunk(s, m.from, env, { ...next, unread: rest });
 }
 
 /** The Raft under this layer raises `nextIndex` only when a response arrives. */

@@ -1,7 +1,8 @@
 /**
  * Reads the JSON text of a value piece by piece, as a real server reads its snapshot file.
  *
- * `JSON.stringify` of a large store takes longer than an election timeout, and the leader would send no heartbeat.
+ * `JSON.stringify` of a large store takes longer than an election timeout, and the leader would send no heartbeat. This
+ * reader still visits all members of one object at once, so a large store must be nested, as that of `service/map.ts` is.
  *
  * @module
  */

@@ -21,7 +21,8 @@ function propose(cluster: Cluster, count: number): void {
 const toC = (cluster: Cluster) => cluster.wire.filter(({ to }) => to === 'c');
 const entriesIn = (messages: readonly Message[]) =>
   messages.flatMap((m) => (m.type === 'AppendEntriesRequest' ? m.entries : [])).length;
-const isChunk = (m: Message) => m.type === 'Custom' && m.name === 'SnapshotChunk';
+const isChunk = (m: Message) =>
+  m.type === 'Custom' && m.name === 'SnapshotChunk' && Object(m.body).data !== '';
 
 /** Delivers all messages in order, and returns them. */
 function deliverAll(cluster: Cluster): Message[] {
@@ -103,10 +104,25 @@ describe('a snapshot of four chunks', () => {
     expect(lastIndex(cluster.machine('c').state)).toBe(65);
   });
 
-  it('costs one more chunk for each heartbeat', () => {
+  it('is sent once on a link where each chunk takes three heartbeats', () => {
     const cluster = begun();
-    for (let n = 0; n < 3; n += 1) cluster.heartbeat('a');
-    expect(deliverAll(cluster).filter(isChunk)).toHaveLength(4 + 3);
+    let chunks = 0;
+    for (; cluster.wire.length > 0; cluster.deliver(0)) {
+      if (!cluster.wire.slice(0, 1).some(isChunk)) continue;
+      chunks += 1;
+      for (let n = 0; n < 3; n += 1) cluster.heartbeat('a');
+    }
+    expect([chunks, cluster.restores]).toEqual([4, 1]);
+  });
+
+  it('goes on with a lost chunk after the next heartbeat', () => {
+    const cluster = begun();
+    cluster.deliver(0);
+    cluster.deliver(0);
+    cluster.wire = [];
+    cluster.heartbeat('a');
+    expect(deliverAll(cluster).filter(isChunk)).toHaveLength(3);
+    expectCaughtUp(cluster);
   });
 
   it('is not sent again if its acknowledgement is lost', () => {
@@ -114,7 +130,7 @@ describe('a snapshot of four chunks', () => {
     while (cluster.restores === 0) cluster.deliver(0);
     cluster.wire = [];
     cluster.heartbeat('a');
-    expect(deliverAll(cluster).filter(isChunk)).toHaveLength(1);
+    expect(deliverAll(cluster).filter(isChunk)).toEqual([]);
     expect(cluster.machine('a').state.matchIndex['c']).toBe(1);
   });
 

@@ -35,7 +35,7 @@ function withWholeSnapshots(
   const effects = event.effects.map((effect): Effect => {
     if (effect.type !== 'send' || state.snapshot === null) return effect;
     const chunk = chunkIn(effect.message);
-    if (chunk?.offset !== 0) return effect;
+    if (chunk?.offset !== 0 || chunk.index !== state.snapshot.lastIncludedIndex) return effect;
     const { from, to, term } = effect.message;
     const { snapshot } = state;
     const message = { type: 'InstallSnapshotRequest', from, to, term, snapshot } as const;
@@ -55,9 +55,16 @@ function isChunk(effect: Effect): boolean {
   return effect.type === 'send' && chunkIn(effect.message) !== null;
 }
 
-/** The offset of a chunk, and a name for its transfer. `null` for any other message. */
-function chunkIn(message: Message): { transfer: string; offset: unknown } | null {
+interface ChunkPlace {
+  readonly transfer: string;
+  readonly index: unknown;
+  readonly offset: unknown;
+}
+
+/** The place of a chunk, with a name for its transfer. `null` for any other message. */
+function chunkIn(message: Message): ChunkPlace | null {
   if (message.type !== 'Custom' || message.name !== 'SnapshotChunk') return null;
-  const { lastIncludedIndex, offset }: Readonly<Record<string, unknown>> = Object(message.body);
-  return { transfer: JSON.stringify([message.to, message.term, lastIncludedIndex]), offset };
+  const body: Readonly<Record<string, unknown>> = Object(message.body);
+  const { lastIncludedIndex: index, offset } = body;
+  return { transfer: JSON.stringify([message.to, message.term, index]), index, offset };
 }

@@ -1,6 +1,7 @@
 /** Prepares a submission for real servers. */
+import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
-import { relative } from 'node:path';
+import { join } from 'node:path';
 import { buildProgram } from '../../grade/build.ts';
 import { codeIn, folderAround } from '../../grade/code.ts';
 import { compile } from '../../grade/local/compile.ts';
@@ -15,8 +16,11 @@ import type { ReadMode } from '../../student/cluster/service-choice.ts';
 import { whileBuilding } from '../common/building.ts';
 import { checkSubmission } from '../common/files.ts';
 import { print } from '../common/terminal.ts';
-import { inKit, inProject } from '../places.ts';
+import { inProject } from '../places.ts';
 import { type AnnouncedService, chooseService } from './choose-service.ts';
+
+/** The reference has this file, and so does a copy of it. */
+const CHAPTER_16 = 'flow/flow-control.ts';
 
 /** A submission that can run as real servers. */
 export interface RealSubmission
@@ -44,7 +48,7 @@ export async function prepareSubmission(
     const chosen = await chooseService(folder, reads);
     const program = await buildProgram('grader/cli/entries/server.ts');
     const hasSnapshots = quietly(() => takesSnapshots({ subject }));
-    const isPipelined = relative(folderAround(folder), inKit('reference')) === '';
+    const isPipelined = existsSync(join(folderAround(folder), CHAPTER_16));
     return { code, isPipelined, subject, program, hasSnapshots, ...chosen };
   } catch (error) {
     if (!(error instanceof SubmissionError)) throw error;
