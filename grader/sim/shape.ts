@@ -28,6 +28,7 @@ import {
   WrongShape,
   wrong,
 } from './field.ts';
+import { freezeChanges } from './freeze.ts';
 import { isPlain } from './json.ts';
 
 const DISK_FIELDS = ['currentTerm', 'votedFor', 'log', 'snapshot'];
@@ -116,10 +117,7 @@ function checkOwnFields(before: ServerState | null, state: ServerState): void {
   const old = before as Record<string, unknown> | null;
   for (const key of Object.keys(state)) {
     if (STATE_FIELDS.includes(key)) continue;
-    const value: unknown = Reflect.get(state, key);
-    if (value === null || typeof value !== 'object' || value !== old?.[key]) {
-      json(`state.${key}`, value);
-    }
+    freezeChanges(`state.${key}`, Reflect.get(state, key), old?.[key]);
   }
 }
 

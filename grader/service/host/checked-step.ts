@@ -5,8 +5,8 @@ import type {
   ServiceState,
 } from '../../../skeleton/contract/service.ts';
 import { given, integer, json, WrongShape, wrong } from '../../sim/field.ts';
+import { freezeChanges } from '../../sim/freeze.ts';
 import { isRecord } from '../../trace/json.ts';
-import { freezeChanges } from './freeze.ts';
 
 export type NodeEffect = ServiceEffect | ClientEffect;
 export type NodeKind = 'service' | 'client';

@@ -1,6 +1,6 @@
 /** Checks and freezes only the new parts of a value, so that a step costs the same for a large store as for a small one. */
-import { json } from '../../sim/field.ts';
-import { freezeJson, isPlain } from '../../sim/json.ts';
+import { json } from './field.ts';
+import { freezeJson, isPlain } from './json.ts';
 
 /** Below this depth, nothing is skipped. So `freezeJson` gets to see a value that contains itself. */
 const SHARED_DEPTH = 64;
