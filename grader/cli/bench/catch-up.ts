@@ -3,7 +3,8 @@
  * plain Raft with chapter 16.
  */
 import { readFileSync } from 'node:fs';
-import { cp } from 'node:fs/promises';
+import { cp, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { execa } from 'execa';
 import { request } from 'undici';
@@ -32,14 +33,20 @@ interface ServerStatus {
 /** Yields two lines for each size of the store, in MB. */
 export async function* measureCatchUp(sizes: readonly number[]): AsyncGenerator<string> {
   for (const megabytes of sizes) {
-    // Only the kit's own folder runs with chapter 16.
     const plain = await withDisks(async (copy) => {
-      await cp(inKit('reference'), copy, { recursive: true });
+      await copyWithoutChapter16(copy);
       return measure(copy, megabytes);
     });
     yield `${megabytes} MB, plain Raft: ${plain}`;
     yield `${megabytes} MB, chapter 16: ${await measure(inKit('reference'), megabytes)}`;
   }
+}
+
+async function copyWithoutChapter16(copy: string): Promise<void> {
+  await cp(inKit('reference'), copy, { recursive: true });
+  await rm(join(copy, 'flow'), { recursive: true });
+  const main = join(copy, 'raft.ts');
+  await writeFile(main, readFileSync(main, 'utf8').replaceAll(/^.*withFlowControl.*$/gm, ''));
 }
 
 async function measure(folder: string, megabytes: number): Promise<string> {
