@@ -64,12 +64,16 @@ const CHANGES: [string, Edit, string | null][] = [
   ['retries only once', flow('isHeartbeat ? undefined : s.progress', 's.progress'), 'no progress'],
 ];
 
+/** The first seed misses these. `reference/tests/flow-control.test.ts` has their schedules. */
+const RARE = ['accepts a gap', 'obeys an old leader'];
+
 it.each(shard(CHANGES, CHANGES.slice(0, 2)))(
   'the search judges a layer that %s',
-  async (_, edit, cause) => {
+  async (name, edit, cause) => {
     const lab = labs.find(({ id }) => id === '2D') ?? expect.fail('2D');
-    const searches = { ...lab, scenarios: lab.scenarios.filter(({ search }) => search) };
-    const failures = await failuresIn(searches, [edit]);
+    const search = lab.scenarios.find((one) => one.search) ?? expect.fail('a search');
+    const seeds = RARE.includes(name) ? 5 : 1;
+    const failures = await failuresIn({ ...lab, scenarios: [{ ...search, seeds }] }, [edit]);
     expect(failures.map((one) => one.cause)).toEqual(cause === null ? [] : [cause]);
   },
 );

@@ -134,6 +134,23 @@ describe('a snapshot of four chunks', () => {
     expect(cluster.machine('a').state.matchIndex['c']).toBe(1);
   });
 
+  it('begins again after a crash of the follower', () => {
+    const cluster = begun();
+    cluster.deliver(0);
+    cluster.restart(cluster.machine('c'));
+    expect(deliverAll(cluster).filter(isChunk)).toHaveLength(1 + 4);
+    expectCaughtUp(cluster);
+  });
+
+  it('tells a leader of an older term to step down', () => {
+    const cluster = begun();
+    cluster.startElection('c');
+    cluster.wire = toC(cluster);
+    cluster.calm();
+    expect(cluster.machine('c').state).toMatchObject({ role: 'candidate', leaderId: null });
+    expect(cluster.machine('a').state).toMatchObject({ role: 'follower', progress: null });
+  });
+
   it('leaves the memory of a follower when it is installed, or its term ends', () => {
     const [whole, half] = [begun(), begun()];
     whole.calm();
