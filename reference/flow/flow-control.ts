@@ -43,7 +43,7 @@ type Receipt = Readonly<{
   success: boolean;
 }>;
 
-/** What a leader has sent to one follower. */
+/** The entries and chunks that a leader has sent to one follower. */
 interface Progress {
   /** The index of the last entry that was sent. */
   readonly sentIndex: number;
