@@ -2,6 +2,7 @@
  * Reads a student's module. If it has a syntax error, each definition is parsed alone, so that the error costs only
  * the exercises that need this definition.
  */
+import { withCommas } from '../../run/with-commas.ts';
 import { type Complaint, SpecError, specError } from '../tla/error.ts';
 import type { Unit } from '../tla/syntax/ast.ts';
 import type { Parse } from '../tla/syntax/parse.ts';
@@ -99,7 +100,7 @@ function countOf(pattern: RegExp, text: string): number {
 }
 
 function moreThan(limit: keyof typeof MODULE_LIMITS, unit: string): string {
-  return `has more than ${MODULE_LIMITS[limit].toLocaleString('en-US')} ${unit}`;
+  return `has more than ${withCommas(MODULE_LIMITS[limit])} ${unit}`;
 }
 
 function oversized(code: string, stretch: TextStretch): AnswersPart | null {

@@ -2,6 +2,7 @@
  * Limits the work of a student's formula. The compiler passes every expression through the meter. It counts steps and
  * sizes instead of seconds and bytes, so a verdict is the same on every machine.
  */
+import { withCommas } from '../../run/with-commas.ts';
 import type { Program } from '../tla/semantics/program.ts';
 import { Reach } from '../tla/semantics/reach.ts';
 import type { Expr } from '../tla/syntax/ast.ts';
@@ -143,6 +144,6 @@ function sizeOf(result: Result): number {
 }
 
 function exceeded(subject: string, limit: number, unit: string): Refusal {
-  const message = `${subject} more than ${limit.toLocaleString('en-US')} ${unit}`;
+  const message = `${subject} more than ${withCommas(limit)} ${unit}`;
   return new Refusal('out of budget', null, message);
 }

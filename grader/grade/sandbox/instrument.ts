@@ -11,6 +11,7 @@
  * The inserted text has no line breaks, so line numbers stay the same. {@link Insertion}s record the changed columns,
  * so that the source map still works.
  */
+
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import {
@@ -21,6 +22,7 @@ import {
   type Statement,
 } from 'acorn';
 import { simple } from 'acorn-walk';
+import { withCommas } from '../../run/with-commas.ts';
 import type { Insertion } from './insertions.ts';
 import { declaredVariables, topStatements } from './top-level.ts';
 
@@ -111,7 +113,7 @@ export function instrument(
 }
 
 function endlessLoopText(): string {
-  const ticks = TICKS_PER_CALL_MAX.toLocaleString('en-US');
+  const ticks = withCommas(TICKS_PER_CALL_MAX);
   return `a handler took more than ${ticks} loop turns and function calls`;
 }
 

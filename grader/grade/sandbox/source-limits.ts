@@ -1,4 +1,5 @@
 /** The limits on the code of a submission. */
+import { withCommas } from '../../run/with-commas.ts';
 
 /** The maximum size of a source file, in bytes. The whole reference is smaller. */
 export const FILE_MAX = 128 * 1024;
@@ -8,9 +9,7 @@ export const OUTPUT_MAX = 2_000_000;
 const NESTING_MAX = 200;
 
 export function tooLarge(size: number): string {
-  const [is, may] = [size, FILE_MAX].map((bytes) =>
-    Math.ceil(bytes / 1024).toLocaleString('en-US'),
-  );
+  const [is, may] = [size, FILE_MAX].map((bytes) => withCommas(Math.ceil(bytes / 1024)));
   return `the file has ${is} KB, but only ${may} KB are allowed. Split it, or remove everything that your Raft does not need.`;
 }
 

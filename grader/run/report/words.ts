@@ -13,13 +13,14 @@ import { hasName } from '../../checkers/extensions/bodies.ts';
 import { firstIndex, lastIndex } from '../../trace/log.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { shortened } from '../shortened.ts';
+import { withCommas } from '../with-commas.ts';
 import { writeIn } from './writes.ts';
 
 const JSON_LENGTH_MAX = 40;
 
 /** `1 run`, `1,200 runs` */
 export function counted(count: number, noun: string): string {
-  return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
+  return `${withCommas(count)} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 export function capitalized(text: string): string {

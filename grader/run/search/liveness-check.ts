@@ -30,6 +30,7 @@ import { unconvinced, votersOf } from '../../trace/voters.ts';
 import { controlOf } from '../network-control.ts';
 import type { Healing, OneWayLink } from '../schedule.ts';
 import { RunEnded } from '../verdict.ts';
+import { withCommas } from '../with-commas.ts';
 import { Goal, leaderAmong } from './goal.ts';
 import { OngoingFaults, SLOWDOWN } from './ongoing-faults.ts';
 
@@ -86,7 +87,7 @@ export function checkLiveness(cluster: Cluster, options: LivenessCheckOptions): 
       // A leader may remember a request, and move on to voters outside the group.
       if (isExtended(run) && !majorityTest(cluster.machines, run, options)(counted())) return;
       if (isFlooded) {
-        const flood = `after ${EVENTS_MAX.toLocaleString('en-US')} events between ${namesOf(servers)}`;
+        const flood = `after ${withCommas(EVENTS_MAX)} events between ${namesOf(servers)}`;
         throw new RunEnded('out of budget', `${flood}, ${missing()}`);
       }
       const calm = `after ${ms / 1000} s of a calm network between ${namesOf(servers)}`;

@@ -1,6 +1,7 @@
 /** The clock of a run, its steps and its events. Each event is judged as it happens. */
 
 import { runAs } from '../../run/past-failures.ts';
+import { withCommas } from '../../run/with-commas.ts';
 import { OutOfBudget } from '../../sim/fault.ts';
 import type { ServiceEvent } from '../event.ts';
 import { ServiceJudge } from '../properties/index.ts';
@@ -39,7 +40,7 @@ export class EventLog {
   /** Returns the number of a new event. An event that no property needs may stay at that, unless it is recorded. */
   nextNumber(): number {
     if (this.count >= EVENTS_MAX) {
-      throw new OutOfBudget(`the run has more than ${EVENTS_MAX.toLocaleString('en-US')} events`);
+      throw new OutOfBudget(`the run has more than ${withCommas(EVENTS_MAX)} events`);
     }
     return ++this.count;
   }

@@ -1,5 +1,7 @@
 /** All packets of a run, and their fates. `network.ts` chooses these fates while time passes. */
+
 import type { Packet } from '../../../skeleton/contract/service.ts';
+import { withCommas } from '../../run/with-commas.ts';
 import { OutOfBudget } from '../../sim/fault.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { PacketLostEvent } from '../event.ts';
@@ -94,7 +96,7 @@ export class Packets {
     const sent = (this.#sentInSecond.get(sender) ?? 0) + 1;
     this.#sentInSecond.set(sender, sent);
     if (sent <= PACKETS_PER_SECOND) return;
-    const most = PACKETS_PER_SECOND.toLocaleString('en-US');
+    const most = withCommas(PACKETS_PER_SECOND);
     throw new OutOfBudget(`${nameOf(sender)} sent more than ${most} packets in one virtual second`);
   }
 }

@@ -4,7 +4,9 @@
  * This search is slow, and runs only after the fast copy in `copy-out.ts` has failed. It reads property descriptors and
  * never looks into a proxy, so no submission code runs.
  */
+
 import { types } from 'node:util';
+import { withCommas } from '../../../run/with-commas.ts';
 import { Refused } from './refused-error.ts';
 
 /** The maximum depth of data. Deeper data counts as a cycle. */
@@ -36,7 +38,7 @@ function search(value: unknown, path: string, budget: Budget): string | null {
     case 'string':
       budget.text -= value.length;
       return budget.text < 0
-        ? `${name} is too long: the texts of a step may have ${TEXT_MAX.toLocaleString('en-US')} characters`
+        ? `${name} is too long: the texts of a step may have ${withCommas(TEXT_MAX)} characters`
         : null;
     case 'object':
       return value === null ? null : searchObject(value, path, name, budget);
@@ -70,7 +72,7 @@ function searchObject(value: object, path: string, name: string, budget: Budget)
 }
 
 function tooLarge(name: string): string {
-  return `${name} is too large: a step may have ${VALUES_MAX.toLocaleString('en-US')} values`;
+  return `${name} is too large: a step may have ${withCommas(VALUES_MAX)} values`;
 }
 
 /** The kind of an object, such as "a Map"; `null` for plain objects and arrays. */
