@@ -51,15 +51,13 @@ export function outputsOfWorker(
       });
     await ask({
       kind: 'start',
+      inspector: await (await fetch(addresses.inspector)).text(),
       specification: await (await fetch(addresses.specification)).json(),
     });
     const bundle = await ask({ kind: 'compile', files });
-    const inspector = await (await fetch(addresses.inspector)).text();
     const outputs: unknown[] = [];
     for (const batch of jobs as JobBatch[])
-      outputs.push(
-        await ask({ kind: 'jobs', batch, ...(outputs.length === 0 ? { bundle, inspector } : {}) }),
-      );
+      outputs.push(await ask({ kind: 'jobs', batch, ...(outputs.length === 0 ? { bundle } : {}) }));
     worker.terminate();
     return outputs;
   }, input);
