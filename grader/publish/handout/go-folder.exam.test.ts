@@ -6,6 +6,7 @@ import { describeSlow } from '../../testing/exam.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { unzipped, writeFiles } from './files.ts';
 import { installSolution, out, run, text, writeGoFolder } from './go-folder.test-helper.ts';
+import { addStarters } from './starters.ts';
 import { skeletonIn, writeStudentsFolder } from './students.ts';
 
 describeSlow("the students' folder of a course in Go", () => {
@@ -55,11 +56,13 @@ describeSlow("the students' folder of a course in Go", () => {
     expect(await packed()).toEqual(expect.arrayContaining(['kv/kv.go', 'kv/server.go']));
   });
 
-  it('gets the labs that the course has added in an update, and keeps the others', async () => {
+  it('gets no starters in an update, because the student may have begun the new lab', async () => {
     const course = allLabs.filter(({ id }) => id === '2S');
     const own = `${text('skeleton/kv/server.go')}// Also mine.\n`;
     writeFileSync(join(out, 'skeleton/kv/server.go'), own);
     await writeStudentsFolder(out, { lab2T: false, language: 'go', course });
+    expect(existsSync(join(out, 'skeleton/Specify.tla'))).toBe(false);
+    await addStarters(out, course);
     expect(text('skeleton/Specify.tla')).toContain('MODULE Specify');
     expect(text('skeleton/kv/server.go')).toBe(own);
   });
@@ -87,6 +90,7 @@ describeSlow("the students' folder of a course in Go", () => {
     expect(text('labs/3A/README.md')).toContain('`sendPacket`');
     rmSync(join(out, 'skeleton/kv.ts'));
     await update();
+    await addStarters(out, course);
     expect(text('skeleton/kv/kv.go')).toContain('ServeService');
     expect(text('labs/3A/README.md')).toContain('`env.Send`');
   });
