@@ -94,21 +94,31 @@ const turmoil: Scenario = {
   },
 };
 
-/** A leader may lose entries that it has neither stored nor sent. To all others, they were never proposed. */
-function forgetLost(log: IdealLog, replica: Replica, kept: number): void {
+/** Their leaders can also lose entries that they have sent (dissertation §10.2.1), which the followers may still get. */
+const STORE_AFTER_SENDING = [
+  'stores-at-the-reply',
+  'stores-when-it-commits',
+  'stores-with-heartbeats',
+];
+
+/**
+ * A leader may lose entries that it has not stored. The ideal log has no such action, because no service sees a log.
+ * If it has not sent them either, they were never proposed to all others.
+ */
+function forgetLost(log: IdealLog, replica: Replica, kept: number, raft: string): void {
   const lost = replica.entries.splice(kept);
-  if (lost.length === 0) return;
+  if (lost.length === 0 || STORE_AFTER_SENDING.includes(raft)) return;
   expect(replica.reigns.at(-1)?.entries.splice(kept)).toEqual(lost);
   expect(replica.commitIndex).toBeLessThanOrEqual(kept);
   expect(log.replicas.flatMap(({ entries }) => entries)).not.toContain(lost[0]);
 }
 
 /** Takes the actions that explain a step of a Raft. */
-function explain(log: IdealLog, { server, input, state }: StepEvent): void {
+function explain(log: IdealLog, { server, input, state }: StepEvent, raft: string): void {
   const replica = log.replica(server);
   const { role, currentTerm: term, votedFor, commitIndex } = state;
   if (input.type === 'restart') {
-    forgetLost(log, replica, state.log.length);
+    forgetLost(log, replica, state.log.length, raft);
     log.restart(replica);
   }
   // A server may recall its stored commit index in the same step that ends its term.
@@ -161,7 +171,7 @@ it.each(shard(rafts))('the Raft $id does only what the ideal log allows', async 
   const log = idealLog();
   for (const event of play(options).recording?.events ?? []) {
     if (event.kind !== 'step') continue;
-    explain(log, event);
+    explain(log, event, id);
     const replica = log.replica(event.server);
     // In a pre-vote, a follower may call itself a candidate before it begins a term.
     const isAsking = event.state.role === 'candidate' && replica.role === 'follower';
