@@ -30,3 +30,10 @@ export function mutantWith(id: string): Mutant {
 export async function subjectWith(id: string): Promise<Subject> {
   return load(await codeOf(testedRaft(id)));
 }
+
+/** The variants whose leaders store an entry in a later step than they send it (dissertation §10.2.1). */
+export const STORE_AFTER_SENDING = [
+  'stores-at-the-reply',
+  'stores-when-it-commits',
+  'stores-with-heartbeats',
+];

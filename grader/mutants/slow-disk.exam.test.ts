@@ -3,11 +3,18 @@ import { shard } from '../testing/exam.test-helper.ts';
 import { writes } from './correct/slow-disk.ts';
 import { labsOf } from './labs.ts';
 import { mutationTest } from './mutation-test.ts';
+import { STORE_AFTER_SENDING } from './rafts.test-helper.ts';
 import { variants } from './variants.ts';
 
-/** The variants of lab 2E that are edits of the reference, and so have its layer for a slow disk. */
+/**
+ * The variants of lab 2E that are edits of the reference, and so have its layer for a slow disk. The layer needs a leader
+ * that begins its write at once. One that stores later stalls under it, or overwrites its `ownMatchIndex`.
+ */
 const layered = variants.filter(
-  (one) => one.folder === undefined && labsOf(one).some(({ id }) => id === '2E'),
+  (one) =>
+    one.folder === undefined &&
+    !STORE_AFTER_SENDING.includes(one.id) &&
+    labsOf(one).some(({ id }) => id === '2E'),
 );
 /** The layer takes back the vote of a server that is alone, so it must know where the votes are. */
 const ownField = writes('votesGranted: [] }', 'votesGranted: [], voters: [] }');

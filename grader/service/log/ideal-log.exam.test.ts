@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect, LogEntry, ServerState } from '../../../skeleton/contract/index.ts';
-import { subjectWith } from '../../mutants/rafts.test-helper.ts';
+import { STORE_AFTER_SENDING, subjectWith } from '../../mutants/rafts.test-helper.ts';
 import { variants } from '../../mutants/variants.ts';
 import { play } from '../../run/play.ts';
 import type { Scenario } from '../../run/scenario.ts';
@@ -93,13 +93,6 @@ const turmoil: Scenario = {
     }
   },
 };
-
-/** Their leaders can also lose entries that they have sent (dissertation §10.2.1), which the followers may still get. */
-const STORE_AFTER_SENDING = [
-  'stores-at-the-reply',
-  'stores-when-it-commits',
-  'stores-with-heartbeats',
-];
 
 /**
  * A leader may lose entries that it has not stored. The ideal log has no such action, because no service sees a log.
