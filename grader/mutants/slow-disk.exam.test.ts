@@ -27,3 +27,19 @@ it.each(shard(layered, sample))('lab 2H does not blame $id under the layer', asy
   const [result] = await mutationTest({ rafts, labs: ['2H'], bases: [1], seeds: 2 });
   expect(result?.gradings.flatMap(({ failures }) => failures)).toEqual([]);
 });
+
+const storingLate = variants.filter(({ id }) => STORE_AFTER_SENDING.includes(id));
+
+it.each(shard(storingLate, []))('lab 2H blames $id under the layer', async (variant) => {
+  const rafts = [{ ...variant, hasSlowDisk: true as const }];
+  const [result] = await mutationTest({
+    rafts,
+    labs: ['2H'],
+    only: ['2H.6'],
+    bases: [1],
+    seeds: 2,
+  });
+  expect(result?.gradings.flatMap(({ failures }) => failures)).toMatchObject([
+    { scenario: '2H.6' },
+  ]);
+});

@@ -100,8 +100,10 @@ const turmoil: Scenario = {
  */
 function forgetLost(log: IdealLog, replica: Replica, kept: number, raft: string): void {
   const lost = replica.entries.splice(kept);
-  if (lost.length === 0 || STORE_AFTER_SENDING.includes(raft)) return;
-  expect(replica.reigns.at(-1)?.entries.splice(kept)).toEqual(lost);
+  if (lost.length === 0) return;
+  expect(replica.reigns.at(-1)?.entries.slice(kept)).toEqual(lost);
+  if (STORE_AFTER_SENDING.includes(raft)) return;
+  replica.reigns.at(-1)?.entries.splice(kept);
   expect(replica.commitIndex).toBeLessThanOrEqual(kept);
   expect(log.replicas.flatMap(({ entries }) => entries)).not.toContain(lost[0]);
 }
