@@ -205,6 +205,30 @@ describe('up-to-date-votes', () => {
       .deliver(askVote('n3>n1@9', 1, 5), { currentTerm: 9 }, [send(vote('n1>n3@9'))]);
     expect(trace.verdict(upToDateVotes)).toBeNull();
   });
+
+  test.each([
+    [3, null],
+    [2, expect.stringContaining('the log of n2 is older')],
+  ])('judges a stored vote for %i entries that is sent after a crash', (length, verdict) => {
+    const voted = { currentTerm: 4, votedFor: 'n2' };
+    const trace = new TraceBuilder()
+      .boot('n1', voter)
+      .deliver(askVote('n2>n1@4', length, 3), voted, [persist(voted)])
+      .crash('n1')
+      .boot('n1', { ...voter, ...voted })
+      .deliver(append('n2>n1@4', { prevLogIndex: 3 }), { log: log(1, 1, 3, 4) })
+      .deliver(askVote('n2>n1@4', length, 3), {}, [send(vote('n1>n2@4'))]);
+    expect(trace.verdict(upToDateVotes)).toEqual(verdict);
+  });
+
+  test.each([null, 'n2', 'n3'])('allows a vote for the leader after one for %s', (votedFor) => {
+    const following = { currentTerm: 4, votedFor: 'n2', log: log(1, 1, 3, 4) };
+    const trace = new TraceBuilder()
+      .boot('n1', { ...voter, votedFor })
+      .deliver(append('n2>n1@4', { prevLogIndex: 3 }), following)
+      .deliver(askVote('n2>n1@4', 3, 3), {}, [send(vote('n1>n2@4'))]);
+    expect(trace.verdict(upToDateVotes)).toBeNull();
+  });
 });
 
 describe('monotonic', () => {

@@ -26,7 +26,7 @@ export interface SpentVotes {
   isHarmless(event: StepEvent, change: VoteChange): boolean;
 }
 
-export const needsSpentVotes: number = needs.votedFor | needs.role;
+export const needsSpentVotes: number = needs.votedFor | needs.term | needs.role;
 
 export function watchSpentVotes(): SpentVotes {
   /** For each server, the leaders that it knows by term, itself included. */
@@ -35,7 +35,11 @@ export function watchSpentVotes(): SpentVotes {
     next !== server && leadersOf(server).get(term) === next;
   return {
     see({ server, before, state, input }) {
-      if (before?.role === state.role && before.votedFor === state.votedFor) return;
+      // The same name in a new term is a new vote.
+      const isNewVote =
+        before?.votedFor !== state.votedFor ||
+        (state.votedFor !== null && before.currentTerm !== state.currentTerm);
+      if (before?.role === state.role && !isNewVote) return;
       const leaders = leadersOf(server);
       if (state.role === 'leader') leaders.set(state.currentTerm, server);
       if (input.type !== 'deliver' || leaders.has(state.currentTerm)) return;
