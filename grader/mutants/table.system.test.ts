@@ -1,14 +1,19 @@
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
+import type { Excuse } from '../checkers/property.ts';
 import { load } from '../grade/sandbox/load.ts';
 import { DecisionTable } from '../run/table/table.ts';
+import { habits } from './habits.ts';
 import { codeOf } from './mutation-test.ts';
 import { testedRaft } from './tested-rafts.ts';
 
-async function runsOf(raft: string, id: string, seed = 1) {
+async function runsOf(raft: string, id: string, seed = 1, excuse?: Excuse) {
   const { properties, features = [] } = labs.find((lab) => lab.id === id) ?? expect.fail();
-  const subject = load(await codeOf(testedRaft(raft)));
-  return new DecisionTable({ scenario: { id }, seed, subject, properties }, features).runs();
+  const subject = load(await codeOf(habits.find(({ id }) => id === raft) ?? testedRaft(raft)));
+  return new DecisionTable(
+    { scenario: { id }, seed, subject, properties, excuse },
+    features,
+  ).runs();
 }
 
 it.each([
@@ -24,6 +29,12 @@ it.each([
     }
   }
   expect(failures).toEqual([{ rule, inputs: expect.anything() }, failures[0]]);
+});
+
+it('the table takes no snapshot of a no-op that was not applied', async () => {
+  const runs = [...(await runsOf('does-not-apply-no-ops', '2D', 1, ({ caps }) => !caps))];
+  expect(runs.flatMap(({ result }) => result.rule?.id ?? [])).toEqual([]);
+  expect(runs.length).toBeGreaterThan(100);
 });
 
 it.each(['votes-in-another-field', 'pre-vote'])(
