@@ -61,7 +61,7 @@ MCDiskNext ==
     \/ MCHandle
     \/ MCWatchGoals
 
-MCDiskSpec == MCInit /\ EmptyDisks /\ [][MCDiskNext]_allVars
+MCDiskSpec == DiskInit /\ MCInit /\ [][MCDiskNext]_allVars
 
 DiskView == <<MCView, diskVars>>
 =============================================================================
