@@ -61,7 +61,7 @@ MCDiskNext ==
     \/ MCHandle
     \/ MCWatchGoals
 
-MCDiskSpec == DiskInit /\ MCInit /\ [][MCDiskNext]_allVars
+MCDiskSpec == DiskInit /\ MCInit /\ [][MCDiskNext]_allVars  \* MCInit adds budget and lastStep.
 
 DiskView == <<MCView, diskVars>>
 =============================================================================
