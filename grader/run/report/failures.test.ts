@@ -35,6 +35,14 @@ it('shows the run that broke a rule, and names the seeds of the others', () => {
   ]);
 });
 
+it('shows a run without steps last', () => {
+  const failures = [
+    resultWithoutRun({ scenario: '2A.1', seed: 1 }, 'out of budget', '', 'killed'),
+    resultWithoutRun({ scenario: '2A.2', seed: 1 }, 'no progress', ''),
+  ].map((result) => ({ scenario: brokenLater(result.scenario), result }));
+  expect(distinct(failures).map(({ scenario }) => scenario.id)).toEqual(['2A.2', '2A.1']);
+});
+
 it('shows each syntax error in a module', () => {
   const crashed = (id: string, text: string) => {
     const result = resultWithoutRun({ scenario: id, seed: 1 }, 'crashed', text);
