@@ -29,12 +29,14 @@ export interface PlayChoice {
 
 export function playJobs(scenario: Scenario, choice: PlayChoice = {}): readonly RunJob[] {
   const { isBrief = false, seeds = isBrief ? 1 : scenario.seeds, checksDeterminism } = choice;
+  const isSearch = scenario.search !== undefined && !isBrief;
   return Array.from({ length: seeds }, (_, at) => ({
     kind: 'play',
     scenario: scenario.id,
     seed: at + 1,
     checkDeterminism: checksDeterminism === true && at === 0,
     skipsSearch: isBrief,
+    keepsRun: isSearch && checksDeterminism === true && at === 0,
   }));
 }
 

@@ -101,3 +101,23 @@ it('`all` throws only after the running tasks have ended, and starts no other', 
   await expect(queue.all(['fails', 'runs', 'waits'], task)).rejects.toThrow('fails');
   expect(ended).toEqual(['runs']);
 });
+
+it('keeps a task for the worker that it names, and lets others pass it', async () => {
+  const { queue } = numbered(2);
+  const own = async (worker: number): Promise<number> => worker;
+  let finish = (): void => {};
+  void queue.run(
+    () =>
+      new Promise<void>((done) => {
+        finish = done;
+      }),
+  );
+  const waiting = queue.run(own, { urgent: true, on: 1 });
+  expect(await queue.run(own)).toBe(2);
+  finish();
+  expect(await waiting).toBe(1);
+  for (const on of [2, 2, 1, 1]) {
+    await settled();
+    expect(await queue.run(own, { on })).toBe(on);
+  }
+});

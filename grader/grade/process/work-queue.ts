@@ -9,7 +9,16 @@ export interface QueueWorkers<Worker> {
   close?(worker: Worker): unknown;
 }
 
-type QueuedTask<Worker> = (worker: Worker) => Promise<void>;
+interface TaskOptions<Worker> {
+  readonly urgent?: boolean;
+  /** The only worker that may run the task. It must have run one before. */
+  readonly on?: Worker | undefined;
+}
+
+interface QueuedTask<Worker> {
+  readonly on: Worker | undefined;
+  settling(worker: Worker): Promise<void>;
+}
 
 export class WorkQueue<Worker> {
   readonly #workers: QueueWorkers<Worker>;
@@ -22,7 +31,10 @@ export class WorkQueue<Worker> {
   }
 
   /** Runs a task as soon as a worker is free. Tasks start in the order in which they are added, urgent ones first. */
-  run<Result>(task: (worker: Worker) => Promise<Result>, { urgent = false } = {}): Promise<Result> {
+  run<Result>(
+    task: (worker: Worker) => Promise<Result>,
+    { urgent = false, on }: TaskOptions<Worker> = {},
+  ): Promise<Result> {
     return new Promise((resolve, reject) => {
       const settling = async (worker: Worker): Promise<void> => {
         try {
@@ -31,9 +43,9 @@ export class WorkQueue<Worker> {
           reject(error);
         }
       };
-      if (urgent) this.#waiting.unshift(settling);
-      else this.#waiting.push(settling);
-      void this.#work();
+      if (urgent) this.#waiting.unshift({ settling, on });
+      else this.#waiting.push({ settling, on });
+      if (on === undefined || this.#idle.includes(on)) void this.#work(on);
     });
   }
 
@@ -78,14 +90,20 @@ export class WorkQueue<Worker> {
     this.#waiting = [];
   }
 
-  /** Runs tasks on one free worker until the queue is empty. */
-  async #work(): Promise<void> {
-    const worker = this.#idle.length > 0 ? this.#idle.pop() : this.#open();
+  /** Runs tasks on one free worker until the queue has none for it. */
+  async #work(wanted?: Worker): Promise<void> {
+    const place = wanted === undefined ? -1 : this.#idle.indexOf(wanted);
+    const [worker = this.#open()] = this.#idle.splice(place, 1);
     if (worker === undefined) return;
-    for (let task = this.#waiting.shift(); task !== undefined; task = this.#waiting.shift()) {
-      await task(worker);
+    for (let task = this.#take(worker); task !== undefined; task = this.#take(worker)) {
+      await task.settling(worker);
     }
     this.#idle.push(worker);
+  }
+
+  #take(worker: Worker): QueuedTask<Worker> | undefined {
+    const place = this.#waiting.findIndex(({ on = worker }) => on === worker);
+    return place < 0 ? undefined : this.#waiting.splice(place, 1)[0];
   }
 
   #open(): Worker | undefined {

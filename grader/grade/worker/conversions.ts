@@ -11,10 +11,15 @@ import { playService, type ServicePlayOptions } from '../../service/play.ts';
 import type { ServiceResult } from '../../service/scenario.ts';
 import type { BootedService, ServiceSubject } from '../../service/subject.ts';
 
-/** Plays a run. Returns the result that counts, and the subject that has played it. */
+/** The result that counts, and the subject that has played it. */
+export interface PlayedService<S = ServiceSubject> {
+  readonly played: ServiceResult;
+  readonly subject: S;
+}
+
 export function playWithFallback<S extends { readonly as070?: () => S } & ServiceSubject>(
   options: Omit<ServicePlayOptions, 'subject'> & { readonly subject: S },
-): { readonly played: ServiceResult; readonly subject: S } {
+): PlayedService<S> {
   const now = { played: playService(options), subject: options.subject };
   const subject = now.played.verdict === 'passed' ? undefined : now.subject.as070?.();
   if (subject === undefined) return now;
@@ -33,10 +38,7 @@ function rank(played: ServiceResult): number {
 }
 
 /** Counts the operations that return before the first failure. The wrong conversions make a service fail earlier. */
-function returns(
-  options: ServicePlayOptions,
-  { played, subject }: { readonly played: ServiceResult; readonly subject: ServiceSubject },
-): number {
+function returns(options: ServicePlayOptions, { played, subject }: PlayedService): number {
   let count = 0;
   const watched = ({ client, ...booted }: BootedService): BootedService => {
     const receive: typeof client.receive = (...inputs) => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
-import { reportOf } from '../../grade/jobs.ts';
+import { type RunJob, reportOf } from '../../grade/jobs.ts';
 import { timeLimits } from '../../grade/process/limits.ts';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
@@ -59,4 +59,20 @@ it('limits all runs of a round as a grading does, and starts again with the next
     null,
     'seed 1: the submission has used up its 120 s of processor time',
   ]);
+});
+
+it('describes a search in the worker that has played it', async () => {
+  let opened = 0;
+  const queue = new WorkQueue({ size: 2, open: () => ++opened });
+  const done: string[] = [];
+  const runner = pooledRunner({ queue, size: 2 }, signal, async ({ jobs }, worker) => {
+    done.push(`${jobs[0]?.scenario}${worker}`);
+    return [];
+  });
+  const send = (job: RunJob): Promise<unknown> =>
+    runner.do({ lab: lab.id, jobs: [job], workload: { file: 'raft.ts', runs: 1 } });
+  const play = { kind: 'play', seed: 1, checkDeterminism: true, keepsRun: true } as const;
+  await Promise.all([...'ab'].map((scenario) => send({ ...play, scenario })));
+  for (const scenario of 'aabb') await send({ kind: 'describe', scenario, seed: 1, traceUpTo: 0 });
+  expect(done).toEqual(['a1', 'b2', 'a1', 'a1', 'b2', 'b2']);
 });

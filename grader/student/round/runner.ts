@@ -127,6 +127,8 @@ export function pooledRunner<Worker>(
 ): JobRunner {
   const kills: KilledJob[] = [];
   const totals = new WeakMap<Workload, ProcessorTime>();
+  /** The worker that keeps the failed run of a scenario. */
+  const keepers = new Map<string, Worker>();
   function startTime(batch: RoundBatch): BatchTime {
     const { workload, jobs } = batch;
     const { runMs, processorMs } = timeLimits(workload.runs, isModule?.(batch) === true);
@@ -139,6 +141,8 @@ export function pooledRunner<Worker>(
     const time = startTime(batch);
     if (time.isSpent) throw time.exceeded();
     if (kills.length >= KILLS_MAX) throw kills[0];
+    for (const job of batch.jobs)
+      if (job.kind === 'play' && job.keepsRun) keepers.set(job.scenario, worker);
     return await doBatch(batch, worker, time).catch((error: unknown) => {
       if (error instanceof KilledJob) kills.push(error);
       throw error;
@@ -146,6 +150,10 @@ export function pooledRunner<Worker>(
   }
   return {
     size,
-    do: (batch, urgent = false) => queue.run((worker) => run(batch, worker), { urgent }),
+    do(batch, urgent = false) {
+      const [job] = batch.jobs;
+      const on = job?.kind === 'describe' ? keepers.get(job.scenario) : undefined;
+      return queue.run((worker) => run(batch, worker), { urgent, on });
+    },
   };
 }

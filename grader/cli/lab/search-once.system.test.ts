@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { change } from '../../mutants/mutant.ts';
+import { mutantWith } from '../../mutants/rafts.test-helper.ts';
+import { hostOf, wrongServices } from '../../mutants/services.ts';
+import { writeRaft } from '../bench/watch.ts';
+import { expectOneSearch } from './search-once.test-helper.ts';
+
+it.each([
+  ['the decision table', 'votes-for-everybody'],
+  ['a random run', 'three-of-six-elect'],
+])('describes a failure in %s without a second search', async (_, id) => {
+  await expectOneSearch(writeRaft(mutantWith(id)), '2A');
+});
+
+it("has the code's output in a run that cannot be shortened", async () => {
+  const edits = [
+    change.timing('IntervalMs = 50;', 'IntervalMs = 200;'),
+    change.timing('env.random()', "(console.log('draws a timeout'), env.random())"),
+  ];
+  expect(await expectOneSearch(writeRaft({ edits }), '2A')).toMatchObject({
+    shortTrace: null,
+    steps: expect.arrayContaining([expect.stringContaining('draws a timeout')]),
+  });
+});
+
+it('describes the failure of a service without a second search', async () => {
+  const [wrong = expect.fail('no service')] = wrongServices;
+  await expectOneSearch(writeRaft({ edits: [...hostOf(wrong), ...wrong.edits] }), wrong.lab);
+});
