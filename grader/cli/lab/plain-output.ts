@@ -32,7 +32,7 @@ import {
 } from '../../student/round/results.ts';
 import { handoutOf, usualRaft } from '../places.ts';
 
-/** The number of lines of the whole output if it goes to a file or a pipe. */
+/** The number of lines from the last report on, if the output goes to a file or a pipe. */
 const LINES_MAX = 46;
 /** The rows that a report gets even in a terminal that is too low for the whole output. */
 const REPORT_ROWS_MIN = 10;
@@ -80,7 +80,9 @@ export function openingLines(results: LabResults, output: PlainOutput): readonly
   const { problem, next, labs, earlier } = results;
   if (problem !== null) return [];
   const before = [...rowsOf(savedLines(results), output), ...typeErrorLines(results, output)];
-  if (next?.failure == null || doneLabs(results).length > 0) return before;
+  if (next === null || doneLabs(results).length > 0) return before;
+  if (next.whyFirst) before.push('', ...rowsOf([plainly(next.whyFirst)], output, 'yellow'));
+  if (next.failure === null) return before;
   // The closing lines are not known yet, so they get the rows that they can need.
   const advice = adviceLines(next, { ...results, grades: new Map(), kept: null }, output);
   const closing = rowsOf(advice, output).length + OTHERS_ROWS + labs.length + earlier.length;

@@ -9,7 +9,11 @@ describe('a lab', () => {
   it.each(shard(killed))('fits on a screen if the Raft %s fails it', async (id, lab) => {
     const lines = (await outputOf(await runOf(lab, id))).trim().split('\n');
     expect(lines.at(-1)).toMatch(/scenarios passed\. .* points/);
+    const lastReport = Math.max(
+      0,
+      lines.findLastIndex((line) => /^Fix \S+ first: /.test(line)),
+    );
     // Two lines of --watch can follow.
-    expect(lines.length).toBeLessThanOrEqual(46);
+    expect(lines.length - lastReport).toBeLessThanOrEqual(46);
   });
 });

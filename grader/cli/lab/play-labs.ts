@@ -13,7 +13,7 @@ export class PlainPrinter {
   readonly progress = new ProgressLine();
   readonly #open: boolean;
 
-  /** @param open - Opens the picture of the failure. */
+  /** @param open - Opens the picture of each report. */
   constructor(open: boolean) {
     this.#open = open;
   }
@@ -42,7 +42,7 @@ export class PlainPrinter {
   }
 
   /**
-   * Plays a round. Prints its failure as soon as it is known, and the points at the end.
+   * Plays a round. Prints the first failure as soon as it is known, then each that replaces it, and the points at the end.
    *
    * @param first - The id of the scenario to play first.
    * @returns Whether all scenarios and all saved schedules passed.
@@ -50,14 +50,24 @@ export class PlainPrinter {
   async play(round: LabRound, first?: string): Promise<boolean> {
     const output = { size: terminalSize(), paint };
     print(headingLines(round.results, output));
-    const played = round.play(first).finally(() => this.progress.clear());
-    // A type error often causes the failure, so it comes first, unless its check outlasts the round.
-    await Promise.race([played, round.reported.then(() => round.typesChecked())]);
-    const early = round.results;
-    this.progress.clear();
-    print(openingLines(early, output));
-    await this.#openPicture(early);
-    await played;
+    let printed: Promise<LabResults | null> = Promise.resolve(null);
+    const printNext = async (known: LabResults): Promise<LabResults> => {
+      const last = await printed;
+      if (last !== null && last.next?.grade === known.next?.grade) return last;
+      // A type error often causes the failure, so it comes first, unless its check outlasts the round.
+      await Promise.race([played, round.typesChecked()]);
+      const shown = { ...known, typeErrors: round.results.typeErrors };
+      this.progress.clear();
+      print(openingLines(shown, output));
+      await this.#openPicture(shown);
+      return shown;
+    };
+    const played = round.play(first, (known) => {
+      printed = printNext(known);
+      printed.catch(() => {}); // The last call of `printNext` throws it.
+    });
+    await played.finally(() => this.progress.clear());
+    const early = await printNext(round.results);
     const { results } = round;
     print(closingLines(results, output));
     await round.typesChecked();

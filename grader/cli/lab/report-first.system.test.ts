@@ -48,7 +48,10 @@ it('prints type errors and the failure while scenarios still play, and leaves ro
     holding,
     { labs, earlier: selectByName('2A', '2A.6') },
     {
-      typeErrors: () => round.reported.then(() => ['log.ts:1: wrong type']),
+      async typeErrors() {
+        await vi.waitUntil(() => round.results.next?.failure?.specification, 20_000);
+        return ['log.ts:1: wrong type'];
+      },
     },
   );
   const { code, text } = await print(round);

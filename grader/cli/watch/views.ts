@@ -16,6 +16,7 @@ import {
   isPassed,
   type LabResults,
   labAfter,
+  pendingText,
   savedLines,
   stubGradesOf,
   warningLines,
@@ -87,14 +88,15 @@ export function verdictRows(
     const heading: Span[] = size.rows > 2 ? [['bold', `${folder} cannot be loaded.`]] : [];
     return text([...heading, ...styled('red', lines)], size.rows);
   }
+  const done = doneLines(results, usualFolder);
   const most = Math.floor(size.rows * NOTES_SHARE);
   const notes = [
     ...text(typeErrorsOf(results), most),
     ...text(warningsOf(results), Math.min(most, 2)),
+    ...text(next?.whyFirst && done.length === 0 ? [['yellow', next.whyFirst]] : [], most),
   ];
   const above = notes.length === 0 || most < 3 ? notes : [...notes, ''];
   const rows = size.rows - above.length;
-  const done = doneLines(results, usualFolder);
   if (next?.failure == null || done.length > 0)
     return [...above, ...text(newsOf(results, done), rows)];
   // The keys lead to the story, the explanation, the picture and the command.
@@ -145,7 +147,7 @@ function newsOf(results: LabResults, [heading, ...tries]: readonly string[]): re
       ...stubs,
     ];
   }
-  if (isPlaying) return [['dim', 'No failure so far.']];
+  if (isPlaying) return [['dim', pendingText(results)]];
   return [
     ...measured,
     ...styled('green', [...savedLines(results), passedText(grades)]),

@@ -114,7 +114,7 @@ class WatchScreen {
   #show(results: LabResults): void {
     const { next, moreSeeds } = this.#state.results;
     const isProgress = (results.isPlaying || moreSeeds !== null) && results.next === next;
-    if (moreSeeds !== null && results.isPlaying) this.#wantsPicture = this.#options.open;
+    if (results.next?.grade !== next?.grade) this.#wantsPicture ||= this.#options.open;
     this.#state = { ...this.#state, results };
     const isPictured = !results.isPlaying || results.next?.failure?.picture !== undefined;
     if (this.#wantsPicture && isPictured) this.#openPicture();

@@ -3,16 +3,7 @@ import { gradeScenario } from '../../run/points.ts';
 import { scenarioOf } from '../../run/scenarios.test-helper.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
 import { nextFailure } from './next-failure.ts';
-
-const rule = { id: 'rule', sentence: 'A rule.', paper: '§0' };
-const RUNS = {
-  passed: { verdict: 'passed' },
-  unsafe: { verdict: 'wrong', rule: { ...rule, caps: true } },
-  stall: { verdict: 'no progress' },
-  wasteful: { verdict: 'wrong', rule: { ...rule, caps: false } },
-  habit: { verdict: 'wrong', rule: { ...rule, caps: false }, harmless: ['rule'], isExcused: true },
-  stub: { verdict: 'not written yet' },
-} as const;
+import { RUNS } from './runs.test-helper.ts';
 
 /** Each step has one scenario, whose name says how it fails. */
 async function next(points: number, steps: readonly (keyof typeof RUNS)[]) {
@@ -36,6 +27,9 @@ it.each<[readonly (keyof typeof RUNS)[], string | undefined]>([
   [['habit', 'wasteful', 'stall'], 'stall'],
   [['habit', 'wasteful', 'passed'], 'wasteful'],
   [['habit', 'passed'], 'habit'],
+  [['stall', 'killed'], 'stall'],
+  [['killed', 'habit'], 'habit'],
+  [['passed', 'killed'], 'killed'],
   [['passed'], undefined],
 ])('a lab that is nearly done shows the worst of %j', async (steps, shown) => {
   expect(await next(2, steps)).toBe(shown);

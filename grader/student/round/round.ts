@@ -6,20 +6,9 @@
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
 import type { SavedSchedules } from '../../grade/local/saved-schedules.ts';
 import { blameScenario } from '../../grade/private/places.ts';
-import {
-  briefFailure,
-  describedFailure,
-  describeJob,
-  diagnoseJobs,
-  diagnosisOf,
-  gradeOf,
-  playJobs,
-  savedFailure,
-  type TracedFailure,
-} from '../../grade/scenario-jobs.ts';
+import { gradeOf, playJobs, savedFailure, type TracedFailure } from '../../grade/scenario-jobs.ts';
 import {
   fileOf,
-  hasFeature,
   kindOf,
   type Lab,
   labsFor,
@@ -29,26 +18,15 @@ import {
 } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
-import type { FailureDetails } from '../../run/report/failure-text.ts';
-import { type Failure, failuresOf } from '../../run/report/failures.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { labsOfSchedule } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
 import type { Workload } from './batch.ts';
 import { findUnlucky, moreSeedsOf, seedJobs } from './more-seeds.ts';
-import { nextFailure } from './next-failure.ts';
+import { type FailedStep, isWorse, nextFailure } from './next-failure.ts';
 import { type PathStep, pathOf } from './path.ts';
-import {
-  doneLabs,
-  failedOf,
-  type LabChoice,
-  type LabResults,
-  noResults,
-  replayable,
-  runCount,
-  stopText,
-} from './results.ts';
+import { type ReportListener, RoundReporter } from './reporter.ts';
+import { type LabChoice, type LabResults, noResults, runCount, stopText } from './results.ts';
 import type { RoundOptions } from './round-options.ts';
 import { ifKilled, type JobRunner, killedGrade } from './runner.ts';
 import { slowCodeLines, type TimeSpent } from './time-spent.ts';
@@ -57,20 +35,13 @@ export class LabRound {
   readonly #options: RoundOptions;
   readonly #path: readonly PathStep[];
   readonly #plays = new Map<string, Promise<ScenarioGrade>>();
-  /** The scenarios that had to be killed. They are not played again to describe them. */
-  readonly #killed = new Set<string>();
+  readonly #reporter: RoundReporter;
   readonly #workloads = new Map<string, Workload>();
   readonly #spent: TimeSpent[] = [];
   #results: LabResults;
   #runner: JobRunner | null = null;
-  #traced: TracedFailure | null = null;
   #typeCheck: Promise<void> | null = null;
-  #onReport = (): void => {};
   #onUpdate = (): void => {};
-  /** Resolves when the report of the next thing is final, while other scenarios still play. Without a failure, it never does. */
-  readonly reported = new Promise<void>((resolve) => {
-    this.#onReport = resolve;
-  });
 
   constructor(choice: LabChoice, options: RoundOptions) {
     const { before, changed = null } = options;
@@ -80,6 +51,13 @@ export class LabRound {
     const passed = known.filter((id) => (before?.grades.get(id)?.verdict ?? 'passed') === 'passed');
     const { unlucky } = before ?? noResults(choice);
     this.#results = { ...noResults(choice), changed, passedBefore: new Set(passed), unlucky };
+    this.#reporter = new RoundReporter({
+      options,
+      results: () => this.#results,
+      update: (change) => this.#update(change),
+      grade: (lab, scenario) => this.#grade(lab, scenario),
+      do: (lab, jobs) => this.#do(lab, jobs),
+    });
   }
 
   get results(): LabResults {
@@ -87,12 +65,13 @@ export class LabRound {
   }
 
   /** @param first - The id of the scenario to play first. */
-  async play(first?: string): Promise<void> {
+  async play(first?: string, onReport?: ReportListener): Promise<void> {
     const { workers, signal } = this.#options;
     this.#update({});
     try {
       this.#runner = await workers.open(this.#results.folder, signal, this.#mains());
-      await this.#playWith(this.#runner, first);
+      await this.#playFirst(first);
+      await this.#playRest(this.#runner.size, onReport);
     } catch (error) {
       if (!(error instanceof SubmissionError)) throw error;
       this.#update({ problem: error.message });
@@ -114,7 +93,7 @@ export class LabRound {
     for (const [file, used] of this.#workloads) this.#workloads.set(file, { ...used, runs });
     const found = await findUnlucky(results, {
       size: runner.size,
-      do: (lab, jobs) => this.#do(runner, lab, jobs),
+      do: (lab, jobs) => this.#do(lab, jobs),
       onProgress: (moreSeeds) => this.#update({ moreSeeds }),
     });
     const step = this.#path.find(({ scenarios }) =>
@@ -126,11 +105,11 @@ export class LabRound {
     const unlucky = new Map(results.unlucky).set(id, [...seeds]);
     this.#update({ unlucky, moreSeeds: null, isPlaying: true });
     this.#plays.delete(id);
-    const grade = await this.#grade(runner, step.lab, found.scenario);
+    const grade = await this.#grade(step.lab, found.scenario);
     if (grade.verdict !== 'passed') {
-      await this.#focus(runner, step, grade);
-      await this.#finishReport(runner);
-      await this.#keepFinding();
+      await this.#reporter.show({ ...step, grade });
+      await this.#reporter.complete();
+      await this.#reporter.keepFinding();
     }
     this.#update({ isPlaying: false });
     return grade.verdict !== 'passed';
@@ -144,40 +123,37 @@ export class LabRound {
 
   /** The full report of any scenario that has been played; `null` if it has no failed run. */
   async report(id: string): Promise<TracedFailure | null> {
-    const [runner, { labs, earlier, grades }] = [this.#runner, this.#results];
+    const { labs, earlier, grades } = this.#results;
     const lab = [...labs, ...earlier].find(({ scenarios }) =>
       scenarios.some((one) => one.id === id),
     );
     const grade = grades.get(id);
-    const [failed] = grade === undefined ? [] : failuresOf([grade]);
-    if (runner === null || lab === undefined || failed === undefined) return null;
-    const traced = await this.#describe(runner, lab, failed);
-    if (traced === null)
-      return { details: this.#briefly(lab, failed), traces: { shortest: null, whole: null } };
-    const specification = await this.#explain(runner, lab, traced);
-    return { ...traced, details: { ...traced.details, specification } };
+    return lab && grade ? await this.#reporter.report(lab, grade) : null;
   }
 
-  async #playWith(runner: JobRunner, first?: string): Promise<void> {
-    const again = this.#path.find(({ scenarios }) => scenarios.some(({ id }) => id === first));
-    const scenario = again?.scenarios.find(({ id }) => id === first);
-    if (again !== undefined && scenario !== undefined) {
-      // Nothing else runs yet, so this verdict comes as early as it can.
-      const grade = await this.#grade(runner, again.lab, scenario);
-      if (grade.verdict !== 'passed') await this.#focus(runner, again, grade);
-    }
+  /** Nothing else runs yet, so this verdict comes as early as it can. */
+  async #playFirst(first?: string): Promise<void> {
+    const step = this.#path.find(({ scenarios }) => scenarios.some(({ id }) => id === first));
+    const scenario = step?.scenarios.find(({ id }) => id === first);
+    if (step === undefined || scenario === undefined) return;
+    const grade = await this.#grade(step.lab, scenario);
+    if (grade.verdict !== 'passed') await this.#reporter.show({ ...step, grade });
+  }
+
+  async #playRest(workers: number, onReport?: ReportListener): Promise<void> {
     this.#checkTypes();
     const files = await this.#options.keeper?.saved?.(this.#results.folder);
-    const saved = this.#playSaved(runner, files);
-    const all = Promise.all([saved, ...this.#startAll(runner)]);
-    const reported = this.#findNext(runner, saved).then(() => this.#finishReport(runner));
+    const reported = this.#playSaved(files).then((saved) => this.#reportFailures(saved, onReport));
+    const playAll = (): Promise<unknown> => Promise.all(this.#startAll(workers));
+    // A single worker must not begin a long scenario while a report may need it.
+    const all = workers > 1 ? playAll() : reported.then(playAll);
     const stopped = await Promise.race([
       Promise.all([all, reported]).then(() => null),
       reported.then(() => this.#stopped()),
     ]);
     if (stopped !== null) return this.#update({ stopped });
-    await this.#keepFinding();
-    if (this.#results.showsOutput && this.#results.next === null) await this.#listen(runner);
+    await this.#reporter.keepFinding();
+    if (this.#results.showsOutput && this.#results.next === null) await this.#listen();
   }
 
   /** Resolves with the reason to stop, as soon as there is one. */
@@ -193,12 +169,12 @@ export class LabRound {
   }
 
   /** Plays the first run again, for its output. */
-  async #listen(runner: JobRunner): Promise<void> {
+  async #listen(): Promise<void> {
     const [lab] = this.#results.labs;
     const scenario = lab?.scenarios[0]?.id;
     if (lab === undefined || scenario === undefined || kindOf(lab).form !== 'code') return;
     const job: RunJob = { kind: 'describe', scenario, seed: 1, traceUpTo: 0, isLocal: true };
-    const [report] = await this.#do(runner, lab, [job]).catch(ifKilled(() => []));
+    const [report] = await this.#do(lab, [job]).catch(ifKilled(() => []));
     if (report?.kind !== 'described' || report.steps.length === 0) return;
     this.#update({
       printed: ['', `Your code printed this in ${scenario}, with seed 1:`, ...report.steps],
@@ -220,36 +196,29 @@ export class LabRound {
     this.#typeCheck.catch(() => {}); // `typesChecked` throws it.
   }
 
-  #startAll(runner: JobRunner): readonly Promise<ScenarioGrade>[] {
+  #startAll(workers: number): readonly Promise<ScenarioGrade>[] {
     const all = this.#path.flatMap(({ lab, scenarios }) => scenarios.map((one) => ({ lab, one })));
     // A search takes as long as dozens of scenarios. If it started last, the other cores would wait for it.
-    const searches = all.filter(({ one }) => one.search !== undefined).slice(1 - runner.size);
+    const searches = all.filter(({ one }) => one.search !== undefined).slice(1 - workers);
     return [
-      ...[...(runner.size > 1 ? searches : []), ...all].map(({ lab, one }) =>
-        this.#grade(runner, lab, one),
-      ),
+      ...[...(workers > 1 ? searches : []), ...all].map(({ lab, one }) => this.#grade(lab, one)),
       ...this.#results.earlier.flatMap((lab) =>
-        lab.scenarios.map((one) => this.#grade(runner, lab, one, true)),
+        lab.scenarios.map((one) => this.#grade(lab, one, true)),
       ),
     ];
   }
 
   /** Plays a scenario, at most once in a round. */
-  #grade(runner: JobRunner, lab: Lab, scenario: Scenario, isBrief = false): Promise<ScenarioGrade> {
+  #grade(lab: Lab, scenario: Scenario, isBrief = false): Promise<ScenarioGrade> {
     const { id } = scenario;
     const own = playJobs(scenario, { isBrief, checksDeterminism: true });
     // The report shows the first run that fails.
     const jobs = [...seedJobs(scenario, this.#results.unlucky.get(id) ?? []), ...own];
     const played =
       this.#plays.get(id) ??
-      this.#do(runner, lab, jobs)
+      this.#do(lab, jobs)
         .then((reports) => gradeOf(scenario, reports))
-        .catch(
-          ifKilled((killed) => {
-            this.#killed.add(id);
-            return killedGrade(scenario, killed);
-          }),
-        )
+        .catch(ifKilled((killed) => killedGrade(scenario, killed)))
         .catch((error: unknown) => {
           if (this.#options.signal.aborted) throw error;
           return blameScenario(scenario, `on ${this.#results.folder}`)(error);
@@ -262,16 +231,17 @@ export class LabRound {
     return played;
   }
 
-  async #playSaved(runner: JobRunner, files?: SavedSchedules): Promise<void> {
+  /** Returns the first schedule that fails. */
+  async #playSaved(files?: SavedSchedules): Promise<FailedStep | undefined> {
     const labs = labsFor('schedules', this.#results.labs);
     const lab = labs.at(-1);
-    if (lab === undefined || files === undefined) return;
+    if (lab === undefined || files === undefined) return undefined;
     const jobs = [...files.schedules].flatMap(([scenario, schedule]): RunJob[] => {
       // The properties of the last lab include those of the others.
       const last = labsOfSchedule(labs, schedule).at(-1);
       return last ? [{ kind: 'schedule', scenario, seed: 1, lab: last.id, schedule }] : [];
     });
-    const saved = await this.#do(runner, lab, jobs).then(
+    const saved = await this.#do(lab, jobs).then(
       (reports) => {
         const failed = reports.flatMap((report) => savedFailure(report) ?? []);
         return { passed: jobs.length - failed.length, failed, problems: files.problems };
@@ -282,103 +252,34 @@ export class LabRound {
       })),
     );
     this.#update({ saved });
+    const [failed] = saved.failed;
+    return failed && { lab, step: null, grade: failed.details.scenario };
   }
 
-  /** Shows the next failure. A saved schedule is plainer than a search or a stub. */
-  async #findNext(runner: JobRunner, savedPlayed: Promise<void>): Promise<void> {
-    await savedPlayed;
-    const [saved] = this.#results.saved.failed;
-    const next = await nextFailure(this.#path, {
-      grade: (lab, scenario) => this.#grade(runner, lab, scenario),
-      preview: (found) => this.#focus(runner, found, found.grade),
+  /** Reports the first failure at once, then each worse one, and at last the one to fix next. */
+  async #reportFailures(saved: FailedStep | undefined, onReport?: ReportListener): Promise<void> {
+    const preview = async (failed: FailedStep | undefined): Promise<void> => {
+      if (failed !== undefined) await this.#reporter.showIfWorse(failed);
+      await this.#reporter.complete(onReport);
+    };
+    await preview(saved);
+    const found = await nextFailure(this.#path, {
+      grade: (lab, scenario) => this.#grade(lab, scenario),
+      preview,
     });
-    if (next !== undefined) {
-      const { scenarios, grade } = next;
-      const isSearch = scenarios.some(({ id, search }) => id === grade.id && search);
-      const isVague = isSearch || failuresOf([grade]).length === 0;
-      if (saved === undefined || !isVague) return await this.#focus(runner, next, grade);
-    }
-    const lab = next?.lab ?? labsFor('schedules', this.#results.labs).at(-1);
-    if (saved === undefined || lab === undefined) return;
-    this.#traced = saved;
-    const { details: failure } = saved;
-    this.#update({ next: { lab, step: null, grade: failure.scenario, failure } });
-  }
-
-  /** Makes a scenario the next thing. Its verdict shows at once, and its steps follow. */
-  async #focus(runner: JobRunner, { lab, step }: PathStep, grade: ScenarioGrade): Promise<void> {
-    if (this.#results.next?.grade === grade) return;
-    const [failed] = failuresOf([grade]);
-    const show = (failure: FailureDetails | null): void =>
-      this.#update({
-        next: { lab, step, grade, failure: failure && replayable(lab, failure, this.#results) },
-      });
-    this.#traced = null;
-    if (failed === undefined) return show(null);
-    show(this.#briefly(lab, failed));
-    this.#traced = await this.#describe(runner, lab, failed);
-    if (this.#traced !== null) show(this.#traced.details);
-  }
-
-  #briefly(lab: Lab, failed: Failure): FailureDetails {
-    return briefFailure(failed, lab, this.#results.folder);
-  }
-
-  async #describe(runner: JobRunner, lab: Lab, failed: Failure): Promise<TracedFailure | null> {
-    if (this.#killed.has(failed.scenario.id)) return null;
-    return await this.#do(runner, lab, [describeJob(failed, PICTURED_EVENTS)]).then(
-      ([report]) => describedFailure(this.#briefly(lab, failed), lab, report),
-      ifKilled(() => null),
-    );
-  }
-
-  #explain(runner: JobRunner, lab: Lab, traced: TracedFailure): Promise<readonly string[]> {
-    return this.#do(runner, lab, diagnoseJobs(traced, lab)).then(
-      diagnosisOf,
-      ifKilled(() => []),
-    );
-  }
-
-  /** Adds the explanation and the picture. */
-  async #finishReport(runner: JobRunner): Promise<void> {
-    const [{ next, labs }, traced] = [this.#results, this.#traced];
-    if (next?.failure == null) return;
-    const { lab } = next;
-    // Any scenario of such a lab can show that it is not begun, see `doneLabs`.
-    if (lab !== labs[0] && hasFeature(lab, 'membership')) {
-      await Promise.all(lab.scenarios.map((scenario) => this.#grade(runner, lab, scenario)));
-    }
-    if (doneLabs(this.#results).length > 0) return;
-    if (traced !== null) {
-      const specification = await this.#explain(runner, lab, traced);
-      const { keeper, signal } = this.#options;
-      const explained = { ...next.failure, specification };
-      signal.throwIfAborted();
-      const failure = (await keeper?.withPicture(explained, traced.traces)) ?? explained;
-      this.#update({ next: { ...next, failure } });
-    }
-    this.#onReport();
-  }
-
-  /** Saves a finding of the search as a test. */
-  async #keepFinding(): Promise<void> {
-    const [{ next, saved, folder }, traced] = [this.#results, this.#traced];
-    if (next === null || traced === null || doneLabs(this.#results).length > 0) return;
-    const { keeper, signal } = this.#options;
-    // While other scenarios fail, the search finds the same bugs, and each save would add a file.
-    const isNews = failedOf(next.lab, this.#results).length === 1 && saved.failed.length === 0;
-    signal.throwIfAborted();
-    if (isNews && keeper !== undefined) this.#update({ kept: await keeper.keep(traced, folder) });
+    if (found && (!saved || isWorse(found.grade, saved.grade))) await this.#reporter.show(found);
+    else if (saved) await this.#reporter.show({ ...saved, lab: found?.lab ?? saved.lab });
+    await this.#reporter.complete(onReport);
   }
 
   /** Sends jobs in one message. The student waits for all but the plays, so those go last. */
-  async #do(runner: JobRunner, lab: Lab, jobs: readonly RunJob[]): Promise<readonly JobReport[]> {
+  async #do(lab: Lab, jobs: readonly RunJob[]): Promise<readonly JobReport[]> {
     const [first] = jobs;
-    if (first === undefined) return [];
+    if (first === undefined || this.#runner === null) return [];
     const { past, onOwnRaft = false } = this.#results;
     const batch = { lab: lab.id, jobs, past, onOwnRaft, privateScripts: privateScriptsOf([lab]) };
     const isPlay = first.kind === 'play';
-    const reports = await runner.do({ ...batch, workload: this.#workload(lab) }, !isPlay);
+    const reports = await this.#runner.do({ ...batch, workload: this.#workload(lab) }, !isPlay);
     const spent = reports[0]?.spent;
     if (spent && isPlay && this.#results.isPlaying) this.#spent.push(spent);
     return reports;

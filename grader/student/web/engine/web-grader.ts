@@ -41,7 +41,7 @@ export class WebGrader {
   readonly results: ReadonlySignal<LabResults | null> = this.#results;
   /** The last Raft that compiled. */
   readonly bundle: ReadonlySignal<Bundle | null> = this.#bundle;
-  /** The picture of the next thing. It comes at the end of a round. */
+  /** The picture of the next thing. It comes after its steps. */
   readonly flight: ReadonlySignal<Flight | null> = this.#flight;
   /** A failure of the page or the browser. It is no verdict. */
   readonly fault: ReadonlySignal<string | null> = this.#fault;
@@ -98,6 +98,7 @@ export class WebGrader {
       before,
       signal: running.signal,
       onResults: (results) => {
+        if (results.next?.grade !== this.#results.peek()?.next?.grade) this.#flight.value = null;
         this.#results.value = results;
       },
     });

@@ -10,6 +10,7 @@ import {
   type LabResults,
   labGradeOf,
   otherFailureLines,
+  pendingText,
   progressText,
   warningLines,
 } from '../../round/results.ts';
@@ -152,6 +153,7 @@ function NextFailure({ bench, results }: ResultsProps) {
   }
   return (
     <>
+      {next.whyFirst !== undefined && <p role="note">{next.whyFirst}</p>}
       <ScenarioReport
         bench={bench}
         grade={next.grade}
@@ -170,7 +172,11 @@ function NextFailure({ bench, results }: ResultsProps) {
 function NoFailure({ bench, results }: ResultsProps) {
   const lab = bench.lab.value;
   if (!isPassed(lab, results))
-    return <p class="quiet">No failure so far. {progressText(results)}</p>;
+    return (
+      <p class="quiet">
+        {pendingText(results)} {progressText(results)}
+      </p>
+    );
   const { earned, points } = labGradeOf(lab, results);
   const { labs } = bench.site;
   const after = labs[labs.findIndex(({ id }) => id === lab.id) + 1];

@@ -1,0 +1,127 @@
+/** Turns the failures of a round into reports: first the verdict, then the steps, then the explanation and the picture. */
+import type { JobReport, RunJob } from '../../grade/jobs.ts';
+import {
+  briefFailure,
+  describedFailure,
+  describeJob,
+  diagnoseJobs,
+  diagnosisOf,
+  type TracedFailure,
+} from '../../grade/scenario-jobs.ts';
+import { hasFeature, type Lab } from '../../run/lab.ts';
+import type { ScenarioGrade } from '../../run/points.ts';
+import type { FailureDetails } from '../../run/report/failure-text.ts';
+import { type Failure, failuresOf } from '../../run/report/failures.ts';
+import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
+import { explainOrder, type FailedStep, isWorse, type ScenarioPlayer } from './next-failure.ts';
+import { doneLabs, failedOf, type LabResults, replayable } from './results.ts';
+import type { RoundOptions } from './round-options.ts';
+import { ifKilled } from './runner.ts';
+
+/** Gets the results each time that the report of their next thing is complete. */
+export type ReportListener = (results: LabResults) => void;
+
+interface ReportedRound {
+  readonly options: RoundOptions;
+  readonly grade: ScenarioPlayer;
+  results(): LabResults;
+  update(change: Partial<LabResults>): void;
+  do(lab: Lab, jobs: readonly RunJob[]): Promise<readonly JobReport[]>;
+}
+
+export class RoundReporter {
+  readonly #round: ReportedRound;
+  /** The runs of the next thing. */
+  #traced: TracedFailure | null = null;
+  #isComplete = false;
+
+  constructor(round: ReportedRound) {
+    this.#round = round;
+  }
+
+  /** Makes a failure the next thing. Its verdict shows at once, and its steps follow. */
+  async show({ lab, step, grade }: FailedStep): Promise<void> {
+    const results = this.#round.results();
+    const { next: last, saved } = results;
+    if (last?.grade === grade) return this.#round.update({ next: { ...last, lab } });
+    const whyFirst = last?.failure ? explainOrder(grade, last.grade) : undefined;
+    const publish = (failure: FailureDetails | null): void =>
+      this.#round.update({ next: { lab, step, grade, failure, whyFirst } });
+    this.#isComplete = false;
+    this.#traced = saved.failed.find(({ details }) => details.scenario === grade) ?? null;
+    if (this.#traced !== null) return publish(this.#traced.details);
+    const [failed] = failuresOf([grade]);
+    if (failed === undefined) return publish(null);
+    publish(replayable(lab, briefFailure(failed, lab, results.folder), results));
+    this.#traced = await this.#describe(lab, failed);
+    publish(replayable(lab, this.#traced.details, results));
+  }
+
+  async showIfWorse(failed: FailedStep): Promise<void> {
+    const { next } = this.#round.results();
+    if (isWorse(failed.grade, next?.grade)) await this.show(failed);
+  }
+
+  /** Adds the explanation and the picture to the next thing, once. */
+  async complete(onReport?: ReportListener): Promise<void> {
+    const [{ next }, traced] = [this.#round.results(), this.#traced];
+    if (next?.failure == null || traced === null || this.#isComplete) return;
+    if (await this.#isUnbegun(next.lab)) return;
+    const { keeper, signal } = this.#round.options;
+    const explained = { ...next.failure, specification: await this.#explain(next.lab, traced) };
+    signal.throwIfAborted();
+    const failure = (await keeper?.withPicture(explained, traced.traces)) ?? explained;
+    signal.throwIfAborted();
+    this.#isComplete = true;
+    this.#round.update({ next: { ...next, failure } });
+    onReport?.(this.#round.results());
+  }
+
+  /** The full report of any scenario; `null` if it has no failed run. */
+  async report(lab: Lab, grade: ScenarioGrade): Promise<TracedFailure | null> {
+    const [failed] = failuresOf([grade]);
+    if (failed === undefined) return null;
+    const traced = await this.#describe(lab, failed);
+    const specification = await this.#explain(lab, traced);
+    return { ...traced, details: { ...traced.details, specification } };
+  }
+
+  /** Saves a finding of the search as a test. */
+  async keepFinding(): Promise<void> {
+    const [results, traced] = [this.#round.results(), this.#traced];
+    const { next, saved, folder } = results;
+    if (next === null || traced === null || doneLabs(results).length > 0) return;
+    const { keeper, signal } = this.#round.options;
+    // While other scenarios fail, the search finds the same bugs, and each save would add a file.
+    const isNews = failedOf(next.lab, results).length === 1 && saved.failed.length === 0;
+    signal.throwIfAborted();
+    if (isNews && keeper) this.#round.update({ kept: await keeper.keep(traced, folder) });
+  }
+
+  /** From lab 2E on, any script of a later lab can show that it is not begun, see `doneLabs`. */
+  async #isUnbegun(lab: Lab): Promise<boolean> {
+    if (lab !== this.#round.results().labs[0] && hasFeature(lab, 'membership')) {
+      const scripts = lab.scenarios.filter(({ search }) => search === undefined);
+      await Promise.all(scripts.map((scenario) => this.#round.grade(lab, scenario)));
+    }
+    return doneLabs(this.#round.results()).length > 0;
+  }
+
+  /** A run that had to be killed is not played again. */
+  async #describe(lab: Lab, failed: Failure): Promise<TracedFailure> {
+    const details = briefFailure(failed, lab, this.#round.results().folder);
+    const brief = { details, traces: { shortest: null, whole: null } };
+    if (failed.result.unfinished !== undefined) return brief;
+    return await this.#round.do(lab, [describeJob(failed, PICTURED_EVENTS)]).then(
+      ([report]) => describedFailure(details, lab, report),
+      ifKilled(() => brief),
+    );
+  }
+
+  #explain(lab: Lab, traced: TracedFailure): Promise<readonly string[]> {
+    return this.#round.do(lab, diagnoseJobs(traced, lab)).then(
+      diagnosisOf,
+      ifKilled(() => []),
+    );
+  }
+}
