@@ -61,7 +61,8 @@ export async function reportRealRun(
     const { steps, shorter } = describeFailedRun(result, judged);
     const details = {
       scenario: gradeScenario({ ...ABOUT, id: command }, [result]),
-      run: result,
+      // The steps show one run, so the text must come from that run.
+      run: { ...result, text: shorter?.ended?.text ?? result.text },
       steps,
       replay: null,
     };

@@ -4,11 +4,11 @@ import { withHarmlessParts } from '../../checkers/property.ts';
 import { codeIn } from '../../grade/code.ts';
 import { fileOf, kindOf, type Lab, supports } from '../../run/lab.ts';
 import { folded, type TerminalSize } from '../../run/report/columns.ts';
-import type { FailureDetails } from '../../run/report/failure-text.ts';
+import { type FailureDetails, inFull } from '../../run/report/failure-text.ts';
 import { fittedReport } from '../../run/report/fitted-report.ts';
-import { fittingReport, passedText, stubLines } from '../../run/report/lab-screen.ts';
+import { passedText, stubLines } from '../../run/report/lab-screen.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
-import { measurementsOf, type Painter, plainly } from '../../run/report/terminal.ts';
+import { failureReport, measurementsOf, type Painter, plainly } from '../../run/report/terminal.ts';
 import { visible } from '../../run/report/visible.ts';
 import { counted } from '../../run/report/words.ts';
 import { summaryText } from '../../student/round/first-steps.ts';
@@ -32,8 +32,6 @@ import {
 } from '../../student/round/results.ts';
 import { handoutOf, usualRaft } from '../places.ts';
 
-/** The number of lines from the last report on, if the output goes to a file or a pipe. */
-const LINES_MAX = 46;
 /** The rows that a report gets even in a terminal that is too low for the whole output. */
 const REPORT_ROWS_MIN = 10;
 /** The rows for the other failures, or for a saved finding of the search. */
@@ -88,7 +86,7 @@ export function openingLines(results: LabResults, output: PlainOutput): readonly
   const closing = rowsOf(advice, output).length + OTHERS_ROWS + labs.length + earlier.length;
   const { length: warnings } = rowsOf(results.saved.problems, output);
   // The heading, three empty lines and the shell's prompt need rows too.
-  const room = (output.size?.rows ?? LINES_MAX) - before.length - warnings - closing - 5;
+  const room = (output.size?.rows ?? Infinity) - before.length - warnings - closing - 5;
   return [...before, '', ...reportLines(next.lab, next.failure, room, output)];
 }
 
@@ -126,11 +124,11 @@ function reportLines(
   room: number,
   { size, paint }: PlainOutput,
 ): readonly string[] {
-  // Only the report of a single scenario has the explanation, and it is never shortened.
+  // A single scenario gets the full report. Otherwise the closing lines lead to the story.
   const isSingle = lab.scenarios.length === 1;
-  const shown = isSingle ? failure : { ...failure, specification: [] };
+  const shown = isSingle ? inFull(failure) : { ...failure, about: '', specification: [] };
+  if (size === null) return failureReport(shown, paint);
   const rows = isSingle ? Infinity : Math.max(room, REPORT_ROWS_MIN);
-  if (size === null) return fittingReport(shown, rows, paint);
   return fittedReport(shown, { columns: size.columns, rows }, paint, { keepsCommands: true });
 }
 

@@ -31,6 +31,7 @@ import {
   serviceLabs,
 } from '../../run/lab.ts';
 import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
+import { inFull } from '../../run/report/failure-text.ts';
 import { failuresOf } from '../../run/report/failures.ts';
 import { briefly, failureReport } from '../../run/report/terminal.ts';
 import type { Scenario } from '../../run/scenario.ts';
@@ -73,7 +74,7 @@ function workerReports(folder: string): (lab: Lab, scenario: Scenario) => Promis
     const { problem, next } = round.results;
     if (next === null) return problem;
     if (next.failure === null) return briefly(next.grade);
-    return failureReport(next.failure, (_, text) => text).join('\n');
+    return failureReport(inFull(next.failure), (_, text) => text).join('\n');
   };
 }
 
@@ -89,7 +90,7 @@ function reportWith(
   const [report] = run([describeJob(failure, Number.POSITIVE_INFINITY)]);
   const traced = describedFailure(briefFailure(failure, lab, folder), lab, report);
   const specification = diagnosisOf(run(diagnoseJobs(traced, lab)));
-  return failureReport({ ...traced.details, specification }, (_, text) => text).join('\n');
+  return failureReport(inFull({ ...traced.details, specification }), (_, text) => text).join('\n');
 }
 
 /** The body of a test. It gets the id of a scenario, and vitest's function `skip`. */

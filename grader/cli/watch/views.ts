@@ -3,6 +3,7 @@
 import { isRaftLab, type Lab, supports } from '../../run/lab.ts';
 import { type RaftLanguage, supportsIn } from '../../run/languages.ts';
 import { clipped, firstRows, folded, type TerminalSize } from '../../run/report/columns.ts';
+import { inFull } from '../../run/report/failure-text.ts';
 import { fittedReport } from '../../run/report/fitted-report.ts';
 import { passedText, stubLines } from '../../run/report/lab-screen.ts';
 import { briefly, measurementsOf, type Painter, plainly } from '../../run/report/terminal.ts';
@@ -168,7 +169,7 @@ export function pageOf(
     const report =
       next?.failure == null
         ? textRows(styled(null, results.printed), whole, paint)
-        : fittedReport(next.failure, whole, paint);
+        : fittedReport(inFull(next.failure), whole, paint);
     return { above: [], page: [...notes, ...(notes.length === 0 ? [] : ['']), ...report] };
   }
   const run = next?.failure?.run ?? next?.grade.failure;

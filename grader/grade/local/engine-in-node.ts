@@ -3,7 +3,7 @@ import { judged } from '../../formal/conformance/judged-scenario.ts';
 import type { LoadedSubmission, ScenarioOutcome } from '../../run/compat/engine.ts';
 import type { Lab } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
-import { failureText } from '../../run/report/failure-text.ts';
+import { failureText, inFull } from '../../run/report/failure-text.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { Recorded } from '../../trace/lines.ts';
 import { quietly } from '../worker/console.ts';
@@ -35,7 +35,7 @@ function outcomeOf(
     result.verdict === 'not written yet' ? null : recorded(lab, scenario, loaded, result.seed);
   const broken = result.rule === null ? null : { rule: result.rule.id, kind: scenario.kind };
   const report = (specification: readonly string[] = []): string =>
-    failureText({ ...details, specification }).join('\n');
+    failureText(inFull({ ...details, specification })).join('\n');
   return { grade, failed: { recording, broken, report } };
 }
 

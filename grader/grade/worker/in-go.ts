@@ -36,6 +36,7 @@ export function inOwnLanguage({ raft, service }: JobSubjects, doJob: JobHandler)
           result: { ...result, handler: handler && goHandler(handler) },
           // The steps of a run that passed are the submission's own output.
           steps: verdict === 'passed' ? report.steps : spellAll(report.steps),
+          keySteps: spellAll(report.keySteps),
           explanation: report.explanation.map(spell),
         };
       case 'searched':

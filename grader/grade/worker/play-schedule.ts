@@ -3,10 +3,9 @@ import { searchRules } from '../../formal/conformance/judged-scenario.ts';
 import type { Judged } from '../../run/search/player.ts';
 import { recordingOf } from '../../run/search/shrink.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
-import { codeLines } from '../debug/code-lines.ts';
 import type { SuspectOptions } from '../debug/suspect.ts';
 import { descriptionOf, type RunDescription, type ScheduleJob } from '../jobs.ts';
-import { describeSchedule } from './describe-run.ts';
+import { describeMistake, describeSchedule } from './describe-run.ts';
 import type { JobSignals } from './job-handler.ts';
 import { type RaftContext, shortTraceOf } from './raft-runs.ts';
 
@@ -34,7 +33,11 @@ function failureOf(
   options: SuspectOptions & Pick<JobSignals, 'alive'>,
 ): RunDescription | null {
   const { schedule } = job;
-  const { steps, events, ended } = describeSchedule(schedule, judged, 'The saved run');
+  const { steps, events, untimed, ended, output } = describeSchedule(
+    schedule,
+    judged,
+    'The saved run',
+  );
   if (ended === null) return null;
   const { server = null, handler = null, rule = null } = ended.blame;
   const result = resultWithoutRun(job, ended.verdict, ended.message);
@@ -42,7 +45,7 @@ function failureOf(
   return {
     ...descriptionOf({ ...result, server, handler, rule, events: events.length }),
     steps,
-    code: codeLines(judged.subject, run, options),
+    ...describeMistake(run, judged.subject, { ...options, untimed, output }),
     shortTrace: shortTraceOf(run, options.alive),
   };
 }

@@ -124,10 +124,15 @@ export function stallOf(recording: RunEvents): Stall | null {
   if (step === undefined) return null;
   if (cycle === null)
     return { step, text: 'Nothing new happens after this step, and the time runs out.' };
-  const { start, steps, times } = cycle;
+  return { step, text: repetitionText(cycle, events) };
+}
+
+export function repetitionText(
+  { start, steps, times }: Cycle,
+  events: readonly TraceEvent[],
+): string {
   const what = steps.length === 1 ? 'step repeats' : `${steps.length} steps repeat`;
-  const text = `From #${events[start]?.n} on, the same ${what} ${times} times, and the time runs out.`;
-  return { step, text };
+  return `From #${events[start]?.n} on, the same ${what} ${times} times, and the time runs out.`;
 }
 
 /** The steps of a cycle, or one of each kind if many servers do the same. */

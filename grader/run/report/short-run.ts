@@ -6,7 +6,7 @@ import type { RunEnded } from '../verdict.ts';
 import { foldBursts } from './bursts.ts';
 import { type ConsoleLines, linesUnder } from './console-lines.ts';
 import { describeLastSteps } from './last-steps.ts';
-import { describeUntimed, lastSteps, lostWriteLines, wrap } from './story.ts';
+import { describeUntimed, lastSteps, lostWriteLines } from './story.ts';
 import type { RunEvents } from './timers.ts';
 import { unpersisted } from './unpersisted.ts';
 import { counted } from './words.ts';
@@ -48,7 +48,7 @@ export function describeShortRun(
     `${name} that ${what}: ${length}`,
     ...indented(untimedLines(events, output, since)),
     ...(isTimed ? ['Then time passes on a calm network:', ...timedSteps] : []),
-    ...indented(verdictLines({ run, events: all }, ended, since)),
+    ...indented(earlierStepLines({ run, events: all }, ended, since)),
   ];
 }
 
@@ -77,17 +77,16 @@ export function untimedLines(
   return [...startLines(events.slice(0, place)), ...shown];
 }
 
-/** The verdict, and the earlier step that is to blame or that the last one contradicts. */
-function verdictLines(
+/** The earlier step that is to blame or that the last one contradicts. */
+function earlierStepLines(
   { run, events }: RunEvents,
-  { verdict, message, blame: { rule } }: RunEnded,
+  { message, blame: { rule } }: RunEnded,
   since: number | undefined,
 ): readonly string[] {
   // On a slow disk, a change may be missing although its step has persisted it.
   const places = rule?.id === durability.id && !run.slowDisks ? unpersisted(events, message) : [];
   const isNamed = since === undefined || places.length > 0 || message.includes(`#${since} `);
-  const see = isNamed ? '' : `${message.endsWith('.') ? '' : '.'} See #${since}.`;
-  return [...wrap([`${verdict}: ${message}${see}`]), ...places];
+  return isNamed ? places : [`Compare the last step with #${since}.`];
 }
 
 /** Leaves out timer effects, unless the step has no others. In a schedule, timers fire only when a step says so. */

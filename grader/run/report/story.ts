@@ -54,7 +54,8 @@ export function lostWriteLines(event: TraceEvent, events: readonly TraceEvent[])
   return write === null ? [] : [`${INDENT}write ${write} was still in flight, and is lost`];
 }
 
-function describeAfter(head: string, event: TraceEvent): string[] {
+/** Describes an event after a text such as `#7: `. */
+export function describeAfter(head: string, event: TraceEvent): string[] {
   switch (event.kind) {
     case 'step':
       return describeStep(event, head);
@@ -157,7 +158,7 @@ function serverText({ server, before }: StepEvent): string {
     : `${nameOf(server)} (${before.role}, term ${before.currentTerm})`;
 }
 
-function inputText(input: Input): string {
+export function inputText(input: Input): string {
   if (writeDoneBy(input) !== null) return `learns that write ${writeDoneBy(input)} is done`;
   switch (input.type) {
     case 'restart':
@@ -260,7 +261,7 @@ function appliedInOrder(effects: readonly Effect[]): number {
   return count;
 }
 
-function effectText(effect: Exclude<Effect, { readonly type: 'send' }>): string {
+export function effectText(effect: Exclude<Effect, { readonly type: 'send' }>): string {
   switch (effect.type) {
     case 'persist':
       return `persists ${diskText(effect.state)}`;
@@ -316,6 +317,16 @@ export function wrap(texts: readonly string[]): string[] {
     }
     return [...lines, line];
   });
+}
+
+/** Joins the lines that {@link wrap} has broken, for a screen of another width. */
+export function unwrapped(lines: readonly string[]): string[] {
+  const whole: string[] = [];
+  for (const line of lines) {
+    const start = line.startsWith(INDENT + INDENT) ? whole.pop() : undefined;
+    whole.push(start === undefined ? line : `${start} ${line.trim()}`);
+  }
+  return whole;
 }
 
 /** Splits a text where a line may end. */

@@ -1,5 +1,9 @@
 /** A failed run of lab 3 as the lines of a report: its steps, the calls as lanes, and the servers at its end. */
+
+import { clipped } from '../../run/report/columns.ts';
 import { type ConsoleLines, linesUnder } from '../../run/report/console-lines.ts';
+import { eventsNamedIn, keyStepLines, type ReportedStep } from '../../run/report/key-steps.ts';
+import type { KeyStepOptions } from '../../run/report/raft-steps.ts';
 import { aligned, SERVERS_HEADING } from '../../run/report/server-table.ts';
 import { joinShort, wrap } from '../../run/report/story.ts';
 import { wrapText } from '../../run/report/terminal.ts';
@@ -14,17 +18,20 @@ import {
   type RecordedCall,
   relatedCalls,
 } from './calls.ts';
-import { replyStepOf } from './cause.ts';
+import { type ReplyCause, replyStepOf } from './cause.ts';
 import { rangeText } from './log-words.ts';
 import { wordsOf } from './moment-words.ts';
 import { lastIndexOf, momentsIn, type ServiceMoment } from './moments.ts';
 import { type ServiceAtEvent, serversAt } from './servers.ts';
 import { stepsOfStaleRead } from './stale-read.ts';
-import { stallIn } from './stall.ts';
+import { type ServiceStall, stallIn } from './stall.ts';
 import { textLanes } from './text-lanes.ts';
 
 /** The maximum number of steps of a shortest run, a stale read and any other run, and of the changes of one step. */
 const SHOWN = { shortest: 40, stale: 20, last: 12, changes: 4 } as const;
+
+/** The columns for a step in one row. */
+const SENTENCE_MAX = 88;
 
 export interface ServiceReportOptions {
   /** `The shortest run`, or another name for a run that is told from its start. Without it, only the end is told. */
@@ -33,24 +40,90 @@ export interface ServiceReportOptions {
   readonly output?: ConsoleLines;
 }
 
-/** The `steps` of `FailureDetails`. Each part has a heading. */
-export function describeServiceRun(
-  { events, ended }: Pick<ServiceRecording, 'events' | 'ended'>,
-  { name, output = new Map() }: ServiceReportOptions = {},
-): string[] {
-  if (events.length === 0) return [];
+type FailedServiceRun = Pick<ServiceRecording, 'events' | 'ended'>;
+
+interface ServiceAnalysis {
+  readonly all: readonly ServiceMoment[];
+  readonly calls: readonly RecordedCall[];
+  readonly failed: FailedCall | null;
+  readonly stall: ServiceStall | null;
+  readonly cause: ReplyCause | null;
+  /** The steps that the sentences on the stall or the cause name. */
+  readonly named: readonly ServiceMoment[];
+  /** The steps that change or print something. */
+  readonly steps: readonly ServiceMoment[];
+  /** Those steps without the repetitions of a stall. */
+  readonly news: readonly ServiceMoment[];
+}
+
+function analyse({ events, ended }: FailedServiceRun, output: ConsoleLines): ServiceAnalysis {
   const [all, calls] = [momentsIn(events), callsIn(events)];
   const failed = failedCallOf(all, calls, ended);
   const stall = failed?.explanation === null ? stallIn(all, failed.call) : null;
-  const cause = failed?.explanation?.cause;
+  const cause = failed?.explanation?.cause ?? null;
   const named = [
     stall?.moment,
     failed && replyStepOf(failed.call, all),
     ...(cause?.moments ?? []),
     sourceOfRestore(all),
-  ];
+  ].flatMap((moment) => moment ?? []);
   const steps = all.filter(({ isQuiet, event }) => !isQuiet || output.has(event.n));
   const news = steps.filter((moment) => !stall?.repetitions.has(moment));
+  return { all, calls, failed, stall, cause, named, steps, news };
+}
+
+function isAboutTimers({ ended }: FailedServiceRun): boolean {
+  return ended.verdict === 'no progress' || ended.rule?.id === 'message-budget';
+}
+
+/** The `keySteps` of `FailureDetails`. The steps of the faulty node and the new leaders come first. */
+export function describeServiceKeySteps(
+  recording: FailedServiceRun,
+  { faulty, code = [], output = new Map() }: KeyStepOptions,
+): string[] {
+  const { all, calls, failed, stall, named, news } = analyse(recording, output);
+  const centre = all.find(({ event }) => event.n === faulty)?.event;
+  const numbers = [
+    ...eventsNamedIn(code),
+    ...named.map(({ event }) => event.n),
+    ...[faulty, failed?.call.calledAt, stall ? null : all.at(-1)?.event.n].flatMap((n) => n ?? []),
+  ];
+  const shown = new Set(news);
+  const steps = all
+    .filter((moment) => shown.has(moment) || numbers.includes(moment.event.n))
+    .map((moment): ReportedStep => {
+      const { event } = moment;
+      const { head, effects } = wordsOf(moment);
+      const printed = linesUnder(event, output);
+      const isOwn =
+        event.kind === 'service' && centre?.kind === 'service' && event.node === centre.node;
+      const isTurn = ['crash', 'lost'].includes(event.kind) || head.includes('becomes the leader');
+      return {
+        n: event.n,
+        label: `#${event.n}`,
+        text: clipped([head, ...effects].join('; '), SENTENCE_MAX),
+        shape: head.replace(/\b\d+/g, ''),
+        relevance: isTurn || printed.length > 0 || (isOwn && effects.length > 0) ? 1 : 0,
+        output: printed,
+        details: () => [...stepLines(moment, isAboutTimers(recording), false), ...printed],
+      };
+    });
+  const hasOtherCalls = failed !== null && relatedCalls(calls, failed).length > 1;
+  return [
+    ...keyStepLines(steps, { faulty, named: numbers }),
+    ...stallLines(stall).map((line) => `  ${line}`),
+    ...(hasOtherCalls ? lanesOf(calls, failed) : []),
+  ];
+}
+
+/** The `steps` of `FailureDetails`. Each part has a heading. */
+export function describeServiceRun(
+  recording: FailedServiceRun,
+  { name, output = new Map() }: ServiceReportOptions = {},
+): string[] {
+  const { events, ended } = recording;
+  if (events.length === 0) return [];
+  const { all, calls, failed, stall, cause, named, steps, news } = analyse(recording, output);
   const told =
     failed !== null && cause?.kind === 'stale' && news.length > SHOWN.stale
       ? stepsOfStaleRead(failed.call, cause.call, all)
@@ -59,11 +132,10 @@ export function describeServiceRun(
     told.includes(moment) ||
     named.includes(moment) ||
     (stall === null && moment.event.n === ended.since);
-  const hasTimers = ended.verdict === 'no progress' || ended.rule?.id === 'message-budget';
   const describe = (moment: ServiceMoment): readonly string[] => [
     ...stepLines(
       moment,
-      hasTimers,
+      isAboutTimers(recording),
       // A small screen may leave out every step before the last one.
       moment !== all.at(-1) && told.some(({ event }) => event.n === moment.origin),
     ),
@@ -75,12 +147,11 @@ export function describeServiceRun(
       : ended.rule
         ? 'breaks this rule'
         : 'fails like this';
-  const verdict = name === undefined ? [] : [`${ended.verdict}: ${ended.text}`];
   const lines = [
     ...withGaps(steps, isKept, stall?.repetitions).flatMap((part) =>
       typeof part === 'string' ? [part] : describe(part),
     ),
-    ...[...verdict, ...(stall?.sentences ?? []), ...(cause ? [cause.text] : [])].flatMap(hanging),
+    ...stallLines(stall),
   ];
   return [
     name === undefined ? 'Last steps:' : `${name} that ${what}: ${counted(news.length, 'step')}`,
@@ -102,6 +173,17 @@ export function sourceOfRestore(all: readonly ServiceMoment[]): ServiceMoment | 
         (one) => one.type === 'snapshot' && one.index === index && sameJson(one.data, data),
       ),
   );
+}
+
+/** The likely cause of an impossible reply, if the steps show one. */
+export function causeLines(recording: FailedServiceRun): readonly string[] {
+  const { cause } = analyse(recording, new Map());
+  return cause === null ? [] : [cause.text];
+}
+
+/** The stalled client's view. The report has already named the step behind it. */
+function stallLines(stall: ServiceStall | null): readonly string[] {
+  return stall?.sentences.slice(0, 1).flatMap(hanging) ?? [];
 }
 
 /** Breaks a sentence as `wrap` breaks a step, but at any space. */

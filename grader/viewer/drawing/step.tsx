@@ -1,7 +1,7 @@
 /** One event in words, with all fields of its message. */
 
 import type { Message } from '../../../skeleton/contract/index.ts';
-import { describeUntimed } from '../../run/report/story.ts';
+import { describeUntimed, unwrapped } from '../../run/report/story.ts';
 import { counted, jsonText, messageName } from '../../run/report/words.ts';
 import { isCrash, writeIn } from '../../run/report/writes.ts';
 import { type Fold, foldRange, foldWords } from './folds.ts';
@@ -27,7 +27,9 @@ export function Step({
   const { moments, opening } = runView.selection.value;
   const closed = fold !== undefined && runView.isClosed(fold) ? fold : null;
   const [heading = '', ...lines] =
-    closed === null ? unwrapped(describeUntimed(moment.event)) : foldLines(closed);
+    closed === null
+      ? unwrapped(describeUntimed(moment.event)).map((line) => line.trim())
+      : foldLines(closed);
   const message = closed === null ? messageOf(moment) : null;
   return (
     <section class="step">
@@ -69,19 +71,6 @@ function foldLines(fold: Fold): readonly string[] {
     `${steps} from before, ${times}`,
     'They differ only in their servers, terms, indexes and commands.',
   ];
-}
-
-/** Rejoins lines that the report has wrapped. Continuation lines are indented by two levels. */
-function unwrapped(lines: readonly string[]): readonly string[] {
-  return lines.reduce<string[]>((texts, line) => {
-    const last = texts.at(-1);
-    if (line.startsWith('        ') && last !== undefined) {
-      texts[texts.length - 1] = `${last} ${line.trim()}`;
-    } else {
-      texts.push(line.trim());
-    }
-    return texts;
-  }, []);
 }
 
 function MessageFields({ message }: { readonly message: Message }) {

@@ -2,8 +2,14 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { ScenarioGrade } from '../../../run/points.ts';
-import { type FailureDetails, failureText } from '../../../run/report/failure-text.ts';
-import { capitalized } from '../../../run/report/words.ts';
+import {
+  type FailureDetails,
+  failureText,
+  headlineOf,
+  inFull,
+  reportParts,
+} from '../../../run/report/failure-text.ts';
+import { FAULTY_MARK, isPreformatted } from '../../../run/report/key-steps.ts';
 import type { Flight } from '../../../viewer/recorder/flight.ts';
 import { LinkedText } from './linked-text.tsx';
 import { ViewerDialog } from './viewer-dialog.tsx';
@@ -29,7 +35,6 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
     hints.value = stages.slice(0, hints.value.length + 1);
     hasMoreHints.value = hints.value.length < stages.length;
   };
-  const { rule = null } = failure?.run ?? {};
   return (
     <>
       <div class="headline">
@@ -69,14 +74,6 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
           )}
         </p>
       )}
-      {rule !== null && (
-        <p>
-          <b>Rule broken:</b> {rule.sentence}{' '}
-          <small>
-            <LinkedText bench={bench} text={rule.paper} />
-          </small>
-        </p>
-      )}
       {failure !== null && <Details bench={bench} failure={failure} />}
     </>
   );
@@ -104,27 +101,41 @@ function Verdict({ bench, grade, failure }: Omit<ReportProps, 'flight'>) {
   if (run === null) return null;
   const text = <LinkedText bench={bench} text={run.text} />;
   if (run.verdict === 'not written yet') return <h2>Next, write {text}</h2>;
+  const [headline = headlineOf(run)] = failure === null ? [] : reportParts(failure).lead;
   return (
     <h2 class="failed">
-      ✗ {capitalized(run.verdict)}: {text}
+      ✗ <LinkedText bench={bench} text={headline} />
     </h2>
   );
 }
 
-/** The report of the terminal, without its heading and its command. */
+/** The report of the terminal, without its headline and its commands. The button "Hint" has the story. */
 function Details({ bench, failure }: BenchProps & { readonly failure: FailureDetails }) {
-  const lines = failureText({ ...failure, replay: null }).filter(
-    (line) => !/^(Rule broken|Verdict): /.test(line),
-  );
+  const isFull = useSignal(false);
+  const shown = isFull.value ? inFull(failure) : { ...failure, about: '' };
+  const [, ...lines] = failureText({ ...shown, replay: null });
+  const toggle = (): void => {
+    isFull.value = !isFull.value;
+  };
   return (
     <div class="details">
       {lines.map((line, at) => (
-        <p key={at} class={line.startsWith(' ') ? 'fixed' : ''}>
+        <p key={at} class={classOfLine(line)}>
           <LinkedText bench={bench} text={line} />
         </p>
       ))}
+      {(failure.keySteps ?? []).length > 0 && (
+        <button type="button" onClick={toggle}>
+          {isFull.value ? 'Show the short report' : 'Show the full report'}
+        </button>
+      )}
     </div>
   );
+}
+
+function classOfLine(line: string): string {
+  if (line.startsWith(FAULTY_MARK)) return 'fixed faulty';
+  return isPreformatted(line) ? 'fixed' : '';
 }
 
 function HintStage({ bench, stage }: BenchProps & { readonly stage: readonly string[] }) {

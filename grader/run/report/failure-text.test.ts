@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest';
+import { gradeScenario } from '../points.ts';
+import { resultWithoutRun } from '../verdict.ts';
+import { failureText, headlineOf, inFull, reportParts } from './failure-text.ts';
+import { fittedReport } from './fitted-report.ts';
+
+const rule = { id: 'a-rule', sentence: 'Vote once.', paper: '§5.2', caps: true, reason: 'Why.' };
+const run = { ...resultWithoutRun({ scenario: '2A.1', seed: 1 }, 'wrong', 's1 voted twice'), rule };
+const about = { id: '2A.1', name: 'votes', title: 'Votes', kind: 'safety', points: 2 } as const;
+const [cause, look] = ['In #2, s1 forgot its vote.', 'Look at a.ts:1, where #2 set votedFor.'];
+const failure = {
+  scenario: gradeScenario(about, [run]),
+  run,
+  code: [look, 'Event #2 ran a.ts:1-9'],
+  keySteps: ['The steps that matter:', '  #1: s1 starts', '> #2: s1 votes', '      a detail'],
+  steps: ['All steps'],
+  specification: ['A difference'],
+  about: 'A story.',
+  replay: 'npx raft-lab grade',
+};
+
+it('a report begins with the mistake, the place and the demand', () => {
+  expect(reportParts(failure).lead).toEqual(['s1 voted twice.', look, 'Rule: Vote once. (§5.2)']);
+});
+
+it('a sentence on the faulty step moves the rule below the steps', () => {
+  const { lead, closing } = reportParts({ ...failure, code: [cause, look] });
+  expect(lead).toEqual(['s1 voted twice.', cause, look]);
+  expect(closing[0]).toBe('Rule: Vote once. (§5.2)');
+});
+
+it('a stall follows its cause', () => {
+  const stall = resultWithoutRun(run, 'no progress', 'expected a leader');
+  const { lead } = reportParts({ ...failure, run: stall, code: [cause, look] });
+  expect(lead).toEqual([cause, look, 'Expected a leader.']);
+});
+
+it.each(['All steps', 'A difference', 'A story.', 'Why.'])(
+  'only the full report has "%s"',
+  (text) => {
+    expect(failureText(failure).join()).not.toContain(text);
+    expect(failureText(inFull(failure)).join()).toContain(text);
+  },
+);
+
+it('a private scenario keeps its story, which no hint has', () => {
+  const scenario = { ...failure.scenario, isPrivate: true } as const;
+  expect(failureText({ ...failure, scenario })).toContain('About this scenario: A story.');
+});
+
+it.each(['restart on s1 threw', 'raft.ts has no export', 'clientRequest on s1 threw'])(
+  'the headline "%s" keeps its spelling',
+  (text) => expect(headlineOf({ ...run, text })).toBe(`${text}.`),
+);
+
+it('a terminal of any height has the mistake, the place and the faulty step', () => {
+  for (let rows = 3; rows < 20; rows++) {
+    const lines = fittedReport(failure, { columns: 40, rows }, (_, text) => text);
+    expect(lines.length).toBeLessThanOrEqual(rows);
+    expect(lines).toEqual(expect.arrayContaining(['s1 voted twice.', look, '> #2: s1 votes']));
+  }
+});

@@ -1,0 +1,89 @@
+/** The few steps of a failed run that its report shows, for a Raft and for a service. */
+import { wrap } from './story.ts';
+
+/** Begins the row of the faulty step, in place of the indent. */
+export const FAULTY_MARK = '> ';
+/** The number of steps that are shown, unless the report names more. */
+const STEPS_SHOWN = 6;
+/** Fewer equal steps are shown one by one. */
+const REPETITIONS_MIN = 3;
+
+/** A step that a report can show. */
+export interface ReportedStep {
+  readonly n: number;
+  /** `#7`, or `#7 at 120 ms`. */
+  readonly label: string;
+  /** The step in one plain sentence. */
+  readonly text: string;
+  /** Neighbours with the same shape are repetitions. */
+  readonly shape: string;
+  /** Steps with a higher relevance are chosen first, and then the later ones. */
+  readonly relevance: number;
+  /** The submission's notes and console output, indented. */
+  readonly output: readonly string[];
+  /** The step with all its changes, effects and output. */
+  details(): readonly string[];
+}
+
+/** The numbers of the events that a report is about. */
+export interface ReportFocus {
+  readonly faulty: number | undefined;
+  /** These are always shown. */
+  readonly named: readonly number[];
+}
+
+/** True for a line of a report that is no paragraph of prose. */
+export function isPreformatted(line: string): boolean {
+  return line === '' || line.startsWith(' ') || line.startsWith(FAULTY_MARK);
+}
+
+/** The numbers of the events that sentences name, in their order. */
+export function eventsNamedIn(sentences: readonly string[]): number[] {
+  return [...sentences.join(' ').matchAll(/#(\d+)/g)].map(([, n]) => Number(n));
+}
+
+/** A heading, the faulty step in detail, and a row for each of the other steps that matter most. */
+export function keyStepLines(
+  steps: readonly ReportedStep[],
+  { faulty, named }: ReportFocus,
+): string[] {
+  const isNamed = ({ n }: ReportedStep): boolean => n === faulty || named.includes(n);
+  const groups = groupRepetitions(steps, isNamed);
+  const required = groups.filter(([first]) => isNamed(first));
+  const optional = groups
+    .filter(([first]) => !isNamed(first))
+    .sort(([one], [other]) => other.relevance - one.relevance || other.n - one.n)
+    .slice(0, Math.max(0, STEPS_SHOWN - required.length));
+  const lines = groups
+    .filter((group) => required.includes(group) || optional.includes(group))
+    .flatMap((group) =>
+      group[0].n === faulty
+        ? group[0].details().map((line, at) => (at === 0 ? FAULTY_MARK : '  ') + line)
+        : briefLines(group).map((line) => `  ${line}`),
+    );
+  return lines.length === 0 ? [] : ['The steps that matter:', ...lines];
+}
+
+type Repetitions = [ReportedStep, ...ReportedStep[]];
+
+function groupRepetitions(
+  steps: readonly ReportedStep[],
+  standsAlone: (step: ReportedStep) => boolean,
+): readonly Repetitions[] {
+  const groups: Repetitions[] = [];
+  for (const step of steps) {
+    const last = groups.at(-1);
+    if (last?.[0].shape === step.shape && !standsAlone(step) && !standsAlone(last[0]))
+      last.push(step);
+    else groups.push([step]);
+  }
+  return groups.flatMap((group): Repetitions[] =>
+    group.length >= REPETITIONS_MIN ? [group] : group.map((step) => [step]),
+  );
+}
+
+function briefLines([{ label, text, output }, ...repetitions]: Repetitions): readonly string[] {
+  const last = repetitions.at(-1);
+  const more = last ? [`    … ${repetitions.length} more like this, up to ${last.label}`] : [];
+  return [...wrap([`${label}: ${text}`]), ...output, ...more];
+}
