@@ -63,9 +63,9 @@ describe('a class', () => {
     expect(readTrace(trace).events.length).toBeGreaterThan(0);
     const feedback = readFileSync(join(whole, 'submissions/bob/student.txt'), 'utf8');
     expect(feedback).toContain('one-vote-per-term');
-    // The feedback has the verdict twice: after "Verdict:", and at the end of the steps.
-    const [verdict = 'none'] = /(?<=Verdict: )wrong: .{40}/.exec(feedback) ?? [];
-    expect(feedback.split(verdict)).toHaveLength(3);
+    // The feedback says once what has happened.
+    const [verdict = 'none'] = /(?<=^2\w\.\d+ .*\n).{40}/m.exec(feedback) ?? [];
+    expect(feedback.split(verdict)).toHaveLength(2);
     expect(feedback).toContain('--scenario 2A.11 --seed 1 --seeds 1');
     const staff = readFileSync(join(whole, 'submissions/bob/staff.txt'), 'utf8');
     expect(staff).toMatch(/^All failures with their seeds:\n {2}2A\.11 +one-vote-per-term +1$/m);

@@ -8,7 +8,7 @@ it('the README quotes the failure report of the demo', async () => {
   const lines = (await wrongRaftLines()) ?? [];
   vi.unstubAllEnvs();
   const report = lines.slice(lines.indexOf('') + 1).join('\n');
-  expect(report).toContain('The shortest run that breaks this rule: 2 steps');
+  expect(report).toContain('> #4: s2 ');
   expect(readFileSync('README.md', 'utf8')).toContain(`\`\`\`text\n${report}\n\`\`\``);
 });
 
@@ -16,7 +16,7 @@ it('the demo shows the failure before it grades the reference, and fits on one s
   const demo = execa({ env: { NO_COLOR: '1' } })`npm run demo`;
   const lines = (await demo).stdout.split('\n');
   expect(lines).toContain('  Total: 500 of 500 points');
-  const reportAt = lines.findIndex((line) => line.includes('The shortest run that breaks'));
+  const reportAt = lines.findIndex((line) => line.includes('The steps that matter:'));
   const gradingAt = lines.findIndex((line) => line.startsWith('Grading the reference'));
   expect(reportAt).toBeGreaterThan(0);
   expect(gradingAt).toBeGreaterThan(reportAt);

@@ -20,6 +20,6 @@ it('a wrong Raft gets a report', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'raft-grade-'));
   writeMutant(folder, { id: 'ada', mutant: 'votes-for-everybody' });
   const { exitCode, stdout } = await grade(join(folder, 'ada'));
-  expect(stdout).toContain('The shortest run that breaks this rule: 7 steps');
+  expect(stdout).toContain('> #8: s1 (follower, term 8) gets RequestVoteRequest from s2');
   expect(exitCode).toBe(1);
 });

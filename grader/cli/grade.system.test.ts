@@ -66,9 +66,12 @@ describe('grade explains a failure', () => {
     const raft = join(folder, "ada's raft");
     const { code, text } = await grade(raft, '2A.1', '2A.11');
     const report = text.slice(text.indexOf('\n2A.11 '));
-    expect(report).toMatch(/\n {2}Rule broken: .* one-vote-per-term\)\n {2}Verdict: wrong: /s);
-    expect(report).toContain('\n  The shortest run that breaks this rule: 7 steps\n');
-    expect(report).toContain('\n  In terms of the specification:\n');
+    expect(report).toMatch(/\n {2}Rule: .*\n {2}Verdict: wrong \(one-vote-per-term\)/s);
+    expect(report).toContain('\n  The steps that matter:\n');
+    const trace = `--trace=${join(raft, 'trace.jsonl')}`;
+    const full = await raftLab('grade', raft, '--scenario=2A.11', '--seeds=1', trace);
+    expect(full.text).toContain('\n  The shortest run that breaks this rule: 7 steps\n');
+    expect(full.text).toContain('\n  In terms of the specification:\n');
     const command = replayHint(raft, { scenario: '2A.11', seed: 1 });
     expect(report).toContain(`\n    ${command}\n`);
     expect(report).not.toContain('more failed');
@@ -84,7 +87,7 @@ describe('grade explains a failure', () => {
       return { ...step, state: { ...step.state, calls: Math.calls } };`,
     );
     expect((await grade(raft, '2A.1')).text).toMatch(
-      /Verdict: nondeterministic: electionTimeout .* same input twice/,
+      /electionTimeout .* same input twice.*Verdict: nondeterministic/s,
     );
   });
 
@@ -106,7 +109,7 @@ describe('grade explains a failure', () => {
         `--sandbox=${level}`,
         `--trace=${trace}`,
       );
-      expect(text).toContain('Verdict: crashed: electionTimeout on s1 changes read-only data');
+      expect(text).toMatch(/electionTimeout on s1 changes read-only data.*Verdict: crashed/s);
       const steps = readTrace(readFileSync(trace, 'utf8')).events.filter(
         (one) => one.kind === 'step',
       );
@@ -157,7 +160,7 @@ describe('grade explains a failure', () => {
     writeMutant(folder, { id: 'linus', mutant: 'acknowledges-all-but-the-last' });
     expect((await grade(join(folder, 'linus'), '2B.10')).code).toBe(0);
     const { text, code } = await grade(join(folder, 'linus'), '2B.67');
-    expect(text).toContain('Rule broken: The specification allows every step of a server.');
+    expect(text).toContain('Rule: The specification allows every step of a server.');
     expect(text).toContain('(AcknowledgedIndex in Raft.tla)');
     expect(code).toBe(1);
   });
@@ -186,7 +189,7 @@ describe('grade explains a failure', () => {
   it('once if all scenarios fail for the same reason', async () => {
     writeFileSync(join(folder, 'raft.ts'), 'export const raft = {');
     const { text } = await grade(folder, '2A.11', '2A.12');
-    expect(text.split('Verdict: crashed: raft.ts:1: ')).toHaveLength(2);
+    expect(text.split('\n  raft.ts:1: ')).toHaveLength(2);
     expect(text).toContain('\n  1 more scenario fails with "crashed": 2A.12.\n');
   });
 });

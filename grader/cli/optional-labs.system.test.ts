@@ -90,7 +90,7 @@ describe('with the judge', () => {
   it('lab and pack need no working Raft', async () => {
     const folder = onDisk({ ...BROKEN, ...fileOf('Specify.tla', wrong) });
     const played = await raftLab('lab', '--course', shortCourse(), '--folder', folder);
-    expect(played.text).toMatch(/^ +Verdict: wrong: .*IsQuorum/m);
+    expect(played.text).toMatch(/^ +IsQuorum .*Verdict: wrong/ms);
     expect(played.text).not.toMatch(/Seed|Play it again/);
     expect(played.text).toContain('The input:');
     expect(played.text).toMatch(/The run:\n +#1/);
@@ -132,7 +132,7 @@ describe('with the judge', () => {
     expect(told).toContain('Lab 2A cannot be graded: raft.ts:1');
     expect(told).not.toContain('npx raft-lab grade');
     const feedback = readFileSync(join(first, 'submissions/alone/staff.txt'), 'utf8');
-    expect(feedback).toMatch(/Verdict: wrong: .*IsQuorum/);
+    expect(feedback).toMatch(/^ +IsQuorum .*Verdict: wrong/ms);
 
     writeFileSync(join(folder, 'broken/Specify.tla'), right);
     const { text } = await raftLab(

@@ -12,7 +12,7 @@ describe('search', () => {
     const search = () => raftLab('search', folder, '--lab', '2a');
     const { code, text } = await search();
     expect(text).toMatch(
-      /^Searching with the rules of lab 2A\. .*\nA failure after 1 random run, \d steps\.\n {2}Rule broken: /,
+      /^Searching with the rules of lab 2A\. .*\nA failure after 1 random run, \d steps\.\n {2}s\d became leader/,
     );
     expect(text).toContain('The shortest run that breaks this rule: 1 step\n');
     const file = join(folder, 'schedules/leader-has-quorum.json');
@@ -75,7 +75,7 @@ describe('search', () => {
       '1',
       ...flags,
     );
-    expect(text).toContain(`Verdict: ${verdict}: `);
+    expect(text).toContain(`Verdict: ${verdict}.`);
     expect(code).toBe(1);
   });
 

@@ -23,7 +23,7 @@ it.each([
   const run = scenario.failure ?? expect.fail('the scenario passed');
   expect(run.harmless ?? [run.rule?.id]).toEqual([rule]);
   expect(gradeLab(lab, [scenario]).cap).toBe(null);
-  const why = /loses no data, so it does not cap.*below commitIndex.*scripted leaders/;
+  const why = /loses no data.*below commitIndex.*scripted leaders/s;
   // If the run goes on and stalls, the report names the rule as a possible cause.
   const told = run.rule === null ? `may be its cause: ${rule}.` : why;
   expect(failureText({ scenario, run, replay: null }).join('\n')).toMatch(told);
@@ -66,7 +66,7 @@ function handle(`,
   expect(scenario).toMatchObject({ verdict: 'not judged', earned: 0 });
   const { result: run } = distinct(failuresOf([scenario, basis]))[1] ?? expect.fail();
   expect(failureText({ scenario, run, replay: null }).join('\n')).toMatch(
-    /^This scenario is not judged, because 2D\.1 .*\nVerdict: no progress: expected/,
+    /^Expected .*\nVerdict: no progress\. The scenario is also not judged, because 2D\.1 /,
   );
 });
 

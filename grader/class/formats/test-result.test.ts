@@ -34,7 +34,8 @@ describe('a test result', () => {
     }));
     const [test] = testResults({ ...sample(), labs }, context);
     expect(test?.text.split('\n')).toEqual([
-      'Verdict: wrong: VoteFree differs',
+      'VoteFree differs.',
+      'Verdict: wrong.',
       'To see why:',
       '  npx raft-lab lab 2S --test 2S.2',
     ]);
@@ -42,11 +43,11 @@ describe('a test result', () => {
 
   it('has the report of the failure', () => {
     expect(by('2A.3')?.text.split('\n')).toEqual([
-      'Rule broken: A server votes once in a term. (§5.2; one-vote)',
-      'Verdict: wrong: what was seen',
+      'What was seen.',
+      'Rule: A server votes once in a term. (§5.2)',
+      'Verdict: wrong (one-vote).',
       'Seed 2 failed after 0.000 s of virtual time, in restart on s1.',
-      'Passed with 1 of 2 seeds; failed with 2.',
-      'Play it again:',
+      'Passed with 1 of 2 seeds; failed with 2. Play it again:',
       `  ${REPLAY}`,
     ]);
   });

@@ -92,7 +92,7 @@ it.each([
     return reportOf(job, resultWithoutRun(job, 'passed', ''));
   });
   const { code, text } = await print(roundOn(runner, { labs, earlier: [] }, { mayStop }));
-  expect(text).toContain('Verdict: endless loop: restart never returns');
+  expect(text).toMatch(/restart never returns.*Verdict: endless loop/s);
   expect(text).toMatch(end);
   expect(code).toBe(1);
 });

@@ -72,7 +72,7 @@ describe('the judge', { timeout: LONG_MS }, () => {
   it('writes the report that the handout quotes', async () => {
     const { text, lines } = (await judge()).judgedAlone('VoteFree', 'TRUE', true);
     const [report = ''] = blocksIn('How to read a failure');
-    expect(squeezed(report)).toBe(squeezed(`Verdict: wrong: ${text}${lines.join('')}`));
+    expect(squeezed(report)).toBe(squeezed(`${text}.${lines.join('')}`));
   });
 
   it('can evaluate the worked rule, and finds the worked invariant true in the correct Raft', async () => {

@@ -6,6 +6,7 @@ import {
   studentRaft,
 } from '../../mutants/student.test-helper.ts';
 import { type TerminalSize, widthOf } from '../../run/report/columns.ts';
+import { headlineOf } from '../../run/report/failure-text.ts';
 import type { Painter } from '../../run/report/terminal.ts';
 import { hintsFor } from '../../student/round/hints.ts';
 import { type LabChoice, type LabResults, noResults } from '../../student/round/results.ts';
@@ -57,12 +58,9 @@ function brokenEarly(rows: readonly string[], columns: number): readonly string[
   });
 }
 
-/** `#29` */
+/** `> #29` */
 function failingStepOf({ next }: LabResults): string | undefined {
-  return next?.failure?.steps
-    ?.flatMap((line) => /^ {2}#\d+/.exec(line) ?? [])
-    .at(-1)
-    ?.trim();
+  return next?.failure?.keySteps?.flatMap((line) => /^> #\d+/.exec(line) ?? [])[0];
 }
 
 describe('the screen', () => {
@@ -93,7 +91,7 @@ describe('the screen', () => {
 
   it.each([2, 5, 8, 14, 24, 60])('has the verdict and the failing step in %i rows', (rows) => {
     const words = wordsOf(after([], { columns: 60, rows }));
-    expect(words).toContain('Verdict: wrong: s2 voted for s3');
+    expect(words).toContain('s2 voted for s3');
     expect(words).toContain(`${failingStepOf(state.results)}: s2 (follower`);
   });
 
@@ -137,7 +135,7 @@ describe('the screen', () => {
     };
     const screen = after([], USUAL, stateOf(results));
     expect(screen[3]).toMatch(/^Type error: log\.ts:3: /);
-    expect(wordsOf(screen)).toContain('Verdict: wrong');
+    expect(wordsOf(screen)).toContain('s2 voted for s3');
     const all = [...screen, ...after([], USUAL, stateOf({ ...results, problem: text }))];
     expect(all.join('')).not.toMatch(/[\p{Cc}\u202E]/u);
     expect(Math.max(...all.map(widthOf))).toBe(80);
@@ -161,9 +159,7 @@ describe('in 80 columns and 24 rows', () => {
     async (name) => {
       const results = await resultsOf(name);
       const { problem, next } = results;
-      const verdict = wordsOf([
-        problem ?? `Verdict: ${next?.failure?.run.verdict}: ${next?.failure?.run.text}`,
-      ]);
+      const verdict = wordsOf([problem ?? headlineOf(next?.failure?.run ?? expect.fail())]);
       const screen = screenRows(stateOf(results), USUAL, paint);
       const plain = [openingLines, closingLines]
         .flatMap((lines) => lines(results, { size: USUAL, paint }))

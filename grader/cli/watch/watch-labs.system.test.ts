@@ -59,9 +59,7 @@ it.runIf(hasScript)('a terminal of 80x24 shows the verdict, and is restored', as
   await vi.waitFor(() => {
     const rows = screen();
     expect(rows).toHaveLength(24);
-    expect(rows.join('\n')).toMatch(
-      /^Verdict: wrong: s\d voted for s\d.*^ {2}#\d+: .* points ─$/ms,
-    );
+    expect(rows.join('\n')).toMatch(/^s\d voted for s\d.*^> #\d+: .* points ─$/ms);
     expect(rows.filter((row) => row.length > 80)).toEqual([]);
   }, PATIENTLY);
   child.stdin.write('q');

@@ -34,7 +34,7 @@ describeSlow("in the students' folder", () => {
       '2B',
       'skeleton',
     );
-    expect(text).toMatch(/Error: 2B\.37 figure-8: .*\n {2}Rule broken: /);
+    expect(text).toMatch(/Error: 2B\.37 figure-8: .*\n {2}Rule: /s);
     expect(text).toContain('npx raft-lab grade skeleton --scenario 2B.37');
     expect(text).toMatch(/Tests +1 failed \| 3 passed/);
     expect(code).toBe(1);

@@ -35,8 +35,9 @@ export function fittedReport(
   const closing = groupByIndent(parts.closing, '  ').map(fold);
   const faulty = steps.find(([head]) => head?.text.startsWith(FAULTY_MARK)) ?? [];
   const core = [
-    ...lead.filter(({ text }, at) => at === 0 || text.startsWith(LOOK_AT)),
+    ...lead.slice(0, 1),
     ...faulty.slice(0, 1),
+    ...lead.filter(({ text }) => text.startsWith(LOOK_AT)),
   ];
   const gaps = steps.filter(([head]) => head?.text === '');
   const told = steps.filter((step) => !gaps.includes(step));

@@ -16,18 +16,16 @@ const events = [
 function endOf(text: string, rule = { id: 'a-rule', sentence: '', paper: '' }): readonly string[] {
   const ended = new RunEnded('wrong', text, { rule, since: 2 });
   const lines = describeShortRun({ steps: 2, run, events, ended });
-  return lines.slice(lines.findIndex((line) => line.startsWith('  wrong')));
+  return lines.slice(lines.indexOf('      nothing changes') + 1);
 }
 
 it('a report names the earlier step that the last one contradicts', () => {
-  expect(endOf('n2 voted again')).toEqual(['  wrong: n2 voted again. See #2.']);
-  expect(endOf('n2 voted again.')).toEqual(['  wrong: n2 voted again. See #2.']);
+  expect(endOf('n2 voted again')).toEqual(['  Compare the last step with #2.']);
 });
 
 it('a report names no step twice', () => {
-  expect(endOf('n2 forgot #2 and voted')).toEqual(['  wrong: n2 forgot #2 and voted']);
+  expect(endOf('n2 forgot #2 and voted')).toEqual([]);
   expect(endOf('n2 forgot index 1', durability)).toEqual([
-    '  wrong: n2 forgot index 1',
     '  The entry at index 1 on n2 is from #2: `clientRequest` persisted nothing.',
   ]);
 });

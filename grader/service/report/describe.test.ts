@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeServiceRun } from './describe.ts';
+import { causeLines, describeServiceRun } from './describe.ts';
 import { appendedTwice, neverAnswered, staleRead } from './failures.test-helper.ts';
 
 const name = 'The shortest run';
@@ -32,9 +32,6 @@ it('tells a stale read: the steps, the impossible reply, the lanes and the serve
           packet: {output: null}
           state: get("x") → null
           returns null
-      wrong: c1's get("x") returned null, but it must return "a".
-      In event #24, s1 replies with lastApplied 0. It misses c2's put("x", "a") at index 1,
-              which returned before this call began.
     The calls on the key "x":
       c1                            ├─ get() → null ─┤ ✗
       c2    ├─ put("a") → null ─┤
@@ -70,7 +67,9 @@ it('names the two steps that execute an operation, also if they are not among th
     (e) => e.kind === 'service' && e.input.type === 'apply',
   );
   const text = describeServiceRun(run).join('\n');
-  expect(text).toContain(`Events #${first?.n} and #${second?.n} both apply c1's append("x", "a").`);
+  expect(causeLines(run)[0]).toContain(
+    `Events #${first?.n} and #${second?.n} both apply c1's append("x", "a").`,
+  );
   expect(text).toContain(`  #${first?.n}: `);
 });
 
