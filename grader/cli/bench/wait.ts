@@ -1,4 +1,5 @@
-/** Compares the wait for the failure report of `lab` with that in another clone of the kit. The two take turns. */
+/** Compares the wait for the first report of `lab` with that in another clone of the kit. The two take turns. */
+import { habits } from '../../mutants/habits.ts';
 import { change } from '../../mutants/mutant.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { UsageError } from '../command-line.ts';
@@ -7,9 +8,9 @@ import { COMMAND, line } from './grading.ts';
 import { median } from './median.ts';
 import { writeRaft } from './watch.ts';
 
-const REPORT = 'Verdict: ';
+const HABITS = ['old-term-in-reply', 'loser-drops-own-vote', 'role-before-term'];
 
-/** Three common mistakes that make runs slow, and every sixteenth mutant of labs 2A to 2E. */
+/** Three common mistakes that make runs slow, two unfinished designs, and every sixteenth mutant of labs 2A to 2E. */
 const RAFTS = [
   {
     id: 'equal-timeouts',
@@ -22,6 +23,16 @@ const RAFTS = [
     lab: '2B',
     edits: [change.commit('<= commitIndex; index += 1', '<= commitIndex; index += 0')],
   },
+  {
+    id: 'three-habits',
+    lab: '2B',
+    edits: habits.flatMap(({ id, edits }) => (HABITS.includes(id) ? edits : [])),
+  },
+  {
+    id: 'half-written',
+    lab: '2B',
+    edits: [change.commit('isNew && ownTerm ? N : s.commitIndex', 's.commitIndex')],
+  },
   ...mutants.filter(({ lab }) => lab <= '2E').filter((_, at) => at % 16 === 0),
 ];
 
@@ -29,11 +40,12 @@ const RAFTS = [
 export async function* compareWaits(own: string, other: string): AsyncGenerator<string> {
   const waits: { readonly theirs: Cost; readonly ours: Cost }[] = [];
   for (const raft of RAFTS) {
-    const args = ['lab', raft.lab, '--folder', writeRaft(raft)];
+    // A second worker would add the time of a search that the report does not wait for.
+    const args = ['--jobs', '1', '--folder', writeRaft(raft)];
     // A clone builds its commands at their first use.
     if (waits.length === 0)
-      for (const clone of [other, own]) await waitIn(clone, [...args, '--test', '2A.1']);
-    const [theirs, ours] = [await waitIn(other, args), await waitIn(own, args)];
+      for (const clone of [other, own]) await waitIn(clone, raft.lab, [...args, '--test', '2A.1']);
+    const [theirs, ours] = [await waitIn(other, raft.lab, args), await waitIn(own, raft.lab, args)];
     waits.push({ theirs, ours });
     yield ratioLine(ours.processor, theirs.processor, `${raft.lab} ${raft.id}, processor time`);
   }
@@ -58,9 +70,12 @@ function ratioLine(ours: number, theirs: number, what: string): string {
   return line(ours / theirs, `${what} (${ours.toFixed(1)} s / ${theirs.toFixed(1)} s)`);
 }
 
-async function waitIn(clone: string, args: readonly string[]): Promise<Cost> {
-  const cost = await costOf(process.execPath, [COMMAND, ...args], clone, REPORT);
-  if (cost.output.includes(REPORT)) return cost;
+async function waitIn(clone: string, lab: string, options: readonly string[]): Promise<Cost> {
+  const args = ['lab', lab, ...options];
+  // The first id of a scenario stands in the report, however a clone words it.
+  const report = `${lab}.`;
+  const cost = await costOf(process.execPath, [COMMAND, ...args], clone, report);
+  if (cost.output.includes(report)) return cost;
   throw new UsageError(
     `raft-lab ${args.join(' ')} reports no failure in ${clone}:\n${cost.output}`,
   );
