@@ -1,7 +1,7 @@
 /** For tests: the report of a mutant that stalls, and the functions that it names. */
 import { judged } from '../formal/conformance/judged-scenario.ts';
 import { ParsedBundle } from '../grade/debug/program.ts';
-import { isStall } from '../grade/debug/suspect.ts';
+import { isStall } from '../grade/debug/symptom.ts';
 import type { Bundle } from '../grade/sandbox/bundle.ts';
 import { load } from '../grade/sandbox/load.ts';
 import { type DescribedRun, describeFailedRun } from '../grade/worker/describe-run.ts';

@@ -44,11 +44,12 @@ export function debuggedRaft(
   const steps = events.filter(isHandlerEvent);
   const divergence = quietly(() => firstDivergence(found, code.subject, {}));
   const hasFailed = ended && ended.verdict !== 'passed';
+  const suspect = suspectOf(found, { specification: code.specification, labs });
   return {
     title,
     ended,
     calls: raftCalls(found),
-    failing: hasFailed ? (suspectOf(found, ended)?.event ?? steps.at(-1))?.n : undefined,
+    failing: hasFailed ? (suspect?.event ?? steps.at(-1))?.n : undefined,
     divergence: divergence && { n: divergence.event.n, seen: divergence.seen },
     describe(n) {
       const event = steps.find((step) => step.n === n);

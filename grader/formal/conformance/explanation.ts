@@ -1,14 +1,20 @@
 /** Explains a run in terms of the specification, for students. They read TypeScript, so it uses no syntax of TLA+. */
-import { internText } from '../tla/values/table.ts';
 import { Func, type Value } from '../tla/values/value.ts';
 import { codeText, handlerOfAction } from './code-text.ts';
 import { isTest, meaningOf, moduleOf } from './operators.ts';
-import { isPlaceholder } from './recorded-values.ts';
 import type { Override } from './spec-query.ts';
 import type { RecordedStep, SpecDifference } from './step-match.ts';
 import type { BeyondCount, ForbiddenStep, LastBeyond, TraceFindings } from './trace-check.ts';
 import { type BrokenRule, unspecified } from './unspecified.ts';
-import { field, items, keysOf, nameOf, numberOf, set } from './values.ts';
+import {
+  isSnapshot,
+  logMismatch,
+  SNAPSHOT_HEAD,
+  shownDifferences,
+  valueText,
+  votersText,
+} from './value-text.ts';
+import { field, nameOf } from './values.ts';
 
 /**
  * Explains the forbidden step, or how the run goes beyond the specification.
@@ -140,19 +146,11 @@ function causeText({ name, holds }: Override, server: string): string {
 const DIFFERENCES_SHOWN = 6;
 
 function differenceText(differences: readonly SpecDifference[], step: RecordedStep): string[] {
-  // Logs that start at different indexes differ everywhere, so only their snapshots are compared.
-  const shown = differences.some(movesTheLog)
-    ? differences.filter((each) => each.field !== 'log')
-    : differences;
+  const shown = shownDifferences(differences);
   const lines = [...new Set(shown.flatMap((each) => differenceLines(each, step)))];
   const left = lines.length - DIFFERENCES_SHOWN;
   if (left <= 0) return lines;
   return [...lines.slice(0, DIFFERENCES_SHOWN), `and ${left} more`];
-}
-
-function movesTheLog({ field: name, specification, trace }: SpecDifference): boolean {
-  if (name !== 'snapshot' || specification === null || trace === null) return false;
-  return field(specification, 'lastIncludedIndex') !== field(trace, 'lastIncludedIndex');
 }
 
 function differenceLines(difference: SpecDifference, { query }: RecordedStep): string[] {
@@ -193,72 +191,12 @@ function messageLines(name: string, spec: Value | null, trace: Value | null): st
 
 /** The first index at which two logs differ. */
 function logLine(spec: Value, trace: Value, after: Value): string {
-  const [right, wrong] = [items(spec), items(trace)];
-  const longer = Math.max(right.length, wrong.length);
-  const at = Array.from({ length: longer }).findIndex((_, place) => right[place] !== wrong[place]);
-  const index = baseOf(after) + at + 1;
-  return line(`log at index ${index}`, entryText(right[at]), entryText(wrong[at]));
+  const { index, right, wrong } = logMismatch(spec, trace, after);
+  return line(`log at index ${index}`, right ?? 'none', wrong ?? 'none');
 }
 
 function line(name: string, spec: string, trace: string): string {
   return `${name}: expected ${spec}, got ${trace}`;
-}
-
-/** A short text for a value: a log with its indexes, and anything else as in TypeScript. */
-function valueText(value: Value | null, server: Func | null): string {
-  if (value === null) return 'none';
-  if (isEntry(value)) return entryText(value);
-  if (isEntries(value)) return entriesText(items(value), server === null ? null : baseOf(server));
-  return codeText(value);
-}
-
-const SHOWN = 5;
-
-/** The last entries of a log, with the index of the first one shown. */
-function entriesText(entries: readonly Value[], base: number | null): string {
-  if (entries.length === 0) return '[]';
-  const shown = entries.slice(-SHOWN).map(entryText);
-  const left = entries.length - shown.length;
-  const from = base === null ? '' : ` from index ${base + left + 1}`;
-  return `[${left > 0 ? '…, ' : ''}${shown.join(', ')}]${from}`;
-}
-
-/** `x in term 2` */
-function entryText(entry: Value | undefined): string {
-  if (entry === undefined || !isEntry(entry)) return 'none';
-  const payload = field(entry, 'payload');
-  const kind = nameOf(field(payload, 'kind'));
-  const term = numberOf(field(entry, 'term'));
-  if (kind === 'command' && isPlaceholder(term, nameOf(field(payload, 'command'))))
-    return 'an entry from a snapshot';
-  if (kind === 'command') return `${nameOf(field(payload, 'command'))} in term ${term}`;
-  if (kind !== 'config') return `${kind} in term ${term}`;
-  const voters = votersText(payload);
-  return `${codeText(field(payload, 'servers'))}${voters === null ? '' : ` with voters ${voters}`} in term ${term}`;
-}
-
-function votersText(configuration: Value): string | null {
-  return keysOf(configuration).includes('voters') ? codeText(field(configuration, 'voters')) : null;
-}
-
-const SNAPSHOT_HEAD = ['lastIncludedIndex', 'lastIncludedTerm', 'servers'];
-
-function isSnapshot(value: Value | null): value is Func {
-  return value instanceof Func && value.domain.elements.includes(internText('lastIncludedIndex'));
-}
-
-const ENTRY = set([internText('term'), internText('payload')]);
-
-function isEntry(value: Value): boolean {
-  return value instanceof Func && value.domain === ENTRY;
-}
-
-function isEntries(value: Value): boolean {
-  return value instanceof Func && value.domain.form === 'tuple' && items(value).every(isEntry);
-}
-
-function baseOf(server: Value): number {
-  return numberOf(field(field(server, 'snapshot'), 'lastIncludedIndex'));
 }
 
 function indented(lines: readonly string[]): string[] {

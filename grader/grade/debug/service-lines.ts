@@ -4,22 +4,27 @@ import type { ServiceRecording } from '../../service/event.ts';
 import { isNodeCall, kindOfNode, type NodeCallEvent, ReplayedNodes } from '../../service/replay.ts';
 import type { LoadedService, ServiceHandlers } from '../sandbox/load-service.ts';
 import type { RepeatableCall } from './repeat-step.ts';
+import { sentencesAbout } from './sentences.ts';
 import { suspectCallOf } from './service-suspect.ts';
-import { EXPLAINED_VERDICTS, linesBehind } from './step-lines.ts';
+import { findingsIn } from './step-lines.ts';
+import { isExplainable } from './suspect.ts';
 
-/** Returns up to three sentences about a failed run; none if nothing is known. */
+/** Returns a few sentences about a failed run; none if nothing is known. */
 export function serviceLines(
   subject: LoadedService,
   recording: ServiceRecording,
   alive = (): void => {},
 ): readonly string[] {
-  if (!EXPLAINED_VERDICTS.includes(recording.ended.verdict)) return [];
+  if (!isExplainable(recording.ended)) return [];
   const found = suspectCallOf(recording);
   const last = found?.event ?? recording.events.findLast(isNodeCall);
   if (last === undefined) return [];
   const calls = nodeCalls(recording, ({ node, n }) => node === last.node && n <= last.n);
   const suspect = found && { ...found, n: last.n, handler: last.input.type };
-  return linesBehind(subject, { exported: kindOfNode(last), calls, suspect }, alive);
+  return sentencesAbout(
+    suspect,
+    findingsIn(subject, { exported: kindOfNode(last), calls, suspect }, alive),
+  );
 }
 
 /** The calls of handlers in a run. */

@@ -9,7 +9,7 @@ import type { HandlerEvent } from './repeat-step.ts';
 export interface WrongValue {
   readonly step: StepEvent;
   readonly field: keyof ServerState;
-  /** Completes "Event #7 on s1 …". */
+  /** Completes "In #7, s1 …". */
   readonly text: string;
   /** False if the value may be right, and something else is missing. */
   readonly isSet: boolean;

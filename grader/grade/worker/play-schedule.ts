@@ -4,6 +4,7 @@ import type { Judged } from '../../run/search/player.ts';
 import { recordingOf } from '../../run/search/shrink.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
 import { codeLines } from '../debug/code-lines.ts';
+import type { SuspectOptions } from '../debug/suspect.ts';
 import { descriptionOf, type RunDescription, type ScheduleJob } from '../jobs.ts';
 import { describeSchedule } from './describe-run.ts';
 import type { JobSignals } from './job-handler.ts';
@@ -19,14 +20,19 @@ export function scheduleJob(
   const { properties, sampledRule } = searchRules(lab, specification);
   // A plain rule is easier to read than the specification, which would also take too long for a liveness check.
   const { healing: _, ...schedule } = job.schedule;
+  const options = { specification, labs, alive };
   return (
-    failureOf(job, { subject, calling, properties }, alive) ??
-    failureOf({ ...job, schedule }, { subject, calling, properties: [sampledRule] }, alive) ??
+    failureOf(job, { subject, calling, properties }, options) ??
+    failureOf({ ...job, schedule }, { subject, calling, properties: [sampledRule] }, options) ??
     descriptionOf(resultWithoutRun(job, 'passed', ''))
   );
 }
 
-function failureOf(job: ScheduleJob, judged: Judged, alive: () => void): RunDescription | null {
+function failureOf(
+  job: ScheduleJob,
+  judged: Judged,
+  options: SuspectOptions & Pick<JobSignals, 'alive'>,
+): RunDescription | null {
   const { schedule } = job;
   const { steps, events, ended } = describeSchedule(schedule, judged, 'The saved run');
   if (ended === null) return null;
@@ -36,7 +42,7 @@ function failureOf(job: ScheduleJob, judged: Judged, alive: () => void): RunDesc
   return {
     ...descriptionOf({ ...result, server, handler, rule, events: events.length }),
     steps,
-    code: codeLines(judged.subject, run, alive),
-    shortTrace: shortTraceOf(run, alive),
+    code: codeLines(judged.subject, run, options),
+    shortTrace: shortTraceOf(run, options.alive),
   };
 }

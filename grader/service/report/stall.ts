@@ -11,7 +11,7 @@ const ROUNDS_SHOWN = 2;
 export interface ServiceStall {
   /** The step to look at first. */
   readonly moment: ServiceMoment;
-  /** The oddity of that step, if it has one. Completes "Event #7 …". */
+  /** The oddity of that step, if it has one. Completes "In #7, …". */
   readonly remark: string | null;
   /** The observations for a report. */
   readonly sentences: readonly string[];
@@ -38,7 +38,7 @@ export function stallIn(
     const asleep = waiting.findLast(({ event }) => isTimeout(event)) ?? waiting[0] ?? moment;
     repetitions.delete(asleep);
     const text = `After #${asleep.event.n}, ${name} has no timer, so it never retries on its own.`;
-    const remark = 'left its client with an open call, and without a timer';
+    const remark = `${name} still had an open call, but was left without a timer`;
     return { moment: asleep, remark, sentences: [text], repetitions };
   }
   const shown = waiting.findLast((one) => !repetitions.has(one)) ?? moment;
@@ -46,7 +46,7 @@ export function stallIn(
   const end = deadEndOf(calm, call.client, leaderAfter(moments), repetitions);
   if (end === null) return { moment: shown, remark: null, sentences: [traffic], repetitions };
   repetitions.delete(end.moment);
-  const sentences = [traffic, `Event #${end.moment.event.n} ${end.remark}.`];
+  const sentences = [traffic, `In #${end.moment.event.n}, ${end.remark}.`];
   return { ...end, sentences, repetitions };
 }
 
@@ -76,7 +76,7 @@ function deadEndOf(
     if (moment === undefined) return null;
     return {
       moment,
-      remark: `is one of ${name}'s timeouts, but its retries do not reach ${leaderName}`,
+      remark: `${name} had a timeout, but its retries do not reach ${leaderName}`,
     };
   }
   // The end of the run may cut the last retry short.
@@ -88,12 +88,12 @@ function deadEndOf(
   if (answer !== undefined)
     return {
       moment: answer,
-      remark: `gave ${name} the answer to a retry, and the call stayed open`,
+      remark: `${name} got the answer to a retry, but the call stayed open`,
     };
   const moment = [...caused.values()].findLast(({ node }) => node === leader) ?? start;
   return {
     moment,
-    remark: `was the last step of ${leaderName} for a retry, and ${name} got no answer to it`,
+    remark: `${leaderName} took its last step for a retry, but ${name} got no answer to it`,
   };
 }
 

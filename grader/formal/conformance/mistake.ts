@@ -1,0 +1,74 @@
+/** Says in plain words what a forbidden step did, and what it had to do. */
+import { Func, type Value } from '../tla/values/value.ts';
+import type { RecordedStep, SpecDifference } from './step-match.ts';
+import type { ForbiddenStep } from './trace-check.ts';
+import { entryText, logMismatch, shownDifferences, valueText } from './value-text.ts';
+import { at, field, keysOf, nameOf } from './values.ts';
+
+export interface StepMistake {
+  /** The wrong part of the step, such as `state.votedFor` or `RequestVoteResponse.term`. */
+  readonly part: string;
+  /** The receiver of a wrong message. */
+  readonly to?: string;
+  /** Completes "s1 …". */
+  readonly text: string;
+}
+
+/** Describes the first difference from an allowed step; `null` if only the disk or a guard is wrong. */
+export function mistakeIn({ differences, step }: ForbiddenStep): StepMistake | null {
+  const [first] = shownDifferences(differences);
+  if (first === undefined) return null;
+  const { field: name, message, specification, trace } = first;
+  if (message && trace !== null) return wrongMessage(name, specification, trace);
+  if (!name.startsWith('applied')) return { part: `state.${name}`, text: wrongField(first, step) };
+  const due = specification === null ? 'nothing' : entryText(specification);
+  const text = `applied ${valueText(trace, null)} at index ${name.replace(/\D/g, '')}, but had to apply ${due} there`;
+  return { part: 'apply.entry', text };
+}
+
+function wrongMessage(type: string, due: Value | null, sent: Value): StepMistake {
+  const to = nameOf(field(sent, 'to'));
+  const deed = `sent ${to} ${/^[AI]/.test(type) ? 'an' : 'a'} ${type}`;
+  const keys =
+    due === null ? [] : keysOf(sent).filter((one) => field(due, one) !== field(sent, one));
+  // The other fields of a response follow from its answer.
+  const key = keys.find((one) => typeof field(sent, one) === 'boolean') ?? keys[0];
+  if (due === null || key === undefined)
+    return { part: `${type}.type`, to, text: `${deed}, but was not allowed to send one` };
+  const [name, right, wrong] = narrowed(key, [field(due, key), field(sent, key)]);
+  const text = `${deed} with ${name} ${wrong}, but had to send ${right}`;
+  return { part: `${type}.${key}`, to, text };
+}
+
+function wrongField(difference: SpecDifference, { query, action }: RecordedStep): string {
+  const { field: whole, specification, trace } = difference;
+  if (whole === 'log' && specification !== null && trace !== null) {
+    const { index, right, wrong } = logMismatch(specification, trace, query.after);
+    return `left ${wrong ?? 'no entry'} at index ${index} of its log, but had to have ${right ?? 'no entry'} there`;
+  }
+  const before =
+    action === 'Restart' || whole === 'lastApplied' ? null : field(query.before, whole);
+  const [name, right, wrong, old] = narrowed(whole, [specification, trace, before]);
+  if (whole === 'lastApplied')
+    return `left lastApplied at ${wrong}, but its state machine is at index ${right}`;
+  const deed = wrong === old ? `left ${name} at ${wrong}` : `set ${name} to ${wrong}`;
+  return `${deed}, but had to ${right === old ? 'leave it at' : 'set it to'} ${right}`;
+}
+
+/** The name and the texts of some values. Of snapshots and indexes by server, only a part in which the first two differ. */
+function narrowed(name: string, values: readonly (Value | null)[]): readonly string[] {
+  const [right, wrong] = values;
+  const isMap = right instanceof Func && wrong instanceof Func && right.domain === wrong.domain;
+  if (!isMap || right.domain.form === 'tuple')
+    return [name, ...values.map((value) => valueText(value, null))];
+  const keys = right.domain.elements.filter((one) => at(right, one) !== at(wrong, one));
+  const named = (wanted: string): Value | undefined => keys.find((one) => nameOf(one) === wanted);
+  const key = named('lastIncludedIndex') ?? named('lastIncludedTerm') ?? keys[0] ?? 0;
+  const parts = values.map((one) =>
+    one instanceof Func && one.domain === right.domain ? at(one, key) : null,
+  );
+  return narrowed(
+    name === 'snapshot' ? `${name}.${nameOf(key)}` : `${name}[${nameOf(key)}]`,
+    parts,
+  );
+}

@@ -1,0 +1,124 @@
+/** The parts of a step that the rules are about. */
+import type { Effect } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { sameJson } from '../../trace/json.ts';
+import type { StepPath } from './origin.ts';
+
+const VOTE = ['RequestVoteResponse.voteGranted', 'state.votedFor'];
+const ACK = ['AppendEntriesResponse.matchIndex', 'InstallSnapshotResponse.matchIndex'];
+
+/**
+ * The parts that each rule is about: fields of the state, of a message or of another effect. A part whose field the
+ * verdict names comes first. Otherwise the first one that the step has changed or made counts. The field `type` stands
+ * for the whole effect.
+ */
+export const PARTS: Readonly<Record<string, readonly string[]>> = {
+  'append-consistency': ['AppendEntriesResponse.success', 'state.log'],
+  'apply-order': ['apply.entry', 'state.lastApplied'],
+  'client-answers': ['accepted.index', 'rejected.leaderId'],
+  'commit-rule': ['state.commitIndex'],
+  'election-follows-pre-vote': ['RequestVoteRequest.type', 'state.currentTerm'],
+  'election-safety': ['state.role'],
+  'follower-commit': ['state.commitIndex'],
+  'honest-acks': ACK,
+  'honest-requests': [
+    ...['entries', 'prevLogTerm', 'leaderCommit'].map((field) => `AppendEntriesRequest.${field}`),
+    'RequestVoteRequest.type',
+    'InstallSnapshotRequest.snapshot',
+  ],
+  'keeps-a-timer': ['cancelTimer.type'],
+  'leader-append-only': ['state.log'],
+  'leader-completeness': ['state.role'],
+  'leader-has-quorum': ['state.role'],
+  'log-changes': ['state.log'],
+  'log-matching': ['state.log'],
+  monotonic: ['state.currentTerm', 'state.votedFor', 'state.commitIndex', 'state.lastApplied'],
+  'one-change-under-way': ['state.log'],
+  'one-server-at-a-time': ['state.log'],
+  'one-vote-per-term': VOTE,
+  'only-leaders-append': ['AppendEntriesRequest.type', 'InstallSnapshotRequest.type', 'state.log'],
+  'pre-vote-promises-nothing': ['state.votedFor', 'setTimer.type'],
+  'response-answers-request': ACK,
+  snapshots: ['state.snapshot', 'restore.snapshot'],
+  'stale-messages': ['state.role', 'state.votedFor'],
+  'state-machine-safety': ['apply.entry'],
+  'target-has-whole-log': ['Custom.type'],
+  'up-to-date-pre-votes': ['Custom.body'],
+  'up-to-date-votes': VOTE,
+  'well-formed-bodies': ['Custom.body'],
+};
+
+/** The fields of the contract on which a step that breaks a rule has usually relied. */
+export const READS: Readonly<Record<string, readonly string[]>> = {
+  'commit-rule': ['matchIndex'],
+  'election-safety': ['votesGranted'],
+  'honest-requests': ['nextIndex'],
+  'leader-has-quorum': ['votesGranted'],
+  'one-vote-per-term': ['votedFor'],
+};
+
+/** Like {@link PARTS}, for the rules that a scenario checks itself, often many events later. */
+export const JUDGED_PARTS: Readonly<Record<string, string>> = {
+  'fast-backup': 'AppendEntriesResponse.conflictIndex',
+  'free-vote-is-granted': 'RequestVoteResponse.voteGranted',
+  'free-vote-is-granted-after-restart': 'RequestVoteResponse.voteGranted',
+  'heartbeats-are-regular': 'AppendEntriesRequest.type',
+  'hint-is-behind-the-snapshot': 'AppendEntriesResponse.conflictIndex',
+  'leader-hint': 'state.leaderId',
+  'match-index-as-shown': 'AppendEntriesResponse.matchIndex',
+  'snapshot-only-when-gone': 'InstallSnapshotRequest.type',
+  'timeouts-are-random': 'setTimer.ms',
+};
+
+/** A missing assignment has no line. It usually belongs beside that of another field. */
+export const BESIDE: Readonly<Record<string, string>> = {
+  commitIndex: 'matchIndex',
+  lastApplied: 'commitIndex',
+  matchIndex: 'nextIndex',
+  nextIndex: 'matchIndex',
+  role: 'currentTerm',
+  votedFor: 'currentTerm',
+  votesGranted: 'role',
+};
+
+/** The part of a step that the text of a verdict calls invalid. */
+export function invalidPartIn(text: string): StepPath | null {
+  const [, path] = /returned an invalid (?:state|effect): ([\w.[\]]+)/.exec(text) ?? [];
+  return path?.match(/\w+/g) ?? null;
+}
+
+/**
+ * Returns `null` if the step has not changed or made the part.
+ *
+ * @param to - The receiver of the message, if it is known.
+ */
+export function pathOf(
+  part: string,
+  { before, state, effects }: StepEvent,
+  to?: string,
+): StepPath | null {
+  const [owner = '', field = ''] = part.split('.');
+  if (owner === 'state') {
+    const isKept = sameJson(Reflect.get(before ?? {}, field), Reflect.get(state, field));
+    return isKept ? null : [owner, field];
+  }
+  const isMeant = (effect: Effect): boolean =>
+    kindOfEffect(effect) === owner && (to === undefined || partOf(effect, 'to') === to);
+  const at = effects.findIndex(isMeant);
+  if (at < 0) return null;
+  const path = ['effects', `${at}`];
+  // Of several effects of a kind, any could be the wrong one, so a value is followed only if all have it.
+  const isAlike = (effect: Effect): boolean =>
+    !isMeant(effect) || sameJson(partOf(effect, field), partOf(effects[at] as Effect, field));
+  if (field === 'type' || !effects.every(isAlike)) return path;
+  return [...path, ...(effects[at]?.type === 'send' ? ['message'] : []), field];
+}
+
+function partOf(effect: Effect, field: string): unknown {
+  return Reflect.get(effect.type === 'send' ? effect.message : effect, field);
+}
+
+/** The type of a message, or of another effect. */
+export function kindOfEffect(effect: Effect): string {
+  return effect.type === 'send' ? effect.message.type : effect.type;
+}

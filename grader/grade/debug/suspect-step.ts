@@ -1,0 +1,36 @@
+/** A step to look at, and what is known about its mistake. */
+import type { StepEvent } from '../../trace/event.ts';
+import type { FollowedFields } from './last-write.ts';
+import type { StepPath } from './origin.ts';
+import type { HandlerEvent } from './repeat-step.ts';
+
+/** The step that a failure is about. */
+export interface StepToExplain {
+  readonly n: number;
+  /** The name of its handler. */
+  readonly handler: string;
+  /** The part of the result; `null` if the rule is about no single part, or about one that is missing. */
+  readonly path: StepPath | null;
+  /** The effect that the path leads to, such as `its AppendEntriesRequest`. */
+  readonly effect?: string | undefined;
+  /** The oddity of the step, if the verdict does not name it. Completes "In #7, …". */
+  readonly remark?: string | undefined;
+  /** True if the step has left something undone. The lines then name the conditions behind that. */
+  readonly isOmission?: boolean | undefined;
+  /** True if only the path can single out a line. The `return` of such a step says nothing about its oddity. */
+  readonly hasNoDecision?: boolean | undefined;
+  /** A field of the state that the effect lacks. The effect may be too early, or a later one may be missing. */
+  readonly lacks?: string | undefined;
+  /** If the step has left something out, the field beside whose assignment that belongs. */
+  readonly beside?: string | undefined;
+  /** True if only the order of the effects is wrong. The handler chooses it, so the list of lines may be cut. */
+  readonly isBrief?: boolean | undefined;
+  /** For a held message, the other one of the steps that make and release it. The lines of both count. */
+  readonly other?: StepEvent | undefined;
+  /** The fields whose last write the report may name. */
+  readonly followed?: FollowedFields | undefined;
+}
+
+export interface SuspectStep extends Omit<StepToExplain, 'n' | 'handler' | 'effect'> {
+  readonly event: HandlerEvent;
+}

@@ -1,0 +1,66 @@
+/** Finds the step behind a disk that lacks what its server has promised. */
+import type { Effect, PersistentState } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { sameJson } from '../../trace/json.ts';
+import { diskAfter, emptyDisk } from '../../trace/log.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import { pathOf } from './rule-parts.ts';
+import type { SuspectStep } from './suspect-step.ts';
+
+/** The last `persist` of a step's server. */
+export function lastPersistIn(steps: readonly StepEvent[], last: StepEvent): SuspectStep {
+  const persistIn = ({ effects }: StepEvent): number =>
+    effects.findLastIndex(({ type }) => type === 'persist');
+  const event = steps.findLast((step) => step.server === last.server && persistIn(step) >= 0);
+  return event ? { event, path: ['effects', `${persistIn(event)}`] } : { event: last, path: null };
+}
+
+const PERSISTENT = ['currentTerm', 'votedFor', 'snapshot', 'log'] as const;
+
+/**
+ * The `persist` that takes a promise back, or else the step that changed a field which is still not on the disk. If the
+ * field got there too late, the first message.
+ */
+export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): SuspectStep {
+  const steps = all.filter(({ server }) => server === last.server);
+  const diskBefore = (step: StepEvent, at: number): PersistentState =>
+    diskAfter(
+      emptyDisk,
+      steps.flatMap(({ n, effects }) =>
+        n < step.n ? effects : n === step.n ? effects.slice(0, at) : [],
+      ),
+    );
+  const outdated = (event: StepEvent, at: number, lacks: string): SuspectStep => {
+    const remark = `${nameOf(event.server)} persisted an outdated ${lacks}`;
+    return { event, path: ['effects', `${at}`], remark, lacks };
+  };
+  const isPersist = ({ type }: Effect): boolean => type === 'persist';
+  const back = last.effects.findIndex(
+    (one, at) => isPersist(one) && takenBack(diskBefore(last, at), diskBefore(last, at + 1)),
+  );
+  const disk = diskBefore(last, back < 0 ? last.effects.length : back + 1);
+  const lacks = PERSISTENT.find((name) => !sameJson(disk[name], last.state[name]));
+  if (lacks && back >= 0) return outdated(last, back, lacks);
+  // A `persist` that has the whole state is correct, even if that state is wrong.
+  const field = back < 0 ? lacks : takenBack(diskBefore(last, back), disk);
+  const event = field && steps.findLast((step) => pathOf(`state.${field}`, step) !== null);
+  if (event && field) {
+    const at = lacks ? event.effects.findLastIndex(isPersist) : -1;
+    // A `persist` that stores a new term is correct, even if a second one is missing.
+    const isEarly =
+      at >= 0 && diskBefore(event, at).currentTerm === diskBefore(event, at + 1).currentTerm;
+    if (isEarly) return outdated(event, at, field);
+    if (!lacks) return { event, path: ['state', field] };
+    const remark = `${nameOf(event.server)} changed its ${field}, but did not persist it afterwards`;
+    return { event, path: null, remark, beside: field };
+  }
+  const sent = last.effects.findIndex(({ type }) => type === 'send');
+  return { event: last, path: sent < 0 ? null : ['effects', `${sent}`], isBrief: sent >= 0 };
+}
+
+/** The field in which a `persist` takes back a term or a vote. */
+function takenBack(disk: PersistentState, next: PersistentState): string | undefined {
+  if (next.currentTerm < disk.currentTerm) return 'currentTerm';
+  const keepsVote = disk.votedFor === null || next.votedFor === disk.votedFor;
+  return next.currentTerm > disk.currentTerm || keepsVote ? undefined : 'votedFor';
+}

@@ -1,0 +1,95 @@
+/** Finds the step that breaks a rule or crashes, and the part of its result that the verdict is about. */
+import { wholeRuleOf } from '../../checkers/index.ts';
+import { EXTRA_ENTRY } from '../../checkers/properties/durability.ts';
+import type { RunEvents } from '../../run/report/timers.ts';
+import { fieldWith, holderOf, isReleased, messageNamedIn } from '../../run/report/writes.ts';
+import type { RunEnding, StepEvent } from '../../trace/event.ts';
+import { nameOf } from '../../trace/server-name.ts';
+import type { StepPath } from './origin.ts';
+import { isHandlerEvent } from './repeat-step.ts';
+import { BESIDE, invalidPartIn, kindOfEffect, PARTS, pathOf } from './rule-parts.ts';
+import type { SuspectStep } from './suspect-step.ts';
+import { lastPersistIn, unpersistedIn } from './unpersisted-step.ts';
+import { wrongValueBefore } from './wrong-value.ts';
+
+/** Returns `null` if the rule is about no part of the last step. */
+export function violationIn(recording: RunEvents, ended: RunEnding): SuspectStep | null {
+  const found = failedStepIn(recording, ended);
+  if (!found || !(found.path || found.remark || found.event.kind === 'fault')) return null;
+  return orHolder(found, recording, ended.text);
+}
+
+function failedStepIn(recording: RunEvents, ended: RunEnding): SuspectStep | null {
+  const { events } = recording;
+  const steps = events.filter((event) => event.kind === 'step');
+  const event = events.findLast(isHandlerEvent);
+  if (event === undefined || !['wrong', 'crashed'].includes(ended.verdict)) return null;
+  const rule = wholeRuleOf(ended.rule?.id ?? '');
+  const invalid = invalidPartIn(ended.text);
+  const earlier = wrongValueBefore(event, steps, { rule, invalid });
+  if (earlier !== null) {
+    const { step, field, text, isSet } = earlier;
+    const remark = `${nameOf(step.server)} ${text}`;
+    return {
+      event: step,
+      path: isSet ? ['state', field] : null,
+      remark,
+      hasNoDecision: true,
+      beside: BESIDE[field],
+    };
+  }
+  if (event.kind === 'fault') return { event, path: invalid };
+  if (ended.text.includes(EXTRA_ENTRY)) return lastPersistIn(steps, event);
+  if (rule === 'durability' && recording.run.slowDisks)
+    return { event, path: tooEarly(event, ended.text) };
+  if (rule === 'durability') return unpersistedIn(steps, event);
+  if (ended.verdict === 'crashed') return { event, path: strayMessage(event, recording) };
+  if (rule === 'message-term') return { event, path: otherTerm(event) };
+  const parts = PARTS[rule] ?? [];
+  const named = parts.filter((part) => ended.text.includes(` ${part.split('.')[1]} `));
+  const paths = [...named, ...parts].map((part) => pathOf(part, event));
+  return { event, path: paths.find((path) => path !== null) ?? null };
+}
+
+/** The message to a server that does not exist. */
+function strayMessage({ effects }: StepEvent, { run }: RunEvents): StepPath | null {
+  const at = effects.findIndex(
+    (effect) =>
+      effect.type === 'send' && ![...run.servers, ...run.puppets].includes(effect.message.to),
+  );
+  return at < 0 ? null : ['effects', `${at}`, 'message', 'to'];
+}
+
+/** The first message that does not have the server's term. */
+function otherTerm({ effects, state }: StepEvent): StepPath | null {
+  const at = effects.findIndex(
+    (one) => one.type === 'send' && one.message.term !== state.currentTerm,
+  );
+  return at < 0 ? null : ['effects', `${at}`, 'message', 'term'];
+}
+
+/** The part of a step that had to wait for a slow disk. */
+function tooEarly(event: StepEvent, verdict: string): StepPath | null {
+  if (verdict.includes('counted itself')) return pathOf('state.commitIndex', event);
+  if (verdict.includes('accepted a proposal')) return pathOf('accepted.type', event);
+  const message = messageNamedIn(event, verdict);
+  const at = event.effects.findIndex((one) => one.type === 'send' && one.message === message);
+  return at < 0 ? null : ['effects', `${at}`];
+}
+
+/** If the suspect has only released its message, the step that made it. */
+function orHolder(suspect: SuspectStep, { events }: RunEvents, verdict: string): SuspectStep {
+  const { event: sender, path } = suspect;
+  if (sender.kind !== 'step' || path?.[0] !== 'effects') return suspect;
+  const effect = sender.effects[Number(path[1])];
+  if (effect?.type !== 'send') return suspect;
+  const isOnly = sender.effects.every(
+    (one) => one === effect || kindOfEffect(one) !== kindOfEffect(effect),
+  );
+  const message = messageNamedIn(sender, verdict) ?? (isOnly ? effect.message : undefined);
+  if (message === undefined || !isReleased(message, sender)) return suspect;
+  const event = holderOf(message, sender, events) ?? sender;
+  const field = fieldWith(message, event.state);
+  const remark = `${nameOf(event.server)} made and held the ${message.type} that #${sender.n} sent. Either step can be wrong`;
+  return { event, path: ['state', field], remark, hasNoDecision: true, other: sender };
+}
