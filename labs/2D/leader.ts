@@ -14,7 +14,7 @@ import {
   snapshotIsWhole,
   snapshotNamesServers,
 } from './rules.ts';
-import { mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts';
+import { journalMisfit, mustHaveInstalled, mustHaveJournalOf, oneWithService } from './stage.ts';
 
 /** The maximum number of commands to propose while waiting for the server to take a snapshot. */
 const COMMANDS_MAX = 60;
@@ -89,12 +89,9 @@ export const leader = scenarios(defaults, {
         const seen = `${server.id} sends a snapshot with the servers [${servers.join(', ')}], but the cluster has [${world.servers.join(', ')}]`;
         world.breach(snapshotNamesServers, seen);
       }
-      if (JSON.stringify(data) !== JSON.stringify(server.state.snapshot?.data)) {
-        world.wrong(
-          snapshotIsWhole,
-          `${server.id} sends a snapshot with data ${JSON.stringify(data)}`,
-        );
-      }
+      const misfit = journalMisfit(data, server.state.snapshot?.data, 'its own snapshot');
+      if (misfit !== null)
+        world.wrong(snapshotIsWhole, `${server.id} sends a snapshot that ${misfit}`);
       acceptSnapshot(behind, request);
       mustBringUpToDate(server, behind);
     }),

@@ -29,10 +29,8 @@ export function mustHaveJournalOf(server: RealServer, leader: Puppet): void {
   for (let times = 0; times < 2 && !isDone(); times += 1)
     leader.appendEntries({ leaderCommit: end });
   world.expect(`${id} applies all ${end} entries of ${leader.id}'s log`, isDone);
-  const expected = JSON.stringify(commands);
-  const found = JSON.stringify(world.service(id));
-  if (found === expected) return;
-  world.wrong(sameState, `the state machine of ${id} is ${found} instead of ${expected}`);
+  const misfit = journalMisfit(world.service(id), commands, `${leader.id}'s log`);
+  if (misfit !== null) world.wrong(sameState, `the state machine of ${id} ${misfit}`);
 }
 
 /** True if the state machine has only the first of these commands. `apply-order` demands the rest before any other. */
@@ -58,18 +56,23 @@ export function allServicesAgree(world: World): void {
     servers.some((other) => lagsBehind({ world, id }, world.service(other)));
   world.expect('all state machines have all commands', () => !servers.some(lags));
   const [first] = take(1, servers);
-  const expected = JSON.stringify(world.service(first));
   for (const server of servers) {
-    const found = JSON.stringify(world.service(server));
-    if (found === expected) continue;
-    const seen = `the state machine of ${server} is ${brief(found)}, that of ${first} is ${brief(expected)}`;
-    world.wrong(sameState, seen);
+    const misfit = journalMisfit(world.service(server), world.service(first), `that of ${first}`);
+    if (misfit !== null) world.wrong(sameState, `the state machine of ${server} ${misfit}`);
   }
 }
 
-/** The end of a long text, which is where journals differ. */
-function brief(text: string): string {
-  return text.length <= 80 ? text : `…${text.slice(-79)}`;
+/** `has "b" as command 2, but s1's log has "c"`; `null` if two journals are equal. */
+export function journalMisfit(
+  found: Json,
+  expected: Json | undefined,
+  source: string,
+): string | null {
+  if (JSON.stringify(found) === JSON.stringify(expected)) return null;
+  if (!Array.isArray(found) || !Array.isArray(expected)) return `has other data than ${source}`;
+  const text = (command: Json | undefined): string => JSON.stringify(command) ?? 'nothing';
+  const at = [...found, undefined].findIndex((one, place) => text(one) !== text(expected[place]));
+  return `has ${text(found[at])} as command ${at + 1}, but ${source} has ${text(expected[at])}`;
 }
 
 /** Proposes commands one after the other. Each must be applied by `count` servers. */
@@ -100,13 +103,9 @@ export function mustHaveInstalled(server: RealServer, snapshot: Snapshot): void 
     `${id} installs the snapshot up to index ${lastIncludedIndex}`,
     () => server.state.lastApplied >= lastIncludedIndex,
   );
-  const found = JSON.stringify(world.service(id));
-  if (server.state.lastApplied > lastIncludedIndex || found === JSON.stringify(data)) return;
-  if (lagsBehind(server, data)) return;
-  world.wrong(
-    sameState,
-    `the state machine of ${id} is ${found} after the snapshot ${JSON.stringify(data)}`,
-  );
+  const misfit = journalMisfit(world.service(id), data, 'the snapshot that it got');
+  if (server.state.lastApplied > lastIncludedIndex || misfit === null) return;
+  if (!lagsBehind(server, data)) world.wrong(sameState, `the state machine of ${id} ${misfit}`);
 }
 
 /** MIT allows 2000 bytes with a snapshot every ten entries; our entries are longer. */
