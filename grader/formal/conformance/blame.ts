@@ -33,8 +33,18 @@ export function blameIn(
   const [first] = all;
   // A message that could do harm breaks a safety rule itself, which ends the run.
   const causes = isSafetyRule(run.ended?.rule) ? all.filter(spoilsState) : all;
-  const cause = all.find(({ event }) => event === symptom) ?? causes[0];
+  const own = all.find(({ event }) => event === symptom);
+  const cause = own ? (all.find((one) => miscountsFor(one, own)) ?? own) : causes[0];
   return { cause, aside: first === cause ? undefined : first };
+}
+
+/** The specification counts votes from the messages. So it forbids both a wrong count, and the victory that follows. */
+function miscountsFor(
+  { event, differences }: ForbiddenStep,
+  { event: later }: ForbiddenStep,
+): boolean {
+  const isSameElection = event.server === later.server && later.before?.role === 'candidate';
+  return isSameElection && differences.some(({ field }) => field === 'votesGranted');
 }
 
 function spoilsState({ differences, disk }: ForbiddenStep): boolean {

@@ -1,6 +1,7 @@
 /** Explains a run in terms of the specification, for students. They read TypeScript, so it uses no syntax of TLA+. */
 import { Func, type Value } from '../tla/values/value.ts';
 import { codeText, handlerOfAction } from './code-text.ts';
+import { mistakeIn } from './mistake.ts';
 import { isTest, meaningOf, moduleOf } from './operators.ts';
 import type { Override } from './spec-query.ts';
 import type { RecordedStep, SpecDifference } from './step-match.ts';
@@ -77,16 +78,23 @@ function allowedText(steps: number): string {
     : `The specification forbids none of the ${steps} steps.`;
 }
 
-/** Names the action of a forbidden step, and the rule or the first value that differs, in one sentence. */
+/** Says what a forbidden step did and had to do, and names the rule behind that. */
 export function forbiddenText(forbidden: ForbiddenStep): string {
-  const { event, action, step, differences, enabled, overrides, disk } = forbidden;
-  const [first = 'the specification forbids the step'] = [
-    ...(disk === null ? [] : [disk]),
-    ...overrides.map((override) => causeText(override, event.server)),
-    ...(enabled ? [] : ['it must change nothing here']),
-    ...differenceText(differences, step),
+  const { event, action, overrides, disk } = forbidden;
+  const [name] = overrides.map((override) => override.name);
+  const deed = `${event.server} ${mistakeIn(forbidden)?.text ?? 'took a step that is not allowed'}`;
+  const lead = `in ${handlerOfAction(action)}, ${disk ?? deed}`;
+  if (disk !== null || name === undefined) return lead;
+  return `${lead}. ${isTest(name) ? 'Check whether' : 'In Raft,'} ${ruleText(name)}`;
+}
+
+/** Explains the forbidden step behind a failure, and tells an earlier one apart. */
+export function blameExplanation(cause: ForbiddenStep | undefined, aside: ForbiddenStep): string[] {
+  return [
+    ...(cause === undefined ? [] : forbiddenLines(cause, [])),
+    `A separate mistake comes earlier, in event ${aside.event.n}:`,
+    ...indented([forbiddenText(aside)]),
   ];
-  return `${handlerOfAction(action)} on ${event.server}: ${first}`;
 }
 
 function forbiddenLines(forbidden: ForbiddenStep, description: readonly string[]): string[] {
@@ -128,19 +136,18 @@ function causeLines([first, ...others]: readonly Override[], { query }: Recorded
     ...server.map((each) => `state.${each} = ${valueText(field(before, each), before)}`),
     ...message.map((each) => `m.${each} = ${valueText(field(input, each), null)}`),
   ];
-  const [claim = '', ...rule] = causeText(first, nameOf(me)).split(/(?<=:) /);
-  const checks = others.map(({ name }) => `Or check whether ${meaningOf(name).text}.`);
+  const { name, holds } = first;
+  const claim = isTest(name) ? `treats this as ${holds}, but it is ${!holds}` : 'breaks this rule';
+  const checks = others.map((other) => `Or check whether ${meaningOf(other.name).text}.`);
   return [
-    `${others.length === 0 ? 'Cause' : 'Likely cause'}: ${claim}`,
-    ...indented([...rule, ...(values.length === 0 ? [] : [values.join(', ')]), ...checks]),
+    `${others.length === 0 ? 'Cause' : 'Likely cause'}: ${nameOf(me)} ${claim}:`,
+    ...indented([ruleText(name), ...(values.length === 0 ? [] : [values.join(', ')]), ...checks]),
   ];
 }
 
-/** A rule that a server does not follow, and its name in the specification. */
-function causeText({ name, holds }: Override, server: string): string {
-  const rule = `${meaningOf(name).text} (${name} in ${moduleOf(name)}).`;
-  if (!isTest(name)) return `${server} breaks this rule: ${rule}`;
-  return `${server} treats this as ${holds}, but it is ${!holds}: ${rule}`;
+/** A rule, and its name in the specification. */
+function ruleText(name: string): string {
+  return `${meaningOf(name).text} (${name} in ${moduleOf(name)}).`;
 }
 
 const DIFFERENCES_SHOWN = 6;
