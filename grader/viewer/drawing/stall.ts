@@ -9,10 +9,10 @@ import { withoutStarts } from './views.ts';
 /** The number of events before the opening step that are never folded. */
 const LEAD_IN = 4;
 
-export function stalledRun(picture: Picture): ShownRun {
-  const stall = stallOf({ run: picture.run, events: picture.moments.map(({ event }) => event) });
-  const opening = picture.moments.find(({ event }) => event === stall?.step);
-  if (stall === null || opening === undefined) return { picture, moments: picture.moments };
+/** @param named - The step that the report names. A trace alone has no report. */
+export function stalledRun(picture: Picture, named?: ShownRun['opening']): ShownRun {
+  const { moment: opening, text = '' } = named ?? stallIn(picture) ?? {};
+  if (opening === undefined) return { picture, moments: picture.moments };
   // Random losses would interrupt every repetition.
   const all = picture.moments.filter(({ event }) => event.kind !== 'lost');
   const { n } = opening.event;
@@ -23,5 +23,11 @@ export function stalledRun(picture: Picture): ShownRun {
   const place = moments.indexOf(opening);
   const kept = new Set(moments.slice(Math.max(0, place - LEAD_IN), place + 1));
   const folds = foldsOf(moments, (moment) => kept.has(moment));
-  return { picture, moments, folds, opening: { moment: opening, text: stall.text } };
+  return { picture, moments, folds, opening: { moment: opening, text } };
+}
+
+function stallIn({ run, moments }: Picture): ShownRun['opening'] {
+  const stall = stallOf({ run, events: moments.map(({ event }) => event) });
+  const moment = moments.find(({ event }) => event === stall?.step);
+  return stall && moment ? { moment, text: stall.text } : undefined;
 }

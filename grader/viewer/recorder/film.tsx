@@ -1,6 +1,7 @@
 /** One run of the flight recorder: its picture, the current step, and the servers after it. */
 import { useMemo } from 'preact/hooks';
 import { durability } from '../../checkers/properties/durability.ts';
+import type { NamedStep } from '../../grade/debug/sentences.ts';
 import { earlyMessageMadeAt } from '../../run/report/writes.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { type Recorded, recordedIn, type TraceLine } from '../../trace/lines.ts';
@@ -21,14 +22,18 @@ export interface Film {
   readonly picture: Picture;
   /** The folded run, if it made no progress. */
   readonly stalled: ShownRun | null;
+  /** The step at which its views open, unless that is the last one. */
+  readonly opening: ShownRun['opening'];
 }
 
-export function filmOf(lines: readonly TraceLine[] | null): Film | null {
+export function filmOf(lines: readonly TraceLine[] | null, faulty?: NamedStep): Film | null {
   if (lines === null) return null;
   const recorded = recordedIn(lines);
   const picture = pictureOf(recorded);
-  const stalled = recorded.ended?.verdict === 'no progress' ? stalledRun(picture) : null;
-  return { recorded, picture, stalled };
+  const moment = picture.moments.slice(0, -1).find(({ event }) => event.n === faulty?.n);
+  const named = faulty && moment && { moment, text: faulty.text };
+  const stalled = recorded.ended?.verdict === 'no progress' ? stalledRun(picture, named) : null;
+  return { recorded, picture, stalled, opening: stalled?.opening ?? named };
 }
 
 export function FilmView({

@@ -1,4 +1,5 @@
 /** The data of a flight recorder page. It contains none of the submission's code. */
+import { type NamedStep, namedStepIn } from '../../grade/debug/sentences.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
 import type { TraceLine } from '../../trace/lines.ts';
 import type { StepRule } from '../spec/rules.ts';
@@ -13,6 +14,8 @@ export interface Flight {
   readonly story: string;
   /** The failure in the terms of the specification. */
   readonly specification: readonly string[];
+  /** The step that the report names: in the shortest run if there is one, or else in the whole run. */
+  readonly faulty?: NamedStep | undefined;
   /** The rules of `Raft.tla` that each event used, by event number. Present only for a model's counterexamples. */
   readonly rules?: Readonly<Record<number, readonly StepRule[]>>;
   /** The command that replays the run. */
@@ -37,8 +40,8 @@ export interface FlightData<Line = TraceLine> {
 
 /** The page of a failure. It shows what the report says, and the runs. */
 export function flightOf(failure: FailureDetails, traces: FlightTraces): Flight {
-  const { scenario, run, about = '', specification = [], replay } = failure;
+  const { scenario, run, about = '', specification = [], code = [], replay } = failure;
   const seed = replay === null ? '' : `, seed ${run.seed}`;
   const title = `${scenario.id} ${scenario.name}${seed}`;
-  return { title, story: about, specification, replay, traces };
+  return { title, story: about, specification, faulty: namedStepIn(code), replay, traces };
 }

@@ -34,7 +34,7 @@ const KEYS = [
 /** Shows one flight. For another flight, give it another `key`. */
 export function Recorder({ data }: { readonly data: FlightData }) {
   const { about } = data;
-  const films = useMemo(() => ({ shortest: filmOf(data.shortest), whole: filmOf(data.whole) }), []);
+  const films = useMemo(() => filmsOf(data), []);
   const choices = useMemo(() => choicesOf(films), [films]);
   const choice = useSignal(choices[0] as Choice);
   const runView = useMemo(() => new RunView(computed(() => choice.value.select())), [choice]);
@@ -78,6 +78,13 @@ interface Films {
   readonly whole: Film | null;
 }
 
+function filmsOf({ shortest, whole, about: { faulty } }: FlightData): Films {
+  return {
+    shortest: filmOf(shortest, faulty),
+    whole: filmOf(whole, shortest === null ? faulty : undefined),
+  };
+}
+
 function choicesOf({ shortest, whole }: Films): readonly Choice[] {
   const choices: Choice[] = [];
   if (shortest !== null) {
@@ -105,13 +112,13 @@ function firstChoice(name: string, film: Film, view: ViewName): Choice {
 }
 
 function choiceOf(name: string, film: Film, view: ViewName): Choice {
-  const { picture, stalled } = film;
+  const { picture, opening } = film;
   const select = (): ShownRun => {
     const moments = withoutStarts(momentsOf(picture, view));
-    const opening = stalled?.opening;
-    return opening && moments.includes(opening.moment)
-      ? { picture, moments, opening }
-      : { picture, moments };
+    if (opening === undefined) return { picture, moments };
+    // A faulty step can look like an idle heartbeat.
+    const shown = new Set([...moments, opening.moment]);
+    return { picture, moments: picture.moments.filter((one) => shown.has(one)), opening };
   };
   return { name, film, select };
 }
