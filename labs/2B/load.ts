@@ -1,5 +1,7 @@
 /** Clients that never pause, clients that ask the wrong server, and followers that keep a leader busy. */
+
 import type { Proposal, World } from '../../grader/index.ts';
+import { showValue } from '../../grader/index.ts';
 import type { Json } from '../../skeleton/contract/index.ts';
 import { aLeader, allAgree, cluster, oneAmongPuppets } from '../clusters.ts';
 import { heartbeatsAreRegular } from '../rules.ts';
@@ -49,7 +51,7 @@ function isEqual(one: Json, other: Json): boolean {
 }
 
 function brief(command: Json): string {
-  const text = JSON.stringify(command);
+  const text = showValue(command);
   return text.length <= 60 ? text : `${text.slice(0, 59)}…`;
 }
 
