@@ -47,7 +47,8 @@ function miscountsFor(
   return isSameElection && differences.some(({ field }) => field === 'votesGranted');
 }
 
-function spoilsState({ differences, disk }: ForbiddenStep): boolean {
+/** False if only a message is wrong. */
+export function spoilsState({ differences, disk }: ForbiddenStep): boolean {
   return disk !== null || differences.some(({ message }) => !message);
 }
 

@@ -92,7 +92,7 @@ export function forbiddenText(forbidden: ForbiddenStep): string {
 export function blameExplanation(cause: ForbiddenStep | undefined, aside: ForbiddenStep): string[] {
   return [
     ...(cause === undefined ? [] : forbiddenLines(cause, [])),
-    `A separate mistake comes earlier, in event ${aside.event.n}:`,
+    `Apart from this failure, the earlier event ${aside.event.n} is wrong:`,
     ...indented([forbiddenText(aside)]),
   ];
 }

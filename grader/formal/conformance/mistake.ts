@@ -14,9 +14,15 @@ export interface StepMistake {
   readonly text: string;
 }
 
+/** If several fields are wrong, the later ones here, and all others, follow from the earlier ones. */
+const CAUSAL_ORDER = ['currentTerm', 'role', 'votedFor', 'snapshot', 'log', 'matchIndex'];
+
 /** Describes the first difference from an allowed step; `null` if only the disk or a guard is wrong. */
 export function mistakeIn({ differences, step }: ForbiddenStep): StepMistake | null {
-  const [first] = shownDifferences(differences);
+  const shown = shownDifferences(differences);
+  const [first = shown[0]] = CAUSAL_ORDER.flatMap((name) =>
+    shown.filter((one) => one.field === name),
+  );
   if (first === undefined) return null;
   const { field: name, message, specification, trace } = first;
   if (message && trace !== null) return wrongMessage(name, specification, trace);
@@ -52,7 +58,7 @@ function wrongField(difference: SpecDifference, { query, action }: RecordedStep)
   if (whole === 'lastApplied')
     return `left lastApplied at ${wrong}, but its state machine is at index ${right}`;
   const deed = wrong === old ? `left ${name} at ${wrong}` : `set ${name} to ${wrong}`;
-  return `${deed}, but had to ${right === old ? 'leave it at' : 'set it to'} ${right}`;
+  return `${deed}, but had to ${right === old && name === whole ? 'leave it at' : 'set it to'} ${right}`;
 }
 
 /** The name and the texts of some values. Of snapshots and indexes by server, only a part in which the first two differ. */

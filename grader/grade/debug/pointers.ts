@@ -1,10 +1,21 @@
 /** Chooses the lines of TypeScript to look at: those that made a wrong value, or those at which something is missing. */
-import { type CodeDecision, choiceOf, keeperOf, returnOf } from './decision.ts';
+import {
+  type CodeDecision,
+  choiceOf,
+  conditionOf,
+  isOneLiner,
+  keeperOf,
+  mentions,
+  returnOf,
+} from './decision.ts';
 import { originOf, type StepPath } from './origin.ts';
 import type { ProbedCode, ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 import { RETURNED } from './sentences.ts';
 import type { StepToExplain } from './suspect-step.ts';
+
+/** More places for one value would not help a reader. */
+const SITES_MAX = 4;
 
 /** A `CodePointer` whose places are still sites. */
 export interface SitePointer {
@@ -21,46 +32,69 @@ export function pointersTo(
   const isChoice = isOmission === true && path?.[0] === 'effects';
   const made = path === null || isChoice ? [] : valuePointers(code, suspect, path, hits);
   if (made.length === 0) return gapPointers(code, suspect, hits);
-  return [...made, ...assignmentOf(lacks, hits)];
+  const lacking = lacks === undefined ? null : originOf(hits, ['state', lacks]);
+  if (lacking === null) return made;
+  return [...made, { sites: [lacking.sources.at(-1) ?? lacking.made], deed: `set ${lacks}` }];
 }
 
 /** The places that computed a part of the result; none if the step has only kept it. */
 function valuePointers(
-  code: ProbedCode,
-  { handler, effect, other, hasNoDecision }: StepToExplain,
+  { parsed }: ProbedCode,
+  { handler, effect, other, hasNoDecision, condition }: StepToExplain,
   path: StepPath,
   hits: readonly ProbeHit[],
 ): readonly SitePointer[] {
   const origin = originOf(hits, path);
   if (origin === null) return [];
-  const { made, caller } = origin;
+  const { made, written, caller } = origin;
+  const test =
+    condition &&
+    conditionOf(hits, ({ node }) => condition.test(parsed.script.slice(node.start, node.end)));
   // The last source has computed the value.
-  const sources = other ? [] : [origin.sources.at(-1), origin.sources[0]];
-  const isState = path[0] === 'state';
-  const test = isState && !hasNoDecision ? conditionBefore(code, handler, hits, made) : undefined;
-  const sites = [...sources, made, caller, test].filter((site) => site !== undefined);
-  return [{ sites, deed: isState ? `set ${path[1]}` : `made ${effect ?? `effects[${path[1]}]`}` }];
+  const sources = other
+    ? []
+    : [
+        (test?.site.node.type === 'CallExpression' && test.reasons[0]) || test?.site,
+        origin.sources.at(-1),
+        origin.sources[0],
+      ];
+  if (path[0] === 'effects') {
+    // A helper of one line only passes its arguments on, unless it chooses the time of a timer.
+    const maker = caller && isOneLiner(made) && path[2] !== 'ms' ? undefined : made;
+    // If the whole effect is wrong, the function that chose it matters more than the one that built it.
+    const whole = [returnOf(hits, false)?.site, maker, caller, written];
+    const chooser = whole.slice(1).find((site) => site?.within?.node === whole[0]?.within?.node);
+    const sites = onePerFunction(
+      path.length > 2 ? [...sources, written, maker, caller] : [chooser, ...whole],
+    );
+    return [{ sites, deed: `made ${effect ?? `effects[${path[1]}]`}` }];
+  }
+  // A helper that sets a field may only do as it is told, so the handler's last condition counts too.
+  const before = hits.slice(
+    0,
+    hits.findIndex(({ site }) => site === made),
+  );
+  const isHandlerTest = ({ use, within }: ProbeSite): boolean =>
+    use.kind === 'test' && within !== null && parsed.nameOf(within.id) === handler;
+  const guard = hasNoDecision ? null : conditionOf(before, isHandlerTest);
+  // A role is a constant, so only the condition can be wrong.
+  const reasons = path[1] === 'role' ? [guard?.site, guard?.reasons.at(-1)] : [];
+  return [
+    { sites: onePerFunction([...reasons, ...sources, made, guard?.site]), deed: `set ${path[1]}` },
+  ];
 }
 
-/** The handler's last condition on the way to a place in another function, which may only do as it is told. */
-function conditionBefore(
-  { parsed }: ProbedCode,
-  handler: string,
-  hits: readonly ProbeHit[],
-  place: ProbeSite,
-): ProbeSite | undefined {
-  const isInHandler = ({ within }: ProbeSite): boolean =>
-    within !== null && parsed.nameOf(within.id) === handler;
-  if (isInHandler(place)) return undefined;
-  const sites = hits.map(({ site }) => site);
-  const before = sites.slice(0, sites.indexOf(place));
-  return before.findLast((site) => site.use.kind === 'test' && isInHandler(site));
+function onePerFunction(all: readonly (ProbeSite | undefined)[]): readonly ProbeSite[] {
+  const sites = all.filter((site) => site !== undefined);
+  return sites
+    .filter((site) => site === sites.find(({ within }) => within?.node === site.within?.node))
+    .slice(0, SITES_MAX);
 }
 
 /** An omission has no line. Names the condition that skipped the work, or else a related assignment and the `return`. */
 function gapPointers(
   code: ProbedCode,
-  { path, effect, isOmission = false, hasNoDecision, beside, followed }: StepToExplain,
+  { path, effect, isOmission = false, hasNoDecision, beside, skipped, followed }: StepToExplain,
   hits: readonly ProbeHit[],
 ): readonly SitePointer[] {
   const near = assignmentOf(beside, hits);
@@ -71,8 +105,13 @@ function gapPointers(
   const chosen = path && part === 'effects' ? choiceOf(hits, path) : null;
   if (chosen !== null) return pointer(`made ${effect}`, chosen);
   const kept = part === 'state' ? keeperOf(hits, code.sites, field) : null;
-  if (kept !== null) return [...pointer(`decided to keep ${field}`, kept), ...near];
+  if (kept !== null) return pointer(`decided to keep ${field}`, kept);
   const end = returnOf(hits, isOmission && path === null);
+  const guards = ({ use }: ProbeSite): boolean =>
+    use.kind === 'test' && mentions(use.owner, [skipped]);
+  const guard = skipped === undefined ? null : conditionOf(hits, guards);
+  if (guard !== null)
+    return [...near, { sites: onePerFunction([guard.site, end?.site]), deed: `had to ${skipped}` }];
   return [...near, ...pointer(end?.reasons.length ? 'decided to return' : RETURNED, end)];
 }
 

@@ -57,17 +57,10 @@ export const READS: Readonly<Record<string, readonly string[]>> = {
   'one-vote-per-term': ['votedFor'],
 };
 
-/** Like {@link PARTS}, for the rules that a scenario checks itself, often many events later. */
-export const JUDGED_PARTS: Readonly<Record<string, string>> = {
-  'fast-backup': 'AppendEntriesResponse.conflictIndex',
-  'free-vote-is-granted': 'RequestVoteResponse.voteGranted',
-  'free-vote-is-granted-after-restart': 'RequestVoteResponse.voteGranted',
-  'heartbeats-are-regular': 'AppendEntriesRequest.type',
-  'hint-is-behind-the-snapshot': 'AppendEntriesResponse.conflictIndex',
-  'leader-hint': 'state.leaderId',
-  'match-index-as-shown': 'AppendEntriesResponse.matchIndex',
-  'snapshot-only-when-gone': 'InstallSnapshotRequest.type',
-  'timeouts-are-random': 'setTimer.ms',
+/** The code of the one condition among several that a rule is about. */
+export const CONDITIONS: Readonly<Record<string, RegExp>> = {
+  'up-to-date-pre-votes': /lastLog(Term|Index)/i,
+  'up-to-date-votes': /lastLog(Term|Index)/i,
 };
 
 /** A missing assignment has no line. It usually belongs beside that of another field. */

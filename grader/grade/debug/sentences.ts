@@ -78,7 +78,7 @@ export function secondLines(
 ): readonly string[] {
   const place = pointer?.places[0];
   if (remark === undefined) return pointer ? [`Event #${n} ${pointer.deed} at ${place}.`] : [];
-  const lead = n < faulty ? 'A separate mistake comes earlier: in' : 'Later, in';
+  const lead = n < faulty ? 'Apart from that, an earlier step is wrong: in' : 'Later, in';
   return [`${lead} #${n}, ${remark}.${place ? ` See ${place}.` : ''}`];
 }
 

@@ -23,6 +23,10 @@ export interface StepToExplain {
   readonly lacks?: string | undefined;
   /** If the step has left something out, the field beside whose assignment that belongs. */
   readonly beside?: string | undefined;
+  /** Matches the code of the condition that the step got wrong, such as the comparison of two logs. */
+  readonly condition?: RegExp | undefined;
+  /** The type of an effect that the step lacks. */
+  readonly skipped?: string | undefined;
   /** True if only the order of the effects is wrong. The handler chooses it, so the list of lines may be cut. */
   readonly isBrief?: boolean | undefined;
   /** For a held message, the other one of the steps that make and release it. The lines of both count. */
@@ -33,4 +37,6 @@ export interface StepToExplain {
 
 export interface SuspectStep extends Omit<StepToExplain, 'n' | 'handler' | 'effect'> {
   readonly event: HandlerEvent;
+  /** One more step that the report names: an earlier one with another mistake, or a later one that fails. */
+  readonly second?: SuspectStep | undefined;
 }

@@ -1,12 +1,13 @@
 /** Finds the step in which a failure shows, without the specification. */
-import { sentIn } from '../../run/report/stall/duty.ts';
+
 import { firstNeglectedDuty, type NeglectedDuty } from '../../run/report/stall/neglected-duties.ts';
 import type { RunEvents } from '../../run/report/timers.ts';
-import type { RunEnding, StepEvent } from '../../trace/event.ts';
+import type { RunEnding } from '../../trace/event.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { earlyElectionIn } from './early-election.ts';
+import { floodIn, judgedIn } from './judged-step.ts';
 import type { StepPath } from './origin.ts';
-import { BESIDE, JUDGED_PARTS, pathOf } from './rule-parts.ts';
+import { BESIDE } from './rule-parts.ts';
 import type { SuspectStep } from './suspect-step.ts';
 import { violationIn } from './violation.ts';
 
@@ -15,25 +16,20 @@ export function isStall({ verdict, text }: RunEnding): boolean {
   return verdict === 'no progress' || text.includes(' answer each other endlessly');
 }
 
+/** True if the verdict is about the number or the size of the messages. */
+export function sendsTooMuch({ verdict, rule, text }: RunEnding): boolean {
+  if (verdict === 'out of budget') return /\bmessages\b/.test(text);
+  return rule?.id === 'message-budget' || rule?.id === 'byte-budget';
+}
+
 /** Returns `null` if no step stands out. */
 export function symptomIn(recording: RunEvents, ended: RunEnding): SuspectStep | null {
   const steps = recording.events.filter((event) => event.kind === 'step');
   return (
     (isStall(ended) ? neglectedDutyIn(recording, ended) : violationIn(recording, ended)) ??
-    earlyElectionIn(steps) ??
+    (sendsTooMuch(ended) ? floodIn(steps) : earlyElectionIn(steps)) ??
     judgedIn(steps, ended)
   );
-}
-
-/** The last step that made the part which a scenario has judged. */
-function judgedIn(steps: readonly StepEvent[], { rule }: RunEnding): SuspectStep | null {
-  const part = JUDGED_PARTS[rule?.id ?? ''];
-  if (part === undefined) return null;
-  const isHint = part.endsWith('conflictIndex');
-  const event = steps.findLast(
-    (step) => pathOf(part, step) && !(isHint && sentIn(step, 'AppendEntriesResponse')?.success),
-  );
-  return event ? { event, path: pathOf(part, event) } : null;
 }
 
 function neglectedDutyIn(recording: RunEvents, { verdict }: RunEnding): SuspectStep | null {
@@ -47,7 +43,7 @@ function neglectedDutyIn(recording: RunEvents, { verdict }: RunEnding): SuspectS
     remark,
     isOmission: !isPartial,
     hasNoDecision,
-    beside: hasNoDecision || neglected.effect ? undefined : BESIDE[neglected.field ?? ''],
+    beside: neglected.beside ?? (neglected.effect ? undefined : BESIDE[neglected.field ?? '']),
     other,
   };
 }

@@ -52,7 +52,7 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
     if (isEarly) return outdated(event, at, field);
     if (!lacks) return { event, path: ['state', field] };
     const remark = `${nameOf(event.server)} changed its ${field}, but did not persist it afterwards`;
-    return { event, path: null, remark, beside: field };
+    return { event, path: null, remark, beside: field, skipped: 'persist' };
   }
   const sent = last.effects.findIndex(({ type }) => type === 'send');
   return { event: last, path: sent < 0 ? null : ['effects', `${sent}`], isBrief: sent >= 0 };

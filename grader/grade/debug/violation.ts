@@ -7,7 +7,7 @@ import type { RunEnding, StepEvent } from '../../trace/event.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { StepPath } from './origin.ts';
 import { isHandlerEvent } from './repeat-step.ts';
-import { BESIDE, invalidPartIn, kindOfEffect, PARTS, pathOf } from './rule-parts.ts';
+import { BESIDE, CONDITIONS, invalidPartIn, kindOfEffect, PARTS, pathOf } from './rule-parts.ts';
 import type { SuspectStep } from './suspect-step.ts';
 import { lastPersistIn, unpersistedIn } from './unpersisted-step.ts';
 import { wrongValueBefore } from './wrong-value.ts';
@@ -34,11 +34,14 @@ function failedStepIn(recording: RunEvents, ended: RunEnding): SuspectStep | nul
       event: step,
       path: isSet ? ['state', field] : null,
       remark,
-      hasNoDecision: true,
+      hasNoDecision: isSet,
       beside: BESIDE[field],
     };
   }
-  if (event.kind === 'fault') return { event, path: invalid };
+  if (event.kind === 'fault') {
+    // An entry to apply is missing if commitIndex is beyond the log.
+    return { event, path: invalid, lacks: invalid?.[2] === 'entry' ? 'commitIndex' : undefined };
+  }
   if (ended.text.includes(EXTRA_ENTRY)) return lastPersistIn(steps, event);
   if (rule === 'durability' && recording.run.slowDisks)
     return { event, path: tooEarly(event, ended.text) };
@@ -48,7 +51,7 @@ function failedStepIn(recording: RunEvents, ended: RunEnding): SuspectStep | nul
   const parts = PARTS[rule] ?? [];
   const named = parts.filter((part) => ended.text.includes(` ${part.split('.')[1]} `));
   const paths = [...named, ...parts].map((part) => pathOf(part, event));
-  return { event, path: paths.find((path) => path !== null) ?? null };
+  return { event, path: paths.find((path) => path !== null) ?? null, condition: CONDITIONS[rule] };
 }
 
 /** The message to a server that does not exist. */

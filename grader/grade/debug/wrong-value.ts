@@ -39,7 +39,7 @@ const INVARIANTS: readonly StateInvariant[] = [
   },
   {
     field: 'commitIndex',
-    rules: ['apply-order', 'state-machine-safety'],
+    rules: ['monotonic', 'apply-order', 'state-machine-safety'],
     parts: ['index', 'entry'],
     violation({ commitIndex }, applied) {
       const text = `left commitIndex at ${commitIndex}, but its state machine is at index ${applied}`;

@@ -9,7 +9,7 @@ import { RETURNED } from '../sentences.ts';
 import type { SuspectStep } from '../suspect-step.ts';
 import { functionOf, type GoCode, type GoLine } from './go-code.ts';
 import type { ProbedCall } from './probed-go.ts';
-import { callsOf, computersOf, isPassedOn, setsField } from './value-source.ts';
+import { calls, callsOf, computersOf, isPassedOn, setsField } from './value-source.ts';
 
 /** A `CodePointer` whose places are still lines. */
 interface GoPointer {
@@ -22,11 +22,19 @@ export function goPointers(
   call: ProbedCall & Step,
   code: GoCode,
 ): readonly GoPointer[] {
-  const { path, lacks } = suspect;
+  const { path, lacks, condition } = suspect;
   const made =
     path?.[0] === 'effects' ? effectPointers(path, call) : fieldPointers(path?.[1], call.ran, code);
   if (made.length === 0) return gapPointers(suspect, call.ran, code);
-  return [...made, ...assignmentOf(lacks, call.ran)];
+  const tests = call.ran
+    .filter((line) => condition?.test(line.code))
+    .slice(-2)
+    .reverse();
+  const decided = made.map(({ lines, deed }) => ({
+    lines: [...tests, ...lines].slice(0, 4),
+    deed,
+  }));
+  return [...decided, ...assignmentOf(lacks, call.ran)];
 }
 
 function effectPointers(
@@ -49,8 +57,17 @@ function effectPointers(
   const sources = own.filter(
     (line) => fills(line) || (line.line < made.line && setsField(line, field)),
   );
+  // The last line that ran in a function which gives the field its value.
+  const values = sources
+    .slice(-1)
+    .map((line) => ({ ...line, code: line.code.split(field)[1]?.split(',')[0] ?? '' }));
+  const results = ran.filter(
+    (line) => !isGivenFile(line.file) && values.some((one) => calls(one, line)),
+  );
   const deed = `made its ${kind}${effect.type === 'send' ? '' : ' effect'}`;
-  return [{ lines: [...sources.slice(-2), made, ...callers.slice(0, 1)], deed }];
+  return [
+    { lines: [...sources.slice(-2), ...results.slice(-1), made, ...callers.slice(0, 1)], deed },
+  ];
 }
 
 function fieldPointers(
