@@ -15,13 +15,10 @@ export interface StallReport extends Pick<DescribedRun, 'code' | 'steps'> {
   readonly text: string;
   /** The functions in which the report names a single line. The list of lines that ran does not count. */
   readonly named: readonly string[];
-  /** True if the mutant changes one of them. */
-  readonly isFound: boolean;
 }
 
 interface BundledFunction {
   readonly name: string;
-  readonly text: string;
   has(file: string, line: number): boolean;
 }
 
@@ -34,14 +31,12 @@ export async function stallReportOf(mutant: Mutant, id: string): Promise<StallRe
     const result = play({ ...run, seed, record: true });
     if (!isStall(result)) continue;
     const { code, steps } = describeFailedRun(result, run);
-    const lines = code.filter((line) => !/^(The event|Event #\d+) ran /.test(line));
+    const lines = code.filter((line) => !/^Event #\d+ ran /.test(line));
     const places = [...lines.join().matchAll(/(\w+\.ts):(\d+)/g)];
     const named = functionsIn(bundle).filter((one) =>
       places.some(([, file = '', line]) => one.has(file, Number(line))),
     );
-    const right = functionsIn(await codeOf({ ...mutant, edits: [] })).map(({ text }) => text);
-    const isFound = named.some(({ text }) => !right.includes(text));
-    return { text: result.text, code, steps, named: named.map(({ name }) => name), isFound };
+    return { text: result.text, code, steps, named: named.map(({ name }) => name) };
   }
   throw new Error(`${mutant.id} does not stall in ${id}`);
 }
@@ -54,8 +49,6 @@ function functionsIn(bundle: Bundle): readonly BundledFunction[] {
     const last = parsed.lastLineOf(node) ?? place.line;
     return {
       name: parsed.nameOf(node.id),
-      // The bundler numbers names that two files use, and an edit can shift the numbers.
-      text: parsed.script.slice(node.start, node.end).replace(/(?<=\b[a-zA-Z]+)\d+\b/g, ''),
       has: (file, line) => file === place.file && place.line <= line && line <= last,
     };
   });

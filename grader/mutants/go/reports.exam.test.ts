@@ -1,8 +1,18 @@
 /** The points and the first reports of wrong Rafts in Go, beside those of their twins in TypeScript. */
 import { expect, it } from 'vitest';
-import { shard } from '../../testing/exam.test-helper.ts';
-import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
+import { compile } from '../../grade/local/compile.ts';
+import { loadRaft } from '../../grade/wasm/load-raft.ts';
+import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
+import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { typeScriptIn } from '../../testing/go-words.test-helper.ts';
+import {
+  aimOf,
+  type CensusRow,
+  changedLines,
+  describeCensus,
+  firstReport,
+  shareOf,
+} from '../census.test-helper.ts';
 import { editsOf } from '../mutant.ts';
 import { mutants } from '../mutants.ts';
 import { graded, namesChange, REFERENCE } from './graded.test-helper.ts';
@@ -19,6 +29,26 @@ it.each(shard(twins))('$id has the points of its twin, and a line', async ({ id,
   expect.soft(namesChange(go), 'Go').toBe(true);
   expect.soft(namesChange(typescript), 'TypeScript').toBe(true);
 });
+
+it.each(shard([twins.length], []))(
+  'the reports of %i twins point at the changed function',
+  { timeout: LONG_MS },
+  async () => {
+    const reports: CensusRow[] = [];
+    for (const twin of twins) {
+      const edits = goTwins[twin.id] ?? [];
+      const report = firstReport(twin, loadRaft(await compile(goCopy(edits))));
+      reports.push({
+        id: twin.id,
+        ...report,
+        ...aimOf(report.text, changedLines(GO_SOLUTION, [], edits)),
+      });
+    }
+    console.info(describeCensus(reports));
+    expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(0.85);
+    expect(reports.filter(({ kind, named }) => kind === 'other' || named > 6)).toEqual([]);
+  },
+);
 
 it.each(shard(['a loop that never ends without peers']))('%s costs the same points', async () => {
   const [term, candidate] = ['s.CurrentTerm++', 'if (!mayStart)'];

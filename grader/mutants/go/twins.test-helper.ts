@@ -106,6 +106,11 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
     ],
     report: 'made its RequestVoteResponse at @. The event ran election.go:',
   },
+  'asks-with-last-term-zero': {
+    scenario: '2B.3',
+    edits: [log('lastTerm() int {\n\tif len(s.Log) > 0', 'lastTerm() int {\n\tif len(s.Log) > 1')],
+    report: 'with LastLogTerm 0, but had to send 1. Look at @',
+  },
   'candidate-keeps-its-term': {
     scenario: '2A.19',
     edits: [election('s.CurrentTerm++', 'if s.Role != contract.Candidate {\ns.CurrentTerm++\n\t}')],

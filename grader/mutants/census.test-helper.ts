@@ -1,0 +1,141 @@
+/** Measures where the report of a wrong Raft points. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { labs } from '../../labs/index.ts';
+import { compiledOnce } from '../formal/conformance/spec-query.ts';
+import { readableSpec } from '../formal/conformance/spec-source.ts';
+import { applyEdit, type Edit } from '../grade/sandbox/bundle.ts';
+import { describedFailure } from '../grade/scenario-jobs.ts';
+import { raftRuns } from '../grade/worker/raft-runs.ts';
+import { gradeScenario } from '../run/points.ts';
+import { fittedReport } from '../run/report/fitted-report.ts';
+import type { Scenario } from '../run/scenario.ts';
+import type { Subject } from '../run/subject.ts';
+import { pathOf } from '../student/round/path.ts';
+import { recordedKills } from './killers.ts';
+import { labOf } from './labs.ts';
+import type { Mutant } from './mutant.ts';
+
+const setting = { labs, specification: compiledOnce(await readableSpec()) };
+const SIGNALS = { calling(): void {}, alive(): void {}, keepTrace(): void {} };
+
+export interface FirstReport {
+  /** The verdict, and the lines about the code. */
+  readonly text: string;
+  /** The height of the whole report at 100 columns. */
+  readonly rows: number;
+}
+
+/** The report of the first killer in the handout's order. Searches are slow, so they come last. */
+export function firstReport(mutant: Mutant, subject: Subject): FirstReport {
+  const doJob = raftRuns(subject, setting);
+  const { killers } = recordedKills(mutant);
+  const rank = ({ id, search }: Scenario): number =>
+    (killers.includes(id) ? 0 : 2) + (search ? 1 : 0);
+  const scenarios = pathOf(labOf(mutant), true).flatMap((step) => step.scenarios);
+  for (const scenario of scenarios.sort((one, other) => rank(one) - rank(other))) {
+    for (let seed = 1; seed <= scenario.seeds; seed++) {
+      const job = { scenario: scenario.id, seed };
+      const report = doJob({ ...job, kind: 'describe', traceUpTo: 0, isLocal: true }, SIGNALS);
+      const { result } = report;
+      if (result.verdict === 'passed') continue;
+      const brief = {
+        scenario: gradeScenario(scenario, [result]),
+        run: result,
+        replay: 'npx raft-lab …',
+      };
+      const { details } = describedFailure(brief, labOf(mutant), report);
+      const { run, code = [] } = details;
+      const { length: rows } = fittedReport(
+        details,
+        { columns: 100, rows: Infinity },
+        (_, text) => text,
+      );
+      return { text: [run.text, ...code].join('\n'), rows };
+    }
+  }
+  throw new Error(`${mutant.id} passes its lab`);
+}
+
+/** A declaration at the top level of a formatted file, in TypeScript or Go: one line, or all up to its closing bracket. */
+const DECLARATION =
+  /^(?:export )?(?:(?:func|function) [\s\S]*?^}$|const (\w+)(?:.*;$|[\s\S]*?^[}\])]+;$))/gm;
+
+/**
+ * The lines of the declarations that `wrong` changes, such as `log.ts:17`. A changed constant includes its readers.
+ *
+ * @param right - The edits of the same Raft without its mistake.
+ */
+export function changedLines(
+  folder: string,
+  right: readonly Edit[],
+  wrong: readonly Edit[],
+): readonly string[] {
+  return [...new Set(wrong.map(({ file }) => file))].flatMap((file) => {
+    const [before = '', after = ''] = [right, wrong].map((edits) =>
+      edits
+        .filter((edit) => edit.file === file)
+        .reduce(applyEdit, readFileSync(join(folder, file), 'utf8')),
+    );
+    const all = [...after.matchAll(DECLARATION)];
+    const changed = all.filter(([code]) => !before.includes(code));
+    return all
+      .filter(
+        (one) => changed.includes(one) || changed.some(([, name]) => name && one[0].includes(name)),
+      )
+      .flatMap(({ 0: code, index }) => {
+        const first = after.slice(0, index).split('\n').length;
+        return code.split('\n').map((_, at) => `${file}:${first + at}`);
+      });
+  });
+}
+
+export interface ReportAim {
+  /** Where the changed function is: in a sentence, only in the list of lines that ran, or nowhere, beside other code or none. */
+  readonly kind: 'sentence' | 'list' | 'other' | 'none';
+  /** The number of lines that the sentences name. */
+  readonly named: number;
+}
+
+export function aimOf(text: string, changed: readonly string[]): ReportAim {
+  const [all, named] = [placesIn(text), placesIn(text.replace(/^Event #\d+ ran .*/gm, ''))];
+  const hits = (places: ReadonlySet<string>): boolean => changed.some((line) => places.has(line));
+  const missed = all.size > 0 ? 'other' : 'none';
+  return { kind: hits(named) ? 'sentence' : hits(all) ? 'list' : missed, named: named.size };
+}
+
+/** `a.ts:3-4,9` has `a.ts:3`, `a.ts:4` and `a.ts:9`. */
+function placesIn(text: string): ReadonlySet<string> {
+  const lists = [...text.matchAll(/([\w/-]+\.(?:ts|go)):([\d,-]*\d)/g)];
+  return new Set(
+    lists.flatMap(([, file, list = '']) =>
+      list.split(',').flatMap((range) => {
+        const [from = 0, to = from] = range.split('-').map(Number);
+        return Array.from({ length: to - from + 1 }, (_, at) => `${file}:${from + at}`);
+      }),
+    ),
+  );
+}
+
+export type CensusRow = FirstReport & ReportAim & { readonly id: string };
+
+export function shareOf(reports: readonly CensusRow[], wanted: ReportAim['kind']): number {
+  return reports.filter(({ kind }) => kind === wanted).length / reports.length;
+}
+
+export function medianRows(reports: readonly CensusRow[]): number {
+  return reports.map(({ rows }) => rows).sort((a, b) => a - b)[reports.length >> 1] ?? 0;
+}
+
+export function describeCensus(reports: readonly CensusRow[]): string {
+  const ids = (wanted: ReportAim['kind']): string[] =>
+    reports.flatMap(({ id, kind }) => (kind === wanted ? id : []));
+  return [
+    `${ids('sentence').length} of ${reports.length} reports name the changed function in a sentence.`,
+    `${ids('list').length} only list it: ${ids('list').join(' ')}`,
+    `${ids('other').length} name only other code: ${ids('other').join(' ')}`,
+    `${ids('none').length} name no code: ${ids('none').join(' ')}`,
+    `The sentences name at most ${Math.max(...reports.map(({ named }) => named))} lines.`,
+    `The median report has ${medianRows(reports)} rows.`,
+  ].join('\n');
+}
