@@ -29,12 +29,14 @@ export interface PlayChoice {
 
 export function playJobs(scenario: Scenario, choice: PlayChoice = {}): readonly RunJob[] {
   const { isBrief = false, seeds = isBrief ? 1 : scenario.seeds, checksDeterminism } = choice;
+  const isSearch = scenario.search !== undefined && !isBrief;
   return Array.from({ length: seeds }, (_, at) => ({
     kind: 'play',
     scenario: scenario.id,
     seed: at + 1,
     checkDeterminism: checksDeterminism === true && at === 0,
     skipsSearch: isBrief,
+    keepsRun: isSearch && checksDeterminism === true && at === 0,
   }));
 }
 
@@ -98,8 +100,8 @@ export function diagnosisOf(reports: readonly JobReport[]): readonly string[] {
 }
 
 function traced(details: FailureDetails, described: RunDescription): TracedFailure {
-  const { steps, code, shortTrace: shortest, trace: whole, finding } = described;
-  return { details: { ...details, code, steps }, traces: { shortest, whole }, finding };
+  const { steps, keySteps, code, shortTrace: shortest, trace: whole, finding } = described;
+  return { details: { ...details, code, steps, keySteps }, traces: { shortest, whole }, finding };
 }
 
 function asDescription(report: JobReport | undefined): RunDescription {

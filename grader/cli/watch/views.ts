@@ -3,6 +3,7 @@
 import { isRaftLab, type Lab, supports } from '../../run/lab.ts';
 import { type RaftLanguage, supportsIn } from '../../run/languages.ts';
 import { clipped, firstRows, folded, type TerminalSize } from '../../run/report/columns.ts';
+import { inFull } from '../../run/report/failure-text.ts';
 import { fittedReport } from '../../run/report/fitted-report.ts';
 import { passedText, stubLines } from '../../run/report/lab-screen.ts';
 import { briefly, measurementsOf, type Painter, plainly } from '../../run/report/terminal.ts';
@@ -16,6 +17,7 @@ import {
   isPassed,
   type LabResults,
   labAfter,
+  pendingText,
   savedLines,
   stubGradesOf,
   warningLines,
@@ -87,14 +89,15 @@ export function verdictRows(
     const heading: Span[] = size.rows > 2 ? [['bold', `${folder} cannot be loaded.`]] : [];
     return text([...heading, ...styled('red', lines)], size.rows);
   }
+  const done = doneLines(results, usualFolder);
   const most = Math.floor(size.rows * NOTES_SHARE);
   const notes = [
     ...text(typeErrorsOf(results), most),
     ...text(warningsOf(results), Math.min(most, 2)),
+    ...text(next?.whyFirst && done.length === 0 ? [['yellow', next.whyFirst]] : [], most),
   ];
   const above = notes.length === 0 || most < 3 ? notes : [...notes, ''];
   const rows = size.rows - above.length;
-  const done = doneLines(results, usualFolder);
   if (next?.failure == null || done.length > 0)
     return [...above, ...text(newsOf(results, done), rows)];
   // The keys lead to the story, the explanation, the picture and the command.
@@ -145,7 +148,7 @@ function newsOf(results: LabResults, [heading, ...tries]: readonly string[]): re
       ...stubs,
     ];
   }
-  if (isPlaying) return [['dim', 'No failure so far.']];
+  if (isPlaying) return [['dim', pendingText(results)]];
   return [
     ...measured,
     ...styled('green', [...savedLines(results), passedText(grades)]),
@@ -166,7 +169,7 @@ export function pageOf(
     const report =
       next?.failure == null
         ? textRows(styled(null, results.printed), whole, paint)
-        : fittedReport(next.failure, whole, paint);
+        : fittedReport(inFull(next.failure), whole, paint);
     return { above: [], page: [...notes, ...(notes.length === 0 ? [] : ['']), ...report] };
   }
   const run = next?.failure?.run ?? next?.grade.failure;
