@@ -49,30 +49,34 @@ it.each([
   [
     'replies-when-accepted',
     '3B.6',
-    /(#\d+) made the reply to c1's put.* at service.server.ts:\d+.* \1: .*Event \1 answers/,
+    /Event (#\d+) answers .* Look at service.server.ts:\d+, where \1 made the reply to c1's put.* \1: /,
   ],
   [
     'replies-to-the-index',
     '3B.8',
-    /(#\d+) made the reply .* Event \1 makes this reply while it handles another call/,
+    /Event (#\d+) makes this reply while it handles another call.* \1 made the reply /,
   ],
   [
     'saved-null-is-no-output',
     '3A.9',
-    /(#\d+) set `replicated` at service.sessions.ts:\d+.* and \1 both apply c1's put/,
+    /and (#\d+) both apply c1's put.* Look at service.sessions.ts:\d+.* \1 set replicated/,
   ],
   [
     'accepts-a-late-reply',
     '3A.12',
-    /made its `return` at service.client.ts.* before the call began/,
+    /before the call began.* Look at service.client.ts.* made its return effect/,
   ],
   [
     'duplicate-gets-no-reply',
     '3A.8',
-    /(#\d+) was the last step of the leader .* service.\w+.ts:\d+.* \1: /,
+    /In (#\d+), the leader \w+ took its last step .* service.\w+.ts:\d+.* \1: /,
   ],
-  ['snapshot-without-sessions', '3C.1', /made the snapshot that the last step restores at service/],
-  ['restore-merges', '3C.3', /set `replicated` at service/],
+  [
+    'snapshot-without-sessions',
+    '3C.1',
+    /Look at service.* made the snapshot that the last step restores/,
+  ],
+  ['restore-merges', '3C.3', /Look at service.* set replicated/],
   ['replies-to-the-index', '3B.8', /of virtual time. This report shows a shorter run/],
 ])('the report on %s in %s names the step behind the failure', async (id, scenario, text) => {
   expect(await reportOn(id, scenario)).toMatch(text);
@@ -93,7 +97,7 @@ it.each([
   const [mutant = expect.fail()] = mutantsOf('3A', { skips: { story: '', source: '', edits } });
   const steps = `(#\\d+): c1 calls ${type}.* Event \\1 applies c1's ${type}\\S.* from \\2, .* never executed`;
   expect(await reportOn(mutant, scenario)).toMatch(
-    new RegExp(`Event (#\\d+) applied c1's ${type}.* service/sessions.ts:.* ${steps}`),
+    new RegExp(`In (#\\d+), \\w+ applied c1's ${type}.* service/sessions.ts:.* ${steps}`),
   );
 });
 

@@ -26,19 +26,19 @@ it.each([
   [
     'acks-before-its-write',
     'agree-on-slow-disks',
-    /made its AppendEntriesResponse at disk\//,
+    /Look at disk\/.* made its AppendEntriesResponse/,
     'is in flight',
   ],
   [
     'votes-before-its-write',
     'agree-on-slow-disks',
-    /made its RequestVoteResponse at disk\//,
+    /Look at disk\/.* made its RequestVoteResponse/,
     'holds RequestVoteRequest',
   ],
   [
     'counts-a-write-in-flight',
     'leader-waits-for-its-disk',
-    /set `commitIndex` at/,
+    /Look at .* set commitIndex/,
     'holds AppendEntriesResponse',
   ],
   [
@@ -55,14 +55,19 @@ it.each([
   ],
   ['snapshot-renews-held-responses', '2H.11', /held the RequestVoteResponse/, 'holds'],
   ['second-snapshot-hides-a-write', '2H.11', /It is from (#\d+).*Event \1 ran/s, 'holds'],
-  ['stored-index-zero-after-restart', '2H.12', /no write was in flight.*set `held`/s, 'holds'],
+  ['stored-index-zero-after-restart', '2H.12', /no write was in flight.*set held/s, 'holds'],
   [
     'stored-index-never-falls',
     '2H.12',
     /read `ownMatchIndex` at commit.ts.* #\d+ last set it to \d+ at disk.writes.ts:\d+ \(handleStored\)/,
     'begins write',
   ],
-  ['alone-leads-before-its-vote', 'power-failure', /made its `accepted` at/, 'begins write'],
+  [
+    'alone-leads-before-its-vote',
+    'power-failure',
+    /Look at .* made its accepted effect/,
+    'begins write',
+  ],
 ])('describes %s', async (id, scenario, lines, words) => {
   const { result, judged } = await played(id, scenario);
   const { code, steps } = describeFailedRun(result, judged);
@@ -82,8 +87,8 @@ it.each([
   const { result, judged } = await played(mutant, scenario);
   const { code, steps, shorter } = describeFailedRun(result, judged);
   expect(code[0]).toMatch(`made and held the ${type} that #${n + 1} sent.`);
-  expect(code[0]).toMatch(`Event #${n} on`);
-  expect(code[1]).toMatch(/^It set `held` at disk.writes.ts:\d+ \(holdMessages\)/);
+  expect(code[0]).toMatch(`In #${n}, `);
+  expect(code[1]).toMatch(/^Look at disk.writes.ts:\d+ \(holdMessages\)/);
   expect(steps.join()).toContain(`See #${n}.`);
   const recorded = shorter ?? expect.fail('no shorter run');
   const film = { recorded, picture: pictureOf(recorded) };

@@ -8,9 +8,12 @@ async function reportOf(id: string, ...edits: Mutant['edits']) {
     id: { story: '', source: '', edits },
   });
   const report = await stallReportOf(mutant, id);
-  const [, n] = /^Event (#\d+) /.exec(report.code[0] ?? '') ?? [];
+  const [, n] = /^In (#\d+), /.exec(report.code[0] ?? '') ?? [];
   if (n !== undefined) expect(report.steps.join('\n')).toContain(`  ${n} at `);
-  return { ...report, code: report.code.map((line) => line.replace(/ #\d+|(?<=\.ts):\d+/g, '')) };
+  return {
+    ...report,
+    code: report.code.map((line) => line.replace(/(?<=#)\d+|(?<=\.ts):\d+/g, '')),
+  };
 }
 
 it('names the vote of a server that waits to be added, and not its timer', async () => {
@@ -22,7 +25,7 @@ it('names the vote of a server that waits to be added, and not its timer', async
       'thisTerm && voteFree && logOk && configuration(s, env).includes(env.id)',
     ),
   );
-  expect(code[0]).toBe('Event on s3 did not give its free vote to s1, whose log is up to date.');
+  expect(code[0]).toBe('In #, s3 did not give its free vote to s1, whose log is up to date.');
   expect(named).toEqual(['handleRequestVoteRequest']);
   expect(steps.join()).not.toContain('no election timer');
   // The server may ignore the request that comes before its election timeout.
@@ -38,7 +41,7 @@ it('names the condition that rejects a matching request', async () => {
       const logOk = !(atEdge && follower.log.length > 0) && agreesAt(`,
     ),
   );
-  expect(code[0]).toMatch(/^Event on \w+ rejected a request that matches its log at index \d+\.$/);
+  expect(code[0]).toMatch(/^In #, \w+ rejected a request that matches its log at index \d+\.$/);
   expect(named).toEqual(['handleAppendEntriesRequest']);
 });
 
@@ -52,11 +55,10 @@ it('says what the server failed to do for a missed milestone', async () => {
       const mayStart =`,
     ),
   );
-  expect([text, ...code]).toEqual([
+  expect([text, ...code.slice(0, -1)]).toEqual([
     'expected that s1 starts an election in a term above 1, but it happened in none of 10 tries',
-    'Event on s1 had an election timeout, but started no election.',
-    'It returned at election.ts.',
-    'That depends on election.ts.',
+    'In #, s1 had an election timeout, but started no election.',
+    'Look at election.ts and election.ts, where # decided to return.',
   ]);
 });
 
@@ -78,7 +80,7 @@ it('names the function that sends a heartbeat instead of a snapshot', async () =
       if (snapshot !== null && isGone) {`,
     ),
   );
-  expect(code[0]).toMatch(/^Event on \w+ sent \w+ no snapshot, although the log no longer has /);
+  expect(code[0]).toMatch(/^In #, \w+ sent \w+ no snapshot, although the log no longer has /);
   expect(named).toEqual(['replicate']);
 });
 
@@ -91,7 +93,7 @@ it('names the function that returned early, and not its caller', async () => {
       const matched = hasChangedServers(s)`,
     ),
   );
-  expect(code[0]).toMatch(/^Event on \w+ got a rejection from \w+, but left nextIndex/);
+  expect(code[0]).toMatch(/^In #, \w+ got a rejection from \w+, but left nextIndex/);
   expect(named).toEqual(['goBack']);
 });
 
@@ -100,10 +102,9 @@ it('follows a missing commit to the function that computes the index', async () 
     '2B.32',
     change.commit('N > s.commitIndex;', 'N > s.commitIndex && N === lastIndex(s);'),
   );
-  expect(code).toEqual([
-    'Event on s2 did not commit index 2, which is of its term and on a majority.',
-    'It kept `commitIndex` after the condition at commit.ts (commitTo).',
-    'That depends on commit.ts (commitIndexOfLeader) and configuration.ts (indexOfQuorum).',
+  expect(code.slice(0, -1)).toEqual([
+    'In #, s2 did not commit index 2, which is of its term and on a majority.',
+    'Look at commit.ts (commitIndexOfLeader), configuration.ts (indexOfQuorum) and commit.ts (commitTo), where # decided to keep commitIndex.',
   ]);
 });
 

@@ -1,5 +1,6 @@
 /** Chooses the forbidden step that explains a failure. A Raft can have several mistakes, and only one of them did the harm. */
 import { isSafetyRule } from '../../checkers/harmless.ts';
+import { isIdle } from '../../run/report/story.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Recorded } from '../../trace/lines.ts';
 import type { RecordedRun } from './run-reader.ts';
@@ -38,13 +39,15 @@ export function blameIn(
   return { cause, aside: first === cause ? undefined : first };
 }
 
-/** The specification counts votes from the messages. So it forbids both a wrong count, and the victory that follows. */
-function miscountsFor(
-  { event, differences }: ForbiddenStep,
-  { event: later }: ForbiddenStep,
-): boolean {
-  const isSameElection = event.server === later.server && later.before?.role === 'candidate';
-  return isSameElection && differences.some(({ field }) => field === 'votesGranted');
+/**
+ * True if a step has spoilt the votes that a later one relies on. The specification may forbid both, because it takes the
+ * votes of a candidate from the messages.
+ */
+function miscountsFor({ event, differences }: ForbiddenStep, later: ForbiddenStep): boolean {
+  const votes = { HandleRequestVoteRequest: 'votedFor', HandleRequestVoteResponse: 'votesGranted' }[
+    later.action
+  ];
+  return event.server === later.event.server && differences.some(({ field }) => field === votes);
 }
 
 /** False if only a message is wrong. */
@@ -59,8 +62,16 @@ function forbiddenUpTo(
   { labs, alive }: TraceCheckOptions,
 ): readonly ForbiddenStep[] {
   const found: ForbiddenStep[] = [];
+  const heartbeats = new Set<string>();
+  // Most steps of a long run only repeat a heartbeat.
+  const isNew = (event: TraceEvent): boolean => {
+    if (event.kind !== 'step' || !isIdle(event)) return true;
+    const { server, input, effects } = event;
+    const key = JSON.stringify([server, input, effects.filter(({ type }) => type === 'send')]);
+    return heartbeats.size < heartbeats.add(key).size;
+  };
   const isChosen = (event: TraceEvent): boolean =>
-    event === symptom || (event.n <= CHECKED_EVENTS && !found.some(spoilsState));
+    event === symptom || (event.n <= CHECKED_EVENTS && !found.some(spoilsState) && isNew(event));
   try {
     const check = watchSteps(specification, run, { labs, isChosen });
     for (const event of run.events) {

@@ -41,7 +41,7 @@ describe('a run that the specification judges', () => {
     const { verdict, rule, text, server } = judge({ subject });
     expect([verdict, rule?.id]).toEqual(['wrong', 'allowed-steps']);
     expect(text).toBe(
-      `electionTimeout on ${server}: ${server} breaks this rule: a candidate votes for itself (OwnVote in Raft.tla).`,
+      `in electionTimeout, ${server} left votedFor at null, but had to set it to ${server}. In Raft, a candidate votes for itself (OwnVote in Raft.tla).`,
     );
   });
 

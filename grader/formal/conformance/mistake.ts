@@ -66,7 +66,7 @@ function narrowed(name: string, values: readonly (Value | null)[]): readonly str
   const [right, wrong] = values;
   const isMap = right instanceof Func && wrong instanceof Func && right.domain === wrong.domain;
   if (!isMap || right.domain.form === 'tuple')
-    return [name, ...values.map((value) => valueText(value, null))];
+    return [name, ...values.map((value) => valueText(value, null).replace(/^"(\w+)"$/, '$1'))];
   const keys = right.domain.elements.filter((one) => at(right, one) !== at(wrong, one));
   const named = (wanted: string): Value | undefined => keys.find((one) => nameOf(one) === wanted);
   const key = named('lastIncludedIndex') ?? named('lastIncludedTerm') ?? keys[0] ?? 0;

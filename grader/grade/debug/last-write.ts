@@ -107,6 +107,6 @@ function isOfContract(field: string): boolean {
   return STATE_FIELDS.some((name) => name === field);
 }
 
-function sets({ use, node }: ProbeSite, field: string): boolean {
+export function sets({ use, node }: ProbeSite, field: string): boolean {
   return use.kind === 'field' && use.name === field && !isCopy(node, field);
 }

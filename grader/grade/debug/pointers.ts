@@ -8,6 +8,7 @@ import {
   mentions,
   returnOf,
 } from './decision.ts';
+import { sets } from './last-write.ts';
 import { originOf, type StepPath } from './origin.ts';
 import type { ProbedCode, ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
@@ -39,7 +40,7 @@ export function pointersTo(
 
 /** The places that computed a part of the result; none if the step has only kept it. */
 function valuePointers(
-  { parsed }: ProbedCode,
+  code: ProbedCode,
   { handler, effect, other, hasNoDecision, condition }: StepToExplain,
   path: StepPath,
   hits: readonly ProbeHit[],
@@ -47,17 +48,10 @@ function valuePointers(
   const origin = originOf(hits, path);
   if (origin === null) return [];
   const { made, written, caller } = origin;
-  const test =
-    condition &&
-    conditionOf(hits, ({ node }) => condition.test(parsed.script.slice(node.start, node.end)));
   // The last source has computed the value.
   const sources = other
     ? []
-    : [
-        (test?.site.node.type === 'CallExpression' && test.reasons[0]) || test?.site,
-        origin.sources.at(-1),
-        origin.sources[0],
-      ];
+    : [testOf(code, condition, hits), origin.sources.at(-1), origin.sources[0]];
   if (path[0] === 'effects') {
     // A helper of one line only passes its arguments on, unless it chooses the time of a timer.
     const maker = caller && isOneLiner(made) && path[2] !== 'ms' ? undefined : made;
@@ -75,13 +69,27 @@ function valuePointers(
     hits.findIndex(({ site }) => site === made),
   );
   const isHandlerTest = ({ use, within }: ProbeSite): boolean =>
-    use.kind === 'test' && within !== null && parsed.nameOf(within.id) === handler;
-  const guard = hasNoDecision ? null : conditionOf(before, isHandlerTest);
+    use.kind === 'test' && within !== null && code.parsed.nameOf(within.id) === handler;
+  const guard = hasNoDecision
+    ? null
+    : (conditionOf(before, isHandlerTest) ?? conditionOf(hits, isHandlerTest));
   // A role is a constant, so only the condition can be wrong.
   const reasons = path[1] === 'role' ? [guard?.site, guard?.reasons.at(-1)] : [];
   return [
     { sites: onePerFunction([...reasons, ...sources, made, guard?.site]), deed: `set ${path[1]}` },
   ];
+}
+
+/** The last condition whose code matches a pattern. For a call, the line that gave its result. */
+function testOf(
+  { parsed }: ProbedCode,
+  pattern: RegExp | undefined,
+  hits: readonly ProbeHit[],
+): ProbeSite | undefined {
+  const test =
+    pattern &&
+    conditionOf(hits, ({ node }) => pattern.test(parsed.script.slice(node.start, node.end)));
+  return (test?.site.node.type === 'CallExpression' && test.reasons[0]) || test?.site;
 }
 
 function onePerFunction(all: readonly (ProbeSite | undefined)[]): readonly ProbeSite[] {
@@ -94,10 +102,21 @@ function onePerFunction(all: readonly (ProbeSite | undefined)[]): readonly Probe
 /** An omission has no line. Names the condition that skipped the work, or else a related assignment and the `return`. */
 function gapPointers(
   code: ProbedCode,
-  { path, effect, isOmission = false, hasNoDecision, beside, skipped, followed }: StepToExplain,
+  {
+    path,
+    effect,
+    isOmission = false,
+    hasNoDecision,
+    beside,
+    skipped,
+    condition,
+    followed,
+  }: StepToExplain,
   hits: readonly ProbeHit[],
 ): readonly SitePointer[] {
   const near = assignmentOf(beside, hits);
+  const test = testOf(code, condition, hits);
+  if (test !== undefined) return [{ sites: [test], deed: 'tested that value' }, ...near];
   if (hasNoDecision || followed?.hasFailed) return near;
   const pointer = (deed: string, decision: CodeDecision | null): SitePointer[] =>
     decision === null ? [] : [{ sites: [...decision.reasons, decision.site], deed }];
@@ -116,6 +135,10 @@ function gapPointers(
 }
 
 function assignmentOf(field: string | undefined, hits: readonly ProbeHit[]): SitePointer[] {
-  const made = field && originOf(hits, ['state', field])?.made;
+  if (field === undefined) return [];
+  // A handler that throws has no result to follow back.
+  const made =
+    originOf(hits, ['state', field])?.made ??
+    hits.findLast(({ site }) => sets(site, field) && site.node.type === 'Literal')?.site;
   return made ? [{ sites: [made], deed: `set ${field}` }] : [];
 }

@@ -10,7 +10,7 @@ import { isHandlerEvent } from './repeat-step.ts';
 import { BESIDE, CONDITIONS, invalidPartIn, kindOfEffect, PARTS, pathOf } from './rule-parts.ts';
 import type { SuspectStep } from './suspect-step.ts';
 import { lastPersistIn, unpersistedIn } from './unpersisted-step.ts';
-import { wrongValueBefore } from './wrong-value.ts';
+import { staleNextIndex, wrongValueBefore } from './wrong-value.ts';
 
 /** Returns `null` if the rule is about no part of the last step. */
 export function violationIn(recording: RunEvents, ended: RunEnding): SuspectStep | null {
@@ -39,6 +39,18 @@ function failedStepIn(recording: RunEvents, ended: RunEnding): SuspectStep | nul
     };
   }
   if (event.kind === 'fault') {
+    const stale = staleNextIndex(event, steps);
+    if (stale !== null) {
+      const remark = `${nameOf(event.server)} ${stale}`;
+      return {
+        event,
+        path: null,
+        remark,
+        beside: 'role',
+        condition: /nextIndex/i,
+        hasNoDecision: true,
+      };
+    }
     // An entry to apply is missing if commitIndex is beyond the log.
     return { event, path: invalid, lacks: invalid?.[2] === 'entry' ? 'commitIndex' : undefined };
   }

@@ -98,3 +98,14 @@ export function wrongValueBefore(
   }
   return [...wrong.values()][0] ?? null;
 }
+
+/** Completes "In #7, s1 …" if a candidate fails at a vote while its nextIndex from an earlier term is beyond its log. */
+export function staleNextIndex(failed: HandlerEvent, steps: readonly StepEvent[]): string | null {
+  const state = steps.findLast(({ server }) => server === failed.server)?.state;
+  if (state?.role !== 'candidate' || handlerOf(failed.input) !== 'handleRequestVoteResponse')
+    return null;
+  const due = lastIndex(state) + 1;
+  const [peer, next] = Object.entries(state.nextIndex).find(([, index]) => index > due) ?? [];
+  if (peer === undefined) return null;
+  return `still had nextIndex[${nameOf(peer)}] at ${next} from an earlier term, but a new leader must set it to ${due}`;
+}

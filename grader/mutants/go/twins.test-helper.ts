@@ -104,17 +104,17 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
         `if !grant {\ns.send(contract.RequestVoteResponse{Envelope: contract.Envelope{From: m.To, To: m.From}})\nreturn\n\t}\n${VOTE}`,
       ),
     ],
-    report: 'made its RequestVoteResponse at @. The event ran election.go:',
+    report: 'Look at @, where #\\d+ made its RequestVoteResponse',
   },
   'asks-with-last-term-zero': {
     scenario: '2B.3',
-    edits: [log('lastTerm() int {\n\tif len(s.Log) > 0', 'lastTerm() int {\n\tif len(s.Log) > 1')],
+    edits: [election('s.lastTerm(),', 's.lastTerm() * min(1, max(0, len(s.Log)-1)),')],
     report: 'with LastLogTerm 0, but had to send 1. Look at @',
   },
   'candidate-keeps-its-term': {
     scenario: '2A.19',
     edits: [election('s.CurrentTerm++', 'if s.Role != contract.Candidate {\ns.CurrentTerm++\n\t}')],
-    report: 'its term did not rise above 5. It did not reach @',
+    report: 'its term did not rise above 5. Look at @, where #8 did not get to set CurrentTerm',
   },
   'first-number-zero': {
     scenario: '3A.1',
@@ -132,17 +132,17 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
         'reply := contract.RequestVoteResponse{Envelope: s.envelope(m.From)}\ndefer s.send(reply)\nreply.VoteGranted = grant',
       ),
     ],
-    report: 'with the `defer` at @',
+    report: 'Look at @, where .* with `defer`',
   },
   'commit-capped-by-old-length': {
     scenario: '2B.10',
     edits: [replication('min(m.LeaderCommit, ', 'min(m.LeaderCommit, len(before.Log), ')],
-    report: 'but left CommitIndex at 4. .*The event ran .*@',
+    report: 'but left CommitIndex at 4. Look at @',
   },
   'snapshot-of-one-entry-ignored': {
     scenario: '2D.51',
     edits: [snapshot('index <= s.baseIndex()', 'index <= s.baseIndex()+1')],
-    report: 'took no snapshot at the applied index 1. It returned at @',
+    report: 'took no snapshot at the applied index 1. Look at @, where TakeSnapshot returned',
   },
   'acknowledges-what-it-lacks': {
     scenario: '2B.10',
@@ -153,7 +153,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
       ),
     ],
     report:
-      'Entry is a LogEntry without .* but its log ends at index 0. It made its AppendEntriesResponse at @',
+      'Entry is a LogEntry without .* but its log ends at index 0. Look at @.* made its AppendEntriesResponse',
   },
   'snapshot-without-servers': {
     scenario: '2D.18',
@@ -248,7 +248,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
         's.commitTo(max(s.CommitIndex, min(m.LeaderCommit, s.lastIndex())))\n// Rule 2.',
       ),
     ],
-    report: 'It passed the value for `CommitIndex` to commitTo at @',
+    report: 'Look at @, where #\\d+ set CommitIndex',
   },
   'persists-before-the-new-term': {
     scenario: '2C.23',
@@ -258,7 +258,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
         's.VotedFor = ""\ns.persist()\ns.CurrentTerm, s.VotedFor, s.Role',
       ),
     ],
-    report: 'persisted an outdated CurrentTerm. It made its Persist at @',
+    report: 'persisted an outdated CurrentTerm. Look at @.* made its Persist',
   },
   'restart-forgets-last-applied': {
     scenario: '2D.19',
@@ -268,8 +268,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
         's.CommitIndex = s.baseIndex()',
       ),
     ],
-    report:
-      '.restart. on s\\d left LastApplied at 0, but its state machine is at index \\d+. The event ran @',
+    report: 's\\d left LastApplied at 0, but its state machine is at index \\d+. Look at @',
   },
   'inner-loop-uses-the-outer-index': {
     scenario: '2B.1',
@@ -290,7 +289,7 @@ return reached[i]
 \t}`,
       ),
     ],
-    report: 'Event #\\d+ ran (configuration.go:\\S+ )?@',
+    report: 'Look at [^#]*@',
   },
   'votes-for-the-replier': {
     scenario: '2A.41',
@@ -300,8 +299,7 @@ return reached[i]
         '\ts.updateTerm(m)\nif m.Term > before.CurrentTerm && role == contract.Candidate {\ns.VotedFor = m.From\n\t}\n',
       ),
     ],
-    report:
-      'HandleRequestVoteResponse on .* a newer term clears the vote .* ran election.go:\\S+ term.go:',
+    report: 'HandleRequestVoteResponse, .* a newer term clears the vote .* Look at [^#]*@',
   },
   'endless-loop': {
     scenario: '2A.1',

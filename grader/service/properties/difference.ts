@@ -1,4 +1,5 @@
 /** The first place in which two JSON values differ. The order of an object's fields does not matter. */
+import { showValue } from '../../checkers/entry.ts';
 import { pairsIn } from '../report/json-words.ts';
 
 const VALUE_LENGTH_MAX = 80;
@@ -60,6 +61,6 @@ function stepTo(key: string, isIndex: boolean): string {
 }
 
 function inShort(value: unknown): string {
-  const text = JSON.stringify(value) ?? 'missing';
+  const text = value === undefined ? 'missing' : showValue(value);
   return text.length > VALUE_LENGTH_MAX ? `${text.slice(0, VALUE_LENGTH_MAX)}…` : text;
 }

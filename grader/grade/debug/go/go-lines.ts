@@ -43,7 +43,7 @@ export function goFindings(
   const { event } = suspect;
   const step = event.kind === 'step' ? event : refusedStep(call, suspect, events);
   const about = event.kind === 'fault' && step !== null ? beyondLog(suspect, step) : suspect;
-  const found = step === null ? [] : goPointers(about, { ...call, ...step }, probed.code);
+  const found = goPointers(about, { ...call, effects: step?.effects ?? [] }, probed.code);
   const handler = goName(handlerOf(event.input));
   const pointers = found.map(({ lines, deed }) => ({
     places: lines.map((line) => (functionOf(line) === handler ? placeOf(line) : siteOf(line))),

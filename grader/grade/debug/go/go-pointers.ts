@@ -19,7 +19,7 @@ interface GoPointer {
 
 export function goPointers(
   suspect: SuspectStep,
-  call: ProbedCall & Step,
+  call: ProbedCall & Pick<Step, 'effects'>,
   code: GoCode,
 ): readonly GoPointer[] {
   const { path, lacks, condition } = suspect;
@@ -39,7 +39,7 @@ export function goPointers(
 
 function effectPointers(
   path: StepPath,
-  { ran, stacks, effects }: ProbedCall & Step,
+  { ran, stacks, effects }: ProbedCall & Pick<Step, 'effects'>,
 ): readonly GoPointer[] {
   const [at, field] = [Number(path[1]), goName(path.at(-1) ?? '')];
   const effect = effects[at];
@@ -53,7 +53,9 @@ function effectPointers(
     const deed = `made its ${kind} with \`defer\`, which copies its arguments there and runs last`;
     return [{ lines: defers.slice(-2), deed }];
   }
-  const fills = ({ code }: GoLine): boolean => code.split(/[\s{,]/).includes(`${field}:`);
+  const fills = ({ code }: GoLine): boolean =>
+    code.split(/[\s{,]/).includes(`${field}:`) &&
+    (code.includes(`${kind}{`) || /^\s*\w+:/.test(code));
   const sources = own.filter(
     (line) => fills(line) || (line.line < made.line && setsField(line, field)),
   );
@@ -83,7 +85,7 @@ function fieldPointers(
     const setters =
       callers.length > 0 && lines.every((line) => isPassedOn(line, field)) ? [] : lines;
     return {
-      lines: [...[...results.values()].slice(-3), ...setters, ...callers].slice(0, 4),
+      lines: [...[...results.values()].slice(-2).reverse(), ...setters, ...callers].slice(0, 4),
       deed,
     };
   });
@@ -96,7 +98,7 @@ function gapPointers(
   code: GoCode,
 ): readonly GoPointer[] {
   const near = assignmentOf(beside, ran);
-  if (hasNoDecision) return near;
+  if (hasNoDecision || event.kind === 'fault') return near;
   const field = goName((path?.[0] === 'state' && path[1]) || '');
   const skipped = code.lines.filter(
     (line) => setsField(line, field) && ran.some(({ within }) => within === line.within),
