@@ -1,6 +1,5 @@
 /** Chooses the forbidden step that explains a failure. A Raft can have several mistakes, and only one of them did the harm. */
 import { isSafetyRule } from '../../checkers/harmless.ts';
-import { isIdle } from '../../run/report/story.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Recorded } from '../../trace/lines.ts';
 import type { RecordedRun } from './run-reader.ts';
@@ -62,16 +61,8 @@ function forbiddenUpTo(
   { labs, alive }: TraceCheckOptions,
 ): readonly ForbiddenStep[] {
   const found: ForbiddenStep[] = [];
-  const heartbeats = new Set<string>();
-  // Most steps of a long run only repeat a heartbeat.
-  const isNew = (event: TraceEvent): boolean => {
-    if (event.kind !== 'step' || !isIdle(event)) return true;
-    const { server, input, effects } = event;
-    const key = JSON.stringify([server, input, effects.filter(({ type }) => type === 'send')]);
-    return heartbeats.size < heartbeats.add(key).size;
-  };
   const isChosen = (event: TraceEvent): boolean =>
-    event === symptom || (event.n <= CHECKED_EVENTS && !found.some(spoilsState) && isNew(event));
+    event === symptom || (event.n <= CHECKED_EVENTS && !found.some(spoilsState));
   try {
     const check = watchSteps(specification, run, { labs, isChosen });
     for (const event of run.events) {
