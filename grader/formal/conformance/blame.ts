@@ -33,11 +33,24 @@ export function blameIn(
   const [first] = all;
   // A message that could do harm breaks a safety rule itself, which ends the run.
   const causes = isSafetyRule(run.ended?.rule) ? all.filter(spoilsState) : all;
-  const cause = all.find(({ event }) => event === symptom) ?? causes[0];
+  const own = all.find(({ event }) => event === symptom);
+  const cause = own ? (all.find((one) => miscountsFor(one, own)) ?? own) : causes[0];
   return { cause, aside: first === cause ? undefined : first };
 }
 
-function spoilsState({ differences, disk }: ForbiddenStep): boolean {
+/**
+ * True if a step has spoilt the votes that a later one relies on. The specification may forbid both, because it takes the
+ * votes of a candidate from the messages.
+ */
+function miscountsFor({ event, differences }: ForbiddenStep, later: ForbiddenStep): boolean {
+  const votes = { HandleRequestVoteRequest: 'votedFor', HandleRequestVoteResponse: 'votesGranted' }[
+    later.action
+  ];
+  return event.server === later.event.server && differences.some(({ field }) => field === votes);
+}
+
+/** False if only a message is wrong. */
+export function spoilsState({ differences, disk }: ForbiddenStep): boolean {
   return disk !== null || differences.some(({ message }) => !message);
 }
 

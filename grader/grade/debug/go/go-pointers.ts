@@ -9,7 +9,7 @@ import { RETURNED } from '../sentences.ts';
 import type { SuspectStep } from '../suspect-step.ts';
 import { functionOf, type GoCode, type GoLine } from './go-code.ts';
 import type { ProbedCall } from './probed-go.ts';
-import { callsOf, computersOf, isPassedOn, setsField } from './value-source.ts';
+import { calls, callsOf, computersOf, isPassedOn, setsField } from './value-source.ts';
 
 /** A `CodePointer` whose places are still lines. */
 interface GoPointer {
@@ -19,19 +19,27 @@ interface GoPointer {
 
 export function goPointers(
   suspect: SuspectStep,
-  call: ProbedCall & Step,
+  call: ProbedCall & Pick<Step, 'effects'>,
   code: GoCode,
 ): readonly GoPointer[] {
-  const { path, lacks } = suspect;
+  const { path, lacks, condition } = suspect;
   const made =
     path?.[0] === 'effects' ? effectPointers(path, call) : fieldPointers(path?.[1], call.ran, code);
   if (made.length === 0) return gapPointers(suspect, call.ran, code);
-  return [...made, ...assignmentOf(lacks, call.ran)];
+  const tests = call.ran
+    .filter((line) => condition?.test(line.code))
+    .slice(-2)
+    .reverse();
+  const decided = made.map(({ lines, deed }) => ({
+    lines: [...tests, ...lines].slice(0, 4),
+    deed,
+  }));
+  return [...decided, ...assignmentOf(lacks, call.ran)];
 }
 
 function effectPointers(
   path: StepPath,
-  { ran, stacks, effects }: ProbedCall & Step,
+  { ran, stacks, effects }: ProbedCall & Pick<Step, 'effects'>,
 ): readonly GoPointer[] {
   const [at, field] = [Number(path[1]), goName(path.at(-1) ?? '')];
   const effect = effects[at];
@@ -45,12 +53,23 @@ function effectPointers(
     const deed = `made its ${kind} with \`defer\`, which copies its arguments there and runs last`;
     return [{ lines: defers.slice(-2), deed }];
   }
-  const fills = ({ code }: GoLine): boolean => code.split(/[\s{,]/).includes(`${field}:`);
+  const fills = ({ code }: GoLine): boolean =>
+    code.split(/[\s{,]/).includes(`${field}:`) &&
+    (code.includes(`${kind}{`) || /^\s*\w+:/.test(code));
   const sources = own.filter(
     (line) => fills(line) || (line.line < made.line && setsField(line, field)),
   );
+  // The last line that ran in a function which gives the field its value.
+  const values = sources
+    .slice(-1)
+    .map((line) => ({ ...line, code: line.code.split(field)[1]?.split(',')[0] ?? '' }));
+  const results = ran.filter(
+    (line) => !isGivenFile(line.file) && values.some((one) => calls(one, line)),
+  );
   const deed = `made its ${kind}${effect.type === 'send' ? '' : ' effect'}`;
-  return [{ lines: [...sources.slice(-2), made, ...callers.slice(0, 1)], deed }];
+  return [
+    { lines: [...sources.slice(-2), ...results.slice(-1), made, ...callers.slice(0, 1)], deed },
+  ];
 }
 
 function fieldPointers(
@@ -66,7 +85,7 @@ function fieldPointers(
     const setters =
       callers.length > 0 && lines.every((line) => isPassedOn(line, field)) ? [] : lines;
     return {
-      lines: [...[...results.values()].slice(-3), ...setters, ...callers].slice(0, 4),
+      lines: [...[...results.values()].slice(-2).reverse(), ...setters, ...callers].slice(0, 4),
       deed,
     };
   });
@@ -79,7 +98,7 @@ function gapPointers(
   code: GoCode,
 ): readonly GoPointer[] {
   const near = assignmentOf(beside, ran);
-  if (hasNoDecision) return near;
+  if (hasNoDecision || event.kind === 'fault') return near;
   const field = goName((path?.[0] === 'state' && path[1]) || '');
   const skipped = code.lines.filter(
     (line) => setsField(line, field) && ran.some(({ within }) => within === line.within),
