@@ -95,9 +95,11 @@ it.each([
   ['delete', '3A.2', skips('delete')],
 ])('a report names the %s that was never executed, and its call', async (type, scenario, edits) => {
   const [mutant = expect.fail()] = mutantsOf('3A', { skips: { story: '', source: '', edits } });
-  const steps = `(#\\d+): c1 calls ${type}.* Event \\1 applies c1's ${type}\\S.* from \\2, .* never executed`;
+  const steps = `#\\d+: c1 calls ${type}.* \\1: `;
   expect(await reportOn(mutant, scenario)).toMatch(
-    new RegExp(`In (#\\d+), \\w+ applied c1's ${type}.* service/sessions.ts:.* ${steps}`),
+    new RegExp(
+      `In (#\\d+), \\w+ applied c1's ${type}.* left that key unchanged.* service/sessions.ts:.* ${steps}`,
+    ),
   );
 });
 

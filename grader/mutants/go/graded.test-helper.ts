@@ -39,7 +39,8 @@ export async function graded(
       },
     );
   });
-  const [report = ''] = /Verdict: .*?(?=Play it again|$)/.exec(text.replace(/\s+/g, ' ')) ?? [];
+  const [, first = ''] = /^\d\w\.\d+ [^\n]*\n(.*)/ms.exec(text) ?? [];
+  const [report = ''] = first.replace(/\s+/g, ' ').split('Play it again');
   return { points: grade.labs[0]?.earned, report, changed };
 }
 

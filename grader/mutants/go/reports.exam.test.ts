@@ -58,7 +58,7 @@ it.each(shard(['a loop that never ends without peers']))('%s costs the same poin
     `for (let n = env.servers.length - 1; n < 2; n *= 2);\n${candidate}`,
   );
   const go = await graded(GO_SOLUTION, [inGo], '--lab=2A');
-  expect(go.report).toMatch(/^Verdict: endless loop/);
+  expect(go.report).toMatch(/Verdict: endless loop/);
   expect(go.points).toBe((await graded(REFERENCE, [inTypeScript], '--lab=2A')).points);
 });
 

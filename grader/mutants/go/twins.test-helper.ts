@@ -122,7 +122,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
       inGo.client('c.number++', ''),
       inGo.client('c.env.Return(', 'c.number++\n\t\tc.env.Return('),
     ],
-    report: "applied c1's put.* kv/sessions.go:.* never executed",
+    report: "applied c1's put.* left that key unchanged.* kv/sessions.go:",
   },
   'defer-copies-the-reply': {
     scenario: '2A.1',
@@ -304,6 +304,6 @@ return reached[i]
   'endless-loop': {
     scenario: '2A.1',
     edits: [election('s.cancelTimer(contract.Election)', 'for s.lastIndex() == 0 {\n\t}')],
-    report: 'on s\\d never returns .@.* The shortest run that fails like this: \\d steps',
+    report: 'on s\\d never returns .@.* > #\\d: ',
   },
 };
