@@ -9,6 +9,7 @@ import { describedFailure } from '../grade/scenario-jobs.ts';
 import { raftRuns } from '../grade/worker/raft-runs.ts';
 import { gradeScenario } from '../run/points.ts';
 import { fittedReport } from '../run/report/fitted-report.ts';
+import { replayHint } from '../run/report/replay-hint.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { Subject } from '../run/subject.ts';
 import { pathOf } from '../student/round/path.ts';
@@ -22,8 +23,8 @@ const SIGNALS = { calling(): void {}, alive(): void {}, keepTrace(): void {} };
 export interface FirstReport {
   /** The verdict, and the lines about the code. */
   readonly text: string;
-  /** The height of the whole report at 100 columns. */
-  readonly rows: number;
+  /** The whole report of `grade`, at 100 columns. */
+  readonly rows: readonly string[];
 }
 
 /** The report of the first killer in the handout's order. Searches are slow, so they come last. */
@@ -42,15 +43,12 @@ export function firstReport(mutant: Mutant, subject: Subject): FirstReport {
       const brief = {
         scenario: gradeScenario(scenario, [result]),
         run: result,
-        replay: 'npx raft-lab …',
+        replay: replayHint('skeleton', result),
+        picture: `out/${scenario.id}.html`,
       };
       const { details } = describedFailure(brief, labOf(mutant), report);
       const { run, code = [] } = details;
-      const { length: rows } = fittedReport(
-        details,
-        { columns: 100, rows: Infinity },
-        (_, text) => text,
-      );
+      const rows = fittedReport(details, { columns: 100, rows: Infinity }, (_, text) => text);
       return { text: [run.text, ...code].join('\n'), rows };
     }
   }
@@ -124,7 +122,7 @@ export function shareOf(reports: readonly CensusRow[], wanted: ReportAim['kind']
 }
 
 export function medianRows(reports: readonly CensusRow[]): number {
-  return reports.map(({ rows }) => rows).sort((a, b) => a - b)[reports.length >> 1] ?? 0;
+  return reports.map(({ rows }) => rows.length).sort((a, b) => a - b)[reports.length >> 1] ?? 0;
 }
 
 export function describeCensus(reports: readonly CensusRow[]): string {
@@ -136,6 +134,7 @@ export function describeCensus(reports: readonly CensusRow[]): string {
     `${ids('other').length} name only other code: ${ids('other').join(' ')}`,
     `${ids('none').length} name no code: ${ids('none').join(' ')}`,
     `The sentences name at most ${Math.max(...reports.map(({ named }) => named))} lines.`,
+    `${reports.filter(({ rows }) => rows.slice(0, 6).some((row) => placesIn(row).size > 0)).length} name a line in their first six rows.`,
     `The median report has ${medianRows(reports)} rows.`,
   ].join('\n');
 }

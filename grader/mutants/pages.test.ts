@@ -57,7 +57,10 @@ it.each([
   const report = failureReport(details, (_style, text) => text);
   const page = pageOf(`labs/${labId}/README.md`);
   const start = page.indexOf(`\n    ${id} ${scenario.name}: `) + 1;
-  const quoted = page.slice(start, page.indexOf('\n\n', start)).split('\n');
+  const quoted = page
+    .slice(start)
+    .replace(/\n\n\S.*/s, '')
+    .split('\n');
   const lines = quoted.map((line) => line.replace(/^ {4}/, '').replace(/ *\.\.\.$/, ''));
   expect(lines.length).toBeGreaterThan(15);
   expect(lines.filter((line) => !report.some((real) => real.startsWith(line)))).toEqual([]);

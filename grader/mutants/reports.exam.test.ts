@@ -11,6 +11,7 @@ import {
   changedLines,
   describeCensus,
   firstReport,
+  medianRows,
   shareOf,
 } from './census.test-helper.ts';
 import { labsOf } from './labs.ts';
@@ -56,6 +57,7 @@ it.each(shard([ALL], [SAMPLE]))(
     console.info(describeCensus(reports));
     expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(share);
     expect(shareOf(reports, 'other')).toBeLessThanOrEqual(0.03);
+    if (chosen === ALL.chosen) expect(medianRows(reports)).toBeLessThanOrEqual(25);
     expect(reports.filter(({ named }) => named > 6)).toEqual([]);
     expect(reports.filter(({ text }) => /\{\\?"\w+\\?":/.test(text))).toEqual([]);
   },

@@ -43,6 +43,17 @@ it.each(['All steps', 'A difference', 'A story.', 'Why.'])(
   },
 );
 
+it('the full report marks the faulty step, also if the last steps lack it', () => {
+  const stepsWith = (...steps: string[]) => inFull({ ...failure, steps }).steps;
+  expect(stepsWith('  #2: a', '  #20: b')).toEqual(['> #2: a', '  #20: b']);
+  expect(stepsWith('  #20: b')).toEqual([
+    'The faulty step:',
+    '> #2: s1 votes',
+    '      a detail',
+    '  #20: b',
+  ]);
+});
+
 it('a private scenario keeps its story, which no hint has', () => {
   const scenario = { ...failure.scenario, isPrivate: true } as const;
   expect(failureText({ ...failure, scenario })).toContain('About this scenario: A story.');

@@ -25,7 +25,7 @@ export function fittedReport(
   const fold = (lines: readonly string[]): readonly FoldedLine[] =>
     lines.map(plainly).map((text) => ({
       text,
-      rows: widthOf(text) <= size.columns ? [text] : folded(text, size.columns),
+      rows: widthOf(text) <= size.columns ? [text] : foldLine(text, size.columns),
     }));
   const { id, name, title } = failed.scenario;
   const parts = reportParts(failed);
@@ -52,6 +52,13 @@ export function fittedReport(
     if (line === heading[0] || line === faulty[0]) return rows.map((row) => paint('bold', row));
     return line === lead[0] ? rows.map((row) => paint('red', row)) : rows;
   });
+}
+
+/** The faulty step breaks like the other steps, although its mark takes the place of their indent. */
+function foldLine(text: string, columns: number): readonly string[] {
+  if (!text.startsWith(FAULTY_MARK)) return folded(text, columns);
+  const [first = '', ...rest] = folded(text.replace(FAULTY_MARK, '  '), columns);
+  return [first.replace(/^ {2}/, FAULTY_MARK), ...rest];
 }
 
 /** Groups each line with the lines under it, which have at least this indent. */

@@ -64,6 +64,26 @@ export function keyStepLines(
   return lines.length === 0 ? [] : ['The steps that matter:', ...lines];
 }
 
+/** The lines before the faulty step, its own, and those after it. */
+export function splitAtFaulty(lines: readonly string[]): readonly [string[], string[], string[]] {
+  const start = lines.findIndex((line) => line.startsWith(FAULTY_MARK));
+  if (start < 0) return [[...lines], [], []];
+  const next = lines.findIndex((line, at) => at > start && !line.startsWith('    '));
+  const end = next < 0 ? lines.length : next;
+  return [lines.slice(0, start), lines.slice(start, end), lines.slice(end)];
+}
+
+/** Marks the faulty step among the steps of a full report. If they lack it, it comes first. */
+export function withFaultyStep(steps: readonly string[], keySteps: readonly string[]): string[] {
+  const [, faulty] = splitAtFaulty(keySteps);
+  const [n] = eventsNamedIn(faulty);
+  if (n === undefined) return [...steps];
+  const isFaulty = (line: string): boolean => new RegExp(`^ {2}#${n}[: ]`).test(line);
+  return steps.some(isFaulty)
+    ? steps.map((line) => (isFaulty(line) ? FAULTY_MARK + line.trimStart() : line))
+    : ['The faulty step:', ...faulty, ...steps];
+}
+
 type Repetitions = [ReportedStep, ...ReportedStep[]];
 
 function groupRepetitions(

@@ -91,7 +91,7 @@ function withoutRepetitions(
     ...(cycle === null ? [] : [cycleText(cycle, events)]),
     ...shown.flatMap(describe),
     ...asleep.flatMap(({ text, since }) => [text, ...(isShown(since) ? [] : describe(since))]),
-    ...(isTold ? [] : ['The first step that goes wrong:', ...describe(first)]),
+    ...(isTold ? [] : ['The first step that leaves something undone:', ...describe(first)]),
   ];
 }
 

@@ -37,7 +37,9 @@ export function describeKeySteps(
   const isNear = ({ n }: TraceEvent): boolean =>
     [centre, end].some((last) => n <= last.n && n > last.n - EVENTS_RATED);
   const steps = events.flatMap((event): ReportedStep[] => {
-    const relevance = isNear(event) ? relevanceOf(event, centre) : 0;
+    // A first start matters only for its timer.
+    const isSilent = event.n <= untimed && isFirstStart(event) && !output.has(event.n);
+    const relevance = isNear(event) && !isSilent ? relevanceOf(event, centre) : 0;
     if (relevance === 0 && !named.includes(event.n)) return [];
     const label = `#${event.n}${event.n > untimed ? ` at ${Math.round(event.at)} ms` : ''}`;
     const under = [...lostWriteLines(event, events), ...linesUnder(event, output)];
@@ -63,6 +65,10 @@ function isOfHandler({ kind }: TraceEvent): boolean {
   return kind === 'step' || kind === 'fault';
 }
 
+function isFirstStart(event: TraceEvent): boolean {
+  return event.kind === 'step' && event.before === null && event.state.currentTerm === 0;
+}
+
 /** From 0, which is never shown, to 4. The step that gets a scripted peer's message also tells of that message. */
 function relevanceOf(event: TraceEvent, faulty: TraceEvent): number {
   if (event.kind === 'puppet' || event.kind === 'lost') return 0;
@@ -72,7 +78,7 @@ function relevanceOf(event: TraceEvent, faulty: TraceEvent): number {
   const isSender = 'sentAt' in faulty && event.n === faulty.sentAt;
   const wins = state.role === 'leader' && before?.role !== 'leader';
   if (isSender || wins) return 4;
-  if (isIdle(event) || (before === null && state.currentTerm === 0)) return isOwn ? 1 : 0;
+  if (isIdle(event) || isFirstStart(event)) return isOwn ? 1 : 0;
   if (!isOwn || event.n > faulty.n) return 2;
   return event.changedFrom === null && before !== null ? 3 : 4;
 }
