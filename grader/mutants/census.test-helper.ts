@@ -123,7 +123,7 @@ export function shareOf(reports: readonly CensusRow[], wanted: ReportAim['kind']
   return reports.filter(({ kind }) => kind === wanted).length / reports.length;
 }
 
-export function medianRows(reports: readonly CensusRow[]): number {
+function medianRows(reports: readonly CensusRow[]): number {
   return reports.map(({ rows }) => rows).sort((a, b) => a - b)[reports.length >> 1] ?? 0;
 }
 

@@ -57,19 +57,6 @@ export function sentencesAbout(
   ];
 }
 
-/** The faulty step of a report, and the sentences about it. */
-export interface NamedStep {
-  readonly n: number;
-  readonly text: string;
-}
-
-/** Reads the result of {@link sentencesAbout}, which is all that a worker tells about its choice. */
-export function namedStepIn(sentences: readonly string[]): NamedStep | undefined {
-  const text = sentences.filter((line) => /^(In #|Look at )/.test(line)).join(' ');
-  const [, n] = / #(\d+)/.exec(text) ?? [];
-  return n === undefined ? undefined : { n: Number(n), text };
-}
-
 /** One line about a step other than the faulty one, whose number is `faulty`; none if nothing is known. */
 export function secondLines(
   { n, remark }: ToldStep,

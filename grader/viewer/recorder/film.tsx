@@ -1,7 +1,6 @@
 /** One run of the flight recorder: its picture, the current step, and the servers after it. */
 import { useMemo } from 'preact/hooks';
 import { durability } from '../../checkers/properties/durability.ts';
-import type { NamedStep } from '../../grade/debug/sentences.ts';
 import { earlyMessageMadeAt } from '../../run/report/writes.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { type Recorded, recordedIn, type TraceLine } from '../../trace/lines.ts';
@@ -14,6 +13,7 @@ import { Step } from '../drawing/step.tsx';
 import { clusterAt } from '../ring/cluster-at.ts';
 import { RingView } from '../ring/ring-view.tsx';
 import type { PictureKind } from '../ring/view-switch.tsx';
+import type { NamedStep } from './flight.ts';
 import { Machine } from './machine.tsx';
 
 /** A run with its picture. */

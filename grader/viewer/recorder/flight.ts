@@ -1,5 +1,4 @@
 /** The data of a flight recorder page. It contains none of the submission's code. */
-import { type NamedStep, namedStepIn } from '../../grade/debug/sentences.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
 import type { TraceLine } from '../../trace/lines.ts';
 import type { StepRule } from '../spec/rules.ts';
@@ -36,6 +35,19 @@ export interface FlightData<Line = TraceLine> {
   readonly about: Omit<Flight, 'traces'>;
   readonly shortest: readonly Line[] | null;
   readonly whole: readonly Line[] | null;
+}
+
+/** The faulty step of a report, and the sentences about it. */
+export interface NamedStep {
+  readonly n: number;
+  readonly text: string;
+}
+
+/** Reads the lines of `grade/debug/sentences.ts`, which are all that a worker tells about its choice. */
+export function namedStepIn(sentences: readonly string[]): NamedStep | undefined {
+  const text = sentences.filter((line) => /^(In #|Look at )/.test(line)).join(' ');
+  const [, n] = / #(\d+)/.exec(text) ?? [];
+  return n === undefined ? undefined : { n: Number(n), text };
 }
 
 /** The page of a failure. It shows what the report says, and the runs. */
