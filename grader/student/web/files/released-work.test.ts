@@ -16,7 +16,10 @@ it.each([
     getItem: (key: string) => items.get(key) ?? null,
     setItem: (key: string) => expect.fail(`${key} counts as damaged`),
   };
-  const store = new WorkStore(() => storage, '/course/');
+  const store = new WorkStore({
+    localStorage: storage,
+    location: { pathname: '/course/lab.html' },
+  });
   const skeleton = { 'raft.ts': '// raft\n', 'log.ts': '// log\n' };
   expect(store.work()).toEqual({
     skeleton,

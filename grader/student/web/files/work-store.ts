@@ -11,7 +11,7 @@ export interface StoredWork {
   readonly skeleton: SourceFiles;
 }
 
-/** Work that something has replaced. */
+/** An earlier version of the work. */
 export interface EarlierWork {
   /** In milliseconds since 1970. */
   readonly time: number;
@@ -23,22 +23,26 @@ export interface EarlierWork {
 /** The work at its last download. */
 export type DownloadedWork = Omit<EarlierWork, 'reason'>;
 
-export type BrowserStorage = Pick<Storage, 'getItem' | 'setItem'>;
+/** The window of the page. Tests have their own. */
+export interface StorageWindow {
+  readonly localStorage: Pick<Storage, 'getItem' | 'setItem'>;
+  readonly location: Pick<Location, 'pathname'>;
+}
 
 /** Thrown for data that a newer page has stored. */
 export class NewerFormat extends Error {}
 
-/** All methods throw the browser's error if the storage is denied or full. */
+/** The methods throw the browser's error if the storage is denied or full. */
 export class WorkStore {
   /** True if data could not be read, and was moved to a key that ends in `:damaged`. */
   wasDamaged = false;
-  readonly #storage: () => BrowserStorage;
+  readonly #storage: () => StorageWindow['localStorage'];
   readonly #prefix: string;
 
-  /** @param site - The folder of the site. Several sites can share an origin, and with it the storage. */
-  constructor(storage: () => BrowserStorage, site: string) {
-    this.#storage = storage;
-    this.#prefix = `raft-lab:${site}`;
+  constructor(page: StorageWindow) {
+    this.#storage = () => page.localStorage;
+    // Several sites can share an origin, and with it the storage.
+    this.#prefix = `raft-lab:${page.location.pathname.replace(/[^/]*$/, '')}`;
   }
 
   work(): StoredWork | null {
@@ -47,9 +51,16 @@ export class WorkStore {
     );
   }
 
+  /** The files, or the stored text if they cannot be read. Unlike {@link work}, it changes nothing. */
+  peekWork(): SourceFiles | string {
+    const text = this.#storage().getItem(`${this.#prefix}:work`) ?? '';
+    const { files } = recordIn(text);
+    return isFiles(files) ? files : text;
+  }
+
   earlier(): readonly EarlierWork[] {
     const list = this.#read('earlier', ({ versions }) =>
-      Array.isArray(versions) && versions.every((one) => isFiles(one?.files)) ? versions : null,
+      Array.isArray(versions) && versions.every(isVersion) ? versions : null,
     );
     return list ?? [];
   }
@@ -57,8 +68,7 @@ export class WorkStore {
   /** It is only a reminder, so one that cannot be read counts as none. */
   downloaded(): DownloadedWork | null {
     const { time, files } = recordIn(this.#storage().getItem(`${this.#prefix}:downloaded`) ?? '');
-    const isTime = typeof time === 'number' && !Number.isNaN(new Date(time).getTime());
-    return isTime && isFiles(files) ? { time, files } : null;
+    return isTime(time) && isFiles(files) ? { time, files } : null;
   }
 
   saveDownloaded(downloaded: DownloadedWork): void {
@@ -74,12 +84,45 @@ export class WorkStore {
     this.#storage().setItem(`${this.#prefix}:lab`, id);
   }
 
-  saveWork(work: StoredWork): void {
-    this.#write('work', work);
+  /** Notes that a step has passed. Returns whether that is new. */
+  notePassed(step: string): boolean {
+    const key = `${this.#prefix}:passed`;
+    const steps = this.#storage().getItem(key)?.split(',') ?? [];
+    if (steps.includes(step)) return false;
+    this.#storage().setItem(key, [...steps, step].join());
+    return true;
   }
 
-  saveEarlier(versions: readonly EarlierWork[]): void {
-    this.#write('earlier', { versions });
+  /** Returns false if the work does not fit beside the stored versions. */
+  trySaveWork(work: StoredWork): boolean {
+    return this.#tryWrite('work', work);
+  }
+
+  /**
+   * Stores the work, and as many versions as fit beside it. Work that does not fit at all displaces none.
+   *
+   * @param required - Versions that hold the stored work. Unless they fit, that work stays.
+   */
+  save(work: StoredWork, versions: readonly EarlierWork[], required: readonly EarlierWork[]): void {
+    if (this.#tryWrite('earlier', { versions }) && this.trySaveWork(work)) return;
+    this.#write('earlier', { versions: required });
+    try {
+      this.#write('work', work);
+    } finally {
+      for (let count = versions.length; count > 0; count--) {
+        const newest = versions.filter((one, at) => at < count || required.includes(one));
+        if (this.#tryWrite('earlier', { versions: newest })) break;
+      }
+    }
+  }
+
+  #tryWrite(name: string, data: object): boolean {
+    try {
+      this.#write(name, data);
+      return true;
+    } catch {
+      return false;
+    }
   }
 
   #write(name: string, data: object): void {
@@ -110,6 +153,15 @@ function recordIn(text: string): Record<string, unknown> {
   } catch {
     return {};
   }
+}
+
+function isVersion(value: unknown): value is EarlierWork {
+  if (!isRecord(value)) return false;
+  return isTime(value['time']) && typeof value['reason'] === 'string' && isFiles(value['files']);
+}
+
+function isTime(value: unknown): value is number {
+  return typeof value === 'number' && !Number.isNaN(new Date(value).getTime());
 }
 
 function isFiles(value: unknown): value is SourceFiles {

@@ -1,46 +1,11 @@
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import type { SourceFiles } from '../lab-site.ts';
-import { Work, type WorkWindow } from './work.ts';
+import { FakeBrowser, SKELETON } from './browser.test-helper.ts';
+import type { Work } from './work.ts';
 import { WorkError } from './work-error.ts';
 
-const SKELETON = { 'raft.ts': 'raft\n', 'log.ts': 'log\n', 'term.ts': 'term\n' };
-const CONTRACT = { 'contract/index.ts': 'types\n', 'contract/raft.ts': 'handlers\n' };
-
-/** One browser with one storage. Events reach its tabs only when a test sends them. */
-class FakeBrowser {
-  readonly items = new Map<string, string>();
-  readonly #events = new EventTarget();
-  /** The largest item that fits, in characters. */
-  room = Infinity;
-  isDenied = false;
-
-  open(skeleton: SourceFiles = SKELETON, pathname = '/course/lab.html'): Work {
-    const check = (length: number): void => {
-      if (this.isDenied || length > this.room) throw new DOMException('no room');
-    };
-    const page: WorkWindow = {
-      location: { pathname },
-      addEventListener: this.#events.addEventListener.bind(this.#events),
-      localStorage: {
-        getItem: (key) => {
-          check(0);
-          return this.items.get(key) ?? null;
-        },
-        setItem: (key, text) => {
-          check(text.length);
-          this.items.set(key, text);
-        },
-      },
-    };
-    return new Work({ skeleton, contract: CONTRACT }, page);
-  }
-
-  /** Returns false if a tab prevents the event. */
-  send(type: string): boolean {
-    return this.#events.dispatchEvent(new Event(type, { cancelable: true }));
-  }
-}
+const VISIT = expect.objectContaining({ reason: 'At the start of a visit' });
 
 function zipOf(files: Readonly<Record<string, string | Uint8Array>>): File {
   const entries = Object.entries(files).map(([path, content]) => [
@@ -88,7 +53,7 @@ describe('the storage', () => {
     );
     const { files, earlier } = browser.open({ 'raft.ts': 'b' });
     expect(files.value).toEqual({ 'raft.ts': 'a' });
-    expect(earlier.value).toEqual([{ time: 5, reason: 'r', files: { 'raft.ts': 'c' } }]);
+    expect(earlier.value).toEqual([VISIT, { time: 5, reason: 'r', files: { 'raft.ts': 'c' } }]);
   });
 
   it('combines the changes of two tabs, and keeps both versions of one file', () => {
@@ -103,7 +68,7 @@ describe('the storage', () => {
     one.write('log.ts', 'first');
     other.write('log.ts', 'second');
     const { files, earlier } = browser.open();
-    expect([files.value['log.ts'], earlier.value[0]?.files['log.ts']]).toEqual(['second', 'first']);
+    expect([files.value['log.ts'], earlier.value[1]?.files['log.ts']]).toEqual(['second', 'first']);
     expect(other.notice.value).toContain('Another tab');
   });
 
@@ -131,7 +96,7 @@ describe('the storage', () => {
     expect(work.notice.value).toBeNull();
     const { files, earlier } = browser.open();
     expect(files.value).toEqual({ ...SKELETON, 'term.ts': 'mine' });
-    expect(earlier.value[0]?.files['log.ts']).toHaveLength(500);
+    expect(earlier.value[1]?.files['log.ts']).toHaveLength(500);
   });
 
   it.each([
@@ -156,7 +121,7 @@ describe('the storage', () => {
     expect(notice.value).toContain(
       'Updated: raft.ts, term.ts, kv.ts. Kept as you wrote it: log.ts.',
     );
-    expect(earlier.value[0]?.files).toEqual({ ...SKELETON, 'log.ts': 'mine' });
+    expect(earlier.value[1]?.files).toEqual({ ...SKELETON, 'log.ts': 'mine' });
     old.write('log.ts', 'more');
     const again = browser.open(newer);
     expect([again.files.value, again.notice.value]).toEqual([{ ...newer, 'log.ts': 'more' }, null]);
@@ -205,7 +170,7 @@ describe('loading', () => {
     expect([work.downloaded.value, work.needsDownload.value]).toEqual([null, false]);
     work.write('log.ts', 'mine');
     expect(work.needsDownload.value).toBe(true);
-    await work.download();
+    work.download();
     browser.send('storage');
     for (const one of [work, other, browser.open()]) {
       expect(one.downloaded.value?.time).toEqual(expect.any(Number));
@@ -222,7 +187,7 @@ describe('loading', () => {
     expect([work.downloaded.value, work.notice.value]).toEqual([null, null]);
     browser.room = 0;
     work.write('log.ts', 'mine');
-    expect((await work.download()).name).toBe('raft.zip');
+    expect(work.download().name).toBe('raft.zip');
   });
 
   it('gives back a download, and keeps the work that it replaces', async () => {
@@ -337,8 +302,15 @@ describe('the service of lab 3', () => {
 
   it('joins the work without a remark, and stays in a visit without lab 3', () => {
     const browser = new FakeBrowser();
-    for (const work of [begun(browser), browser.open()]) {
-      expect([work.files.value, work.notice.value, work.earlier.value]).toEqual([MINE, null, []]);
+    for (const [work, earlier] of [
+      [begun(browser), []],
+      [browser.open(), [VISIT]],
+    ] as const) {
+      expect([work.files.value, work.notice.value, work.earlier.value]).toEqual([
+        MINE,
+        null,
+        earlier,
+      ]);
     }
     browser.isDenied = true;
     expect(begun(browser).files.value).toEqual(MINE);

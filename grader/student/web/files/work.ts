@@ -1,13 +1,11 @@
-/**
- * The student's files. Each change is stored at once. Work that a change replaces as a whole is kept as an earlier
- * version.
- */
+/** The student's files. Each change is stored at once, and a change that could lose work leaves an earlier version. */
 
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Feature } from '../../../run/lab.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../../../run/lab.ts';
 import { counted } from '../../../run/report/words.ts';
 import type { LabSiteData, SourceFiles } from '../lab-site.ts';
+import { zipWork } from './download.ts';
 import {
   featureOfLayer,
   filesWhere,
@@ -17,12 +15,17 @@ import {
   moduleIn,
   nameProblem,
 } from './file-names.ts';
+import { AUTOMATIC, automaticReasonOf, isLargeDeletion, newestOf } from './history.ts';
 import { changedPaths, merged } from './merge.ts';
 import { WorkError } from './work-error.ts';
-import { type DownloadedWork, type EarlierWork, NewerFormat, WorkStore } from './work-store.ts';
-
-/** The number of earlier versions. A browser stores about 5 MB for a site. */
-const EARLIER_MAX = 20;
+import {
+  type DownloadedWork,
+  type EarlierWork,
+  NewerFormat,
+  type StorageWindow,
+  type StoredWork,
+  WorkStore,
+} from './work-store.ts';
 
 const NOTICES = {
   unsaved:
@@ -34,11 +37,7 @@ const NOTICES = {
   conflict: 'Another tab has changed the same file. Its version is among the earlier versions.',
 } as const;
 
-/** The window of the page. Tests have their own. */
-export type WorkWindow = Pick<Window, 'addEventListener'> & {
-  readonly localStorage: Pick<Storage, 'getItem' | 'setItem'>;
-  readonly location: Pick<Location, 'pathname'>;
-};
+export type WorkWindow = StorageWindow & Pick<Window, 'addEventListener'>;
 
 export class Work {
   readonly #files = signal<SourceFiles>({});
@@ -69,7 +68,9 @@ export class Work {
   /** The files as this tab last saw them in the storage. */
   #stored: SourceFiles;
   /** The earlier versions that are not stored yet. */
-  #replaced: readonly EarlierWork[] = [];
+  #unstored: readonly EarlierWork[] = [];
+  /** The files before the last edits, if all of those have shortened one file. */
+  #deleting: { readonly path: string; readonly files: SourceFiles } | null = null;
   /** The notice for the rest of this visit. */
   #remark: string | null = null;
   /** False until the stored work has been compared with this site's skeleton. */
@@ -77,13 +78,11 @@ export class Work {
 
   constructor(site: Pick<LabSiteData, 'skeleton' | 'contract'>, page: WorkWindow = window) {
     this.#site = site;
-    this.#store = new WorkStore(
-      () => page.localStorage,
-      page.location.pathname.replace(/[^/]*$/, ''),
-    );
+    this.#store = new WorkStore(page);
     this.#stored = site.skeleton;
     this.#skeleton = site.skeleton;
     this.#change(site.skeleton);
+    this.#keepVisit();
     // A page that comes back from the browser's history has missed the events of other tabs.
     for (const event of ['storage', 'pageshow']) {
       page.addEventListener(event, () => this.#change(this.#files.peek(), true));
@@ -130,7 +129,28 @@ export class Work {
   }
 
   write(path: string, text: string): void {
-    if (this.#files.peek()[path] !== text) this.#change({ ...this.#files.peek(), [path]: text });
+    const files = this.#files.peek();
+    if (files[path] === text) return;
+    // A key that is held down deletes as much as one slip, so deletions in a row add up.
+    const before = this.#deleting?.path === path ? this.#deleting.files : files;
+    const isLarge = (after = ''): boolean => isLargeDeletion(before[path] ?? '', after);
+    const reason = `${AUTOMATIC.deletion} in ${path}`;
+    if (isLargeDeletion(files[path] ?? '', text)) this.#keepOwn(files, reason);
+    else if (isLarge(text) && !isLarge(files[path])) this.#keepOwn(before, reason);
+    this.#change({ ...files, [path]: text });
+    if (text.length < (files[path]?.length ?? 0)) this.#deleting = { path, files: before };
+  }
+
+  /** Keeps the files with which a step has passed, if it has never passed before. */
+  notePassed(files: SourceFiles, lab: string, step: number): void {
+    try {
+      if (!this.#store.notePassed(`${lab} ${step}`)) return;
+    } catch {
+      // A storage without room for this note has none for a version.
+      return;
+    }
+    this.#keepOwn(files, `${AUTOMATIC.step} ${step} of lab ${lab}`);
+    this.#change(this.#files.peek());
   }
 
   /** @throws WorkError if the name is taken, or cannot be that of a file. */
@@ -167,7 +187,7 @@ export class Work {
   async load(picked: readonly File[], shown: SourceFiles = {}): Promise<string> {
     const [first] = picked;
     if (first === undefined) throw new WorkError('Nothing was loaded: no file was picked.');
-    const { looseFiles, raftInZip } = await loadTransfer();
+    const { looseFiles, raftInZip } = await loadReaders();
     const isZip = picked.length === 1 && /\.zip$/i.test(first.name);
     const { files, leftOut } = isZip
       ? await raftInZip(first, this.#skeleton)
@@ -184,13 +204,8 @@ export class Work {
     ].join(' ');
   }
 
-  /**
-   * The zip file to hand in. It has the contract, so that an editor finds the types, and no examples of a handout.
-   *
-   * @throws WorkError
-   */
-  async download(): Promise<File> {
-    const { zipFile } = await loadTransfer();
+  /** The zip file to hand in. It has the contract, so that an editor finds the types, and no examples of a handout. */
+  download(): File {
     const downloaded = { time: Date.now(), files: this.#files.peek() };
     this.#downloaded.value = downloaded;
     try {
@@ -199,7 +214,7 @@ export class Work {
       // A full storage must not prevent the download.
     }
     const mine = filesWhere(this.#files.peek(), (path) => !isTla(path) || moduleIn(path) === path);
-    return zipFile('raft.zip', { ...mine, ...this.#site.contract });
+    return zipWork({ ...mine, ...this.#site.contract });
   }
 
   /** The files that the work has besides those of a zip file. */
@@ -228,9 +243,21 @@ export class Work {
     return isWork;
   }
 
+  #keepVisit(): void {
+    const files = this.#files.peek();
+    if (this.#earlier.peek().some((one) => changedPaths(one.files, files).length === 0)) return;
+    this.#keepOwn(files, AUTOMATIC.visit);
+    this.#change(files);
+  }
+
+  /** Keeps a version, unless it is only the skeleton. */
+  #keepOwn(files: SourceFiles, reason: string): void {
+    if (changedPaths(files, this.#skeleton).length > 0) this.#keep(files, reason);
+  }
+
   #keep(files: SourceFiles, reason: string): void {
-    this.#replaced = newestOf([{ time: Date.now(), reason, files }, ...this.#replaced]);
-    this.#earlier.value = newestOf([...this.#replaced, ...this.#earlier.peek()]);
+    this.#unstored = newestOf([{ time: Date.now(), reason, files }, ...this.#unstored]);
+    this.#earlier.value = newestOf([...this.#unstored, ...this.#earlier.peek()]);
   }
 
   /** @param readsEarlier - False for a keystroke, which must be fast. */
@@ -247,7 +274,9 @@ export class Work {
   }
 
   #show(files: SourceFiles): void {
-    if (changedPaths(this.#files.peek(), files).length > 0) this.#files.value = files;
+    if (changedPaths(this.#files.peek(), files).length === 0) return;
+    this.#files.value = files;
+    this.#deleting = null;
   }
 
   /** Takes the changes of other tabs from the storage, and stores those of this tab. */
@@ -262,18 +291,22 @@ export class Work {
     this.#stored = theirs;
     this.#show(files);
     const skeleton = this.#skeletonAfterUpdate(stored?.skeleton ?? this.#site.skeleton);
-    // The earlier versions go first. If they do not fit, the storage keeps the work that they hold.
-    if (readsEarlier || this.#replaced.length > 0) {
-      this.#earlier.value = newestOf([...this.#replaced, ...this.#store.earlier()]);
-      if (this.#replaced.length > 0) this.#store.saveEarlier(this.#earlier.peek());
-      this.#replaced = [];
-    }
+    if (readsEarlier) this.#earlier.value = newestOf([...this.#unstored, ...this.#store.earlier()]);
     if (readsEarlier) this.#downloaded.value = this.#store.downloaded() ?? this.#downloaded.peek();
     const work = { files: this.#files.peek(), skeleton };
     const isNew = stored === null || changedPaths(stored.skeleton, skeleton).length > 0;
-    if (isNew || changedPaths(theirs, work.files).length > 0) this.#store.saveWork(work);
+    const isChanged = isNew || changedPaths(theirs, work.files).length > 0;
+    if (this.#unstored.length > 0 || (isChanged && !this.#store.trySaveWork(work)))
+      this.#saveWithVersions(work);
     this.#stored = work.files;
     this.#isUpToDate = true;
+  }
+
+  #saveWithVersions(work: StoredWork): void {
+    const required = this.#unstored.filter((one) => automaticReasonOf(one) === undefined);
+    this.#store.save(work, newestOf([...this.#unstored, ...this.#store.earlier()]), required);
+    this.#unstored = [];
+    this.#earlier.value = this.#store.earlier();
   }
 
   /** Gives the files that the student has not touched their text in a changed skeleton, once in a visit. */
@@ -300,17 +333,10 @@ export class Work {
 }
 
 /** @throws WorkError */
-export function loadTransfer(): Promise<typeof import('./transfer.ts')> {
-  return import('./transfer.ts').catch(() => {
+function loadReaders(): Promise<typeof import('./picked-files.ts')> {
+  return import('./picked-files.ts').catch(() => {
     throw new WorkError(
       'The part of the page for zip files cannot be loaded. Check your connection, and reload the page.',
     );
   });
-}
-
-/** The first versions, each only once. */
-function newestOf(versions: readonly EarlierWork[]): readonly EarlierWork[] {
-  const isFirst = ({ files }: EarlierWork, at: number): boolean =>
-    versions.findIndex((one) => changedPaths(one.files, files).length === 0) === at;
-  return versions.filter(isFirst).slice(0, EARLIER_MAX);
 }

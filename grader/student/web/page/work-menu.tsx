@@ -51,10 +51,15 @@ export function WorkMenu({ bench }: BenchProps) {
         <MenuChoice onChoose={ask(true)}>Reset to the skeleton…</MenuChoice>
         {work.earlier.value.length > 0 && [
           <hr key="line" />,
-          <p key="title">Go back to an earlier version</p>,
+          <p key="title">
+            Go back to an earlier version. Your present work is kept as another one.
+          </p>,
         ]}
         {work.earlier.value.map((version) => (
-          <MenuChoice key={version.time} onChoose={() => replace(() => restore(version))}>
+          <MenuChoice
+            key={`${version.time} ${version.reason}`}
+            onChoose={() => replace(() => restore(version))}
+          >
             {visible(version.reason)} <small>{TIME.format(version.time)}</small>
           </MenuChoice>
         ))}

@@ -1,10 +1,8 @@
 /** Says where the work is, and when it was last downloaded. A browser can delete it, so the page asks for a copy. */
-import { complaintOf } from './dialogs.tsx';
+import { saveFile } from '../files/download.ts';
 import type { BenchProps, Workbench } from './workbench.ts';
 
 export const TIME = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
-/** The time that a browser gets to begin a download, in milliseconds. */
-const DOWNLOAD_MAX = 60_000;
 
 export function WorkStatus({ bench }: BenchProps) {
   return (
@@ -26,13 +24,6 @@ export function lastDownloadText({ work }: Workbench): string {
   return `${state} ${TIME.format(last.time)}.`;
 }
 
-export async function download(bench: Workbench): Promise<void> {
-  try {
-    const file = await bench.work.download();
-    const href = URL.createObjectURL(file);
-    Object.assign(document.createElement('a'), { href, download: file.name }).click();
-    setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MAX);
-  } catch (error) {
-    bench.message.value = complaintOf(error);
-  }
+export function download({ work }: Workbench): void {
+  saveFile(work.download());
 }
