@@ -33,6 +33,10 @@ export interface LabVisit {
   readonly requested: readonly string[];
   /** The errors that the page has not caught. */
   readonly errors: readonly string[];
+  /** Those errors, the errors of the console, and the failed requests, also of the service worker. */
+  readonly problems: readonly string[];
+  /** The server never answers a request for these paths. */
+  readonly stalled: Set<string>;
   goOffline(): void;
   close(): Promise<void>;
 }
@@ -45,10 +49,13 @@ export interface LabVisit {
 export async function visitLab(browser: Browser, cores = 2, course?: Course): Promise<LabVisit> {
   const requested: string[] = [];
   const errors: string[] = [];
+  const problems: string[] = [];
   const server = createServer(({ url = '' }, response) => {
     const path = decodeURIComponent(url.slice(FOLDER.length + 1));
     const content = visit.files.get(path);
     requested.push(path);
+    if (visit.stalled.has(path)) return;
+    if (content === undefined) problems.push(`${path}: status 404`);
     const headers = {
       'content-type': TYPES[extname(path)] ?? 'text/plain',
       'cache-control': 'no-store',
@@ -65,6 +72,8 @@ export async function visitLab(browser: Browser, cores = 2, course?: Course): Pr
     files: await (course === undefined ? builtPage() : labFiles(course).then(withServiceWorker)),
     requested,
     errors,
+    problems,
+    stalled: new Set(),
     goOffline: () => server.close().closeAllConnections(),
     async close() {
       await context.close();
@@ -72,6 +81,9 @@ export async function visitLab(browser: Browser, cores = 2, course?: Course): Pr
     },
   };
   visit.page.on('pageerror', ({ message }) => errors.push(message));
+  visit.page.on('pageerror', ({ stack, message }) => problems.push(stack ?? message));
+  context.on('console', (one) => one.type() === 'error' && problems.push(one.text()));
+  context.on('requestfailed', (one) => problems.push(`${one.url()}: ${one.failure()?.errorText}`));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   await visit.page.goto(`${addressOf(server)}${FOLDER}lab.html`);
   return visit;

@@ -44,6 +44,7 @@ self.addEventListener('fetch', (event) => {
 });
 
 async function install(): Promise<void> {
+  const isNew = !(await caches.has(CACHE));
   const cache = await caches.open(CACHE);
   const stored = Object.entries(files).map(async ([name, hash]) => {
     // Some hosts add scripts to pages. Any other difference means that the site is being replaced.
@@ -53,7 +54,13 @@ async function install(): Promise<void> {
     // A copy, because a browser refuses a redirected response for a page.
     await cache.put(name, new Response(response.body, response));
   });
-  await Promise.all(stored);
+  try {
+    await Promise.all(stored);
+  } catch (error) {
+    // Otherwise the next `activate` would keep this cache instead of the one in use.
+    if (isNew) await caches.delete(CACHE);
+    throw error;
+  }
   await self.skipWaiting();
 }
 
@@ -64,7 +71,12 @@ async function activate(): Promise<void> {
   await self.clients.claim();
 }
 
+/** A damaged cache must not lock the student out. */
 async function answer(name: string, request: Request): Promise<Response> {
+  return (await cached(name).catch(() => undefined)) ?? (await fetch(request));
+}
+
+async function cached(name: string): Promise<Response | undefined> {
   const own = await caches.match(name, { cacheName: CACHE, ignoreVary: true });
-  return own ?? (await caches.match(name, { ignoreVary: true })) ?? (await fetch(request));
+  return own ?? (await caches.match(name, { ignoreVary: true }));
 }

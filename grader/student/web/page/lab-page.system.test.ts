@@ -1,5 +1,5 @@
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { openBrowser } from '../../../cli/common/browser.ts';
 import { webHandouts } from '../../../publish/site/lab-handouts.ts';
 import {
@@ -15,7 +15,6 @@ import {
   visitLab,
   withoutTypes,
 } from '../lab-page.test-helper.ts';
-import { LAB_FILES } from '../lab-site.ts';
 import { SITE } from '../site.test-helper.ts';
 
 const MARKUP = '<img src=x onerror=alert(1)>';
@@ -57,9 +56,8 @@ withBrowser('the editor and the reports of the lab page', () => {
       browser = await openBrowser();
       visit = await visitLab(browser, 1);
       ({ page } = visit);
-      // Other tests have the service worker. Here it would install, and take over, in the middle of any test.
-      visit.files = new Map([...visit.files].filter(([path]) => path !== LAB_FILES.serviceWorker));
     });
+    beforeEach(({ onTestFailed }) => onTestFailed(() => console.error(visit.problems.join('\n'))));
     afterEach(() => expect(visit.errors).toEqual([]));
     afterAll(async () => {
       await visit.close();
@@ -264,6 +262,20 @@ withBrowser('the editor and the reports of the lab page', () => {
       await button(/^Before removing stubs/).click();
       await tab('stubs.ts').waitFor();
       await pointsOn(page);
+    });
+
+    it('has a version from the first pass of a step, and restores a file after a slip and a reload', async () => {
+      await typeFile(page, 'raft.ts', 's');
+      await page.reload();
+      await button('My work').click();
+      await button(/^After passing step 1 of lab 2A/).waitFor();
+      await button(/^Before a large deletion in raft/)
+        .first()
+        .click();
+      await page.getByText(/^You have the version of/).waitFor();
+      await pointsOn(page);
+      await tab('raft.ts').click();
+      await line('raft as stubs').waitFor();
     });
 
     it('shows one part at a time on a phone', async () => {

@@ -19,16 +19,12 @@ const PANES = [
 ] as const;
 
 const app = document.getElementById('app') as HTMLElement;
-const site = await loadLabSite().catch(giveUp);
+// `start-guard.ts` reports any error before the page is drawn.
+const site = await loadLabSite();
 const bench = new Workbench(site);
-await bench.begin(bench.labWith(labInAddress())).catch(giveUp);
+await bench.begin(bench.labWith(labInAddress()));
 const types = new TypesClient();
 const offline = keepOffline();
-
-function giveUp(error: unknown): never {
-  app.textContent = 'The lab cannot be loaded. Check your connection, and reload the page.';
-  throw error;
-}
 
 function labInAddress(): string {
   return location.hash.slice(1).toUpperCase();

@@ -1,0 +1,67 @@
+/**
+ * Watches the start of the lab page. If the lab does not appear, it says why, and offers the stored work. This script
+ * stands in the page's HTML, so it needs no request.
+ */
+import { saveFile, zipWork } from '../files/download.ts';
+import { WorkStore } from '../files/work-store.ts';
+
+/** After this time, a request may have stalled. The lab can still start later. */
+const START_MS = 8_000;
+
+const app = document.getElementById('app') as HTMLElement;
+const notice = document.createElement('div');
+notice.setAttribute('role', 'alert');
+notice.style.cssText =
+  'display: grid; gap: 1rem; justify-items: start; max-width: 42rem; padding: 2rem; font-family: system-ui; overflow-wrap: anywhere';
+/** A lab without its styles starts, but is hard to use. */
+let hasStyles = true;
+
+// The error of a script or a style sheet does not bubble.
+addEventListener('error', onError, { capture: true });
+setTimeout(() => notice.isConnected || show('The lab takes unusually long to load.'), START_MS);
+new MutationObserver(() => hasStyles && notice.remove()).observe(app, { childList: true });
+
+function onError({ target, message }: ErrorEvent): void {
+  if (app.hasChildNodes()) return;
+  hasStyles &&= !(target instanceof HTMLLinkElement);
+  const cause = target === window ? message : 'one of its files did not arrive';
+  show(`The lab cannot be loaded: ${cause}.`);
+  // The HTTP cache may mix two versions of the site, and a reload alone would use it again.
+  for (const { name } of performance.getEntriesByType('resource')) {
+    fetch(name, { cache: 'reload' })
+      .then((response) => response.blob())
+      .catch(() => {});
+  }
+}
+
+function show(problem: string): void {
+  if (app.hasChildNodes()) return;
+  const file = storedWork();
+  notice.replaceChildren();
+  add('b', problem);
+  add('div', 'Check your connection, and reload the page.');
+  if (file !== null) {
+    add(
+      'div',
+      'Your work is still in this browser. Clearing the data of this site would delete it.',
+    );
+    add('button', 'Download my work').onclick = () => saveFile(storedWork() ?? file);
+  }
+  app.before(notice);
+}
+
+function add(tag: string, textContent: string): HTMLElement {
+  return notice.appendChild(Object.assign(document.createElement(tag), { textContent }));
+}
+
+/** The work as a zip, or as it is stored if this page cannot read it; `null` if there is none. */
+function storedWork(): File | null {
+  try {
+    const work = new WorkStore(window).peekWork();
+    if (work === '') return null;
+    return typeof work === 'string' ? new File([work], 'raft.json') : zipWork(work);
+  } catch {
+    // The browser denies the storage.
+    return null;
+  }
+}
