@@ -1,17 +1,12 @@
 /** A scenario that has not passed: its verdict, the report of a failure, its picture and its hints. */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { isSafetyRule } from '../../../checkers/harmless.ts';
 import type { ScenarioGrade } from '../../../run/points.ts';
-import {
-  type FailureDetails,
-  failureText,
-  headlineOf,
-  inFull,
-  reportParts,
-} from '../../../run/report/failure-text.ts';
-import { FAULTY_MARK, isPreformatted } from '../../../run/report/key-steps.ts';
+import { type FailureDetails, headlineOf, reportParts } from '../../../run/report/failure-text.ts';
 import type { Flight } from '../../../viewer/recorder/flight.ts';
 import { LinkedText } from './linked-text.tsx';
+import { ReportDetails } from './report-details.tsx';
 import { ViewerDialog } from './viewer-dialog.tsx';
 import type { BenchProps } from './workbench.ts';
 
@@ -74,7 +69,7 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
           )}
         </p>
       )}
-      {failure !== null && <Details bench={bench} failure={failure} />}
+      {failure !== null && <ReportDetails bench={bench} failure={failure} />}
     </>
   );
 }
@@ -101,41 +96,13 @@ function Verdict({ bench, grade, failure }: Omit<ReportProps, 'flight'>) {
   if (run === null) return null;
   const text = <LinkedText bench={bench} text={run.text} />;
   if (run.verdict === 'not written yet') return <h2>Next, write {text}</h2>;
+  const mark = isSafetyRule(run.rule) ? '✗ Unsafe:' : '✗';
   const [headline = headlineOf(run)] = failure === null ? [] : reportParts(failure).lead;
   return (
-    <h2 class="failed">
-      ✗ <LinkedText bench={bench} text={headline} />
+    <h2 class={run.isExcused ? 'habit' : 'failed'}>
+      {run.isExcused ? '! Habit:' : mark} <LinkedText bench={bench} text={headline} />
     </h2>
   );
-}
-
-/** The report of the terminal, without its headline and its commands. The button "Hint" has the story. */
-function Details({ bench, failure }: BenchProps & { readonly failure: FailureDetails }) {
-  const isFull = useSignal(false);
-  const shown = isFull.value ? inFull(failure) : { ...failure, about: '' };
-  const [, ...lines] = failureText({ ...shown, replay: null });
-  const toggle = (): void => {
-    isFull.value = !isFull.value;
-  };
-  return (
-    <div class="details">
-      {lines.map((line, at) => (
-        <p key={at} class={classOfLine(line)}>
-          <LinkedText bench={bench} text={line} />
-        </p>
-      ))}
-      {(failure.keySteps ?? []).length > 0 && (
-        <button type="button" onClick={toggle}>
-          {isFull.value ? 'Show the short report' : 'Show the full report'}
-        </button>
-      )}
-    </div>
-  );
-}
-
-function classOfLine(line: string): string {
-  if (line.startsWith(FAULTY_MARK)) return 'fixed faulty';
-  return isPreformatted(line) ? 'fixed' : '';
 }
 
 function HintStage({ bench, stage }: BenchProps & { readonly stage: readonly string[] }) {

@@ -7,7 +7,7 @@ import { promisedText } from '../../round/first-steps.ts';
 import { gradesOf, isPassed, type LabResults, labGradeOf } from '../../round/results.ts';
 import type { BenchProps } from './workbench.ts';
 
-const MARKS = { passed: '✓', failed: '✗', open: '○' } as const;
+const MARKS = { passed: '✓', failed: '✗', habit: '!', open: '○' } as const;
 
 /** The state of a scenario, a step or a lab. A stub is work that lies ahead, and no failure. */
 export function standingOf(
@@ -17,9 +17,9 @@ export function standingOf(
   if (results === null) return 'open';
   if (isPassed(part, results)) return 'passed';
   const harmless = ['passed', 'not written yet', 'not judged'];
-  return gradesOf(part, results).every(({ verdict }) => harmless.includes(verdict))
-    ? 'open'
-    : 'failed';
+  const failed = gradesOf(part, results).filter(({ verdict }) => !harmless.includes(verdict));
+  if (failed.length === 0) return 'open';
+  return failed.every(({ failure }) => failure?.isExcused) ? 'habit' : 'failed';
 }
 
 export function ScenarioList({ bench, scenarios }: BenchProps & Pick<Lab, 'scenarios'>) {
@@ -46,8 +46,8 @@ export function ScenarioList({ bench, scenarios }: BenchProps & Pick<Lab, 'scena
               </span>
               <span>
                 <b>{id}</b> {title}
-                {grade !== undefined && standing === 'failed' && (
-                  <small class="failed">{visible(briefly(grade))}</small>
+                {grade !== undefined && (standing === 'failed' || standing === 'habit') && (
+                  <small class={standing}>{visible(briefly(grade))}</small>
                 )}
                 {grade?.measured && <small class="passed">{visible(grade.measured)}</small>}
                 {promised !== null && <small class="passed">{promised}</small>}
