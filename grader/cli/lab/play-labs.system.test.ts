@@ -23,37 +23,23 @@ describe('a lab', () => {
       Lab 2B Log replication — skeleton
 
       2B.14 new-term-deletes-nothing: A new term alone deletes no entry
-        Rule broken: A vote goes only to a candidate whose log is at least as up to date as the voter's.
-        (§5.4.1, Figure 2 "RequestVote RPC, receiver 2"; up-to-date-votes)
-        Verdict: wrong: s1 voted for s3 in term 3, but the log of s3 is older. Last entries: s3 (none), s1
-        (index 3, term 1).
-        Event #5 made its RequestVoteResponse at election.ts:101.
-        Its field \`voteGranted\` comes from election.ts:93.
-        The event ran election.ts:86-106 term.ts:32-91 configuration.ts:33-49,120-122 log.ts:32-48,141-144
-        arrays.ts:39-42,64 timing.ts:27-28
-        Seed 1 failed after 0.003 s of virtual time, in handleRequestVoteRequest on s1.
-        Failed with all 3 seeds.
-        The shortest run that breaks this rule: 4 steps
-          #1: s1 starts
-          #2: s5 (played by the test) sends AppendEntriesRequest to s1 (term 1, prev 0, entries 1–3 of term 1,
-                  commit 0)
-          #3: s1 (follower, term 0) gets AppendEntriesRequest from s5 (term 1, prev 0, entries 1–3 of term 1,
-                  commit 0)
-              currentTerm: 0 → 1; leaderId: null → s5; log now 1–3 (new: entries 1–3 of term 1)
-              persists term 1, no vote, log 1–3; sends AppendEntriesResponse to s5 (term 1, success, match 3)
-          #4: s3 (played by the test) sends RequestVoteRequest to s1 (term 3, last entry 0)
-          #5: s1 (follower, term 1) gets RequestVoteRequest from s3 (term 3, last entry 0)
+        s1 voted for s3 in term 3, but the log of s3 is older. Last entries: s3 (none), s1 (index 3, term
+        1).
+        Look at log.ts:144 (isUpToDate) and election.ts:93, where #5 made its RequestVoteResponse.
+        Rule: A vote goes only to a candidate whose log is at least as up to date as the voter's. (§5.4.1,
+        Figure 2 "RequestVote RPC, receiver 2")
+
+        The steps that matter:
+          #3: s1 gets entries 1–3 of term 1 from s5, enters term 1, and accepts
+        > #5: s1 (follower, term 1) gets RequestVoteRequest from s3 (term 3, last entry 0)
               currentTerm: 1 → 3; votedFor: null → s3; leaderId: s5 → null
-              persists term 3, vote for s3, log 1–3; sends RequestVoteResponse to s3 (term 3, granted)
-          wrong: s1 voted for s3 in term 3, but the log of s3 is older. Last entries: s3 (none), s1 (index 3,
-                  term 1).
-        The servers at the end of this run:
-          server  role      term  vote  commitIndex  timers    log
-          s1      follower  3     s3    0            election  1–3 (terms 1, 1, 1)
-        A violation of this rule is unsafe, so it caps your points. The winner can lack a committed entry,
-        and deletes it from the other logs.
-        About this scenario: npx raft-lab hint 2B.14
-        Play it again:
+              persists term 3, vote for s3, log 1–3; sets the election timer to 195 ms
+              sends RequestVoteResponse to s3 (term 3, granted)
+
+        Event #5 ran election.ts:86-106 term.ts:32-91 configuration.ts:33-49,120-122 log.ts:32-48,141-144
+        arrays.ts:39-42,64 timing.ts:27-28
+        Verdict: wrong (up-to-date-votes). This is unsafe, so it caps your points.
+        Failed with all 3 seeds. Play it again:
           npx raft-lab grade skeleton --scenario 2B.14 --seed 1 --seeds 1 --trace trace.jsonl
         See it in your browser: out/2B.14.html
 
@@ -170,13 +156,10 @@ describe('saved schedules', () => {
       0 of 1 saved schedule passed.
 
       schedules/two-votes.json saved-run: A run that failed before must not fail again
-        Rule broken: Each server votes for at most one candidate in a given term. (§5.2;
-        one-vote-per-term)
-        Verdict: wrong: s1 voted for s3 in term 1, but had already voted for s2 in that term
-        Event #5 made its RequestVoteResponse at election.ts:101.
-        Its field \`voteGranted\` comes from election.ts:93.
-        The event ran election.ts:86-106 term.ts:32,59-91 configuration.ts:33-49,120-122
-        log.ts:32-48,141-149 arrays.ts:39-42 timing.ts:27-28
+        s1 voted for s3 in term 1, but had already voted for s2 in that term.
+        Look at election.ts:93, where #5 made its RequestVoteResponse.
+        Rule: Each server votes for at most one candidate in a given term. (§5.2)
+
         The saved run that breaks this rule: 4 steps
           #1: s1 starts
           #2: s2 (played by the test) sends RequestVoteRequest to s1 (term 1, last entry 0)
@@ -184,13 +167,19 @@ describe('saved schedules', () => {
               currentTerm: 0 → 1; votedFor: null → s2
               persists term 1, vote for s2, log empty; sends RequestVoteResponse to s2 (term 1, granted)
           #4: s3 (played by the test) sends RequestVoteRequest to s1 (term 1, last entry 0)
-          #5: s1 (follower, term 1) gets RequestVoteRequest from s3 (term 1, last entry 0)
+        > #5: s1 (follower, term 1) gets RequestVoteRequest from s3 (term 1, last entry 0)
               votedFor: s2 → s3
               persists term 1, vote for s3, log empty; sends RequestVoteResponse to s3 (term 1, granted)
-          wrong: s1 voted for s3 in term 1, but had already voted for s2 in that term. See #3.
+          Compare the last step with #3.
         The servers at the end of this run:
           server  role      term  vote  commitIndex  timers    log
           s1      follower  1     s3    0            election  empty
+
+        Event #5 ran election.ts:86-106 term.ts:32,59-91 configuration.ts:33-49,120-122
+        log.ts:32-48,141-149 arrays.ts:39-42 timing.ts:27-28
+        Verdict: wrong (one-vote-per-term). This is unsafe, so it caps your points.
+        Two candidates can both count this server and win the term. They then commit different commands at
+        one index.
         In terms of the specification:
           The specification does not allow event 5, a step of s1:
           Differences from the closest correct result of handleRequestVoteRequest:
@@ -199,8 +188,6 @@ describe('saved schedules', () => {
           Cause: s1 treats this as true, but it is false:
             the server has not voted for another candidate in this term (VoteFree in Raft.tla).
             state.currentTerm = 1, state.votedFor = s2, m.term = 1, m.from = s3
-        A violation of this rule is unsafe, so it caps your points. Two candidates can both count this
-        server and win the term. They then commit different commands at one index.
         See it in your browser: out/schedules-two-votes.html
 
       1 of 1 scenario passed.
