@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { FakeBrowser } from './browser.test-helper.ts';
+import { FakeBrowser } from './storage.test-helper.ts';
 import type { Work } from './work.ts';
 
 const MINE = 'a week of work\n'.repeat(100);

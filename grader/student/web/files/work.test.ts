@@ -1,7 +1,7 @@
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import type { SourceFiles } from '../lab-site.ts';
-import { FakeBrowser, SKELETON } from './browser.test-helper.ts';
+import { FakeBrowser, SKELETON } from './storage.test-helper.ts';
 import type { Work } from './work.ts';
 import { WorkError } from './work-error.ts';
 
