@@ -96,5 +96,7 @@ export async function loadHandoutRest(lab: string): Promise<HandoutRest | undefi
 export async function loadLabSite(): Promise<LabSiteData> {
   const response = await fetch(LAB_FILES.data);
   if (!response.ok) throw new Error(`${LAB_FILES.data} answers with status ${response.status}`);
-  return await response.json();
+  return await response.json().catch(() => {
+    throw new Error(`${LAB_FILES.data} is damaged`);
+  });
 }

@@ -5,9 +5,9 @@ import type { SourceFiles } from '../lab-site.ts';
 /** The time that a browser gets to begin a download, in milliseconds. */
 const DOWNLOAD_MAX = 60_000;
 
-export function zipWork(files: SourceFiles): File {
+export function zipWork(files: SourceFiles, name = 'raft.zip'): File {
   const entries = Object.entries(files).map(([path, text]) => [path, strToU8(text)]);
-  return new File([zipSync(Object.fromEntries(entries))], 'raft.zip', { type: 'application/zip' });
+  return new File([zipSync(Object.fromEntries(entries))], name, { type: 'application/zip' });
 }
 
 export function saveFile(file: File): void {

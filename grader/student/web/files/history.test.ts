@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { FakeBrowser } from './storage.test-helper.ts';
 import type { Work } from './work.ts';
 
-const MINE = 'a week of work\n'.repeat(100);
+const MINE = Array.from({ length: 100 }, (_, at) => `my line ${100_000 + at}\n`).join('');
 const textsOf = (work: Work) => work.earlier.value.map(({ files }) => files['log.ts']);
 
 function begun(text = MINE) {
@@ -30,6 +30,28 @@ it('typing leaves no version, and a visit leaves one', () => {
   expect(textsOf(work)).toEqual([]);
   browser.open();
   expect(textsOf(browser.open())).toEqual([MINE]);
+});
+
+it('indenting and commenting out delete nothing', () => {
+  const { work } = begun();
+  for (const start of ['  ', '// ', '']) work.write('log.ts', MINE.replace(/^/gm, start));
+  expect(textsOf(work)).toEqual([]);
+});
+
+it('in a full storage, no visit displaces the version from before a slip', () => {
+  const { browser, work } = begun();
+  browser.quota = 2_000;
+  work.write('log.ts', 's');
+  for (const text of 'abcde') browser.open().write('term.ts', text);
+  expect(textsOf(browser.open())).toContain(MINE);
+});
+
+it('the copy of the last download gives way to the present work', () => {
+  const { browser, work } = begun();
+  work.download();
+  browser.quota = 3_600;
+  work.write('term.ts', MINE);
+  expect(browser.open().files.value['term.ts']).toBe(MINE);
 });
 
 it('restoring keeps the present work', () => {
@@ -64,7 +86,8 @@ it('a full storage drops the oldest versions, and never the present work', () =>
   expect(textsOf(work).map((text) => text?.[0])).toEqual(['c', 'b']);
   work.write('log.ts', 'd'.repeat(3_500));
   const { files, notice, earlier } = browser.open();
-  expect([files.value['log.ts']?.length, notice.value, earlier.value]).toEqual([3_500, null, []]);
+  expect([files.value['log.ts']?.length, earlier.value]).toEqual([3_500, []]);
+  expect(notice.value).toContain('no room for earlier versions');
 });
 
 it('a paste that can never fit costs no version', () => {

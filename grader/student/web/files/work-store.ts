@@ -101,18 +101,17 @@ export class WorkStore {
   /**
    * Stores the work, and as many versions as fit beside it. Work that does not fit at all displaces none.
    *
-   * @param required - Versions that hold the stored work. Unless they fit, that work stays.
+   * @param lists - Shorter and shorter lists of versions. Unless the last one fits, the stored work stays.
    */
-  save(work: StoredWork, versions: readonly EarlierWork[], required: readonly EarlierWork[]): void {
-    if (this.#tryWrite('earlier', { versions }) && this.trySaveWork(work)) return;
-    this.#write('earlier', { versions: required });
+  save(work: StoredWork, lists: readonly (readonly EarlierWork[])[]): void {
+    if (this.#tryWrite('earlier', { versions: lists[0] }) && this.trySaveWork(work)) return;
+    this.#write('earlier', { versions: lists.at(-1) });
     try {
+      if (this.trySaveWork(work)) return;
+      this.#write('downloaded', {});
       this.#write('work', work);
     } finally {
-      for (let count = versions.length; count > 0; count--) {
-        const newest = versions.filter((one, at) => at < count || required.includes(one));
-        if (this.#tryWrite('earlier', { versions: newest })) break;
-      }
+      lists.some((versions) => this.#tryWrite('earlier', { versions }));
     }
   }
 

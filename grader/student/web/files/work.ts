@@ -15,7 +15,7 @@ import {
   moduleIn,
   nameProblem,
 } from './file-names.ts';
-import { AUTOMATIC, automaticReasonOf, isLargeDeletion, newestOf } from './history.ts';
+import { AUTOMATIC, fewerAndFewer, isLargeDeletion, newestOf } from './history.ts';
 import { changedPaths, merged } from './merge.ts';
 import { WorkError } from './work-error.ts';
 import {
@@ -34,6 +34,7 @@ const NOTICES = {
     'Your changes are not saved, because a newer version of this page has stored your work. Download your changes, and reload.',
   damaged:
     'The work in this browser was damaged. Restore an earlier version, or load your last download.',
+  full: "Your work is saved, but this browser's storage has no room for earlier versions. Download a copy.",
   conflict: 'Another tab has changed the same file. Its version is among the earlier versions.',
 } as const;
 
@@ -82,7 +83,8 @@ export class Work {
     this.#stored = site.skeleton;
     this.#skeleton = site.skeleton;
     this.#change(site.skeleton);
-    this.#keepVisit();
+    this.#keepOwn(this.#files.peek(), AUTOMATIC.visit);
+    this.#change(this.#files.peek());
     // A page that comes back from the browser's history has missed the events of other tabs.
     for (const event of ['storage', 'pageshow']) {
       page.addEventListener(event, () => this.#change(this.#files.peek(), true));
@@ -243,13 +245,6 @@ export class Work {
     return isWork;
   }
 
-  #keepVisit(): void {
-    const files = this.#files.peek();
-    if (this.#earlier.peek().some((one) => changedPaths(one.files, files).length === 0)) return;
-    this.#keepOwn(files, AUTOMATIC.visit);
-    this.#change(files);
-  }
-
   /** Keeps a version, unless it is only the skeleton. */
   #keepOwn(files: SourceFiles, reason: string): void {
     if (changedPaths(files, this.#skeleton).length > 0) this.#keep(files, reason);
@@ -303,10 +298,11 @@ export class Work {
   }
 
   #saveWithVersions(work: StoredWork): void {
-    const required = this.#unstored.filter((one) => automaticReasonOf(one) === undefined);
-    this.#store.save(work, newestOf([...this.#unstored, ...this.#store.earlier()]), required);
+    const versions = newestOf([...this.#unstored, ...this.#store.earlier()]);
+    this.#store.save(work, fewerAndFewer(versions, this.#unstored));
     this.#unstored = [];
     this.#earlier.value = this.#store.earlier();
+    if (this.#earlier.peek().length === 0 && versions.length > 0) this.#remark = NOTICES.full;
   }
 
   /** Gives the files that the student has not touched their text in a changed skeleton, once in a visit. */

@@ -24,7 +24,10 @@ new MutationObserver(() => hasStyles && notice.remove()).observe(app, { childLis
 function onError({ target, message }: ErrorEvent): void {
   if (app.hasChildNodes()) return;
   hasStyles &&= !(target instanceof HTMLLinkElement);
-  const cause = target === window ? message : 'one of its files did not arrive';
+  const cause =
+    target === window
+      ? message.replace(/^Uncaught \w+: |\.$/g, '')
+      : 'one of its files did not arrive';
   show(`The lab cannot be loaded: ${cause}.`);
   // The HTTP cache may mix two versions of the site, and a reload alone would use it again.
   for (const { name } of performance.getEntriesByType('resource')) {
@@ -36,17 +39,13 @@ function onError({ target, message }: ErrorEvent): void {
 
 function show(problem: string): void {
   if (app.hasChildNodes()) return;
-  const file = storedWork();
+  const offers = storedFiles();
   notice.replaceChildren();
   add('b', problem);
   add('div', 'Check your connection, and reload the page.');
-  if (file !== null) {
-    add(
-      'div',
-      'Your work is still in this browser. Clearing the data of this site would delete it.',
-    );
-    add('button', 'Download my work').onclick = () => saveFile(storedWork() ?? file);
-  }
+  if (offers.length > 0)
+    add('div', 'Your work is still in this browser. Do not clear the data of this site.');
+  for (const [label, file] of offers) add('button', label).onclick = () => saveFile(file());
   app.before(notice);
 }
 
@@ -54,14 +53,28 @@ function add(tag: string, textContent: string): HTMLElement {
   return notice.appendChild(Object.assign(document.createElement(tag), { textContent }));
 }
 
-/** The work as a zip, or as it is stored if this page cannot read it; `null` if there is none. */
-function storedWork(): File | null {
+type DownloadOffer = readonly [label: string, file: () => File];
+
+/** The work and its earlier versions. Work that this page cannot read comes as it is stored. */
+function storedFiles(): readonly DownloadOffer[] {
+  const offers: DownloadOffer[] = [];
   try {
-    const work = new WorkStore(window).peekWork();
-    if (work === '') return null;
-    return typeof work === 'string' ? new File([work], 'raft.json') : zipWork(work);
+    const store = new WorkStore(window);
+    const work = store.peekWork();
+    const file = (): File =>
+      typeof work === 'string' ? new File([work], 'raft.json') : zipWork(work);
+    if (work !== '') offers.push(['Download my work', file]);
+    const earlier = store.earlier().flatMap(({ time, files }) => {
+      const folder = new Date(time).toISOString().replaceAll(':', '-');
+      return Object.entries(files).map(([path, text]) => [`${folder}/${path}`, text]);
+    });
+    if (earlier.length > 0)
+      offers.push([
+        'Download its earlier versions',
+        () => zipWork(Object.fromEntries(earlier), 'raft-versions.zip'),
+      ]);
   } catch {
-    // The browser denies the storage.
-    return null;
+    // The browser denies the storage, or a newer page has stored the versions.
   }
+  return offers;
 }

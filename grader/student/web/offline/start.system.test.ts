@@ -18,6 +18,8 @@ withBrowser('the start of the lab page', () => {
   let browser: Browser;
   let visit: LabVisit;
   let site: FileMap;
+  /** The requests up to the first points. */
+  let paths: ReadonlySet<string>;
   beforeAll(async () => {
     browser = await openBrowser();
     visit = await visitLab(browser, 1);
@@ -25,6 +27,7 @@ withBrowser('the start of the lab page', () => {
     site = without(visit.files, LAB_FILES.serviceWorker, LAB_FILES.typesWorker);
     visit.files = site;
     await pointsOn(visit.page);
+    paths = new Set(visit.requested.filter((path) => site.has(path) && path !== LAB_FILES.page));
     await typeFile(visit.page, 'log.ts', MINE);
   });
   beforeEach(({ onTestFailed }) => {
@@ -37,22 +40,23 @@ withBrowser('the start of the lab page', () => {
     await browser.close();
   });
 
-  /** Reloads, and downloads the work from the editor or from the notice. */
-  async function downloadedText(): Promise<string> {
+  /** Reloads, waits for a request, and downloads the work from the editor or from the notice. */
+  async function downloadedText(failing: string = LAB_FILES.page): Promise<string> {
     const { page } = visit;
     await page.evaluate(() => localStorage.removeItem('raft-lab:/course/raft/:downloaded'));
+    const { length } = visit.requested;
     await page.reload({ waitUntil: 'commit' });
+    await expect.poll(() => visit.requested.slice(length), { timeout: LONG_MS }).toContain(failing);
     const button = page.getByRole('button', { name: /^(Download my work|Save a copy)$/ }).first();
     const [download] = await Promise.all([page.waitForEvent('download'), button.click()]);
     return strFromU8(unzipSync(readFileSync(await download.path()))['log.ts'] ?? expect.fail());
   }
 
   it('offers the work, whichever request fails', async () => {
-    const paths = new Set(visit.requested.filter((path) => path !== LAB_FILES.page));
     expect([...paths]).toEqual(expect.arrayContaining(['lab/page.js', LAB_FILES.data]));
     for (const path of paths) {
       visit.files = without(site, path);
-      expect(await downloadedText(), path).toBe(MINE);
+      expect(await downloadedText(path), path).toBe(MINE);
     }
   });
 
@@ -65,6 +69,10 @@ withBrowser('the start of the lab page', () => {
     visit.files = new Map(site).set('lab/page.js', 'throw new Error("<i>broken")');
     expect(await downloadedText()).toBe(MINE);
     expect(await visit.page.getByRole('alert').textContent()).toContain('<i>broken');
+    const versions = visit.page.waitForEvent('download');
+    await visit.page.getByRole('button', { name: 'Download its earlier versions' }).click();
+    const files = Object.values(unzipSync(readFileSync(await (await versions).path())));
+    expect(files.map((file) => strFromU8(file))).toContain(MINE);
   });
 
   it('works with a cache that throws, and keeps no cache of a failed update', async () => {

@@ -26,8 +26,10 @@ withBrowser('a report on the lab page', () => {
       page.getByText(/^Look at /),
       page.locator('.faulty'),
     ];
+    const pane = (await page.locator('.result-text').boundingBox()) ?? expect.fail();
     for (const part of parts) {
       const { y, height } = (await part.boundingBox()) ?? expect.fail();
+      expect(y).toBeGreaterThanOrEqual(pane.y);
       expect(y + height).toBeLessThanOrEqual(768);
     }
     expect(await brokenRulesInLightAndDark(page)).toEqual([]);

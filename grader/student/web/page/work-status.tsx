@@ -2,7 +2,7 @@
 import { saveFile } from '../files/download.ts';
 import type { BenchProps, Workbench } from './workbench.ts';
 
-export const TIME = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+export const TIME = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'medium' });
 
 export function WorkStatus({ bench }: BenchProps) {
   return (
