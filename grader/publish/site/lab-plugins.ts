@@ -22,7 +22,7 @@ export const typeScriptOnly: Plugin = {
 export const withoutGo: Plugin = {
   name: 'without-go',
   setup({ onLoad }) {
-    const contents = 'export const isGo = () => false, goLines = null;';
+    const contents = 'export const isGo = () => false, goFindings = null;';
     onLoad({ filter: /[\\/]go-lines\.ts$/ }, () => ({ contents }));
   },
 };
