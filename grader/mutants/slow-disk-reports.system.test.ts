@@ -89,7 +89,7 @@ it.each([
   expect(code[0]).toMatch(`made and held the ${type} that #${n + 1} sent.`);
   expect(code[0]).toMatch(`In #${n}, `);
   expect(code[1]).toMatch(/^Look at disk.writes.ts:\d+ \(holdMessages\)/);
-  expect(steps.join()).toContain(`  #${n}: `);
+  expect(steps.join()).toContain(`Compare the last step with #${n}.`);
   const recorded = shorter ?? expect.fail('no shorter run');
   const film = { recorded, picture: pictureOf(recorded) };
   expect(failureOf(film)?.since?.event.n).toBe(n);

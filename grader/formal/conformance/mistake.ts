@@ -56,7 +56,7 @@ function wrongField(difference: SpecDifference, { query, action }: RecordedStep)
     action === 'Restart' || whole === 'lastApplied' ? null : field(query.before, whole);
   const [name, right, wrong, old] = narrowed(whole, [specification, trace, before]);
   if (whole === 'lastApplied')
-    return `left lastApplied at ${wrong}, but its state machine is at index ${right}`;
+    return `ended with lastApplied ${wrong}, but its effects bring the state machine to index ${right}`;
   const deed = wrong === old ? `left ${name} at ${wrong}` : `set ${name} to ${wrong}`;
   return `${deed}, but had to ${right === old && name === whole ? 'leave it at' : 'set it to'} ${right}`;
 }

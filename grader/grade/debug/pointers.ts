@@ -18,6 +18,8 @@ import type { StepToExplain } from './suspect-step.ts';
 /** More places for one value would not help a reader. */
 const SITES_MAX = 4;
 
+const COLLECTIONS = ['log', 'votesGranted'];
+
 /** A `CodePointer` whose places are still sites. */
 export interface SitePointer {
   readonly sites: readonly ProbeSite[];
@@ -31,7 +33,10 @@ export function pointersTo(
 ): readonly SitePointer[] {
   const { path, lacks, isOmission } = suspect;
   const isChoice = isOmission === true && path?.[0] === 'effects';
-  const made = path === null || isChoice ? [] : valuePointers(code, suspect, path, hits);
+  // A handler may copy a collection that it fails to change. The copy is not the place to look.
+  const isCopied = isOmission === true && COLLECTIONS.includes(path?.[1] ?? '');
+  const made =
+    path === null || isChoice || isCopied ? [] : valuePointers(code, suspect, path, hits);
   if (made.length === 0) return gapPointers(code, suspect, hits);
   const lacking = lacks === undefined ? null : originOf(hits, ['state', lacks]);
   if (lacking === null) return made;
@@ -70,14 +75,12 @@ function valuePointers(
   );
   const isHandlerTest = ({ use, within }: ProbeSite): boolean =>
     use.kind === 'test' && within !== null && code.parsed.nameOf(within.id) === handler;
-  const guard = hasNoDecision
-    ? null
-    : (conditionOf(before, isHandlerTest) ?? conditionOf(hits, isHandlerTest));
+  const guard = hasNoDecision ? null : conditionOf(before, isHandlerTest);
   // A role is a constant, so only the condition can be wrong.
   const reasons = path[1] === 'role' ? [guard?.site, guard?.reasons.at(-1)] : [];
-  return [
-    { sites: onePerFunction([...reasons, ...sources, made, guard?.site]), deed: `set ${path[1]}` },
-  ];
+  const sites = onePerFunction([...reasons, ...sources, made, guard?.site]);
+  const hasGuard = guard !== null && sites.includes(guard.site);
+  return [{ sites, deed: `${hasGuard ? 'decided to set' : 'set'} ${path[1]}` }];
 }
 
 /** The last condition whose code matches a pattern. For a call, the line that gave its result. */
@@ -124,7 +127,11 @@ function gapPointers(
   const chosen = path && part === 'effects' ? choiceOf(hits, path) : null;
   if (chosen !== null) return pointer(`made ${effect}`, chosen);
   const kept = part === 'state' ? keeperOf(hits, code.sites, field) : null;
-  if (kept !== null) return pointer(`decided to keep ${field}`, kept);
+  if (kept !== null) {
+    // That condition may be correct, and the assignment missing in another function.
+    const elsewhere = near.filter(({ sites }) => sites[0]?.within?.node !== kept.site.within?.node);
+    return [...pointer(`decided to keep ${field}`, kept), ...(field === 'role' ? elsewhere : [])];
+  }
   const end = returnOf(hits, isOmission && path === null);
   const guards = ({ use }: ProbeSite): boolean =>
     use.kind === 'test' && mentions(use.owner, [skipped]);

@@ -74,6 +74,11 @@ export const BESIDE: Readonly<Record<string, string>> = {
   votesGranted: 'role',
 };
 
+/** The field beside which a step had to set another. A role can also change within a term, together with the leader. */
+export function besideOf(field: string, event: StepEvent): string | undefined {
+  return field === 'role' && !pathOf('state.currentTerm', event) ? 'leaderId' : BESIDE[field];
+}
+
 /** The part of a step that the text of a verdict calls invalid. */
 export function invalidPartIn(text: string): StepPath | null {
   const [, path] = /returned an invalid (?:state|effect): ([\w.[\]]+)/.exec(text) ?? [];

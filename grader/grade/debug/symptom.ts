@@ -4,7 +4,7 @@ import { firstNeglectedDuty, type NeglectedDuty } from '../../run/report/stall/n
 import type { RunEvents } from '../../run/report/timers.ts';
 import type { RunEnding } from '../../trace/event.ts';
 import { nameOf } from '../../trace/server-name.ts';
-import { earlyElectionIn } from './early-election.ts';
+import { earlyElectionIn, lateHeartbeatIn } from './early-election.ts';
 import { floodIn, judgedIn } from './judged-step.ts';
 import type { StepPath } from './origin.ts';
 import { BESIDE } from './rule-parts.ts';
@@ -28,7 +28,8 @@ export function symptomIn(recording: RunEvents, ended: RunEnding): SuspectStep |
   return (
     (isStall(ended) ? neglectedDutyIn(recording, ended) : violationIn(recording, ended)) ??
     (sendsTooMuch(ended) ? floodIn(steps) : earlyElectionIn(steps)) ??
-    judgedIn(steps, ended)
+    judgedIn(steps, ended) ??
+    (isStall(ended) || ended.rule?.id === 'leader-stays' ? lateHeartbeatIn(steps) : null)
   );
 }
 

@@ -51,6 +51,10 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
       at >= 0 && diskBefore(event, at).currentTerm === diskBefore(event, at + 1).currentTerm;
     if (isEarly) return outdated(event, at, field);
     if (!lacks) return { event, path: ['state', field] };
+    if (event.before === null) {
+      const remark = `${nameOf(event.server)} did not load its ${field} from the disk`;
+      return { event, path: null, remark, beside: field };
+    }
     const remark = `${nameOf(event.server)} changed its ${field}, but did not persist it afterwards`;
     return { event, path: null, remark, beside: field, skipped: 'persist' };
   }

@@ -60,10 +60,19 @@ function failedStepIn(recording: RunEvents, ended: RunEnding): SuspectStep | nul
   if (rule === 'durability') return unpersistedIn(steps, event);
   if (ended.verdict === 'crashed') return { event, path: strayMessage(event, recording) };
   if (rule === 'message-term') return { event, path: otherTerm(event) };
+  if (rule === 'only-leaders-append' && isStillCandidate(event)) {
+    const remark = `${nameOf(event.server)} began to lead, but left its role at candidate`;
+    return { event, path: null, remark, beside: 'nextIndex' };
+  }
   const parts = PARTS[rule] ?? [];
   const named = parts.filter((part) => ended.text.includes(` ${part.split('.')[1]} `));
   const paths = [...named, ...parts].map((part) => pathOf(part, event));
   return { event, path: paths.find((path) => path !== null) ?? null, condition: CONDITIONS[rule] };
+}
+
+/** True if a candidate has set up a leader's indexes. */
+function isStillCandidate(event: StepEvent): boolean {
+  return event.state.role === 'candidate' && pathOf('state.nextIndex', event) !== null;
 }
 
 /** The message to a server that does not exist. */

@@ -25,7 +25,9 @@ export async function expectFailureOfTwin(id: string): Promise<{ text: string; f
   const folder = goCopy(goTwins[id]);
   const json = join(folder, 'grade.json');
   const run = [`--scenario=${scenario}`, `--seed=${seed}`, '--seeds=1', '--jobs=1'];
-  const { code, text } = await raftLab('grade', folder, ...run, '--json', json);
+  // The full report has the length of the shortest run.
+  const trace = `--trace=${join(folder, 'trace.jsonl')}`;
+  const { code, text } = await raftLab('grade', folder, ...run, trace, '--json', json);
   expect(code, text).toBe(1);
   const grade: Grade = JSON.parse(readFileSync(json, 'utf8'));
   expect(grade.labs[0]?.scenarios[0]?.failure).toMatchObject({ verdict, rule, server, events });

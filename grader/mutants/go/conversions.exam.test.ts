@@ -133,7 +133,7 @@ describeSlow('conversions in Go', () => {
   it('reports the later crash if a service crashes with both conversions', async () => {
     const bug = store('return len(old + operation.Value)', 'panic("the later crash")');
     const { report } = await graded(goCopy(of070), [bug], '--scenario=3A.3');
-    expect(report).toMatch(/^Verdict: crashed: Service\.Apply [^#]*the later crash/);
+    expect(report).toMatch(/^ ?Service\.Apply [^#]*the later crash.*Verdict: crashed/);
   });
 
   it.each([
@@ -142,7 +142,7 @@ describeSlow('conversions in Go', () => {
   ])('still finds the unsafe step of a service of %s', async (_, edits) => {
     const bug = goServices['empty-value-is-no-value'] ?? [];
     const { report } = await graded(goCopy(edits), bug, '--lab=3A');
-    expect(report).toMatch(/^Verdict: wrong/);
+    expect(report).toMatch(/Verdict: wrong/);
   });
 
   it('replays a trace of 0.7.0 with an int64 in an output', async () => {

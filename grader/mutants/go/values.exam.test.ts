@@ -82,7 +82,7 @@ const wrong: Readonly<Record<string, readonly Edit[]>> = {
 
 it.each(shard(Object.keys(wrong)))('the sender crashes with "%s"', async (text) => {
   const { report } = await graded(goCopy(wrong[text]), [], '--lab=3B');
-  expect(report).toMatch(RegExp(`^Verdict: crashed.*${text}`));
+  expect(report).toMatch(RegExp(`${text}.*Verdict: crashed`));
 });
 
 it.each(shard([194]))('a command with %i levels passes through a Raft', async (levels) => {

@@ -68,6 +68,12 @@ it('a terminal of any height has the mistake, the place and the faulty step', ()
   for (let rows = 3; rows < 20; rows++) {
     const lines = fittedReport(failure, { columns: 40, rows }, (_, text) => text);
     expect(lines.length).toBeLessThanOrEqual(rows);
-    expect(lines).toEqual(expect.arrayContaining(['s1 voted twice.', look, '> #2: s1 votes']));
+    expect(lines).toEqual(
+      expect.arrayContaining([
+        's1 voted twice.',
+        look,
+        rows < 5 ? '> #2: s1 votes …' : '> #2: s1 votes',
+      ]),
+    );
   }
 });

@@ -43,11 +43,14 @@ export function fittedReport(
   const told = steps.filter((step) => !gaps.includes(step));
   const granted = shareRows(size.rows, {
     begun: [...core, ...heading],
-    cut: [...core, ...faulty, ...lead, ...heading],
+    cut: [...core, ...lead, ...faulty, ...heading],
     whole: [...(faulty.length > 0 ? told.toReversed() : told), ...closing, ...gaps],
   });
+  const lastShown = faulty.findLast((line) => granted.get(line));
   return [heading, lead, ...steps, ...closing].flat().flatMap((line) => {
-    const rows = firstRows(line.rows, { ...size, rows: granted.get(line) ?? 0 });
+    // An ellipsis also stands for the rest of the faulty step.
+    const rest = line === lastShown && line !== faulty.at(-1) ? [''] : [];
+    const rows = firstRows([...line.rows, ...rest], { ...size, rows: granted.get(line) ?? 0 });
     if (keepsCommands && rows.length > 0 && line.text.startsWith('  npx ')) return [line.text];
     if (line === heading[0] || line === faulty[0]) return rows.map((row) => paint('bold', row));
     return line === lead[0] ? rows.map((row) => paint('red', row)) : rows;

@@ -7,12 +7,13 @@ import type { ServiceCut } from './service-film.ts';
 
 export class ServiceCursor implements RunCursor {
   readonly cut: ReadonlySignal<ServiceCut>;
-  /** At first, the step at which the run fails. */
+  /** At first, the step that the report names, or else the one at which the run fails. */
   readonly current: ReadonlySignal<ServiceMoment | undefined>;
   readonly #chosen = signal<ServiceMoment | undefined>(undefined);
 
-  constructor(cut: ReadonlySignal<ServiceCut>) {
+  constructor(cut: ReadonlySignal<ServiceCut>, faulty?: number) {
     this.cut = cut;
+    this.show(cut.peek().moments.find(({ event }) => event.n === faulty));
     this.current = computed(() => {
       const { moments, film } = cut.value;
       return moments.find((moment) => moment === this.#chosen.value) ?? film.fault ?? moments[0];

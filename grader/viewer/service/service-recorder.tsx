@@ -47,7 +47,7 @@ interface ServiceRecorderProps extends Pick<FlightData, 'about'> {
 export function ServiceRecorder(props: ServiceRecorderProps) {
   const cuts = useMemo(() => cutsOf(props), []);
   const cut = useSignal(cuts[0] as ServiceCut);
-  const cursor = useMemo(() => new ServiceCursor(cut), [cut]);
+  const cursor = useMemo(() => new ServiceCursor(cut, props.about.faulty?.n), [cut]);
   const help = useRef<HTMLDialogElement>(null);
   useKeys((event) => {
     const chosen = cuts[Number(event.key) - 1];
