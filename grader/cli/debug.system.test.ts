@@ -46,13 +46,13 @@ describe('a debugger', () => {
       'handleRequestVoteRequest',
     ]);
     expect(placeOf(stop)).toBe('election.ts:31');
-    // This is the second request of term 8.
+    // This is the first request of term 8, whose vote goes into the wrong field.
     expect(await evaluate(debug, stop, 'm')).toMatchObject({
       type: 'RequestVoteRequest',
-      from: 's2',
+      from: 's3',
       term: 8,
     });
-    expect(await evaluate(debug, stop, '[state.voteFor, lastIndex(state)]')).toEqual(['s3', 0]);
+    expect(await evaluate(debug, stop, '[state.votedFor, lastIndex(state)]')).toEqual(['s1', 0]);
 
     await debug.send('Debugger.setBreakpointByUrl', { url: stop.script.url, lineNumber: 35 });
     const hit = await debug.pauseAfter('Debugger.resume');
@@ -68,7 +68,7 @@ describe('a debugger', () => {
     expect(placeOf(await debug.pauseAfter('Debugger.stepOver'))).toBe('election.ts:37');
     expect(placeOf(await debug.pauseAfter('Debugger.stepInto'))).toBe('effects.ts:35');
     const { code, text } = await debug.finish();
-    expect(text).toContain('#8: s1 (follower, term 8) gets RequestVoteRequest from s2');
+    expect(text).toContain('#6: s1 (candidate, term 1) gets RequestVoteRequest from s3');
     expect(text).toMatch(/node inspect 127\.0\.0\.1:\d+/);
     expect(code).toBe(0);
   });
@@ -98,7 +98,7 @@ describe('a debugger', () => {
     );
     await writeFile(join(folder, 'trace.jsonl'), traceText(run));
     const saved = await inspected(PROGRAM, ['saved.json', '--folder', folder]);
-    expect(await evaluate(saved, await saved.pauseAfter(START), 'm.from')).toBe('s2');
+    expect(await evaluate(saved, await saved.pauseAfter(START), 'm.from')).toBe('s3');
     const fixed = await inspected(PROGRAM, [
       join(folder, 'trace.jsonl'),
       '--folder',

@@ -137,8 +137,9 @@ describe('grade explains a failure', () => {
   it('as the vitest suite of the lab does', async () => {
     writeMutant(folder, { id: 'grace', mutant: 'votes-for-everybody' });
     const raft = join(folder, 'grace');
-    const report = shortestRunIn((await grade(raft, '2A.11')).text);
-    expect(report).toContain('voted for');
+    const again = ['--scenario=2A.11', '--seeds=1', `--trace=${join(raft, 'trace.jsonl')}`];
+    const report = shortestRunIn((await raftLab('grade', raft, ...again)).text);
+    expect(report).toContain('votedFor: s3 → s2');
     const args = ['grader/cli/raft-lab.mjs', 'lab', '2A', '--folder', raft, '--test', '2A.11'];
     const { exitCode, all } = await execa(process.execPath, args, {
       cwd: ROOT,

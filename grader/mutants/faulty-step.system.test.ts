@@ -107,3 +107,27 @@ it('skips a function that only packs the result', async () => {
   );
   expect(code[1]).toMatch(/^Look at election.ts:\d+, where #\d+ set votesGranted\.$/);
 });
+
+it.each([
+  [
+    'set its heartbeat timer to 500 ms',
+    '2A.1',
+    change.timing('IntervalMs = 50', 'IntervalMs = 500'),
+  ],
+  ['without the heartbeat timer', '2A.1', change.election(', armHeartbeatTimer()]', ']')],
+  [
+    'left its role at candidate',
+    '2A.1',
+    change.election('state: finished.state', "state: { ...finished.state, role: 'candidate' }"),
+  ],
+  [
+    'did not load its log',
+    '2C.1',
+    change.restart('disk ?? firstBoot', '{ ...(disk ?? firstBoot), log: [] }'),
+  ],
+])('says "%s" in %s', async (sentence, scenario, edit) => {
+  const { code } = await describedRun(scenario, edit);
+  expect(code[0]).toContain(sentence);
+  expect(code[1]).toContain(edit.file);
+  expect(code[1]).not.toContain('cancelTimer');
+});

@@ -36,7 +36,10 @@ it('prints type errors and the failure while scenarios still play, and leaves ro
   const { submission } = await runOf('2B', 'any-log-wins');
   const runner = runnerOn(submission, signal);
   const reportPrinted = (): Promise<void> =>
-    vi.waitFor(() => expect(console.log).toHaveBeenCalledWith('  Play it again:'), 20_000);
+    vi.waitFor(
+      () => expect(console.log).toHaveBeenCalledWith(expect.stringContaining('Play it again:')),
+      20_000,
+    );
   const holding: JobRunner = {
     size: 1,
     async do(batch, urgent) {

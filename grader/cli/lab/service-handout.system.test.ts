@@ -17,12 +17,11 @@ it(
     await raftLab('kit', 'solution', '3A', '--out', folder);
     const file = join(folder, 'service/sessions.ts');
     writeFileSync(file, readFileSync(file, 'utf8').replace('number === session.number', 'false'));
-    const { text } = await raftLab('lab', '3A', '--folder', folder, '--test', '3A.8');
+    const { text } = await raftLab('grade', folder, '--scenario', '3A.8');
 
     const handout = readFileSync(inKit('labs/3A/README.md'), 'utf8');
-    const parts = /^```text\n(.*?)^```/ms.exec(handout)?.[1]?.split(/^ *…$/m) ?? [];
-    expect(parts).toHaveLength(3);
-    for (const part of parts) expect(squeezed(text)).toContain(squeezed(part));
+    const quoted = /^```text\n(.+?)^```/ms.exec(handout)?.[1] ?? expect.fail('no report');
+    expect(squeezed(text)).toContain(squeezed(quoted));
   },
   LONG_MS,
 );

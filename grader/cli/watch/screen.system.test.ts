@@ -92,7 +92,7 @@ describe('the screen', () => {
   it.each([2, 5, 8, 14, 24, 60])('has the verdict and the failing step in %i rows', (rows) => {
     const words = wordsOf(after([], { columns: 60, rows }));
     expect(words).toContain('s2 voted for s3');
-    expect(words).toContain(`${failingStepOf(state.results)}: s2 (follower`);
+    expect(words).toContain(`${failingStepOf(state.results)}: s2 (candidate`);
   });
 
   it('has the progress above, and the keys below', () => {

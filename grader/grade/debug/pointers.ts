@@ -73,14 +73,20 @@ function valuePointers(
     0,
     hits.findIndex(({ site }) => site === made),
   );
-  const isHandlerTest = ({ use, within }: ProbeSite): boolean =>
-    use.kind === 'test' && within !== null && code.parsed.nameOf(within.id) === handler;
+  const isInHandler = ({ within }: ProbeSite): boolean =>
+    within !== null && code.parsed.nameOf(within.id) === handler;
+  const isHandlerTest = (site: ProbeSite): boolean => site.use.kind === 'test' && isInHandler(site);
   const guard = hasNoDecision ? null : conditionOf(before, isHandlerTest);
   // A role is a constant, so only the condition can be wrong.
   const reasons = path[1] === 'role' ? [guard?.site, guard?.reasons.at(-1)] : [];
   const sites = onePerFunction([...reasons, ...sources, made, guard?.site]);
   const hasGuard = guard !== null && sites.includes(guard.site);
-  return [{ sites, deed: `${hasGuard ? 'decided to set' : 'set'} ${path[1]}` }];
+  const setting = { sites, deed: `${hasGuard ? 'decided to set' : 'set'} ${path[1]}` };
+  // The helper may also be right, if the handler had to set the field again.
+  const end = hasNoDecision || sites.some(isInHandler) ? null : returnOf(hits, false);
+  return end && isInHandler(end.site)
+    ? [setting, { sites: [end.site], deed: RETURNED }]
+    : [setting];
 }
 
 /** The last condition whose code matches a pattern. For a call, the line that gave its result. */

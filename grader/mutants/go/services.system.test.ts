@@ -29,7 +29,7 @@ it('global variables that do not keep growing cost nothing', async () => {
 it('a report names the global variable that changes a step', async () => {
   const edits = withGlobals('var calls int', 'calls++; s.rounds = calls');
   expect(await reportOn(edits, '3B.1')).toMatch(
-    /nondeterministic.*a global variable.* uses `calls` \(kv.globals.go:2\) at kv.server.go:\d+/,
+    /a global variable.* uses `calls` \(kv.globals.go:2\) at kv.server.go:\d+.*Verdict: nondeterministic/,
   );
 });
 
@@ -39,5 +39,7 @@ it('a report names the loop over a map that changes a step', async () => {
     ' && session.id > 0',
   );
   const { report, changed } = await graded(GO_SOLUTION, [edit], '--scenario=3C.8');
-  expect(changed).toContain(/nondeterministic.* loops over a map at (\S+)\./.exec(report)?.[1]);
+  expect(changed).toContain(
+    / loops over a map at (\S+)\. .*Verdict: nondeterministic/.exec(report)?.[1],
+  );
 });

@@ -28,17 +28,17 @@ export const withoutGo: Plugin = {
 };
 
 /**
- * Gives the editor's first screen its own copy of `@codemirror/autocomplete`, of which only `closeBrackets` remains.
- * The package is one file, so a shared copy would bring the completion along. The two copies share no state.
+ * Gives the first screen its own copies of two packages, of which only `closeBrackets` and `zipSync` remain. Each package
+ * is one file, so a shared copy would bring the completion and the reader of zip files along. The copies share no state.
  */
-export const lateCompletion: Plugin = {
-  name: 'late-completion',
+export const earlyCopies: Plugin = {
+  name: 'early-copies',
   setup({ onResolve, resolve }) {
     onResolve(
-      { filter: /^@codemirror\/autocomplete$/ },
+      { filter: /^(@codemirror\/autocomplete|fflate)$/ },
       async ({ path, importer, kind, resolveDir }) => {
-        if (!/code-editor\.ts$|lang-javascript/.test(importer)) return null;
-        return { ...(await resolve(path, { kind, resolveDir })), suffix: '?brackets' };
+        if (!/(code-editor|download)\.ts$|lang-javascript/.test(importer)) return null;
+        return { ...(await resolve(path, { kind, resolveDir })), suffix: '?early' };
       },
     );
   },

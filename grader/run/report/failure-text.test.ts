@@ -72,7 +72,7 @@ it('a terminal of any height has the mistake, the place and the faulty step', ()
       expect.arrayContaining([
         's1 voted twice.',
         look,
-        rows < 5 ? '> #2: s1 votes …' : '> #2: s1 votes',
+        rows < 6 ? '> #2: s1 votes …' : '> #2: s1 votes',
       ]),
     );
   }

@@ -4,7 +4,7 @@ import { loadService } from '../../grade/sandbox/load-service.ts';
 import { codeOf } from '../../mutants/mutation-test.ts';
 import { wrongServices } from '../../mutants/services.ts';
 import { playService } from '../play.ts';
-import { describeServiceRun } from '../report/describe.ts';
+import { causeLines, describeServiceRun } from '../report/describe.ts';
 import { isServiceScenario } from '../scenario.ts';
 
 async function firstFailure(id: string) {
@@ -32,7 +32,9 @@ it('tells a long run by the write, the read and the reply', async () => {
   const { trace } = await firstFailure('repeated-round-takes-waiting-reads');
   const lines = describeServiceRun(trace ?? expect.fail('no trace'), { name: 'The run' });
   const text = lines.join('\n');
-  const [, reply] = /In event (#\d+), s\d replies/.exec(text) ?? expect.fail(text);
+  const [, reply] =
+    /In event (#\d+), s\d replies/.exec(causeLines(trace ?? expect.fail()).join()) ??
+    expect.fail(text);
   const steps = lines.filter((line) => /^ {2}#\d+: /.test(line)).join('\n');
   expect(steps).toMatch(new RegExp(`calls append[^]*calls get[^]*${reply}: `));
   expect(steps.split('\n').length).toBeLessThanOrEqual(16);
