@@ -67,6 +67,8 @@ describe('a debugger', () => {
 
     expect(placeOf(await debug.pauseAfter('Debugger.stepOver'))).toBe('election.ts:37');
     expect(placeOf(await debug.pauseAfter('Debugger.stepInto'))).toBe('effects.ts:35');
+    // The second request of the term follows.
+    expect(placeOf(await debug.pauseAfter('Debugger.resume'))).toBe('election.ts:36');
     const { code, text } = await debug.finish();
     expect(text).toContain('#6: s1 (candidate, term 1) gets RequestVoteRequest from s3');
     expect(text).toMatch(/node inspect 127\.0\.0\.1:\d+/);
