@@ -11,7 +11,7 @@ describeSlow('search', () => {
       'raft.ts': USURPER.replace('state: { ...state,', `state: ${hang} ? state : { ...state,`),
     });
     const { code, text } = await raftLab('search', folder);
-    expect(text).toContain('endless loop: electionTimeout never returns');
+    expect(text).toMatch(/electionTimeout never returns.*Verdict: endless loop/s);
     expect(code).toBe(1);
   });
 });

@@ -36,8 +36,6 @@ it('a report shows the shortest run from its first step', async () => {
           persists term 1, vote for s2, log 1
           sends AppendEntriesRequest to s1 (term 1, prev 0, entry 1 of term 1: "c1", commit 0)
           accepts the proposal at index 1 in term 1; applies 1 ("c1")
-      wrong: s2, leader of term 1, committed index 1, but only s2 has confirmed it (1 of 2;
-              a majority is 2)
     The servers at the end of this run:
       server  role    term  vote  commitIndex  timers     log
       s2      leader  1     s2    1            heartbeat  1 (term 1)

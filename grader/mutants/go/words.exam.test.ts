@@ -17,15 +17,17 @@ it.each(
     {
       id: '2A.11',
       edits: goTwins['votes-for-everybody'],
-      words: /HandleRequestVoteRequest.*VotedFor/s,
+      words: /VotedFor.*HandleRequestVoteRequest/s,
+      background: /in HandleRequestVoteRequest on s1/,
     },
     {
       id: '3C.1',
       edits: [inStep],
-      words: /Service\.Receive.*Replicated\.clock.*env\.Limits\.LogEntries/s,
+      words: /Service\.Receive.*Replicated\.clock/s,
+      background: /env\.Limits\.LogEntries/,
     },
   ]),
-)('the reports on $id have only Go', async ({ id, edits, words }) => {
+)('the reports on $id have only Go', async ({ id, edits, words, background }) => {
   const [folder, root] = [goCopy(edits), mkdtempSync(join(tmpdir(), 'class-'))];
   const [trace, json] = [join(root, 'trace.jsonl'), join(root, 'results.json')];
   const choice = ['--scenario', id, '--seeds=1', '--jobs=1'];
@@ -38,6 +40,8 @@ it.each(
       .text,
   ];
   for (const report of reports) expect(report).toMatch(words);
+  // The feedback of a class has the short report.
+  for (const report of reports.slice(1)) expect(report).toMatch(background);
   const { text: replayed } = await raftLab('replay', trace, GO_SOLUTION);
   expect(replayed).toContain('differs');
   const { tests } = JSON.parse(readFileSync(json, 'utf8'));
