@@ -20,8 +20,9 @@ it(
     const { text } = await raftLab('grade', folder, '--scenario', '3A.8');
 
     const handout = readFileSync(inKit('labs/3A/README.md'), 'utf8');
-    const quoted = /^```text\n(.+?)^```/ms.exec(handout)?.[1] ?? expect.fail('no report');
-    expect(squeezed(text)).toContain(squeezed(quoted));
+    const parts = /^```text\n(.*?)^```/ms.exec(handout)?.[1]?.split(/(?<=Look at) …$/m) ?? [];
+    expect(parts).toHaveLength(2);
+    for (const part of parts) expect(squeezed(text)).toContain(squeezed(part));
   },
   LONG_MS,
 );

@@ -56,9 +56,9 @@ export function isWorse(grade: ScenarioGrade, other: ScenarioGrade | undefined):
 
 /** `Fix 2B.14 first: it breaks a safety rule, while 2B.3 makes no progress.` */
 export function explainOrder(grade: ScenarioGrade, replaced: ScenarioGrade): string {
-  const [harm, lesser] = failuresOf([grade, replaced]).map(describeHarm);
-  return isWorse(grade, replaced) && lesser !== undefined
-    ? `Fix ${grade.id} first: it ${harm}, while ${replaced.id} ${lesser}.`
+  const [harm, other] = failuresOf([grade, replaced]).map(describeHarm);
+  return isWorse(grade, replaced) && other !== undefined
+    ? `Fix ${grade.id} first: it ${harm}, while ${replaced.id} ${other}.`
     : `Fix ${grade.id} first: it comes before ${replaced.id} in the lab.`;
 }
 
