@@ -1,4 +1,7 @@
-/** Safety rules and harmless rules. A rule is harmless if a Raft that breaks it, and keeps all safety rules, is safe. */
+/**
+ * Safety rules and all others, which code and stored results call harmless. Such a rule is harmless on its own at most:
+ * together with another choice, it can lead to an unsafe step.
+ */
 import type { Rule } from '../trace/event.ts';
 
 /** The last fields of a harmless rule, by what a violation does. */
@@ -45,9 +48,20 @@ export function currentId(id: string): string {
   return id === 'refusal-has-current-term' ? 'reply-has-current-term' : id;
 }
 
-/** Says whether a violation of the rule does harm, and why the labs have it. Returns `null` if it gives no reason. */
-export function harmText({ caps, reason }: Rule): string | null {
+/** Says in one sentence what is known about a violation. Returns `null` for a rule that does not tell. */
+export function harmOf({ caps, reason }: Rule): string | null {
+  if (caps) return 'This is unsafe, so it caps your points.';
   if (caps === undefined || reason === undefined) return null;
-  if (caps) return `A violation of this rule is unsafe, so it caps your points. ${reason}`;
-  return `A violation of this rule alone is harmless: it loses no data, so it does not cap your points. ${reason}`;
+  // Stored rules have no field for their kind, so the reason tells it.
+  const isOfProgress = [HARMLESS.stalls, HARMLESS.unsettles].some((kind) =>
+    reason.startsWith(kind.reason),
+  );
+  return isOfProgress ? 'This is a liveness bug.' : 'On its own, this loses no data.';
+}
+
+/** Says whether a violation of the rule does harm, and why the labs have it. Returns `null` if it gives no reason. */
+export function harmText(rule: Rule): string | null {
+  const harm = harmOf(rule);
+  if (harm === null || rule.reason === undefined) return null;
+  return `If you break it: ${harm}${rule.caps ? '' : ' It does not cap your points.'} ${rule.reason}`;
 }

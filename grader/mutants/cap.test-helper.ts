@@ -47,6 +47,26 @@ export const safeHabits = variantsOf({
       ),
     ],
   },
+  'asks-before-its-own-vote': {
+    story:
+      'A candidate stores its term, asks for votes, and then stores its own vote (hashicorp/raft).',
+    edits: change.election(
+      '[persist(candidate), armElectionTimer(env), ...requests.map(send)]',
+      '[persist({ ...candidate, votedFor: null }), armElectionTimer(env), ...requests.map(send), persist(candidate)]',
+    ),
+  },
+  'votes-for-itself-by-message': {
+    story: 'A candidate asks itself for its vote, and may give that to a rival first (raft.tla).',
+    edits: [
+      withoutAssertions,
+      change.election('    votedFor: env.id,', '    votedFor: null,'),
+      change.election('votesGranted: [env.id],', 'votesGranted: [],'),
+      change.election(
+        'peers(candidate, env).map((peer) => requestVote',
+        '[...peers(candidate, env), env.id].map((peer) => requestVote',
+      ),
+    ],
+  },
   'keeps-its-term-for-an-older-log': {
     story: 'A server denies a candidate with an older log without adopting its term (openraft).',
     edits: change.election(

@@ -95,7 +95,8 @@ export const puppetCounting = scenarios(defaults, {
     title: 'Votes from an older term do not count in a newer one',
     story: `Two peers vote for the server, but their replies are late. When they arrive, the server is a candidate or a
       follower in a newer term. If it counts these votes, it becomes leader with only its own vote in the newer term,
-      and the term can have two leaders. Model checking found this bug in Xraft. Random tests almost never do.`,
+      and the term can have two leaders. Model checking found this bug in Xraft. Random tests almost never do. The
+      votes of an election that it has lost must not count later either.`,
     points: 3,
     seeds: 4,
     sometimes: [],
@@ -117,6 +118,16 @@ export const puppetCounting = scenarios(defaults, {
         held.release();
         mustNotLead(server, 40, `it has only votes of term ${term}`);
       }
+
+      // It gets one vote, and loses the term to a rival. In its next election it gets one other vote.
+      one.replyTo({ votes: true });
+      const lost = startsElection(server, server.currentTerm);
+      world.run(ALL_HEARD);
+      one.replyTo({ votes: false });
+      leader.lead({ term: lost }).appendEntries();
+      two.replyTo({ votes: true });
+      startsElection(server, lost);
+      mustNotLead(server, 40, `only ${two.id} has voted for it in that term`);
     }),
   },
   '2A.19': {

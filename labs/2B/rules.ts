@@ -74,7 +74,7 @@ export const matchIndexAsShown: Rule = {
   paper: 'the contract, `messages.ts`',
   caps: false,
   reason:
-    'A reply must acknowledge every request up to its end, above or below commitIndex, because the scripted leaders of the labs do not send the rest again.',
+    'A reply must acknowledge every request up to its end, above or below commitIndex, because the leader otherwise has to send the rest again.',
 };
 
 export const loadDeposesNobody: Rule = {

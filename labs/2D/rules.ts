@@ -32,7 +32,7 @@ export const conflictGoes: Rule = {
   paper: '§7, Figure 13, receiver 7',
   caps: true,
   reason:
-    'The old entries now follow a history that they never followed. They can pass a consistency check or win an election, and replace committed entries.',
+    'The old entries now follow a history that they never followed. That breaks Log Matching, although no run is known in which it loses data.',
 };
 
 export const logIsShort: Rule = {

@@ -20,7 +20,8 @@ import { type HarmlessFault, harmless, type Property } from '../property.ts';
  * Judges only responses that are sent in the step in which the request arrives.
  *
  * A leader counts only `matchIndex`, so a false success is harmless if `matchIndex` ends before the entry that the
- * server lacks. A real leader then sends the rest again. A puppet does not, so only its requests must be handled whole.
+ * server lacks. The leader then sends the rest again. A submission's own leader may expect that, so only the requests
+ * of puppets must be handled whole.
  */
 export const appendConsistency: Property = {
   id: 'append-consistency',
@@ -37,7 +38,7 @@ export const appendConsistency: Property = {
     paper: 'Figure 2 "AppendEntries RPC, receiver 1–4"',
     caps: false,
     reason:
-      'Figure 2 demands that a follower handles the whole request, even if it begins below commitIndex. The scripted leaders of the labs rely on that, and do not send the rest again.',
+      'Figure 2 demands that a follower handles the whole request, even if it begins below commitIndex. It loses data beside a leader that takes success to mean that all entries are stored, as in the paper.',
   },
   needs: needs.sendAppended,
   watch:

@@ -24,7 +24,7 @@ export const followerCommit: Property = {
   paper: '§5.3, Figure 2 "AppendEntries RPC, receiver 5"',
   caps: true,
   reason:
-    "A correct leader may send an empty heartbeat or only a part of its log, even if yours never does. This follower then applies an old leader's entries, which the cluster replaces.",
+    "A follower that commits beyond the request is safe beside the leaders of raft.tla, RaftScope and LogCabin, which limit leaderCommit. It is not safe beside every leader of Figure 2: it can apply an old leader's entries.",
   needs: needs.append | needs.install | needs.commit,
   watch() {
     const knownOf = perServer(() => ({

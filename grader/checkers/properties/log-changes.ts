@@ -58,7 +58,7 @@ export const logChanges: Property = {
   paper: '§5.3, Figure 2 "AppendEntries RPC, receiver 1–4", Figure 13',
   caps: true,
   reason:
-    'A deleted entry may already count toward a commit, so a later leader can lack it. A wrong entry passes later checks, and is applied.',
+    'A deleted entry may already count toward a commit, so a later leader can lack it. A wrong entry from a request is applied. Conflicting entries behind a snapshot break Log Matching, although no run is known in which they lose data.',
   needs: needs.log | needs.install,
   watch: () => (event) => {
     if (event.kind !== 'step') return null;

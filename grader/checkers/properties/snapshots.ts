@@ -22,7 +22,7 @@ export const oldLeaderInstallsNothing: Rule = {
   sentence:
     'A server rejects a snapshot from a leader of an older term, and replies with its own term.',
   paper: '§5.1, Figure 13, receiver 1',
-  ...HARMLESS.unsettles,
+  ...HARMLESS.misleads,
 };
 
 /** A state machine hands over only what it has applied, so a violation needs a scenario whose state machine lies. */

@@ -33,7 +33,8 @@ export const stepDown: Property = {
     sentence:
       'A server does not ignore a higher term, and a candidate does not ignore the leader of its term.',
     paper: '§5.1, §5.2, Figure 2 "All servers", "Candidates"',
-    ...HARMLESS.stalls,
+    caps: false,
+    reason: `${HARMLESS.stalls.reason} It also loses data if a leader counts the matchIndex of a reply whose newer term it ignores.`,
   },
   needs: needs.otherTerm | needs.log | needs.install,
   watch(run) {
@@ -123,7 +124,7 @@ export const onlyLeadersAppend: Property = {
     id: 'old-leader-is-silent',
     sentence: 'A leader that has stepped down sends no more requests of the term that it has led.',
     paper: '§5.1, §5.2',
-    ...HARMLESS.unsettles,
+    ...HARMLESS.misleads,
   },
   needs: needs.role | needs.sendAppend | needs.sendInstall,
   watch() {

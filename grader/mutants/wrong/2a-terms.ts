@@ -6,6 +6,12 @@ const head = (type: string): string =>
   `m: ${type},\n  env: Environment,\n): Step {\n  const s = updateTerm(state, m);`;
 
 export const mutants2ATerms = mutantsOf('2A', {
+  'candidate-keeps-the-old-leader': {
+    story:
+      'A candidate keeps the leaderId of its last term, and sends clients to a server that no longer leads.',
+    source: 'the contract, `data.ts`',
+    edits: change.election("    role: 'candidate',\n    leaderId: null,", "    role: 'candidate',"),
+  },
   'goes-back-to-older-terms': {
     story: `A vote request from an older term sets the server back to that term. The server forgets its votes in the
       newer terms and can vote in them again.`,

@@ -68,7 +68,7 @@ function describeHarm({ result: { verdict, rule, isExcused, unfinished } }: Fail
   if (rule === null) return `ends with "${verdict}"`;
   if (isSafetyRule(rule)) return 'breaks a safety rule';
   if (rule.id === 'allowed-steps') return 'only differs from the specification';
-  return isExcused ? 'breaks a harmless rule' : 'loses points for a broken rule';
+  return isExcused ? 'breaks a rule, but goes on and passes' : 'loses points for a broken rule';
 }
 
 function isHabit({ grade }: FailedStep): boolean {

@@ -1,0 +1,46 @@
+/** The votes with which a candidate wins. Its own vote matters only if it needs that vote (`CanWin` in Core.tla). */
+import type { ServerId } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { needs } from '../event-mask.ts';
+import { becameLeader, type Members, perServer } from '../servers.ts';
+
+interface Elections {
+  /** Must see the steps of {@link needsElections}, and so must `members`. */
+  see(event: StepEvent): void;
+  /** The other servers whose votes have reached the server of a step, in its term and since its last restart. */
+  voters(event: StepEvent): readonly ServerId[];
+  /** True if the server of a step has won its term, and the other servers' votes were no majority. */
+  wonByOwnVote(event: StepEvent): boolean;
+}
+
+export const needsElections: number =
+  needs.restart | needs.vote | needs.role | needs.log | needs.install;
+
+export function watchElections(members: Members): Elections {
+  const electionOf = perServer(() => ({ term: -1, voters: new Set<ServerId>(), ownVoteTerm: -1 }));
+  const voters: Elections['voters'] = ({ server, state }) => {
+    const election = electionOf(server);
+    return election.term === state.currentTerm ? [...election.voters] : [];
+  };
+  return {
+    see(event) {
+      const { server, state, input } = event;
+      if (input.type === 'restart') {
+        electionOf(server).term = -1;
+      } else if (input.type === 'deliver' && input.message.type === 'RequestVoteResponse') {
+        const { term, voteGranted, from } = input.message;
+        const election = electionOf(server);
+        if (voteGranted && term > election.term) {
+          election.term = term;
+          election.voters.clear();
+        }
+        if (voteGranted && term === election.term && from !== server) election.voters.add(from);
+      }
+      if (becameLeader(event) && members.lacksVotes(event, voters(event)) !== undefined) {
+        electionOf(server).ownVoteTerm = state.currentTerm;
+      }
+    },
+    voters,
+    wonByOwnVote: ({ server, state }) => electionOf(server).ownVoteTerm === state.currentTerm,
+  };
+}
