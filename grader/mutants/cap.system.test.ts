@@ -23,10 +23,8 @@ it.each([
   const run = scenario.failure ?? expect.fail('the scenario passed');
   expect(run.harmless ?? [run.rule?.id]).toEqual([rule]);
   expect(gradeLab(lab, [scenario]).cap).toBe(null);
-  const why = /loses no data.*below commitIndex.*scripted leaders/s;
-  // If the run goes on and stalls, the report names the rule as a possible cause.
-  const told = run.rule === null ? `may be its cause: ${rule}.` : why;
-  expect(failureText({ scenario, run, replay: null }).join('\n')).toMatch(told);
+  const why = /On its own, this loses no data.*below commitIndex/s;
+  expect(failureText({ scenario, run, replay: null }).join('\n')).toMatch(why);
   expect(hintsFor(rule)[0]?.join('\n')).toMatch(why);
 });
 
@@ -35,6 +33,38 @@ const mutant = (id: string): Mutant => mutants.find((one) => one.id === id) ?? e
 async function gradeOf(raft: TestedRaft, id: string) {
   return (await graderOf(raft, labWith(labs, id)))(scenarioIn(labs, id), 1);
 }
+
+it.each([
+  ['asks-before-its-own-vote', '2C.15'],
+  ['asks-before-its-own-vote', '2C.25'],
+  ['votes-for-itself-by-message', '2A.12'],
+  ['ignores-below-commit', '2C.19'],
+  ['ignores-below-commit', '2B.17'],
+] as const)('%s earns the points of %s', async (habit, id) => {
+  const { earned, points } = await gradeOf(safeHabits[habit], id);
+  expect(earned).toBe(points);
+});
+
+it.each([
+  ['votes-of-a-lost-election-count', '2A.18', 'leader-has-quorum'],
+  ['wins-its-term-twice', '2C.29', 'leader-has-quorum'],
+  ['lower-commit-index-lets-a-snapshot-in', '2D.11', 'monotonic'],
+  ['refused-snapshot-names-the-last-index', '2D.10', 'honest-acks'],
+  ['refused-snapshot-is-counted', '2D.34', 'step-down'],
+])('%s is capped in %s', async (id, scenario, rule) => {
+  expect(await cappingRule(mutant(id), [scenario])).toBe(rule);
+});
+
+it.each([
+  ['leader-stays', /liveness bug/],
+  ['refusal-has-stored-term', /liveness bug.*a majority can stall for good/],
+  ['commit-index-stays', /On its own.*loses data with the usual test for snapshots/],
+  ['follower-commit', /raft\.tla, RaftScope and LogCabin/],
+  ['conflict-goes', /Log Matching, although no run is known/],
+  ['allowed-steps', /^(?!.*(harmless|loses no data|liveness bug))/],
+])('the hint of %s claims only what is known', (rule, claim) => {
+  expect(hintsFor(rule)[0]?.join(' ')).toMatch(claim);
+});
 
 it('each rule says whether it caps', () => {
   expect(rules.filter(({ caps }) => caps === undefined)).toEqual([]);

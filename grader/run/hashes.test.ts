@@ -12,7 +12,7 @@ const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
 const PINNED = {
   '2A.1 seed 1': '7ac0e3776fadea55',
   '2A.3 seed 2': '573c9596bd519522',
-  '2A.9 seed 3': '5f15290fac3cf34b',
+  '2A.9 seed 3': '5fed66470f540b69',
   '2A.20 seed 4': '15baaf787af16550',
   '2A.33 seed 5': 'cb3f96ff7032cf39',
   '2B.4 seed 6': '19560e520f9abecc',

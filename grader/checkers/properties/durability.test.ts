@@ -43,13 +43,20 @@ describe('durability of terms and votes', () => {
     );
   });
 
-  test('finds a candidate that does not persist its own vote', () => {
-    const trace = new TraceBuilder().timeout('n1', { currentTerm: 1, votedFor: 'n1' }, [
-      persist({ currentTerm: 1 }),
-      send(askVote('n1>n2@1')),
-    ]);
-    expect(trace.verdict(durability)).toBe(
-      'n1 asked n2 for its vote in term 1, but its disk has no vote in term 1. Persist first, then send.',
+  test('a candidate must persist its own vote only before it leads with it', () => {
+    const asks = () =>
+      new TraceBuilder().timeout('n1', { ...voted, role: 'candidate' }, [
+        persist({ currentTerm: 1 }),
+        send(askVote('n1>n2@1')),
+      ]);
+    const heartbeat = send(append('n1>n2@1'));
+    const wins = (trace: TraceBuilder, effects = [heartbeat]) =>
+      trace.deliver(vote('n2>n1@1'), leading(1, 'n1'), effects).verdict(durability);
+    expect(asks().verdict(durability)).toBe(null);
+    expect(wins(asks(), [persist(voted), heartbeat])).toBe(null);
+    expect(wins(asks().deliver(vote('n3>n1@1')))).toBe(null);
+    expect(wins(asks(), [heartbeat, persist(voted)])).toBe(
+      'n1 counted its own vote to become leader, but its disk has no vote in term 1. Persist first, then send.',
     );
   });
 

@@ -75,14 +75,33 @@ describe('one-vote-per-term', () => {
     );
   });
 
-  test('finds a candidate that votes for another one after a restart', () => {
-    const trace = new TraceBuilder()
-      .timeout('n3', { currentTerm: 1 }, [send(askVote('n3>n1@1'))])
-      .crash('n3')
-      .boot('n3')
-      .deliver(askVote('n2>n3@1'), { currentTerm: 1 }, [send(vote('n3>n2@1'))]);
-    expect(trace.verdict(oneVotePerTerm)).toBe(
+  test('a restart frees the own vote of a candidate, unless it has won with it', () => {
+    const asks = () =>
+      new TraceBuilder().timeout('n3', { currentTerm: 1, votedFor: 'n3' }, [
+        send(askVote('n3>n1@1')),
+      ]);
+    const votesAgain = (trace: TraceBuilder) =>
+      trace
+        .crash('n3')
+        .boot('n3', { currentTerm: 1 })
+        .deliver(askVote('n2>n3@1'), {}, [send(vote('n3>n2@1'))])
+        .verdict(oneVotePerTerm);
+    expect(votesAgain(asks())).toBe(null);
+    expect(votesAgain(asks().deliver(vote('n1>n3@1'), leading(1, 'n3')))).toBe(
       'n3 voted for n2 in term 1, but had already voted for itself in that term',
+    );
+  });
+
+  test('a candidate that has voted for a rival may win only without its own vote', () => {
+    const gives = () =>
+      new TraceBuilder()
+        .timeout('n3', { currentTerm: 1, role: 'candidate' }, [send(askVote('n3>n1@1'))])
+        .deliver(askVote('n2>n3@1'), { votedFor: 'n2' }, [send(vote('n3>n2@1'))]);
+    const wins = (trace: TraceBuilder) =>
+      trace.deliver(vote('n1>n3@1'), { role: 'leader' }).verdict(oneVotePerTerm);
+    expect(wins(gives().deliver(vote('n2>n3@1')))).toBe(null);
+    expect(wins(gives())).toBe(
+      'n3 counted its own vote in term 1, but had already voted for n2 in that term',
     );
   });
 

@@ -83,7 +83,7 @@ it.each<[readonly RunName[], string]>([
 });
 
 it.each<[RunName, number, string]>([
-  ['habit', 1, 'breaks a harmless rule'],
+  ['habit', 1, 'breaks a rule, but goes on and passes'],
   ['stall', 2, 'makes no progress'],
 ])(
   'prints a %s before the search ends, and then why a worse failure comes first',

@@ -30,7 +30,8 @@ withBrowser('the reports of the lab page', () => {
       return states;
     });
     await loadRaft(page, Object.fromEntries(files));
-    const why = /^Fix (\S+) first: it breaks a safety rule, while (\S+) breaks a harmless rule/;
+    const why =
+      /^Fix (\S+) first: it breaks a safety rule, while (\S+) breaks a rule, but goes on and passes/;
     const [, worse, first] = why.exec((await page.getByText(why).textContent()) ?? '') ?? [];
     await pointsOn(page);
     const texts = (await watched.jsonValue()).flatMap(({ text, hasFailed }) =>
