@@ -18,6 +18,6 @@ export function gradeLab(
   const unsafe = scenarios.find(({ id }) => id === grade.cap?.scenario);
   const rule = unsafe?.violation?.rule;
   if (unsafe === undefined || !rule) return { ...grade, forfeit: null };
-  const lost = Math.round(10 * (points.beforeCap(grade) - grade.earned)) / 10;
+  const lost = points.lostByKind(grade).cap;
   return { ...grade, forfeit: { points: lost, scenario: unsafe.id, rule } };
 }
