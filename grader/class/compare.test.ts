@@ -42,3 +42,17 @@ it('tells a submission without a grade from one that is gone', () => {
   expect(compare(graded, waiting).lines).toContain(line);
   expect(compare(waiting, graded).lines).toContain(line);
 });
+
+it('counts a grade as unchanged if the cap leaves it the same', () => {
+  const cappedWith = (verdict: Verdict): Grading => {
+    const grading = gradingOf('kit', 'code', verdict);
+    const cap = { points: 0, scenario: '2A.1' };
+    const all = grading.all.map((one) => {
+      const graded = one.results.labs.map((lab) => ({ ...lab, earned: 0, cap }));
+      return { ...one, results: gradeAll('ada', 1, graded) };
+    });
+    return { ...grading, all };
+  };
+  const { moved, lines } = compare(cappedWith('crashed'), cappedWith('passed'));
+  expect([moved, lines.at(-1)]).toEqual([0, 'Unchanged grades: 1. Changed: 0.']);
+});

@@ -1,7 +1,7 @@
 /** Compares two gradings of a class, and explains every grade that differs. */
 
 import type { LabGrade, ScenarioGrade } from '../run/points.ts';
-import { capText } from '../run/report/failure-text.ts';
+import { lossesOf } from '../run/report/losses.ts';
 import { visible } from '../run/report/visible.ts';
 import type { StoredSubmission } from './directory.ts';
 import { labOf } from './formats/results.ts';
@@ -39,12 +39,17 @@ export function compare(
     others.delete(one.id);
     const changes =
       other === undefined ? [absence(one.id, before, after)] : changesOf(one, other, isSameKit);
-    if (changes.length > 0) moved += 1;
+    if (other === undefined || labPoints(one) !== labPoints(other)) moved += 1;
     lines.push(...changes);
   }
   for (const id of others.keys()) lines.push(absence(id, after, before));
   lines.push(`Unchanged grades: ${before.all.length - moved}. Changed: ${moved + others.size}.`);
   return { moved: moved + others.size, lines: lines.map(visible) };
+}
+
+/** A grade stays the same if only its scenarios change, for example under a cap. */
+function labPoints({ results }: StoredSubmission): string {
+  return results.labs.map(({ id, earned, points }) => `${id} ${earned}/${points}`).join();
 }
 
 /** Returns a line with the totals, and a line for each scenario whose points have changed. */
@@ -84,10 +89,14 @@ function changesOfLab(one: LabGrade | undefined, other: LabGrade | undefined): s
   const ids = new Set([...one.scenarios, ...other.scenarios].map(({ id }) => id));
   const scenarioOf = (lab: LabGrade, wanted: string): ScenarioGrade | undefined =>
     lab.scenarios.find(({ id }) => id === wanted);
-  const caps = [one, other].map((lab) => capText(lab) || 'no cap.');
+  const changed = (['deduction', 'cap'] as const).flatMap((kind) => {
+    const both = [one, other].map((lab) => lossesOf(lab).find((loss) => loss.kind === kind));
+    const texts = both.map((loss) => loss?.text ?? `no ${kind}.`);
+    return both[0]?.points === both[1]?.points ? [] : `lab ${one.id}: ${texts.join(' → ')}`;
+  });
   return [
     ...[...ids].flatMap((id) => changeOf(id, scenarioOf(one, id), scenarioOf(other, id))),
-    ...(caps[0] === caps[1] ? [] : [`lab ${one.id}: ${caps.join(' → ')}`]),
+    ...changed,
   ];
 }
 

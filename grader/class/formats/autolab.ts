@@ -4,18 +4,19 @@
  * The problems in the Autolab assessment must be named after the labs, such as `2A`.
  */
 import type { Results } from './results.ts';
-import { type FormatContext, testResultsOfLab, titleOf } from './test-result.ts';
+import { type FormatContext, lossTests, testResultsOfLab, titleOf } from './test-result.ts';
 
 export function autolab(results: Results, context: FormatContext): string {
   const stages = results.labs.map((lab) => [
     `Lab ${lab.id}`,
-    Object.fromEntries(
-      testResultsOfLab(lab, context).map((test) => {
+    Object.fromEntries([
+      ...lossTests([lab]).map(({ text }) => ['Lost points', { passed: false, hint: text }]),
+      ...testResultsOfLab(lab, context).map((test) => {
         const passed = test.status === 'passed';
         const hint = test.text;
         return [titleOf(test), passed ? { passed } : { passed, hint }];
       }),
-    ),
+    ]),
   ]);
   const feedback = {
     _presentation: 'semantic',

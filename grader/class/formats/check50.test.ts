@@ -38,6 +38,7 @@ it('skips scenarios that were not judged, and names their dependency', () => {
     true,
     true,
     true,
+    false,
   ]);
   expect(results[1]).toMatchObject({
     dependency: '2A.1 initial-election',

@@ -8,6 +8,7 @@ import type { Results } from './results.ts';
 import {
   dataOf,
   type FormatContext,
+  lossTests,
   type TestResult,
   testResults,
   titleOf,
@@ -19,9 +20,18 @@ const FORMAT = '3.0.0';
 
 export function check50(results: Results, context: FormatContext): string {
   const tests = testResults(results, context);
+  const losses = lossTests(results.labs).map(({ name, score, text }) => ({
+    name,
+    description: `${name} has all points`,
+    passed: false,
+    log: [],
+    cause: { rationale: text, help: null },
+    data: { points: 0, score },
+    dependency: null,
+  }));
   return jsonDocument({
     slug: 'raft-lab-kit',
-    results: tests.map((test) => checkOf(test, tests)),
+    results: [...tests.map((test) => checkOf(test, tests)), ...losses],
     version: FORMAT,
   });
 }

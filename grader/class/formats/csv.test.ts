@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { canvas, csv, moodle } from './csv.ts';
 import type { Results } from './results.ts';
-import { CAPPED, context, NASTY, perfect, REPLAY, sample } from './samples.test-helper.ts';
+import { context, LOSSES, NASTY, perfect, REPLAY, sample } from './samples.test-helper.ts';
 
 /** Parses CSV by RFC 4180. */
 function readCsv(text: string): string[][] {
@@ -52,7 +52,7 @@ describe('moodle', () => {
   it('has lost points and failures in the feedback', () => {
     expect(ada?.[1]).toBe('6');
     expect(ada?.[2]?.split('\n')).toEqual([
-      CAPPED,
+      ...LOSSES,
       expect.stringMatching(
         /^2A\.1 initial-election 0\/5: no progress: what was seen npx raft-lab grade/,
       ),

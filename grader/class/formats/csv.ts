@@ -4,7 +4,7 @@
  * If a submission's authors are unknown, its name must be the student's login name.
  */
 import type { LabGrade } from '../../run/points.ts';
-import { capText } from '../../run/report/failure-text.ts';
+import { lossLines } from '../../run/report/losses.ts';
 import type { Person } from './person.ts';
 import { labOf, type Results, ResultsError } from './results.ts';
 import { type FormatContext, testResultsOfLab } from './test-result.ts';
@@ -109,7 +109,7 @@ function columnOf({ id, title }: LabGrade): string {
   return `Lab ${id} ${title}`;
 }
 
-/** One line each: the note, the cap, the failures, and the number of scenarios that were not judged. */
+/** One line each: the note, the losses, the failures, and the number of scenarios that were not judged. */
 function feedbackOf(lab: LabGrade, submission: string, context: FormatContext): string {
   const tests = testResultsOfLab(lab, context);
   const failed = tests.filter(({ status }) => status === 'failed');
@@ -118,7 +118,7 @@ function feedbackOf(lab: LabGrade, submission: string, context: FormatContext): 
     return `${scenario.id} ${scenario.name} ${scenario.earned}/${scenario.points}: ${reason} ${replay ?? ''}`;
   });
   const note = context.notes?.get(submission) ?? '';
-  return [note, capText(lab), ...lines, unjudged === 0 ? '' : `${unjudged} not judged`]
+  return [note, ...lossLines(lab), ...lines, unjudged === 0 ? '' : `${unjudged} not judged`]
     .filter((line) => line !== '')
     .join('\n');
 }

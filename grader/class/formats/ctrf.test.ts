@@ -56,7 +56,7 @@ it('has the published fields', () => {
 it('counts passed, failed and skipped tests', () => {
   const { summary, tests } = JSON.parse(ctrf(sample(), context)).results;
   const start = Date.parse(context.now);
-  expect(summary).toMatchObject({ tests: 6, passed: 3, failed: 2, skipped: 1, suites: 2, start });
+  expect(summary).toMatchObject({ tests: 7, passed: 3, failed: 3, skipped: 1, suites: 2, start });
   expect(tests[1]).toMatchObject({ status: 'skipped', rawStatus: 'not judged' });
   expect(tests[2].extra).toEqual({
     points: 4,

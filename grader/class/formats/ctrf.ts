@@ -8,6 +8,7 @@ import type { Results } from './results.ts';
 import {
   dataOf,
   type FormatContext,
+  lossTests,
   type TestResult,
   testResults,
   titleOf,
@@ -21,7 +22,17 @@ const STATUS = {
 } as const;
 
 export function ctrf(results: Results, context: FormatContext): string {
-  const tests = testResults(results, context).map(testOf);
+  const losses = lossTests(results.labs).map(({ lab, name, score, text }) => ({
+    name,
+    status: 'failed',
+    duration: 0,
+    suite: [`Lab ${lab.id} ${lab.title}`],
+    message: text,
+    rawStatus: 'lost points',
+    tags: [lab.id],
+    extra: { points: 0, score },
+  }));
+  const tests = [...testResults(results, context).map(testOf), ...losses];
   const count = (wanted: string): number => tests.filter(({ status }) => status === wanted).length;
   const now = Date.parse(context.now);
   return jsonDocument({

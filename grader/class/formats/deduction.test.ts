@@ -1,4 +1,4 @@
-/** The deduction for harmless rules, in each format. */
+/** The deduction for habits, in each format. */
 import { expect, it } from 'vitest';
 import { gradeAll, gradeLab, gradeScenario } from '../../run/points.ts';
 import { resultsText } from '../../run/report/results.ts';
@@ -32,13 +32,13 @@ const resultsWith = (firstSeed: number | null) =>
 const results = resultsWith(1);
 const written = (name: string, from = results) => formatsOfOne.get(name)?.(from, context) ?? '';
 
-const WITHOUT_TOTAL = ['check50', 'exercism', 'sarif'];
+const WITHOUT_TOTAL = ['exercism', 'sarif'];
 
 it.each([...formatsOfOne.keys()].filter((name) => !WITHOUT_TOTAL.includes(name)))(
   '%s has the points after it',
   (name) => {
     const text = /^[\w+/=]+\n$/.test(written(name)) ? atob(written(name)) : written(name);
-    expect(text).toMatch(/\b(0\.)?960?\b|minus 4 for harmless rules \(open-rule, private-rule\)/);
+    expect(text).toMatch(/\b(0\.)?960?\b/);
   },
 );
 
@@ -52,8 +52,8 @@ it('the tests of GitHub Classroom add up to the points', () => {
 });
 
 it.each([
-  [1, 'minus 4 for harmless rules (open-rule).'],
-  [null, 'minus 4 for harmless rules.'],
+  [1, '−4 points: the deduction for broken rules (open-rule, and any in private scenarios).'],
+  [null, '−4 points: the deduction for broken rules in hidden tests.'],
 ])('a student learns no rule of a hidden run, with the first seed %s', (firstSeed, text) => {
   const shown = redactFor('student', resultsWith(firstSeed));
   expect(written('gradescope', shown)).toContain(text);

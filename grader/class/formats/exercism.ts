@@ -1,5 +1,6 @@
 /** Exercism: `results.json` of a test runner, version 3. It has no points and shows only the first failure. */
 import type { Results } from './results.ts';
+import { fitInto } from './size-limit.ts';
 import {
   type FormatContext,
   type TestResult,
@@ -9,8 +10,9 @@ import {
 } from './test-result.ts';
 import { atMost, jsonDocument } from './text.ts';
 
+const BYTES_MAX = 500_000;
 const MESSAGE_LENGTH_MAX = 65_535;
-/** The maximum length of a message, in characters. It keeps the document below its limit of 500 kB. */
+/** The maximum length of a message, in characters. */
 const TEST_MESSAGE_LENGTH_MAX = 2_000;
 /** The maximum size of a character in UTF-8, in bytes. */
 const BYTES_OF_A_CHARACTER_MAX = 4;
@@ -22,13 +24,15 @@ export function exercism(results: Results, context: FormatContext): string {
     return jsonDocument({ version: 3, status: 'error', message, tests: [] });
   }
   const tests = testResults(results, context);
-  const passed = tests.every(({ status }) => status === 'passed');
-  return jsonDocument({
-    version: 3,
-    status: passed ? 'pass' : 'fail',
-    message: null,
-    tests: tests.map((test) => testOf(test, results)),
-  });
+  const first = tests.find(({ status }) => status !== 'passed');
+  return fitInto(BYTES_MAX, tests, (shown) =>
+    jsonDocument({
+      version: 3,
+      status: first === undefined ? 'pass' : 'fail',
+      message: null,
+      tests: shown.map((test) => testOf(test.scenario === first?.scenario ? first : test, results)),
+    }),
+  );
 }
 
 /** The task's number is the position of the lab among the graded ones. */

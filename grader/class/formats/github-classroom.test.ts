@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 import { githubClassroom } from './github-classroom.ts';
 import type { Results } from './results.ts';
 import {
-  CAPPED,
   complaints,
   context,
   fields,
+  LOSS_REPORT,
   NASTY,
   perfect,
   REPLAY,
@@ -53,7 +53,10 @@ it('is one line of base64 with the published fields', () => {
 it('has an overall status', () => {
   expect(decoded(sample()).status).toBe('fail');
   expect(decoded(perfect()).status).toBe('pass');
-  expect(decoded(unloaded())).toMatchObject({ status: 'error', tests: [{ status: 'error' }, {}] });
+  expect(decoded(unloaded())).toMatchObject({
+    status: 'error',
+    tests: [{ status: 'error' }, {}, { name: 'Lab 2A' }],
+  });
 });
 
 it('has scores that add up, because the reporter adds them', () => {
@@ -62,7 +65,7 @@ it('has scores that add up, because the reporter adds them', () => {
     max_score: number;
   };
   expect(tests.reduce((sum, { score }) => sum + score, 0)).toBe(7.5);
-  expect(tests.at(-1)).toMatchObject({ name: 'Lab 2A', score: -1, message: CAPPED });
+  expect(tests.at(-1)).toMatchObject({ name: 'Lab 2A', score: -1, test_code: LOSS_REPORT });
   expect(max_score).toBe(19.5);
   expect(tests[2]?.test_code).toBe(REPLAY);
   expect(tests.map((test) => test.status)).toEqual([

@@ -1,16 +1,30 @@
 /**
  * GitHub Classroom: the `result` output of a grading step, for version 1 of its reporter.
  *
- * The output is one line of base64. The reporter adds up the scores of the tests.
+ * The output is one line of base64. The reporter adds up the scores of the tests. It prints their `test_code`, and
+ * `message` only for an error.
  */
-import { earnedBy, type LabGrade } from '../../run/points.ts';
-import { capText } from '../../run/report/failure-text.ts';
+import type { LabGrade } from '../../run/points.ts';
 import { conversionsNote } from '../../run/report/terminal.ts';
 import type { Results } from './results.ts';
-import { type FormatContext, testResults, titleOf, unplayable } from './test-result.ts';
+import { fitInto } from './size-limit.ts';
+import {
+  type FormatContext,
+  lossTests,
+  type TestResult,
+  testResults,
+  titleOf,
+  unplayable,
+} from './test-result.ts';
+
+/** The reporter reads an environment variable, which Linux limits to 131,072 bytes with its name. */
+const BYTES_MAX = 130_000;
 
 export function githubClassroom(results: Results, context: FormatContext): string {
-  const tests = testResults(results, context);
+  return fitInto(BYTES_MAX, testResults(results, context), (tests) => write(results, tests));
+}
+
+function write(results: Results, tests: readonly TestResult[]): string {
   const complete = tests.every(({ status }) => status === 'passed');
   const stopped = unplayable(results) !== null;
   const document = {
@@ -22,26 +36,25 @@ export function githubClassroom(results: Results, context: FormatContext): strin
         name: titleOf(test),
         status: stopped ? 'error' : test.status === 'passed' ? 'pass' : 'fail',
         score: test.scenario.earned,
-        message: test.text,
+        message: test.reason,
         test_code: test.replay ?? '',
         ...NOWHERE,
       })),
-      ...results.labs.flatMap(capOf),
+      ...lossTests(results.labs).map(({ name, score, text }) => ({
+        name,
+        status: 'fail',
+        score,
+        message: text,
+        test_code: text,
+        ...NOWHERE,
+      })),
       ...results.labs.flatMap(noteOf),
     ],
   };
   return `${base64(JSON.stringify(document))}\n`;
 }
 
-/** A test with a negative score for a lab with a cap or a deduction, so that the sum is right. */
-function capOf(lab: LabGrade): readonly object[] {
-  const message = capText(lab);
-  if (message === '') return [];
-  const score = Math.round(10 * (lab.earned - earnedBy(lab.scenarios))) / 10;
-  return [{ name: `Lab ${lab.id}`, status: 'fail', score, message, test_code: '', ...NOWHERE }];
-}
-
-/** A test without points for the note on older conversions. The reporter prints no `message` of a passed test. */
+/** A test without points for the note on older conversions. */
 function noteOf({ id, scenarios }: LabGrade): readonly object[] {
   const message = conversionsNote(scenarios).join('\n');
   if (message === '') return [];

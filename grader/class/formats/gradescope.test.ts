@@ -3,10 +3,10 @@ import { readEarlierSubmissions } from './earlier.ts';
 import { gradescope } from './gradescope.ts';
 import type { Results } from './results.ts';
 import {
-  CAPPED,
   complaints,
   context,
   fields,
+  LOSSES,
   perfect,
   REPLAY,
   sample,
@@ -85,7 +85,9 @@ it('has the published fields', () => {
 it('has a score for each scenario, and their sum', () => {
   const document = JSON.parse(gradescope(sample(), context));
   expect(document.score).toBe(7.5);
-  expect(document.output).toContain(`Lab 2A Leader election: 6 of 18 points\n  ${CAPPED}\n`);
+  expect(document.output).toContain(
+    `Lab 2A Leader election: 6 of 18 points\n  ${LOSSES.join('\n  ')}\n`,
+  );
   const tests: { number: string; status: string; score: number; max_score: number }[] =
     document.tests;
   expect(

@@ -7,7 +7,7 @@
  * date, or never. The top-level output is always visible. It shows each lab's points, and each error that keeps a
  * file from loading.
  */
-import { capText } from '../../run/report/failure-text.ts';
+import { lossLines } from '../../run/report/losses.ts';
 import { conversionsNote } from '../../run/report/terminal.ts';
 import { type Audience, isHidden } from './audience.ts';
 import { redactFor } from './redact.ts';
@@ -63,13 +63,12 @@ function sums({ earned, points, labs }: Results): string[] {
   return [
     `${earned} of ${points} points`,
     ...labs.flatMap((lab) => {
-      const cap = capText(lab);
       const sum = `Lab ${lab.id} ${lab.title}: ${lab.earned} of ${lab.points} points`;
       const hidden = lab.scenarios
         .filter(({ isPrivate }) => isPrivate)
         .map((one) => `  Private scenarios: ${one.earned} of ${one.points} points`);
-      const note = conversionsNote(lab.scenarios).map((line) => `  ${line}`);
-      return [sum, ...hidden, ...(cap === '' ? [] : [`  ${cap}`]), ...note];
+      const remarks = [...lossLines(lab), ...conversionsNote(lab.scenarios)];
+      return [sum, ...hidden, ...remarks.map((line) => `  ${line}`)];
     }),
   ];
 }

@@ -14,7 +14,7 @@ const RED: Readonly<Record<string, RegExp>> = {
   exercism: /^ {2}"status": "fail"/m,
   junit: /<testsuites [^>]*failures="1"/,
   tap: /^not ok 2/m,
-  ctrf: /"failed": 1/,
+  ctrf: /"name": "2A.2 re-election",\s+"status": "failed"/,
   sarif: /"executionSuccessful": false/,
   'step-summary': /The grading did not finish.*❌/s,
 };

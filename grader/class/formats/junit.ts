@@ -5,7 +5,7 @@
  * Times are virtual, because the results contain no wall-clock times.
  */
 import type { LabGrade } from '../../run/points.ts';
-import { capText } from '../../run/report/failure-text.ts';
+import { lossLines } from '../../run/report/losses.ts';
 import type { Results } from './results.ts';
 import {
   dataOf,
@@ -32,7 +32,7 @@ export function junit(results: Results, context: FormatContext): string {
 
 function suiteLines(lab: LabGrade, cases: readonly TestResult[], { now }: FormatContext): string[] {
   const name = `Lab ${lab.id} ${lab.title}`;
-  const remark = capText(lab);
+  const remark = lossLines(lab).join(' ');
   const timestamp = now.slice(0, '2000-01-01T00:00:00'.length);
   return [
     `  <testsuite${attributes({ name, ...counts(cases), timestamp, hostname: 'localhost' })}>`,

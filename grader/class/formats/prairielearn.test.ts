@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { prairielearn } from './prairielearn.ts';
 import {
-  CAPPED,
   complaints,
   context,
   fields,
+  LOSS_REPORT,
   perfect,
   REPLAY,
   sample,
@@ -27,7 +27,8 @@ const schema = fields(
       items: fields({
         name: string,
         description: string,
-        points: number,
+        // `pl-external-grader-results` adds these up, whatever their sign.
+        points: { type: 'number' },
         max_points: number,
         message: string,
         output: string,
@@ -46,7 +47,7 @@ it('has the published fields', () => {
 it('has a score from 0 to 1, and points for each scenario', () => {
   const document = JSON.parse(prairielearn(sample(), context));
   expect(document.score).toBeCloseTo(7.5 / 19.5);
-  expect(document.message).toBe(`7.5 of 19.5 points\n${CAPPED}`);
+  expect(document.message).toBe(`7.5 of 19.5 points\n${LOSS_REPORT}`);
   expect(document.tests[2].output).toContain(REPLAY);
   expect(document.tests[3]).toMatchObject({ points: 3, max_points: 3 });
   expect(document.tests[1].message).toBe('not judged, because 2A.1 initial-election failed');

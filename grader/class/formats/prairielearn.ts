@@ -3,19 +3,23 @@
  *
  * A submission that cannot be loaded is marked as not gradable, so that it costs no attempt.
  */
-import { capText } from '../../run/report/failure-text.ts';
 import type { Results } from './results.ts';
+import { fitInto } from './size-limit.ts';
 import {
   type FormatContext,
   interruptionText,
   loadingErrorTexts,
+  lossReport,
+  lossTests,
+  type TestResult,
   testResults,
   titleOf,
   unplayable,
 } from './test-result.ts';
 import { atMost, jsonDocument } from './text.ts';
 
-/** PrairieLearn rejects documents over 1 MB. These limits keep ours well below that. */
+/** PrairieLearn rejects documents over 1 MB. */
+const BYTES_MAX = 900_000;
 const OUTPUT_LENGTH_MAX = 2_000;
 const ERROR_LENGTH_MAX = 10_000;
 
@@ -28,6 +32,21 @@ export function prairielearn(results: Results, context: FormatContext): string {
       format_errors: [atMost(ERROR_LENGTH_MAX, error)],
     });
   }
+  return fitInto(BYTES_MAX, testResults(results, context), (tests) => write(results, tests));
+}
+
+function write(results: Results, tests: readonly TestResult[]): string {
+  // PrairieLearn shows the sum of the tests beside the score.
+  const deductions = lossTests(results.labs)
+    .filter(({ score }) => score < 0)
+    .map(({ name, score, text }) => ({
+      name,
+      description: 'Points lost beyond those of the scenarios',
+      points: score,
+      max_points: 0,
+      message: text,
+      output: '',
+    }));
   return jsonDocument({
     gradable: true,
     score: results.points === 0 ? 0 : results.earned / results.points,
@@ -35,17 +54,20 @@ export function prairielearn(results: Results, context: FormatContext): string {
       `${results.earned} of ${results.points} points`,
       ...loadingErrorTexts(results).map((text) => atMost(ERROR_LENGTH_MAX, text)),
       interruptionText(results),
-      ...results.labs.map(capText),
+      ...results.labs.flatMap(lossReport),
     ]
       .filter((line) => line !== '')
       .join('\n'),
-    tests: testResults(results, context).map((test) => ({
-      name: titleOf(test),
-      description: test.scenario.title,
-      points: test.scenario.earned,
-      max_points: test.scenario.points,
-      message: atMost(OUTPUT_LENGTH_MAX, test.reason),
-      output: atMost(OUTPUT_LENGTH_MAX, test.text),
-    })),
+    tests: [
+      ...tests.map((test) => ({
+        name: titleOf(test),
+        description: test.scenario.title,
+        points: test.scenario.earned,
+        max_points: test.scenario.points,
+        message: atMost(OUTPUT_LENGTH_MAX, test.reason),
+        output: atMost(OUTPUT_LENGTH_MAX, test.text),
+      })),
+      ...deductions,
+    ],
   });
 }

@@ -38,8 +38,14 @@ export const context: FormatContext = {
 export const REPLAY =
   'npx raft-lab grade skeleton --scenario 2A.3 --seed 2 --seeds 1 --trace trace.jsonl';
 
-/** The remark about lab 2A. */
-export const CAPPED = '7 points, capped at 6: 2A.3 broke a safety rule.';
+/** The losses of lab 2A. */
+export const LOSSES = [
+  '−5 points: 2A.1 failed (no progress).',
+  '−4 points: 2A.2 earned nothing, because 2A.1 failed.',
+  '−2 points: 2A.3 broke a safety rule (one-vote).',
+  '−1 point: the lab is capped at 6, because 2A.3 broke a safety rule.',
+];
+export const LOSS_REPORT = ['Lab 2A: 6 of 18 points', ...LOSSES].join('\n');
 
 /** Special characters of XML, Markdown, TAP and CSV, line ends, and half a surrogate pair. */
 export const NASTY =

@@ -1,16 +1,16 @@
 import { Buffer } from 'node:buffer';
 import { expect, it } from 'vitest';
-import { CAPPED, context, NASTY, perfect, REPLAY, sample } from './samples.test-helper.ts';
+import { context, LOSSES, NASTY, perfect, REPLAY, sample } from './samples.test-helper.ts';
 import { stepSummary } from './step-summary.ts';
 
 it('has a table for each lab', () => {
   const lines = stepSummary(sample(), context).split('\n');
-  expect(lines.slice(0, 14)).toEqual([
+  expect(lines.slice(0, 17)).toEqual([
     '## ada: 7.5 of 19.5 points',
     '',
     '### Lab 2A Leader election: 6 of 18 points',
     '',
-    CAPPED,
+    ...LOSSES.map((line) => `- ${line}`),
     '',
     '|   | Scenario | Points | Seeds | Verdict |',
     '| - | -------- | -----: | ----: | ------- |',

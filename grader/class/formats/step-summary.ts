@@ -1,8 +1,9 @@
 /** The summary of a step in GitHub Actions: Markdown for `$GITHUB_STEP_SUMMARY`. */
-import type { LabGrade } from '../../run/points.ts';
-import { capText } from '../../run/report/failure-text.ts';
+import { keepsPoints, type LabGrade } from '../../run/points.ts';
+import { lossLines } from '../../run/report/losses.ts';
 import { conversionsNote } from '../../run/report/terminal.ts';
 import type { Results } from './results.ts';
+import { worstFirst } from './size-limit.ts';
 import {
   type FormatContext,
   interruptionText,
@@ -10,6 +11,7 @@ import {
   loadingErrorTexts,
   shownVerdict,
   type TestResult,
+  testResults,
   testResultsOfLab,
   titleOf,
 } from './test-result.ts';
@@ -18,6 +20,7 @@ import { atMost, withoutEscapes } from './text.ts';
 /** The text also serves as the body of a release, which GitHub limits to 125,000 characters. */
 const LENGTH_MAX = 120_000;
 const ERROR_LENGTH_MAX = 2_000;
+const MORE = '\nThere are more failures in the results.\n';
 
 const SIGN = { passed: '✅', failed: '❌', 'not judged': '⏭️' } as const;
 
@@ -32,24 +35,21 @@ export function stepSummary(results: Results, context: FormatContext): string {
     ...results.labs.flatMap((lab) => tableLines(lab, context)),
   ].join('\n');
   let text = `${head}\n`;
-  for (const lab of results.labs) {
-    for (const test of testResultsOfLab(lab, context)) {
-      if (test.status !== 'failed' || isUnplayed(test.scenario)) continue;
-      const next = details(test);
-      if (text.length + next.length > LENGTH_MAX)
-        return `${text}\nThere are more failures in the results.\n`;
-      text += next;
-    }
+  for (const test of worstFirst(testResults(results, context))) {
+    if (test.status !== 'failed' || isUnplayed(test.scenario)) continue;
+    const next = details(test);
+    if (text.length + next.length + MORE.length > LENGTH_MAX) return text + MORE;
+    text += next;
   }
   return text;
 }
 
 function tableLines(lab: LabGrade, context: FormatContext): string[] {
-  const cap = capText(lab);
+  const losses = lossLines(lab).map((line) => `- ${inline(line)}`);
   return [
     '',
     `### Lab ${lab.id} ${inline(lab.title)}: ${lab.earned} of ${lab.points} points`,
-    ...(cap === '' ? [] : ['', inline(cap)]),
+    ...(losses.length === 0 ? [] : ['', ...losses]),
     ...conversionsNote(lab.scenarios).flatMap((line) => ['', inline(line)]),
     '',
     '|   | Scenario | Points | Seeds | Verdict |',
@@ -61,14 +61,13 @@ function tableLines(lab: LabGrade, context: FormatContext): string[] {
 function rowOf(test: TestResult): string {
   const { scenario, run } = test;
   const rule = run?.rule ?? null;
+  const verdict = keepsPoints(scenario) ? 'habit' : scenario.verdict;
   const cells = [
-    SIGN[test.status],
+    keepsPoints(scenario) ? '⚠️' : SIGN[test.status],
     inline(titleOf(test)),
     `${scenario.earned}/${scenario.points}`,
     `${scenario.passed}/${scenario.seeds}`,
-    inline(
-      rule === null ? shownVerdict(scenario) : `${scenario.verdict}: ${rule.id} (${rule.paper})`,
-    ),
+    inline(rule === null ? shownVerdict(scenario) : `${verdict}: ${rule.id} (${rule.paper})`),
   ];
   return `| ${cells.join(' | ')} |`;
 }

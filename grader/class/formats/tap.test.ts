@@ -25,7 +25,7 @@ function readTap(text: string): Point[] {
       const [, name = '', json = ''] = value;
       Object.assign(points.at(-1)?.values ?? {}, { [name]: JSON.parse(json) });
     } else if (line === '  ---') inside = true;
-    else if (!line.startsWith('# Lab ')) {
+    else if (!/^# (Lab \w+: |−)?[\d.]+ (of|point)/.test(line)) {
       expect(found, line).not.toBe(null);
       const [, not, number, description = '', skip = null] = found ?? [];
       points.push({ ok: not === undefined, number: Number(number), description, skip, values: {} });

@@ -3,11 +3,11 @@
  *
  * The values in these blocks are JSON, which is also YAML.
  */
-import { capText } from '../../run/report/failure-text.ts';
 import type { Results } from './results.ts';
 import {
   dataOf,
   type FormatContext,
+  lossReport,
   type TestResult,
   testResults,
   titleOf,
@@ -17,14 +17,13 @@ import { wellFormed } from './text.ts';
 export function tap(results: Results, context: FormatContext): string {
   const tests = testResults(results, context);
   const plan = tests.length === 0 ? '1..0 # SKIP no scenario was graded' : `1..${tests.length}`;
-  const remarks = results.labs.flatMap((lab) =>
-    capText(lab) === '' ? [] : `# Lab ${lab.id}: ${escaped(capText(lab))}`,
-  );
+  const remarks = results.labs.flatMap(lossReport).map((line) => `# ${escaped(line)}`);
   const lines = [
     'TAP version 14',
     plan,
     ...tests.flatMap((test, at) => testLines(test, at + 1)),
     ...remarks,
+    ...(tests.length === 0 ? [] : [`# ${results.earned} of ${results.points} points`]),
   ];
   return `${lines.join('\n')}\n`;
 }

@@ -2,7 +2,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { canvas } from '../formats/csv.ts';
 import type { Person } from '../formats/person.ts';
-import { sample } from '../formats/samples.test-helper.ts';
+import { LOSSES, sample } from '../formats/samples.test-helper.ts';
 import { NOTHING } from '../intake/open-submission.ts';
 import { readClassList } from '../lists/read-list.ts';
 import { type CsvTable, readTable } from '../lists/table.ts';
@@ -151,7 +151,7 @@ describe('the grading worksheet of Moodle', () => {
     ];
     const rows = fillWorksheet(all, readTable(Buffer.from(german.join('\r\n')), '')).split('\r\n');
     expect(rows[1]).toBe(
-      'Teilnehmer/in101,Ada Lovelace,Abgegeben,38.46,"100,00",,"Lab 2A: 6 of 18 points. 7 points, capped at 6: 2A.3 broke a safety rule. Lab 2B: 1.5 of 1.5 points."',
+      `Teilnehmer/in101,Ada Lovelace,Abgegeben,38.46,"100,00",,"Lab 2A: 6 of 18 points. [${LOSSES.join(' ')}] Lab 2B: 1.5 of 1.5 points."`,
     );
     expect(rows[2]).toBe('Teilnehmer/in103,Cleo,,,"100,00",,');
   });

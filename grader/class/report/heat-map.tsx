@@ -1,5 +1,7 @@
 /** The heat map of a class: the verdict of each submission in each scenario. */
-import type { ScenarioGrade } from '../../run/points.ts';
+
+import { isSafetyRule } from '../../checkers/harmless.ts';
+import { keepsPoints, type ScenarioGrade } from '../../run/points.ts';
 import { isNotPlayed, type Verdict } from '../../run/verdict.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { shownVerdict } from '../formats/test-result.ts';
@@ -133,12 +135,12 @@ interface VerdictCellProps {
 /** A passed cell shows only its color, but a screen reader reads its text. */
 function Cell({ submission, grade }: VerdictCellProps) {
   if (grade === undefined) return <td />;
-  const { id, verdict, passed, seeds, failure } = grade;
+  const { id, verdict, passed, seeds, violation, failure } = grade;
   if (verdict === 'passed') return <td class="pass">passed</td>;
-  const [letter, color] = CELLS[isNotPlayed(failure) ? 'not judged' : verdict];
-  const title = `${failure?.rule?.id ?? shownVerdict(grade)}, ${passed} of ${seeds} seeds passed`;
+  const [letter, color] = cellOf(grade);
+  const title = `${(violation ?? failure)?.rule?.id ?? shownVerdict(grade)}, ${passed} of ${seeds} seeds passed`;
   return (
-    <td class={passed > 0 ? 'part' : color}>
+    <td class={color}>
       <SubmissionLink to={submission} file={`${FAILURES_PAGE}#${id}`} title={title}>
         {letter}
       </SubmissionLink>
@@ -146,8 +148,17 @@ function Cell({ submission, grade }: VerdictCellProps) {
   );
 }
 
+function cellOf(grade: ScenarioGrade): readonly [letter: string, color: Color] {
+  const { verdict, passed, excused = 0, failure, violation } = grade;
+  if (keepsPoints(grade)) return ['h', 'habit'];
+  // A wrong TLA+ formula has no events, and loses no data.
+  if (violation?.events && isSafetyRule(violation.rule)) return ['U', 'fail'];
+  const [letter, color] = CELLS[isNotPlayed(failure) ? 'not judged' : verdict];
+  return [letter, passed + excused > 0 && color === 'fail' ? 'part' : color];
+}
+
 /** A CSS class defined in style.ts. */
-type Color = 'pass' | 'part' | 'fail' | 'none';
+type Color = 'pass' | 'habit' | 'part' | 'fail' | 'none';
 
 /** Each failure has a letter besides its color, because not everybody can tell the colors apart. */
 const CELLS: Readonly<Record<Verdict, readonly [letter: string, color: Color]>> = {
@@ -166,7 +177,9 @@ const CELLS: Readonly<Record<Verdict, readonly [letter: string, color: Color]>> 
 
 const KEY: readonly (readonly [letter: string, color: Color, text: string])[] = [
   ['', 'pass', 'passed'],
-  ['W', 'part', 'passed with some seeds'],
+  ['h', 'habit', 'habit: broke a rule, but kept the points'],
+  ['W', 'part', 'earned points with some seeds'],
+  ['U', 'fail', 'unsafe'],
   ...Object.entries(CELLS)
     .filter(([verdict]) => verdict !== 'passed')
     .map(([verdict, [letter, color]]) => [letter, color, verdict] as const),

@@ -3,7 +3,6 @@
 import { MAIN_CODE } from '../../run/lab-kinds.ts';
 import { formsOf } from '../../run/languages.ts';
 import type { LabGrade } from '../../run/points.ts';
-import { isCapped } from '../../run/report/failure-text.ts';
 import { CUT_SHORT, isCutShort } from '../cut-short.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
@@ -123,20 +122,6 @@ export function byConcern(
       groups.set(concern, [...(groups.get(concern) ?? []), one]);
   }
   return [...groups].sort(([, one], [, other]) => other.length - one.length);
-}
-
-/** Returns the remark beside a grade: the concerns, and the reason for a cap. */
-export function remarkOf(one: StoredSubmission): string {
-  return [...concernsOf(one), capRemark(one.results.labs)].filter(Boolean).join('; ');
-}
-
-/** Returns `Capped, because 2A.3 and 2B.2 broke a safety rule.`; empty if no lab lost points to the safety cap. */
-function capRemark(labs: readonly LabGrade[]): string {
-  const scenarios = labs.flatMap((lab) =>
-    isCapped(lab) ? ((lab.cap ?? lab.forfeit)?.scenario ?? []) : [],
-  );
-  if (scenarios.length === 0) return '';
-  return `Capped, because ${new Intl.ListFormat('en').format(scenarios)} broke a safety rule.`;
 }
 
 /** Leaves out the submissions that cannot run, because they say nothing about a scenario's difficulty. */

@@ -1,6 +1,6 @@
 /** The figures of a class: points by lab, the spread of grades, and the hardest scenarios. */
 
-import type { ScenarioGrade } from '../../run/points.ts';
+import { keepsPoints, type ScenarioGrade } from '../../run/points.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { labOf } from '../formats/results.ts';
 import { labsOf, percentOf } from './report-data.ts';
@@ -89,11 +89,9 @@ const knownPasses = new WeakMap<readonly StoredSubmission[], ReadonlyMap<string,
 function countPasses(all: readonly StoredSubmission[]): ReadonlyMap<string, number> {
   const passes = new Map<string, number>();
   for (const { results } of all) {
-    for (const { id, verdict, excused, passed, seeds } of results.labs.flatMap(
-      ({ scenarios }) => scenarios,
-    )) {
-      const isExcused = verdict === 'wrong' && passed + (excused ?? 0) === seeds && seeds > 0;
-      if (verdict === 'passed' || isExcused) passes.set(id, (passes.get(id) ?? 0) + 1);
+    for (const one of results.labs.flatMap(({ scenarios }) => scenarios)) {
+      const { id, verdict } = one;
+      if (verdict === 'passed' || keepsPoints(one)) passes.set(id, (passes.get(id) ?? 0) + 1);
     }
   }
   return passes;

@@ -49,7 +49,7 @@ div:has(> .map) { max-height: 85vh; border: 1px solid var(--line); border-radius
 .map tbody th { position: sticky; left: 0; } .map tbody th.lab { font-weight: bold; padding-top: .6rem; }
 .map tr:target th { background: var(--part); }
 td.pass { font-size: 0; }
-.pass { background: var(--pass); } .part { background: var(--part); }
+.pass, .habit { background: var(--pass); } .part { background: var(--part); }
 .fail { background: var(--fail); } .none { background: var(--none); }
 .key { max-width: none; } .key b { display: inline-block; min-width: 1.4em; text-align: center; font-weight: normal; }
 .key span { margin-right: 1rem; white-space: nowrap; }
@@ -64,7 +64,7 @@ mark:target { outline: 3px solid var(--link); outline-offset: -3px; }
 section > h2 { font-size: 1rem; margin: .6rem 0 .3rem; }
 pre { font: 13px/1.45 ui-monospace, monospace; overflow: auto; margin: .3rem 0; }
 code { background: var(--card); padding: 0 .25rem; overflow-wrap: anywhere; }
-summary { cursor: pointer; }
+summary { cursor: pointer; } .remark details div { margin-left: 2.4rem; }
 @media (max-width: 50rem) {
   body { padding: 1rem 1rem 3rem; } th, td { padding: .25rem .35rem; } td.bar { min-width: 4rem; }
   ul.plain > li:has(> div) { display: block; } pre { white-space: pre-wrap; overflow-wrap: anywhere; }

@@ -1,6 +1,7 @@
 /** The tables of a class report with grades, points and hours. */
 
-import type { LabGrade } from '../../run/points.ts';
+import { type LabGrade, lostByKind } from '../../run/points.ts';
+import { lossLines } from '../../run/report/losses.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { AUDIENCES } from '../formats/audience.ts';
 import { labOf } from '../formats/results.ts';
@@ -14,11 +15,12 @@ import {
 } from './elements.tsx';
 import { type Hours, hoursByLab } from './hours.ts';
 import {
+  concernsOf,
   type EarlierResults,
   earlierSubmission,
   labsOf,
   percentOf,
-  remarkOf,
+  problemOf,
 } from './report-data.ts';
 import { histogram, pointsByLab } from './statistics.ts';
 
@@ -92,8 +94,26 @@ function GradeRow({ one, labs, before }: GradeRowProps) {
           ))}
         </Separated>
       </td>
-      <td class="remark">{remarkOf(one)}</td>
+      <td class="remark">
+        {concernsOf(one).join('; ')}
+        {problemOf(one) === null && one.results.labs.map((lab) => <Losses lab={lab} />)}
+      </td>
     </tr>
+  );
+}
+
+/** The largest loss of a lab. A click shows the others. */
+function Losses({ lab }: { readonly lab: LabGrade }) {
+  const [largest, ...others] = lossLines(lab);
+  const head = `${lab.id}${lostByKind(lab).cap > 0 ? ' (capped)' : ''}: ${largest}`;
+  if (others.length === 0) return largest === undefined ? null : <div>{head}</div>;
+  return (
+    <details>
+      <summary>{head}</summary>
+      {others.map((line) => (
+        <div>{line}</div>
+      ))}
+    </details>
   );
 }
 

@@ -240,6 +240,8 @@ Teilnehmer/in103,Cat Cole,Abgegeben,"Montag, 2. November 2026, 00:00","${due}","
   });
 
   it.each([
+    'Lab 2A: 96 of 100 points. 100 points, minus 4 for harmless rules (a, b).',
+    'Lab 2A: 93 of 100 points. [−4 points: 2A.2 failed (crashed). −3 points: 2A.3 broke a rule (a).]',
     'Lab 2A: 63 of 100 points, 1 day late. 80 points, capped at 70: 2A.1 broke a safety rule.',
     'Lab 2A: 0 of 100 points. This submission cannot be graded: nothing was handed in.',
     'Lab 2A: 0 of 100 points. Lab 2B: 0 of 100 points. Lab 2A cannot be graded: nothing was handed in.',

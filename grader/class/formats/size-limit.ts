@@ -1,0 +1,43 @@
+/** Fits a document into the size limit of a platform. */
+import { isSafetyRule } from '../../checkers/harmless.ts';
+import { lostBy } from '../../run/points.ts';
+import type { TestResult } from './test-result.ts';
+
+const OMITTED = 'There are too many failures to show this one.';
+
+/** Returns the tests that did not pass: the unsafe ones first, and then by their cost, largest first. */
+export function worstFirst(tests: readonly TestResult[]): TestResult[] {
+  const failed = tests.filter(({ status }) => status !== 'passed');
+  const scenarios = failed.map(({ scenario }) => scenario);
+  const ranked = failed.map((test) => {
+    const { id } = test.scenario;
+    const cost = lostBy(scenarios.filter((one) => one.id === id || one.failedBasis === id));
+    return { test, cost, unsafe: Number(test.lab.cap !== null && isSafetyRule(test.run?.rule)) };
+  });
+  ranked.sort((one, other) => other.unsafe - one.unsafe || other.cost - one.cost);
+  return ranked.map(({ test }) => test);
+}
+
+/** Writes a document with the texts of as many failures as fit. The cheapest lose theirs first. */
+export function fitInto(
+  bytesMax: number,
+  tests: readonly TestResult[],
+  write: (tests: readonly TestResult[]) => string,
+): string {
+  const failures = worstFirst(tests);
+  const writeWith = (count: number): string => {
+    const cut = new Set(failures.slice(count));
+    return write(
+      tests.map((one) =>
+        cut.has(one) ? { ...one, text: OMITTED, reason: '', replay: null } : one,
+      ),
+    );
+  };
+  // A binary search, which tries the whole document first.
+  let [low, high] = [0, failures.length];
+  for (let count = high; low < high; count = Math.ceil((low + high) / 2)) {
+    if (new TextEncoder().encode(writeWith(count)).length <= bytesMax) low = count;
+    else high = count - 1;
+  }
+  return writeWith(low);
+}
