@@ -22,6 +22,8 @@ export interface Loss {
 
 /** Returns the losses, largest first. With the earned points, they add up to the points of the lab. */
 export function lossesOf(lab: LabGrade): Loss[] {
+  if (lab.points > 0 && isUnloadedLab(lab))
+    return [loss('scenarios', lab.points, 'no scenario could run')];
   const causes = new Map<string, readonly ScenarioGrade[]>();
   for (const scenario of lab.scenarios.filter(({ earned, points }) => earned < points)) {
     const cause = describeCause(scenario, lab);
@@ -45,6 +47,17 @@ export function lossLines(lab: LabGrade): string[] {
 
 function loss(kind: Loss['kind'], points: number, reason: string): Loss {
   return { kind, points, text: visible(`−${counted(points, 'point')}: ${reason}.`) };
+}
+
+function isUnloadedLab({ earned, scenarios }: LabGrade): boolean {
+  const judged = scenarios.filter(
+    (one) => one.verdict !== 'not judged' && !isNotPlayed(one.failure),
+  );
+  return (
+    earned === 0 &&
+    judged.length > 0 &&
+    judged.every(({ failure }) => failure && isUnloaded(failure))
+  );
 }
 
 /** A scenario whose seeds fail in several ways counts for the failure that its report shows. */
