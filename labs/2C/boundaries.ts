@@ -8,7 +8,7 @@ import { oneAmongPuppets, QUIET, take } from '../clusters.ts';
 import type { Puppet } from '../puppets.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { ALL_HEARD, amongPuppets, comes, type RealServer, sameLog } from '../stage.ts';
-import { freeVoteIsGranted } from './rules.ts';
+import { freeVoteIsGranted, promisesSurvive } from './rules.ts';
 import {
   acknowledged,
   followsWithEqualLogs,
@@ -38,11 +38,20 @@ function crashEverywhere(
     if (effects > EFFECTS_MAX) world.notReached(`${handler} has at most ${EFFECTS_MAX} effects`);
     if (effects > 0) world.run(ALL_HEARD);
     play((step) => {
+      const stored = (): number => world.disk(id)?.log.length ?? 0;
+      const committed = world.isUp(id) ? Math.min(stored(), server.state.commitIndex) : 0;
       world.crashAfterEffects(id, effects, handler);
       step();
       world.crashAfterEffects(id, Number.POSITIVE_INFINITY);
       if (world.isUp(id)) return false;
       crashes += 1;
+      // The disk is judged first, because `restart` may throw on it.
+      if (stored() < committed) {
+        world.wrong(
+          promisesSurvive,
+          `${id} had stored ${committed} committed entries, but a crash leaves ${stored()} on its disk`,
+        );
+      }
       world.run(ALL_HEARD);
       restart(world, id);
       mustKeepPromises(server);

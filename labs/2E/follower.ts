@@ -80,8 +80,9 @@ export const follower = scenarios(defaults, {
     name: 'the-one-before-counts-again',
     title:
       'If a configuration entry is replaced, a server uses the previous one, not the initial one',
-    story: `The cluster has grown from three servers to four, and then the follower gets a configuration of five. The
-      next leader replaces it with a command, so the cluster has four servers. The follower must not win with two votes,
+    story: `The cluster has grown from three servers to four, and then the follower gets a configuration of five or
+      three, and uses it in elections. The next leader replaces it with a command, so the cluster has four servers.
+      The follower must not win with two votes,
       its own included, and must win with three. A server that goes back to the first configuration wins with two of
       three votes, so the cluster can have two leaders.`,
     kind: 'safety',
@@ -92,8 +93,10 @@ export const follower = scenarios(defaults, {
       const { servers } = world;
       first.lead({ term: server.newTerm(), entries: 1 });
       first.add(config(...servers.slice(0, 4)));
-      first.add(config(...servers));
+      const three = [server.id, first.id, second.id];
+      first.add(config(...(world.seed % 2 === 0 ? three : servers)));
       first.appendEntries({ prevLogIndex: 0, count: 3, leaderCommit: 2 });
+      server.hearsNothing();
       second.lead({ term: server.newTerm(), log: first.log.slice(0, 2), entries: 1 });
       second.appendEntries({ prevLogIndex: 2, count: 1, leaderCommit: 2 });
       const isReplaced = () => world.entry(server.id, 3)?.payload.kind === 'command';

@@ -1,8 +1,9 @@
 /** One real leader among puppets: which configurations it accepts, and which servers count in its majorities. */
+
 import type { Rule } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { mustAccept, show } from '../changes.ts';
-import { inTurns, take } from '../clusters.ts';
+import { inTurns, QUIET, take } from '../clusters.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, expectWhileSending, OFTEN, type RealServer } from '../stage.ts';
 import {
@@ -170,7 +171,10 @@ export const leader = scenarios(defaults, {
         [...members].reverse(),
         [],
       ];
-      for (const servers of world.random.shuffle(configs)) {
+      server.peersReplyTo({ acks: true });
+      // Each is asked for twice, because a leader may first let a new server catch up.
+      for (const servers of world.random.shuffle(configs).flatMap((one) => [one, one])) {
+        world.run(QUIET);
         if (world.changeServers(server.id, servers) === null) continue;
         const seen = `${server.id} accepts the configuration ${show(servers)} after ${show(members)}`;
         const isSame = [...servers].sort().join() === [...members].sort().join();
