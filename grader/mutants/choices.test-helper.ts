@@ -1,4 +1,4 @@
-/** The items under "What you can choose" in the handouts, with the variants that choose differently from the reference. */
+/** The choices on the page "What the grader accepts", with the variants that choose differently from the reference. */
 
 export interface HandoutChoice {
   /** The first words of the item. */
@@ -8,7 +8,7 @@ export interface HandoutChoice {
   readonly touches: Readonly<Record<string, readonly number[]>>;
 }
 
-/** By lab, in the order of its handout. */
+/** By lab, in the order of that page. */
 export const choices: Readonly<Record<string, readonly HandoutChoice[]>> = {
   '2A': [
     {

@@ -6,9 +6,9 @@ import { labsOf } from './labs.ts';
 import { pageOf } from './rafts.test-helper.ts';
 import { variants } from './variants.ts';
 
-it.each(raftLabs(labs))('each choice in the handout of lab $id has a variant', (lab) => {
-  const [, section = ''] = pageOf(`labs/${lab.id}/README.md`).split('\n### What you can choose\n');
-  const items = section.split('\n#')[0]?.match(/(?<=^- ).*/gm);
+it.each(raftLabs(labs))('each choice of lab $id has a variant', (lab) => {
+  const [, section = ''] = pageOf('docs/students/grader-accepts.md').split(`\n## Lab ${lab.id}\n`);
+  const items = section.split('\n\n')[1]?.match(/(?<=^- ).*/gm);
   const rows = choices[lab.id] ?? [];
   expect(items).toEqual(rows.map(({ item }) => expect.stringContaining(item)));
 

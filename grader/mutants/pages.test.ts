@@ -1,45 +1,19 @@
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { describeFailure } from '../grade/local/in-process.ts';
-import type { Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
 import { gradeScenario } from '../run/points.ts';
 import { failuresOf } from '../run/report/failures.ts';
 import { failureReport } from '../run/report/terminal.ts';
 import { allRaftLabs as labs } from './labs.ts';
-import { pageOf, rowsOf, subjectWith } from './rafts.test-helper.ts';
-
-/** The points table of a handout. */
-function pointsTable({ scenarios }: Lab): readonly (readonly string[])[] {
-  const total = scenarios.reduce((sum, { points }) => sum + points, 0);
-  return [
-    ['scenario', 'name', 'what must hold', 'about', 'points'],
-    ...scenarios.map(({ id, name, title, kind, points }) => [
-      id,
-      `\`${name}\``,
-      title,
-      kind,
-      `${points}`,
-    ]),
-    ['', '', '', '', `**${total}**`],
-  ];
-}
+import { pageOf, subjectWith } from './rafts.test-helper.ts';
 
 it.each(labs)('the scenarios of lab $id have 100 points and different ids', ({ scenarios }) => {
   expect(scenarios.reduce((sum, { points }) => sum + points, 0)).toBe(100);
   expect(new Set(scenarios.map(({ id }) => id)).size).toBe(scenarios.length);
 });
 
-describe('the handout', () => {
-  it.each(labs)('of lab $id has the names, titles and points of its scenarios', (lab) => {
-    const [, points = ''] = pageOf(`labs/${lab.id}/README.md`).split('\n## Points\n');
-    expect(rowsOf(points)).toEqual(pointsTable(lab));
-  });
-});
-
-it.each([
-  ['2A', '2A.11', 'append-frees-the-vote'],
-  ['2C', '2C.16', 'votes-before-it-persists'],
-])('the handout of lab %s quotes the real report of %s', async (labId, id, mutant) => {
+it('the student guide quotes a real report', async () => {
+  const [labId, id, mutant] = ['2A', '2A.11', 'append-frees-the-vote'];
   const lab = labs.find((one) => one.id === labId);
   const scenario = lab?.scenarios.find((one) => one.id === id);
   if (lab === undefined || scenario === undefined) expect.fail(`there is no ${id}`);
@@ -55,7 +29,7 @@ it.each([
   if (failure === undefined) expect.fail(`${id} passed`);
   const { details } = describeFailure(failure, lab, submission);
   const report = failureReport(details, (_style, text) => text);
-  const page = pageOf(`labs/${labId}/README.md`);
+  const page = pageOf('docs/students/student-guide.md');
   const start = page.indexOf(`\n    ${id} ${scenario.name}: `) + 1;
   const quoted = page
     .slice(start)

@@ -91,7 +91,7 @@ export const diskHints: readonly Hint[] = [
   },
   {
     about: ['2H.9'],
-    read: '"Look-up" in the handout of lab 2H',
+    read: '"What must wait" in the handout of lab 2H',
     lookAt: ['settle', 'handleStored', 'awaitOwnVote'],
     mistakes: [
       'The server waits for the notice of each write. A later notice can take its place.',

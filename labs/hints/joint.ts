@@ -127,7 +127,7 @@ export const jointHints: readonly Hint[] = [
   },
   {
     about: ['2G.32', 'request-ends-with-term'],
-    read: '"A request" and "What you can choose" in the handout of lab 2G',
+    read: '"A request" in the handout of lab 2G',
     lookAt: ['reconfigure', 'hasCaughtUp', 'leaveJoint'],
     mistakes: [
       'A leader continues a request of its earlier term, and undoes the work of the leader in between.',

@@ -87,7 +87,7 @@ export const persistenceHints: readonly Hint[] = [
   },
   {
     about: ['2C.19', '2C.20', '2C.29', '2C.36'],
-    read: '"Persist before you send" and "What you can choose" in the handout of lab 2C',
+    read: '"Persist before you send" in the handout of lab 2C',
     lookAt: ['clientRequest', 'handleAppendEntriesResponse', 'electionTimeout'],
     mistakes: [
       'The leader does not persist its own entries, but counts its copy toward the majority.',

@@ -74,7 +74,7 @@ const oneServer: readonly Hint[] = [
   },
   {
     about: ['3A.14', '3A.15', '3B.15', '3C.14', '3C.15', '3D.15', 'linearizability'],
-    read: '"How to read a failure" in the handout of lab 3A',
+    read: '"Failures in this lab" in the handout of lab 3A',
     lookAt: ['apply', 'execute', 'receiveReply'],
     mistakes: [
       'A write is executed twice: the check for duplicates is in `receive`, and both copies were in the log before it.',

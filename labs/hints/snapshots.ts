@@ -149,7 +149,7 @@ export const snapshotHints: readonly Hint[] = [
   },
   {
     about: ['2D.31', 'linearizability'],
-    read: 'dissertation §6.3, and "How to read a failure" in the handout of lab 2D',
+    read: 'dissertation §6.3, and step 7 in the handout of lab 2D',
     lookAt: ['handleInstallSnapshotRequest', 'restart', 'commitTo'],
     mistakes: [
       'A late snapshot rolls the state machine back, so a client reads an old value.',

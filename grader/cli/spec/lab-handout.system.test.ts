@@ -7,6 +7,7 @@ import { lab } from '../../../labs/2S/lab.ts';
 import { hints } from '../../../labs/hints/specification.ts';
 import { isNamed } from '../../../labs/steps.ts';
 import { ROOT } from '../../grade/root.ts';
+import { goalOf } from '../../student/round/path.ts';
 import { LONG_MS } from '../../testing/exam.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { definitionsIn } from '../../viewer/spec/definitions.ts';
@@ -71,7 +72,7 @@ describe('the judge', { timeout: LONG_MS }, () => {
 
   it('writes the report that the handout quotes', async () => {
     const { text, lines } = (await judge()).judgedAlone('VoteFree', 'TRUE', true);
-    const [report = ''] = blocksIn('How to read a failure');
+    const [report = ''] = blocksIn('Failures in this lab');
     expect(squeezed(report)).toBe(squeezed(`${text}.${lines.join('')}`));
   });
 
@@ -90,19 +91,7 @@ describe('the steps', () => {
     const named = steps.flatMap((step) => scenarios.filter(({ id }) => isNamed(step, id)));
     expect(named).toEqual(scenarios);
     const starts = [...handout.matchAll(/^### Step \d+: .*\n\n(.*)/gm)].map(([, text]) => text);
-    expect(starts).toEqual(steps);
-  });
-
-  it('have the points of the table', () => {
-    const rows = handout.split('\n').filter((line) => line.startsWith('| 2S.'));
-    expect(rows.map((row) => row.split(/ *\| */).slice(1, -1))).toEqual(
-      scenarios.map(({ id, definition, title, points }) => [
-        id,
-        `\`${definition}\``,
-        title,
-        `${points}`,
-      ]),
-    );
+    expect(starts).toEqual(steps.map(goalOf));
   });
 
   it('have a hint each, which points to definitions of the stub', () => {

@@ -1,4 +1,4 @@
-/** Finds the traps of TypeScript whose symptoms are far from their lines. The student guide has a row for each. */
+/** Finds the traps of TypeScript whose symptoms are far from their lines. `language-notes.md` has a row for each. */
 import { isOwn } from './origin.ts';
 import type { ProbeHit } from './probed-code.ts';
 import { placeText } from './program.ts';
@@ -10,7 +10,7 @@ export function trapLines(hits: readonly ProbeHit[]): readonly string[] {
     const at = placeText(site.place);
     const { kind } = site.use;
     const trap = kind === 'sorted' ? textOrder(value, at) : kind === 'keys' && positions(value, at);
-    if (trap) return [`${trap} See "Traps of TypeScript" in the student guide.`];
+    if (trap) return [`${trap} See "Traps of TypeScript" in the notes on your language.`];
   }
   return [];
 }

@@ -3,7 +3,7 @@ import { SubmissionError } from '../../run/submission-error.ts';
 import { type GoToken, goTokens, lineAt } from './tokens.ts';
 import { GRADERS_MODULE } from './versions.ts';
 
-/** The student guide has the same list. Each grading compiles or checks all of them, so large packages are missing. */
+/** `language-notes.md` has the same list. Each grading compiles or checks all of them, so large packages are missing. */
 export const STANDARD_PACKAGES: readonly string[] = [
   ...['bufio', 'bytes', 'cmp', 'container/heap', 'container/list', 'container/ring'],
   ...['encoding/base64', 'encoding/binary', 'encoding/hex', 'encoding/json', 'errors', 'fmt'],

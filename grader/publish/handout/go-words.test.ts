@@ -16,7 +16,12 @@ const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const inGo = allLabs.filter(
   (lab) => isServiceLab(lab) || (isRaftLab(lab) && !hasFeature(lab, 'disks')),
 );
-const GUIDE = inLanguage(read('docs/students/student-guide.md'), 'go');
+const GUIDE = inLanguage(
+  ['student-guide', 'language-notes', 'grader-accepts', 'words']
+    .map((name) => read(`docs/students/${name}.md`))
+    .join('\n'),
+  'go',
+);
 
 it.each(inGo)('lab $id has only Go in its handout, steps, stories and hints', (lab) => {
   const { steps = [], scenarios, properties, rules: own = [] } = labInLanguage(lab, 'go');

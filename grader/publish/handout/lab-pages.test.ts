@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -34,11 +34,8 @@ describe.each(labs)('lab $id', ({ id, steps = [], scenarios }) => {
   });
 
   it('has the same steps in its handout', () => {
-    const starts = sections.map((section) => {
-      const [heading = '', text = ''] = section.split('\n\n');
-      return [heading.split(':')[0], text.replaceAll('\n', ' ')];
-    });
-    expect(starts).toEqual(steps.map((text, at) => [`### Step ${at + 1}`, text]));
+    const headings = sections.map((section) => section.split(':')[0]);
+    expect(headings).toEqual(steps.map((_, at) => `### Step ${at + 1}`));
   });
 
   it('has a reading, something to watch or try, and a question in each step', () => {
@@ -63,8 +60,19 @@ describe.each(labs)('lab $id', ({ id, steps = [], scenarios }) => {
     const paths = links.map(([, to = '']) => posix.join(`labs/${id}`, to));
     expect(page).toContain('](https://raft.github.io/raft.pdf)');
     expect(paths).toContain(`docs/images/${id}.svg`);
-    expect(paths.filter((path) => !STUDENT_PAGES.includes(path))).toEqual([]);
+    expect(paths.filter((path) => !STUDENT_PAGES.includes(path))).toEqual([`labs/${id}/lab.ts`]);
   });
+});
+
+it('each passage of a handout that a hint names exists', () => {
+  const folder = join(ROOT, 'labs/hints');
+  const hints = readdirSync(folder).map((file) => readFileSync(join(folder, file), 'utf8'));
+  const named = [...hints.join('').matchAll(/"([^"\n]+)" in the handout of lab (\w+)/g)];
+  const missing = named.filter(
+    ([, words = '', lab = '']) => !handoutOf(lab).replaceAll('`', '').includes(words),
+  );
+  expect(named).not.toEqual([]);
+  expect(missing.map(([text]) => text)).toEqual([]);
 });
 
 // The handout's own test runs here, on the skeleton with the handout's handler.

@@ -21,7 +21,9 @@ function textIn(language: string): string {
   return inLanguage(texts.join('\n'), language);
 }
 
-const GUIDE = read('docs/students/start.md') + read('docs/students/student-guide.md');
+const GUIDE = ['start', 'student-guide', 'language-notes', 'grader-accepts', 'words']
+  .map((name) => read(`docs/students/${name}.md`))
+  .join('\n');
 
 const SKELETONS = {
   typescript: { folder: 'skeleton', ending: '.ts', declared: /^export function (\w+)/gm },
