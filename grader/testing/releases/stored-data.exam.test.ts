@@ -16,6 +16,7 @@ describe.each(
     { version: '0.6.0', bob: 70 },
     { version: '0.7.0', bob: 70 },
     { version: '0.8.0', bob: 70 },
+    { version: '0.9.0', bob: 70 },
   ]),
 )('the files of release $version', ({ version, bob }) => {
   const at = filesOfRelease(version);

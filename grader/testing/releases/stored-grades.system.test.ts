@@ -16,6 +16,7 @@ const AS_GRADED = [
   ['trial', 'weighted'],
   ['private-results', 'private'],
   ['harmless', 'plain'],
+  ['harmless-trial', 'plain'],
 ] as const;
 
 describe.each(COURSE_RELEASES)('the results of release %s', (version) => {
@@ -101,6 +102,31 @@ describe('a grade of 0.8.0 that broke only a harmless rule', () => {
     const printed = await raftLab('class', 'rescore', at('harmless'), ...args);
     expect(printed.code, printed.text).toBe(0);
     expect(readResults(text(at(`as-${name}/${RESULT}`))).earned).toBe(earned);
+  });
+});
+
+describe('a grade of 0.9.0 with a deduction', () => {
+  const at = filesOfRelease('0.9.0-labs');
+
+  it.each([
+    ['harmless', { points: 100, earned: 96, deduction: 4 }],
+    ['harmless-trial', { points: 5, earned: 3, deduction: 2 }],
+  ])('in %s keeps its points', (results, lab) => {
+    const grade = readResults(text(at(`${results}/${RESULT}`)));
+    expect(grade).toMatchObject({ earned: lab.earned, labs: [{ ...lab, cap: null }] });
+  });
+
+  it.each([
+    ['harmless', 'changed', 67.2],
+    ['harmless', 'harmless-changed', 196],
+    ['harmless-trial', 'changed', 15.7],
+    ['harmless-trial', 'harmless-changed', 6.4],
+  ])('in %s is rescored with %s.yaml to %d points', async (results, name, earned) => {
+    const out = at(`${results}+${name}`);
+    const args = ['--course', at(`${name}.yaml`), '--out', out];
+    const printed = await raftLab('class', 'rescore', at(results), ...args);
+    expect(printed.code, printed.text).toBe(0);
+    expect(readResults(text(`${out}/${RESULT}`)).earned).toBe(earned);
   });
 });
 
