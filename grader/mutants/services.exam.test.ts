@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../labs/optional.ts';
 import { serviceLabs } from '../run/lab.ts';
-import { shard } from '../testing/exam.test-helper.ts';
+import { describeSlow, shard } from '../testing/exam.test-helper.ts';
 import { playGradings } from './gradings.ts';
 import { recordedKills } from './killers.ts';
 import { labsOf } from './labs.ts';
@@ -32,5 +32,26 @@ describe('the labs', () => {
     const labs = labsOf(variant).map(({ id }) => id);
     const only = scenarios.filter(({ search }) => search === undefined).map(({ id }) => id);
     expect(await failuresOf(variant, { labs, only, seeds: 1 })).toEqual([]);
+  });
+});
+
+describeSlow('3D.17', () => {
+  const bases = Array.from({ length: 100 }, (_, at) => at + 1);
+
+  /** The broken rule, or else the verdict, of each seed that fails. */
+  async function failedSeeds(tested: TestedRaft): Promise<readonly string[]> {
+    const plan = await planFor(tested, { labs: ['3D'], only: ['3D.17'], seeds: 1, bases });
+    const gradings = [...playGradings({ ...plan, extent: 'whole' }, allLabs, () => null)];
+    return gradings.flatMap(({ failures }) => failures.map(({ rule, verdict }) => rule ?? verdict));
+  }
+
+  it('finds the stale read of a leader that resumes its old reads, with every seed', async () => {
+    const mutant = wrongServices.find(({ id }) => id === 'resumes-its-old-reads') ?? expect.fail();
+    expect(await failedSeeds(mutant)).toEqual(bases.map(() => 'linearizability'));
+  });
+
+  const solutions = correctServices.filter((one) => labsOf(one).some(({ id }) => id === '3D'));
+  it.each(solutions)('takes no points from $id', async (variant) => {
+    expect(await failedSeeds(variant)).toEqual([]);
   });
 });

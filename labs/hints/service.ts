@@ -207,6 +207,7 @@ const reads: readonly Hint[] = [
       'A read joins a round whose questions were sent before it arrived.',
       'The leader counts answers instead of servers.',
       'The rounds and the reads of an earlier term stay in the state.',
+      'A leader that is elected again resumes an old read with the index that it noted then.',
       'A flag says that the timer is armed, but the timer has fired while the server did not lead.',
       'A follower ignores rounds below the last one that it has answered, even in a later term.',
       'A server confirms although its Raft has a later term. Read `env.raft`: `statusChanged` may come late.',

@@ -201,6 +201,22 @@ export const mutants3D = mutantsOf('3D', {
       inService.reads('confirm.term === round?.term', 'confirm.term >= round?.term'),
     ],
   },
+  'resumes-its-old-reads': {
+    story: `A replaced leader keeps its open round. When it leads again, a majority confirms the round in the new term, but
+      the noted index is still the old one. The read misses a write of the leader in between.`,
+    source: 'dissertation §6.4, steps 1 and 2',
+    edits: [
+      inService.reads('function probes(', 'export function probes('),
+      inService.server('finishRound, receiveConfirm,', 'finishRound, probes, receiveConfirm,'),
+      inService.server(
+        'return dropWork(s, env);',
+        `const { state, effects } = dropWork({ ...s, round: null }, env);
+        if (s.round === null || env.raft.role !== 'leader') return { state: { ...state, round: s.round }, effects };
+        const round = { ...s.round, term: env.raft.currentTerm, confirmedBy: [env.id] };
+        return { state: { ...state, round }, effects: [...effects, ...probes(round, env)] };`,
+      ),
+    ],
+  },
   'writes-put-off-the-probes': {
     story: `A timer repeats the probes of the open round, and every input arms it again. After lost probes, no read returns
       while a client keeps writing.`,
