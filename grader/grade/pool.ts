@@ -33,8 +33,8 @@ export interface PoolOptions {
   readonly memoryMb?: number;
   /** The processor time without a message after which a process is killed, in milliseconds. */
   readonly silentMs?: number;
-  /** The processor time for one run, in milliseconds. */
-  readonly runMs?: number;
+  /** The processor time for one run of a scenario, in milliseconds. */
+  readonly runMs?: (scenario: string) => number;
   /** The processor time for all jobs together, in milliseconds; {@link PROCESSOR_MS} by default. */
   readonly processorMs?: number;
 }

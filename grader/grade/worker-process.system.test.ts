@@ -98,7 +98,7 @@ describe('a process is killed', () => {
 
   it('if a single run is too slow', async () => {
     const end = 'out of budget: the run takes more than 0.5 s of processor time';
-    expect(await endsOf(script, { runs: 2, runMs: 500 })).toEqual([end, end]);
+    expect(await endsOf(script, { runs: 2, runMs: () => 500 })).toEqual([end, end]);
   });
 
   it('if the submission has used up its processor time, and no further run is played', async () => {

@@ -58,7 +58,7 @@ export interface WorkerProcessOptions {
   /** {@link SILENT_MS} by default. */
   readonly silentMs?: number;
   /** {@link RUN_MS} by default. */
-  readonly runMs?: number;
+  readonly runMs?: (scenario: string) => number;
 }
 
 export class WorkerProcess {
@@ -100,7 +100,7 @@ export class WorkerProcess {
   }
 
   #reportOf(job: RunJob, end: LostWorker): JobReport {
-    const { program, memoryMb, time, runMs = RUN_MS } = this.#options;
+    const { program, memoryMb, time } = this.#options;
     const signal = signalOf(end);
     switch (end.why) {
       case 'unstarted':
@@ -113,7 +113,7 @@ export class WorkerProcess {
       case 'memory':
         return outOfMemory(job, memoryMb, end.handler);
       case 'time':
-        return time.isSpent ? outOfTime(job, time.limitMs) : tooSlow(job, runMs);
+        return time.isSpent ? outOfTime(job, time.limitMs) : tooSlow(job, this.#runMs(job));
       case 'foreign':
         return crashed(job, "the submission wrote to the grader's private pipe");
       case 'gone':
@@ -126,12 +126,12 @@ export class WorkerProcess {
   }
 
   async #ask(request: JobRequest): Promise<JobReport | LostWorker> {
-    const { time, runMs = RUN_MS } = this.#options;
+    const { time } = this.#options;
     let handler: string | null = null;
     this.#child ??= this.#start(request.announce);
     const answer = await this.#child.ask<JobReport | LostWorker>(
       request,
-      request.job.kind === 'play' ? new ProcessorTime(runMs, time) : time,
+      request.job.kind === 'play' ? new ProcessorTime(this.#runMs(request.job), time) : time,
       (value) => {
         const message: WorkerMessage | null = parseWorkerMessage(value, request.job);
         if (message === null) throw new ForeignMessage();
@@ -146,6 +146,10 @@ export class WorkerProcess {
     if (answer.kind !== 'ended') return answer;
     this.close();
     return { ...answer, handler };
+  }
+
+  #runMs({ scenario }: RunJob): number {
+    return this.#options.runMs?.(scenario) ?? RUN_MS;
   }
 
   #start(announce: boolean): WatchedProcess {

@@ -34,7 +34,7 @@ export const raft = { ...right, heartbeatTimeout: (state, env) => right.heartbea
     new AbortController().signal,
   );
   const jobs = [{ kind: 'play', scenario: '2A.6', seed: 1, checkDeterminism: false }] as const;
-  const [report] = await runner.do({ lab: '2A', jobs, workload: { file: 'raft.ts', runs: 1 } });
+  const [report] = await runner.do({ lab: '2A', jobs, workload: { file: 'raft.ts', runs: [] } });
   expect(report?.spent?.cloneMs).toBeGreaterThan(0);
   expect(report?.spent?.handlerMs['heartbeatTimeout']).toBeGreaterThan(0);
 });

@@ -4,8 +4,10 @@
 export const SILENT_MS = 5_000;
 /** The processor time for one run, in milliseconds. */
 export const RUN_MS = 30_000;
-/** The processor time for all runs: a base, and a part for each run, in milliseconds. The reference needs 20 ms for a run. */
+/** The processor time for all runs: a base, and a part for each run, in milliseconds. */
 const TOTAL_MS = { base: 60_000, perRun: 300 } as const;
+/** The processor time that each step in the budget of a search adds to both limits, in milliseconds. */
+const SEARCH_STEP_MS = 4;
 /** A WebAssembly module gets this many times as long, because its calls are slower. */
 const MODULE_SLOWNESS = 4;
 /** The heap limit of a worker, in megabytes. No scenario needs that much. */
@@ -13,14 +15,25 @@ export const MEMORY_MB = 1_024;
 /** The memory that a worker may use in addition to its heap, in megabytes. A correct Raft needs a tenth of it. */
 export const BESIDE_HEAP_MB = 512;
 
-/** The processor time for one run, and for all jobs on a file that is played in `runs` runs. */
+/** A run, by its scenario. */
+export interface TimedRun {
+  readonly id: string;
+  readonly search?: { readonly steps: number } | undefined;
+}
+
+/** The processor time for one run of a scenario, and for all jobs on a file that is played in these runs. */
 export function timeLimits(
-  runs: number,
+  runs: readonly TimedRun[],
   isModule: boolean,
   perRunMs: number = TOTAL_MS.perRun,
-): { readonly runMs: number; readonly processorMs: number } {
+): { readonly runMs: (scenario: string) => number; readonly processorMs: number } {
   const slowness = isModule ? MODULE_SLOWNESS : 1;
-  return { runMs: slowness * RUN_MS, processorMs: slowness * (TOTAL_MS.base + runs * perRunMs) };
+  const searchMs = (run?: TimedRun): number => (run?.search?.steps ?? 0) * SEARCH_STEP_MS;
+  const ofRuns = runs.reduce((sum, run) => sum + perRunMs + searchMs(run), 0);
+  return {
+    runMs: (scenario) => slowness * (RUN_MS + searchMs(runs.find(({ id }) => id === scenario))),
+    processorMs: slowness * (TOTAL_MS.base + ofRuns),
+  };
 }
 
 export function slowRunText(runMs: number): string {

@@ -57,6 +57,7 @@ describe('docs/look-up/limits.md', () => {
     ['trace of a run', 'grade/verify-pass', 'TRACE_MAX', 1e6],
     ['processor time for one handler', 'grade/process/limits', 'SILENT_MS', 1e3],
     ['processor time for one run', 'grade/process/limits', 'RUN_MS', 1e3],
+    ['added to both', 'grade/process/limits', 'SEARCH_STEP_MS', 1],
     ['heap of a worker', 'grade/process/limits', 'MEMORY_MB', 1],
     ['memory of a worker', 'grade/process/limits', 'BESIDE_HEAP_MB', 1],
     ['killed runs', 'grade/kill-limit', 'KILLS_MAX', 1],

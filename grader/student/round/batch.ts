@@ -1,7 +1,9 @@
 /** The message from a round to the place where the student's code runs. It is JSON, so any process can do it. */
+
 import { pastRules } from '../../checkers/property.ts';
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
 import { type CallListener, doJobs } from '../../grade/local/in-process.ts';
+import type { TimedRun } from '../../grade/process/limits.ts';
 import type { JobSetting, LoadedWork } from '../../grade/worker/job-handler.ts';
 import type { Lab } from '../../run/lab.ts';
 import type { PrivateScript } from '../../run/private-script.ts';
@@ -27,7 +29,7 @@ export interface RoundBatch extends JobBatch {
 /** The runs that a round plays on one file. */
 export interface Workload {
   readonly file: string;
-  readonly runs: number;
+  readonly runs: readonly TimedRun[];
 }
 
 /** See `doJobs` for the callbacks. */

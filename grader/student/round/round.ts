@@ -26,7 +26,7 @@ import { findUnlucky, moreSeedsOf, seedJobs } from './more-seeds.ts';
 import { type FailedStep, isWorse, nextFailure } from './next-failure.ts';
 import { type PathStep, pathOf } from './path.ts';
 import { type ReportListener, RoundReporter } from './reporter.ts';
-import { type LabChoice, type LabResults, noResults, runCount, stopText } from './results.ts';
+import { type LabChoice, type LabResults, noResults, plannedRuns, stopText } from './results.ts';
 import type { RoundOptions } from './round-options.ts';
 import { ifKilled, type JobRunner, killedGrade } from './runner.ts';
 import { slowCodeLines, type TimeSpent } from './time-spent.ts';
@@ -89,7 +89,7 @@ export class LabRound {
   async playMoreSeeds(): Promise<boolean> {
     const [runner, results] = [this.#runner, this.#results];
     if (runner === null) return false;
-    const runs = moreSeedsOf(results).flatMap(({ seeds }) => seeds).length;
+    const runs = moreSeedsOf(results).flatMap(({ scenario, seeds }) => seeds.map(() => scenario));
     for (const [file, used] of this.#workloads) this.#workloads.set(file, { ...used, runs });
     const found = await findUnlucky(results, {
       size: runner.size,
@@ -287,7 +287,7 @@ export class LabRound {
 
   #workload(lab: Lab): Workload {
     const file = fileOf(lab);
-    const workload = this.#workloads.get(file) ?? { file, runs: runCount(file, this.#results) };
+    const workload = this.#workloads.get(file) ?? { file, runs: plannedRuns(file, this.#results) };
     this.#workloads.set(file, workload);
     return workload;
   }

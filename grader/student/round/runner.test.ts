@@ -3,6 +3,7 @@ import { labs } from '../../../labs/index.ts';
 import { type RunJob, reportOf } from '../../grade/jobs.ts';
 import { timeLimits } from '../../grade/process/limits.ts';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
+import type { Lab } from '../../run/lab.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
 import { LabRound } from './round.ts';
 import { type JobRunner, pooledRunner } from './runner.ts';
@@ -31,8 +32,8 @@ function charging(cost: (seed: number) => number, isModule = false): JobRunner {
   );
 }
 
-async function failures(runner: JobRunner): Promise<readonly (string | null)[]> {
-  const choice = { labs: [lab], earlier: [], folder: '.', isWhole: false, past: [] };
+async function failures(runner: JobRunner, played: Lab = lab): Promise<readonly (string | null)[]> {
+  const choice = { labs: [played], earlier: [], folder: '.', isWhole: false, past: [] };
   const round = new LabRound(choice, { workers: { open: async () => runner }, signal });
   await round.play();
   return [...round.results.grades.values()].map(
@@ -50,8 +51,26 @@ it.each([
   expect(first).toBe(`seed 2: the run takes more than ${seconds} s of processor time`);
 });
 
+it.each([
+  [false, 70],
+  [true, 280],
+])(
+  'gives each seed of a search time for its steps (WebAssembly: %s)',
+  async (isModule, seconds) => {
+    const search = { steps: 10_000, find: () => null };
+    const scenarios = lab.scenarios.slice(0, 1).map((one) => ({ ...one, search, seeds: 2 }));
+    const costing = (cost: (seed: number) => number) =>
+      failures(charging(cost, isModule), { ...lab, scenarios });
+    expect(await costing(() => seconds * 1_000)).toEqual([null]);
+    expect(await costing((seed) => (seed === 1 ? seconds * 1_000 + 1 : 1))).toEqual([
+      `seed 1: the run takes more than ${seconds} s of processor time`,
+    ]);
+  },
+);
+
 it('limits all runs of a round as a grading does, and starts again with the next round', async () => {
-  const share = timeLimits(2 * SEEDS, false).processorMs / (2 * SEEDS);
+  const runs = Array.from({ length: 2 * SEEDS }, () => ({ id: 'any' }));
+  const share = timeLimits(runs, false).processorMs / runs.length;
   const justEnough = charging(() => share);
   expect(await failures(justEnough)).toEqual([null, null]);
   expect(await failures(justEnough)).toEqual([null, null]);
@@ -70,7 +89,7 @@ it('describes a search in the worker that has played it', async () => {
     return [];
   });
   const send = (job: RunJob): Promise<unknown> =>
-    runner.do({ lab: lab.id, jobs: [job], workload: { file: 'raft.ts', runs: 1 } });
+    runner.do({ lab: lab.id, jobs: [job], workload: { file: 'raft.ts', runs: [] } });
   const play = { kind: 'play', seed: 1, checkDeterminism: true, keepsRun: true } as const;
   await Promise.all([...'ab'].map((scenario) => send({ ...play, scenario })));
   for (const scenario of 'aabb') await send({ kind: 'describe', scenario, seed: 1, traceUpTo: 0 });

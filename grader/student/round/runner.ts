@@ -134,7 +134,7 @@ export function pooledRunner<Worker>(
     const { runMs, processorMs } = timeLimits(workload.runs, isModule?.(batch) === true);
     const total = totals.get(workload) ?? new ProcessorTime(processorMs);
     totals.set(workload, total);
-    return new BatchTime(jobs[0]?.kind === 'play' ? runMs : Infinity, total);
+    return new BatchTime(jobs[0]?.kind === 'play' ? runMs(jobs[0].scenario) : Infinity, total);
   }
   async function run(batch: RoundBatch, worker: Worker): Promise<readonly JobReport[]> {
     signal.throwIfAborted();
