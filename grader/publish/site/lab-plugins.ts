@@ -1,4 +1,5 @@
 /** Plugins of esbuild that keep unneeded code out of the lab page's first download. */
+import { readFile } from 'node:fs/promises';
 import type { Plugin } from 'esbuild';
 
 /** The modules of Sucrase for JSX, Flow, CommonJS, Jest, older engines and source maps, and the check of its options. */
@@ -15,6 +16,19 @@ export const typeScriptOnly: Plugin = {
       `[\\\\/]sucrase[\\\\/].*[\\\\/](${UNUSED_IN_SUCRASE.join('|')})\\.js$`,
     );
     onLoad({ filter }, () => ({ contents: 'module.exports = { validateOptions() {} };' }));
+  },
+};
+
+/** Joins the lines of each story, as `labs/scenarios.ts` does when it runs. Prose compresses better without line breaks. */
+export const joinedStories: Plugin = {
+  name: 'joined-stories',
+  setup({ onLoad }) {
+    onLoad({ filter: /[\\/]labs[\\/]\d\w[\\/][\w-]+\.ts$/ }, async ({ path }) => ({
+      contents: (await readFile(path, 'utf8')).replace(/story: `(?:\\.|[^`\\])*`/g, (story) =>
+        story.replace(/\s+/g, ' '),
+      ),
+      loader: 'ts',
+    }));
   },
 };
 
