@@ -6,7 +6,7 @@ import { RAFT_FILE, raftLabs, SERVICE_FILE } from '../run/lab.ts';
 import { UsageError } from './command-line.ts';
 import { courseOption, upTo } from './common/options.ts';
 import { paint, print } from './common/terminal.ts';
-import { handoutOf, usualRaft } from './places.ts';
+import { handoutOf, scriptOf, usualRaft } from './places.ts';
 
 /** The subjects of the stages after the first. */
 const LATER_STAGES = ['Where to look', 'The usual mistakes'];
@@ -34,9 +34,9 @@ Examples:
       const { labsOnOffer, openCourse } = await import('./common/course.ts');
       const { optionalHints } = await import('../../labs/hints/optional.ts');
       const labs = labsOnOffer(await openCourse(course), { scenario: [await idOf(name)] });
-      const isOfRaft = hintsFor(name, handoutOf, raftLabs(labs)).length > 0;
+      const isOfRaft = hintsFor(name, undefined, raftLabs(labs)).length > 0;
       const language = codeIn(folder, isOfRaft ? RAFT_FILE : SERVICE_FILE).language.id;
-      const stages = hintsFor(name, handoutOf, labs, optionalHints, language);
+      const stages = hintsFor(name, { handoutOf, scriptOf }, labs, optionalHints, language);
       if (stages.length === 0) await refuse(name);
       const [heading, ...paragraphs] = stages[stage - 1] ?? [];
       if (heading === undefined)
@@ -60,7 +60,7 @@ async function idOf(name: string): Promise<string> {
   const key = name.replaceAll('-', '').toLowerCase();
   const named =
     scenarios.find((one) => one.name.replaceAll('-', '') === key) ??
-    optionalLabs.find((lab) => hintsFor(name, handoutOf, [lab]).length > 0);
+    optionalLabs.find((lab) => hintsFor(name, undefined, [lab]).length > 0);
   return named?.id ?? name;
 }
 

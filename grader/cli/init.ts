@@ -69,7 +69,7 @@ async function makeStudentsFolder(out: string, options: InitOptions): Promise<vo
   const { hasLab2T, writePublicCourse, writeStudentsFolder } = await import(
     '../publish/handout/students.ts'
   );
-  const { languageOf, openCourse } = await import('./common/course.ts');
+  const { courseFileIn, languageOf, openCourse } = await import('./common/course.ts');
   const { checkNewFolder, checkStudentsFolder } = await import('./common/files.ts');
   if (options.update) checkStudentsFolder(out);
   else checkNewFolder(out);
@@ -80,7 +80,9 @@ async function makeStudentsFolder(out: string, options: InitOptions): Promise<vo
     ? await keptLanguage(out, options.language)
     : (options.language ?? languageOf(course?.course));
   if (course !== null) await writePublicCourse(out, course);
-  await writeStudentsFolder(out, { lab2T, language, course: course?.labs });
+  // An update without a course keeps the folder's course file, and so its points.
+  const counting = course ?? (await openCourse(courseFileIn(out)));
+  await writeStudentsFolder(out, { lab2T, language, course: counting?.labs });
   // The package was searched when it was built.
   if (!IS_PACKAGE && (await hasLeaks(out))) {
     print([`DO NOT HAND OUT ${out}. It contains parts that no student may get.`]);

@@ -4,7 +4,7 @@
  * In a clone and in a students' folder, both are in one folder. The installed package is somewhere else, and no command
  * writes into it.
  */
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { languageIn } from '../grade/code.ts';
 import { ROOT } from '../grade/root.ts';
@@ -33,6 +33,21 @@ export function usualRaft(): string {
 export function handoutOf(lab: string): string {
   const path = `labs/${lab}/README.md`;
   return existsSync(inProject(path)) ? inProject(path) : inKit(path);
+}
+
+/** The file and line of a scenario: in the user's page, in the package's, or in the sources of a clone. */
+export function scriptOf(lab: string, id: string): string | undefined {
+  const start = new RegExp(`^### ${id} |(?<!basis: .*)'${id}'`);
+  for (const folder of [inProject(`labs/${lab}`), inKit(`labs/${lab}`)].filter(existsSync)) {
+    for (const name of readdirSync(folder).filter((one) =>
+      /^(scenarios\.md|[\w-]+\.ts)$/.test(one),
+    )) {
+      const lines = readFileSync(join(folder, name), 'utf8').split('\n');
+      const at = lines.findIndex((line) => start.test(line));
+      if (at >= 0) return `${join(folder, name)}:${at + 1}`;
+    }
+  }
+  return undefined;
 }
 
 /** Returns the students' folder that contains a folder. If there is none, it returns the folder itself. */

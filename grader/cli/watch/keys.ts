@@ -4,6 +4,7 @@ import { allLabs } from '../../../labs/optional.ts';
 import { isRaftLab } from '../../run/lab.ts';
 import type { TerminalSize } from '../../run/report/columns.ts';
 import { hintsFor } from '../../student/round/hints.ts';
+import { handoutOf, scriptOf } from '../places.ts';
 import { bodyOf } from './screen.ts';
 import { hasReport, type ScreenState } from './views.ts';
 
@@ -41,7 +42,7 @@ function withNextHint(state: ScreenState): ScreenState {
   const rule = failure?.run.rule?.id ?? '';
   const language = (isRaftLab(lab) ? state.language : state.serviceLanguage)?.id;
   const [ofScenario, ofRule] = [
-    hintsFor(grade.id, undefined, allLabs, optionalHints, language),
+    hintsFor(grade.id, { handoutOf, scriptOf }, allLabs, optionalHints, language),
     hintsFor(rule, undefined, [lab], lab.isOptional ? optionalHints : [], language),
   ];
   // The scenario says what happened. A broken rule says better where to look.

@@ -133,8 +133,8 @@ export async function minified(name: string, options: BuildOptions): Promise<Bun
     write: false,
     metafile: true,
     minify: true,
-    // The test subjects are made from the reference, which students do not have.
-    external: ['*/mutants/test-subjects.ts'],
+    // The test subjects are made from the reference, which students do not have. The scripts need sources, too.
+    external: ['*/mutants/test-subjects.ts', '*/scenario-scripts.ts'],
     plugins: name === READER ? [] : [installed],
   });
   const inputs = Object.keys(metafile.inputs);

@@ -59,6 +59,7 @@ describeSlow('the handout', () => {
       const ofTheKit = [
         'skeleton/contract/data.ts',
         'labs/2A/README.md',
+        'labs/2A/scenarios.md',
         'grader/engine/raft-lab.mjs',
       ];
       // Only the files of the kit, without those of the other tests.

@@ -3,6 +3,8 @@
  * otherwise make from the sources. It has no secret that the students' folder lacks, so students may have it.
  */
 import { join, posix } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { allLabs } from '../../../labs/optional.ts';
 import { OPTIONS } from '../../grade/build.ts';
 import { ROOT } from '../../grade/root.ts';
 import { autograderFiles } from './autograder.ts';
@@ -12,6 +14,8 @@ import { referenceFingerprints } from './fingerprints.ts';
 import { GO_FOLDER, kitFiles, kitGoModule, kitSkeleton, kitText } from './kit-files.ts';
 import { relinked } from './links.ts';
 import { PREBUILT } from './prebuilt.ts';
+import { labPages, scenarioPage } from './scenario-page.ts';
+import { readScripts } from './scenario-scripts.ts';
 import { commonFiles, START_PAGE, STUDENT_PAGES } from './students.ts';
 import { EXAMPLES } from './tools.ts';
 import { declarations } from './types.ts';
@@ -26,6 +30,7 @@ export async function packageContent(): Promise<FileMap> {
     await kitText('typedoc.json'),
   );
   const command = 'grader/cli/entries/package-kit.ts';
+  const scripts = readScripts();
   const files = new Map([
     ...(await engineFiles({ command, programs: ALL_PROGRAMS, more: await library(entryPoints) })),
     ...below('lib', await declarations(entryPoints)),
@@ -36,7 +41,13 @@ export async function packageContent(): Promise<FileMap> {
     [PREBUILT.students, zipped(await commonFiles({ lab2T: false }))],
     [PREBUILT.autograder, zipped(await autograderFiles())],
     [PREBUILT.fingerprints, JSON.stringify(await referenceFingerprints())],
+    [PREBUILT.scripts, gzipSync(JSON.stringify(scripts))],
   ]);
+  for (const lab of allLabs) {
+    const handout = await kitText(`labs/${lab.id}/README.md`);
+    for (const [path, text] of labPages(lab.id, handout, scenarioPage(lab, scripts)))
+      files.set(path, text);
+  }
   return new Map([...(await manual([...files.keys()])), ...files]);
 }
 

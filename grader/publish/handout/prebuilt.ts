@@ -14,6 +14,8 @@ export const PREBUILT = {
   autograder: 'prebuilt/autograder.zip',
   /** See `referenceFingerprints`. */
   fingerprints: 'prebuilt/fingerprints.json',
+  /** See `readScripts`. */
+  scripts: 'prebuilt/scripts.json.gz',
 } as const;
 
 /** True in the installed package; false in a clone, a students' folder and an autograder. */

@@ -5,8 +5,12 @@ import MarkdownIt from 'markdown-it';
 import { allLabs } from '../../../labs/optional.ts';
 import { ROOT } from '../../grade/root.ts';
 import { inLanguage } from '../../run/in-language.ts';
-import { goalOf } from '../../student/round/path.ts';
-import type { HandoutRest, HandoutSection, WebHandout } from '../../student/web/lab-site.ts';
+import {
+  type HandoutRest,
+  type HandoutSection,
+  scenariosPathOf,
+  type WebHandout,
+} from '../../student/web/lab-site.ts';
 import type { FileMap } from '../handout/files.ts';
 import { kitText } from '../handout/kit-files.ts';
 import { relinked } from '../handout/links.ts';
@@ -32,6 +36,7 @@ export async function webHandouts(): Promise<{
     const source = `labs/${id}/README.md`;
     const page = inLanguage(await kitText(source), 'typescript');
     const text = relinked(page, source, (file, isPicture) => {
+      if (file === `labs/${id}/lab.ts`) return `${scenariosPathOf(id)}.html`;
       if (!isPicture) return addressOf(file);
       const address = `lab/${posix.basename(file)}`;
       sources.set(address, file);
@@ -52,14 +57,9 @@ function partsOf(text: string): Pick<WebHandout, 'steps'> & HandoutRest {
     section.split(/^### /m).filter((part) => STEP.test(part));
   return {
     introduction: markdown.render(introduction),
-    steps: sections.flatMap(stepsIn).map(withGoalFirst).map(sectionOf),
+    steps: sections.flatMap(stepsIn).map(sectionOf),
     sections: sections.filter((section) => stepsIn(section).length === 0).map(sectionOf),
   };
-}
-
-/** The page lists the scenarios of a step below its text, so the text need not begin with their numbers. */
-function withGoalFirst(step: string): string {
-  return step.replace(/(?<=\n\n).+/, goalOf);
 }
 
 /** @param text - It begins with the text of its heading. */

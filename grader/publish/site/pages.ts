@@ -6,6 +6,7 @@ import { guidesFor } from './guides.ts';
 import { homeFor } from './home.tsx';
 import { redirectsTo } from './old-addresses.ts';
 import { mutantsIn, type SitePlan, weakeningsIn } from './plan.ts';
+import { scenarioPages } from './scenario-pages.tsx';
 import { buildSite, type PagesExtent } from './site.ts';
 import { specification } from './specification.tsx';
 import { storiesFor } from './stories.tsx';
@@ -13,11 +14,12 @@ import { storiesFor } from './stories.tsx';
 export async function writePages(out: string, plan: SitePlan, extent: PagesExtent): Promise<void> {
   const { audience, hasApi, url } = plan;
   const isForStudents = audience === 'students';
+  const guides = await guidesFor(audience);
   const parts = [
     ...(isForStudents ? [] : [await reference(mutantsIn(plan)), await referenceService()]),
     await storiesFor(audience, out),
     ...(isForStudents ? [] : [await specification(await weakeningsIn(plan))]),
-    ...(await guidesFor(audience)),
+    ...guides.toSpliced(1, 0, scenarioPages(extent, plan.course)),
   ];
   const home = await homeFor(audience);
   await buildSite(out, { home, parts, hasApi, extent, url });

@@ -16,7 +16,7 @@ export interface SitePlan {
   readonly hasApi: boolean;
   /** The address at which the site is published, for link previews. */
   readonly url?: string | undefined;
-  /** The public part of a course, for the lab page. */
+  /** The public part of a course, for the lab page and the pages of the scenarios. */
   readonly course?: Course | undefined;
 }
 

@@ -22,6 +22,12 @@ interface LabScenario {
   readonly scenario: Scenario;
 }
 
+/** Names the places where the user can read more. */
+interface HintPlaces {
+  handoutOf(lab: string): string;
+  scriptOf?(lab: string, scenario: string): string | undefined;
+}
+
 function scenariosIn(from: readonly Lab[]): readonly LabScenario[] {
   return from.flatMap((lab) => lab.scenarios.map((scenario) => ({ lab, scenario })));
 }
@@ -31,14 +37,13 @@ function scenariosIn(from: readonly Lab[]): readonly LabScenario[] {
  * paragraph of a stage is its heading. An unknown name has no stages, and a scenario without a hint has only the first.
  *
  * @param name - The id or the name of a scenario, or the id of a rule.
- * @param handoutOf - Names the handout of a lab.
  * @param course - The labs, with the points of the course.
  * @param more - The hints of optional labs.
  * @param language - The language of the student's code.
  */
 export function hintsFor(
   name: string,
-  handoutOf = (lab: string): string => `labs/${lab}/README.md`,
+  places: HintPlaces = { handoutOf: (lab) => `labs/${lab}/README.md` },
   course = labs,
   more: readonly Hint[] = [],
   language = 'typescript',
@@ -62,7 +67,7 @@ export function hintsFor(
   const isOfService =
     named.some(({ lab }) => isServiceLab(lab)) ||
     namedRules.some((rule) => optionalRulesOf(serviceLabs(course)).includes(rule));
-  const checks = checksOf(named, namedRules, handoutOf).map((text) =>
+  const checks = checksOf(named, namedRules, places).map((text) =>
     inLanguage(text, language, isOfService),
   );
   if (checks.length === 0) return [];
@@ -119,7 +124,7 @@ function keyOf(name: string): string {
 function checksOf(
   named: readonly LabScenario[],
   namedRules: readonly Rule[],
-  handoutOf: (lab: string) => string,
+  places: HintPlaces,
 ): readonly string[] {
   const [first, ...others] = named;
   const [rule] = namedRules;
@@ -130,18 +135,18 @@ function checksOf(
     return [`${rule.id}: a rule that the grader checks`, ...sentences].concat(harm);
   }
   return [
-    ...(others.length === 0
-      ? scenarioText(first, handoutOf(first.lab.id))
-      : namesakesText(first.scenario, named)),
+    ...(others.length === 0 ? scenarioText(first, places) : namesakesText(first.scenario, named)),
     ...sentences.map((sentence) => `A rule has the same name: ${sentence}`),
   ].concat(harm);
 }
 
-function scenarioText({ lab, scenario }: LabScenario, handout: string): readonly string[] {
+function scenarioText({ lab, scenario }: LabScenario, places: HintPlaces): readonly string[] {
   const { id, name, title, story, sometimes, points, kind } = scenario;
   const setup = isRaftLab(lab) ? scenario.setup(new Stream(id, 'hint'), 1) : null;
   const { servers = [], puppets = [] } = setup ?? {};
   const { weight = 1 } = lab.scoring ?? {};
+  const handout = places.handoutOf(lab.id);
+  const script = scenario.isPrivate ? undefined : places.scriptOf?.(lab.id, id);
   const step = firstStepFor(lab, [id]);
   const needs = sometimes.map((milestone) => milestoneClauses[milestone]);
   return [
@@ -153,6 +158,7 @@ function scenarioText({ lab, scenario }: LabScenario, handout: string): readonly
       ? `${id} belongs to the last step in ${handout}.`
       : `${id} belongs to step ${step.number} of ${step.of} in ${handout}. ${step.text}`,
     `${id} ${kindOf(lab).form === 'code' ? `tests ${kind}` : `judges ${lab.file}`}, and is worth ${points} of ${Math.round(1000 * weight) / 10} points.`,
+    ...(script === undefined ? [] : [`To read it: ${script}`]),
     `To run it: npx raft-lab lab ${lab.id} --test ${id}`,
   ];
 }

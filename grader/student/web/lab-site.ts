@@ -68,6 +68,11 @@ export function labDataOf(lab: string): string {
   return `lab/${lab}.json`;
 }
 
+/** The address of the page with a lab's scenarios, without `.html`. */
+export function scenariosPathOf(lab: string): string {
+  return `scenarios/${lab.toLowerCase()}`;
+}
+
 export interface WebHandout {
   /** The whole handout in the site, relative to the page. */
   readonly address: string;

@@ -34,8 +34,8 @@ export const DRAFT: SiteTask = {
 export async function tasksOf(plan: SitePlan): Promise<readonly SiteTask[]> {
   const pages: SiteTask = {
     work: { makes: 'pages', extent: 'all' },
-    title: 'the API reference',
-    paths: plan.hasApi ? ['modules.html', 'api/'] : [],
+    title: plan.hasApi ? 'the scenarios and the API reference' : 'the scenarios',
+    paths: ['scenarios/', ...(plan.hasApi ? ['modules.html', 'api/'] : [])],
   };
   const bundles = BUNDLES.filter(({ audiences }) => audiences.includes(plan.audience)).map(
     ({ title, paths }): SiteTask => ({ work: { makes: 'bundle', name: title }, title, paths }),

@@ -5,6 +5,7 @@ import { isSafetyRule } from '../../../checkers/harmless.ts';
 import type { ScenarioGrade } from '../../../run/points.ts';
 import { type FailureDetails, headlineOf, reportParts } from '../../../run/report/failure-text.ts';
 import type { Flight } from '../../../viewer/recorder/flight.ts';
+import { scenariosPathOf } from '../lab-site.ts';
 import { LinkedText } from './linked-text.tsx';
 import { ReportDetails } from './report-details.tsx';
 import { ViewerDialog } from './viewer-dialog.tsx';
@@ -18,7 +19,8 @@ interface ReportProps extends BenchProps {
 }
 
 export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
-  const { id, title, verdict } = grade;
+  const { id, name, title, verdict } = grade;
+  const [lab = '', number] = id.toLowerCase().split('.');
   const hints = useSignal<readonly (readonly string[])[]>([]);
   const hasMoreHints = useSignal(true);
   const addHint = async (): Promise<void> => {
@@ -26,7 +28,7 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
       import('../../round/hints.ts'),
       import('../../../../labs/hints/optional.ts'),
     ]);
-    const stages = hintsFor(id, () => 'the handout', bench.course, optionalHints);
+    const stages = hintsFor(id, { handoutOf: () => 'the handout' }, bench.course, optionalHints);
     hints.value = stages.slice(0, hints.value.length + 1);
     hasMoreHints.value = hints.value.length < stages.length;
   };
@@ -36,7 +38,14 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
         <div>
           <Verdict bench={bench} grade={grade} failure={failure} />
           <p class="quiet">
-            Scenario {id}: {title}
+            <a
+              href={`${scenariosPathOf(lab)}.html#${lab}${number}-${name}`}
+              target="_blank"
+              rel="noopener"
+            >
+              Scenario {id}
+            </a>
+            : {title}
           </p>
         </div>
         <div class="buttons">

@@ -1,0 +1,92 @@
+/** The page on which students read the public scenarios of a lab. The grader never reads it. */
+import { labInLanguage } from '../../run/in-language.ts';
+import { isServiceLab, type Lab, moduleOf, withScenarios } from '../../run/lab.ts';
+import { counted } from '../../run/report/words.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { pathOf } from '../../student/round/path.ts';
+
+/** The code on the page of a lab, as Markdown. */
+export interface LabScripts {
+  /** By the ids of the scenarios. A search, a replay and an exercise in TLA+ have none. */
+  readonly scripts: Readonly<Record<string, string>>;
+  readonly helpers: readonly string[];
+}
+
+const ABOUT_SCRIPTS = `The scripts are in TypeScript. \`setup\` chooses the cluster, and \`play\` runs from top to bottom. \`world\` has the servers,
+the network and the clock, which counts milliseconds. A puppet is a server that the script controls. The grader also
+checks its rules after every event, so a run can fail at any line. [Helpers](#helpers) explains the functions and constants
+in alphabetical order. A method is listed under its type.`;
+
+const ABOUT_SERVICES = `The cluster has a leader before \`play\` begins. After \`play\`, all faults end, every open call must end, and a new client
+reads each key.`;
+
+const ABOUT_HELPERS = `A comment can say how a helper fails. After a broken "Rule", the verdict is "wrong". After a missed "Goal", it is "no
+progress". After a failed "Set-up", the grader tries again with other random numbers. \`{ … }\` stands for omitted code.`;
+
+/** @param course - The labs of the course file, if there is one. */
+export function scenarioPage(
+  known: Lab,
+  all: Readonly<Record<string, LabScripts>>,
+  course?: readonly Lab[],
+  language = 'typescript',
+): string {
+  const { scripts = {}, helpers = [] } = all[known.id] ?? {};
+  const counting = course?.find(({ id }) => id === known.id);
+  const lab = labInLanguage(counting ?? known, language);
+  const open = withScenarios(
+    lab,
+    lab.scenarios.filter(({ isPrivate }) => !isPrivate),
+  );
+  const steps = pathOf(open, true).map(({ step, scenarios }) => ({
+    heading: `Step ${step?.number ?? 1}`,
+    goal: step?.text ?? '',
+    scenarios,
+  }));
+  const describe = ({ id, name, title, story, points, kind }: Scenario): readonly string[] => [
+    `### ${id} ${name}`,
+    `**${title}.** ${counted(points, 'point')}${moduleOf(lab) ? '' : ` for ${kind}`}.`,
+    story.replace(/(.{1,120})(?: (?=[a-z])|$)/gi, '$1\n').trim(),
+    scripts[id] ??
+      (moduleOf(lab)
+        ? ''
+        : 'The grader generates or replays these runs, so this scenario has no script of its own.'),
+  ];
+  const paragraphs = [
+    `# Scenarios of lab ${lab.id}`,
+    `This page is for students who want to read a test. It has the public scenarios of lab ${lab.id}, grouped by the steps of
+[the handout](README.md). The grader has its own copy of them, so editing this page changes no grade.`,
+    course
+      ? ''
+      : 'The points are the defaults. If your course changes them, `hint` shows those that count.',
+    course && !counting ? 'This lab and its points do not count in your course.' : '',
+    lab.basis.length === 0
+      ? ''
+      : `The lab depends on ${new Intl.ListFormat('en-GB').format(lab.basis)}. If ${lab.basis.length === 1 ? 'it' : 'one of them'} fails with every seed, the other scenarios earn no points.`,
+    helpers.length === 0 ? '' : ABOUT_SCRIPTS,
+    isServiceLab(lab) ? ABOUT_SERVICES : '',
+    steps.map(({ heading, goal }) => `- [${heading}](#${anchorOf(heading)}): ${goal}`).join('\n'),
+    ...steps.flatMap(({ heading, goal, scenarios }) => [
+      `## ${heading}`,
+      goal,
+      ...scenarios.flatMap(describe),
+    ]),
+    ...(helpers.length === 0 ? [] : ['## Helpers', ABOUT_HELPERS, ...helpers]),
+  ];
+  return `${paragraphs.filter((text) => text !== '').join('\n\n')}\n`;
+}
+
+/** A lab's handout and its page as files. In an editor, a search finds a helper, so the lists of links are left out. */
+export function labPages(lab: string, handout: string, page: string): ReadonlyMap<string, string> {
+  return new Map([
+    [`labs/${lab}/README.md`, handout.replaceAll('](lab.ts)', '](scenarios.md)')],
+    [`labs/${lab}/scenarios.md`, page.replace(/\n\nUses \[.*/g, '')],
+  ]);
+}
+
+/** The anchor that GitHub, editors and the site give to a heading. */
+export function anchorOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replace(/[^\w -]/g, '')
+    .replaceAll(' ', '-');
+}

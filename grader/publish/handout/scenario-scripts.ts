@@ -1,0 +1,130 @@
+/**
+ * Reads the scripts of the scenarios, and the helpers that they use, from the sources. Only a clone can do that.
+ *
+ * A function keeps its body only if its file has scenarios. Other files contain parts of a solution, such as the code
+ * with which a puppet votes.
+ */
+import { join, relative, sep } from 'node:path';
+import ts from 'typescript';
+import { allLabs } from '../../../labs/optional.ts';
+import { ROOT } from '../../grade/root.ts';
+import { anchorOf, type LabScripts } from './scenario-page.ts';
+
+/** The files whose declarations a page explains. */
+const EXPLAINED = /^(labs\/|grader\/(run\/scenario\.ts|service\/))/;
+
+/** Returns the scripts by the ids of their labs. */
+export function readScripts(): Readonly<Record<string, LabScripts>> {
+  const options = { module: ts.ModuleKind.Preserve, lib: ['lib.es2023.d.ts'], types: [] };
+  const program = ts.createProgram([join(ROOT, 'labs/optional.ts')], options);
+  const checker = program.getTypeChecker();
+  const rows = program
+    .getSourceFiles()
+    .filter((file) => pathOf(file).startsWith('labs/'))
+    .flatMap(nodesIn)
+    .filter(ts.isPropertyAssignment);
+  const rowsOf = (lab: string) => rows.filter(({ name }) => name.getText().startsWith(`'${lab}.`));
+  return Object.fromEntries(allLabs.map(({ id }) => [id, scriptsOf(rowsOf(id), checker)]));
+}
+
+function scriptsOf(rows: readonly ts.PropertyAssignment[], checker: ts.TypeChecker): LabScripts {
+  const all = new Set<ts.Declaration>();
+  const format = (nodes: readonly ts.Node[], end?: number): string => {
+    const named = end === undefined ? nodes.flatMap(nodesIn) : [];
+    const used = named
+      .flatMap((node) => helperAt(node, checker) ?? [])
+      .filter((one) => !nodes.includes(one));
+    for (const helper of used) all.add(helper);
+    const links = [...new Set(used.map(nameOf))].map((name) => `[${name}](#${anchorOf(name)})`);
+    const code = nodes.map((node) => codeOf(node, end)).join(',\n');
+    return `\`\`\`ts\n${code}\n\`\`\`${links.length === 0 ? '' : `\n\nUses ${links.join(', ')}.`}`;
+  };
+  const scripts = rows.map(({ name, initializer: row, parent: table }) => {
+    const [defaults = row] = ts.isCallExpression(table.parent) ? table.parent.arguments : [];
+    const fields = ['setup', 'play'].flatMap((field) =>
+      [defaults, row].flatMap((one) => fieldsIn(one, field, checker)).slice(-1),
+    );
+    return [name.getText().slice(1, -1), format(fields)];
+  });
+  const helpers: string[] = [];
+  // The loop also visits the helpers that it adds.
+  for (const helper of all) {
+    const isWhole = rows.some((row) => row.getSourceFile() === helper.getSourceFile());
+    helpers.push(
+      `### ${nameOf(helper)}\n\n${format([helper], isWhole ? undefined : bodyStart(helper))}`,
+    );
+  }
+  helpers.sort(new Intl.Collator('en').compare);
+  return { scripts: Object.fromEntries(scripts), helpers };
+}
+
+/** The definitions of a field in an object and in those that it spreads. A call that returns the field stands for it. */
+function fieldsIn(node: ts.Node, name: string, checker: ts.TypeChecker): readonly ts.Node[] {
+  const helper = helperAt(node, checker);
+  const value = (helper && ts.isVariableDeclaration(helper) && helper.initializer) || node;
+  if (!ts.isObjectLiteralExpression(value))
+    return checker.getTypeAtLocation(value).getProperty(name) ? [value] : [];
+  return value.properties.flatMap((one) => {
+    if (ts.isSpreadAssignment(one)) return fieldsIn(one.expression, name, checker);
+    return one.name.getText() === name ? [one] : [];
+  });
+}
+
+/** The top-level function, constant or class, or the method, that a name refers to. */
+function helperAt(node: ts.Node, checker: ts.TypeChecker): ts.Declaration | undefined {
+  if (!ts.isIdentifier(node)) return undefined;
+  const symbol =
+    checker.getShorthandAssignmentValueSymbol(node.parent) ?? checker.getSymbolAtLocation(node);
+  const found = (
+    symbol && symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol
+  )?.valueDeclaration;
+  if (found === undefined || !EXPLAINED.test(pathOf(found))) return undefined;
+  const { parent } = statementOf(found);
+  return ts.isSourceFile(parent) || (ts.isFunctionLike(found) && ts.isSourceFile(parent.parent))
+    ? found
+    : undefined;
+}
+
+/** The position at which a class, a function or an object with methods begins its body. */
+function bodyStart(helper: ts.Node): number | undefined {
+  if (ts.isClassDeclaration(helper)) return helper.members.pos - 1;
+  const isBody = (node: ts.Node) => 'body' in node.parent && node.parent.body === node;
+  const body = nodesIn(helper).find(isBody);
+  return (ts.findAncestor(body, ts.isObjectLiteralExpression) ?? body)?.pos;
+}
+
+/** The text of a node with its comment, up to an optional position. */
+function codeOf(node: ts.Node, end?: number): string {
+  const whole = statementOf(node);
+  const text = whole
+    .getSourceFile()
+    .text.slice(whole.pos, end ?? whole.end)
+    .replaceAll('\r', '');
+  const [, indent = ''] = /^(?: *\/\/.*)?\n+( *)/.exec(text) ?? [];
+  const code = text
+    .replaceAll(`\n${indent}`, '\n')
+    .replace(/^export /m, '')
+    .trim();
+  return end === undefined ? code : `${code} { … }`;
+}
+
+function nameOf(helper: ts.Declaration): string {
+  const { parent } = helper;
+  const owner =
+    ts.isClassDeclaration(parent) || ts.isInterfaceDeclaration(parent) ? `${nameOf(parent)}.` : '';
+  return owner + ts.getNameOfDeclaration(helper)?.getText();
+}
+
+function statementOf(node: ts.Node): ts.Node {
+  return ts.isVariableDeclaration(node) ? node.parent.parent : node;
+}
+
+function nodesIn(node: ts.Node): readonly ts.Node[] {
+  const nodes = [node];
+  node.forEachChild((child) => void nodes.push(...nodesIn(child)));
+  return nodes;
+}
+
+function pathOf(node: ts.Node): string {
+  return relative(ROOT, node.getSourceFile().fileName).replaceAll(sep, '/');
+}

@@ -1,0 +1,29 @@
+/** The scenarios of each lab as a page. A link to the lab's `lab.ts` leads there. */
+import { allLabs } from '../../../labs/optional.ts';
+import { applyCourse } from '../../grade/course/apply.ts';
+import type { Course } from '../../grade/course/course.ts';
+import { scenariosPathOf } from '../../student/web/lab-site.ts';
+import { scenarioPage } from '../handout/scenario-page.ts';
+import { readScripts } from '../handout/scenario-scripts.ts';
+import type { MadePage, SitePart } from './page.ts';
+import type { PagesExtent } from './site.ts';
+
+export function scenarioPages(extent: PagesExtent, course?: Course): SitePart {
+  const counting = course && applyCourse(course, allLabs);
+  // The scripts take seconds to read and to highlight. A draft serves these pages only when they are complete.
+  const scripts = extent === 'all' ? readScripts() : {};
+  const pages = allLabs.map(
+    (lab): MadePage => ({
+      path: scenariosPathOf(lab.id),
+      title: `Scenarios of lab ${lab.id}`,
+      file: `labs/${lab.id}/lab.ts`,
+      text: lab.scenarios.map(({ id, name }) => `${id} ${name}`).join('\n'),
+      render({ markdown }) {
+        const page = scenarioPage(lab, scripts, counting);
+        const __html = markdown(page.replace('README.md', `../labs/${lab.id.toLowerCase()}.html`));
+        return <div dangerouslySetInnerHTML={{ __html }} />;
+      },
+    }),
+  );
+  return { title: 'Scenarios', pages };
+}
