@@ -11,6 +11,7 @@ import { hasFeature, isRaftLab, isServiceLab } from '../../run/lab.ts';
 import { hintsFor } from '../../student/round/hints.ts';
 import { rules } from '../../student/round/rules.ts';
 import { typeScriptIn } from '../../testing/go-words.test-helper.ts';
+import { withScenarioLinks } from './scenario-page.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const inGo = allLabs.filter(
@@ -22,7 +23,7 @@ it.each(inGo)('lab $id has only Go in its handout, steps, stories and hints', (l
   const { steps = [], scenarios, properties, rules: own = [] } = labInLanguage(lab, 'go');
   const names = [...scenarios, ...properties, ...own].map(({ id }) => id);
   const texts = [
-    inLanguage(read(`labs/${lab.id}/README.md`), 'go', isServiceLab(lab)),
+    inLanguage(withScenarioLinks(read(`labs/${lab.id}/README.md`)), 'go', isServiceLab(lab)),
     ...steps,
     ...scenarios.flatMap(({ title, story }) => [title, story]),
     ...names.flatMap((name) => hintsFor(name, undefined, [lab], optionalHints, 'go').flat()),

@@ -8,13 +8,14 @@ import { labs } from '../../../labs/index.ts';
 import { ROOT } from '../../grade/root.ts';
 import { inLanguage } from '../../run/in-language.ts';
 import { mistakesOf, placesOf } from '../../student/round/hints.ts';
+import { withScenarioLinks } from './scenario-page.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 
 /** The handouts and the hints of labs 2A to 2E. */
 function textIn(language: string): string {
   const texts = [
-    ...labs.map(({ id }) => read(`labs/${id}/README.md`)),
+    ...labs.map(({ id }) => withScenarioLinks(read(`labs/${id}/README.md`))),
     ...hints.flatMap((hint) => [hint.read, ...mistakesOf(hint, language)]),
     ...hints.flatMap(({ lookAt }) => lookAt.map((name) => `\`${name}\``)),
   ];
@@ -108,7 +109,9 @@ describe.each([
   { ids: ['3A', '3B', '3C', '3D'], own: serviceHints, folder: 'skeleton/go/kv', isOfService: true },
 ])('the form of $ids for Go', ({ ids, own, folder, isOfService }) => {
   const text = [
-    ...ids.map((id) => inLanguage(read(`labs/${id}/README.md`), 'go', isOfService)),
+    ...ids.map((id) =>
+      inLanguage(withScenarioLinks(read(`labs/${id}/README.md`)), 'go', isOfService),
+    ),
     ...own.flatMap((hint) => [...placesOf(hint, 'go'), ...mistakesOf(hint, 'go')]),
   ].join('\n');
 

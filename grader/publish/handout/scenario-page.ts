@@ -78,9 +78,14 @@ export function scenarioPage(
 /** A lab's handout and its page as files. In an editor, a search finds a helper, so the lists of links are left out. */
 export function labPages(lab: string, handout: string, page: string): ReadonlyMap<string, string> {
   return new Map([
-    [`labs/${lab}/README.md`, handout.replaceAll('](lab.ts)', '](scenarios.md)')],
+    [`labs/${lab}/README.md`, withScenarioLinks(handout)],
     [`labs/${lab}/scenarios.md`, page.replace(/\n\nUses \[.*/g, '')],
   ]);
+}
+
+/** Points a handout's links to the source of its lab at the page beside it. */
+export function withScenarioLinks(handout: string): string {
+  return handout.replaceAll('](lab.ts)', '](scenarios.md)');
 }
 
 /** The anchor that GitHub, editors and the site give to a heading. */
