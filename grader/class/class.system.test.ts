@@ -94,7 +94,7 @@ describe('a class', () => {
       '2A.1',
       'initial-election',
       'one-vote-per-term',
-      'The steps that matter',
+      'The events that matter',
     ]) {
       expect(textFor('after')).toContain(secret);
       expect(textFor('staff')).toContain(secret);

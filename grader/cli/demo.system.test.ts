@@ -16,7 +16,7 @@ it('the demo shows the failure before it grades the reference, and fits on one s
   const demo = execa({ env: { NO_COLOR: '1' } })`npm run demo`;
   const lines = (await demo).stdout.split('\n');
   expect(lines).toContain('  Total: 500 of 500 points');
-  const reportAt = lines.findIndex((line) => line.includes('The steps that matter:'));
+  const reportAt = lines.findIndex((line) => line.includes('The events that matter:'));
   const gradingAt = lines.findIndex((line) => line.startsWith('Grading the reference'));
   expect(reportAt).toBeGreaterThan(0);
   expect(gradingAt).toBeGreaterThan(reportAt);

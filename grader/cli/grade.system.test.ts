@@ -67,7 +67,7 @@ describe('grade explains a failure', () => {
     const { code, text } = await grade(raft, '2A.1', '2A.11');
     const report = text.slice(text.indexOf('\n2A.11 '));
     expect(report).toMatch(/\n {2}Rule: .*\n {2}Verdict: wrong \(one-vote-per-term\)/s);
-    expect(report).toContain('\n  The steps that matter:\n');
+    expect(report).toContain('\n  The events that matter:\n');
     const trace = `--trace=${join(raft, 'trace.jsonl')}`;
     const full = await raftLab('grade', raft, '--scenario=2A.11', '--seeds=1', trace);
     expect(full.text).toContain('\n  The shortest run that breaks this rule: 7 steps\n');

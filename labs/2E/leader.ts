@@ -3,7 +3,7 @@
 import type { Rule } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { mustAccept, show } from '../changes.ts';
-import { inTurns, QUIET, take } from '../clusters.ts';
+import { firstIsReal, inTurns, QUIET, take } from '../clusters.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
 import { amongPuppets, expectWhileSending, OFTEN, type RealServer } from '../stage.ts';
 import {
@@ -157,9 +157,10 @@ export const leader = scenarios(defaults, {
     story: `An administrator asks to add two servers, to remove two, to swap one for another, and to change nothing.
       After a change of two servers, a majority of the old configuration and a majority of the new one may have no
       server in common, so two leaders can be elected in one term. One of the configurations names a server twice, which
-      would then count twice.`,
+      would then count twice. The swap replaces s3 with s30, which is another server although its name contains "s3".`,
     seeds: 4,
-    setup: oneInClusterOf(3, 2),
+    setup: () =>
+      firstIsReal({ servers: ['s1', 's2', 's3', 's30', 's5'], initial: ['s1', 's2', 's3'] }),
     play: amongPuppets((world, server, b, c, fourth, fifth) => {
       const members = leadsCluster(server, b, c);
       const configs: readonly (readonly ServerId[])[] = [

@@ -29,7 +29,7 @@ describe('a lab', () => {
         Rule: A vote goes only to a candidate whose log is at least as up to date as the voter's. (§5.4.1,
         Figure 2 "RequestVote RPC, receiver 2")
 
-        The steps that matter:
+        The events that matter:
           #3: s1 gets entries 1–3 of term 1 from s5, enters term 1, and accepts
         > #5: s1 (follower, term 1) gets RequestVoteRequest from s3 (term 3, last entry 0)
               currentTerm: 1 → 3; votedFor: null → s3; leaderId: s5 → null

@@ -88,8 +88,9 @@ export const combined2D = mutantsOf('2D', {
     edits: [
       change.snapshot('respond(s, m, env, 0)', 'respond(s, m, env, s.commitIndex)'),
       change.snapshot(
-'  m: InstallSnapshotResponse,\n  env: Environment,\n): Step {',
-'  m: InstallSnapshotResponse,\n  env: Environment,\n): Step {\n  m = { ...m, term: state.currentTerm };'),
+        '  m: InstallSnapshotResponse,\n  env: Environment,\n): Step {',
+        '  m: InstallSnapshotResponse,\n  env: Environment,\n): Step {\n  m = { ...m, term: state.currentTerm };',
+      ),
     ],
   },
 });

@@ -24,7 +24,7 @@ const LABS: Guides = {
     ...inDocs('students', 'start student-guide'),
     ...allLabs.map(({ id }) => `labs/${id}/README.md`),
     'labs/2T/README.md',
-    ...inDocs('students', 'real-cluster'),
+    ...inDocs('students', 'words language-notes grader-accepts real-cluster'),
     ...inDocs('look-up', 'glossary trace-format'),
   ],
 };

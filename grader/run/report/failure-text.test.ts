@@ -12,7 +12,7 @@ const failure = {
   scenario: gradeScenario(about, [run]),
   run,
   code: [look, 'Event #2 ran a.ts:1-9'],
-  keySteps: ['The steps that matter:', '  #1: s1 starts', '> #2: s1 votes', '      a detail'],
+  keySteps: ['The events that matter:', '  #1: s1 starts', '> #2: s1 votes', '      a detail'],
   steps: ['All steps'],
   specification: ['A difference'],
   about: 'A story.',

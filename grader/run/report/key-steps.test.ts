@@ -15,7 +15,7 @@ function stepsOf(shapes: string, relevant: readonly number[] = []): ReportedStep
 
 it('repetitions are folded, but never the faulty step', () => {
   expect(keyStepLines(stepsOf('paaaaa'), { faulty: 4, named: [] })).toEqual([
-    'The steps that matter:',
+    'The events that matter:',
     '  #0: p',
     '      console: hello',
     '  #1: a',

@@ -61,7 +61,7 @@ export function keyStepLines(
         ? group[0].details().map((line, at) => (at === 0 ? FAULTY_MARK : '  ') + line)
         : briefLines(group).map((line) => `  ${line}`),
     );
-  return lines.length === 0 ? [] : ['The steps that matter:', ...lines];
+  return lines.length === 0 ? [] : ['The events that matter:', ...lines];
 }
 
 /** The lines before the faulty step, its own, and those after it. */

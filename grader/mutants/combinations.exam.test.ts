@@ -1,0 +1,142 @@
+/** A habit or an allowed choice must not lift the cap of an unsafe mutant that only a few scenarios expose. */
+import { expect, it } from 'vitest';
+import type { Lab } from '../run/lab.ts';
+import { gradeLab } from '../run/points.ts';
+import type { Scenario } from '../run/scenario.ts';
+import { LONG_MS, shard } from '../testing/exam.test-helper.ts';
+import { graderOf } from './cap.test-helper.ts';
+import { choices } from './choices.test-helper.ts';
+import { checkEdits } from './edits.ts';
+import { habits } from './habits.ts';
+import { killersFirst } from './killers.ts';
+import { labOf, labsOf, labsWithHabit } from './labs.ts';
+import { type Habit, type Mutant, type Variant, withoutAssertions } from './mutant.ts';
+import { mutants } from './mutants.ts';
+import { allEditsOf, folderOf } from './mutation-test.ts';
+import { isUnsafe } from './pairs.test-helper.ts';
+import { variants } from './variants.ts';
+
+/** A mutant that more scenarios cap is not combined. */
+const FEW = 2;
+
+const SKIPS = ['keeps-its-log', 'skips-what-it-knows'];
+const STICKY = ['stickiness', 'refuses-in-its-own-term', 'pre-vote-stickiness-silent-denials'];
+
+/** The combinations that are safe: the mutants, the habits or choices, and the reason. */
+const SAFE: readonly (readonly [string[], string[], string])[] = [
+  [
+    ['votes-outlive-a-lost-election'],
+    ['pre-vote', 'pre-vote-stickiness-silent-denials'],
+    'The pre-vote clears leaderId, and the bug keeps votes only while that is set.',
+  ],
+  [
+    ['votes-outlive-a-lost-election', 'votes-of-a-lost-election-count'],
+    ['pre-vote-as-a-candidate'],
+    'The pre-vote clears votesGranted before each election.',
+  ],
+  [['large-entries-are-left-out'], ['one-entry-a-message'], 'No message has several entries.'],
+  [
+    ['candidate-shows-its-log'],
+    STICKY,
+    'A leader refuses candidates before it looks at their logs.',
+  ],
+  [
+    ['applies-before-it-persists', 'snapshot-of-itself-only', 'alone-without-own-vote'],
+    ['no-cluster-of-one'],
+    'The bug needs a server that wins an election alone.',
+  ],
+  [
+    ['applies-before-it-persists'],
+    ['sends-before-it-stores'],
+    'The choice adds a write before `apply`.',
+  ],
+  [
+    [
+      'install-keeps-one-batch',
+      'matching-snapshot-keeps-old-servers',
+      'snapshot-overrides-a-later-change',
+      'installed-snapshot-takes-a-later-change',
+    ],
+    SKIPS,
+    'The bug needs a snapshot that matches the log, and such a snapshot is not installed.',
+  ],
+  [
+    ['last-term-decides-about-a-snapshot'],
+    SKIPS,
+    'Only conflicting snapshots are installed. By Log Matching, the log then ends in another term.',
+  ],
+  [
+    ['commit-index-begins-at-zero'],
+    ['figure-2-literally'],
+    'lastApplied never falls, and decides whether a snapshot is new.',
+  ],
+  [
+    ['commit-index-begins-at-zero'],
+    ['stores-its-commit-index'],
+    'The stored commitIndex covers the snapshot.',
+  ],
+  [
+    ['lower-commit-index-lets-a-snapshot-in'],
+    ['installs-what-it-has'],
+    'lastApplied decides whether the state machine is restored.',
+  ],
+  [['repeated-vote-overtakes-its-write'], ['no-second-grant'], 'A repeated request gets no vote.'],
+];
+
+/** The edited variants for the choices that the handouts offer up to a lab. */
+function choicesIn(lab: Lab): Variant[] {
+  const ids = Object.entries(choices)
+    .flatMap(([id, items]) => (id <= lab.id ? items : []))
+    .flatMap((item) => item.variants);
+  return variants.filter((one) => ids.includes(one.id) && !one.folder && labsOf(one).includes(lab));
+}
+
+/** Returns `null` if both change the same text. */
+function combine(mutant: Mutant, other: Habit | Variant): Mutant | null {
+  const own = other.edits.filter((edit) => edit !== withoutAssertions);
+  const orders = [
+    [...mutant.edits, ...own],
+    [...own, ...mutant.edits],
+  ];
+  return (
+    orders
+      .map((edits) => ({ ...mutant, edits: [...new Set(edits)] }))
+      .find((both) => checkEdits(folderOf(both), allEditsOf(both)).length === 0) ?? null
+  );
+}
+
+/** The first scenarios that cap a Raft. */
+async function cappers(raft: Mutant, most: number, first: readonly Scenario[] = []) {
+  const lab = labOf(raft);
+  const grade = await graderOf(raft, lab);
+  const found: Scenario[] = [];
+  for (const scenario of new Set([...first, ...killersFirst(raft)])) {
+    if (found.length === most || scenario.isSpecified) continue;
+    // The long run behind a search is much cheaper than the search.
+    const { search, ...longRun } = scenario;
+    const parts = search ? [longRun, scenario] : [scenario];
+    if (parts.some((part) => gradeLab(lab, [grade(part)]).cap !== null)) found.push(scenario);
+  }
+  return found;
+}
+
+const unsafe = mutants.filter(isUnsafe);
+const sample = unsafe.filter(({ id }) => id === 'votes-of-a-lost-election-count');
+
+it.each(shard(unsafe, sample))('$id stays capped', { timeout: LONG_MS }, async (mutant) => {
+  const alone = await cappers(mutant, FEW + 1);
+  expect(alone).not.toEqual([]);
+  if (alone.length > FEW) return;
+  const lab = labOf(mutant);
+  const others = [
+    ...habits.filter((habit) => labsWithHabit(habit).includes(lab)),
+    ...choicesIn(lab),
+  ];
+  const safe = SAFE.flatMap(([ids, safeWith]) => (ids.includes(mutant.id) ? safeWith : []));
+  const lifting: string[] = [];
+  for (const other of others.filter(({ id }) => !safe.includes(id))) {
+    const both = combine(mutant, other);
+    if (both !== null && (await cappers(both, 1, alone)).length === 0) lifting.push(other.id);
+  }
+  expect(lifting).toEqual([]);
+});
