@@ -11,15 +11,6 @@ export function pageOf(path: string): string {
   return readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 }
 
-/** The rows of all tables as trimmed cells, without the lines under the headings. */
-export function rowsOf(page: string): readonly (readonly string[])[] {
-  return page
-    .split('\n')
-    .filter((line) => line.startsWith('|') && !/^[|\s-]*$/.test(line))
-    .map((line) => line.split('|').slice(1, -1))
-    .map((cells) => cells.map((cell) => cell.trim()));
-}
-
 export function mutantWith(id: string): Mutant {
   const raft = testedRaft(id);
   if (raft.kind !== 'mutant') throw new Error(`${id} is a variant`);

@@ -211,4 +211,35 @@ export const mutants2AVotes = mutantsOf('2A', {
     losesData: true,
     edits: change.quorum(MAJORITY, '[1, 1, 2, 2, 3, 3, 3, 4][servers] ?? 5'),
   },
+  'votes-of-a-lost-election-count': {
+    story: `A server clears its votes when it hears a newer term, or when its election times out. If it has lost to a leader
+      of its own term, it counts them again in its next election.`,
+    source: '§5.2',
+    breaksSafety: true,
+    edits: [
+      change.election(
+        'votesGranted: [env.id],',
+        "votesGranted: [...new Set([env.id, ...(state.role === 'candidate' ? [] : state.votesGranted)])],",
+      ),
+      change.term('currentTerm, votedFor: null,', 'currentTerm, votesGranted: [], votedFor: null,'),
+    ],
+  },
+  'votes-for-itself-when-it-wins': {
+    story: `A candidate votes for itself only when that makes it win. It does so even if a rival has got its vote by then.`,
+    source: '§5.2',
+    breaksSafety: true,
+    edits: [
+      change.election('    votedFor: env.id,', '    votedFor: null,'),
+      change.election('votesGranted: [env.id],', 'votesGranted: [],'),
+      change.election(
+        'hasQuorum(candidate.votesGranted, state, env)',
+        'hasQuorum([env.id], state, env)',
+      ),
+      change.election(
+        'hasQuorum(candidate.votesGranted, s, env)',
+        'hasQuorum([env.id, ...candidate.votesGranted], s, env)',
+      ),
+      change.election("    role: 'leader',\n", "    role: 'leader',\n    votedFor: env.id,\n"),
+    ],
+  },
 });

@@ -114,4 +114,43 @@ export const mutants2DSending = mutantsOf('2D', {
       '{ ...s, snapshot, log: entriesAfter(s, index), matchIndex: Object.fromEntries(Object.entries(s.matchIndex).map(([k, v]) => [k, (s.nextIndex[k] ?? 0) > index ? Math.max(v, index) : v])) }',
     ),
   },
+  'lower-commit-index-lets-a-snapshot-in': {
+    story: `A follower takes rule 5 of Figure 2 word for word, and installs each snapshot above its commitIndex. A request
+      that ends early lowers commitIndex, and a late snapshot then rolls the state machine back.`,
+    source: 'Figure 2; Figure 13',
+    breaksSafety: true,
+    edits: [
+      change.replication(
+        'Math.max(s.commitIndex, Math.min(m.leaderCommit, lastNewEntry));',
+        'm.leaderCommit > s.commitIndex ? Math.min(m.leaderCommit, lastNewEntry) : s.commitIndex;',
+      ),
+      change.commit(
+        'lastApplied: commitIndex }',
+        'lastApplied: Math.max(s.lastApplied, commitIndex) }',
+      ),
+    ],
+  },
+  'refused-snapshot-names-the-last-index': {
+    story: `The reply to an old leader's snapshot names the end of the follower's log. If that leader has won the newer
+      term, it counts entries that are not its own.`,
+    source: '§7',
+    breaksSafety: true,
+    edits: change.snapshot(
+      'respond(s, m, env, 0)',
+      'respond(s, m, env, baseIndex(s) + s.log.length)',
+    ),
+  },
+  'refused-snapshot-is-counted': {
+    story: `The reply to an old leader's snapshot names commitIndex, and a leader ignores the term of such replies. A deposed
+      leader then commits its own entry at that index.`,
+    source: '§5.1, §7',
+    breaksSafety: true,
+    edits: [
+      change.snapshot('respond(s, m, env, 0)', 'respond(s, m, env, s.commitIndex)'),
+      change.snapshot(
+        '  m: InstallSnapshotResponse,\n  env: Environment,\n): Step {',
+        '  m: InstallSnapshotResponse,\n  env: Environment,\n): Step {\n  m = { ...m, term: state.currentTerm };',
+      ),
+    ],
+  },
 });

@@ -1,12 +1,12 @@
 /** Lists the parts of the site, and writes their pages. */
 import { writeFiles } from '../handout/files.ts';
 import { reference } from './chapters/chapters.ts';
+import { scenarioPages } from './chapters/scenario-pages.tsx';
 import { referenceService } from './chapters/service-chapters.tsx';
 import { guidesFor } from './guides.ts';
 import { homeFor } from './home.tsx';
 import { redirectsTo } from './old-addresses.ts';
 import { mutantsIn, type SitePlan, weakeningsIn } from './plan.ts';
-import { scenarioPages } from './scenario-pages.tsx';
 import { buildSite, type PagesExtent } from './site.ts';
 import { specification } from './specification.tsx';
 import { storiesFor } from './stories.tsx';

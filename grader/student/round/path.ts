@@ -30,6 +30,6 @@ export function pathOf(lab: Lab, isWhole: boolean): readonly PathStep[] {
 }
 
 /** The text of a step without its list of scenarios, so that it begins with its goal. */
-function goalOf(text: string): string {
+export function goalOf(text: string): string {
   return capitalized(text.replace(/^(?:[0-9A-Z]+\.\d+(?:,? and |, | to )?)+: /, ''));
 }

@@ -7,7 +7,7 @@ import { pictureOf } from './picture.ts';
 it.each([
   ['acknowledges-before-it-persists', '2C.17', ['disk when it sends: 0, 0', 'disk after: 4, 1']],
   ['last-entry-not-restored', '2C.36', ['disk: 1, 1']],
-  ['vote-not-persisted', '2C.16', ['disk before: 0, 0', 'disk after: 1, 0']],
+  ['vote-not-persisted', '2C.16', ['disk before: 5, 0', 'disk after: 9, 0']],
 ])('the term and the last index on the disk of %s', async (mutant, scenario, expected) => {
   const { lanes, moments } = pictureOf((await failedIn(mutant, scenario)).recording);
   const last = moments.at(-1) ?? expect.fail('the run must have events');

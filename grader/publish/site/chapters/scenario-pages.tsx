@@ -1,12 +1,12 @@
 /** The scenarios of each lab as a page. A link to the lab's `lab.ts` leads there. */
-import { allLabs } from '../../../labs/optional.ts';
-import { applyCourse } from '../../grade/course/apply.ts';
-import type { Course } from '../../grade/course/course.ts';
-import { scenariosPathOf } from '../../student/web/lab-site.ts';
-import { scenarioPage } from '../handout/scenario-page.ts';
-import { readScripts } from '../handout/scenario-scripts.ts';
-import type { MadePage, SitePart } from './page.ts';
-import type { PagesExtent } from './site.ts';
+import { allLabs } from '../../../../labs/optional.ts';
+import { applyCourse } from '../../../grade/course/apply.ts';
+import type { Course } from '../../../grade/course/course.ts';
+import { scenariosPathOf } from '../../../student/web/lab-site.ts';
+import { scenarioPage } from '../../handout/scenario-page.ts';
+import { readScripts } from '../../handout/scenario-scripts.ts';
+import type { MadePage, SitePart } from '../page.ts';
+import type { PagesExtent } from '../site.ts';
 
 export function scenarioPages(extent: PagesExtent, course?: Course): SitePart {
   const counting = course && applyCourse(course, allLabs);
