@@ -134,7 +134,7 @@ export function page(
     '',
     '## Habits',
     '',
-    'A habit is a harmless mistake. It costs points in the lab that is named, but no lab may cap it or deduct more than 10 points.',
+    'A habit is a mistake that breaks no safety rule. It costs points in the lab that is named, but no lab may cap it or deduct more than 10 points.',
     '`npm run exam -- habits` checks this.',
     '',
     ...habits

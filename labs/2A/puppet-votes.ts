@@ -50,9 +50,9 @@ export const puppetVotes = scenarios(defaults, {
   },
   '2A.12': {
     name: 'candidate-keeps-its-vote',
-    title: 'A candidate has voted for itself, and denies its vote to others',
+    title: 'A candidate that has voted for itself denies its vote to others',
     story: `The server starts an election. Before any reply arrives, other candidates of the same term ask for its vote.
-      The server must deny its vote, because it has voted for itself. In nebula’s Raft, a candidate voted a second
+      The server must deny its vote once it has voted for itself. In nebula’s Raft, a candidate voted a second
       time.`,
     play: amongPuppets((world, server) => {
       let term = 0;

@@ -107,10 +107,11 @@ const defaults: ScenarioDefaults = {
 export const boundaries = scenarios(defaults, {
   '2C.15': {
     name: 'crash-in-an-election',
-    title: 'A candidate that crashes at any point in its election does not vote for a rival',
+    title:
+      'A candidate that crashes at any point in its election keeps its term and its stored vote',
     story: `A candidate crashes before, between and after the effects of electionTimeout. If it has sent even one
-      request in the new term, it has voted for itself in that term. After the restart, another candidate of the same
-      term asks for its vote, and the server must deny it.`,
+      request in the new term, that term must be on its disk. After the restart, another candidate of the same
+      term asks for its vote. The server must deny it if it has stored a vote for itself.`,
     play: amongPuppets((_world, server, rival, voter) => {
       crashEverywhere(server, 'electionTimeout', (crashIn) => {
         server.peersReplyTo({ votes: false, acks: false });

@@ -47,7 +47,7 @@ export const persistenceHints: readonly Hint[] = [
     read: 'Figure 2 "Candidates" and "State"',
     lookAt: ['electionTimeout', 'restart'],
     mistakes: [
-      'The requests are sent before the new term and the own vote are persisted.',
+      'The requests are sent before the new term is persisted.',
       'The term is persisted, but the vote is added to the state only afterwards.',
     ],
   },

@@ -38,7 +38,7 @@ export const appendConsistency: Property = {
     paper: 'Figure 2 "AppendEntries RPC, receiver 1–4"',
     caps: false,
     reason:
-      'Figure 2 demands that a follower handles the whole request, even if it begins below commitIndex. It loses data beside a leader that takes success to mean that all entries are stored, as in the paper.',
+      'Figure 2 demands that a follower handles the whole request, even if it begins below commitIndex. It loses data together with a leader that ignores the matchIndex of the reply.',
   },
   needs: needs.sendAppended,
   watch:

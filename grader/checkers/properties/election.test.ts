@@ -87,6 +87,8 @@ describe('one-vote-per-term', () => {
         .deliver(askVote('n2>n3@1'), {}, [send(vote('n3>n2@1'))])
         .verdict(oneVotePerTerm);
     expect(votesAgain(asks())).toBe(null);
+    const input = { type: 'deliver', message: vote('n1>n3@1') } as const;
+    expect(votesAgain(asks().dies('n3', input, leading(1, 'n3')))).toBe(null);
     expect(votesAgain(asks().deliver(vote('n1>n3@1'), leading(1, 'n3')))).toBe(
       'n3 voted for n2 in term 1, but had already voted for itself in that term',
     );

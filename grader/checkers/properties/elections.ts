@@ -16,6 +16,11 @@ interface Elections {
 export const needsElections: number =
   needs.restart | needs.vote | needs.role | needs.log | needs.install;
 
+/** False for a step that crashes before another server or a client can learn of it. */
+export function isVisible({ crashed, effects }: StepEvent): boolean {
+  return !crashed || effects.some(({ type }) => ['send', 'accepted', 'apply'].includes(type));
+}
+
 export function watchElections(members: Members): Elections {
   const electionOf = perServer(() => ({ term: -1, voters: new Set<ServerId>(), ownVoteTerm: -1 }));
   const voters: Elections['voters'] = ({ server, state }) => {
@@ -36,7 +41,11 @@ export function watchElections(members: Members): Elections {
         }
         if (voteGranted && term === election.term && from !== server) election.voters.add(from);
       }
-      if (becameLeader(event) && members.lacksVotes(event, voters(event)) !== undefined) {
+      if (
+        becameLeader(event) &&
+        isVisible(event) &&
+        members.lacksVotes(event, voters(event)) !== undefined
+      ) {
         electionOf(server).ownVoteTerm = state.currentTerm;
       }
     },

@@ -91,7 +91,7 @@ describe('the steps', () => {
     const named = steps.flatMap((step) => scenarios.filter(({ id }) => isNamed(step, id)));
     expect(named).toEqual(scenarios);
     const starts = [...handout.matchAll(/^### Step \d+: .*\n\n(.*)/gm)].map(([, text]) => text);
-    expect(starts).toEqual(steps.map(goalOf));
+    expect(starts).toEqual(steps.map((step) => `**Goal.** ${goalOf(step)}`));
   });
 
   it('have a hint each, which points to definitions of the stub', () => {

@@ -29,10 +29,10 @@ export function timeLimits(
 ): { readonly runMs: (scenario: string) => number; readonly processorMs: number } {
   const slowness = isModule ? MODULE_SLOWNESS : 1;
   const searchMs = (run?: TimedRun): number => (run?.search?.steps ?? 0) * SEARCH_STEP_MS;
-  const ofRuns = runs.reduce((sum, run) => sum + perRunMs + searchMs(run), 0);
+  const ofRuns = runs.reduce((sum, run) => sum + slowness * perRunMs + searchMs(run), 0);
   return {
-    runMs: (scenario) => slowness * (RUN_MS + searchMs(runs.find(({ id }) => id === scenario))),
-    processorMs: slowness * (TOTAL_MS.base + ofRuns),
+    runMs: (scenario) => slowness * RUN_MS + searchMs(runs.find(({ id }) => id === scenario)),
+    processorMs: slowness * TOTAL_MS.base + ofRuns,
   };
 }
 

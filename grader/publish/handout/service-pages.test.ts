@@ -30,7 +30,9 @@ describe.each(labs)('the handout of lab $id', ({ id, steps = [], scenarios }) =>
   const sections = page.split(/^(?=##+ )/m).filter((section) => section.startsWith('### Step '));
 
   it('has the steps of the lab, which name each scenario once', () => {
-    expect(sections.map((section) => section.split('\n\n')[1])).toEqual(steps.map(goalOf));
+    expect(sections.map((section) => section.split('\n\n')[1])).toEqual(
+      steps.map((step) => `**Goal.** ${goalOf(step)}`),
+    );
     const named = steps.flatMap((step) => scenarios.filter((one) => isNamed(step, one.id)));
     expect(named).toEqual(scenarios);
   });

@@ -156,7 +156,7 @@ function scenarioText({ lab, scenario }: LabScenario, places: HintPlaces): reado
     ...(needs.length === 0 ? [] : [`A run counts only if this happens: ${needs.join('; ')}.`]),
     step === null
       ? `${id} belongs to the last step in ${handout}.`
-      : `${id} belongs to step ${step.number} of ${step.of} in ${handout}. ${step.text}`,
+      : `${id} belongs to step ${step.number} of ${step.of} in ${handout}.`,
     `${id} ${kindOf(lab).form === 'code' ? `tests ${kind}` : `judges ${lab.file}`}, and is worth ${points} of ${Math.round(1000 * weight) / 10} points.`,
     ...(script === undefined ? [] : [`To read it: ${script}`]),
     `To run it: npx raft-lab lab ${lab.id} --test ${id}`,
