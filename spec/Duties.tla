@@ -107,13 +107,14 @@ MatchingRequestIsAccepted ==
                  /\ commitIndex'[Actor] >= Min({Input.leaderCommit, last})
             ELSE \A m \in Sent : ~m.success]_mcVars
 
-\* A follower commits all entries of its leader's snapshot, and acknowledges them.
+\* A follower commits all entries of its leader's snapshot, and acknowledges them. If its log has
+\* them, it may leave the snapshot aside and commit them later (Installs).
 \* It keeps its later entries exactly if its log matches the snapshot.
 SnapshotIsAccepted ==
     [][Handles("InstallSnapshotRequest") => \A i \in {Actor} :
         LET last    == Input.snapshot.lastIncludedIndex
             matches == last <= End(i) /\ TermOf(i, last) = Input.snapshot.lastIncludedTerm
-        IN  /\ commitIndex'[i] >= last
+        IN  /\ commitIndex'[i] >= last \/ (matches /\ snapshot'[i] = snapshot[i] /\ log'[i] = log[i])
             /\ \A m \in Sent : m.matchIndex = last
             /\ End(i)' = IF matches THEN End(i) ELSE last]_mcVars
 

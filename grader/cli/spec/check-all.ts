@@ -11,18 +11,21 @@ import { WorkQueue } from '../../grade/process/work-queue.ts';
 import { counted, paint, print } from '../common/terminal.ts';
 import {
   type Checked,
+  checkFigure3,
   checkNamed,
   folderFlag,
   type SpecOptions,
   tlcCommand,
 } from './check-models.ts';
 import { checkerProcess, nullIfOutOfMemory } from './checker-process.ts';
+import { figure3Jobs, figure3Verdict, noViolationLines } from './figure3.ts';
 import { findByName } from './model-names.ts';
 
 /** A job for a process. */
 interface ModelOrder {
   readonly planned: DefaultJob;
   readonly options: SpecOptions;
+  readonly onlyFigure3?: true;
 }
 
 const OUT_OF_MEMORY: Checked = {
@@ -44,7 +47,26 @@ export async function checkAll(options: SpecOptions): Promise<0 | 1> {
     print([`${paint('red', 'FAIL')}  ${error.message}`]);
     return 1;
   }
-  return await checkJobs(planned, options);
+  const failure = await firstFailure(planned, options);
+  const searches = figure3Jobs(planned);
+  if (failure === null) print(noViolationLines(searches, options));
+  else if (failure.figure3 === 'open' && searches.length > 0)
+    await searchFigure3(searches, options);
+  return failure === null ? 0 : 1;
+}
+
+async function searchFigure3(jobs: readonly DefaultJob[], options: SpecOptions): Promise<void> {
+  print([
+    '',
+    'That failure does not tell whether this Raft is safe. So each model now checks Figure 3 alone.',
+  ]);
+  const checks = startChecks(jobs, { options, onlyFigure3: true });
+  const shown = async (planned: DefaultJob, at: number): Promise<Checked> => {
+    const checked = await checks.result(at);
+    print([`  ${at + 1}/${jobs.length} ${titleOf(planned)}: ${checked.summary}`]);
+    return checked;
+  };
+  print(await figure3Verdict(jobs, shown, options).finally(checks.close));
 }
 
 /** Evaluates the assumptions of the proof on small values. Returns the exit code. */
@@ -60,47 +82,63 @@ export async function checkLinks(modules: readonly string[], options: SpecOption
   return await checkJobs(await linkJobs(options.folder, models), options);
 }
 
-/** Checks and prints the models in their order, up to the first that fails. */
 async function checkJobs(jobs: readonly DefaultJob[], options: SpecOptions): Promise<0 | 1> {
+  return (await firstFailure(jobs, options)) === null ? 0 : 1;
+}
+
+function startChecks(
+  jobs: readonly DefaultJob[],
+  order: Omit<ModelOrder, 'planned'>,
+): { result(at: number): Promise<Checked>; close(): Promise<void> } {
   const queue = new WorkQueue({
     size: usableCores(),
     open: () => checkerProcess<ModelOrder, Checked>(['spec', '--serve']),
     close: (checker) => checker.close(),
   });
   const results = queue.map(jobs, (planned, checker) =>
-    checker.ask({ planned, options }).catch(nullIfOutOfMemory),
+    checker.ask({ ...order, planned }).catch(nullIfOutOfMemory),
   );
+  return { result: async (at) => (await results[at]) ?? OUT_OF_MEMORY, close: () => queue.close() };
+}
+
+/** Checks and prints the models in their order, up to the first that fails. */
+async function firstFailure(
+  jobs: readonly DefaultJob[],
+  options: SpecOptions,
+): Promise<Checked | null> {
+  const checks = startChecks(jobs, { options });
   const forTlc: string[] = [];
   try {
     for (const [done, planned] of jobs.entries()) {
-      const { passed, lines, summary, unchecked } = (await results[done]) ?? OUT_OF_MEMORY;
+      const checked = await checks.result(done);
+      const { passed, lines, summary, unchecked } = checked;
       const title = titleOf(planned);
       if (!passed) {
         print([`${paint('red', 'FAIL')}  ${title}`, ...lines, '']);
         print([`${title} fails. ${done} of ${counted(jobs.length, 'check')} passed before it.`]);
         print([`To check it alone: npx raft-lab spec ${argumentsOf(planned, options)}`]);
-        return 1;
+        return checked;
       }
       const skipped = unchecked.length === 0 ? '' : ` Not checked: ${unchecked.join(', ')}.`;
       print([`${paint('green', 'pass')}  ${title}: ${summary}${skipped}`]);
       if (skipped !== '') forTlc.push(planned.job.name);
     }
   } finally {
-    await queue.close();
+    await checks.close();
   }
   if (jobs.length > 1) print(['', `All ${counted(jobs.length, 'check')} passed.`]);
   if (forTlc.length > 0) {
     print([`Liveness is not checked. To check it: ${tlcCommand(forTlc, options)}`]);
   }
-  return 0;
+  return null;
 }
 
 /** Runs in a checker's process: answers each order of the parent. */
 export function serveChecks(): void {
-  serveTasks(({ planned: { job, walks }, options }: ModelOrder) => {
+  serveTasks(({ planned: { job, walks }, options, onlyFigure3 }: ModelOrder) => {
     const model = { name: job.name, folder: options.folder, job, weakening: null, violates: null };
     const manner = walks === null ? {} : ({ ...walks, simulate: true } as const);
-    return checkNamed(model, { ...options, ...manner });
+    return (onlyFigure3 ? checkFigure3 : checkNamed)(model, { ...options, ...manner });
   });
 }
 

@@ -27,6 +27,7 @@ import { diskStory, isOfDisk } from './disk-story.ts';
 import { findByName, type ModelSelection, type NamedModel } from './model-names.ts';
 import {
   figure3Alone,
+  isAboutRaft,
   kindLine,
   kindOf,
   PROVED,
@@ -76,6 +77,8 @@ export interface Checked {
   readonly summary: string;
   /** The liveness properties of the model, which only TLC checks. */
   readonly unchecked: readonly string[];
+  /** After a failure in a model of Raft: whether the report shows a violation of Figure 3. */
+  readonly figure3?: 'violated' | 'open';
 }
 
 /**
@@ -86,8 +89,9 @@ export async function checkSpec(names: readonly string[], options: SpecOptions):
   let allPassed = true;
   for (const one of await findByName(options.folder, names, options)) {
     print([`${one.name}:`]);
-    const { passed, lines } = await checkNamed(one, options);
+    const { passed, lines, figure3 } = await checkNamed(one, options);
     print(lines);
+    if (figure3 === 'open') print(await figure3InModel(one, options));
     allPassed &&= passed;
   }
   return allPassed ? 0 : 1;
@@ -102,52 +106,66 @@ export async function checkNamed(model: NamedModel, options: SpecOptions): Promi
     const unchecked = whole.unchecked.filter((name) => proved.length === 0 || name !== PROVED);
     const report = { ...whole, unchecked };
     const { passed, lines } = await judge(model, report, options);
+    const meaning = model.weakening === null ? meaningOf(report) : { lines: [] };
     return {
+      ...meaning,
       passed,
-      lines: [...proved, ...lines, ...(await meaningLines(model, report, options))],
+      lines: [...proved, ...lines, ...meaning.lines],
       summary: [summaryOf(report), ...proved].join(' '),
       unchecked,
     };
   } catch (error) {
-    if (!(error instanceof SpecError || error instanceof ValueError)) throw error;
-    return { passed: false, lines: [await errorText(error, model)], summary: '', unchecked: [] };
+    return await failureOf(error, model);
   }
 }
 
-/** Names the kind of a failed property. After a helper or a duty, it checks Figure 3 alone. */
-async function meaningLines(
-  model: NamedModel,
-  { outcome, modules }: AnyReport,
-  options: SpecOptions,
-): Promise<readonly string[]> {
-  if (!('property' in outcome) || model.weakening !== null) return [];
-  const kind = kindOf(outcome.property, modules);
-  if (kind === null) return [];
-  const lines = ['', kindLine(outcome.property, kind)];
-  if (kind === 'Figure 3' || kind === 'model') return lines;
-  if (modules.some(({ name }) => name === 'MadeUp')) {
-    const walks = `${model.job.root.replace(/Rules$/, 'Wide')} ${folderFlag(options).join(' ')}`;
-    return [
-      ...lines,
-      `The states of this model are made up. For reachable ones: npx raft-lab spec ${walks.trim()}`,
-    ];
-  }
+async function failureOf(error: unknown, model: NamedModel): Promise<Checked> {
+  if (!(error instanceof SpecError || error instanceof ValueError)) throw error;
+  return { passed: false, lines: [await errorText(error, model)], summary: '', unchecked: [] };
+}
+
+/** Names the kind of a failed property. */
+function meaningOf({ outcome, modules }: AnyReport): Pick<Checked, 'lines' | 'figure3'> {
+  if (outcome.kind === 'holds' || outcome.kind === 'limit' || !isAboutRaft(modules))
+    return { lines: [] };
+  const property = 'property' in outcome ? outcome.property : '';
+  const kind = kindOf(property, modules);
+  return {
+    lines: kind === null ? [] : ['', kindLine(property, kind)],
+    figure3: kind === 'Figure 3' ? 'violated' : 'open',
+  };
+}
+
+/** Checks Figure 3 in a model, without its other properties and its goals. */
+export async function checkFigure3(model: NamedModel, options: SpecOptions): Promise<Checked> {
   const { dot: _, ...manner } = options;
   const job = withFigure3(model.job);
-  const alone = await run({ ...model, job }, manner, figure3Alone);
-  if ('property' in alone.outcome) {
-    const story = await storyOf(job.name, alone);
-    return [
-      ...lines,
-      `Figure 3 alone fails too, so this Raft is unsafe. ${outcomeLine(alone.outcome, '')}`,
-      ...(story ?? traceLines(alone.outcome.trace, alone.variables)),
-    ];
+  try {
+    const report = await run({ ...model, job }, manner, figure3Alone);
+    const { outcome, variables } = report;
+    const passed = outcome.kind === 'holds' || outcome.kind === 'vacuous';
+    const summary = passed ? sizeLine(report) : outcomeLine(outcome, '');
+    if (!('property' in outcome)) return { passed, lines: [], summary, unchecked: [] };
+    const story = (await storyOf(job.name, report)) ?? traceLines(outcome.trace, variables);
+    const verdict = `Figure 3: this Raft is unsafe. The run above breaks ${outcome.property}, in ${model.name}.`;
+    return {
+      passed,
+      lines: ['', ...story, '', verdict],
+      summary,
+      unchecked: [],
+      figure3: 'violated',
+    };
+  } catch (error) {
+    return await failureOf(error, model);
   }
-  const holds =
-    'counts' in alone
-      ? 'It holds in all states of this model. A larger model can still break it.'
-      : 'It holds in these walks. Other walks can still break it.';
-  return [...lines, `Figure 3 alone: ${outcomeLine(alone.outcome, holds)}`];
+}
+
+/** One model can show that a Raft is unsafe, but only the default check has a verdict otherwise. */
+async function figure3InModel(model: NamedModel, options: SpecOptions): Promise<readonly string[]> {
+  const { figure3, lines } = await checkFigure3(model, options);
+  if (figure3 === 'violated') return lines;
+  const all = ['npx raft-lab spec', ...folderFlag(options)].join(' ');
+  return [`Figure 3: this model alone gives no verdict. For that of all searches: ${all}`];
 }
 
 function summaryOf(report: AnyReport): string {

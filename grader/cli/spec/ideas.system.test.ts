@@ -1,5 +1,5 @@
 /** The page "Try an idea", and what `spec` says about a changed specification. */
-import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -29,6 +29,19 @@ function copyWith(...edits: readonly Edit[]) {
     writeFileSync(join(mine, file), after);
   }
   return {
+    /** The default check, with only these models. */
+    async verdict(...models: string[]) {
+      const others = readdirSync(mine).filter(
+        (file) => file.endsWith('.cfg') && !models.includes(file.slice(0, -4)),
+      );
+      for (const file of others) rmSync(join(mine, file));
+      const args = ['grader/cli/raft-lab.mjs', 'spec', '--folder', mine];
+      return (await execa(process.execPath, args, { reject: false })).stdout;
+    },
+    async tlcLoop() {
+      const loop = /^for model.*?^rm .*?$/ms.exec(page)?.[0].replace('tla2tools.jar', jar) ?? '';
+      return (await execa('sh', ['-c', loop], { cwd: folder })).stdout;
+    },
     spec: (...args: string[]) => raftLab('spec', ...args, '--folder', mine),
     async tlc() {
       const words = /^java (.*)/m.exec(page)?.[1]?.replace('tla2tools.jar', jar).split(' ') ?? [];
@@ -53,7 +66,7 @@ describe('the page', () => {
   it('has a safe idea, which breaks only a helper', async () => {
     const { code, text } = await copyWith(SAFE, HELPER).spec('Idea');
     expect(text).toContain('LeaderCommitsItsTerm is a helper');
-    expect(text).toContain('Figure 3 alone: It holds in all states of this model.');
+    expect(text).toContain('no verdict. For that of all searches: npx raft-lab spec --folder ');
     expect(code).toBe(1);
   });
 
@@ -61,9 +74,20 @@ describe('the page', () => {
     const { text } = await copyWith(...UNSAFE).spec('Idea');
     expect(text).toContain('LeaderCompleteness is a property of Figure 3');
     expect((await copyWith(...UNSAFE, HELPER).spec('Idea')).text).toMatch(
-      /CommittedIsOnQuorum is a helper.*\nFigure 3 alone fails too.*LeaderCompleteness/,
+      /CommittedIsOnQuorum is a helper.*\nFigure 3: this Raft is unsafe.*LeaderCompleteness/s,
     );
     expect((await copyWith(...UNSAFE).spec('MCFigure8')).code).toBe(0);
+  });
+
+  it('calls a Raft without the rule of Figure 8 unsafe, but not the safe idea', async () => {
+    const anyTerm: Edit = ['Raft.tla', ' /\\ OfOwnTerm(s, n)}', '}'];
+    expect(await copyWith(anyTerm).verdict('MCRules', 'MCFigure8')).toMatch(
+      /FAIL {2}MCRules.*Figure 3: this Raft is unsafe\. .* in MCFigure8\.$/s,
+    );
+    expect(await copyWith(SAFE).verdict('MCRules', 'MCFigure8')).toMatch(
+      /Figure 3: no violation found in all states of 1 small model.*\n.*spec prove --folder /,
+    );
+    if (jar !== '') expect(await copyWith(anyTerm).tlcLoop()).toMatch(/Invariant \w+ is violated/);
   });
 
   it('has the same verdicts with TLC', async () => {
@@ -71,7 +95,7 @@ describe('the page', () => {
     expect(await copyWith(SAFE).tlc()).toContain('No error has been found');
     expect(await copyWith(...UNSAFE).tlc()).toContain('Invariant LeaderCompleteness is violated');
     expect((await copyWith(...UNSAFE, HELPER).spec('tlc', 'Idea')).text).toMatch(
-      /is a helper.*\nTo learn whether Figure 3 alone holds: npx raft-lab spec Idea --folder /,
+      /is a helper.*\nTo check Figure 3 alone: npx raft-lab spec Idea --folder /,
     );
   });
 });
@@ -132,17 +156,17 @@ it('OneLeaderEver is called proved, and not liveness', async () => {
 it('Figure 3 is checked alone, however the configuration is written', async () => {
   const lists = 'INVARIANT CommittedIsOnQuorum  CONSTANT Copies = 1\n(*\nPROPERTY TypeOK\n*)\n';
   const copy = copyWith(['Raft.tla', COMMITTABLE, unsafe], ['Idea.cfg', /$/, lists]);
-  expect((await copy.spec('Idea')).text).toContain('Figure 3 alone fails too');
+  expect((await copy.spec('Idea')).text).toContain('Figure 3: this Raft is unsafe');
 });
 
 it('a new action that breaks a helper gets a verdict on Figure 3', async () => {
   const forgets = '    \\/ \\E i \\in Server : Step(i, [State(i) EXCEPT !.votedFor = Nil], {})\n';
   const copy = copyWith(['Raft.tla', /^Next ==\n/m, `Next ==\n${forgets}`]);
   const { text } = await copy.spec('MCWide', '--behaviours', '2');
-  expect(text).toMatch(/is a helper.*\nFigure 3 alone(?!: Error)/);
+  expect(text).toMatch(/is a helper.*\nFigure 3: this (Raft is unsafe|model alone)/s);
 });
 
 it('a rule of the made-up states is a helper', async () => {
   const { text } = await copyWith(SAFE).spec('MCRules');
-  expect(text).toMatch(/is a helper.*\n.*For reachable ones: npx raft-lab spec MCWide --folder/);
+  expect(text).toMatch(/is a helper.*\n.*For that of all searches: npx raft-lab spec --folder/);
 });

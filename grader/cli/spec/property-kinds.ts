@@ -49,9 +49,13 @@ const BY_MODULE: readonly (readonly [PropertyKind, RegExp])[] = [
   ['helper', /^(RaftProperties|JointProperties|MC(Rules|JointRules|Disk|Chunks))$/],
 ];
 
+export function isAboutRaft(modules: readonly Module[]): boolean {
+  return modules.some(({ name }) => name === 'RaftProperties' || name === 'MadeUp');
+}
+
 /** Returns `null` for a user's own property, and for a model that is not about Raft. */
 export function kindOf(property: string, modules: readonly Module[]): PropertyKind | null {
-  if (!modules.some(({ name }) => name === 'RaftProperties' || name === 'MadeUp')) return null;
+  if (!isAboutRaft(modules)) return null;
   const homes = modules.filter((one) => definitionsOf(one).some(({ name }) => name === property));
   const [kind = null] =
     BY_NAME.find(([, names]) => names.test(property)) ??
@@ -72,7 +76,9 @@ export function withFigure3(job: Job): Job {
 
 /** Leaves out all other properties of such a model. */
 export function figure3Alone(model: Model): Model {
-  const invariants = model.invariants.filter(({ name }) => INVARIANTS.includes(name));
+  const invariants = model.invariants.filter(({ name }) =>
+    [...INVARIANTS, 'OneLeaderATerm'].includes(name),
+  );
   const steps = model.steps.filter(({ name }) => name === OF_STEPS);
   return { ...model, invariants, steps, initials: [] };
 }

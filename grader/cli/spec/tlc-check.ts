@@ -194,7 +194,7 @@ async function meaningLines(
   if (kind === null) return [];
   // The kit's checker skips liveness, and checks the model's other properties.
   const isOpen = (kind === 'helper' || kind === 'duty') && !loaded?.unchecked.includes(property);
-  const next = `To learn whether Figure 3 alone holds: ${ownCheck(model.name, spec)}`;
+  const next = `To check Figure 3 alone: ${ownCheck(model.name, spec)}`;
   return [kindLine(property, kind), ...(isOpen ? [next] : [])];
 }
 

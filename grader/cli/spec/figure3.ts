@@ -1,0 +1,50 @@
+/** The verdict on Figure 3, from all models of the default check. Random walks alone miss Figure 8. */
+import type { DefaultJob } from '../../formal/tla/tlc/default-check.ts';
+import { familyOf } from '../../formal/tla/tlc/models.ts';
+import { counted } from '../common/terminal.ts';
+import { type Checked, folderFlag, type SpecOptions } from './check-models.ts';
+
+/** The jobs that check Figure 3. Plain Raft comes first, and its guided searches, which are quick, before the others. */
+export function figure3Jobs(jobs: readonly DefaultJob[]): readonly DefaultJob[] {
+  const rank = ({ job, walks }: DefaultJob): number => {
+    if (familyOf(job.name) !== '') return 3;
+    if (walks !== null) return 2;
+    return job.config.includes('Guide <-') ? 0 : 1;
+  };
+  return jobs
+    .filter(({ job }) => /\bElectionSafety\b/.test(job.config))
+    .sort((one, other) => rank(one) - rank(other));
+}
+
+/** @param check - Checks Figure 3 alone in one job. The verdict asks for them in order, up to the first violation. */
+export async function figure3Verdict(
+  jobs: readonly DefaultJob[],
+  check: (job: DefaultJob, at: number) => Promise<Checked>,
+  options: SpecOptions,
+): Promise<readonly string[]> {
+  const finished: DefaultJob[] = [];
+  const unfinished: string[] = [];
+  for (const [at, planned] of jobs.entries()) {
+    const { passed, figure3, lines, summary } = await check(planned, at);
+    if (figure3 === 'violated') return lines;
+    if (passed) finished.push(planned);
+    else
+      unfinished.push(
+        `${planned.job.name} is not counted, because it did not finish: ${summary || lines[0]}`,
+      );
+  }
+  return [...unfinished, ...noViolationLines(finished, options)];
+}
+
+export function noViolationLines(
+  jobs: readonly DefaultJob[],
+  options: SpecOptions,
+): readonly string[] {
+  if (jobs.length === 0) return [];
+  const searches = jobs.filter(({ walks }) => walks === null).length;
+  const walks = jobs.reduce((sum, one) => sum + (one.walks?.behaviours ?? 0), 0);
+  return [
+    `Figure 3: no violation found in all states of ${counted(searches, 'small model')}, or in ${counted(walks, 'random walk')}.`,
+    `A longer run can still break it. For a proof: ${['npx raft-lab spec prove', ...folderFlag(options)].join(' ')}`,
+  ];
+}
