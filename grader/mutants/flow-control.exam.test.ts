@@ -8,12 +8,13 @@ import { shard } from '../testing/exam.test-helper.ts';
 import { editsOf, PLAIN } from './mutant.ts';
 import { gradeWholeLab } from './whole-labs.test-helper.ts';
 
-const [flow, raft] = [editsOf('flow/flow-control.ts'), editsOf('raft.ts')];
+const [pipelining, chunks] = [editsOf('flow/pipelining.ts'), editsOf('flow/chunks.ts')];
+const raft = editsOf('raft.ts');
 const AS_RAFT = [
   ...PLAIN.filter(({ find }) => !find.includes('withFlowControl')),
   raft('export const raft: Raft = {', 'const plain: Raft = {'),
   raft('pipelined: Raft = withFlowControl(raft)', 'raft = withFlowControl(plain)'),
-  flow('chunkLength = 250_000', 'chunkLength = 40'),
+  chunks('chunkLength = 250_000', 'chunkLength = 40'),
 ];
 
 async function failuresIn(lab: Lab, edits: readonly Edit[]) {
@@ -39,29 +40,37 @@ it.each(shard(raftLabs, []))('passes lab $id with tiny chunks', async (lab) => {
 
 /** An edit, and the cause for which the search of lab 2D then fails. */
 const CHANGES: [string, Edit, string | null][] = [
-  ['has a tiny window', flow('windowEntries = 64', 'windowEntries = 4'), null],
+  ['has a tiny window', pipelining('windowEntries = 64', 'windowEntries = 4'), null],
   [
     'installs other data',
-    flow("JSON.parse(all.join(''))", "{ ...JSON.parse(all.join('')), data: null }"),
+    chunks("JSON.parse(all.join(''))", "{ ...JSON.parse(all.join('')), data: null }"),
     'snapshots',
   ],
   [
     'mixes two snapshots',
-    flow(
+    chunks(
       's.received?.term === term && s.received.lastIncludedIndex === lastIncludedIndex',
       'Boolean(s.received)',
     ),
     'snapshots',
   ],
-  ['accepts a gap', flow('offset === length', 'offset >= length'), 'crashed'],
-  ['appends a chunk twice', flow('offset === length', 'offset <= length'), 'crashed'],
+  ['accepts a gap', chunks('offset === length', 'offset >= length'), 'crashed'],
+  ['appends a chunk twice', chunks('offset === length', 'offset <= length'), 'crashed'],
   [
     'acknowledges half a snapshot',
-    flow('lastIncludedIndex <= s.commitIndex', 'lastIncludedIndex <= s.commitIndex || offset > 0'),
+    chunks(
+      'lastIncludedIndex <= s.commitIndex',
+      'lastIncludedIndex <= s.commitIndex || offset > 0',
+    ),
     'honest-acks',
   ],
-  ['obeys an old leader', flow('if (term < state.currentTerm)', 'if (false)'), 'message-term'],
-  ['retries only once', flow('isHeartbeat ? undefined : s.progress', 's.progress'), 'no progress'],
+  ['obeys an old leader', chunks('if (term < state.currentTerm)', 'if (false)'), 'message-term'],
+  [
+    'retries only once',
+    pipelining('isHeartbeat ? undefined : s.progress', 's.progress'),
+    'no progress',
+  ],
+  ['has tiny requests', pipelining('requestLength = 250_000', 'requestLength = 100'), null],
 ];
 
 /** The first seed misses these. `reference/tests/flow-control.test.ts` has their schedules. */

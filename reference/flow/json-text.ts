@@ -19,7 +19,11 @@ export function open(value: Json): UnreadText {
   return [{ value }];
 }
 
-/** The next `length` characters, or all that are left, and the rest after them. */
+/**
+ * The next `length` characters, or all that are left, and the rest after them.
+ *
+ * Characters are UTF-16 code units. It reads one more to complete a surrogate pair, because UTF-8 cannot encode half of one.
+ */
 export function read(unread: UnreadText, length: number): { text: string; rest: UnreadText } {
   const rest = unread.slice();
   let text = '';
@@ -28,8 +32,18 @@ export function read(unread: UnreadText, length: number): { text: string; rest: 
     if (typeof part === 'string') text += part;
     else for (const inner of partsOf(part.value).reverse()) rest.push(inner);
   }
-  if (text.length > length) rest.push(text.slice(length));
-  return { text: text.slice(0, length), rest };
+  const splitsPair = (text.codePointAt(length - 1) ?? 0) > 0xffff;
+  const end = splitsPair ? length + 1 : length;
+  if (text.length > end) rest.push(text.slice(end));
+  return { text: text.slice(0, end), rest };
+}
+
+/** The approximate length of a value's text. It ignores escapes, so a long string takes no more time than a short one. */
+export function estimateLength(value: unknown): number {
+  if (typeof value === 'string') return value.length + '""'.length;
+  if (typeof value !== 'object' || value === null) return String(value).length;
+  const parts = Array.isArray(value) ? value : [...Object.keys(value), ...Object.values(value)];
+  return parts.reduce((sum: number, part) => sum + estimateLength(part) + ','.length, 1);
 }
 
 function partsOf(value: Json): Part[] {

@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json, Message } from '../../skeleton/contract/index.ts';
 import { chunkLength, windowEntries } from '../flow/flow-control.ts';
-import { open, read } from '../flow/json-text.ts';
+import { estimateLength, open, read } from '../flow/json-text.ts';
+import { windowLength } from '../flow/pipelining.ts';
 import { lastIndex } from '../log.ts';
 import { pipelined, raft } from '../raft.ts';
 import { Cluster } from './cluster.test-helper.ts';
@@ -48,6 +49,13 @@ describe('pipelining', () => {
     expect(entriesIn(toC(cluster))).toBe(windowEntries);
     expect(entriesIn(deliverAll(cluster))).toBe(2 * 200);
     expect(cluster.machine('a').state.commitIndex).toBe(200);
+  });
+
+  it('stops earlier if the entries are long', () => {
+    const cluster = led();
+    for (let n = 0; n < 10; n += 1) cluster.propose('a', 'x'.repeat(windowLength / 4));
+    expect(entriesIn(toC(cluster))).toBe(4);
+    expect(entriesIn(deliverAll(cluster))).toBe(2 * 10);
   });
 
   it('sends the window once more after a loss, and not for each rejection', () => {
@@ -125,6 +133,25 @@ describe('a snapshot of four chunks', () => {
     expectCaughtUp(cluster);
   });
 
+  it('repeats a lost chunk once, although the responses to many heartbeats arrive late', () => {
+    const cluster = begun();
+    cluster.wire = [];
+    for (let n = 0; n < 20; n += 1) cluster.heartbeat('a');
+    expect(deliverAll(cluster).filter(isChunk)).toHaveLength(4);
+    expectCaughtUp(cluster);
+  });
+
+  it('is no longer sent or kept for a follower that is removed', () => {
+    const cluster = begun();
+    cluster.deliver(0);
+    cluster.deliver(0);
+    expect(cluster.change('a', ['a', 'b'])).toBe(true);
+    expect(deliverAll(cluster).filter(isChunk)).toHaveLength(1);
+    expect(cluster.machine('a').state).toHaveProperty('transfers', {});
+    compact(cluster, 'y');
+    expect(cluster.machine('a').state.log).toEqual([]);
+  });
+
   it('is not sent again if its acknowledgement is lost', () => {
     const cluster = begun();
     while (cluster.restores === 0) cluster.deliver(0);
@@ -162,16 +189,17 @@ describe('a snapshot of four chunks', () => {
   });
 
   it.each([
-    ['is finished although the leader takes a newer one', 1, 2],
-    ['gives way to a newer one if the follower has not answered yet', 0, 1],
-  ])('%s', (_, answered, restores) => {
+    ['is enough although the state machine offers a newer one', 1, 1],
+    ['gives way to a newer one if the follower has not answered yet', 0, 2],
+  ])('%s', (_, answered, index) => {
     const cluster = begun();
     for (let n = 0; n < 2 * answered; n += 1) cluster.deliver(0);
     compact(cluster, 'y');
     cluster.heartbeat('a');
     cluster.calm();
     expectCaughtUp(cluster);
-    expect(cluster.restores).toBe(restores);
+    expect(cluster.restores).toBe(1);
+    expect(cluster.machine('c').state.snapshot?.lastIncludedIndex).toBe(index);
   });
 
   it('arrives whole after lost, late and repeated chunks, crashes and new leaders', () => {
@@ -199,6 +227,16 @@ describe('a snapshot of four chunks', () => {
     });
     fc.assert(property, { numRuns: 20 });
   });
+});
+
+it('reads a surrogate pair as a whole', () => {
+  const texts = [1, 2, 3].map((length) => read(open('😀😀'), length).text);
+  expect(texts).toEqual(['"', '"😀', '"😀']);
+});
+
+it('estimates the length of a JSON text', () => {
+  const value = { key: ['text', 12, null, { inner: true }] };
+  expect(estimateLength(value)).toBe(JSON.stringify(value).length);
 });
 
 it('reads the JSON text of any value in pieces of any length', () => {

@@ -144,7 +144,8 @@ it('every mutant changes a rule of a chapter', () => {
 
 it('the chapters are in the order of their numbers', () => {
   const places = chaptersOf(texts).flatMap(({ place }) => place || []);
-  expect(places).toEqual(Array.from({ length: 16 }, (_, at) => `Chapter ${at + 1}`));
+  const numbers = [...Array.from({ length: 16 }, (_, at) => at + 1), 16.1, 16.2, 16.3];
+  expect(places).toEqual(numbers.map((number) => `Chapter ${number}`));
 });
 
 it('no mutant of labs 2F to 2H appears in chapters 1 to 7', () => {

@@ -35,13 +35,15 @@ export interface ChapterRule {
 const REFERENCE = /^(Paper|Spec) {2,}(.*(?:\n {2,}.*)*)\n?/gm;
 
 /** The first paragraph of a file: `Chapter 3: how a leader is elected (§5.2, §5.4.1).`, and perhaps more. */
-const HEAD = /^(?:(Chapter \d+): )?([^(.:]+?)(?: \(([^)]+)\)[.:,]|[.:])(?:\s+|$)/;
+const HEAD = /^(?:(Chapter [\d.]+): )?([^(.:]+?)(?: \(([^)]+)\)[.:,]|[.:])(?:\s+|$)/;
 
 export function readChapter(name: string, text: string): Chapter {
   const file = ts.createSourceFile(name, text, ts.ScriptTarget.Latest, true);
   const introduction = paragraphsOf(text.slice(0, text.indexOf('@module'))).join('\n\n');
   const [head = '', place = '', title = '', sections = ''] = HEAD.exec(introduction) ?? [];
-  const declarations = file.statements.filter((statement) => !ts.isImportDeclaration(statement));
+  const declarations = file.statements.filter(
+    (statement) => !ts.isImportDeclaration(statement) && !ts.isExportDeclaration(statement),
+  );
   return {
     file: name,
     title: capitalized(title),
