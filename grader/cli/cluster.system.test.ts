@@ -37,6 +37,7 @@ describe('raft-lab cluster', () => {
     const shown = text.replaceAll(/(127.0.0.1:|process |rule in )\d+/g, '$1N');
     expect(shown).toMatchInlineSnapshot(`
       "The store is your service: reference/kv.ts.
+      The Raft is the export "pipelined" of reference: chapters 1 to 9 with chapter 16.
       Your Raft runs as 2 servers. Watch them in your browser: http://127.0.0.1:N/
       Or try them in another terminal:
 

@@ -90,7 +90,7 @@ function runServers(plan: ClusterPlan, input: NodeJS.ReadableStream): Promise<0 
     const page = await startClusterPage(cluster, act);
     const address = addressOf(page);
     print([submission.announcement, ...(data === undefined ? [] : [dataLine(data)])]);
-    print([...introduction(cluster, address), ...HELP]);
+    print([raftLine(plan), ...introduction(cluster, address), ...HELP]);
     if (options.open) await openInBrowser(address);
     await actUntilStopped(act, input);
     page.close();
@@ -104,6 +104,12 @@ function runServers(plan: ClusterPlan, input: NodeJS.ReadableStream): Promise<0 
     const { subject } = submission;
     return (await reportRealRun(real, { command: 'cluster', folder, subject })) || serviceCode;
   });
+}
+
+function raftLine({ folder, submission }: ClusterPlan): string {
+  return submission.isPipelined
+    ? `The Raft is the export "pipelined" of ${folder}: chapters 1 to 9 with chapter 16.`
+    : `The Raft is the one that labs 2A to 2E test in ${folder}.`;
 }
 
 function dataLine({ path, isNew }: DataFolder): string {

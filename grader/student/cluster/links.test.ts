@@ -60,3 +60,12 @@ it('a receiver that is far behind loses messages until it has caught up, but no 
   }
   expect(arrived[2]).toEqual(parcel(6));
 });
+
+it('a Raft with a window of its own loses no message of a whole window', async () => {
+  sender.isPipelined = true;
+  sender.send('s2', parcel(7, 'x'.repeat(1_000_000)));
+  sender.send('s2', parcel(8));
+  sender.isPipelined = false;
+  while (!arrived.some((one) => 'sentAt' in one && one.sentAt === 8)) await turn();
+  expect(arrived.slice(-2)).toMatchObject([{ sentAt: 7 }, { sentAt: 8 }]);
+});

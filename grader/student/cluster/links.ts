@@ -19,7 +19,7 @@ const PARCEL_MAX = 536_870_888;
  * A receiver that is this many bytes behind loses further parcels. The limit for a Raft is low, because a leader may
  * repeat all unacknowledged entries in each message. A slow follower would have ever more to read, and never catch up.
  */
-const UNREAD_MAX = { message: 500_000, packet: 16_000_000 };
+const UNREAD_MAX = { low: 500_000, high: 16_000_000 };
 /** A receiver sends one byte back for each block of this size that it has read. */
 const RECEIPT_BYTES = 65_536;
 
@@ -35,6 +35,8 @@ export class Links {
   ports: ReadonlyMap<ServerId, number> = new Map();
   /** The servers that get no messages from this one: a partition. */
   cut: readonly ServerId[] = [];
+  /** True if the Raft has a window of its own. It then gets the high limit, so that a whole window fits. */
+  isPipelined = false;
   readonly #token: string;
   readonly #connections = new Map<ServerId, LinkConnection>();
 
@@ -60,7 +62,7 @@ export class Links {
     const connection = this.#connections.get(to) ?? this.#connect(to, port);
     const { socket } = connection;
     const write = (): void => {
-      const unreadMax = 'message' in parcel ? UNREAD_MAX.message : UNREAD_MAX.packet;
+      const unreadMax = 'message' in parcel && !this.isPipelined ? UNREAD_MAX.low : UNREAD_MAX.high;
       if (socket.destroyed || connection.unread >= unreadMax) return;
       const frame = frameOf(this.#token, parcel);
       connection.unread += frame.length;

@@ -9,6 +9,7 @@ import type { Server } from 'node:http';
 import type { Json, ServerId } from '../../../skeleton/contract/index.ts';
 import type { Operation, Packet } from '../../../skeleton/contract/service.ts';
 import type { Subject } from '../../run/subject.ts';
+import { exportOf } from '../../trace/disks.ts';
 import type { StepEvent } from '../../trace/event.ts';
 import { firstIndex, lastIndex } from '../../trace/log.ts';
 import { createApi, type Reply, type RequestName } from './api.ts';
@@ -68,6 +69,7 @@ export class ServerParts {
       if ('packet' in parcel) this.#deliver(parcel.packet);
       else this.#raft.deliver(parcel.message, parcel.sentAt);
     });
+    this.links.isPipelined = exportOf(run) === 'pipelined';
     const journal = new Journal(options.disk);
     const recorder = new Recorder(options.recording, id);
     const raft = new Host(
