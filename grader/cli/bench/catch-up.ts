@@ -1,6 +1,6 @@
 /**
- * Measures `raft-lab cluster` while a follower returns under load, and needs the snapshot of a large store. Compares the
- * plain Raft with chapter 16.
+ * Measures `raft-lab cluster` while a follower returns under load, and needs the snapshot of a large store or a
+ * backlog of large entries. Compares the plain Raft with chapter 16.
  */
 import { readFileSync } from 'node:fs';
 import { cp, rm, writeFile } from 'node:fs/promises';
@@ -14,11 +14,12 @@ import { inKit } from '../places.ts';
 import { peakMemory } from './cost.ts';
 
 const VALUE_BYTES = 100_000;
+const BACKLOG_MB = 70;
 /** The number of clients that fill the store. Their writes share entries, so the first snapshot has them all. */
 const FILL_CLIENTS = 8;
 /** The number of clients that write a small value while the follower returns. */
 const CLIENTS = 4;
-/** A follower has caught up when it is at most one message behind. */
+/** A follower has caught up when it has all that it missed, and is at most one message behind. */
 const BEHIND_MAX = 64;
 const LOOK_MS = 100;
 
@@ -30,16 +31,22 @@ interface ServerStatus {
   readonly firstIndex: number;
 }
 
-/** Yields two lines for each size of the store, in MB. */
+/** Writes the bytes that the follower misses. */
+type MissedWrites = (cluster: ClusterCommand, bytes: number) => Promise<void>;
+
+/** Yields two lines for each size of the store, in MB, and two for a backlog of large entries. */
 export async function* measureCatchUp(sizes: readonly number[]): AsyncGenerator<string> {
-  for (const megabytes of sizes) {
-    const plain = await withDisks(async (copy) => {
-      await copyWithoutChapter16(copy);
-      return measure(copy, megabytes);
-    });
-    yield `${megabytes} MB, plain Raft: ${plain}`;
-    yield `${megabytes} MB, chapter 16: ${await measure(inKit('reference'), megabytes)}`;
-  }
+  for (const megabytes of sizes) yield* compare(`${megabytes} MB`, megabytes, writeSnapshot);
+  yield* compare(`${BACKLOG_MB} entries of 1 MB`, BACKLOG_MB, writeBacklog);
+}
+
+async function* compare(name: string, megabytes: number, write: MissedWrites) {
+  const plain = await withDisks(async (copy) => {
+    await copyWithoutChapter16(copy);
+    return measure(copy, megabytes, write);
+  });
+  yield `${name}, plain Raft: ${plain}`;
+  yield `${name}, chapter 16: ${await measure(inKit('reference'), megabytes, write)}`;
 }
 
 async function copyWithoutChapter16(copy: string): Promise<void> {
@@ -49,28 +56,38 @@ async function copyWithoutChapter16(copy: string): Promise<void> {
   await writeFile(main, readFileSync(main, 'utf8').replaceAll(/^.*withFlowControl.*$/gm, ''));
 }
 
-async function measure(folder: string, megabytes: number): Promise<string> {
+async function measure(folder: string, megabytes: number, write: MissedWrites): Promise<string> {
   const cluster = new ClusterCommand(folder);
   try {
     const follower = (await cluster.leader()).id === 's1' ? 's2' : 's1';
     await cluster.type(`kill ${follower}`, `${follower} is down.`);
     const bytes = megabytes * 1_000_000;
-    const value = 'v'.repeat(VALUE_BYTES);
-    let keys = 0;
-    const filling = Array.from({ length: FILL_CLIENTS }, async () => {
-      while (keys < bytes / VALUE_BYTES) await cluster.put(`k${keys++}`, value);
-    });
-    await Promise.all(filling);
-    const { commitIndex } = await cluster.leader();
-    // Each server that may become the leader must have the whole store in its snapshot.
-    while ((await cluster.statuses()).some(({ firstIndex }) => firstIndex <= commitIndex)) {
-      for (let write = 0; write < 100; write++) await cluster.put('small', 'v');
-    }
+    await write(cluster, bytes);
     const transfer = await returnUnderLoad(cluster, follower, bytes);
     return `${transfer}; ${await cluster.stop()}`;
   } finally {
     await cluster.stop();
   }
+}
+
+async function writeSnapshot(cluster: ClusterCommand, bytes: number): Promise<void> {
+  const value = 'v'.repeat(VALUE_BYTES);
+  let keys = 0;
+  const filling = Array.from({ length: FILL_CLIENTS }, async () => {
+    while (keys < bytes / VALUE_BYTES) await cluster.put(`k${keys++}`, value);
+  });
+  await Promise.all(filling);
+  const { commitIndex } = await cluster.leader();
+  // Each server that may become the leader must have the whole store in its snapshot.
+  while ((await cluster.statuses()).some(({ firstIndex }) => firstIndex <= commitIndex)) {
+    for (let write = 0; write < 100; write++) await cluster.put('small', 'v');
+  }
+}
+
+/** One client writes, so each value gets an entry. They are too few for a snapshot. */
+async function writeBacklog(cluster: ClusterCommand, bytes: number): Promise<void> {
+  const value = 'v'.repeat(1_000_000);
+  for (let key = 0; key < bytes / value.length; key++) await cluster.put(`k${key}`, value);
 }
 
 async function returnUnderLoad(
@@ -91,8 +108,8 @@ async function returnUnderLoad(
   while (!hasCaughtUp && seconds() < secondsMax) {
     await delay(LOOK_MS);
     const all = await cluster.statuses();
-    const newest = Math.max(before.commitIndex, ...all.map((one) => one.commitIndex));
-    hasCaughtUp = all.some((one) => one.id === follower && one.commitIndex >= newest - BEHIND_MAX);
+    const goal = Math.max(before.commitIndex, ...all.map((one) => one.commitIndex - BEHIND_MAX));
+    hasCaughtUp = all.some((one) => one.id === follower && one.commitIndex >= goal);
     term = Math.max(term, ...all.map((one) => one.currentTerm));
   }
   const time = `${hasCaughtUp ? 'caught up in' : 'still behind after'} ${seconds().toFixed(1)} s`;
