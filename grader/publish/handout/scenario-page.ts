@@ -15,7 +15,7 @@ export interface LabScripts {
 const ABOUT_SCRIPTS = `The scripts are in TypeScript. \`setup\` chooses the cluster, and \`play\` runs from top to bottom. \`world\` has the servers,
 the network and the clock, which counts milliseconds. A puppet is a server that the script controls. The grader also
 checks its rules after every event, so a run can fail at any line. [Helpers](#helpers) explains the functions and constants
-in alphabetical order. A method is listed under its type.`;
+in alphabetical order. A method is listed under its type: \`server\` is a \`RealServer\`, and its peers are puppets.`;
 
 const ABOUT_SERVICES = `The cluster has a leader before \`play\` begins. After \`play\`, all faults end, every open call must end, and a new client
 reads each key.`;
