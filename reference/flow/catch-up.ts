@@ -7,19 +7,26 @@
  *
  * @module
  */
-import type { Custom, Json, Raft, ServerId } from '../../skeleton/contract/index.ts';
+import type {
+  Custom,
+  InstallSnapshotResponse,
+  Json,
+  Raft,
+  ServerId,
+} from '../../skeleton/contract/index.ts';
 import type { ChunkResponse } from './chunks.ts';
 import { estimateLength } from './json-text.ts';
 import { firstUnsent, type PipelineState } from './pipelining.ts';
 
 /**
- * A leader begins to keep its log when a follower responds to a first chunk.
+ * A leader begins to keep its log when a follower responds to a first chunk. If that is also the last one, the response
+ * is an InstallSnapshotResponse.
  *
  * Why not when it sends that chunk: it also sends one to a server that is down, and would keep its log for nothing.
  */
-export function keepLogFor(s: CatchUpState, m: Custom): CatchUpState {
-  const { offset } = m.body as ChunkResponse;
-  const begins = s.role === 'leader' && m.term === s.currentTerm && offset === 0;
+export function keepLogFor(s: CatchUpState, m: Custom | InstallSnapshotResponse): CatchUpState {
+  const isFirst = m.type !== 'Custom' || (m.body as ChunkResponse).offset === 0;
+  const begins = s.role === 'leader' && m.term === s.currentTerm && isFirst;
   if (!begins) return s;
   if (s.catchingUp?.length) return { ...s, catchingUp: [...s.catchingUp, m.from] };
   return { ...s, catchingUp: [m.from], keptLength: 0 };

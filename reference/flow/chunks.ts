@@ -27,7 +27,8 @@ import { persistIfChanged, timersAfter, updateTerm } from '../term.ts';
 import { open, read, type UnreadText } from './json-text.ts';
 
 /**
- * A leader begins to send its snapshot, unless one is on its way. Until a response comes, its heartbeat is an empty chunk.
+ * A leader begins to send its snapshot, unless one is on its way. Until a response comes, its heartbeat is an empty chunk,
+ * or the first chunk of a newer snapshot.
  *
  * Paper   Figure 13 "Invoked by leader to send chunks of a snapshot to a follower. Leaders always send chunks in order"
  * Spec    BeginTransfer(i, j)

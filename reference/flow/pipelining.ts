@@ -124,7 +124,8 @@ export const requestLength = 250_000;
  * Spec    HandleAppendEntriesResponse(i, m)
  *
  * Why only once for each index and heartbeat: the first of 64 requests is lost, and `c` rejects the other 63. A leader
- * that reacted to each rejection would send the whole window 63 times.
+ * that reacted to each rejection would send the whole window 63 times. On a slow link, the rejections span several
+ * heartbeats, so one loss can still cost several windows.
  */
 export function retry(step: Step<PipelineState>, to: ServerId): Step<PipelineState> {
   const s = step.state;

@@ -79,3 +79,13 @@ describe('a leader that takes a snapshot five times a second', () => {
     expect(isTaken).toEqual([false, true]);
   });
 });
+
+it('a snapshot of one chunk is not overtaken again and again', () => {
+  const cluster = new TimedCluster({ megabytesPerSecond: 2.5, delayMs: 60 });
+  cluster.store = 'x'.repeat(200_000);
+  cluster.snapshotEvery = 20;
+  cluster.write(100);
+  cluster.isDown = false;
+  cluster.write(300);
+  expect(cluster.restores).toBe(2);
+});

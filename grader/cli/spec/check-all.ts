@@ -31,7 +31,7 @@ interface ModelOrder {
 const OUT_OF_MEMORY: Checked = {
   passed: false,
   lines: ['The check ran out of memory. A state of this model may have too many successors.'],
-  summary: '',
+  summary: 'The check ran out of memory.',
   unchecked: [],
 };
 
@@ -49,8 +49,9 @@ export async function checkAll(options: SpecOptions): Promise<0 | 1> {
   }
   const failure = await firstFailure(planned, options);
   const searches = figure3Jobs(planned);
+  // A failure without a summary is a mistake in the modules, which every other search would meet too.
   if (failure === null) print(noViolationLines(searches, options));
-  else if (failure.figure3 === 'open' && searches.length > 0)
+  else if (failure.figure3 !== 'violated' && failure.summary !== '' && searches.length > 0)
     await searchFigure3(searches, options);
   return failure === null ? 0 : 1;
 }

@@ -27,7 +27,6 @@ import { diskStory, isOfDisk } from './disk-story.ts';
 import { findByName, type ModelSelection, type NamedModel } from './model-names.ts';
 import {
   figure3Alone,
-  isAboutRaft,
   kindLine,
   kindOf,
   PROVED,
@@ -77,7 +76,7 @@ export interface Checked {
   readonly summary: string;
   /** The liveness properties of the model, which only TLC checks. */
   readonly unchecked: readonly string[];
-  /** After a failure in a model of Raft: whether the report shows a violation of Figure 3. */
+  /** `open` after a failed helper or duty, which does not tell whether Figure 3 holds. */
   readonly figure3?: 'violated' | 'open';
 }
 
@@ -126,24 +125,23 @@ async function failureOf(error: unknown, model: NamedModel): Promise<Checked> {
 
 /** Names the kind of a failed property. */
 function meaningOf({ outcome, modules }: AnyReport): Pick<Checked, 'lines' | 'figure3'> {
-  if (outcome.kind === 'holds' || outcome.kind === 'limit' || !isAboutRaft(modules))
-    return { lines: [] };
-  const property = 'property' in outcome ? outcome.property : '';
-  const kind = kindOf(property, modules);
-  return {
-    lines: kind === null ? [] : ['', kindLine(property, kind)],
-    figure3: kind === 'Figure 3' ? 'violated' : 'open',
-  };
+  if (!('property' in outcome)) return { lines: [] };
+  const kind = kindOf(outcome.property, modules);
+  if (kind === null) return { lines: [] };
+  const lines = ['', kindLine(outcome.property, kind)];
+  return kind === 'model'
+    ? { lines }
+    : { lines, figure3: kind === 'Figure 3' ? 'violated' : 'open' };
 }
 
-/** Checks Figure 3 in a model, without its other properties and its goals. */
+/** Checks Figure 3 in a model, without its other properties. A model that misses its goals does not pass. */
 export async function checkFigure3(model: NamedModel, options: SpecOptions): Promise<Checked> {
   const { dot: _, ...manner } = options;
   const job = withFigure3(model.job);
   try {
     const report = await run({ ...model, job }, manner, figure3Alone);
     const { outcome, variables } = report;
-    const passed = outcome.kind === 'holds' || outcome.kind === 'vacuous';
+    const passed = outcome.kind === 'holds';
     const summary = passed ? sizeLine(report) : outcomeLine(outcome, '');
     if (!('property' in outcome)) return { passed, lines: [], summary, unchecked: [] };
     const story = (await storyOf(job.name, report)) ?? traceLines(outcome.trace, variables);

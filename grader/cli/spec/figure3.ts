@@ -1,15 +1,17 @@
 /** The verdict on Figure 3, from all models of the default check. Random walks alone miss Figure 8. */
 import type { DefaultJob } from '../../formal/tla/tlc/default-check.ts';
-import { familyOf } from '../../formal/tla/tlc/models.ts';
+import { familyOf, type Job } from '../../formal/tla/tlc/models.ts';
 import { counted } from '../common/terminal.ts';
 import { type Checked, folderFlag, type SpecOptions } from './check-models.ts';
+
+const isGuided = ({ config }: Job): boolean => config.includes('Guide <-');
 
 /** The jobs that check Figure 3. Plain Raft comes first, and its guided searches, which are quick, before the others. */
 export function figure3Jobs(jobs: readonly DefaultJob[]): readonly DefaultJob[] {
   const rank = ({ job, walks }: DefaultJob): number => {
     if (familyOf(job.name) !== '') return 3;
     if (walks !== null) return 2;
-    return job.config.includes('Guide <-') ? 0 : 1;
+    return isGuided(job) ? 0 : 1;
   };
   return jobs
     .filter(({ job }) => /\bElectionSafety\b/.test(job.config))
@@ -28,11 +30,10 @@ export async function figure3Verdict(
     const { passed, figure3, lines, summary } = await check(planned, at);
     if (figure3 === 'violated') return lines;
     if (passed) finished.push(planned);
-    else
-      unfinished.push(
-        `${planned.job.name} is not counted, because it did not finish: ${summary || lines[0]}`,
-      );
+    else unfinished.push(`${planned.job.name} is not counted. ${summary || lines[0]}`);
   }
+  if (finished.length === 0)
+    return [...unfinished, 'Figure 3: no verdict, because no search counts.'];
   return [...unfinished, ...noViolationLines(finished, options)];
 }
 
@@ -42,9 +43,11 @@ export function noViolationLines(
 ): readonly string[] {
   if (jobs.length === 0) return [];
   const searches = jobs.filter(({ walks }) => walks === null).length;
+  const guided = jobs.filter(({ job }) => isGuided(job)).length;
   const walks = jobs.reduce((sum, one) => sum + (one.walks?.behaviours ?? 0), 0);
   return [
     `Figure 3: no violation found in all states of ${counted(searches, 'small model')}, or in ${counted(walks, 'random walk')}.`,
-    `A longer run can still break it. For a proof: ${['npx raft-lab spec prove', ...folderFlag(options)].join(' ')}`,
+    `In ${guided} of the models, a guide fixes the order of the main events.`,
+    `Another run can still break Figure 3. For a proof: ${['npx raft-lab spec prove', ...folderFlag(options)].join(' ')}`,
   ];
 }

@@ -37,7 +37,7 @@ async function verdictOn(text: string, likely: readonly string[] = []): Promise<
 }
 
 function weakened({ breaks }: Weakening): string {
-  // Each model replaces Replications, so an edit of it would change nothing.
+  // A weakening of Replications only widens its model's choice, and is no mistake.
   const { Replications: _, ...rules } = breaks;
   return Object.entries(rules).reduce((text, [rule, wrong]) => {
     const [own = ''] = definition(wrong).exec(read('weakenings/Weakenings.tla')) ?? [];
@@ -89,7 +89,7 @@ const safe = Object.entries({
 });
 
 it.each(shard(safe, []))('no violation: %s', { timeout: LONG_MS }, async (_, text) => {
-  expect(await verdictOn(text)).toMatch(/^Figure 3: no violation found/);
+  expect(await verdictOn(text)).toMatch(/^Figure 3: no violation found/m);
 });
 
 const chunks = [

@@ -49,13 +49,9 @@ const BY_MODULE: readonly (readonly [PropertyKind, RegExp])[] = [
   ['helper', /^(RaftProperties|JointProperties|MC(Rules|JointRules|Disk|Chunks))$/],
 ];
 
-export function isAboutRaft(modules: readonly Module[]): boolean {
-  return modules.some(({ name }) => name === 'RaftProperties' || name === 'MadeUp');
-}
-
 /** Returns `null` for a user's own property, and for a model that is not about Raft. */
 export function kindOf(property: string, modules: readonly Module[]): PropertyKind | null {
-  if (!isAboutRaft(modules)) return null;
+  if (!modules.some(({ name }) => name === 'RaftProperties' || name === 'MadeUp')) return null;
   const homes = modules.filter((one) => definitionsOf(one).some(({ name }) => name === property));
   const [kind = null] =
     BY_NAME.find(([, names]) => names.test(property)) ??
