@@ -173,9 +173,10 @@ export const leader = scenarios(defaults, {
         [],
       ];
       server.peersReplyTo({ acks: true });
-      // Each is asked for twice, because a leader may first let a new server catch up.
-      for (const servers of world.random.shuffle(configs).flatMap((one) => [one, one])) {
-        world.run(QUIET);
+      // A leader may first let the new server of the swap catch up.
+      world.changeServers(server.id, [server.id, b.id, fourth.id]);
+      world.run(QUIET);
+      for (const servers of world.random.shuffle(configs)) {
         if (world.changeServers(server.id, servers) === null) continue;
         const seen = `${server.id} accepts the configuration ${show(servers)} after ${show(members)}`;
         const isSame = [...servers].sort().join() === [...members].sort().join();

@@ -19,7 +19,7 @@ const different: Readonly<Record<string, readonly [string, string]>> = {
   'takes-older-snapshots': ['2D.19', ':\n  snapshot.lastIncludedIndex: expected 4, got 3'],
   'counts-a-name-twice': [
     '2E.11',
-    'log at index 2: expected [s1, s3] in term 1, got [s1, s1 again 2, s3] in term 1',
+    'log at index 2: expected [s1, s2] in term 1, got [s1, s2, s2 again 2] in term 1',
   ],
 };
 

@@ -21,6 +21,11 @@ export interface TimedRun {
   readonly search?: { readonly steps: number } | undefined;
 }
 
+/** Leaves out the functions of a scenario, which no message to a worker can carry. */
+export function timedRunOf({ id, search }: TimedRun): TimedRun {
+  return { id, search: search && { steps: search.steps } };
+}
+
 /** The processor time for one run of a scenario, and for all jobs on a file that is played in these runs. */
 export function timeLimits(
   runs: readonly TimedRun[],

@@ -12,6 +12,7 @@ import { milestoneClauses } from '../../run/milestones.ts';
 import { SIMILARITY_MIN, similarity } from '../../run/report/similar-words.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { Stream } from '../../sim/random.ts';
+import { goalOf } from './path.ts';
 import { rules } from './rules.ts';
 
 const PUPPETS = 'Your code runs on one server only, "the server". The scenario plays its peers.';
@@ -156,7 +157,7 @@ function scenarioText({ lab, scenario }: LabScenario, places: HintPlaces): reado
     ...(needs.length === 0 ? [] : [`A run counts only if this happens: ${needs.join('; ')}.`]),
     step === null
       ? `${id} belongs to the last step in ${handout}.`
-      : `${id} belongs to step ${step.number} of ${step.of} in ${handout}.`,
+      : `${id} belongs to step ${step.number} of ${step.of} in ${handout}. ${goalOf(step.text)}`,
     `${id} ${kindOf(lab).form === 'code' ? `tests ${kind}` : `judges ${lab.file}`}, and is worth ${points} of ${Math.round(1000 * weight) / 10} points.`,
     ...(script === undefined ? [] : [`To read it: ${script}`]),
     `To run it: npx raft-lab lab ${lab.id} --test ${id}`,

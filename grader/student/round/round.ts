@@ -6,6 +6,7 @@
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
 import type { SavedSchedules } from '../../grade/local/saved-schedules.ts';
 import { blameScenario } from '../../grade/private/places.ts';
+import { timedRunOf } from '../../grade/process/limits.ts';
 import { gradeOf, playJobs, savedFailure, type TracedFailure } from '../../grade/scenario-jobs.ts';
 import {
   fileOf,
@@ -89,7 +90,9 @@ export class LabRound {
   async playMoreSeeds(): Promise<boolean> {
     const [runner, results] = [this.#runner, this.#results];
     if (runner === null) return false;
-    const runs = moreSeedsOf(results).flatMap(({ scenario, seeds }) => seeds.map(() => scenario));
+    const runs = moreSeedsOf(results).flatMap(({ scenario, seeds }) =>
+      seeds.map(() => timedRunOf(scenario)),
+    );
     for (const [file, used] of this.#workloads) this.#workloads.set(file, { ...used, runs });
     const found = await findUnlucky(results, {
       size: runner.size,

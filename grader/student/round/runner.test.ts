@@ -53,7 +53,7 @@ it.each([
 
 it.each([
   [false, 70],
-  [true, 280],
+  [true, 160],
 ])(
   'gives each seed of a search time for its steps (WebAssembly: %s)',
   async (isModule, seconds) => {

@@ -39,11 +39,11 @@ describe('the steps of the handouts', () => {
     expect(steps.filter(({ html }) => /\bnp[mx] /.test(html))).toEqual([]);
   });
 
-  it('begin with their goal', async () => {
+  it('begin with their problem or goal, and not with scenario numbers', async () => {
     const { handouts } = await webHandouts();
     const steps = Object.values(handouts).flatMap(({ steps }) => steps);
-    expect(handouts['2A']?.steps[2]?.html).toMatch(/^<p>Your server votes\./);
-    expect(steps.filter(({ html }) => !/^<p>[A-Z<]/.test(html))).toEqual([]);
+    expect(handouts['2A']?.steps[2]?.html).toMatch(/^<p>s1 and s2 both start/);
+    expect(steps.filter(({ html }) => !/^<p>([A-Z<]|s\d )/.test(html))).toEqual([]);
   });
 });
 
