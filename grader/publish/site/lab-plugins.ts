@@ -6,7 +6,7 @@ import type { Plugin } from 'esbuild';
 const UNUSED_IN_SUCRASE =
   `CJSImportProcessor CJSImportTransformer FlowTransformer JestHoistTransformer JSXTransformer
   NumericSeparatorTransformer OptionalCatchBindingTransformer OptionalChainingNullishTransformer Options
-  ReactDisplayNameTransformer ReactHotLoaderTransformer computeSourceMap flow xhtml`.split(/\s+/);
+  ReactDisplayNameTransformer ReactHotLoaderTransformer HelperManager computeSourceMap flow jsx.index xhtml`.split(/\s+/);
 
 /** Replaces these modules with stubs. The page only removes types, but Sucrase imports all its transforms. */
 export const typeScriptOnly: Plugin = {
@@ -15,7 +15,8 @@ export const typeScriptOnly: Plugin = {
     const filter = new RegExp(
       `[\\\\/]sucrase[\\\\/].*[\\\\/](${UNUSED_IN_SUCRASE.join('|')})\\.js$`,
     );
-    onLoad({ filter }, () => ({ contents: 'module.exports = { validateOptions() {} };' }));
+    const contents = `module.exports = { validateOptions() {}, HelperManager: class { emitHelpers() { return ''; } } };`;
+    onLoad({ filter }, () => ({ contents }));
   },
 };
 
