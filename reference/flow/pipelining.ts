@@ -114,7 +114,7 @@ export const windowLength = 1_000_000;
  * each character, the link needs 2.5 MB/s. An entry is never split, so one of 5 MB needs 50 MB/s. On a slower link,
  * lower this number and the size of your commands, or raise the election timeout.
  */
-export const requestLength = 250_000;
+const requestLength = 250_000;
 
 /**
  * After a rejection, a leader sends again from the first entry that is not acknowledged.

@@ -6,7 +6,9 @@ import type { Plugin } from 'esbuild';
 const UNUSED_IN_SUCRASE =
   `CJSImportProcessor CJSImportTransformer FlowTransformer JestHoistTransformer JSXTransformer
   NumericSeparatorTransformer OptionalCatchBindingTransformer OptionalChainingNullishTransformer Options
-  ReactDisplayNameTransformer ReactHotLoaderTransformer HelperManager computeSourceMap flow jsx.index xhtml`.split(/\s+/);
+  ReactDisplayNameTransformer ReactHotLoaderTransformer HelperManager computeSourceMap flow jsx.index xhtml`.split(
+    /\s+/,
+  );
 
 /** Replaces these modules with stubs. The page only removes types, but Sucrase imports all its transforms. */
 export const typeScriptOnly: Plugin = {
