@@ -99,7 +99,7 @@ export async function checkSpec(names: readonly string[], options: SpecOptions):
 /** Checks a model or a weakening. A mistake in its modules is a failure. */
 export async function checkNamed(model: NamedModel, options: SpecOptions): Promise<Checked> {
   try {
-    const job = model.weakening ? model.job : withModelChecks(model.folder, model.job);
+    const job = model.weakening ? model.job : await withModelChecks(model.folder, model.job);
     const whole = await run({ ...model, job }, options);
     const proved = provedLines(whole);
     const unchecked = whole.unchecked.filter((name) => proved.length === 0 || name !== PROVED);

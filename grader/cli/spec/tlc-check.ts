@@ -160,8 +160,8 @@ const FAIRNESS_STATES_MAX = 200_000;
 
 /** TLC passes a stuck run that fairness excludes, so the kit's checker looks for one first. */
 async function isFair({ name, folder, job }: NamedModel): Promise<boolean> {
-  const checked = checksLiveness(job) ? withModelChecks(folder, job) : job;
-  if (checked.config === job.config) return true;
+  const checked = checksLiveness(job) ? await withModelChecks(folder, job).catch(leftToTlc) : job;
+  if (checked === null || checked.config === job.config) return true;
   const model = await loadJob(folder, checked).catch(leftToTlc);
   if (model === null) return true;
   const invariants = model.invariants.filter((one) => one.name === FAIRNESS_CHECK);

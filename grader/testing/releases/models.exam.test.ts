@@ -19,7 +19,9 @@ const cases = ['0.8.0', '0.9.0'].flatMap((version) => {
     .filter((model) => differs(`${model}.cfg`) || differs(`${model}.tla`))
     .map((model) => ({ version, model, at }));
 });
-const sample = cases.filter(({ model }) => model === 'MCDuties').slice(0, 1);
+const sample = cases.filter(
+  ({ model, version }) => version === '0.8.0' && /Duties|Liveness/.test(model),
+);
 
 it.each(shard(cases, sample))('$model of $version', async ({ model, at }) => {
   const own = at(`today/models/My${model}`);
