@@ -69,7 +69,7 @@ it.each(shard(unsafe))('$name is unsafe', { timeout: LONG_MS }, async (weakening
   const likely = twins.map(({ guide, model }) =>
     model === 'MCElection' ? 'MCElected' : `MC${guide}`,
   );
-  expect(await verdictOn(weakened(weakening), [...likely, 'MCWide'])).toContain(
+  expect(await verdictOn(weakened(weakening), [...likely, 'MCShorterLog', 'MCWide'])).toContain(
     'this Raft is unsafe',
   );
 });
