@@ -9,7 +9,7 @@ import type { Lab } from '../grader/index.ts';
 const asked = process.env['RAFT_LAB_SUBMISSION'];
 const folder = asked ?? 'reference';
 
-/** For `npm test`: one seed of each scenario, and no search on a Raft. `all-seeds.system.test.ts` plays the rest. */
+/** For `npm test`: one seed of each scenario, and no search on a Raft. `all-seeds.exam.test.ts` plays the rest. */
 function inBrief(lab: Lab): Lab {
   const scenarios = lab.scenarios.map(({ search: _, ...scenario }) => ({ ...scenario, seeds: 1 }));
   return { ...lab, scenarios };

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, it } from 'vitest';
 import { labs as all } from '../../labs/index.ts';
-import { shard } from '../testing/exam.test-helper.ts';
+import { describeSlow, shard } from '../testing/exam.test-helper.ts';
 import { buildPrograms, type Programs } from './build.ts';
 import { Session } from './session.ts';
 
@@ -42,6 +42,8 @@ it.each(shard(lazy))('a Raft that %s has no points in any lab', async (_, handle
   expect(await earned(handler)).toEqual(nothing);
 });
 
-it('the same Raft with its own handler has all points', async () => {
-  expect(await earned('electionTimeout')).toEqual(labs.map(() => 100));
+describeSlow('for comparison', () => {
+  it('the same Raft with its own handler has all points', async () => {
+    expect(await earned('electionTimeout')).toEqual(labs.map(() => 100));
+  });
 });

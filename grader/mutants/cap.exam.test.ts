@@ -10,7 +10,7 @@ const habitsInLabs = Object.values(safeHabits).flatMap((raft) =>
   labs.map((lab) => ({ raft, lab })),
 );
 
-it.each(shard(habitsInLabs))('lab $lab.id does not cap $raft.id', async ({ raft, lab }) => {
+it.each(shard(habitsInLabs, []))('lab $lab.id does not cap $raft.id', async ({ raft, lab }) => {
   const grade = await graderOf(raft, lab);
   const grades = lab.scenarios.map((scenario) => grade(scenario, 1));
   expect(gradeLab(lab, grades).cap).toBe(null);
@@ -23,7 +23,7 @@ it.each(shard(capped))('$id is capped', async (mutant) => {
   expect(await cappingRule(mutant)).not.toBe(null);
 });
 
-it.each(shard(harmlessMutants))('$id is not capped', async (mutant) => {
+it.each(shard(harmlessMutants, []))('$id is not capped', async (mutant) => {
   expect(await cappingRule(mutant), 'add `breaksSafety: true` if the bug is unsafe').toBe(null);
 });
 

@@ -121,9 +121,8 @@ async function cappers(raft: Mutant, most: number, first: readonly Scenario[] = 
 }
 
 const unsafe = mutants.filter(isUnsafe);
-const sample = unsafe.filter(({ id }) => id === 'votes-of-a-lost-election-count');
 
-it.each(shard(unsafe, sample))('$id stays capped', { timeout: LONG_MS }, async (mutant) => {
+it.each(shard(unsafe, []))('$id stays capped', { timeout: LONG_MS }, async (mutant) => {
   const alone = await cappers(mutant, FEW + 1);
   expect(alone).not.toEqual([]);
   if (alone.length > FEW) return;

@@ -33,7 +33,7 @@ const WITHOUT_CHUNKS = [
 ];
 
 const raftLabs = labs.filter(isRaftLab);
-it.each(shard(raftLabs, []))('passes lab $id with tiny chunks', async (lab) => {
+it.each(shard(raftLabs))('passes lab $id with tiny chunks', async (lab) => {
   const expected = WITHOUT_CHUNKS.filter((id) => id.startsWith(lab.id));
   expect(await failuresIn(lab, [])).toEqual(expected.map((id) => ({ id, cause: 'no progress' })));
 });
@@ -76,7 +76,7 @@ const CHANGES: [string, Edit, string | null][] = [
 /** The first seed misses these. `reference/tests/flow-control.test.ts` has their schedules. */
 const RARE = ['accepts a gap', 'obeys an old leader'];
 
-it.each(shard(CHANGES, CHANGES.slice(0, 2)))(
+it.each(shard(CHANGES, CHANGES.slice(1, 2)))(
   'the search judges a layer that %s',
   async (name, edit, cause) => {
     const lab = labs.find(({ id }) => id === '2D') ?? expect.fail('2D');

@@ -6,7 +6,7 @@ import { codeOf } from './mutation-test.ts';
 import { gradeWholeLab } from './whole-labs.test-helper.ts';
 
 const cases = habits.flatMap((habit) => labsWithHabit(habit).map((lab) => ({ habit, lab })));
-const sample = cases.filter(({ lab }) => lab.id === '2A').slice(0, 3);
+const sample = cases.filter(({ lab }) => lab.id === '2A').slice(0, 1);
 
 it.each(shard(cases, sample))(
   '$habit.id keeps 90 points in lab $lab.id',

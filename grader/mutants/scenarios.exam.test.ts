@@ -3,6 +3,7 @@ import { allLabs } from '../../labs/optional.ts';
 import { compiledOnce } from '../formal/conformance/spec-query.ts';
 import { readableSpec } from '../formal/conformance/spec-source.ts';
 import { serviceLabs } from '../run/lab.ts';
+import { shard } from '../testing/exam.test-helper.ts';
 import { type GradingPlan, playGradings } from './gradings.ts';
 import { recordedKills } from './killers.ts';
 import { allRaftLabs } from './labs.ts';
@@ -30,7 +31,7 @@ async function killsAny(scenario: string, candidates: readonly Mutant[]): Promis
   return false;
 }
 
-it.each([...allRaftLabs, ...serviceLabs(allLabs)])(
+it.each(shard([...allRaftLabs, ...serviceLabs(allLabs)]))(
   'each scenario of lab $id kills a mutant',
   async (lab) => {
     const own = [...mutants, ...wrongServices].filter((mutant) => mutant.lab === lab.id);

@@ -19,9 +19,8 @@ const layered = variants.filter(
 /** The layer takes back the vote of a server that is alone, so it must know where the votes are. */
 const ownField = writes('votesGranted: [] }', 'votesGranted: [], voters: [] }');
 const OWN_FIELD = 'votes-in-another-field';
-const sample = [layered.find(({ id }) => id === OWN_FIELD) ?? expect.fail(OWN_FIELD)];
 
-it.each(shard(layered, sample))('lab 2H does not blame $id under the layer', async (variant) => {
+it.each(shard(layered, []))('lab 2H does not blame $id under the layer', async (variant) => {
   const edits = [...variant.edits, ...(variant.id === OWN_FIELD ? [ownField] : [])];
   const rafts = [{ ...variant, edits, hasSlowDisk: true as const }];
   const [result] = await mutationTest({ rafts, labs: ['2H'], bases: [1], seeds: 2 });

@@ -6,11 +6,13 @@ import { expect, it, vi } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { unzipped } from '../../publish/handout/files.ts';
 import { scenarioIn } from '../../run/lab.ts';
-import { shard } from '../../testing/exam.test-helper.ts';
+import { describeSlow, shard } from '../../testing/exam.test-helper.ts';
 import { goCopy } from '../../testing/go.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
+import { ANY_LOG } from '../bench/go.ts';
 import { playScenario } from '../library.ts';
 import { inElection } from './go.test-helper.ts';
+import { expectOneSearch } from './search-once.test-helper.ts';
 import { scenarioTest } from './vitest-scenarios.ts';
 
 const LOOP = inElection('for s.CurrentTerm >= 0 {}');
@@ -76,4 +78,18 @@ inShard('pack takes the sources and the service, but no tests', async () => {
   const names = [...unzipped(readFileSync(zip)).keys()];
   expect(names).toEqual(expect.arrayContaining(['raft.go', 'election.go', 'kv.ts']));
   expect(names.filter((name) => /test|go\.mod|contract/.test(name))).toEqual([]);
+});
+
+describeSlow('lab in Go', () => {
+  it('lab describes a failure without a second search', async () => {
+    await expectOneSearch(goCopy([ANY_LOG]), '2B');
+  });
+});
+
+inShard('a loop that appends ends at its line, before it fills the memory', async () => {
+  const loop = inElection(
+    'var all []contract.LogEntry; for { all = append(all, contract.LogEntry{}) }',
+  );
+  const { text } = await raftLab('grade', goCopy([loop]), '--scenario=2A.6', '--seeds=1');
+  expect(text).toMatch(/election\.go:\d+.*Verdict: endless loop/s);
 });

@@ -14,7 +14,6 @@ import { ANY_LOG } from '../bench/go.ts';
 import { runCluster } from '../cluster/cluster-session.ts';
 import { RAFT_LAB } from '../places.ts';
 import { inElection } from './go.test-helper.ts';
-import { expectOneSearch } from './search-once.test-helper.ts';
 
 const work = mkdtempSync(join(tmpdir(), 'go-commands-'));
 /** A module that votes for any log, and a folder that has it as raft.wasm. */
@@ -54,10 +53,6 @@ describe('a folder in Go', () => {
     const { code, text } = await raftLab('lab', '2A', '--test', '2A.6', '--folder', folder);
     expect(text).toMatch(/in 2A\.6, with seed 1:\n {2}#2 at \d+ ms on \w+: term 0\n\n/);
     expect(code).toBe(0);
-  });
-
-  it('lab describes a failure without a second search', async () => {
-    await expectOneSearch(goCopy([ANY_LOG]), '2B');
   });
 
   it('SARIF has the line of a compiler error', async () => {

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { change } from '../../mutants/mutant.ts';
 import { mutantWith } from '../../mutants/rafts.test-helper.ts';
 import { hostOf, wrongServices } from '../../mutants/services.ts';
 import { writeRaft } from '../bench/watch.ts';
@@ -10,17 +9,6 @@ it.each([
   ['a random run', 'three-of-six-elect'],
 ])('describes a failure in %s without a second search', async (_, id) => {
   await expectOneSearch(writeRaft(mutantWith(id)), '2A');
-});
-
-it("has the code's output in a run that cannot be shortened", async () => {
-  const edits = [
-    change.timing('IntervalMs = 50;', 'IntervalMs = 200;'),
-    change.timing('env.random()', "(console.log('draws a timeout'), env.random())"),
-  ];
-  expect(await expectOneSearch(writeRaft({ edits }), '2A')).toMatchObject({
-    shortTrace: null,
-    steps: expect.arrayContaining([expect.stringContaining('draws a timeout')]),
-  });
 });
 
 it('describes the failure of a service without a second search', async () => {

@@ -42,16 +42,6 @@ describe('spec mistakes', () => {
     expect(code).toBe(1);
   });
 
-  it('finds mistakes of Raft.tla that only stop progress, and knows a safe one', async () => {
-    const names = ['Next.3', 'LogUpToDate.11', 'FollowerCommit.4', 'CommitTo.2'];
-    const { code, text } = await mistakes(...names, '--model', 'MCTour', 'MCDuties', '--jobs', '1');
-    expect(text).toMatch(/Next\.3, .* is caught by MCTour\. Spec does not hold/);
-    expect(text).toMatch(/LogUpToDate\.11, .* is caught by MCDuties, seed 1\. DenialsHaveAReason/);
-    expect(text).toMatch(/CommitTo\.2, .* is safe/);
-    expect(text).toContain('Mistakes caught: 3 of 4.');
-    expect(code).toBe(0);
-  });
-
   it('makes mistakes in the module that is named first, and none in its properties', async () => {
     const listing = await mistakes('Service', '--all', '--list');
     expect(listing.text).toContain('IsDuplicate.2, line');

@@ -89,7 +89,7 @@ it('warns with the reason if the library cannot be downloaded', async () => {
   expect(await download(offline)).toMatch(/^NOT CHECKED: .*\n.+/m);
 });
 
-const cases = shard(CASES);
+const cases = shard(CASES, CASES.filter(({ options }) => options.scenarios).slice(0, 1));
 const warning = cases.length > 0 ? await download() : '';
 process.stderr.write(warning);
 

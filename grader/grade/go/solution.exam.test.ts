@@ -4,7 +4,7 @@ import { isRaftLab } from '../../run/lab.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
 import { hashesOfBoth } from './solution.test-helper.ts';
 
-it.each(shard(labs.filter(isRaftLab)))(
+it.each(shard(labs.filter(isRaftLab), []))(
   "the solution in Go has the reference's hashes in all scenarios of lab $id, and in its search",
   async (lab) => {
     const [go, reference] = await hashesOfBoth(lab, lab.scenarios);

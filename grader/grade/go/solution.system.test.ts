@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
-import { isRaftLab } from '../../run/lab.ts';
 import { hashesOfBoth } from './solution.test-helper.ts';
 
-it.each(labs.filter(isRaftLab))(
+it.each(labs.filter(({ id }) => ['2A', '2E'].includes(id)))(
   "the solution in Go has the reference's hashes in every fifth scenario of lab $id",
   async (lab) => {
     const some = lab.scenarios.filter(({ search }, at) => !search && at % 5 === 0);

@@ -30,14 +30,14 @@ const [REFERENCE, MODULE] = [join(ROOT, 'reference'), join(temporaryFolder(), 'r
 let cache: string;
 
 beforeAll(async () => {
-  if (shard(MACHINES).length === 0) return;
+  if (shard(MACHINES, []).length === 0) return;
   writeFileSync(MODULE, (await codeIn(GO_SOLUTION).module())?.wasm ?? '', 'base64');
   ({ cache } = await copyOfGoCache());
   // The first command builds the kit.
   expect(await raftLabOn([], 'grade', REFERENCE, ...ONE_RUN)).toMatchObject({ code: 0 });
 });
 
-it.runIf(process.platform === 'linux').each(shard(MACHINES))('%s', async (_, limits) => {
+it.runIf(process.platform === 'linux').each(shard(MACHINES, []))('%s', async (_, limits) => {
   const machine = [`GOCACHE=${cache}`, ...limits];
   const codes: number[] = [];
   for (const raft of [REFERENCE, GO_SOLUTION, MODULE]) {

@@ -20,15 +20,18 @@ import { goSlips, goTwins } from './twins.test-helper.ts';
 
 const twins = mutants.filter(({ id }) => id in goTwins);
 
-it.each(shard(twins))('$id has the points of its twin, and a line', async ({ id, lab, edits }) => {
-  const go = await graded(GO_SOLUTION, goTwins[id] ?? [], `--lab=${lab}`);
-  const typescript = await graded(REFERENCE, edits, `--lab=${lab}`);
-  expect.soft(go.points).toBeLessThan(100);
-  expect.soft(go.points).toBe(typescript.points);
-  expect.soft(typeScriptIn(go.report)).toEqual([]);
-  expect.soft(namesChange(go), 'Go').toBe(true);
-  expect.soft(namesChange(typescript), 'TypeScript').toBe(true);
-});
+it.each(shard(twins, []))(
+  '$id has the points of its twin, and a line',
+  async ({ id, lab, edits }) => {
+    const go = await graded(GO_SOLUTION, goTwins[id] ?? [], `--lab=${lab}`);
+    const typescript = await graded(REFERENCE, edits, `--lab=${lab}`);
+    expect.soft(go.points).toBeLessThan(100);
+    expect.soft(go.points).toBe(typescript.points);
+    expect.soft(typeScriptIn(go.report)).toEqual([]);
+    expect.soft(namesChange(go), 'Go').toBe(true);
+    expect.soft(namesChange(typescript), 'TypeScript').toBe(true);
+  },
+);
 
 it.each(shard([twins.length], []))(
   'the reports of %i twins point at the changed function',
@@ -50,17 +53,20 @@ it.each(shard([twins.length], []))(
   },
 );
 
-it.each(shard(['a loop that never ends without peers']))('%s costs the same points', async () => {
-  const [term, candidate] = ['s.CurrentTerm++', 'if (!mayStart)'];
-  const inGo = editsOf('election.go')(term, `for n := len(s.peers()); n < 2; n *= 2 {}\n${term}`);
-  const inTypeScript = editsOf('election.ts')(
-    candidate,
-    `for (let n = env.servers.length - 1; n < 2; n *= 2);\n${candidate}`,
-  );
-  const go = await graded(GO_SOLUTION, [inGo], '--lab=2A');
-  expect(go.report).toMatch(/Verdict: endless loop/);
-  expect(go.points).toBe((await graded(REFERENCE, [inTypeScript], '--lab=2A')).points);
-});
+it.each(shard(['a loop that never ends without peers'], []))(
+  '%s costs the same points',
+  async () => {
+    const [term, candidate] = ['s.CurrentTerm++', 'if (!mayStart)'];
+    const inGo = editsOf('election.go')(term, `for n := len(s.peers()); n < 2; n *= 2 {}\n${term}`);
+    const inTypeScript = editsOf('election.ts')(
+      candidate,
+      `for (let n = env.servers.length - 1; n < 2; n *= 2);\n${candidate}`,
+    );
+    const go = await graded(GO_SOLUTION, [inGo], '--lab=2A');
+    expect(go.report).toMatch(/Verdict: endless loop/);
+    expect(go.points).toBe((await graded(REFERENCE, [inTypeScript], '--lab=2A')).points);
+  },
+);
 
 it.each(shard(Object.entries(goSlips)))('the report of %s names its line', async (_, slip) => {
   const { report, changed } = await graded(GO_SOLUTION, slip.edits, `--scenario=${slip.scenario}`);

@@ -5,7 +5,7 @@ import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { typeScriptIn } from '../../testing/go-words.test-helper.ts';
 import { hostOf, wrongServices } from '../services.ts';
 import { graded, namesChange, REFERENCE } from './graded.test-helper.ts';
-import { goHosts, goServices, withGlobals } from './services.test-helper.ts';
+import { goHosts, goServices, inGo, withGlobals } from './services.test-helper.ts';
 
 const twins = wrongServices.filter(({ id }) => id in goServices);
 
@@ -16,7 +16,7 @@ const WITHOUT_LINE: readonly string[] = [
   'remembers-every-term',
 ];
 
-it.each(shard(twins))('$id has the points of its twin', async (twin) => {
+it.each(shard(twins, []))('$id has the points of its twin', async (twin) => {
   const { id, lab, edits } = twin;
   const go = await graded(goCopy(goHosts[lab], GO_SOLUTION), goServices[id] ?? [], `--lab=${lab}`);
   const typescript = await graded(goCopy(hostOf(twin), REFERENCE), edits, `--lab=${lab}`);
@@ -40,5 +40,18 @@ describeSlow('a debug log in a global variable', () => {
 
   it('passes if it keeps its last lines', async () => {
     expect((await gradedWith(`${logs}; if len(seen) > 3_000 { seen = seen[1:] }`)).points).toBe(4);
+  });
+});
+
+describeSlow('a service in Go', () => {
+  it('a report names the loop over a map that changes a step', async () => {
+    const edit = inGo.sessions(
+      ' || session.usedAt < r.sessions[oldest].usedAt',
+      ' && session.id > 0',
+    );
+    const { report, changed } = await graded(GO_SOLUTION, [edit], '--scenario=3C.8');
+    expect(changed).toContain(
+      / loops over a map at (\S+)\. .*Verdict: nondeterministic/.exec(report)?.[1],
+    );
   });
 });

@@ -1,9 +1,9 @@
 /** The traps of a service in Go: global variables, and the order of maps. */
 import { expect, it } from 'vitest';
 import type { Edit } from '../../grade/sandbox/bundle.ts';
-import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
+import { goCopy } from '../../testing/go.test-helper.ts';
 import { graded } from './graded.test-helper.ts';
-import { goHosts, goServices, inGo, withGlobals } from './services.test-helper.ts';
+import { goHosts, goServices, withGlobals } from './services.test-helper.ts';
 
 async function reportOn(edits: readonly Edit[], scenario: string): Promise<string> {
   return (await graded(goCopy(edits), [], `--scenario=${scenario}`)).report;
@@ -30,16 +30,5 @@ it('a report names the global variable that changes a step', async () => {
   const edits = withGlobals('var calls int', 'calls++; s.rounds = calls');
   expect(await reportOn(edits, '3B.1')).toMatch(
     /a global variable.* uses `calls` \(kv.globals.go:2\) at kv.server.go:\d+.*Verdict: nondeterministic/,
-  );
-});
-
-it('a report names the loop over a map that changes a step', async () => {
-  const edit = inGo.sessions(
-    ' || session.usedAt < r.sessions[oldest].usedAt',
-    ' && session.id > 0',
-  );
-  const { report, changed } = await graded(GO_SOLUTION, [edit], '--scenario=3C.8');
-  expect(changed).toContain(
-    / loops over a map at (\S+)\. .*Verdict: nondeterministic/.exec(report)?.[1],
   );
 });

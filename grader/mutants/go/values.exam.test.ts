@@ -51,9 +51,12 @@ const correct: Readonly<Record<string, readonly Edit[]>> = {
   ],
 };
 
-it.each(shard(Object.keys(correct)))('a service with %s has all points of lab 3C', async (name) => {
-  expect(await graded(goCopy(correct[name]), [], '--lab=3C')).toMatchObject({ points: 100 });
-});
+it.each(shard(Object.keys(correct), []))(
+  'a service with %s has all points of lab 3C',
+  async (name) => {
+    expect(await graded(goCopy(correct[name]), [], '--lab=3C')).toMatchObject({ points: 100 });
+  },
+);
 
 /** Each write carries a chain. A batch, its `Body` and the chain are the levels of a command. */
 const withChain = (levels: number): readonly Edit[] => [
@@ -85,7 +88,7 @@ it.each(shard(Object.keys(wrong)))('the sender crashes with "%s"', async (text) 
   expect(report).toMatch(RegExp(`${text}.*Verdict: crashed`));
 });
 
-it.each(shard([194]))('a command with %i levels passes through a Raft', async (levels) => {
+it.each(shard([194], []))('a command with %i levels passes through a Raft', async (levels) => {
   const { points } = await graded(goCopy(withChain(levels)), [], '--lab=3B');
   expect(points).toBe(100);
 });

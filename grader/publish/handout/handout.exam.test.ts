@@ -2,6 +2,7 @@ import { cpSync, existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
+import { lab as lab2A } from '../../../labs/2A/lab.ts';
 import { describeSlow } from '../../testing/exam.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { files, out, run, text, writeStudentsFolder } from './handout.test-helper.ts';
@@ -37,6 +38,13 @@ describeSlow('the handout', () => {
       expect(lines).toContain('voteGranted: expected false, got true');
       expect(lines).toContain('The specification forbids a step in 1 run.');
       expect(code).toBe(1);
+    });
+
+    it('lab 2A passes a correct Raft', async () => {
+      const { code, lines } = await run('lab', '2A', '--folder', 'solution');
+      const { length } = lab2A.scenarios;
+      expect(lines).toContain(`${length} of ${length} scenarios passed.`);
+      expect(code).toBe(0);
     });
 
     it('a trace can be recorded and replayed', async () => {

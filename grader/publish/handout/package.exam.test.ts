@@ -5,10 +5,12 @@ import { beforeAll, expect, it } from 'vitest';
 import { labs as kitLabs } from '../../../labs/index.ts';
 import { findDelve } from '../../cli/debug/go/debug-go.ts';
 import { PRIVATE_WORDS, privateFile } from '../../grade/private/private.test-helper.ts';
+import { ROOT } from '../../grade/root.ts';
 import type { Grade } from '../../run/points.ts';
 import { describeSlow, LONG_MS } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION, HAS_GO } from '../../testing/go.test-helper.ts';
 import { readFiles, unzipped, writeFiles } from './files.ts';
+import { leaksIn } from './leaks.ts';
 import type { Installation } from './package.test-helper.ts';
 
 /** The version of pnpm that still runs on Node.js 20. */
@@ -37,6 +39,10 @@ describeSlow('the package', async () => {
     ({ tarball } = await packed('further clone'));
     local = await install('further project', ['npm', 'install', tarball]);
   }, LONG_MS);
+
+  it('has no part of the solution after its installation', async () => {
+    expect(await leaksIn(local.installed, ROOT)).toEqual([]);
+  });
 
   it(
     'grades as the clone does if it is installed globally',

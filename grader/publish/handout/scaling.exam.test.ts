@@ -33,7 +33,7 @@ describe('the merged grades equal those of one machine', () => {
   }
 
   beforeAll(async () => {
-    if (shard([...recipes]).length === 0) return;
+    if (shard([...recipes], []).length === 0) return;
     // The real grader, but on two scenarios.
     installAsRaftLab(`[ "$2" = grade ] && set -- "$@" --scenario 2A.1 2A.11
       exec node '${join(ROOT, 'grader/cli/raft-lab.mjs')}' "$@"`);
@@ -50,7 +50,7 @@ describe('the merged grades equal those of one machine', () => {
   ]);
   if (hasParallel) recipes.set('GNU parallel', () => shell(parallel, salt));
 
-  it.each(shard([...recipes]))('%s', async (_, gradeParts) => {
+  it.each(shard([...recipes], []))('%s', async (_, gradeParts) => {
     await shell('rm -rf results results-?');
     await gradeParts();
     await shell(merge);

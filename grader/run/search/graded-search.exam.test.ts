@@ -54,34 +54,43 @@ it.each(labs)('lab $id has one search, and it comes last', ({ scenarios }) => {
 });
 
 describe('the search of a lab', () => {
-  it.each([
+  const found = [
     ['2A', 'votes-for-everybody', 'one-vote-per-term', 'wrong', 70],
     // The run goes on after the harmless rule, and then stalls.
     ['2A', 'deposed-leader-sleeps', 'keeps-a-timer', 'no progress', null],
     ['2B', 'match-index-outlives-the-term', 'allowed-steps', 'wrong', null],
-  ])('%s finds %s, and shortens the run', async (id, raft, rule, verdict, cap) => {
-    const { lab, run } = await searchIn(id, raft);
-    const graded = play(run);
-    expect([graded.verdict, graded.harmless ?? [graded.rule?.id]]).toEqual([verdict, [rule]]);
-    expect(gradeLab(lab, [gradeScenario(run.scenario, [graded])]).cap?.points ?? null).toEqual(cap);
-    const result = verdict === 'wrong' ? graded : playOnce(run);
-    expect(result.rule?.id).toEqual(rule);
-    const schedule = describeFailedRun(result, run).schedule ?? expect.fail('no shortest run');
-    expect(schedule.steps.length).toBeLessThan(20);
-    const rules = judgeOf(run, result);
-    expect(playSchedule(schedule, rules).ended?.blame.rule).toEqual(result.rule);
-    expect(
-      playSchedule(schedule, { ...rules, subject: await subjectWith('reference') }).ended,
-    ).toBeNull();
-  });
+  ] as const;
+  it.each(shard(found, found.slice(0, 2)))(
+    '%s finds %s, and shortens the run',
+    async (id, raft, rule, verdict, cap) => {
+      const { lab, run } = await searchIn(id, raft);
+      const graded = play(run);
+      expect([graded.verdict, graded.harmless ?? [graded.rule?.id]]).toEqual([verdict, [rule]]);
+      expect(gradeLab(lab, [gradeScenario(run.scenario, [graded])]).cap?.points ?? null).toEqual(
+        cap,
+      );
+      const result = verdict === 'wrong' ? graded : playOnce(run);
+      expect(result.rule?.id).toEqual(rule);
+      const schedule = describeFailedRun(result, run).schedule ?? expect.fail('no shortest run');
+      expect(schedule.steps.length).toBeLessThan(20);
+      const rules = judgeOf(run, result);
+      expect(playSchedule(schedule, rules).ended?.blame.rule).toEqual(result.rule);
+      expect(
+        playSchedule(schedule, { ...rules, subject: await subjectWith('reference') }).ended,
+      ).toBeNull();
+    },
+  );
 
   it.each(
-    shard([
-      ['2D', 'never-sends-a-snapshot'],
-      ['2B', 'stale-rejection-sticks'],
-      ['2B', 'newer-term-restarts-the-timer'],
-      ['2B', 'idle-leader-repairs-nobody'],
-    ] as const),
+    shard(
+      [
+        ['2D', 'never-sends-a-snapshot'],
+        ['2B', 'stale-rejection-sticks'],
+        ['2B', 'newer-term-restarts-the-timer'],
+        ['2B', 'idle-leader-repairs-nobody'],
+      ] as const,
+      [],
+    ),
   )('%s finds that %s stalls, and shows the steps that lead there', async (id, raft) => {
     const { run } = await searchIn(id, raft);
     const result = play(run);

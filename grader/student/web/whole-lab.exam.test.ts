@@ -17,7 +17,7 @@ function hashIn([report]: readonly JobReport[]): string {
 }
 
 withBrowser('the labs in a browser', () => {
-  it.each(shard(labs))(
+  it.each(shard(labs, []))(
     'the page gives the reference the points of class grade in lab $id, and the run hashes of Node.js',
     { timeout: LONG_MS },
     async ({ id, scenarios }) => {

@@ -112,30 +112,6 @@ describe.each([
       expect((await raftLab('class', 'gradebook', at('course/results'), ...args)).code).toBe(0);
       expect(text('now.csv')).toBe(text('course/gradebook.csv'));
     });
-
-    it('has a private scenario that gives the same grades', async () => {
-      const scenarios = [
-        '--scenario',
-        '2A.1',
-        '2A.11',
-        '2A.P1',
-        '--seeds',
-        '1',
-        '--salt',
-        'pepper',
-      ];
-      await raftLab(
-        'class',
-        'grade',
-        at('submissions'),
-        '--course',
-        file,
-        ...scenarios,
-        '--out',
-        at('now'),
-      );
-      expect(text('now/grades.csv')).toBe(text('course/results/grades.csv'));
-    });
   });
 
   it('a cluster continues with the data, and with the last request of each client', async () => {

@@ -5,14 +5,6 @@ import { GO_SKELETON, goCopy } from '../go.test-helper.ts';
 import { raftLab } from '../run.test-helper.ts';
 import { filesOfRelease } from './releases.test-helper.ts';
 
-/** Grades elections, crashes, snapshots and a change of the servers. */
-async function expectToPass(folder: string): Promise<void> {
-  const ids = ['2A.1', '2B.1', '2C.1', '2D.1', '2E.24'];
-  const { code, text } = await raftLab('grade', folder, '--seeds', '1', '--scenario', ...ids);
-  expect(text.match(/(?<=^ok +)2\S+/gm), text).toEqual(ids);
-  expect(code).toBe(0);
-}
-
 /** The lines of a package's exported declarations, without comments and alignment. */
 async function declarationsIn(cwd: string): Promise<readonly string[]> {
   const { stdout } = await execa({ cwd, lines: true })`go doc -all`;
@@ -37,14 +29,6 @@ describe.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0'])('release %s', (vers
     const now = await declarationsIn(join(GO_SKELETON, 'contract'));
     expect(before.join('\n')).toMatch(/^type LogEntry struct \{ Term /m);
     expect(before.filter((line) => !now.includes(line))).toEqual([]);
-  });
-
-  it('a submission in Go passes', () => expectToPass(at('go')));
-
-  it('a module with its contract, which speaks protocol 1, passes', async () => {
-    const go = execa({ cwd: at('go'), env: { GOOS: 'wasip1', GOARCH: 'wasm' } });
-    await go`go build -buildmode=c-shared -o ${at('module/raft.wasm')}`;
-    await expectToPass(at('module'));
   });
 });
 

@@ -11,6 +11,13 @@ import { follow, loadSubmission, playScenario, type Scenario } from '../../index
 import { raftLab } from '../run.test-helper.ts';
 import { filesOfRelease, importsOf, inventoryOf, RELEASES } from './releases.test-helper.ts';
 
+const paths = RELEASES.flatMap((version) => Object.keys(inventoryOf(version).modules));
+const program = ts.createProgram(
+  paths.map((path) => join(ROOT, path)),
+  { module: ts.ModuleKind.NodeNext, allowImportingTsExtensions: true, noLib: true, types: [] },
+);
+const checker = program.getTypeChecker();
+
 describe.each(RELEASES)('release %s', (version) => {
   const modules = Object.entries(inventoryOf(version).modules);
 
@@ -20,11 +27,6 @@ describe.each(RELEASES)('release %s', (version) => {
   });
 
   it('keeps its types', () => {
-    const program = ts.createProgram(
-      modules.map(([path]) => join(ROOT, path)),
-      { module: ts.ModuleKind.NodeNext, allowImportingTsExtensions: true, noLib: true, types: [] },
-    );
-    const checker = program.getTypeChecker();
     const missing = modules.flatMap(([path, names]) => {
       const file = program.getSourceFile(join(ROOT, path));
       const module = file && checker.getSymbolAtLocation(file);
@@ -35,19 +37,7 @@ describe.each(RELEASES)('release %s', (version) => {
     expect(missing).toEqual([]);
   });
 
-  it('keeps the example and the panel of lab 2T', async () => {
-    const at = filesOfRelease(version);
-    // The example lies in labs/2T, and imports files around it.
-    const folder = join(ROOT, 'labs/2T/').replaceAll('\\', '/');
-    const source = readFileSync(at('scenarios.ts'), 'utf8');
-    writeFileSync(at('scenarios.ts'), source.replaceAll("from '../", `from '${folder}../`));
-    writeFileSync(at('panel.json'), `\uFEFF${readFileSync(at('panel.json'))}`, 'utf16le');
-    const { code, text } = await raftLab('test-lab', at(''), '--panel', at('panel.json'));
-    expect(text).toContain('half-is-a-majority');
-    expect(code).toBe(0);
-  });
-
-  it('keeps all that a scenario file could import from labs/', async () => {
+  it('keeps the example and the panel of lab 2T, and all imports from labs/', async () => {
     const at = filesOfRelease(version);
     const root = join(ROOT, '/').replaceAll('\\', '/');
     const imports = importsOf(
@@ -58,6 +48,7 @@ describe.each(RELEASES)('release %s', (version) => {
     const source = readFileSync(at('scenarios.ts'), 'utf8');
     writeFileSync(at('example.ts'), source.replaceAll("from '../", `from '${root}labs/2T/../`));
     writeFileSync(at('scenarios.ts'), `${imports}${example}`);
+    writeFileSync(at('panel.json'), `\uFEFF${readFileSync(at('panel.json'))}`, 'utf16le');
     const { code, text } = await raftLab('test-lab', at(''), '--panel', at('panel.json'));
     expect(text).toContain('half-is-a-majority');
     expect(code).toBe(0);

@@ -1,9 +1,13 @@
-import { appendFileSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { readResults } from '../../class/formats/read-results.ts';
+import { thisKit } from '../../grade/kit.ts';
+import { ROOT } from '../../grade/root.ts';
 import { shard } from '../exam.test-helper.ts';
 import { raftLab } from '../run.test-helper.ts';
-import { filesOfRelease } from './releases.test-helper.ts';
+import { contentOf, filesOfRelease } from './releases.test-helper.ts';
 
 const text = (path: string): string => readFileSync(path, 'utf8');
 
@@ -21,6 +25,33 @@ describe.each(
 )('the files of release $version', ({ version, bob }) => {
   const at = filesOfRelease(version);
   const regrade = ['--salt', 'pepper', '--traces', '1', '--out'];
+
+  it('a trace is replayed and explained', async () => {
+    const run = (...args: string[]) =>
+      execa(process.execPath, [join(ROOT, 'grader/cli/raft-lab.mjs'), ...args], { reject: false });
+    const traces = at('results/submissions/bob/traces');
+    for (const trace of [
+      at('trace.jsonl'),
+      ...readdirSync(traces).map((one) => join(traces, one)),
+    ]) {
+      expect(await run('replay', trace, at('submissions/ada'))).toMatchObject({
+        exitCode: 1,
+        stderr: '',
+      });
+      expect(await run('explain', trace)).toMatchObject({ exitCode: 1, stderr: '' });
+    }
+  });
+
+  it('--resume refuses, and changes nothing', async ({ skip }) => {
+    const { kitHash } = JSON.parse(text(at('results/manifest.json')));
+    skip(kitHash === (await thisKit()).hash, 'this kit wrote the results, so it resumes them');
+    const before = contentOf(at('results'));
+    const args = [at('submissions'), '--lab', '2A', '--seeds', '1', ...regrade, at('results')];
+    const { code, text: printed } = await raftLab('grade', ...args, '--resume');
+    expect(printed).toContain(`${at('results')} was graded with`);
+    expect(code).toBe(2);
+    expect(contentOf(at('results'))).toEqual(before);
+  });
 
   it('a regrade keeps the grades of unchanged submissions', async () => {
     const args = [at('results'), at('submissions'), '--only', 'latest', ...regrade, at('same')];
@@ -45,3 +76,14 @@ describe.each(
     expect(results('bob').earned).toBe(bob);
   });
 });
+
+it.each(shard(['0.4.0', '0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0']))(
+  'a private scenario of %s gives the same grades',
+  async (version) => {
+    const at = filesOfRelease(version);
+    const runs = ['--scenario', '2A.1', '2A.11', '2A.P1', '--seeds', '1', '--salt', 'pepper'];
+    const files = [at('submissions'), '--course', at('course/course.yaml'), '--out', at('now')];
+    await raftLab('class', 'grade', ...files, ...runs);
+    expect(text(at('now/grades.csv'))).toBe(text(at('course/results/grades.csv')));
+  },
+);

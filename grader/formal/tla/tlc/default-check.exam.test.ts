@@ -57,7 +57,7 @@ describe('a new action of Next', () => {
     expect(await firstFailure(DROPS_ENTRIES, /WideSpec/)).toBe('invariant');
   });
 
-  it.each(shard(jobs))('passes $job.name if it is harmless', async (one) => {
+  it.each(shard(jobs, []))('passes $job.name if it is harmless', async (one) => {
     expect((await check(one, RESIGNS)).outcome.kind).toBe('holds');
   });
 });

@@ -56,13 +56,19 @@ function spaced(line: string): RegExp {
 const survivors: readonly SafeSurvivor[] = JSON.parse(read('survivors.json'));
 
 it.each(
-  shard([
-    ['stricter rules', STRICTER.reduce((text, [right, safe]) => edited(right, safe, text), raft)],
+  shard(
     [
-      'the safe survivors',
-      survivors.reduce((text, { right, wrong }) => text.replace(spaced(right), () => wrong), raft),
+      ['stricter rules', STRICTER.reduce((text, [right, safe]) => edited(right, safe, text), raft)],
+      [
+        'the safe survivors',
+        survivors.reduce(
+          (text, { right, wrong }) => text.replace(spaced(right), () => wrong),
+          raft,
+        ),
+      ],
     ],
-  ]),
+    [],
+  ),
 )('%s pass', async (_, text) => {
   expect(text).not.toBe(raft);
   const { outcome } = await check({ job: await modelJob('spec', 'MCRules'), walks: null }, text);

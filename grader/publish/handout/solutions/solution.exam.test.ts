@@ -41,7 +41,7 @@ describe.each(shard(raftStages))(
   },
 );
 
-it.each(shard([...lateStages, ...lateGoStages]))(
+it.each(shard([...lateStages, ...lateGoStages], []))(
   'the Raft of $lab in $language has full points in it',
   async ({ lab, folder }) => {
     const { text } = await raftLab('grade', folder, '--seeds=1', '--sandbox=none', '--lab', lab);
@@ -67,7 +67,7 @@ it.each(shard(stages.filter(({ ids }) => ids !== raftIds)))(
   },
 );
 
-it.each(shard(goServiceStages))(
+it.each(shard(goServiceStages, []))(
   'the service of $lab in Go has full points up to its lab, and not in the next one',
   async ({ folder, solved, next }) => {
     const labs = ['--lab', ...solved, ...(next === '' ? [] : [next])];
@@ -76,7 +76,7 @@ it.each(shard(goServiceStages))(
   },
 );
 
-it.each(shard(goStages.slice(1, 2)))(
+it.each(shard(goStages.slice(1, 2), []))(
   'with --base, two users of $lab in Go are not similar',
   async ({ files, folder: base }) => {
     const folder = mkdtempSync(join(tmpdir(), 'go-base-'));

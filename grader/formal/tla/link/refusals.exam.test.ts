@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { shard } from '../../../testing/exam.test-helper.ts';
 import { linkWith, type ModuleEdit } from './plan.test-helper.ts';
 
 const R = String.raw;
@@ -45,7 +46,7 @@ const WRONG: readonly (readonly [string, readonly ModuleEdit[], string])[] = [
   ['a prime before its value', [only(R`\E i \in Server : role'[i] # Leader /\ Restart(i)`)], 'role has no value here'],
 ];
 
-it.each(WRONG)('refuses %s, with its place', (_, edits, message) => {
+it.each(shard(WRONG, WRONG.slice(0, 3)))('refuses %s, with its place', (_, edits, message) => {
   const at = expect.objectContaining({ file: expect.stringMatching(/^\w+\.tla$/) });
   const complaint = expect.objectContaining({ at, message: expect.stringContaining(message) });
   const complaints = expect.arrayContaining([complaint]);

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { ROOT } from '../../grade/root.ts';
+import { shard } from '../exam.test-helper.ts';
 import { filesOfRelease } from './releases.test-helper.ts';
 
 const check = (folder: string) =>
@@ -12,7 +13,7 @@ const check = (folder: string) =>
     reject: false,
   });
 
-it.each(['0.4.0', '0.5.0', '0.6.0'])('the specification of %s passes', async (version) => {
+it.each(shard(['0.4.0', '0.5.0', '0.6.0']))('the specification of %s passes', async (version) => {
   const { exitCode, stdout } = await check(filesOfRelease(`${version}-labs`)('spec'));
   expect(stdout).toContain('pass  MCFourServers');
   expect(exitCode).toBe(0);

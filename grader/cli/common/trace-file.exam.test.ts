@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 
 /** A compressed file with `count` copies of a text. */
@@ -10,7 +11,7 @@ function repeated(text: string, count: number): Buffer {
   return Buffer.concat(new Array<Buffer>(count).fill(gzipSync(text)));
 }
 
-describe.each(['explain', 'replay'])('%s refuses a trace file', (command) => {
+describe.each(shard(['explain', 'replay']))('%s refuses a trace file', (command) => {
   async function refusalOf(content: Buffer | string): Promise<string> {
     const file = join(mkdtempSync(join(tmpdir(), 'raft-trace-')), 'trace.jsonl');
     writeFileSync(file, content);

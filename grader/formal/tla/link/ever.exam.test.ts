@@ -1,5 +1,6 @@
 /** Each of the three claims behind `OneLeaderEver` can fail. */
 import { expect, it } from 'vitest';
+import { shard } from '../../../testing/exam.test-helper.ts';
 import { openSolver } from '../proof/solver.ts';
 import { EVER } from '../proof/theorems.ts';
 import { linkWith, type ModuleEdit } from './plan.test-helper.ts';
@@ -24,11 +25,13 @@ it('follows from the elections of Core', () => {
   expect(failuresOf()).toEqual([]);
 });
 
-it.each([
-  ['FALSE', 'Figure 3'],
-  ['TRUE', 'Figure 3'],
-  [R`i \in Leaders /\ term[i] = t`, 'Restart'],
-])('does not follow from HasLed == %s', (text, topic) => {
+it.each(
+  shard([
+    ['FALSE', 'Figure 3'],
+    ['TRUE', 'Figure 3'],
+    [R`i \in Leaders /\ term[i] = t`, 'Restart'],
+  ] as const),
+)('does not follow from HasLed == %s', (text, topic) => {
   expect(failuresOf(['Link.tla', /(?<=^HasLed\(i, t\) == ).*/m, text])).toEqual([topic]);
 });
 

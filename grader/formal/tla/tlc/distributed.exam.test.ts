@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
 import { describe, expect, it } from 'vitest';
+import { describeSlow } from '../../../testing/exam.test-helper.ts';
 import { agreementCases, readAgreement } from './agreement.ts';
 import { runDistributed, workerLine } from './distributed.ts';
 import { checksLiveness, type Job, modelJob, readWeakenings, weakeningJob } from './models.ts';
@@ -59,7 +60,9 @@ if (hasJava && jar !== '') {
       expect(counts?.distinct).toBe(alone?.counts?.distinct);
       expect(news.filter((each) => each.includes('thread connected'))).toHaveLength(2);
     });
+  });
 
+  describeSlow('TLC on several machines', () => {
     it('finds the violated property', async () => {
       const weakenings = await readWeakenings('spec');
       const weakening = weakenings.find(({ name }) => name === 'ForgetsItsVote');
