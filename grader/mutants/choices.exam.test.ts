@@ -10,9 +10,8 @@ import { variants } from './variants.ts';
 
 const rows = Object.values(choices).flat();
 const cases = variants.filter(({ id }) => rows.some((row) => row.variants.includes(id)));
-const sample = cases.filter(({ id }) => id === 'index-hints');
 
-it.each(shard(cases, sample))(
+it.each(shard(cases, []))(
   '$id passes the scenarios that its choices touch with 40 seeds',
   async (variant) => {
     const subject = await subjectWith(variant.id);

@@ -33,7 +33,7 @@ const WITHOUT_CHUNKS = [
 ];
 
 const raftLabs = labs.filter(isRaftLab);
-it.each(shard(raftLabs))('passes lab $id with tiny chunks', async (lab) => {
+it.each(shard(raftLabs, []))('passes lab $id with tiny chunks', async (lab) => {
   const expected = WITHOUT_CHUNKS.filter((id) => id.startsWith(lab.id));
   expect(await failuresIn(lab, [])).toEqual(expected.map((id) => ({ id, cause: 'no progress' })));
 });

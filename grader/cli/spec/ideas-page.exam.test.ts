@@ -18,21 +18,4 @@ describeSlow('the page "Try an idea"', () => {
     const { text } = await copyWith(SAFE).spec('MCRules');
     expect(text).toMatch(/is a helper.*\n.*For that of all searches: npx raft-lab spec --folder/);
   });
-
-  it('has a safe idea, which breaks only a helper', async () => {
-    const { code, text } = await copyWith(SAFE, HELPER).spec('Idea');
-    expect(text).toContain('LeaderCommitsItsTerm is a helper');
-    expect(text).toContain('no verdict. For that of all searches: npx raft-lab spec --folder ');
-    expect(code).toBe(1);
-  });
-
-  it('OneLeaderEver is called proved, and not liveness', async () => {
-    const copy = copyWith(['MCTour.cfg', /$/, 'PROPERTY OneLeaderEver\n']);
-    for (const command of jar === '' ? [[]] : [[], ['tlc']]) {
-      const { code, text } = await copy.spec(...command, 'MCTour');
-      expect(text).toContain('OneLeaderEver is proved');
-      expect(text).not.toContain('liveness');
-      expect(code).toBe(0);
-    }
-  });
 });

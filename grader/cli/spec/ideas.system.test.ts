@@ -10,6 +10,13 @@ import {
 } from './ideas.test-helper.ts';
 
 describe('the page', () => {
+  it('has a safe idea, which breaks only a helper', async () => {
+    const { code, text } = await copyWith(SAFE, HELPER).spec('Idea');
+    expect(text).toContain('LeaderCommitsItsTerm is a helper');
+    expect(text).toContain('no verdict. For that of all searches: npx raft-lab spec --folder ');
+    expect(code).toBe(1);
+  });
+
   it('has an unsafe idea, whose parameter needs one line', async () => {
     const { text } = await copyWith(...UNSAFE).spec('Idea');
     expect(text).toContain('LeaderCompleteness is a property of Figure 3');
@@ -84,4 +91,14 @@ it('a new action that breaks a helper gets a verdict on Figure 3', async () => {
   const copy = copyWith(['Raft.tla', /^Next ==\n/m, `Next ==\n${forgets}`]);
   const { text } = await copy.spec('MCWide', '--behaviours', '2');
   expect(text).toMatch(/is a helper.*\nFigure 3: this (Raft is unsafe|model alone)/s);
+});
+
+it('OneLeaderEver is called proved, and not liveness', async () => {
+  const copy = copyWith(['MCTour.cfg', /$/, 'PROPERTY OneLeaderEver\n']);
+  for (const command of jar === '' ? [[]] : [[], ['tlc']]) {
+    const { code, text } = await copy.spec(...command, 'MCTour');
+    expect(text).toContain('OneLeaderEver is proved');
+    expect(text).not.toContain('liveness');
+    expect(code).toBe(0);
+  }
 });

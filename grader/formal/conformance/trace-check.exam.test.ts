@@ -62,7 +62,7 @@ const beyond: Readonly<Record<string, readonly [string, string | null]>> = {
 };
 
 describe('the runs of the reference', { timeout: LONG_MS }, () => {
-  it.each(shard(labs))('are allowed, in every scenario of lab $id', (lab) => {
+  it.each(shard(labs, []))('are allowed, in every scenario of lab $id', (lab) => {
     const actions = new Map<string, number>();
     const others = new Set<string>();
     const forbidden: string[] = [];

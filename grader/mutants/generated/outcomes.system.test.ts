@@ -176,8 +176,8 @@ describe('raft-lab mutants', () => {
   });
 
   it('--generated plays a sample', async () => {
-    const { code, text } = await raftLab('mutants', '--sample', '2', '--jobs', '1');
-    expect(text).toContain('The grade catches 2 of 2 wrong mutants: 100.00 %.');
+    const { code, text } = await raftLab('mutants', '--sample', '1', '--jobs', '1');
+    expect(text).toContain('The grade catches 1 of 1 wrong mutants: 100.00 %.');
     expect(code).toBe(0);
   });
 

@@ -68,7 +68,10 @@ it.each(shard(['a loop that never ends without peers'], []))(
   },
 );
 
-it.each(shard(Object.entries(goSlips)))('the report of %s names its line', async (_, slip) => {
+const slips = Object.entries(goSlips);
+const sample = slips.filter(([id], at) => at === 0 || id === 'sends-in-a-map-loop');
+
+it.each(shard(slips, sample))('the report of %s names its line', async (_, slip) => {
   const { report, changed } = await graded(GO_SOLUTION, slip.edits, `--scenario=${slip.scenario}`);
   expect(changed).not.toEqual([]);
   expect(report).toMatch(new RegExp(slip.report.replace('@', `(${changed.join('|')})\\b`)));

@@ -9,7 +9,7 @@ import { raftLab } from '../../testing/run.test-helper.ts';
 
 export const top = mkdtempSync(join(tmpdir(), 'go labs '));
 
-export const out = join(top, 'labs');
+export let out = '';
 
 export const text = (path: string): string => readFileSync(join(out, path), 'utf8');
 
@@ -24,6 +24,7 @@ export function courseWith(language: string): string {
 
 export function writeGoFolder(): void {
   beforeAll(async () => {
+    out = join(mkdtempSync(join(top, 'student-')), 'labs');
     const printed = await raftLab('init', out, '--course', courseWith('go'));
     expect(printed).toMatchObject({ code: 0 });
   });

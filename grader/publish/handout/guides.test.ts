@@ -36,7 +36,10 @@ describe('docs/contributors/contributing.md', () => {
     const [table = ''] =
       /^\| you changed .*?\n\n/ms.exec(page('contributors/contributing.md')) ?? [];
     const words = [...table.matchAll(/.\| `([^`]+)`/g)].flatMap(([, row = '']) => row.split(' '));
-    const files = await filesOf(join(ROOT, 'grader'));
+    const files = [
+      ...(await filesOf(join(ROOT, 'grader'))),
+      ...(await filesOf(join(ROOT, 'labs'))),
+    ];
     const names = files.flatMap((path) => /^.*(?=\.exam\.test\.ts$)/.exec(path) ?? []);
     expect(words).toContain('conformance');
     expect(words.filter((word) => !names.some((name) => name.includes(word)))).toEqual([]);

@@ -4,6 +4,7 @@ import { lab as lab2F } from '../../../labs/2F/lab.ts';
 import { lab as lab2G } from '../../../labs/2G/lab.ts';
 import { allLabs } from '../../../labs/optional.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { readSchedule, scheduleText } from './file.ts';
 import { extensionsOf, labsOfSchedule } from './newest-lab.ts';
 import { playSchedule } from './player.ts';
@@ -20,11 +21,13 @@ const { subject: skipsJoint } = await judgedReference({
   replace: 'voters: [next]',
 });
 
-it.each([
-  { lab: lab2F, subject: behind, Search: RandomSearch, rule: 'target-has-whole-log' },
-  { lab: lab2F, subject: behind, Search: WorldSearch, rule: 'target-has-whole-log' },
-  { lab: lab2G, subject: skipsJoint, Search: RandomSearch, rule: 'quorums-overlap' },
-])(
+it.each(
+  shard([
+    { lab: lab2F, subject: behind, Search: RandomSearch, rule: 'target-has-whole-log' },
+    { lab: lab2F, subject: behind, Search: WorldSearch, rule: 'target-has-whole-log' },
+    { lab: lab2G, subject: skipsJoint, Search: RandomSearch, rule: 'quorums-overlap' },
+  ]),
+)(
   'a search of lab $lab.id saves a short run that breaks $rule (%#)',
   ({ lab, subject, Search, rule }) => {
     const { properties, features = [] } = lab;

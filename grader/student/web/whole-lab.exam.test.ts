@@ -17,7 +17,7 @@ function hashIn([report]: readonly JobReport[]): string {
 }
 
 withBrowser('the labs in a browser', () => {
-  it.each(shard(labs, []))(
+  it.each(shard(labs))(
     'the page gives the reference the points of class grade in lab $id, and the run hashes of Node.js',
     { timeout: LONG_MS },
     async ({ id, scenarios }) => {
@@ -35,7 +35,7 @@ withBrowser('the labs in a browser', () => {
       const graded = await gradeOfDownload(page, ['--lab', id, '--seeds', '1']);
       expect(graded.labs.map(({ earned }) => earned)).toEqual([100]);
 
-      // A search that finds nothing has no run to hash. The system test compares one that finds a failure.
+      // A search that finds nothing has no run to hash. `further-labs.exam.test.ts` compares one that finds a failure.
       const jobs = scenarios
         .filter(({ search }) => search === undefined)
         .map((one) => hashBatch(id, one.id));

@@ -19,9 +19,7 @@ const cases = ['0.8.0', '0.9.0'].flatMap((version) => {
     .filter((model) => differs(`${model}.cfg`) || differs(`${model}.tla`))
     .map((model) => ({ version, model, at }));
 });
-const sample = cases.filter(
-  ({ model, version }) => version === '0.8.0' && /Duties|Liveness/.test(model),
-);
+const sample = cases.filter(({ model, version }) => version === '0.8.0' && model === 'MCLiveness');
 
 it.each(shard(cases, sample))('$model of $version', async ({ model, at }) => {
   const own = at(`today/models/My${model}`);

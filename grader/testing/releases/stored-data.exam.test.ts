@@ -12,16 +12,19 @@ import { contentOf, filesOfRelease } from './releases.test-helper.ts';
 const text = (path: string): string => readFileSync(path, 'utf8');
 
 describe.each(
-  shard([
-    { version: '0.1.0', bob: 53 },
-    { version: '0.3.2', bob: 70 },
-    { version: '0.4.0', bob: 70 },
-    { version: '0.5.0', bob: 70 },
-    { version: '0.6.0', bob: 70 },
-    { version: '0.7.0', bob: 70 },
-    { version: '0.8.0', bob: 70 },
-    { version: '0.9.0', bob: 70 },
-  ]),
+  shard(
+    [
+      { version: '0.1.0', bob: 53 },
+      { version: '0.3.2', bob: 70 },
+      { version: '0.4.0', bob: 70 },
+      { version: '0.5.0', bob: 70 },
+      { version: '0.6.0', bob: 70 },
+      { version: '0.7.0', bob: 70 },
+      { version: '0.8.0', bob: 70 },
+      { version: '0.9.0', bob: 70 },
+    ],
+    [{ version: '0.9.0', bob: 70 }],
+  ),
 )('the files of release $version', ({ version, bob }) => {
   const at = filesOfRelease(version);
   const regrade = ['--salt', 'pepper', '--traces', '1', '--out'];

@@ -34,7 +34,7 @@ describe('the examples of the playground', () => {
   };
 
   it('are small models, in which all properties hold', () => {
-    for (const model of shard(examples.models, [])) {
+    for (const model of shard(examples.models)) {
       expect(check(examples.raft, model).outcome, model.title).toEqual({ kind: 'holds' });
     }
   });

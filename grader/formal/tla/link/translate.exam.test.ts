@@ -158,7 +158,7 @@ it('proves no formula that is false or has no value', () => {
   ]);
 });
 
-it.each(shard([1, 2, 3], []))(
+it.each(shard([1, 2, 3]))(
   'each construct means what it means to the model checker, seed %i',
   async (seed) => {
     const random = fc.sample(fc.noBias(fc.nat()), { seed: seed * SEED, numRuns: 5000 });

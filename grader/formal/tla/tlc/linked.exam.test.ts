@@ -11,18 +11,20 @@ async function verdictOn(job: Job): Promise<string> {
   return outcomeLine(checkModel(await loadJob('spec', job), { walks: null }).outcome, 'holds');
 }
 
-it.each(shard(['MCFigure8', 'MCTwoRightChanges', 'MCSnapshotOverConflict', 'MCJoint']))(
-  'the proved invariant holds in the states of %s',
-  async (model) => {
-    const lemmas = [...read('Proof.tla').matchAll(/=>\s+(\w+)'$/gm)].map(([, name]) => `C!${name}`);
-    expect(lemmas).toHaveLength(24);
-    const withProof = edited('INSTANCE Core', 'INSTANCE Proof', read('Shadow.tla'));
-    const shadow = edited(/^====/m, `Lemmas == ${lemmas.join(' /\\ ')}\n====`, withProof);
-    const job = linked(await modelJob('spec', model));
-    const modules = { ...job.modules, 'Shadow.tla': shadow };
-    expect(await verdictOn({ ...job, modules, config: `${job.config}    Lemmas\n` })).toBe('holds');
-  },
-);
+it.each(
+  shard(
+    ['MCFigure8', 'MCTwoRightChanges', 'MCSnapshotOverConflict', 'MCJoint'],
+    ['MCSnapshotOverConflict'],
+  ),
+)('the proved invariant holds in the states of %s', async (model) => {
+  const lemmas = [...read('Proof.tla').matchAll(/=>\s+(\w+)'$/gm)].map(([, name]) => `C!${name}`);
+  expect(lemmas).toHaveLength(24);
+  const withProof = edited('INSTANCE Core', 'INSTANCE Proof', read('Shadow.tla'));
+  const shadow = edited(/^====/m, `Lemmas == ${lemmas.join(' /\\ ')}\n====`, withProof);
+  const job = linked(await modelJob('spec', model));
+  const modules = { ...job.modules, 'Shadow.tla': shadow };
+  expect(await verdictOn({ ...job, modules, config: `${job.config}    Lemmas\n` })).toBe('holds');
+});
 
 it.each(
   shard([

@@ -76,7 +76,7 @@ const cases: readonly (readonly [string, RegExp, Edit])[] = [
   ['a leader of RaftSteady.tla resigns', PASSES, added('Steady', `${RESIGNS} /\\ KeepNotes(i)`)],
 ];
 
-it.each(shard(cases))('%s', async (_, expected, [family, right, wrong]) => {
+it.each(shard(cases, []))('%s', async (_, expected, [family, right, wrong]) => {
   const file = `Raft${family}.tla`;
   const modules = { [file]: edited(right, wrong, read(file)) };
   let failure = '';

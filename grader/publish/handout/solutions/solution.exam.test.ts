@@ -67,7 +67,7 @@ it.each(shard(stages.filter(({ ids }) => ids !== raftIds)))(
   },
 );
 
-it.each(shard(goServiceStages, []))(
+it.each(shard(goServiceStages))(
   'the service of $lab in Go has full points up to its lab, and not in the next one',
   async ({ folder, solved, next }) => {
     const labs = ['--lab', ...solved, ...(next === '' ? [] : [next])];

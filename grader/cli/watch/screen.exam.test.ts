@@ -12,6 +12,7 @@ import { hintsFor } from '../../student/round/hints.ts';
 import { type LabChoice, type LabResults, noResults } from '../../student/round/results.ts';
 import { LabRound } from '../../student/round/round.ts';
 import type { Workers } from '../../student/round/runner.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
 import { inFiles } from '../lab/in-files.ts';
 import { closingLines, openingLines } from '../lab/plain-output.ts';
@@ -154,7 +155,7 @@ describe('in 80 columns and 24 rows', () => {
     return await firstReport({ labs, folder, isWhole: true, past: [], earlier: [] }, workers);
   }
 
-  it.each(MISTAKE_NAMES)(
+  it.each(shard(MISTAKE_NAMES))(
     'the mistake %s shows its verdict, and no line breaks twice',
     async (name) => {
       const results = await resultsOf(name);

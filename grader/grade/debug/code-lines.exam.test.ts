@@ -14,6 +14,7 @@ import {
 import { type FailureDetails, failureText } from '../../run/report/failure-text.ts';
 import { failuresOf } from '../../run/report/failures.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { describeSlow } from '../../testing/exam.test-helper.ts';
 import { describeFailure, playScenario } from '../local/in-process.ts';
 import { loadSubmission } from '../local/load-submission.ts';
 import { JUDGED_STEPS } from './judged-step.ts';
@@ -93,7 +94,9 @@ describe('the lines of a report', () => {
       'Look at replication.ts:12 (sendTo), where #1109 made its AppendEntriesRequest.',
     );
   });
+});
 
+describeSlow('the lines of all reports', () => {
   /** The scenario that `lab` reports. A Raft that does not load needs none. */
   const SCENARIOS: Partial<Record<MistakeName, string>> = {
     push: '2B.1',

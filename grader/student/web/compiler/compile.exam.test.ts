@@ -12,6 +12,7 @@ import { MISTAKE_NAMES, MISTAKES, studentRaft } from '../../../mutants/student.t
 import { failureText } from '../../../run/report/failure-text.ts';
 import { failuresOf } from '../../../run/report/failures.ts';
 import { SubmissionError } from '../../../run/submission-error.ts';
+import { shard } from '../../../testing/exam.test-helper.ts';
 import type { SourceFiles } from '../lab-site.ts';
 import { filesIn, SITE } from '../site.test-helper.ts';
 import { compile } from './compile.ts';
@@ -164,7 +165,7 @@ describe('the first report is the same as with esbuild, for', () => {
     });
   }
 
-  it.each(MISTAKE_NAMES)('the mistake "%s"', async (name) => {
+  it.each(shard(MISTAKE_NAMES))('the mistake "%s"', async (name) => {
     const [inBrowser, inNode] = await firstReports(await studentRaft(name), MISTAKES[name].lab);
     expect(inBrowser).toEqual(inNode);
     expect(inNode).not.toBeNull();

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
 import { describe, expect, it, vi } from 'vitest';
+import { shard } from '../../../testing/exam.test-helper.ts';
 import { watched } from './goals.ts';
 import { canBeLinked, linked } from './linked.ts';
 import { modelJob, modelNames, readWeakenings, weaken, weakeningJob } from './models.ts';
@@ -76,7 +77,7 @@ if (hasJava && jar !== '') {
       else expect(missed(run.output)).toEqual(['NoNewServerLeads']);
     });
 
-    it.each(['MCRules', 'MCSnapshotOverConflict'])(
+    it.each(shard(['MCRules', 'MCSnapshotOverConflict']))(
       'passes the link to the proof in %s',
       async (name) => {
         const out = await mkdtemp(join(tmpdir(), 'raft-lab-kit-'));
@@ -91,7 +92,7 @@ if (hasJava && jar !== '') {
       },
     );
 
-    for (const weakening of weakenings.filter(({ steps }) => steps <= STEPS_MAX)) {
+    for (const weakening of shard(weakenings.filter(({ steps }) => steps <= STEPS_MAX))) {
       it(`finds ${weakening.name}`, async () => {
         const out = await mkdtemp(join(tmpdir(), 'raft-lab-kit-'));
         const job = await weakeningJob('spec', weakening);

@@ -8,6 +8,7 @@ import { raft } from '../../../reference/raft.ts';
 import type { Raft } from '../../../skeleton/contract/index.ts';
 import { play } from '../../run/play.ts';
 import { subjectOf } from '../../run/scenarios.test-helper.ts';
+import { shard } from '../../testing/exam.test-helper.ts';
 import { runTlc } from '../tla/tlc/run.ts';
 import { eager, obedientLearner, recordedTour } from './extensions.test-helper.ts';
 import type { RecordedRun } from './run-reader.ts';
@@ -51,10 +52,13 @@ if (hasJava && jar !== '') {
       return { end, events };
     }
 
-    it.each(['2A.13', '2B.37', '2D.14', '2E.13'])('allows the reference in %s', async (id) => {
-      const { end } = await ending(recorded(id, raft));
-      expect(end).toEqual({ kind: 'holds' });
-    });
+    it.each(shard(['2A.13', '2B.37', '2D.14', '2E.13']))(
+      'allows the reference in %s',
+      async (id) => {
+        const { end } = await ending(recorded(id, raft));
+        expect(end).toEqual({ kind: 'holds' });
+      },
+    );
 
     it('allows the extensions, until a learner obeys TimeoutNow at the end', async () => {
       const run = recordedTour(subjectOf({ ...eager, ...obedientLearner }));

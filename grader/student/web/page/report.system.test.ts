@@ -3,7 +3,6 @@ import { writeRaft } from '../../../cli/bench/watch.ts';
 import { habits } from '../../../mutants/habits.ts';
 import { mutantWith } from '../../../mutants/rafts.test-helper.ts';
 import { brokenRulesInLightAndDark, withBrowser } from '../../../testing/browser.test-helper.ts';
-import { shard } from '../../../testing/exam.test-helper.ts';
 import { loadRaft, withoutTypes } from '../lab-page.test-helper.ts';
 import { filesIn } from '../site.test-helper.ts';
 import { useBrowser, visit } from '../whole-lab-setup.test-helper.ts';
@@ -11,12 +10,10 @@ import { useBrowser, visit } from '../whole-lab-setup.test-helper.ts';
 withBrowser('a report on the lab page', () => {
   useBrowser();
 
-  it.each(
-    shard([
-      ['✗ Unsafe:', mutantWith('three-of-six-elect')],
-      ['! Habit:', habits.find(({ id }) => id === 'old-term-in-reply') ?? expect.fail()],
-    ] as const),
-  )('begins with "%s", and fits a laptop and a phone', async (mark, raft) => {
+  it.each([
+    ['✗ Unsafe:', mutantWith('three-of-six-elect')],
+    ['! Habit:', habits.find(({ id }) => id === 'old-term-in-reply') ?? expect.fail()],
+  ])('begins with "%s", and fits a laptop and a phone', async (mark, raft) => {
     const files = Object.entries(await filesIn(writeRaft(raft)))
       .filter(([path]) => path.endsWith('.ts'))
       .map(([path, text]) => [path, text.replaceAll('../skeleton/contract', './contract')]);
