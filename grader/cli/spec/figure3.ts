@@ -6,11 +6,15 @@ import { type Checked, folderFlag, type SpecOptions } from './check-models.ts';
 
 const isGuided = ({ config }: Job): boolean => config.includes('Guide <-');
 
-/** The jobs that check Figure 3. Plain Raft comes first, and its guided searches, which are quick, before the others. */
+/**
+ * The jobs that check Figure 3. Some walks come first, because a wrong Raft can give a search endlessly many states.
+ * MCElected and the guided searches follow, which are quick, then the rest of plain Raft, and then the extensions.
+ */
 export function figure3Jobs(jobs: readonly DefaultJob[]): readonly DefaultJob[] {
   const rank = ({ job, walks }: DefaultJob): number => {
     if (familyOf(job.name) !== '') return 3;
-    if (walks !== null) return 2;
+    if (walks !== null) return walks.seed === 1 ? -1 : 2;
+    if (job.name === 'MCElected') return -1;
     return isGuided(job) ? 0 : 1;
   };
   return jobs

@@ -18,14 +18,11 @@ function copyWith(file: string, text: string): string {
   return folder;
 }
 
-/** @param likely - Models to search first. The order does not change the verdict. */
-async function verdictOn(text: string, likely: readonly string[] = []): Promise<string> {
+async function verdictOn(text: string): Promise<string> {
   const folder = copyWith('Raft.tla', text);
   const options = { folder, states: 1_000_000, seed: 1, behaviours: 1, depth: 1 };
-  const all = figure3Jobs(await raftJobs(folder));
-  const first = likely.flatMap((name) => all.filter(({ job }) => job.name === name));
   const lines = await figure3Verdict(
-    [...new Set([...first, ...all])],
+    figure3Jobs(await raftJobs(folder)),
     ({ job, walks }) =>
       checkFigure3(
         { name: job.name, folder, job, weakening: null, violates: null },
@@ -63,15 +60,7 @@ const unsafe = weakenings.filter(
 );
 
 it.each(shard(unsafe))('$name is unsafe', { timeout: LONG_MS }, async (weakening) => {
-  const twins = weakenings.filter(
-    ({ breaks }) => JSON.stringify(breaks) === JSON.stringify(weakening.breaks),
-  );
-  const likely = twins.map(({ guide, model }) =>
-    model === 'MCElection' ? 'MCElected' : `MC${guide}`,
-  );
-  expect(await verdictOn(weakened(weakening), [...likely, 'MCShorterLog', 'MCWide'])).toContain(
-    'this Raft is unsafe',
-  );
+  expect(await verdictOn(weakened(weakening))).toContain('this Raft is unsafe');
 });
 
 const OWN_TERM = '/\\ OfOwnTerm(s, n)}';
