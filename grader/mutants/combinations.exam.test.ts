@@ -13,7 +13,7 @@ import { labOf, labsOf, labsWithHabit } from './labs.ts';
 import { type Habit, type Mutant, type Variant, withoutAssertions } from './mutant.ts';
 import { mutants } from './mutants.ts';
 import { allEditsOf, folderOf } from './mutation-test.ts';
-import { isUnsafe } from './pairs.test-helper.ts';
+import { cappingRule, isUnsafe } from './pairs.test-helper.ts';
 import { variants } from './variants.ts';
 
 /** A mutant that more scenarios cap is not combined. */
@@ -33,6 +33,11 @@ const SAFE: readonly (readonly [string[], string[], string])[] = [
     ['votes-outlive-a-lost-election', 'votes-of-a-lost-election-count'],
     ['pre-vote-as-a-candidate'],
     'The pre-vote clears votesGranted before each election.',
+  ],
+  [
+    ['old-vote-answers'],
+    STICKY,
+    'A voter that gets an entry knows a leader, until it restarts in lab 2C.',
   ],
   [['large-entries-are-left-out'], ['one-entry-a-message'], 'No message has several entries.'],
   [
@@ -138,4 +143,11 @@ it.each(shard(unsafe, []))('$id stays capped', { timeout: LONG_MS }, async (muta
     if (both !== null && (await cappers(both, 1, alone)).length === 0) lifting.push(other.id);
   }
   expect(lifting).toEqual([]);
+});
+
+it.each(shard(STICKY))('old-vote-answers with %s is capped once servers restart', async (id) => {
+  const mutant = mutants.find((one) => one.id === 'old-vote-answers') ?? expect.fail();
+  const both =
+    combine(mutant, variants.find((one) => one.id === id) ?? expect.fail()) ?? expect.fail();
+  expect(await cappingRule({ ...both, lab: '2C' }, ['2C.26'])).toBe('up-to-date-votes');
 });
