@@ -85,14 +85,3 @@ describeSlow('lab in Go', () => {
     await expectOneSearch(goCopy([ANY_LOG]), '2B');
   });
 });
-
-inShard('a loop that appends ends at its line, before it fills the memory', async () => {
-  const loop = inElection(
-    'var all []contract.LogEntry; for { all = append(all, contract.LogEntry{}) }',
-  );
-  const folder = goCopy([loop]);
-  const lines = readFileSync(join(folder, 'election.go'), 'utf8').split('\n');
-  const { text } = await raftLab('grade', folder, '--scenario=2A.6', '--seeds=1');
-  expect(text).toContain(`election.go:${lines.findIndex((line) => line.includes('var all')) + 1}`);
-  expect(text).toContain('Verdict: endless loop');
-});

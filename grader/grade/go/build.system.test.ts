@@ -174,6 +174,7 @@ describe('the counter', async () => {
     blockFirst: 'for {{}}',
     helpers: 'for { s.lastIndex(); contract.Serve(restart) }',
     formats: 'for n := 0; ; n++ { _ = fmt.Sprint(n); if n > 300_000 { return } }',
+    appends: 'var all []contract.LogEntry; for { all = append(all, contract.LogEntry{}) }',
     effects: 'for { s.persist() }',
   };
   const cases = {
