@@ -55,8 +55,7 @@ const CASES: readonly Case[] = [
     title: 'drops a request below its commit index if nothing is hidden',
     tags: 'unhidden',
     options: { scenarios: ['2B.1', '2B.17'] },
-    // The run goes on after the harmless rule. It stalls, because the scripted leader does not send the rest again.
-    failures: { '2B.17': expect.stringContaining('applies all 4 entries') },
+    failures: { '2B.17': 'handles-whole-request' },
     harmless: ['handles-whole-request'],
   },
 ];
