@@ -32,19 +32,19 @@ const PAIRS: Readonly<Record<string, PairRow>> = {
       'heartbeats-are-too-rare',
       'one-heartbeat-only',
       'broadcast-stops-early',
-    ],
-    escapes: [
-      'needs-a-strictly-better-log',
       'asks-one-server-after-the-other',
-      'voter-raises-the-term',
       'leader-stands-again',
       'answers-every-answer',
     ],
+    escapes: ['needs-a-strictly-better-log', 'voter-raises-the-term'],
   },
   'term-and-index-in-one-number': {
     scenarios: ['2B.28'],
-    capped: ['candidate-names-its-commit-index', 'applies-one-commit-late'],
-    escapes: ['refuses-below-its-commit-index'],
+    capped: [
+      'candidate-names-its-commit-index',
+      'applies-one-commit-late',
+      'refuses-below-its-commit-index',
+    ],
   },
   'entry-terms-in-sixteen-bits': {
     scenarios: ['2B.69'],
