@@ -8,6 +8,7 @@ import { graded, namesChange, REFERENCE } from './graded.test-helper.ts';
 import { goHosts, goServices, inGo, withGlobals } from './services.test-helper.ts';
 
 const twins = wrongServices.filter(({ id }) => id in goServices);
+const sample = twins.filter(({ id }) => id === 'empty-value-is-no-value');
 
 /** Their reports name no line of a changed function, in either language. */
 const WITHOUT_LINE: readonly string[] = [
@@ -16,7 +17,7 @@ const WITHOUT_LINE: readonly string[] = [
   'remembers-every-term',
 ];
 
-it.each(shard(twins, []))('$id has the points of its twin', async (twin) => {
+it.each(shard(twins, sample))('$id has the points of its twin', async (twin) => {
   const { id, lab, edits } = twin;
   const go = await graded(goCopy(goHosts[lab], GO_SOLUTION), goServices[id] ?? [], `--lab=${lab}`);
   const typescript = await graded(goCopy(hostOf(twin), REFERENCE), edits, `--lab=${lab}`);
