@@ -16,9 +16,17 @@ interface Elections {
 export const needsElections: number =
   needs.restart | needs.vote | needs.role | needs.log | needs.install;
 
-/** False for a step that crashes before another server or a client can learn of it. */
-export function isVisible({ crashed, effects }: StepEvent): boolean {
-  return !crashed || effects.some(({ type }) => ['send', 'accepted', 'apply'].includes(type));
+/**
+ * False for a step that crashes before another server or a client can learn of it. Applying an entry of an earlier
+ * step reveals nothing about this one.
+ */
+export function isVisible({ crashed, effects, changedFrom }: StepEvent): boolean {
+  if (!crashed) return true;
+  return effects.some((effect) =>
+    effect.type === 'apply'
+      ? changedFrom !== null && effect.index >= changedFrom
+      : effect.type === 'send' || effect.type === 'accepted',
+  );
 }
 
 export function watchElections(members: Members): Elections {
