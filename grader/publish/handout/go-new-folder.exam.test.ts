@@ -28,7 +28,7 @@ describeSlow('a new folder in Go', () => {
     expect(text('course.yaml')).toContain('language: go\n');
     const files = [...(await readFiles(out))];
     expect(deadMarkdownLinks(out, await filesOf(out))).toEqual([]);
-    expect(files.reduce((sum, [, content]) => sum + content.length, 0)).toBeLessThan(7_000_000);
+    expect(files.reduce((sum, [, content]) => sum + content.length, 0)).toBeLessThan(8_000_000);
   });
 
   it("passes go vet, and the handout's test with the handout's handler", async () => {

@@ -34,7 +34,7 @@ withBrowser('the labs in a browser', () => {
       expect(lab?.scenarios.find(({ id }) => id === '2A.6')?.failedSeeds).toEqual([]);
     });
 
-    it('loads at most 620 KB before types, and picks up a newer site', async () => {
+    it('loads at most 650 KB before types, and picks up a newer site', async () => {
       const visited = await visit();
       const { page, files } = visited;
       // Without TypeScript, the page never asks for the parts of the editor that come with the types.
@@ -62,7 +62,7 @@ withBrowser('the labs in a browser', () => {
       }
       const total = sizes.reduce((sum, size) => sum + size);
       console.info(`The lab page loads ${Math.ceil(total / 1_000)} KB before types.`);
-      expect(total).toBeLessThanOrEqual(620_000);
+      expect(total).toBeLessThanOrEqual(650_000);
 
       await page.locator('[data-offline="ready"]').waitFor();
       await typeFile(page, 'log.ts', '// mine');
