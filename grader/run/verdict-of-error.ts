@@ -38,7 +38,11 @@ export function verdictOfError(
   throw error;
 }
 
-function verdictOfThrow({ handler, server }: HandlerThrew, explained: Explanation): RunEnded {
+/** From about this index on, one loop over all indexes can use up the turns of a call. */
+const LARGE_INDEX = 1_000_000;
+
+function verdictOfThrow(threw: HandlerThrew, explained: Explanation): RunEnded {
+  const { handler, server, snapshotIndex } = threw;
   const { name, message, where } = explained;
   const place = where === null ? '' : ` (${where})`;
   const who = `${handler} on ${nameOf(server)}`;
@@ -46,8 +50,13 @@ function verdictOfThrow({ handler, server }: HandlerThrew, explained: Explanatio
   switch (explained.kind) {
     case 'not-written':
       return new RunEnded('not written yet', message.replace(/^not written yet: /, ''), blame);
-    case 'endless-loop':
-      return new RunEnded('endless loop', `${who} never returns${place}`, blame);
+    case 'endless-loop': {
+      const text =
+        snapshotIndex < LARGE_INDEX
+          ? `${who} never returns${place}`
+          : `${who} takes too long${place}. Its snapshot ends at index ${snapshotIndex}, so each loop over indexes must stop at the snapshot`;
+      return new RunEnded('endless loop', text, blame);
+    }
     case 'mutation': {
       const text = `${who} changes read-only data${place}: ${message}`;
       return new RunEnded('crashed', text, blame);

@@ -8,9 +8,12 @@ export { handlerOf, handlerOfMessage } from '../trace/handler.ts';
 export class HandlerThrew extends Error {
   readonly server: ServerId;
   readonly handler: string;
+  /** The last index in the server's snapshot. */
+  readonly snapshotIndex: number;
 
-  constructor(server: ServerId, handler: string, thrown: unknown) {
+  constructor(server: ServerId, handler: string, thrown: unknown, snapshotIndex = 0) {
     super(`${handler} on ${nameOf(server)} threw`, { cause: thrown });
+    this.snapshotIndex = snapshotIndex;
     this.server = server;
     this.handler = handler;
   }

@@ -38,6 +38,7 @@ export const lab: Lab = {
     '2A.4 and 2A.30 to 2A.33: elections are quick and cheap, even on a bad network.',
     '2A.34, 2A.40 and 2A.41: the grader looks for the bugs that are left.',
   ],
+  stepsToRead: [6, 7, 8],
   basis: ['2A.1'],
   properties: safetyProperties,
   scenarios: [

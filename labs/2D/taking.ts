@@ -2,7 +2,7 @@
  * The service hands snapshots to its server. The server must discard the right log entries, and ignore some snapshots.
  */
 import { snapshotIndex } from '../../grader/index.ts';
-import { aLeader, without } from '../clusters.ts';
+import { aLeader, QUIET, without } from '../clusters.ts';
 import { EVERY_SINGLE, EVERY_TENTH } from '../journal.ts';
 import { heartbeatsAreRegular } from '../rules.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
@@ -37,11 +37,13 @@ const defaults: ScenarioDefaults = {
 export const taking = scenarios(defaults, {
   '2D.18': {
     name: 'not-applied-is-not-taken',
-    title: 'A server ignores a snapshot of entries that it has not applied',
+    title: 'A snapshot covers only applied entries, and the others keep their indexes',
     story: `The follower has six entries and has applied three. Its takeSnapshot is called with index 5, and with index
       9, which is beyond the end of its log. Entries 4 and 5 may still be replaced, so it must keep them. Then
-      takeSnapshot is called with index 3.`,
-    play: amongPuppets((world, server, leader) => {
+      takeSnapshot is called with index 3, and later with 5 and with 2. The remaining entries must keep their indexes:
+      when they arrive again, when a new leader replaces one, and when the server starts an election with an empty log.`,
+    setup: oneWithService(5),
+    play: amongPuppets((world, server, leader, next) => {
       leader.lead({ term: world.random.int(1, 12), entries: 6 });
       applies(server, leader, { prevLogIndex: 0, count: 6, leaderCommit: 3 });
       world.takeSnapshot(server.id, 5, 'too early');
@@ -51,8 +53,15 @@ export const taking = scenarios(defaults, {
         const seen = `${server.id} took a snapshot without servers, but the cluster has [${world.servers.join(', ')}]`;
         world.breach(snapshotNamesServers, seen);
       }
-      leader.appendEntries({ leaderCommit: 6 });
-      mustHaveJournalOf(server, leader);
+      applies(server, leader, { leaderCommit: 5 });
+      for (const index of [5, 2]) world.takeSnapshot(server.id, index);
+      leader.addEntries(1);
+      leader.appendEntries({ prevLogIndex: 5, count: 2, leaderCommit: 5 });
+      next.lead({ term: server.newTerm(), log: leader.log.slice(0, 6), entries: 1 });
+      next.appendEntries({ prevLogIndex: 5, count: 2, leaderCommit: 7 });
+      mustHaveJournalOf(server, next);
+      world.takeSnapshot(server.id, 7);
+      world.run(QUIET);
     }),
   },
   '2D.19': {

@@ -22,6 +22,7 @@ import {
   stubGradesOf,
   warningLines,
 } from '../../student/round/results.ts';
+import { readingLines } from '../../student/round/steps-to-read.ts';
 
 /** A text with its colour. */
 export type Span = readonly [style: Parameters<Painter>[0] | null, text: string];
@@ -116,6 +117,7 @@ function warningsOf(results: LabResults): readonly Span[] {
   return styled('yellow', [
     ...warningLines(results),
     ...(results.kept === null ? [] : [results.kept]),
+    ...readingLines(results),
   ]);
 }
 

@@ -3,7 +3,7 @@ import { lab } from '../../../labs/2A/lab.ts';
 import { gradeScenario } from '../../run/points.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
 import { awaitedScenario, summaryText } from './first-steps.ts';
-import { type LabResults, noResults } from './results.ts';
+import { brokenLabLines, type LabResults, noResults } from './results.ts';
 
 /** The results of lab 2A if these scenarios pass, and all others call a stub. */
 function resultsWith(...passed: readonly string[]): LabResults {
@@ -28,4 +28,12 @@ it('nothing is promised before the first success, or after the basic scenario', 
   const results = resultsWith('2A.1', '2A.6');
   expect(awaitedScenario(lab, results)).toBeUndefined();
   expect(summaryText(lab, results)).toMatch(/^2 of 41 scenarios passed\. This is worth/);
+});
+
+it('a scenario that has not been played yet does not count as passed', () => {
+  const results = resultsWith('2A.1');
+  const grades = new Map([...results.grades].slice(0, 2));
+  expect(brokenLabLines({ ...results, earlier: [lab], grades })).toEqual([
+    '2A: 1 of 41 passed; 2A.2 fails.',
+  ]);
 });

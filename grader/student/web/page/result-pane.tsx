@@ -14,6 +14,7 @@ import {
   progressText,
   warningLines,
 } from '../../round/results.ts';
+import { readingLines } from '../../round/steps-to-read.ts';
 import { ExampleResult, exampleStatus } from './example-result.tsx';
 import { LinkedText } from './linked-text.tsx';
 import { PickedReport, ScenarioReport } from './report.tsx';
@@ -86,7 +87,7 @@ interface ResultsProps extends BenchProps {
 }
 
 function NextToDo({ bench, results }: ResultsProps) {
-  const { problem, next } = results;
+  const { problem } = results;
   if (problem !== null) {
     return (
       <>
@@ -100,7 +101,7 @@ function NextToDo({ bench, results }: ResultsProps) {
   const picked = results.grades.get(bench.picked.value ?? '');
   if (picked !== undefined && picked.verdict !== 'passed')
     return <PickedReport bench={bench} grade={picked} />;
-  const notes = [...brokenLabLines(results), ...warningLines(results)];
+  const notes = [...brokenLabLines(results), ...warningLines(results), ...readingLines(results)];
   const moreSeeds = moreSeedsText(results);
   return (
     <>
@@ -110,11 +111,7 @@ function NextToDo({ bench, results }: ResultsProps) {
           {picked.title}
         </p>
       )}
-      {next === null ? (
-        <NoFailure bench={bench} results={results} />
-      ) : (
-        <NextFailure bench={bench} results={results} />
-      )}
+      <Outcome bench={bench} results={results} />
       {moreSeeds !== null && <p class="quiet">{moreSeeds}</p>}
       {notes.map((note) => (
         <p key={note} class="quiet">
@@ -125,32 +122,36 @@ function NextToDo({ bench, results }: ResultsProps) {
   );
 }
 
-/** The page stays at a step that has just passed, so that the student sees it pass. */
-function NextFailure({ bench, results }: ResultsProps) {
+/** The page stays at a step that has just passed, and leads to the following one, even if that passes too. */
+function Outcome({ bench, results }: ResultsProps) {
   const { next } = results;
-  if (next === null) return null;
-  const shown = bench.steps.value.find(({ step }) => step?.number === bench.step.value);
-  const number = next.step?.number ?? 0;
-  if (shown !== undefined && isPassed(shown, results) && number > bench.step.value) {
+  const [lab, number] = [bench.lab.value, bench.step.value];
+  const shown = bench.steps.value.find(({ step }) => step?.number === number);
+  const reached = next?.step?.number ?? (isPassed(lab, results) ? bench.steps.value.length : 0);
+  if (shown !== undefined && isPassed(shown, results) && reached > number) {
     const goOn = (): void => {
-      bench.showStep(number);
+      bench.showStep(number + 1);
       bench.pane.value = 'guide';
-      // This button disappears, and would take the focus with it.
+      // This button can disappear, and would take the focus with it.
       requestAnimationFrame(() => document.getElementById('guide')?.focus());
     };
     const goal = shown.step?.text.replace(/(?<=[.]) .*/, '') ?? '';
-    const promised = promisedText(bench.lab.value, shown, results);
+    const promised = promisedText(lab, shown, results);
     return (
-      <GoodNews
-        title={`Step ${bench.step.value} passes`}
-        text={promised === null ? goal : `${goal} You get ${promised}.`}
-      >
-        <button type="button" class="primary" onClick={goOn}>
-          Go on to step {number}: {bench.handout.value?.steps[number - 1]?.title}
-        </button>
-      </GoodNews>
+      <>
+        <GoodNews
+          title={`Step ${number} passes`}
+          text={promised === null ? goal : `${goal} You get ${promised}.`}
+        >
+          <button type="button" class="primary" onClick={goOn}>
+            Go on to step {number + 1}: {bench.handout.value?.steps[number]?.title}
+          </button>
+        </GoodNews>
+        {next === null && <NoFailure bench={bench} results={results} />}
+      </>
     );
   }
+  if (next === null) return <NoFailure bench={bench} results={results} />;
   return (
     <>
       {next.whyFirst !== undefined && <p role="note">{next.whyFirst}</p>}

@@ -1,0 +1,94 @@
+/** A student's way through the handouts: the step-by-step solution, with and without mistakes. */
+import { expect, it } from 'vitest';
+import { labs } from '../../../labs/index.ts';
+import { bundle, type Edit } from '../../grade/sandbox/bundle.ts';
+import { load } from '../../grade/sandbox/load.ts';
+import { stepMistakes } from '../../mutants/step-mistakes.test-helper.ts';
+import { STEPS_WITH_CODE, solutionAfter } from '../../mutants/steps.test-helper.ts';
+import { play } from '../../run/play.ts';
+import { pathOf } from '../../student/round/path.ts';
+import { isPassed, labsBefore } from '../../student/round/results.ts';
+import { describeSlow, shard } from '../../testing/exam.test-helper.ts';
+import { closingLines } from './plain-output.ts';
+import { outputOf, roundOf, specification } from './play-labs.test-helper.ts';
+
+function parseStep(step: string) {
+  const [id, number] = step.split('-');
+  return { lab: labs.find((lab) => lab.id === id) ?? expect.fail(step), number: Number(number) };
+}
+
+async function subjectAfter(step: string, ...edits: Edit[]) {
+  return load(await bundle(await solutionAfter(step, edits)));
+}
+
+async function runAfter(step: string, ...edits: Edit[]) {
+  const submission = {
+    folder: 'skeleton',
+    subject: await subjectAfter(step, ...edits),
+    specification,
+  };
+  return { labs: [parseStep(step).lab], earlier: [], submission, isWhole: true, past: [] };
+}
+
+/** The change of this step saves messages, but the solution is within the limits without it. */
+const OPTIONAL = '2B-9';
+
+it.each(
+  shard(
+    STEPS_WITH_CODE,
+    STEPS_WITH_CODE.filter((step) => step.startsWith('2A')),
+  ),
+)(
+  'after step %s, lab leads to the next step with work, and names those in between',
+  async (step) => {
+    const { lab, number } = parseStep(step);
+    const path = pathOf(lab, true);
+    const work = STEPS_WITH_CODE.filter((one) => one !== OPTIONAL)
+      .map(parseStep)
+      .find((one) => one.lab === lab && one.number > number)?.number;
+    const passing = path.slice(0, work && work - 1);
+    const earlier = labsBefore([lab]);
+    const round = roundOf({ ...(await runAfter(step)), earlier });
+    await round.play();
+    const { results } = round;
+    const text = closingLines(results, { size: null, paint: (_, line) => line }).join('\n');
+
+    expect([...earlier, ...passing].map((part) => isPassed(part, results))).not.toContain(false);
+    expect(text).toContain(work ? `Next step, ${work} of` : `Lab ${lab.id} is done: 100 of 100`);
+    if (passing.length === number) return;
+    const [, first, last = first] = /Read steps? (\d+)(?: to (\d+))?/.exec(text) ?? [];
+    expect(Number(first)).toBeLessThanOrEqual(number + 1);
+    expect(Number(last)).toBe(passing.length);
+  },
+);
+
+it.each(
+  shard(
+    stepMistakes,
+    stepMistakes.filter(({ step }) => step.startsWith('2A')),
+  ),
+)('step $step fails with its mistake $name', async ({ step, edit }) => {
+  const { lab, number } = parseStep(step);
+  const run = { subject: await subjectAfter(step, edit), properties: lab.properties };
+  const killer = pathOf(lab, true)[number - 1]?.scenarios.find((scenario) =>
+    Array.from({ length: scenario.seeds }).some(
+      (_, at) => play({ ...run, scenario, seed: at + 1 }).verdict !== 'passed',
+    ),
+  );
+  expect(killer).toBeDefined();
+});
+
+describeSlow('what the handouts promise', () => {
+  it.each(['2B-7', '2B'])('the experiment of 2B step 7 shows Figure 8, after %s', async (step) => {
+    const find = ' && termAt(state, n) === state.currentTerm';
+    const text = await outputOf(await runAfter(step, { file: 'commit.ts', find, replace: '' }));
+    expect(text.match(/^2B\.\d+ \S+:/gm)).toEqual(['2B.37 figure-8:']);
+    expect(text).toContain('Next step, 7 of 10');
+  });
+
+  it('a loop down to index 1 is told about the large index', async () => {
+    const edit = { file: 'replication.ts', find: 'i > base(s)', replace: 'i > 0' };
+    const text = await outputOf(await runAfter('2D', edit));
+    expect(text.replace(/\s+/g, ' ')).toMatch(/takes too long .* snapshot ends at index \d{8}/);
+  });
+});
