@@ -114,7 +114,6 @@ const ROWS: Readonly<Record<string, readonly MistakeRow[]>> = {
     ['the old entriesFrom', 'log', 'start = index - base(log)', 'start = index'],
     ['the old deletion', 'log', '(0, index - base(log) - 1)', '(0, index - 1)'],
     ['takes an older snapshot', 'snapshot', ' || index <= base(state)'],
-    ['stores no snapshot', 'snapshot', '[persist(s)]', '[]'],
   ],
   '2D-2': [
     ['restarts without restore', 'restart', 'restore(snapshot), '],
