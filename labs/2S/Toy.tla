@@ -1,9 +1,12 @@
----------------------------- MODULE Toy ----------------------------
-\* A ticket shop with a bug. Check it: npx raft-lab spec labs/2S/Toy.tla
+--------------- MODULE Toy ---------------
+\* A ticket shop with a bug. Check it:
+\* npx raft-lab spec labs/2S/Toy.tla
 EXTENDS Naturals, Sequences
 
-CONSTANTS Buyer, Seats   \* The set of all buyers, and the number of seats.
-VARIABLES page, sold     \* The page that each buyer sees, and the buyers who got a ticket.
+CONSTANTS Buyer, \* The set of all buyers.
+          Seats  \* The number of seats.
+VARIABLES page,  \* The page that each buyer sees.
+          sold   \* The buyers who got a ticket.
 
 Init ==
     /\ page = [b \in Buyer |-> "home"]
@@ -25,4 +28,4 @@ Pay(b) ==
 Next == \E b \in Buyer : Choose(b) \/ Pay(b)
 
 NeverOversold == Len(sold) <= Seats
-====================================================================
+==========================================

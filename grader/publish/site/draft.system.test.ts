@@ -68,8 +68,8 @@ describe('a served draft of the site', () => {
             .first()
             .waitFor();
           expect(await note.getByRole('progressbar').count()).toBe(0);
-          // Nothing has made this run yet, so the browser first gets a page that waits for it.
-          const first = await page.goto(`${addressOf(server)}runs/without/ForgetsItsVote.html`);
+          // Nothing has made this run yet, so the browser first gets a page that waits for it, also with a fragment.
+          const first = await page.goto(`${addressOf(server)}runs/without/ForgetsItsVote.html#top`);
           expect(first?.status()).toBe(202);
           await page
             .getByRole('heading', { name: /forgets its vote/ })

@@ -15,10 +15,12 @@ import type { FileMap } from '../handout/files.ts';
 import { kitText } from '../handout/kit-files.ts';
 import { relinked } from '../handout/links.ts';
 import { guidesFor } from './guides.ts';
+import { guideHtml } from './html/guide-html.ts';
 
 const STEP = /^Step \d+: /;
 
 const markdown = new MarkdownIt({ html: true });
+const render = (text: string): string => guideHtml(markdown.render(text), '');
 
 /** Returns the handouts and their other sections by the ids of their labs, and their pictures by their paths in the site. */
 export async function webHandouts(): Promise<{
@@ -56,7 +58,7 @@ function partsOf(text: string): Pick<WebHandout, 'steps'> & HandoutRest {
   const stepsIn = (section: string): readonly string[] =>
     section.split(/^### /m).filter((part) => STEP.test(part));
   return {
-    introduction: markdown.render(introduction),
+    introduction: render(introduction),
     steps: sections.flatMap(stepsIn).map(sectionOf),
     sections: sections.filter((section) => stepsIn(section).length === 0).map(sectionOf),
   };
@@ -65,5 +67,5 @@ function partsOf(text: string): Pick<WebHandout, 'steps'> & HandoutRest {
 /** @param text - It begins with the text of its heading. */
 function sectionOf(text: string): HandoutSection {
   const [heading = '', ...lines] = text.split('\n');
-  return { title: heading.replace(STEP, ''), html: markdown.render(lines.join('\n')) };
+  return { title: heading.replace(STEP, ''), html: render(lines.join('\n')) };
 }

@@ -266,10 +266,11 @@ withBrowser('the editor and the reports of the lab page', () => {
 
     it('has a version from the first pass of a step, and restores a file after a slip and a reload', async () => {
       await typeFile(page, 'raft.ts', 's');
+      await typeFile(page, 'log.ts', `${SITE.skeleton['log.ts']}// A later edit.`);
       await page.reload();
       await button('My work').click();
       await button(/^After passing step 1 of lab 2A/).waitFor();
-      await button(/^Before a large deletion in raft/)
+      await button(/^Before a large deletion in raft.* Changes log.ts, raft.ts$/)
         .first()
         .click();
       await page.getByText(/^You have the version of/).waitFor();

@@ -29,37 +29,22 @@ export function HandoutText({ bench, html }: BenchProps & { readonly html: strin
 
 function childrenOf({ childNodes }: Element, bench: Workbench): ComponentChildren {
   return [...childNodes].map((node) => {
-    if (!(node instanceof Element)) return node instanceof Text ? withLinks(node, bench) : null;
+    if (!(node instanceof Element)) return node instanceof Text ? withCitations(node) : null;
     const { localName, attributes, textContent } = node;
     const isName = localName === 'code' && node.closest('pre, a, summary') === null;
     if (isName && textContent === 'play')
       return <ActionLink text="the playground" onClick={() => bench.openPlayground()} />;
     if (isName && placeOf(textContent, bench.files.peek()) !== null)
       return <CodeLink bench={bench} name={textContent} />;
+    if (node.matches('a[href^="stories/"]'))
+      return <ActionLink text={textContent} onClick={() => bench.openStory(textContent)} />;
     const props = Object.fromEntries([...attributes].map(({ name, value }) => [name, value]));
     return h(localName, { ...props, ...ADDED[localName] }, childrenOf(node, bench));
   });
 }
 
-/** Links the citations in a text, and the story of a step: `**Story:** “Leader election”.` */
-function withLinks(
-  { data, previousSibling, parentElement }: Text,
-  bench: Workbench,
-): ComponentChildren {
-  if (parentElement?.closest('a, code, summary')) return data;
-  const [, title, rest = ''] = /^ “(.+?)”(.*)/s.exec(data) ?? [];
-  if (previousSibling?.textContent !== 'Story:' || title === undefined)
-    return <Cited text={data} />;
-  const open = (): void => {
-    bench.story.value = title.replace(/\s+/g, ' ');
-  };
-  return (
-    <>
-      {' '}
-      <ActionLink text={title} onClick={open} />
-      <Cited text={rest} />
-    </>
-  );
+function withCitations({ data, parentElement }: Text): ComponentChildren {
+  return parentElement?.closest('a, code, summary') ? data : <Cited text={data} />;
 }
 
 /** A link within the page. A button would not flow with the text around it. */

@@ -36,6 +36,12 @@ export function placeOf(name: string, files: SourceFiles): EditorPlace | null {
   return null;
 }
 
+/** The names in the task of a step. The explanation before it and the exercises after it also name other steps' code. */
+export function namesInTask(html: string): readonly string[] {
+  const task = html.replace(/^.*<strong>Your task\.|<strong>Read:.*/gs, '');
+  return task.match(/(?<=<code>)[^<]+/g) ?? [];
+}
+
 /** Splits a sentence at the names and places that it mentions. */
 export function linkedParts(sentence: string, files: SourceFiles): readonly LinkedPart[] {
   return sentence.split(MENTION).map((part, at) => {

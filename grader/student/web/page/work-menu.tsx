@@ -2,6 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { visible } from '../../../run/report/visible.ts';
+import { changedPaths } from '../files/merge.ts';
 import { complaintOf, MenuChoice, PopoverMenu, QuestionDialog } from './dialogs.tsx';
 import { download, lastDownloadText, TIME } from './work-status.tsx';
 import type { BenchProps } from './workbench.ts';
@@ -61,6 +62,10 @@ export function WorkMenu({ bench }: BenchProps) {
             onChoose={() => replace(() => restore(version))}
           >
             {visible(version.reason)} <small>{TIME.format(version.time)}</small>
+            <small>
+              Changes{' '}
+              {visible(changedPaths(work.files.value, version.files).join(', ')) || 'no file'}
+            </small>
           </MenuChoice>
         ))}
       </PopoverMenu>
