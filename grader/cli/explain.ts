@@ -23,6 +23,8 @@ export function addExplain(program: CommandUnknownOpts): void {
     .addHelpText(
       'after',
       `
+Without --lab or --scenario, a Raft plays the labs that you have begun.
+
 Examples:
   npx raft-lab explain trace.jsonl
   npx raft-lab explain skeleton --lab 2A --seeds 20

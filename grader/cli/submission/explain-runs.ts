@@ -3,9 +3,9 @@ import { NO_SLOW_DISKS } from '../../formal/conformance/run-reader.ts';
 import { specSource } from '../../formal/conformance/spec-source.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import type { ExplainedRun } from '../../grade/jobs.ts';
-import type { SeedExplanation } from '../../grade/session.ts';
+import type { SeedExplanation, Session } from '../../grade/session.ts';
 import { EXPLAIN_TRACE } from '../../grade/trace-file.ts';
-import { hasFeature } from '../../run/lab.ts';
+import { hasFeature, type Lab } from '../../run/lab.ts';
 import { actionLines, countLines } from '../../run/report/action-lines.ts';
 import { visible } from '../../run/report/visible.ts';
 import type { Scenario } from '../../run/scenario.ts';
@@ -55,15 +55,17 @@ export async function explainFolder(folder: string, options: ExplainOptions): Pr
     runMs: RUN_MS,
     ...(jobs === undefined ? {} : { jobs }),
   });
-  const started = labs
-    .flatMap((lab) => lab.scenarios)
-    .map((scenario) => {
-      const running = session.explain(scenario.id, seedsOf(scenario, seedChoice(options)));
-      running.catch(() => {}); // The loop below reports any error.
-      return { scenario, running };
-    });
   const all: ExplainedRun[] = [];
   try {
+    const isChosen = options.lab !== undefined || options.scenario !== undefined;
+    const played = isChosen ? labs : await begunLabs(session);
+    const started = played
+      .flatMap((lab) => lab.scenarios)
+      .map((scenario) => {
+        const running = session.explain(scenario.id, seedsOf(scenario, seedChoice(options)));
+        running.catch(() => {}); // The loop below reports any error.
+        return { scenario, running };
+      });
     for (const { scenario, running } of started) {
       const runs = await running.catch(refuseOn(SubmissionError));
       print(linesOf(scenario, runs).map(visible));
@@ -73,6 +75,19 @@ export async function explainFolder(folder: string, options: ExplainOptions): Pr
   } finally {
     await session.close();
   }
+}
+
+/** Returns the labs that the Raft has begun, and says where they end. */
+async function begunLabs(session: Session): Promise<readonly Lab[]> {
+  const { labs } = session;
+  const newest = await session.newestLab();
+  const count = labs.findIndex(({ id }) => id === newest) + 1;
+  const next = labs[count];
+  if (count === 0 || next === undefined) return labs;
+  print([
+    `Playing the labs up to ${newest}. If you have begun lab ${next.id}, add --lab ${next.id}.`,
+  ]);
+  return labs.slice(0, count);
 }
 
 function linesOf({ id, name }: Scenario, runs: readonly SeedExplanation[]): readonly string[] {

@@ -3,11 +3,13 @@ import { excusing } from '../../checkers/property.ts';
 import { scenarioIn } from '../../run/lab.ts';
 import { mixed } from '../../run/mixed.ts';
 import { play } from '../../run/play.ts';
+import { newestLab } from '../../run/search/newest-lab.ts';
 import type { Subject } from '../../run/subject.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
 import { toLines } from '../../trace/file.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { type JobOf, type JobReport, NOTHING_EXPLAINED, shortLines } from '../jobs.ts';
+import { quietly } from './console.ts';
 import { explainRun } from './explain-run.ts';
 import { inOwnLanguage } from './in-go.ts';
 import type { JobHandler, JobSetting, JobWatch } from './job-handler.ts';
@@ -27,6 +29,10 @@ export function raftJobs(own: Subject, { raft, ...setting }: JobSetting): JobHan
         return recordJob(context, job, watch);
       case 'explain':
         return explainJob(context, job, watch);
+      case 'survey': {
+        const { id } = quietly(() => newestLab(setting.labs, { subject, calling: watch.calling }));
+        return { kind: 'surveyed', result: resultWithoutRun(job, 'passed', ''), lab: id };
+      }
       case 'schedule':
         return scheduleJob(context, job, watch);
       case 'replay': {

@@ -77,12 +77,15 @@ function Deliver({
   readonly playground: PlaygroundState;
   readonly sent: SentMessage;
 }) {
+  // Old messages often differ only in their terms.
+  const showsTerm = playground.arrived.value.includes(sent) && sent.message.type !== 'Custom';
   return (
     <button
       type="button"
       onClick={() => playground.take({ does: 'deliver', message: sent.origin })}
     >
       {messageTitle(sent)}
+      {showsTerm && ` (term ${sent.message.term})`}
     </button>
   );
 }

@@ -5,7 +5,7 @@ import { Cited } from '../paper.tsx';
 import { type ClusterAtEvent, clusterAt } from '../ring/cluster-at.ts';
 import { situationText } from '../ring/texts.ts';
 import { pastEventOf } from './play-actions.ts';
-import type { PlaygroundState } from './playground-state.ts';
+import { type PlaygroundState, realServersOf } from './playground-state.ts';
 
 export function PlayHeading({
   title,
@@ -17,6 +17,7 @@ export function PlayHeading({
 }) {
   const problem = playground.problem.value;
   const failure = playground.failure.value;
+  const need = missingLab(playground);
   if (problem !== null) {
     const [first, ...details] = problem.split('\n');
     return (
@@ -31,6 +32,11 @@ export function PlayHeading({
     return (
       <>
         <h1>✗ {failure.text}</h1>
+        {need !== null && (
+          <p class="seen">
+            <b>{need}</b> Until then, this failure need not be a bug.
+          </p>
+        )}
         {failure.rule !== null && (
           <p class="seen">
             Rule: {failure.rule.sentence}{' '}
@@ -52,10 +58,19 @@ export function PlayHeading({
         <span role="status">
           {cluster === null ? 'The servers are starting.' : situationText(cluster)}
         </span>{' '}
-        <b>{cluster !== null && suggestion(playground, cluster)}</b>
+        <b>{need ?? (cluster !== null && suggestion(playground, cluster))}</b>
       </p>
     </>
   );
+}
+
+/** Names a lab that the run needs, and that the code has not begun. A stub names its lab by itself. */
+function missingLab({ schedule, reached }: PlaygroundState): string | null {
+  const { steps, initial } = schedule.value;
+  if (!reached.value.includes('crashes') && steps.some(({ does }) => does === 'restart'))
+    return 'A restart needs lab 2C.';
+  const hasNew = realServersOf(schedule.value).some((server) => !initial.includes(server));
+  return hasNew && !reached.value.includes('membership') ? 'A new server needs lab 2E.' : null;
 }
 
 /** The next thing that a newcomer can try; empty while the cluster is busy with the last one. */
@@ -66,14 +81,16 @@ function suggestion(playground: PlaygroundState, { servers }: ClusterAtEvent): s
   if (steps.length === 0 && !playground.isRunning.value) return 'Let time run, or click a server.';
   if (leader === null) return '';
   const down = servers.find(({ state, isPuppet }) => state === null && !isPuppet);
-  if (down !== undefined) {
+  const canRestart = playground.reached.value.includes('crashes');
+  if (canRestart && down !== undefined) {
     const sinceCrash = steps.slice(steps.findLastIndex(({ does }) => does === 'crash'));
     const hasSent = sinceCrash.some(({ does }) => does === 'clientRequest');
     return hasSent ? `Now restart ${down.server}.` : `Send a command, then restart ${down.server}.`;
   }
   if (isExtended(playground.schedule.value) && !steps.some(({ does }) => does === 'say'))
     return 'Click a follower and make it the leader.';
-  if (!steps.some(({ does }) => does === 'crash')) return `Click ${leader.server} and crash it.`;
+  if (canRestart && !steps.some(({ does }) => does === 'crash'))
+    return `Click ${leader.server} and crash it.`;
   if (!steps.some(({ does }) => does === 'partition')) return `Now partition ${leader.server}.`;
   return 'Click a server or a message.';
 }

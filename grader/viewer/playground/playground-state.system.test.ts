@@ -97,6 +97,29 @@ describe('the playground', () => {
     playground = newPlayground();
   });
 
+  it('offers old messages of each type again, after many heartbeats and commands', () => {
+    run(playground, 500);
+    const server = leaderIn(playground);
+    const other = server === 's1' ? 's2' : 's1';
+    const offered = () => playground.arrived.value.map(({ message }) => message);
+    playground.take({ does: 'partition', server: other });
+    playground.propose(server);
+    run(playground, 60);
+    playground.take({ does: 'takeSnapshot', server, behind: 0 });
+    playground.take({ does: 'partition', server: other });
+    run(playground, 500);
+    const early = offered();
+    for (let count = 0; count < 8; count++) playground.pass(250);
+    expect(offered()).toEqual(early);
+    for (let count = 0; count < 60; count++) {
+      playground.propose(server);
+    }
+    playground.pass(50);
+    const types = offered().map(({ type }) => type);
+    expect(new Set(types).size).toBe(6);
+    expect(types.filter((type) => type === 'AppendEntriesRequest')).toHaveLength(50);
+  });
+
   it('goes back through a partition, one change at a time', () => {
     playground.take({ does: 'electionTimeout', server: 's1' });
     playground.take({ does: 'partition', server: 's1' });

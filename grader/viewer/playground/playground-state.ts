@@ -9,7 +9,7 @@ import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { CompiledCode } from '../../grade/code.ts';
 import type { SentMessage } from '../../run/in-flight.ts';
-import type { Feature } from '../../run/lab.ts';
+import { FEATURES, type Feature } from '../../run/lab.ts';
 import { earlyMessageMadeAt } from '../../run/report/writes.ts';
 import type { Schedule } from '../../run/schedule.ts';
 import { withAdministrator } from '../../trace/administrator.ts';
@@ -96,6 +96,8 @@ export class PlaygroundState {
     }
     return isolated;
   });
+  /** The features of the newest lab that the code has begun. */
+  readonly reached = signal(FEATURES);
   /** The features of labs 2F and 2G that the code has. */
   readonly extensions = signal<readonly Feature[]>([]);
   readonly isBuilding = signal(false);
@@ -256,7 +258,10 @@ export class PlaygroundState {
       this.problem.value = response.problem;
       this.isSearching.value = false;
     }
-    if (response.does === 'loaded') this.extensions.value = response.extensions;
+    if (response.does === 'loaded') {
+      this.reached.value = response.reached;
+      this.extensions.value = response.extensions;
+    }
     if (response.does === 'played') this.#show(response);
     if (response.does !== 'searched') return;
     const { found, extent } = response;

@@ -39,8 +39,12 @@ export type PlayRequest =
 
 export type PlayResponse =
   | PlayedSteps
-  /** The code has these features of labs 2F and 2G. */
-  | { readonly does: 'loaded'; readonly extensions: readonly Feature[] }
+  /** The code has these features of labs 2B to 2E, and of labs 2F and 2G. */
+  | {
+      readonly does: 'loaded';
+      readonly reached: readonly Feature[];
+      readonly extensions: readonly Feature[];
+    }
   /** The code cannot run. */
   | { readonly does: 'refused'; readonly problem: string }
   | {
@@ -63,7 +67,7 @@ export interface PlayedSteps {
   readonly now: number;
   /** The messages that have not arrived yet. */
   readonly waiting: readonly TimedMessage[];
-  /** The newest messages that have arrived. They can arrive again. */
+  /** The newest messages of each type that have arrived. They can arrive again. */
   readonly arrived: readonly SentMessage[];
   readonly failure: PlayFailure | null;
 }
