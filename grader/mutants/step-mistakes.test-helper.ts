@@ -1,7 +1,7 @@
 /** Mistakes in the subject of a step, as edits of the step-by-step solution after that step. */
 import type { Edit } from '../grade/sandbox/bundle.ts';
 
-export interface StepMistake {
+export interface SubjectMistake {
   readonly step: string;
   readonly name: string;
   readonly edit: Edit;
@@ -136,7 +136,7 @@ const ROWS: Readonly<Record<string, readonly MistakeRow[]>> = {
   ],
 };
 
-export const stepMistakes: readonly StepMistake[] = Object.entries(ROWS).flatMap(([step, rows]) =>
+export const stepMistakes: readonly SubjectMistake[] = Object.entries(ROWS).flatMap(([step, rows]) =>
   rows.map(([name, file, find, replace = '']) => ({
     step,
     name,
