@@ -14,6 +14,7 @@ import "raft/contract"
 // Spec: AdvanceCommitIndex(i, s)
 //
 // Write this in lab 2B. Work through Figure 8 on paper first.
+// Only the stubs of this file need its import, so delete it with the last of them.
 func (s *Server) commitIndexOfLeader() int {
 	panic(contract.NotWrittenYet("commitIndexOfLeader", "2B"))
 }
@@ -26,7 +27,6 @@ func (s *Server) commitIndexOfLeader() int {
 // Spec: CommitTo(s, index)
 //
 // Write this in lab 2B. Call s.apply for each entry, once and in order, and update CommitIndex and LastApplied.
-// Only the stubs of this file need its import, so delete it with the last of them.
 func (s *Server) commitTo(commitIndex int) {
 	panic(contract.NotWrittenYet("commitTo", "2B"))
 }

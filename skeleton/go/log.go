@@ -31,12 +31,16 @@ func (s *Server) entryAt(index int) (contract.LogEntry, bool) {
 	panic(contract.NotWrittenYet("entryAt", "2B"))
 }
 
-// termAt returns the term at an index, and false if there is no entry. Index 0 has term 0. Write this in lab 2B.
+// termAt returns the term at an index, and false if there is no entry. For index 0, it returns 0 and true.
+//
+// Write this in lab 2B.
 func (s *Server) termAt(index int) (int, bool) {
 	panic(contract.NotWrittenYet("termAt", "2B"))
 }
 
-// entriesFrom returns the entries that start at index, but no more than most. Write this in lab 2B.
+// entriesFrom returns the entries that start at index, but no more than most. After the last entry, it returns none.
+//
+// Write this in lab 2B. For a request, 100 is a good value of most.
 func (s *Server) entriesFrom(index, most int) []contract.LogEntry {
 	panic(contract.NotWrittenYet("entriesFrom", "2B"))
 }

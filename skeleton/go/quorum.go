@@ -8,7 +8,7 @@ import "raft/contract"
 //
 // Paper: §5.2 "A candidate wins an election if it receives votes from a majority of the servers in the full cluster"
 //
-// Write this in lab 2A. A cluster can have one server, or an even number of them.
+// Write this in lab 2A. Pass s.configuration() as servers. A cluster can have one server, or an even number of them.
 func isQuorum(supporters, servers []contract.ServerID) bool {
 	panic(contract.NotWrittenYet("isQuorum", "2A"))
 }

@@ -49,7 +49,7 @@ func (s *Server) HeartbeatTimeout() {
 //
 // Lab 2A: follow rule 1, and update the role and the election timer. Lab 2B: the other rules. Lab 2C: persist before
 // you reply. Lab 2D: accept a request whose PrevLogIndex your snapshot covers. Send one AppendEntriesResponse, and
-// call s.apply for every entry that is now committed.
+// from lab 2B on, let s.commitTo apply the entries that are now committed.
 func (s *Server) HandleAppendEntriesRequest(m contract.AppendEntriesRequest) {
 	panic(contract.NotWrittenYet("HandleAppendEntriesRequest", "2A"))
 }
@@ -61,8 +61,9 @@ func (s *Server) HandleAppendEntriesRequest(m contract.AppendEntriesRequest) {
 //
 // Spec: HandleAppendEntriesResponse(i, m)
 //
-// Lab 2A: look at the term of the message. Lab 2B: the rest. Replies can arrive late, twice, and out of order. Call
-// s.apply for every entry that is now committed, and perhaps send the next AppendEntriesRequest to this follower.
+// Lab 2A: look at the term of the message. Lab 2B: the rest. Replies can arrive late, twice, and out of order. Let
+// s.commitTo apply the entries that are now committed, and perhaps send the next AppendEntriesRequest to this follower.
+// If a rejection lacks ConflictIndex, that field is 0.
 func (s *Server) HandleAppendEntriesResponse(m contract.AppendEntriesResponse) {
 	panic(contract.NotWrittenYet("HandleAppendEntriesResponse", "2A"))
 }

@@ -12,7 +12,8 @@ import "raft/contract"
 // Spec: Restart(i)
 //
 // Write this in lab 2A for the first start, in lab 2C for a restart from disk, and in lab 2D for a restart with a
-// snapshot. Begin with s := &Server{env: env}. Set its Role, make its maps, arm its election timer, and return it.
+// snapshot. Begin with s := &Server{env: env}. Set its Role, make the maps NextIndex and MatchIndex, arm its
+// election timer, and return it.
 func restart(disk *contract.PersistentState, env *contract.Environment) *Server {
 	panic(contract.NotWrittenYet("restart", "2A"))
 }
