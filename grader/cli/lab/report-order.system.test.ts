@@ -22,6 +22,7 @@ interface StagedRound {
   readonly saved?: RunName;
   /** Can hold a job back. */
   before?(job: RunJob): unknown;
+  typeErrors?(): Promise<readonly string[]>;
   onResults?(results: LabResults): void;
 }
 
@@ -99,6 +100,18 @@ it.each<[RunName, number, string]>([
     expect(screenOf(round.results)).toContain(why);
   },
 );
+
+it('prints a type error only above the first report', async () => {
+  const typeErrors = async (): Promise<readonly string[]> => ['log.ts:1: wrong type'];
+  const round = roundOf(['habit', 'stall', 'unsafe'], { typeErrors });
+  const { text } = await printed(async () => Number(await new PlainPrinter(false).play(round)));
+  expect(text.match(/wrong type|Verdict/g)).toEqual([
+    'wrong type',
+    'Verdict',
+    'Verdict',
+    'Verdict',
+  ]);
+});
 
 it('has the same reports if the scenarios end in reverse order, and denies no failure meanwhile', async () => {
   const runs = ['habit', 'stall', 'unsafe', 'passed'] as const;
