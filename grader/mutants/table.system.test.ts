@@ -1,7 +1,9 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import type { Excuse } from '../checkers/property.ts';
+import type { Excuse, Property } from '../checkers/property.ts';
 import { load } from '../grade/sandbox/load.ts';
+import { playOn, propertyOf, scenarioOf } from '../run/scenarios.test-helper.ts';
+import { searchOf } from '../run/search/graded-search.ts';
 import { DecisionTable } from '../run/table/table.ts';
 import { habits } from './habits.ts';
 import { codeOf } from './mutation-test.ts';
@@ -47,3 +49,28 @@ it.each(['votes-in-another-field', 'pre-vote'])(
     );
   },
 );
+
+it.each([
+  ['a passed table once', false, 1],
+  ['a failed table again', true, 2],
+])('a search that fails plays %s', async (_, failsInTable, times) => {
+  const runs = vi.spyOn(DecisionTable.prototype, 'runs');
+  onTestFinished(() => runs.mockRestore());
+  const habit: Property = {
+    ...propertyOf(() => null),
+    caps: false,
+    watch:
+      ({ puppets }) =>
+      () =>
+        failsInTable || puppets.length === 0 ? 'a habit' : null,
+  };
+  const search = searchOf({ features: [], steps: 1, hasTable: true });
+  const subject = load(await codeOf(testedRaft('reference')));
+  const result = playOn(
+    subject,
+    scenarioOf(() => {}, { search }),
+    { properties: [habit] },
+  );
+  expect(result.isExcused).toBe(true);
+  expect(runs).toHaveBeenCalledTimes(times);
+});
