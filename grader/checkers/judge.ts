@@ -2,7 +2,7 @@
 import type { RunInfo, TraceEvent } from '../trace/event.ts';
 import { contentOf } from './event-mask.ts';
 import { isSafetyRule } from './harmless.ts';
-import type { EventCheck, Fault, Property } from './property.ts';
+import type { EventCheck, Fault, Property, WrongPart } from './property.ts';
 
 /** A broken property, and the event that broke it. */
 export interface Violation {
@@ -12,6 +12,8 @@ export interface Violation {
   readonly text: string;
   /** The number of the earlier event that this one contradicts, if the property knows it. */
   readonly since: number | null;
+  /** The wrong part of the step, if the property names it. */
+  readonly wrong?: WrongPart;
 }
 
 /** A property in one run. */
@@ -53,12 +55,12 @@ export function watchAll(
 
 function violationOf(property: Property, event: TraceEvent, fault: Fault): Violation {
   if (typeof fault === 'string') return { property, event, text: fault, since: null };
-  const { text } = fault;
+  const found = { event, text: fault.text, ...('wrong' in fault && { wrong: fault.wrong }) };
   if ('isHarmless' in fault) {
-    return { property: { ...property, ...property.harmless }, event, text, since: null };
+    return { property: { ...property, ...property.harmless }, ...found, since: null };
   }
   // An event can also contradict itself, for example if it applies an entry twice.
-  return { property, event, text, since: fault.since === event.n ? null : fault.since };
+  return { property, ...found, since: fault.since === event.n ? null : (fault.since ?? null) };
 }
 
 /** Judges a recorded run. Returns the first violation, or `null`. */

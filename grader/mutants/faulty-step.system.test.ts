@@ -24,7 +24,7 @@ async function describedRun(scenario: string, ...edits: Mutant['edits']): Promis
     { calling() {}, alive() {}, keepTrace() {} },
   );
   if (report.kind !== 'described') return expect.fail();
-  const named = namedStepIn(report.code) ?? expect.fail(`no step for "${report.result.text}"`);
+  const named = namedStepIn(report) ?? expect.fail(`no step for "${report.result.text}"`);
   const lines = (report.shortTrace ?? report.trace)?.split('\n').map((line) => JSON.parse(line));
   const { opening, recorded } = filmOf(lines ?? null, named) ?? expect.fail();
   expect((opening?.moment.event ?? recorded.events.at(-1))?.n).toBe(named.n);

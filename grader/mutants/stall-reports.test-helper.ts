@@ -29,7 +29,7 @@ export async function stallReportOf(mutant: Mutant, id: string): Promise<StallRe
   const run = { ...judged(lab, scenarioIn([lab], id), () => null), subject: load(bundle) };
   for (let seed = 1; seed <= run.scenario.seeds; seed++) {
     const result = play({ ...run, seed, record: true });
-    if (!isStall(result)) continue;
+    if (!isStall(result, result.recording?.events ?? [])) continue;
     const { code, steps } = describeFailedRun(result, run);
     const lines = code.filter((line) => !/^Event #\d+ ran /.test(line));
     const places = [...lines.join().matchAll(/(\w+\.ts):(\d+)/g)];

@@ -6,13 +6,14 @@ import type { Explanation } from './subject.ts';
 import { SubmissionError } from './submission-error.ts';
 import { RunEnded } from './verdict.ts';
 
-export function verdictOfViolation({ property, event, text, since }: Violation): RunEnded {
+export function verdictOfViolation({ property, event, text, since, wrong }: Violation): RunEnded {
   const server = 'server' in event ? event.server : null;
   return new RunEnded('wrong', text, {
     rule: property,
     server,
     ...(event.kind === 'step' ? { handler: handlerOf(event.input) } : {}),
     ...(since === null ? {} : { since }),
+    ...(wrong && { wrong }),
   });
 }
 
@@ -31,8 +32,12 @@ export function verdictOfError(
   // The submission loaded at first, but failed to load for a later server start.
   if (error instanceof SubmissionError) return new RunEnded(error.verdict, error.message);
   if (error instanceof BadStep) {
-    const { message, server, handler } = error;
-    return new RunEnded('crashed', message, { server, handler });
+    const { message, server, handler, path } = error;
+    return new RunEnded('crashed', message, {
+      server,
+      handler,
+      ...(path && { invalidPath: path }),
+    });
   }
   if (error instanceof HandlerThrew) return verdictOfThrow(error, explain(error.cause));
   throw error;

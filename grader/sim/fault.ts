@@ -23,10 +23,13 @@ export class HandlerThrew extends Error {
 export class BadStep extends Error {
   readonly server: ServerId;
   readonly handler: string;
+  /** The path of the invalid value in the result. */
+  readonly path: readonly string[] | undefined;
 
   /** @param problem - Completes the sentence "restart on s1 …". */
-  constructor(server: ServerId, handler: string, problem: string) {
+  constructor(server: ServerId, handler: string, problem: string, path?: readonly string[]) {
     super(`${handler} on ${nameOf(server)} ${problem}`);
+    this.path = path;
     this.server = server;
     this.handler = handler;
   }

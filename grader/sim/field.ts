@@ -12,6 +12,12 @@ export class WrongShape extends Error {
     this.#problem = problem;
   }
 
+  /** The path in a handler's result. `effectAt` is -1 for the state. */
+  pathInStep(effectAt: number): readonly string[] {
+    const keys = this.#path.match(/[^.[\]]+/g) ?? [];
+    return effectAt < 0 ? keys : ['effects', `${effectAt}`, ...keys];
+  }
+
   /** Prepends an outer path: `effects[2]` before `message.term`. */
   within(outer: string): WrongShape {
     return new WrongShape(this.#path === '' ? outer : `${outer}.${this.#path}`, this.#problem);

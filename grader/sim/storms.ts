@@ -33,6 +33,17 @@ export class MessageBudget {
   }
 }
 
+/** True if the last step of a run exceeds the {@link MessageBudget}. */
+export function endsInFlood(events: readonly TraceEvent[]): boolean {
+  const last = events.findLast((event) => event.kind === 'step');
+  if (last === undefined) return false;
+  const start = Math.floor(last.at / 1000) * 1000;
+  const effects = events.flatMap((event) =>
+    event.kind === 'step' && event.server === last.server && event.at >= start ? event.effects : [],
+  );
+  return effects.filter(({ type }) => type === 'send').length > MESSAGES_PER_SECOND;
+}
+
 /** The most timeouts in a row with which a timer below 1 ms may flood the network. */
 const SPINS_MAX = 100;
 
@@ -133,6 +144,18 @@ export class EchoBudget {
       `${nameOf(to)} and ${nameOf(from)} answer each other endlessly: ${nameOf(to)} answered more than ` +
         `${ECHOES_MAX} ${type}s of ${nameOf(from)} with new messages, although no server changed its state`,
     );
+  }
+}
+
+/** True if a run exceeds the {@link EchoBudget}. */
+export function endsInEchoes(events: readonly TraceEvent[]): boolean {
+  const budget = new EchoBudget();
+  try {
+    for (const event of events) budget.see(event);
+    return false;
+  } catch (error) {
+    if (error instanceof OutOfBudget) return true;
+    throw error;
   }
 }
 

@@ -58,9 +58,14 @@ export interface StepEvent extends ReceiptHead {
   readonly crashed: boolean;
 }
 
+/** @hidden The key for the path of an invalid value, such as `['effects', '0', 'ms']`. Files and hashes skip a symbol. */
+export const INVALID_PATH: unique symbol = Symbol('invalid path');
+
 /** A handler threw an error, did not return, or returned invalid data. This ends the run. */
 export interface FaultEvent extends ReceiptHead {
   readonly kind: 'fault';
+  /** @hidden */
+  readonly [INVALID_PATH]?: readonly string[] | undefined;
   readonly server: ServerId;
   readonly input: Input;
 }

@@ -22,6 +22,7 @@ import { shortestRun } from '../../run/search/shortest-run.ts';
 import { recordingOf } from '../../run/search/shrink.ts';
 import { endingOf } from '../../run/verdict.ts';
 import { isExtended } from '../../trace/administrator.ts';
+import type { TraceEvent } from '../../trace/event.ts';
 import { readTrace, TraceError } from '../../trace/file.ts';
 import { handlerOf } from '../../trace/handler.ts';
 import type { Recorded } from '../../trace/lines.ts';
@@ -42,9 +43,13 @@ export function debuggedRaft(
 ): DebuggedRun<{ readonly raft: Raft }> {
   const { title, events, ended } = found;
   const steps = events.filter(isHandlerEvent);
-  const divergence = quietly(() => firstDivergence(found, code.subject, {}));
+  const replayed: TraceEvent[] = [];
+  const listener = { event: (event: TraceEvent) => replayed.push(event) };
+  const divergence = quietly(() => firstDivergence(found, code.subject, listener));
+  // A trace file lacks the path of an invalid value, which the replay finds again.
+  const run = divergence ? found : { ...found, events: replayed };
   const hasFailed = ended && ended.verdict !== 'passed';
-  const suspect = suspectOf(found, { specification: code.specification, labs });
+  const suspect = suspectOf(run, { specification: code.specification, labs });
   return {
     title,
     ended,

@@ -8,8 +8,8 @@ const VOTE = ['RequestVoteResponse.voteGranted', 'state.votedFor'];
 const ACK = ['AppendEntriesResponse.matchIndex', 'InstallSnapshotResponse.matchIndex'];
 
 /**
- * The parts that each rule is about: fields of the state, of a message or of another effect. A part whose field the
- * verdict names comes first. Otherwise the first one that the step has changed or made counts. The field `type` stands
+ * The parts that each rule is about: fields of the state, of a message or of another effect. The part that the
+ * checker names comes first. Otherwise the first one that the step has changed or made counts. The field `type` stands
  * for the whole effect.
  */
 export const PARTS: Readonly<Record<string, readonly string[]>> = {
@@ -77,12 +77,6 @@ export const BESIDE: Readonly<Record<string, string>> = {
 /** The field beside which a step had to set another. A role can also change within a term, together with the leader. */
 export function besideOf(field: string, event: StepEvent): string | undefined {
   return field === 'role' && !pathOf('state.currentTerm', event) ? 'leaderId' : BESIDE[field];
-}
-
-/** The part of a step that the text of a verdict calls invalid. */
-export function invalidPartIn(text: string): StepPath | null {
-  const [, path] = /returned an invalid (?:state|effect): ([\w.[\]]+)/.exec(text) ?? [];
-  return path?.match(/\w+/g) ?? null;
 }
 
 /**

@@ -5,6 +5,8 @@
  *     Look at replication.ts:80, where handleAppendEntriesRequest returned in #27.
  *     Event #27 ran replication.ts:60-80 term.ts:5
  */
+
+import type { CodeReport } from '../../run/report/failure-text.ts';
 import { isGivenFile } from './given-files.ts';
 import type { CodePlace } from './program.ts';
 import type { StepToExplain } from './suspect-step.ts';
@@ -34,6 +36,8 @@ interface RanLines {
 export interface StepFindings {
   /** Sentences about a trap of the language, or about state outside the state. */
   readonly traps?: readonly string[];
+  /** Replaces the step's own remark. */
+  readonly remark?: string | undefined;
   readonly pointers?: readonly CodePointer[];
   /** Sentences of less weight. */
   readonly further?: readonly string[];
@@ -44,17 +48,15 @@ type ToldStep = Pick<StepToExplain, 'n' | 'handler' | 'remark'>;
 
 export function sentencesAbout(
   step: ToldStep | null,
-  { traps = [], pointers = [], further = [], lines }: StepFindings,
-): readonly string[] {
-  if (step === null) return traps;
-  const { n, remark } = step;
-  return [
-    ...traps,
-    ...(remark === undefined ? [] : [`In #${n}, ${remark}.`]),
-    ...(pointers.length === 0 ? [] : [lookLine(step, pointers)]),
-    ...further,
-    ...(lines?.ran.length ? [ranLine(`Event #${n} ran`, lines)] : []),
-  ];
+  { traps = [], pointers = [], further = [], lines, remark = step?.remark }: StepFindings,
+): CodeReport {
+  if (step === null) return { code: traps };
+  const { n } = step;
+  const cause = remark === undefined ? '' : `In #${n}, ${remark}.`;
+  const place = pointers.length === 0 ? '' : lookLine(step, pointers);
+  const ran = lines?.ran.length ? ranLine(`Event #${n} ran`, lines) : '';
+  const code = [...traps, cause, place, ...further, ran].filter((line) => line !== '');
+  return { code, focus: { n, cause, place } };
 }
 
 /** One line about a step other than the faulty one, whose number is `faulty`; none if nothing is known. */

@@ -1,8 +1,9 @@
 /** Finds the step in which a failure shows, without the specification. */
 
 import { firstNeglectedDuty, type NeglectedDuty } from '../../run/report/stall/neglected-duties.ts';
-import type { RunEvents } from '../../run/report/timers.ts';
-import type { RunEnding } from '../../trace/event.ts';
+import type { Recording } from '../../run/verdict.ts';
+import { endsInEchoes, endsInFlood } from '../../sim/storms.ts';
+import type { RunEnding, TraceEvent } from '../../trace/event.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { earlyElectionIn, lateHeartbeatIn } from './early-election.ts';
 import { floodIn, judgedIn } from './judged-step.ts';
@@ -12,28 +13,29 @@ import type { SuspectStep } from './suspect-step.ts';
 import { violationIn } from './violation.ts';
 
 /** Two servers that answer each other endlessly make no progress either. */
-export function isStall({ verdict, text }: RunEnding): boolean {
-  return verdict === 'no progress' || text.includes(' answer each other endlessly');
+export function isStall({ verdict }: RunEnding, events: readonly TraceEvent[]): boolean {
+  return verdict === 'no progress' || (verdict === 'out of budget' && endsInEchoes(events));
 }
 
 /** True if the verdict is about the number or the size of the messages. */
-export function sendsTooMuch({ verdict, rule, text }: RunEnding): boolean {
-  if (verdict === 'out of budget') return /\bmessages\b/.test(text);
+export function sendsTooMuch({ verdict, rule }: RunEnding, events: readonly TraceEvent[]): boolean {
+  if (verdict === 'out of budget') return endsInFlood(events) || endsInEchoes(events);
   return rule?.id === 'message-budget' || rule?.id === 'byte-budget';
 }
 
 /** Returns `null` if no step stands out. */
-export function symptomIn(recording: RunEvents, ended: RunEnding): SuspectStep | null {
+export function symptomIn(recording: Recording, ended: RunEnding): SuspectStep | null {
   const steps = recording.events.filter((event) => event.kind === 'step');
+  const stalls = isStall(ended, recording.events);
   return (
-    (isStall(ended) ? neglectedDutyIn(recording, ended) : violationIn(recording, ended)) ??
-    (sendsTooMuch(ended) ? floodIn(steps) : earlyElectionIn(steps)) ??
+    (stalls ? neglectedDutyIn(recording, ended) : violationIn(recording, ended)) ??
+    (sendsTooMuch(ended, recording.events) ? floodIn(steps) : earlyElectionIn(steps)) ??
     judgedIn(steps, ended) ??
-    (isStall(ended) || ended.rule?.id === 'leader-stays' ? lateHeartbeatIn(steps) : null)
+    (stalls || ended.rule?.id === 'leader-stays' ? lateHeartbeatIn(steps) : null)
   );
 }
 
-function neglectedDutyIn(recording: RunEvents, { verdict }: RunEnding): SuspectStep | null {
+function neglectedDutyIn(recording: Recording, { verdict }: RunEnding): SuspectStep | null {
   const neglected = firstNeglectedDuty(recording, verdict !== 'no progress');
   if (neglected === null) return null;
   const { step: event, text, isPartial, hasNoDecision, other } = neglected;

@@ -1,7 +1,7 @@
 /** Finds the step behind a disk that lacks what its server has promised. */
 import type { Effect, PersistentState } from '../../../skeleton/contract/index.ts';
+import { fieldOffDisk, unpersistedChange } from '../../run/report/unpersisted.ts';
 import type { StepEvent } from '../../trace/event.ts';
-import { sameJson } from '../../trace/json.ts';
 import { diskAfter, emptyDisk } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { pathOf } from './rule-parts.ts';
@@ -14,8 +14,6 @@ export function lastPersistIn(steps: readonly StepEvent[], last: StepEvent): Sus
   const event = steps.findLast((step) => step.server === last.server && persistIn(step) >= 0);
   return event ? { event, path: ['effects', `${persistIn(event)}`] } : { event: last, path: null };
 }
-
-const PERSISTENT = ['currentTerm', 'votedFor', 'snapshot', 'log'] as const;
 
 /**
  * The `persist` that takes a promise back, or else the step that changed a field which is still not on the disk. If the
@@ -38,19 +36,21 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
   const back = last.effects.findIndex(
     (one, at) => isPersist(one) && takenBack(diskBefore(last, at), diskBefore(last, at + 1)),
   );
-  const disk = diskBefore(last, back < 0 ? last.effects.length : back + 1);
-  const lacks = PERSISTENT.find((name) => !sameJson(disk[name], last.state[name]));
-  if (lacks && back >= 0) return outdated(last, back, lacks);
-  // A `persist` that has the whole state is correct, even if that state is wrong.
-  const field = back < 0 ? lacks : takenBack(diskBefore(last, back), disk);
-  const event = field && steps.findLast((step) => pathOf(`state.${field}`, step) !== null);
+  if (back >= 0) {
+    const lacks = fieldOffDisk(last.state, diskBefore(last, back + 1));
+    if (lacks) return outdated(last, back, lacks);
+    // A `persist` that has the whole state is correct, even if that state is wrong.
+    const field = takenBack(diskBefore(last, back), last.state) ?? '';
+    const event = steps.findLast((step) => pathOf(`state.${field}`, step)) ?? last;
+    return { event, path: ['state', field] };
+  }
+  const { field, event } = unpersistedChange(steps) ?? {};
   if (event && field) {
-    const at = lacks ? event.effects.findLastIndex(isPersist) : -1;
+    const at = event.effects.findLastIndex(isPersist);
     // A `persist` that stores a new term is correct, even if a second one is missing.
     const isEarly =
       at >= 0 && diskBefore(event, at).currentTerm === diskBefore(event, at + 1).currentTerm;
     if (isEarly) return outdated(event, at, field);
-    if (!lacks) return { event, path: ['state', field] };
     if (event.before === null) {
       const remark = `${nameOf(event.server)} did not load its ${field} from the disk`;
       return { event, path: null, remark, beside: field };

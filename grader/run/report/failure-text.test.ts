@@ -7,31 +7,33 @@ import { fittedReport } from './fitted-report.ts';
 const rule = { id: 'a-rule', sentence: 'Vote once.', paper: '§5.2', caps: true, reason: 'Why.' };
 const run = { ...resultWithoutRun({ scenario: '2A.1', seed: 1 }, 'wrong', 's1 voted twice'), rule };
 const about = { id: '2A.1', name: 'votes', title: 'Votes', kind: 'safety', points: 2 } as const;
-const [cause, look] = ['In #2, s1 forgot its vote.', 'Look at a.ts:1, where #2 set votedFor.'];
+const [cause, look] = ['s1 forgot its vote in #2.', 'Look at a.ts:1, where #2 set votedFor.'];
 const failure = {
   scenario: gradeScenario(about, [run]),
   run,
   code: [look, 'Event #2 ran a.ts:1-9'],
+  focus: { n: 2, cause: '', place: look },
   keySteps: ['The events that matter:', '  #1: s1 starts', '> #2: s1 votes', '      a detail'],
   steps: ['All steps'],
   specification: ['A difference'],
   about: 'A story.',
   replay: 'npx raft-lab grade',
 };
+const withCause = { code: [cause, look], focus: { n: 2, cause, place: look } };
 
 it('a report begins with the mistake, the place and the demand', () => {
   expect(reportParts(failure).lead).toEqual(['s1 voted twice.', look, 'Rule: Vote once. (§5.2)']);
 });
 
 it('a sentence on the faulty step moves the rule below the steps', () => {
-  const { lead, closing } = reportParts({ ...failure, code: [cause, look] });
+  const { lead, closing } = reportParts({ ...failure, ...withCause });
   expect(lead).toEqual(['s1 voted twice.', cause, look]);
   expect(closing[0]).toBe('Rule: Vote once. (§5.2)');
 });
 
 it('a stall follows its cause', () => {
   const stall = resultWithoutRun(run, 'no progress', 'expected a leader');
-  const { lead } = reportParts({ ...failure, run: stall, code: [cause, look] });
+  const { lead } = reportParts({ ...failure, run: stall, ...withCause });
   expect(lead).toEqual([cause, look, 'Expected a leader.']);
 });
 
@@ -76,4 +78,11 @@ it('a terminal of any height has the mistake, the place and the faulty step', ()
       ]),
     );
   }
+});
+
+it('a report tells the cause of nondeterminism once', () => {
+  const why = 'It loops over a map. See a.go:3.';
+  const differs = resultWithoutRun(run, 'nondeterministic', `s1 differs. ${why}`);
+  const told = { ...failure, run: differs, code: [`#2 differs. ${why}`], focus: undefined };
+  expect(reportParts(told).lead).toEqual([differs.text, '#2 differs.']);
 });

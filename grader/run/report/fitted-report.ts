@@ -1,6 +1,6 @@
 /** The report of a failure for a terminal of any size. The headline, the place to look and the faulty step are cut last. */
 import { firstRows, folded, type TerminalSize, widthOf } from './columns.ts';
-import { type FailureDetails, LOOK_AT, reportParts } from './failure-text.ts';
+import { type FailureDetails, reportParts } from './failure-text.ts';
 import { FAULTY_MARK } from './key-steps.ts';
 import { unwrapped } from './story.ts';
 import { type Painter, plainly } from './terminal.ts';
@@ -37,7 +37,7 @@ export function fittedReport(
   const core = [
     ...lead.slice(0, 1),
     ...faulty.slice(0, 1),
-    ...lead.filter(({ text }) => text.startsWith(LOOK_AT)),
+    ...lead.filter((_, at) => parts.lead[at] === failed.focus?.place),
   ];
   const gaps = steps.filter(([head]) => head?.text === '');
   const told = steps.filter((step) => !gaps.includes(step));

@@ -26,7 +26,7 @@ it('a report names the earlier step that the last one contradicts', () => {
 it('a report names no step twice', () => {
   expect(endOf('n2 forgot #2 and voted')).toEqual([]);
   expect(endOf('n2 forgot index 1', durability)).toEqual([
-    '  The entry at index 1 on n2 is from #2: `clientRequest` persisted nothing.',
+    '  `clientRequest` changed the log of n2 in #2, but did not persist it.',
   ]);
 });
 

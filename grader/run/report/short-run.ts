@@ -1,16 +1,18 @@
 /** The shortest run that fails in a certain way, as text. */
 import { durability } from '../../checkers/properties/durability.ts';
 import type { TraceEvent } from '../../trace/event.ts';
-import { namesOf } from '../../trace/server-name.ts';
+import { handlerOf } from '../../trace/handler.ts';
+import { nameOf, namesOf } from '../../trace/server-name.ts';
 import type { RunEnded } from '../verdict.ts';
 import { foldBursts } from './bursts.ts';
 import { type ConsoleLines, linesUnder } from './console-lines.ts';
+import { eventsNamedIn } from './key-steps.ts';
 import { describeLastSteps } from './last-steps.ts';
 import { describeUntimed, lastSteps, lostWriteLines } from './story.ts';
 import type { RunEvents } from './timers.ts';
-import { unpersisted } from './unpersisted.ts';
+import { unpersistedChange } from './unpersisted.ts';
 import { counted } from './words.ts';
-import { earlyMessageMadeAt } from './writes.ts';
+import { earlierStepOf } from './writes.ts';
 
 /**
  * The maximum number of events in a report. Longer runs are rare, because they appear only if the search for a shorter
@@ -42,7 +44,7 @@ export function describeShortRun(
   const [, ...timedSteps] = isTimed
     ? describeLastSteps(ended.verdict, { run, events: all }, output, untimed)
     : [];
-  const since = earlyMessageMadeAt(all, ended.message) ?? ended.blame.since;
+  const since = earlierStepOf(all, ended.blame);
   const length = steps === 0 ? 'only the start' : counted(steps, 'step');
   return [
     `${name} that ${what}: ${length}`,
@@ -80,13 +82,20 @@ export function untimedLines(
 /** The earlier step that is to blame or that the last one contradicts. */
 function earlierStepLines(
   { run, events }: RunEvents,
-  { message, blame: { rule } }: RunEnded,
+  { message, blame: { rule, wrong } }: RunEnded,
   since: number | undefined,
 ): readonly string[] {
+  const steps = events.filter((event) => event.kind === 'step');
+  const told = [...eventsNamedIn([message]), steps.at(-1)?.n];
   // On a slow disk, a change may be missing although its step has persisted it.
-  const places = rule?.id === durability.id && !run.slowDisks ? unpersisted(events, message) : [];
-  const isNamed = since === undefined || places.length > 0 || message.includes(`#${since} `);
-  return isNamed ? places : [`Compare the last step with #${since}.`];
+  const lacksPersist =
+    rule?.id === durability.id && !run.slowDisks && wrong?.part !== 'persist.type';
+  const { field, event } = (lacksPersist && unpersistedChange(steps)) || {};
+  if (event?.before && !told.includes(event.n)) {
+    const change = `changed the ${field} of ${nameOf(event.server)} in #${event.n}`;
+    return [`\`${handlerOf(event.input)}\` ${change}, but did not persist it.`];
+  }
+  return since && !told.includes(since) ? [`Compare the last step with #${since}.`] : [];
 }
 
 /** Leaves out timer effects, unless the step has no others. In a schedule, timers fire only when a step says so. */

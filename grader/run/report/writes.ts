@@ -1,10 +1,9 @@
 /** The writes of a slow disk (lab 2H), and the messages that wait for them. */
 import type { Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
-import { isRefusal, showType } from '../../checkers/entry.ts';
 import { isStored } from '../../trace/disks.ts';
 import type { Input, StepEvent, TraceEvent } from '../../trace/event.ts';
 import { isRecord, sameJson } from '../../trace/json.ts';
-import { nameOf } from '../../trace/server-name.ts';
+import type { Blame } from '../verdict.ts';
 
 /** The number of the write in a notice; `null` for any other message. */
 export function writeIn(message: Message): number | null {
@@ -117,28 +116,9 @@ export function fieldWith(message: Message, state: ServerState): string {
   return Object.entries(state).find(([, value]) => has(value))?.[0] ?? '';
 }
 
-/** The message of a step that a verdict is about. One step can release many. */
-export function messageNamedIn({ effects }: StepEvent, verdict: string): Message | undefined {
-  const sent = effects.flatMap((one) => (one.type === 'send' ? [one.message] : []));
-  return sent.find((m) => {
-    const to = nameOf(m.to);
-    const vote = m.type === 'RequestVoteRequest' ? `asked ${to} for its vote` : `voted for ${to}`;
-    const deed = 'matchIndex' in m ? `acknowledged index ${m.matchIndex} to ${to}` : vote;
-    const deeds = [
-      `sent ${to} ${showType(m.type)}`,
-      ...(/Vote|Response/.test(m.type) ? [deed] : []),
-    ];
-    return !isRefusal(m) && deeds.some((one) => verdict.includes(`${one} in term ${m.term}`));
-  });
-}
-
-/** The number of the step that made the message of a run's last step, if that message was held, but not long enough. */
-export function earlyMessageMadeAt(
-  events: readonly TraceEvent[],
-  verdict: string,
-): number | undefined {
-  const last = events.at(-1);
-  if (last?.kind !== 'step' || !verdict.includes('Hold the message')) return undefined;
-  const message = messageNamedIn(last, verdict);
-  return message && isReleased(message, last) ? holderOf(message, last, events)?.n : undefined;
+/** The number of the event to compare a run's last step with. For a message that left too early, the step that held it. */
+export function earlierStepOf(events: readonly TraceEvent[], blame: Blame): number | undefined {
+  const [last, message] = [events.at(-1), blame.wrong?.message];
+  const isEarly = blame.rule?.id === 'durability' && last?.kind === 'step' && message !== undefined;
+  return isEarly && isReleased(message, last) ? holderOf(message, last, events)?.n : blame.since;
 }

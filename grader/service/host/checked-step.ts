@@ -4,7 +4,7 @@ import type {
   ServiceEffect,
   ServiceState,
 } from '../../../skeleton/contract/service.ts';
-import { given, integer, json, WrongShape, wrong } from '../../sim/field.ts';
+import { given, integer, json, type WrongShape, wrong } from '../../sim/field.ts';
 import { freezeChanges } from '../../sim/freeze.ts';
 import { isRecord } from '../../trace/json.ts';
 
@@ -75,8 +75,7 @@ function checkPacket(packet: unknown, sender: string): void {
 }
 
 /** Completes the sentence "service.apply on s1 …". `effectAt` is -1 for the state. */
-export function problemOf(error: unknown, effectAt: number): string {
-  if (!(error instanceof WrongShape)) throw error;
+export function problemOf(error: WrongShape, effectAt: number): string {
   if (effectAt < 0) return `returned an invalid state: ${error.message}`;
   return `returned an invalid effect: ${error.within(`effects[${effectAt}]`).message}`;
 }

@@ -1,6 +1,7 @@
 /** The common part of the hosts of a service and of a client: one checked call of a handler. */
 import type { Packet } from '../../../skeleton/contract/service.ts';
 import { BadStep, HandlerThrew } from '../../sim/fault.ts';
+import { WrongShape } from '../../sim/field.ts';
 import type { ClientInput, ServiceInput } from '../event.ts';
 import type { BootedService } from '../subject.ts';
 import {
@@ -76,7 +77,9 @@ export abstract class NodeHost<S, I extends ServiceInput | ClientInput, E extend
       this.state = state;
       for (at = 0; at < effects.length; at++) checkNodeEffect(effects[at] as E, this);
     } catch (error) {
-      throw new BadStep(this.id, handlerName(this.kind, input), problemOf(error, at));
+      if (!(error instanceof WrongShape)) throw error;
+      const handler = handlerName(this.kind, input);
+      throw new BadStep(this.id, handler, problemOf(error, at), error.pathInStep(at));
     }
     return effects;
   }

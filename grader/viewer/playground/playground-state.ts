@@ -10,7 +10,6 @@ import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { CompiledCode } from '../../grade/code.ts';
 import type { SentMessage } from '../../run/in-flight.ts';
 import { FEATURES, type Feature } from '../../run/lab.ts';
-import { earlyMessageMadeAt } from '../../run/report/writes.ts';
 import type { Schedule } from '../../run/schedule.ts';
 import { withAdministrator } from '../../trace/administrator.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -81,7 +80,7 @@ export class PlaygroundState {
     const moment = moments.at(-1);
     const failure = this.failure.value;
     if (failure === null || moment === undefined) return null;
-    const n = earlyMessageMadeAt(this.events.value, failure.text) ?? failure.since;
+    const n = failure.since;
     return { moment, since: n === null ? null : (moments[n - 1] ?? null), text: failure.text };
   });
   /** The reason why the code cannot run. */

@@ -1,7 +1,6 @@
 /** One run of the flight recorder: its picture, the current step, and the servers after it. */
 import { useMemo } from 'preact/hooks';
 import { durability } from '../../checkers/properties/durability.ts';
-import { earlyMessageMadeAt } from '../../run/report/writes.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { type Recorded, recordedIn, type TraceLine } from '../../trace/lines.ts';
 import { Lanes } from '../drawing/lanes.tsx';
@@ -89,11 +88,14 @@ function isApplying(event: TraceEvent): boolean {
 
 export function failureOf({
   picture: { moments },
-  recorded: { events, ended },
-}: Pick<Film, 'picture' | 'recorded'>): FailedMoment | null {
+  recorded: { run, ended },
+  opening,
+}: Pick<Film, 'picture' | 'recorded' | 'opening'>): FailedMoment | null {
   const moment = moments.at(-1);
   if (moment === undefined || ended === null || ended.verdict === 'passed') return null;
   if (ended.verdict === 'no progress') return null;
-  const n = earlyMessageMadeAt(events, ended.text) ?? ended.since;
+  // If a held message left too early, the report names the step that made it.
+  const held = run.slowDisks && ended.rule?.id === durability.id ? opening : undefined;
+  const n = held?.moment.event.n ?? ended.since;
   return { moment, since: n === null ? null : (moments[n - 1] ?? null), text: ended.text };
 }

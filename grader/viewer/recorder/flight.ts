@@ -43,17 +43,16 @@ export interface NamedStep {
   readonly text: string;
 }
 
-/** Reads the lines of `grade/debug/sentences.ts`, which are all that a worker tells about its choice. */
-export function namedStepIn(sentences: readonly string[]): NamedStep | undefined {
-  const text = sentences.filter((line) => /^(In #|Look at )/.test(line)).join(' ');
-  const [, n] = / #(\d+)/.exec(text) ?? [];
-  return n === undefined ? undefined : { n: Number(n), text };
+/** Returns nothing if the report has no sentence about the step. */
+export function namedStepIn({ focus }: Pick<FailureDetails, 'focus'>): NamedStep | undefined {
+  const text = focus && `${focus.cause} ${focus.place}`.trim();
+  return focus && text ? { n: focus.n, text } : undefined;
 }
 
 /** The page of a failure. It shows what the report says, and the runs. */
 export function flightOf(failure: FailureDetails, traces: FlightTraces): Flight {
-  const { scenario, run, about = '', specification = [], code = [], replay } = failure;
+  const { scenario, run, about = '', specification = [], replay } = failure;
   const seed = replay === null ? '' : `, seed ${run.seed}`;
   const title = `${scenario.id} ${scenario.name}${seed}`;
-  return { title, story: about, specification, faulty: namedStepIn(code), replay, traces };
+  return { title, story: about, specification, faulty: namedStepIn(failure), replay, traces };
 }

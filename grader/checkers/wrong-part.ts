@@ -1,0 +1,18 @@
+/** Asks a property which part of a step has broken it. A trace does not store that, so its events are judged again. */
+import type { RunInfo, TraceEvent } from '../trace/event.ts';
+import { propertiesOf2H } from './extensions/slow-disk.ts';
+import { durability, safetyProperties, watchAll } from './index.ts';
+import type { WrongPart } from './property.ts';
+
+/** The part of a run's last step that breaks the property with this id; empty if it names none. */
+export function wrongPartIn(run: RunInfo, events: readonly TraceEvent[], id: string): WrongPart {
+  const all = run.slowDisks ? propertiesOf2H : [...safetyProperties, durability];
+  const broken = all.filter((property) => property.id === id);
+  const judge = watchAll(broken, run);
+  let wrong: WrongPart | undefined;
+  for (const event of events) {
+    const violation = judge(event);
+    if (event.kind === 'step') wrong = violation?.wrong;
+  }
+  return wrong ?? {};
+}
