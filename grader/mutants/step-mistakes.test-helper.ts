@@ -136,10 +136,11 @@ const ROWS: Readonly<Record<string, readonly MistakeRow[]>> = {
   ],
 };
 
-export const stepMistakes: readonly SubjectMistake[] = Object.entries(ROWS).flatMap(([step, rows]) =>
-  rows.map(([name, file, find, replace = '']) => ({
-    step,
-    name,
-    edit: { file: `${file}.ts`, find, replace },
-  })),
+export const stepMistakes: readonly SubjectMistake[] = Object.entries(ROWS).flatMap(
+  ([step, rows]) =>
+    rows.map(([name, file, find, replace = '']) => ({
+      step,
+      name,
+      edit: { file: `${file}.ts`, find, replace },
+    })),
 );

@@ -40,7 +40,7 @@ func (s *Server) HeartbeatTimeout() {
 	}
 }
 
-// Lab 2B: rules 2 to 5. Call s.apply for every entry that is now committed.
+// Lab 2B: rules 2 to 5. Call s.commitTo, which applies the entries that are now committed.
 // Lab 2C: persist before you reply.
 // Lab 2D: accept a request whose PrevLogIndex your snapshot covers.
 func (s *Server) HandleAppendEntriesRequest(m contract.AppendEntriesRequest) {
