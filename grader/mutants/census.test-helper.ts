@@ -7,6 +7,7 @@ import { readableSpec } from '../formal/conformance/spec-source.ts';
 import { applyEdit, type Edit } from '../grade/sandbox/bundle.ts';
 import { describedFailure } from '../grade/scenario-jobs.ts';
 import { raftRuns } from '../grade/worker/raft-runs.ts';
+import type { Lab } from '../run/lab.ts';
 import { gradeScenario } from '../run/points.ts';
 import { fittedReport } from '../run/report/fitted-report.ts';
 import { replayHint } from '../run/report/replay-hint.ts';
@@ -29,12 +30,20 @@ export interface FirstReport {
 
 /** The report of the first killer in the handout's order. Searches are slow, so they come last. */
 export function firstReport(mutant: Mutant, subject: Subject): FirstReport {
-  const doJob = raftRuns(subject, setting);
   const { killers } = recordedKills(mutant);
   const rank = ({ id, search }: Scenario): number =>
     (killers.includes(id) ? 0 : 2) + (search ? 1 : 0);
   const scenarios = pathOf(labOf(mutant), true).flatMap((step) => step.scenarios);
-  for (const scenario of scenarios.sort((one, other) => rank(one) - rank(other))) {
+  scenarios.sort((one, other) => rank(one) - rank(other));
+  const report = firstReportIn(labOf(mutant), scenarios, subject);
+  if (report === null) throw new Error(`${mutant.id} passes its lab`);
+  return report;
+}
+
+/** Returns `null` if all these scenarios pass. */
+export function firstReportIn(lab: Lab, scenarios: readonly Scenario[], subject: Subject): FirstReport | null {
+  const doJob = raftRuns(subject, setting);
+  for (const scenario of scenarios) {
     for (let seed = 1; seed <= scenario.seeds; seed++) {
       const job = { scenario: scenario.id, seed };
       const report = doJob({ ...job, kind: 'describe', traceUpTo: 0, isLocal: true }, SIGNALS);
@@ -46,13 +55,13 @@ export function firstReport(mutant: Mutant, subject: Subject): FirstReport {
         replay: replayHint('skeleton', result),
         picture: `out/${scenario.id}.html`,
       };
-      const { details } = describedFailure(brief, labOf(mutant), report);
+      const { details } = describedFailure(brief, lab, report);
       const { run, code = [] } = details;
       const rows = fittedReport(details, { columns: 100, rows: Infinity }, (_, text) => text);
       return { text: [run.text, ...code].join('\n'), rows };
     }
   }
-  throw new Error(`${mutant.id} passes its lab`);
+  return null;
 }
 
 /** A declaration at the top level of a formatted file, in TypeScript or Go: one line, or all up to its closing bracket. */
