@@ -41,7 +41,11 @@ export function firstReport(mutant: Mutant, subject: Subject): FirstReport {
 }
 
 /** Returns `null` if all these scenarios pass. */
-export function firstReportIn(lab: Lab, scenarios: readonly Scenario[], subject: Subject): FirstReport | null {
+export function firstReportIn(
+  lab: Lab,
+  scenarios: readonly Scenario[],
+  subject: Subject,
+): FirstReport | null {
   const doJob = raftRuns(subject, setting);
   for (const scenario of scenarios) {
     for (let seed = 1; seed <= scenario.seeds; seed++) {

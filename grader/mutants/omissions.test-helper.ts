@@ -23,7 +23,8 @@ export async function allOmissions(): Promise<readonly (readonly Omission[])[]> 
   const found = new Map<string, Omission[]>();
   for (const step of STEPS_WITH_CODE) {
     const lab = step.slice(0, 2);
-    for (const one of await omissionsAfter(step)) if (!found.has(one.name)) found.set(one.name, [one]);
+    for (const one of await omissionsAfter(step))
+      if (!found.has(one.name)) found.set(one.name, [one]);
     if (step !== STEPS_WITH_CODE.findLast((one) => one.startsWith(lab))) continue;
     for (const one of await omissionsAfter(lab))
       if (found.get(one.name)?.[0]?.step.startsWith(lab)) found.get(one.name)?.push(one);
@@ -41,7 +42,11 @@ export async function censusRowOf(versions: readonly Omission[]): Promise<Census
     const scenarios = steps.flatMap((one) => one.scenarios).filter(({ search }) => !search);
     const report = firstReportIn(lab, scenarios, load(await bundle(folder, { edits: [edit] })));
     if (report !== null)
-      return { id: `${step} ${name}`, ...report, ...aimOf(report.text, changedLines(folder, [], [edit])) };
+      return {
+        id: `${step} ${name}`,
+        ...report,
+        ...aimOf(report.text, changedLines(folder, [], [edit])),
+      };
   }
   return null;
 }
@@ -49,7 +54,9 @@ export async function censusRowOf(versions: readonly Omission[]): Promise<Census
 async function omissionsAfter(step: string): Promise<readonly Omission[]> {
   const folder = await solutionAfter(step);
   const found: Omission[] = [];
-  for (const file of readdirSync(folder).sort().filter((name) => name.endsWith('.ts'))) {
+  for (const file of readdirSync(folder)
+    .sort()
+    .filter((name) => name.endsWith('.ts'))) {
     const text = readFileSync(join(folder, file), 'utf8');
     // A file that no step has changed still has its doc comments.
     if (text.startsWith('/**')) continue;
@@ -85,13 +92,23 @@ function cutsOf(node: ts.Node): readonly (readonly [part: ts.Node, rest: string]
     return either([node.left, node.right]);
   if (ts.isObjectLiteralExpression(parent)) {
     const [first, ...fields] = parent.properties;
-    return first !== node && fields.length > 1 && /^\.\.\.(s|state)$/.test(first?.getText() ?? '') ? [[node, '']] : [];
+    return first !== node && fields.length > 1 && /^\.\.\.(s|state)$/.test(first?.getText() ?? '')
+      ? [[node, '']]
+      : [];
   }
-  const isPushed = ts.isCallExpression(parent) && parent.expression.getText() === 'effects.push' && parent.expression !== node && parent.arguments.length > 1;
+  const isPushed =
+    ts.isCallExpression(parent) &&
+    parent.expression.getText() === 'effects.push' &&
+    parent.expression !== node &&
+    parent.arguments.length > 1;
   if (isPushed || ts.isArrayLiteralExpression(parent)) return [[node, '']];
   if (!ts.isCallExpression(node)) return [];
   const [callee, state] = [node.expression.getText(), node.arguments[0]?.getText()];
   if (/^Math\.(min|max)$/.test(callee)) return either(node.arguments);
-  const rest = { updateTerm: state, termEffects: '[]', commitTo: `{ state: ${state}, effects: [] }` }[callee];
+  const rest = {
+    updateTerm: state,
+    termEffects: '[]',
+    commitTo: `{ state: ${state}, effects: [] }`,
+  }[callee];
   return rest === undefined ? [] : [[node, rest]];
 }

@@ -18,7 +18,7 @@ import { describeSlow } from '../../testing/exam.test-helper.ts';
 import { describeFailure, playScenario } from '../local/in-process.ts';
 import { loadSubmission } from '../local/load-submission.ts';
 import { JUDGED_STEPS } from './judged-step.ts';
-import { CONDITIONS, PARTS, READS } from './rule-parts.ts';
+import { CONDITIONS, PARTS } from './rule-parts.ts';
 
 async function failureOf(folder: string, id: string, seeds?: number): Promise<FailureDetails> {
   const lab = labs.find((one) => id.startsWith(one.id)) ?? expect.fail(id);
@@ -55,9 +55,9 @@ it('names a variable that holds state outside the state', async () => {
 
 it('knows only rules that exist', () => {
   const rules = allLabs.flatMap(({ properties }) => properties.map(({ id }) => id));
-  expect(
-    Object.keys({ ...PARTS, ...READS, ...CONDITIONS }).filter((id) => !rules.includes(id)),
-  ).toEqual(['keeps-a-timer']);
+  expect(Object.keys({ ...PARTS, ...CONDITIONS }).filter((id) => !rules.includes(id))).toEqual([
+    'keeps-a-timer',
+  ]);
   // Each rule of a scenario has a hint.
   expect(hints.flatMap(({ about }) => about)).toEqual(
     expect.arrayContaining(Object.keys(JUDGED_STEPS)),

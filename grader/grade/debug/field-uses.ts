@@ -1,30 +1,16 @@
 /** Finds the reads and writes of a field of the state among the probes of one handler call. */
 import type { AnyNode } from 'acorn';
 import { recursive } from 'acorn-walk';
-import type { ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 import { lastNameIn } from './program.ts';
 
 const CHANGING_METHODS = /^(set|add|delete|clear|push|pop|shift|unshift|splice|fill|sort|reverse)$/;
 
-/**
- * The names of the fields that a site has read. Parts that may not have run have probes of their own.
- *
- * @param ignored - The variables whose fields do not count.
- */
-export function fieldsReadBy(
-  { node, use }: ProbeSite,
-  ignored: readonly string[],
-): readonly string[] {
-  const isIgnored = (owner: AnyNode): boolean =>
-    owner.type === 'MemberExpression'
-      ? isIgnored(owner.object)
-      : ignored.includes(lastNameIn(owner) ?? '');
+/** The names of the fields that a site has read. Parts that may not have run have probes of their own. */
+export function fieldsReadBy({ node, use }: ProbeSite): readonly string[] {
   if (node.type === 'VariableDeclaration') {
     return node.declarations
-      .flatMap(({ id, init }) =>
-        id.type === 'ObjectPattern' && init && !isIgnored(init) ? id.properties : [],
-      )
+      .flatMap(({ id }) => (id.type === 'ObjectPattern' ? id.properties : []))
       .flatMap((one) => (one.type === 'Property' && !one.computed && lastNameIn(one.key)) || []);
   }
   if (use.kind === 'statement') return [];
@@ -38,7 +24,7 @@ export function fieldsReadBy(
     MemberExpression(member, state, visit) {
       const name = lastNameIn(member);
       if (name === null) visit(member.property, state);
-      else if (!isIgnored(member)) names.push(name);
+      else names.push(name);
       visit(member.object, state);
     },
   });
@@ -57,14 +43,4 @@ export function changesInPlace({ node }: ProbeSite, field: string): boolean {
   const method = change.type === 'CallExpression' ? change.callee : null;
   if (method?.type !== 'MemberExpression') return false;
   return CHANGING_METHODS.test(lastNameIn(method) ?? '') && isIn(method.object);
-}
-
-/** The value that `s.field[id] = value` or `s.field.set(id, value)` has stored. `at` is the hit of that statement. */
-export function storedAt(hits: readonly ProbeHit[], at: number): unknown {
-  const statement = hits[at]?.site.node;
-  const change = statement?.type === 'ExpressionStatement' ? statement.expression : null;
-  const isSet = change?.type === 'CallExpression' && lastNameIn(change.callee) === 'set';
-  const source =
-    change?.type === 'AssignmentExpression' ? change.right : isSet && change.arguments[1];
-  return hits.find(({ site }, one) => one > at && site.node === source)?.value;
 }

@@ -48,15 +48,6 @@ export const PARTS: Readonly<Record<string, readonly string[]>> = {
   'well-formed-bodies': ['Custom.body'],
 };
 
-/** The fields of the contract on which a step that breaks a rule has usually relied. */
-export const READS: Readonly<Record<string, readonly string[]>> = {
-  'commit-rule': ['matchIndex'],
-  'election-safety': ['votesGranted'],
-  'honest-requests': ['nextIndex'],
-  'leader-has-quorum': ['votesGranted'],
-  'one-vote-per-term': ['votedFor'],
-};
-
 /** The code of the one condition among several that a rule is about. */
 export const CONDITIONS: Readonly<Record<string, RegExp>> = {
   'up-to-date-pre-votes': /lastLog(Term|Index)/i,
@@ -66,6 +57,7 @@ export const CONDITIONS: Readonly<Record<string, RegExp>> = {
 /** A missing assignment has no line. It usually belongs beside that of another field. */
 export const BESIDE: Readonly<Record<string, string>> = {
   commitIndex: 'matchIndex',
+  currentTerm: 'role',
   lastApplied: 'commitIndex',
   matchIndex: 'nextIndex',
   nextIndex: 'matchIndex',
@@ -113,4 +105,9 @@ function partOf(effect: Effect, field: string): unknown {
 /** The type of a message, or of another effect. */
 export function kindOfEffect(effect: Effect): string {
   return effect.type === 'send' ? effect.message.type : effect.type;
+}
+
+/** `its AppendEntriesRequest`, or `its persist effect`. */
+export function describeEffect(effect: Effect): string {
+  return `its ${kindOfEffect(effect)}${effect.type === 'send' ? '' : ' effect'}`;
 }

@@ -1,6 +1,5 @@
 /** A step to look at, and what is known about its mistake. */
 import type { StepEvent } from '../../trace/event.ts';
-import type { FollowedFields } from './last-write.ts';
 import type { StepPath } from './origin.ts';
 import type { HandlerEvent } from './repeat-step.ts';
 
@@ -26,13 +25,19 @@ export interface StepToExplain {
   /** Matches the code of the condition that the step got wrong, such as the comparison of two logs. */
   readonly condition?: RegExp | undefined;
   /** The type of an effect that the step lacks. */
-  readonly skipped?: string | undefined;
+  readonly skipped?: 'persist' | 'setTimer' | undefined;
   /** True if only the order of the effects is wrong. The handler chooses it, so the list of lines may be cut. */
   readonly isBrief?: boolean | undefined;
   /** For a held message, the other one of the steps that make and release it. The lines of both count. */
   readonly other?: StepEvent | undefined;
-  /** The fields whose last write the report may name. */
-  readonly followed?: FollowedFields | undefined;
+  /** A field of the state that lacks an assignment. Those that ran do not count. */
+  readonly missing?: string | undefined;
+  /** True if the first assignment of the field can be the wrong one, although another follows. */
+  readonly isOverwritten?: boolean | undefined;
+  /** True if the handler threw, or returned invalid data. */
+  readonly hasFailed?: boolean | undefined;
+  /** True if a field that the submission has added to its state can be the cause. */
+  readonly readsOwnFields?: boolean | undefined;
 }
 
 export interface SuspectStep extends Omit<StepToExplain, 'n' | 'handler' | 'effect'> {

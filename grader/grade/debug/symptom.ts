@@ -38,7 +38,7 @@ export function symptomIn(recording: Recording, ended: RunEnding): SuspectStep |
 function neglectedDutyIn(recording: Recording, { verdict }: RunEnding): SuspectStep | null {
   const neglected = firstNeglectedDuty(recording, verdict !== 'no progress');
   if (neglected === null) return null;
-  const { step: event, text, isPartial, hasNoDecision, other } = neglected;
+  const { step: event, text, isPartial, hasNoDecision, skipped, other } = neglected;
   const remark = `${nameOf(event.server)} ${text}`;
   return {
     event,
@@ -47,6 +47,7 @@ function neglectedDutyIn(recording: Recording, { verdict }: RunEnding): SuspectS
     isOmission: !isPartial,
     hasNoDecision,
     beside: neglected.beside ?? (neglected.effect ? undefined : BESIDE[neglected.field ?? '']),
+    skipped,
     other,
   };
 }

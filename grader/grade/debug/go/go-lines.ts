@@ -1,18 +1,16 @@
 /** Finds the lines of Go behind a step. */
 import type { Step } from '../../../../skeleton/contract/index.ts';
-import { goName } from '../../../run/in-language.ts';
+import { goName, withGoNames } from '../../../run/in-language.ts';
 import { firstDivergence } from '../../../run/replay.ts';
 import type { Subject } from '../../../run/subject.ts';
 import type { Recording } from '../../../run/verdict.ts';
-import { handlerOf } from '../../../trace/handler.ts';
-import { diskAfter, emptyDisk, lastIndex } from '../../../trace/log.ts';
-import { nameOf } from '../../../trace/server-name.ts';
+import { diskAfter, emptyDisk } from '../../../trace/log.ts';
 import { parseReply, stepOf } from '../../wasm/reply.ts';
+import { withCause } from '../invalid-effect.ts';
+import { pointersTo } from '../pointers.ts';
 import type { StepFindings } from '../sentences.ts';
-import type { SuspectStep } from '../suspect-step.ts';
-import { functionOf, placeOf, siteOf } from './go-code.ts';
-import { goPointers } from './go-pointers.ts';
-import { lastWriteLines } from './last-write.ts';
+import type { StepToExplain, SuspectStep } from '../suspect-step.ts';
+import { goStepCode } from './go-step-code.ts';
 import type { GoSubject, ProbedCall } from './probed-go.ts';
 import { lostChanges, sharedArrays, zeroValues } from './traps.ts';
 
@@ -24,7 +22,7 @@ export function isGo(subject: Subject): subject is GoSubject {
 export function goFindings(
   subject: GoSubject,
   recording: Recording,
-  suspect: SuspectStep | null,
+  suspect: (SuspectStep & StepToExplain) | null,
   alive: () => void,
 ): StepFindings {
   const { probed } = subject;
@@ -42,34 +40,22 @@ export function goFindings(
   if (!suspect || !call) return { traps };
   const { event } = suspect;
   const step = event.kind === 'step' ? event : refusedStep(call, suspect, events);
-  const about = event.kind === 'fault' && step !== null ? beyondLog(suspect, step) : suspect;
-  const found = goPointers(about, { ...call, effects: step?.effects ?? [] }, probed.code);
-  const handler = goName(handlerOf(event.input));
-  const pointers = found.map(({ lines, deed }) => ({
-    places: lines.map((line) => (functionOf(line) === handler ? placeOf(line) : siteOf(line))),
-    deed,
-  }));
-  const all = probed.code.blocks.flatMap(({ lines }) => lines);
-  const shown = found.flatMap(({ lines }) => lines);
-  const named = shown.flatMap(({ file }) => call.ran.filter((line) => line.file === file));
+  const about = withCause(suspect, step);
+  const effect = about.effect?.replace(/\w+(?= effect$)/, goName);
   const past = events
     .filter((one) => one.kind === 'step')
     .filter(({ server, n }) => server === event.server && n < event.n);
-  const functions = [...new Set(shown.map(({ within }) => within))];
-  const leading = functions.flatMap((one) => call.ran.filter(({ within }) => within === one));
-  const { followed } = suspect;
-  const contract = followed?.hasFailed === false ? followed.contract : [];
-  const further = followed ? lastWriteLines(event.n, probed, leading, past, contract) : [];
+  const code = goStepCode(probed, { ...call, effects: step?.effects ?? [], past }, about);
+  const all = probed.code.blocks.flatMap(({ lines }) => lines);
   return {
     traps: [
       ...traps,
       ...(step === null ? [] : zeroValues(step, call.ran)),
       ...sharedArrays(probed.code, call.ran),
     ],
-    remark: about === suspect ? undefined : `${nameOf(event.server)} ${about.remark}`,
-    pointers,
-    further,
-    lines: { ran: [...named, ...call.ran], all },
+    remark: about.remark && withGoNames(about.remark),
+    ...pointersTo({ ...about, effect }, code),
+    lines: { ran: call.ran, all, isBrief: suspect.isBrief },
   };
 }
 
@@ -91,23 +77,4 @@ function refusedStep(
         )
       : steps.at(-1)?.state;
   return stepOf(parseReply(reply), before ?? null);
-}
-
-/** In Go, a missing entry is often a zero value. It is only the symptom of a step that goes beyond its log. */
-function beyondLog(suspect: SuspectStep, { state, effects }: Step): SuspectStep {
-  const last = lastIndex(state);
-  const ends = `but its log ends at index ${last}`;
-  for (const [at, effect] of effects.entries()) {
-    const message = effect.type === 'send' ? effect.message : null;
-    if (message?.type === 'AppendEntriesResponse' && message.success && message.matchIndex > last) {
-      const path = ['effects', `${at}`, 'message', 'matchIndex'];
-      return { ...suspect, path, remark: `acknowledged index ${message.matchIndex}, ${ends}` };
-    }
-  }
-  if (state.commitIndex <= last) return suspect;
-  return {
-    ...suspect,
-    path: ['state', 'commitIndex'],
-    remark: `committed index ${state.commitIndex}, ${ends}`,
-  };
 }

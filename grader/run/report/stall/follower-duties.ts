@@ -4,11 +4,19 @@ import { configurationAt } from '../../../checkers/servers.ts';
 import { matches, snapshotIndex } from '../../../trace/log.ts';
 import { nameOf } from '../../../trace/server-name.ts';
 import { fieldWith, heldBy, writeDoneBy } from '../writes.ts';
-import { DELAY_MAX_MS, type Duty, type DutyOutcome, type DutyStep, sentIn } from './duty.ts';
+import {
+  DELAY_MAX_MS,
+  type Duty,
+  type DutyOutcome,
+  type DutyStep,
+  sentIn,
+  setOrLeft,
+} from './duty.ts';
 
 export const followerDuties: readonly Duty[] = [
   releases,
   acceptsEntries,
+  rejectsEntries,
   acknowledgesAll,
   pointsBack,
   acceptsSnapshot,
@@ -26,6 +34,15 @@ function acceptsEntries(step: DutyStep): DutyOutcome {
   if (!matches(before, got.prevLogIndex, got.prevLogTerm)) return null;
   const text = `rejected a request that matches its log at index ${got.prevLogIndex}`;
   return { text, effect: response.effect, field: 'success' };
+}
+
+function rejectsEntries(step: DutyStep): DutyOutcome {
+  const { got, before, hearsLeader } = step;
+  const response = sentIn(step, 'AppendEntriesResponse');
+  if (response !== null) return response.success ? null : 'met';
+  if (got?.type !== 'AppendEntriesRequest' || !hearsLeader) return null;
+  const text = 'sent no rejection for a request that does not match its log';
+  return matches(before, got.prevLogIndex, got.prevLogTerm) ? null : { text, isPartial: true };
 }
 
 function acknowledgesAll(step: DutyStep): DutyOutcome {
@@ -69,13 +86,13 @@ function followsCommit(step: DutyStep): DutyOutcome {
   if (sentIn(step, 'AppendEntriesResponse')?.success !== true) return null;
   const due = Math.min(got.leaderCommit, got.prevLogIndex + got.entries.length);
   if (state.commitIndex >= due) return 'met';
-  const text = `learned that index ${due} is committed, but left commitIndex at ${state.commitIndex}`;
+  const text = `learned that index ${due} is committed, but ${setOrLeft('commitIndex', step.before.commitIndex, state.commitIndex)}`;
   return { text, field: 'commitIndex', waitMs: DELAY_MAX_MS, kind: state.commitIndex };
 }
 
-function applies({ state: { commitIndex, lastApplied } }: DutyStep): DutyOutcome {
+function applies({ before, state: { commitIndex, lastApplied } }: DutyStep): DutyOutcome {
   if (lastApplied >= commitIndex) return 'met';
-  const text = `left lastApplied at ${lastApplied}, below commitIndex ${commitIndex}`;
+  const text = `${setOrLeft('lastApplied', before.lastApplied, lastApplied)}, below commitIndex ${commitIndex}`;
   return { text, field: 'lastApplied', waitMs: DELAY_MAX_MS, kind: lastApplied };
 }
 
