@@ -151,3 +151,10 @@ export function describeCensus(reports: readonly CensusRow[]): string {
     `The median report has ${medianRows(reports)} rows.`,
   ].join('\n');
 }
+
+/** One line for each report whose sentences do not name the changed function. */
+export function listMisses(reports: readonly CensusRow[]): string {
+  return reports
+    .flatMap(({ id, kind }) => (kind === 'sentence' ? [] : `${kind}: ${id}\n`))
+    .join('');
+}

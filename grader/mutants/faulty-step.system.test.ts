@@ -51,7 +51,9 @@ it('leads with the unsafe step, and tells an earlier harmless one apart', async 
       'm.leaderCommit, Math.max(lastNewEntry, s.log.length)',
     ),
   );
-  expect(code[0]).toMatch(/^Look at replication.ts:\d+ \(storeEntries\).* #5 set commitIndex/);
+  expect(code[0]).toMatch(
+    /^Look at replication.ts:\d+ \(storeEntries\), where #5 computed commitIndex/,
+  );
   expect(code[1]).toMatch(/^Apart from that, an earlier step is wrong: in #3, .* with term 0/);
   expect(explanation[0]).toContain('does not allow event 5');
   expect(explanation).toContain('Apart from this failure, the earlier event 3 is wrong:');

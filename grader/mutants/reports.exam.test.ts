@@ -11,6 +11,7 @@ import {
   changedLines,
   describeCensus,
   firstReport,
+  listMisses,
   medianRows,
   shareOf,
 } from './census.test-helper.ts';
@@ -57,7 +58,10 @@ it.each(shard([ALL], [SAMPLE]))(
     console.info(describeCensus(reports));
     expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(share);
     expect(shareOf(reports, 'other')).toBeLessThanOrEqual(0.03);
-    if (chosen === ALL.chosen) expect(medianRows(reports)).toBeLessThanOrEqual(25);
+    if (chosen === ALL.chosen) {
+      await expect(listMisses(reports)).toMatchFileSnapshot('reports/missed-mutants.txt');
+      expect(medianRows(reports)).toBeLessThanOrEqual(25);
+    }
     expect(reports.filter(({ named }) => named > 6)).toEqual([]);
     expect(reports.filter(({ text }) => /\{\\?"\w+\\?":/.test(text))).toEqual([]);
   },

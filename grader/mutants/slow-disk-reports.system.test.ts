@@ -56,11 +56,11 @@ it.each([
   ],
   ['snapshot-renews-held-responses', '2H.11', /held the RequestVoteResponse/, 'holds'],
   ['second-snapshot-hides-a-write', '2H.11', /It is from (#\d+).*Event \1 ran/s, 'holds'],
-  ['stored-index-zero-after-restart', '2H.12', /no write was in flight.*set held/s, 'holds'],
+  ['stored-index-zero-after-restart', '2H.12', /no write was in flight.*computed held/s, 'holds'],
   [
     'stored-index-never-falls',
     '2H.12',
-    /read `ownMatchIndex` at commit.ts.* #\d+ last set it to \d+ at disk.writes.ts:\d+ \(handleStored\)/,
+    /read `ownMatchIndex` at commit.ts.* #\d+ last set it at disk.writes.ts:\d+ \(handleStored\)/,
     'begins write',
   ],
   [

@@ -81,7 +81,7 @@ it('names the function that sends a heartbeat instead of a snapshot', async () =
     ),
   );
   expect(code[0]).toMatch(/^In #, \w+ sent \w+ no snapshot, although the log no longer has /);
-  expect(named).toEqual(['replicate']);
+  expect(named).toEqual(['heartbeatTimeout', 'replicate']);
 });
 
 it('names the function that returned early, and not its caller', async () => {

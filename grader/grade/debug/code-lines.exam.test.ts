@@ -38,7 +38,7 @@ async function codeOf(
 it('follows a wrong value into another file, and prints that after the verdict', async () => {
   const failure = await failureOf(await studentRaft('offby1'), '2B.11', 1);
   const look =
-    'Look at log.ts:6 (entryAt) and commit.ts:14 (commitTo), where #3 made its apply effect.';
+    'Look at log.ts:6 (entryAt), where #3 computed entry, and at commit.ts:14 (commitTo), where it made its apply effect.';
   expect(failure.code).toEqual([
     look,
     expect.stringMatching(/^Event #3 ran replication.ts:30-39,44-53 term.ts:5-9 /),
@@ -77,7 +77,7 @@ describe('the lines of a report', () => {
   it('do not blame a counter that only goes into a note', async () => {
     const replace = "fx.push({ type: 'note', text: String(++calls) }); if (false) {";
     const code = await codeOf({ ...MISTAKES.log, replace, append: 'let calls = 0;' }, '2A.11');
-    expect(code[0]).toBe('In #6, s2 set votedFor to null, but had to set it to s1.');
+    expect(code[0]).toBe('In #6, s2 ended with votedFor null, but had to end with s1.');
   });
 
   it('name the step that ignores an input, and the one that loses a timer', async () => {
@@ -91,7 +91,7 @@ describe('the lines of a report', () => {
 
   it('name the function that leaves entries out', async () => {
     expect((await codeOf('slice', '2B.42'))[1]).toBe(
-      'Look at replication.ts:12 (sendTo), where #1109 made its AppendEntriesRequest.',
+      'Look at log.ts:14 (entriesFrom) and replication.ts:12 (sendTo), where #1109 decided on its AppendEntriesRequest.',
     );
   });
 });
@@ -133,11 +133,11 @@ describeSlow('the lines of all reports', () => {
     return first >= 0 && named.some((line) => first <= line && line <= last);
   }
 
-  it('are in the function with the mistake for 16 of 18 mistakes', async () => {
+  it('are in the function with the mistake for 17 of 18 mistakes', async () => {
     const missed: MistakeName[] = [];
     for (const name of MISTAKE_NAMES) if (!(await isFound(name))) missed.push(name);
-    // The message about a default export names raft.ts without a line. For `slice`, the report names the caller.
-    expect(missed).toEqual(['default', 'slice']);
+    // The message about a default export names raft.ts without a line.
+    expect(missed).toEqual(['default']);
     expect(MISTAKE_NAMES).toHaveLength(18);
   });
 });

@@ -19,7 +19,13 @@ export function withCause(step: StepToExplain, result: Step | null): StepToExpla
     if (state.role !== 'leader')
       return { ...whole, remark: `${from} sent that request as a ${state.role}` };
     if (state.nextIndex[sent.to] === undefined)
-      return { ...whole, remark: `${from} was leader, but had no nextIndex[${to}]`, lacks: 'role' };
+      return {
+        ...step,
+        path: null,
+        remark: `${from} was leader, but had no nextIndex[${to}]`,
+        beside: 'role',
+        hasNoDecision: true,
+      };
     if (sent.prevLogIndex >= 0 && sent.prevLogIndex < snapshotIndex(state))
       return {
         ...whole,

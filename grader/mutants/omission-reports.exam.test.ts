@@ -1,0 +1,18 @@
+/** Where the reports point if the step-by-step solution lacks one of its parts. */
+import { expect, it } from 'vitest';
+import { describeSlow, LONG_MS } from '../testing/exam.test-helper.ts';
+import { type CensusRow, describeCensus, listMisses, medianRows } from './census.test-helper.ts';
+import { allOmissions, censusRowOf } from './omissions.test-helper.ts';
+
+describeSlow('the census of omissions', () => {
+  it('misses only the known cases', { timeout: 2 * LONG_MS }, async () => {
+    const reports: CensusRow[] = [];
+    for (const versions of await allOmissions()) {
+      const row = await censusRowOf(versions);
+      if (row !== null) reports.push(row);
+    }
+    console.info(describeCensus(reports));
+    await expect(listMisses(reports)).toMatchFileSnapshot('reports/missed-omissions.txt');
+    expect(medianRows(reports)).toBeLessThanOrEqual(25);
+  });
+});

@@ -1,0 +1,48 @@
+/** Reports on plain, half-written code. Each mistake lies beside correct code that a report must not accuse. */
+import { expect, it } from 'vitest';
+import { labs } from '../../labs/index.ts';
+import { bundle } from '../grade/sandbox/bundle.ts';
+import { load } from '../grade/sandbox/load.ts';
+import { labWith, scenarioIn } from '../run/lab.ts';
+import { aimOf, changedLines, firstReportIn } from './census.test-helper.ts';
+import { change } from './mutant.ts';
+import { solutionAfter } from './steps.test-helper.ts';
+
+const OLD_HEARTBEAT = `send({ type: 'AppendEntriesRequest', term: state.currentTerm, from: env.id, to: peer,
+  entries: [], prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 })`;
+
+it.each([
+  ['a candidate ignores its leader', '2A-2', '2A.25', change.replication("role: 'follower', ", '')],
+  ['a vote is not recorded', '2A-3', '2A.11', change.election(', votedFor: m.from', '')],
+  ['an equal term clears the vote', '2A-3', '2A.11', change.term('m.term <=', 'm.term <')],
+  ['index 0 has no term', '2B-1', '2B.10', change.log('if (index === 0) return 0;', '')],
+  ['the last entry is not applied', '2B-1', '2B.10', change.commit('i <= commit', 'i < commit')],
+  ['a leader has no nextIndex', '2B-5', '2B.1', change.election(', nextIndex, matchIndex }', ' }')],
+  [
+    'the heartbeat is that of lab 2A',
+    '2B-5',
+    '2B.1',
+    change.replication('requestFor(state, peer, env)', OLD_HEARTBEAT),
+  ],
+  ['leaderCommit is 0', '2B-5', '2B.1', change.replication('Commit: s.commitIndex', 'Commit: 0')],
+  [
+    'an old entry is committed',
+    '2B-7',
+    '2B.37',
+    change.commit(' && termAt(state, n) === state.currentTerm', ''),
+  ],
+  ['a vote is not persisted', '2C-1', '2C.24', change.election('push(persist(s), ', 'push(')],
+  [
+    'the snapshot is sent too late',
+    '2D-5',
+    '2D.33',
+    change.replication('next <= base', 'next < base'),
+  ],
+])('%s', async (_, step, id, edit) => {
+  const folder = await solutionAfter(step);
+  const subject = load(await bundle(folder, { edits: [edit] }));
+  const { text } =
+    firstReportIn(labWith(labs, id), [scenarioIn(labs, id)], subject) ?? expect.fail('it passes');
+  expect(aimOf(text, changedLines(folder, [], [edit])).kind).toBe('sentence');
+  expect(text.replace(/\nEvent #\d+ ran .*|(?<=\.ts):\d+/g, '')).toMatchSnapshot();
+});
