@@ -25,7 +25,7 @@ describe('a lab', () => {
       2B.14 new-term-deletes-nothing: A new term alone deletes no entry
         s1 voted for s3 in term 3, but the log of s3 is older. Last entries: s3 (none), s1 (index 3, term
         1).
-        Look at log.ts:144 (isUpToDate) and election.ts:93, where #5 made its RequestVoteResponse.
+        Look at log.ts:144 (isUpToDate) and election.ts:93, where #5 computed voteGranted.
         Rule: A vote goes only to a candidate whose log is at least as up to date as the voter's. (§5.4.1,
         Figure 2 "RequestVote RPC, receiver 2")
 
@@ -44,6 +44,7 @@ describe('a lab', () => {
         See it in your browser: out/2B.14.html
 
       1 more scenario fails with up-to-date-votes. To see all: npx raft-lab grade skeleton --lab 2B
+      Read step 3 of lab 2B too: it can pass without new code.
       Next step, 4 of 10 in labs/2B/README.md:
         Your server votes only for logs that are up to date.
         To read about 2B.14: npx raft-lab hint 2B.14
@@ -61,6 +62,7 @@ describe('a lab', () => {
 
       2 of 2 scenarios passed. This is worth 6 of 6 points.
 
+      Read steps 6 to 8 of lab 2A too: they can pass without new code.
       Lab 2A is done: 6 of 6 points. What to try next:
         Lab 2B, Log replication: npx raft-lab lab 2B --watch
         More seeds, as a grading may use: npx raft-lab lab 2A --watch
@@ -157,7 +159,7 @@ describe('saved schedules', () => {
 
       schedules/two-votes.json saved-run: A run that failed before must not fail again
         s1 voted for s3 in term 1, but had already voted for s2 in that term.
-        Look at election.ts:93, where #5 made its RequestVoteResponse.
+        Look at election.ts:93, where #5 computed voteGranted.
         Rule: Each server votes for at most one candidate in a given term. (§5.2)
 
         The saved run that breaks this rule: 4 steps

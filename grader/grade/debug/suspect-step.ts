@@ -32,8 +32,8 @@ export interface StepToExplain {
   readonly other?: StepEvent | undefined;
   /** A field of the state that lacks an assignment. Those that ran do not count. */
   readonly missing?: string | undefined;
-  /** True if the first assignment of the field can be the wrong one, although another follows. */
-  readonly isOverwritten?: boolean | undefined;
+  /** A field whose first assignment can be the wrong one, although another follows. */
+  readonly overwritten?: string | undefined;
   /** True if the handler threw, or returned invalid data. */
   readonly hasFailed?: boolean | undefined;
   /** True if a field that the submission has added to its state can be the cause. */
