@@ -10,13 +10,13 @@ import { UNWATCHED } from './gradings.ts';
 
 const specification = compiledOnce(await readableSpec());
 
-export function gradeWholeLab(code: Bundle, lab: Lab): LabGrade {
+export function gradeWholeLab(code: Bundle, lab: Lab, firstSeed = 1): LabGrade {
   const [main = RAFT_FILE] = mainFilesOf([lab]);
   const doJob = LOADERS[main](code, {})({ labs: [lab], specification });
   const grades = lab.scenarios.map((scenario) =>
     gradeOf(
       scenario,
-      playJobs(scenario).map((job) => doJob(job, UNWATCHED)),
+      playJobs(scenario).map((job) => doJob({ ...job, seed: job.seed + firstSeed - 1 }, UNWATCHED)),
     ),
   );
   return gradeLab(
