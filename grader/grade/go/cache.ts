@@ -18,16 +18,22 @@ export async function makeCache(cache: string): Promise<void> {
     });
 }
 
+/** The files of compiled packages, by their import paths. */
+export type CachedPackages = ReadonlyMap<string, string>;
+
 /**
- * @param list - The paths of cached packages, one in a line. Go names each file by its SHA-256.
+ * @param commands - The output of `go build -n`. Go names each cached package by its SHA-256.
  * @throws {@link MachineError} if one of them is damaged.
  */
-export async function checkPackages(list: string): Promise<void> {
-  for (const [path, hash] of list.matchAll(/^.*[/\\]([\da-f]{64})-d$/gm)) {
+export async function checkPackages(commands: string): Promise<CachedPackages> {
+  const lines = commands.matchAll(/^packagefile ([^=\s]+)=(.*[/\\][\da-f]{64}-d)$/gm);
+  const packages = new Map(Array.from(lines, ([, name = '', path = '']) => [name, path]));
+  for (const path of packages.values()) {
     const content = await readFile(path);
-    if (createHash('sha256').update(content).digest('hex') === hash) continue;
+    if (path.endsWith(`${createHash('sha256').update(content).digest('hex')}-d`)) continue;
     throw new MachineError(
       `Go's build cache has a damaged file, ${path}. Run \`go clean -cache\`.`,
     );
   }
+  return packages;
 }

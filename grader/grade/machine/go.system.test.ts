@@ -1,8 +1,9 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
 import { buildTestRaft } from '../go/build.ts';
+import { STANDARD_PACKAGES } from '../go/rules.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
 import { ROOT } from '../root.ts';
 import {
@@ -22,13 +23,29 @@ onLinux('a correct Raft has all points in 16 GB of address space', async () => {
 
 onLinux('room for the module of the test Raft alone gives no grade', async () => {
   const kilobytes = Math.ceil((await buildTestRaft('ses')).length / 1_024);
-  expect(await raftLabOn(fileSize(kilobytes), ...GRADE)).toMatchObject({ code: 2 });
+  // With the same imports, the solution is larger than the test Raft in every version of Go.
+  const folder = temporaryFolder();
+  cpSync(GO_SOLUTION, folder, { recursive: true });
+  const imports = STANDARD_PACKAGES.map((path) => `import _ "${path}"\n`);
+  writeFileSync(join(folder, 'imports.go'), `package main\n${imports.join('')}`);
+  expect(await raftLabOn(fileSize(kilobytes), 'grade', folder, ...ONE_RUN)).toMatchObject({
+    code: 2,
+  });
 });
 
 it('a cache that cannot be made gets advice', async () => {
   const machine = [`GOCACHE=${join(ROOT, 'package.json/cache')}`];
   const { code, text } = await raftLabOn(machine, ...GRADE, '--sandbox', 'process');
   expect([code, text]).toEqual([2, expect.stringContaining('Set GOCACHE to a folder')]);
+});
+
+it('a grading compiles the library apart from the submission', async () => {
+  const { cache, packages } = await copyOfGoCache();
+  // The solution does not import this package.
+  const ring = packages.get('container/ring') ?? '';
+  rmSync(ring);
+  expect(await raftLabOn([`GOCACHE=${cache}`], ...GRADE)).toMatchObject({ code: 0 });
+  expect(existsSync(ring)).toBe(true);
 });
 
 it('a damaged package in the cache gives no grade, until --resume', async () => {

@@ -3,10 +3,11 @@ import { cpSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import type { Printed } from '../../testing/run.test-helper.ts';
-import { STANDARD_PACKAGES } from '../go/rules.ts';
+import { buildTestRaft, checkGoCache } from '../go/build.ts';
 import { findGo } from '../go/toolchain.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
 import { ROOT } from '../root.ts';
+import { IN_GO } from './test-rafts.ts';
 
 export const ONE_RUN = ['--scenario', '2A.1', '--seeds', '1'];
 
@@ -61,19 +62,12 @@ export async function copyOfGoCache(): Promise<{
   readonly packages: ReadonlyMap<string, string>;
 }> {
   const [original, cache] = [findGo().cache, temporaryFolder()];
-  const env = { GOOS: 'wasip1', GOARCH: 'wasm', CGO_ENABLED: '0', GOFLAGS: '-trimpath' };
-  const list = [
-    'list',
-    '-deps',
-    '-export',
-    '-f',
-    '{{.ImportPath}}\t{{.Export}}',
-    ...STANDARD_PACKAGES,
-  ];
-  const { stdout } = await execa('go', list, { env });
+  await buildTestRaft(undefined);
+  const cached = await checkGoCache(new Map([['raft.go', IN_GO]]), undefined);
+  const paths = new Set(cached.values());
   const filter = (path: string): boolean =>
-    !path.endsWith('-d') || stdout.includes(path) || statSync(path).size < 4_096;
+    !path.endsWith('-d') || paths.has(path) || statSync(path).size < 4_096;
   cpSync(original, cache, { recursive: true, filter });
-  const rows = stdout.replaceAll(original, cache).matchAll(/(.+)\t(.+)/g);
-  return { cache, packages: new Map(Array.from(rows, ([, name = '', path = '']) => [name, path])) };
+  const copies = [...cached].map(([name, path]) => [name, path.replace(original, cache)] as const);
+  return { cache, packages: new Map(copies) };
 }

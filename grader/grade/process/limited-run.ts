@@ -17,7 +17,11 @@ export interface LimitedEnd {
 
 const OUTPUT_MAX = 20_000;
 
-export function runLimited(launch: Launch, limits: RunLimits | null): Promise<LimitedEnd> {
+export function runLimited(
+  launch: Launch,
+  limits: RunLimits | null,
+  outputMax: number = OUTPUT_MAX,
+): Promise<LimitedEnd> {
   const child = start(launch, { stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
   let isKilled = false;
@@ -30,7 +34,7 @@ export function runLimited(launch: Launch, limits: RunLimits | null): Promise<Li
     if (isKilled) kill(child);
   }, LOOK_MS);
   const hear = (text: string): void => {
-    output = (output + text).slice(0, OUTPUT_MAX);
+    output = (output + text).slice(0, outputMax);
   };
   for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', hear);
   child.on('error', ({ message }) => hear(message));
