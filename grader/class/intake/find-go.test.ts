@@ -164,6 +164,19 @@ it('the usual place of a Raft depends on its language', async () => {
   expect(await usual({ ...inGo, ...under('a', raft('a')), ...under('b', raft('b')) })).toBeNull();
 });
 
+it('the chosen one of several Rafts has the same code as without its backups', async () => {
+  const alone = under('skeleton', {
+    ...fileOf('raft.ts', "export { raft } from './parts/raft.ts'; import './log.ts';"),
+    ...fileOf('Log.ts', 'export {};'),
+    ...under('parts', raft('new')),
+  });
+  const all = { ...alone, ...under('skeleton copy', raft('old')) };
+  expect((await opened(all)).problem).toContain('found 2 Rafts');
+  const { code } = await opened(all, { hasRaft: true, chosen: 'skeleton/raft.ts', others: [] });
+  expect(Object.keys(code).sort()).toEqual(['log.ts', 'parts/raft.ts', 'raft.ts']);
+  expect(code).toEqual((await opened(alone)).code);
+});
+
 describe('a class', () => {
   async function classIn(folder: string) {
     const { submissions, close } = await findCohort({ folder, list: null, attempt: 'last' });

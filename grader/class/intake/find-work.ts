@@ -14,6 +14,8 @@ const FINDERS = { code: findCode, module: findModule } as const;
 /** The parts of a submission that the selected labs grade. */
 export interface WantedWork {
   readonly hasRaft: boolean;
+  /** See `findRaft`. */
+  readonly chosen?: string | undefined;
   /** The main files of the other parts, such as `kv.ts` and `Specify.tla`. */
   readonly others: readonly string[];
 }
@@ -40,9 +42,9 @@ export const NO_WORK: FoundWork = {
 export async function findWork(
   handedIn: readonly HandedInFile[],
   skeleton: ReadonlySet<string>,
-  { hasRaft, others }: WantedWork,
+  { hasRaft, chosen, others }: WantedWork,
 ): Promise<FoundWork> {
-  const raft = hasRaft ? await findRaft(handedIn, skeleton).catch(asValue) : null;
+  const raft = hasRaft ? await findRaft(handedIn, skeleton, chosen).catch(asValue) : null;
   let work: FoundWork =
     raft instanceof UnreadableError
       ? { ...NO_WORK, problem: raft }

@@ -21,6 +21,8 @@ export interface OpeningOptions {
   readonly sandbox: SandboxLevel;
   /** See `findRaft`. */
   readonly skeleton: ReadonlySet<string>;
+  /** See `findRaft`. */
+  readonly chosen?: string | undefined;
   /** The labs to grade. They decide which parts are searched for. By default, only a Raft is. */
   readonly labs?: readonly Lab[];
   /** Computes the hash as version 0.1.0 did, see old-hash.ts. */
@@ -69,7 +71,7 @@ export async function withOpen<T>(
   options: OpeningOptions,
   use: (submission: OpenSubmission) => Promise<T>,
 ): Promise<T> {
-  const { desk, skeleton, labs = [], hasOldHash = false } = options;
+  const { desk, skeleton, chosen, labs = [], hasOldHash = false } = options;
   if (desk === undefined) {
     return withDesk(options, (own) => withOpen(attempt, { ...options, desk: own }, use));
   }
@@ -78,7 +80,7 @@ export async function withOpen<T>(
     const path = join(await mkdtemp(join(desk.folder, 'attempt-')), 'raft');
     await mkdir(path);
     const { submitted = null, isLate = null, hasSkippedUpload } = one ?? {};
-    const opened = await open(one, { reader, path, skeleton, labs, hasOldHash });
+    const opened = await open(one, { reader, path, skeleton, chosen, labs, hasOldHash });
     return {
       ...opened,
       path,
@@ -142,16 +144,20 @@ function remove(folder: string): Promise<void> {
 async function open(
   attempt: Pick<Attempt, 'files'> | null,
   one: Pick<OpenSubmission, 'path' | 'reader'> &
-    Required<Pick<OpeningOptions, 'skeleton' | 'labs' | 'hasOldHash'>>,
+    Required<Pick<OpeningOptions, 'skeleton' | 'chosen' | 'labs' | 'hasOldHash'>>,
 ): Promise<OpenedFiles> {
-  const { path: to, reader, skeleton, labs, hasOldHash } = one;
+  const { path: to, reader, skeleton, chosen, labs, hasOldHash } = one;
   const folder = dirname(to);
   try {
     if (attempt === null) throw new UnreadableError(NOTHING, 'nothing was handed in.');
     const all = await attempt.files();
     const files = all.map(({ path, size }) => ({ path, size }));
     const parts = otherFilesOf(labs);
-    const wanted = { hasRaft: parts.length === 0 || raftLabs(labs).length > 0, others: parts };
+    const wanted = {
+      hasRaft: parts.length === 0 || raftLabs(labs).length > 0,
+      chosen,
+      others: parts,
+    };
     const input = { files, folder, skeleton: [...skeleton], hasOldHash, wanted };
     const { problem, ...others } = await reader.do(OPEN, input, providerOf(all, folder));
     const code = new Map<string, Buffer>();
