@@ -1,3 +1,4 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { buildPrograms } from '../grade/build.ts';
@@ -5,10 +6,14 @@ import { gradeClass } from './grade-class.ts';
 import { merge } from './merge.ts';
 import { filesOf, gradingOf, newFolder, writeBroken } from './samples.test-helper.ts';
 
-it('two shards merge into the files of the whole class', async () => {
+it('two shards merge into the files of the whole class, also in folders that macOS has touched', async () => {
   const [whole = '', first = '', second = '', merged = ''] = [1, 2, 3, 4].map(() =>
     join(newFolder(), 'results'),
   );
+  for (const folder of [first, merged]) {
+    mkdirSync(folder);
+    writeFileSync(join(folder, '.DS_Store'), '');
+  }
   const grading = gradingOf({ folder: writeBroken(), out: whole, programs: await buildPrograms() });
   await gradeClass(grading);
   await gradeClass({ ...grading, out: first, shard: { index: 1, of: 2 } });

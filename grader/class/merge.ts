@@ -2,9 +2,10 @@
  * Makes a new results folder from stored ones. Merged shards are the same as if the whole class had been graded on one
  * machine.
  */
-import { readFile, rename, rm } from 'node:fs/promises';
+import { readdir, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { AppliedCourse } from '../grade/course/applied-course.ts';
+import { isSystemFile } from '../grade/sandbox/system-files.ts';
 import { ClassError } from './class-error.ts';
 import { namesIn, ResultsDirectory } from './directory.ts';
 import { CLAIM, owning } from './folder-lock.ts';
@@ -88,6 +89,9 @@ async function writeAll(
     }
     return (await merged.ids()).length;
   });
+  // A folder can replace only one that is really empty.
+  const leftovers = (await readdir(out).catch(() => [])).filter(isSystemFile);
+  for (const name of leftovers) await rm(join(out, name), { recursive: true, force: true });
   await rename(unfinished, out);
   return count;
 }

@@ -5,11 +5,12 @@
  * output has no comments, types, formatting or unused functions, so these do not change the hash.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import type { Plugin } from 'esbuild';
+import { listFolderSync } from './list-folder.ts';
 import { checkCompiler } from './sandbox/compiler.ts';
 import { checksumOf } from './sandbox/contract.ts';
 
@@ -162,7 +163,7 @@ const TEXT = /`(?:[^`\\]|\\.)*`|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/s.source;
 const PROSE = new RegExp(`\\b(?:title|story):(?:${TEXT})|\\bsteps:\\[(?:(?:${TEXT}),?)+\\]`, 'gs');
 
 function skeletonChecksums(folder: string): readonly string[] {
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
+  const names = listFolderSync(folder, { recursive: true }).filter(
     (name) => /\.(ts|go|tla)$/.test(name) && !/\.test|_test\.go$|^contract/.test(name),
   );
   // Go's directives look like comments.

@@ -1,7 +1,8 @@
 /** A hash of source files of this kit, for cached results that depend on them. */
 import { createHash } from 'node:crypto';
-import { readdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { extname, join, sep } from 'node:path';
+import { listFolder } from './list-folder.ts';
 import { ROOT } from './root.ts';
 
 const SOURCE = /\.(m?[jt]s|json|tla|cfg)$/;
@@ -15,7 +16,7 @@ const TEST = /[.]test[.]ts$|test-helper/;
 async function sourceFiles(paths: readonly string[]): Promise<readonly string[]> {
   const lists = paths.map(async (path) => {
     if (extname(path) !== '') return [path];
-    const names = await readdir(join(ROOT, path), { recursive: true });
+    const names = await listFolder(join(ROOT, path), { recursive: true });
     const files = names.map((name) => `${path}/${name.replaceAll(sep, '/')}`);
     return files.filter((file) => SOURCE.test(file) && !TEST.test(file)).sort();
   });

@@ -2,6 +2,7 @@
 import { readdir } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import { readSource } from '../../grade/sandbox/source.ts';
+import { isSystemFile } from '../../grade/sandbox/system-files.ts';
 import { isGo, isText } from '../intake/code-files.ts';
 
 export interface CodeText {
@@ -17,7 +18,8 @@ export async function textsIn(folder: string): Promise<readonly CodeText[]> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const paths = entries
     .filter((entry) => entry.isFile() && (isText(entry.name) || isGo(entry.name)))
-    .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll(sep, '/'));
+    .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll(sep, '/'))
+    .filter((path) => !isSystemFile(path));
   const texts: CodeText[] = [];
   let linesBefore = 0;
   for (const path of paths.sort()) {

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { ROOT } from '../../grade/root.ts';
+import { SYSTEM_FILES_GLOB } from '../../grade/sandbox/system-files.ts';
 import { InstallationError } from '../../run/installation-error.ts';
 import type { Lab } from '../../run/lab.ts';
 
@@ -25,7 +26,9 @@ export function runVitest(args: readonly string[], env: NodeJS.ProcessEnv = {}):
   const program = join(folderOf('vitest'), 'vitest.mjs');
   if (args.includes('--ui')) folderOf('@vitest/ui');
   const options = { cwd: ROOT, stdio: 'inherit', env: { ...process.env, ...env } } as const;
-  return spawnSync(process.execPath, [program, ...args], options).status ?? 1;
+  // An update keeps the students' vitest.config.ts, which may be older than this list.
+  const exclude = `--exclude=${SYSTEM_FILES_GLOB}`;
+  return spawnSync(process.execPath, [program, ...args, exclude], options).status ?? 1;
 }
 
 function folderOf(name: string): string {

@@ -1,10 +1,11 @@
 /** Verdicts on mistakes in a file, so that a run that was stopped or is repeated continues where it was. */
 import { createHash } from 'node:crypto';
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { keyOf, type SpecMistake } from '../../formal/tla/mistakes/mistakes.ts';
 import type { VerdictStore } from '../../formal/tla/mistakes/outcomes.ts';
 import type { ModelVerdict, TrialModel } from '../../formal/tla/mistakes/trial.ts';
+import { listFolderSync } from '../../grade/list-folder.ts';
 import { inKit } from '../places.ts';
 
 /** The folders of `grader/formal/tla` with the code on which a verdict depends. */
@@ -54,7 +55,7 @@ function entriesOf(line: string): [string, ModelVerdict][] {
 
 function checkerSources(): string[] {
   return CHECKER.map((room) => inKit(`grader/formal/tla/${room}`)).flatMap((folder) =>
-    readdirSync(folder)
+    listFolderSync(folder)
       .filter((file) => !file.includes('.test'))
       .sort()
       .map((file) => readFileSync(join(folder, file), 'utf8')),

@@ -1,8 +1,9 @@
 /** The kit's own copy of the Go contract. It replaces a submission's copy. A built kit has it as one compressed file. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { InstallationError, REINSTALL } from '../../run/installation-error.ts';
+import { listFolderSync } from '../list-folder.ts';
 import { ROOT } from '../root.ts';
 
 /** The name of the file, beside the built commands. */
@@ -18,7 +19,7 @@ export function goLibrary(): Readonly<Record<string, string>> {
     const built = new URL(GO_LIBRARY_FILE, import.meta.url);
     if (existsSync(built)) return JSON.parse(gunzipSync(readFileSync(built)).toString());
     const folder = join(ROOT, 'skeleton/go');
-    const names = readdirSync(join(folder, 'contract')).filter((name) =>
+    const names = listFolderSync(join(folder, 'contract')).filter((name) =>
       /(?<!_test)\.go$/.test(name),
     );
     const paths = ['go.mod', ...names.sort().map((name) => `contract/${name}`)];

@@ -1,4 +1,5 @@
 /** The files that a submission may import, and the messages for all others. No disk is needed, so a browser uses them too. */
+import { isSystemFile } from './system-files.ts';
 
 export const EXTENSIONS: readonly string[] = ['.ts', '.mts', '.js', '.mjs', '.json'];
 
@@ -17,12 +18,9 @@ export function candidatesFor(wanted: string): readonly string[] {
   ];
 }
 
-/**
- * True for the files and folders that systems and tools add to a submission. `._raft.ts` holds macOS metadata for
- * `raft.ts`.
- */
+/** True for the files and folders that systems and tools add to a submission. */
 export function isIgnored(name: string): boolean {
-  return name.startsWith('.') || name === 'node_modules' || name === '__MACOSX';
+  return name.startsWith('.') || name === 'node_modules' || isSystemFile(name);
 }
 
 export function noSuchFile(specifier: string): string {

@@ -1,6 +1,7 @@
 /** Generated mutants: all small changes to the reference and to the correct code that is written from scratch. */
-import { readdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { listFolder } from '../../grade/list-folder.ts';
 import { Stream } from '../../sim/random.ts';
 import { type Variant, withoutAssertions } from '../mutant.ts';
 import { folderOf } from '../mutation-test.ts';
@@ -49,7 +50,7 @@ export const hosts: readonly MutatedHost[] = [
 /** All mutants of a host, by file. */
 export async function mutantsOfHost(host: MutatedHost): Promise<readonly GeneratedMutant[]> {
   const folder = folderOf(host);
-  const paths = (await readdir(folder, { recursive: true })).map((path) =>
+  const paths = (await listFolder(folder, { recursive: true })).map((path) =>
     path.replaceAll('\\', '/'),
   );
   const files = paths.filter((file) => host.files.test(file)).sort();

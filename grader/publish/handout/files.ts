@@ -2,6 +2,7 @@
 import { chmod, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, relative, sep } from 'node:path';
 import { unzipSync, type Zippable, zipSync } from 'fflate';
+import { isSystemFile } from '../../grade/sandbox/system-files.ts';
 
 /** The contents by their paths, which have `/` on every system. */
 export type FileMap = ReadonlyMap<string, string | Uint8Array>;
@@ -22,13 +23,13 @@ export async function readFiles(folder: string): Promise<FileMap> {
   return files;
 }
 
-/** The paths of all files in a folder, without installed packages. */
+/** The paths of all files in a folder, without installed packages and system files. */
 export async function filesOf(folder: string): Promise<readonly string[]> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   return entries
     .filter((entry) => entry.isFile())
     .map(({ parentPath, name }) => relative(folder, join(parentPath, name)).replaceAll(sep, '/'))
-    .filter((path) => !path.startsWith('node_modules/'))
+    .filter((path) => !path.startsWith('node_modules/') && !isSystemFile(path))
     .sort();
 }
 

@@ -1,6 +1,7 @@
 /** The licenses of bundled packages, which must ship with their code. */
-import { readdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { listFolder } from '../../grade/list-folder.ts';
 import { ROOT } from '../../grade/root.ts';
 import { kitText } from './kit-files.ts';
 
@@ -31,7 +32,7 @@ export async function licensesOf(inputs: readonly string[]): Promise<string> {
 }
 
 async function legalText(folder: string): Promise<string> {
-  const files = (await readdir(join(ROOT, folder))).filter((file) => LEGAL_FILE.test(file));
+  const files = (await listFolder(join(ROOT, folder))).filter((file) => LEGAL_FILE.test(file));
   if (files.length === 0) return declaredLicense(folder);
   const texts = files.sort().map((file) => readFile(join(ROOT, folder, file), 'utf8'));
   return (await Promise.all(texts)).join('\n').replaceAll('\r\n', '\n');

@@ -1,7 +1,7 @@
 /** The parts of the site that are Markdown files of the kit. */
-import { readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
+import { listFolder } from '../../grade/list-folder.ts';
 import { ROOT } from '../../grade/root.ts';
 import { kitText } from '../handout/kit-files.ts';
 import type { MarkdownPage, SitePart } from './page.ts';
@@ -89,7 +89,7 @@ function nameOf(source: string): string {
 
 async function markdownIn(path: string): Promise<readonly string[]> {
   if (path.endsWith('.md')) return [path];
-  const names = (await readdir(join(ROOT, path))).filter((name) => name.endsWith('.md'));
+  const names = (await listFolder(join(ROOT, path))).filter((name) => name.endsWith('.md'));
   // README.md comes first: it introduces the others.
   return names
     .sort((a, b) => Number(b === 'README.md') - Number(a === 'README.md') || (a < b ? -1 : 1))

@@ -1,10 +1,11 @@
 /** The files of the lab page that only the labs with a TLA+ module need, see `student/web/tla/`. */
-import { readdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { allLabs } from '../../../labs/optional.ts';
 import { findParser, PARSER_FILES } from '../../formal/tla/parser-files.ts';
 import { readableJudgeSource } from '../../grade/judge-source.ts';
+import { listFolder } from '../../grade/list-folder.ts';
 import { ROOT } from '../../grade/root.ts';
 import { modulesOf } from '../../run/lab.ts';
 import { isTla } from '../../student/web/files/file-names.ts';
@@ -30,7 +31,7 @@ export async function judgeFiles(): Promise<FileMap> {
 export async function tlaFilesOf(lab: string): Promise<SourceFiles> {
   const [module] = modulesOf(allLabs.filter(({ id }) => id === lab));
   if (module === undefined) return {};
-  const examples = (await readdir(join(ROOT, 'labs', lab))).filter(isTla).sort().reverse();
+  const examples = (await listFolder(join(ROOT, 'labs', lab))).filter(isTla).sort().reverse();
   const files = { [module]: await kitText(`skeleton/${module}`) };
   for (const name of examples) files[name] = await kitText(`labs/${lab}/${name}`);
   return files;

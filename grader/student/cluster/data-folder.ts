@@ -6,6 +6,7 @@
  */
 import fs from 'node:fs';
 import { join } from 'node:path';
+import { listFolderSync } from '../../grade/list-folder.ts';
 import { isPlain } from '../../sim/json.ts';
 import { JOURNAL } from './journal.ts';
 import { DamagedFile, readRecords, replaceFile } from './record-file.ts';
@@ -88,9 +89,9 @@ function manifestIn(path: string): ClusterManifest | null {
   if (!fs.statSync(path).isDirectory()) {
     throw new DataFolderError(`${path} is a file. Give --data a folder.`);
   }
-  const names = fs.readdirSync(path);
+  const names = listFolderSync(path);
   if (names.includes(MANIFEST)) return parsedManifest(join(path, MANIFEST));
-  const harmless = [LOCK, `${MANIFEST}.new`, '.DS_Store', '.gitignore', '.gitkeep', 'lost+found'];
+  const harmless = [LOCK, `${MANIFEST}.new`, '.gitignore', '.gitkeep', 'lost+found'];
   const other = names.find((name) => !harmless.includes(name));
   if (other === undefined) return null;
   throw new DataFolderError(

@@ -1,11 +1,12 @@
 /** Builds the playground of the specification: a folder of static files, which needs no server of its own. */
-import { readdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { SPEC } from '../../formal/spec-folder.ts';
 import { tlaParser } from '../../formal/tla/load.ts';
 import { type ModelChange, modelJob, readWeakenings, weaken } from '../../formal/tla/tlc/models.ts';
+import { listFolder } from '../../grade/list-folder.ts';
 import { definitionsIn, replacements } from '../spec/definitions.ts';
 import type { PreparedChange, SmallModel, SpecExamples } from '../spec/protocol.ts';
 import { type BrowserBundle, browserBundle } from './browser-bundle.ts';
@@ -118,7 +119,7 @@ function scripts(): Promise<BrowserBundle> {
 /** All modules that a model can extend, by name. */
 async function parsedModules(): Promise<Readonly<Record<string, unknown>>> {
   const parse = await tlaParser();
-  const files = (await readdir(SPEC)).filter((file) => file.endsWith('.tla'));
+  const files = (await listFolder(SPEC)).filter((file) => file.endsWith('.tla'));
   const modules = files.map(async (file) => {
     const module = parse(await readFile(join(SPEC, file), 'utf8'), file);
     return [module.name, module] as const;

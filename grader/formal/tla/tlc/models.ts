@@ -61,7 +61,7 @@ export function specFile(spec: string, file: string): string {
 export async function modelNames(spec: string): Promise<readonly string[]> {
   const files = await Promise.all(moduleFolders(spec).map((folder) => readdir(folder)));
   return [...new Set(files.flat())]
-    .filter((file) => file.endsWith('.cfg'))
+    .filter((file) => /^[^.].*\.cfg$/.test(file))
     .map((file) => file.slice(0, -'.cfg'.length))
     .sort();
 }

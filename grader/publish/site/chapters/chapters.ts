@@ -1,6 +1,7 @@
 /** The chapters of the reference: its code, the specification, and what goes wrong without each rule. */
-import { readdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { listFolder } from '../../../grade/list-folder.ts';
 import { ROOT } from '../../../grade/root.ts';
 import type { Mutant } from '../../../mutants/mutant.ts';
 import { type Definitions, definitionsIn } from '../../../viewer/spec/definitions.ts';
@@ -19,7 +20,7 @@ const [EXTENSIONS, DISK, FLOW] = ['extensions/', 'disk/', 'flow/'];
 export async function readReference(): Promise<ReadonlyMap<string, string>> {
   const folder = join(ROOT, 'reference');
   const listed = ['', EXTENSIONS, DISK, FLOW].map(async (part) =>
-    (await readdir(join(folder, part))).map((name) => `${part}${name}`),
+    (await listFolder(join(folder, part))).map((name) => `${part}${name}`),
   );
   const files = (await Promise.all(listed))
     .flat()

@@ -1,6 +1,6 @@
 /** The chapters of the reference service, with the wrong services beside the lines that they change. */
-import { readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { listFolder } from '../../../grade/list-folder.ts';
 import { ROOT } from '../../../grade/root.ts';
 import type { Mutant } from '../../../mutants/mutant.ts';
 import { wrongServices } from '../../../mutants/services.ts';
@@ -33,7 +33,7 @@ export async function referenceService(): Promise<SitePart> {
 
 /** The source code of the reference service, by its path in `reference/`. */
 async function readService(): Promise<ReadonlyMap<string, string>> {
-  const names = (await readdir(join(ROOT, 'reference/service'))).filter(isSource);
+  const names = (await listFolder(join(ROOT, 'reference/service'))).filter(isSource);
   const files = ['kv.ts', ...names.map((name) => `service/${name}`)];
   const texts = files.map(async (file) => [file, await kitText(`reference/${file}`)] as const);
   return new Map(await Promise.all(texts));
