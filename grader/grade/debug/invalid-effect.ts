@@ -26,6 +26,7 @@ function wrongStart(sent: AppendEntriesRequest, state: ServerState, path: StepPa
   if (state.role !== 'leader')
     return { path, remark: `${from} sent that request as a ${state.role}` };
   if (next === undefined) {
+    if (sent.prevLogIndex >= 0) return {};
     const remark = `${from} was leader, but had no nextIndex[${to}]`;
     return { path: null, remark, beside: 'role', hasNoDecision: true };
   }

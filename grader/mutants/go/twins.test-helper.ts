@@ -114,7 +114,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
   'candidate-keeps-its-term': {
     scenario: '2A.19',
     edits: [election('s.CurrentTerm++', 'if s.Role != contract.Candidate {\ns.CurrentTerm++\n\t}')],
-    report: 'its term did not rise above 5. Look at @, where #8 did not get to set CurrentTerm',
+    report: 'its term did not rise above 5. Look at @, where #8 decided to keep CurrentTerm',
   },
   'first-number-zero': {
     scenario: '3A.1',
@@ -142,7 +142,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
   'snapshot-of-one-entry-ignored': {
     scenario: '2D.51',
     edits: [snapshot('index <= s.baseIndex()', 'index <= s.baseIndex()+1')],
-    report: 'took no snapshot at the applied index 1. Look at @, where TakeSnapshot returned',
+    report: 'took no snapshot at the applied index 1. Look at @.* decided to return',
   },
   'acknowledges-what-it-lacks': {
     scenario: '2B.10',
@@ -189,7 +189,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
       ),
     ],
     report:
-      'The call at quorum.go:\\d+ reorders your field `acked` in place.* read `acked` at commit.go.* last set it at @',
+      'The call at quorum.go:\\d+ reorders your field `acked` in place.* read `acked` at commit.go.* and set it at @',
   },
   'old-log-shares-its-array': {
     scenario: '2C.28',
@@ -248,7 +248,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
         's.commitTo(max(s.CommitIndex, min(m.LeaderCommit, s.lastIndex())))\n// Rule 2.',
       ),
     ],
-    report: 'Look at @, where #\\d+ set CommitIndex',
+    report: 'Look at @, where #\\d+ computed CommitIndex',
   },
   'persists-before-the-new-term': {
     scenario: '2C.23',
@@ -268,7 +268,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
         's.CommitIndex = s.baseIndex()',
       ),
     ],
-    report: 's\\d left LastApplied at 0, but its state machine is at index \\d+. Look at @',
+    report: 's\\d ended with LastApplied 0, but its state machine is at index \\d+. Look at @',
   },
   'inner-loop-uses-the-outer-index': {
     scenario: '2B.1',
