@@ -1,28 +1,58 @@
 /**
- * Stops grading a submission after three runs that had to be killed.
+ * Leaves out the runs that would probably have to be killed, because each takes several seconds.
  *
- * A run that hangs or fills the memory takes several seconds. Hundreds of such runs would take many minutes and earn no
- * points.
+ * After three kills, a scenario ends with its first killed run, and the other scenarios go on. A basic scenario ends only
+ * if its first three runs are killed. The scenarios that depend on it could earn nothing, so they end with it.
  */
 
+import type { Lab } from '../run/lab.ts';
+import { type SeedChoice, seedsOf } from '../run/seeds.ts';
 import { isKilled, type RunResult, resultWithoutRun } from '../run/verdict.ts';
-import type { JobReport } from './jobs.ts';
 
 export const KILLS_MAX = 3;
 
-/** Counts killed runs in the order of the seeds, so that the same runs are skipped on every machine. */
-export class KillLimit {
-  #kills = 0;
-  #last: RunResult | null = null;
+/** The runs of a grading. */
+export interface PlannedRuns {
+  readonly labs: readonly Lab[];
+  readonly seedChoice: SeedChoice;
+}
 
-  /** The result of a run, or `notPlayed` once the limit is reached, even if the run was played. */
-  resultOf({ result }: JobReport): RunResult {
-    if (this.#kills >= KILLS_MAX && this.#last !== null) return notPlayed(result, this.#last);
-    if (isKilled(result)) {
-      this.#kills += 1;
-      this.#last = result;
-    }
+export class KillLimit {
+  readonly #killed: RunResult[] = [];
+  readonly #planned: PlannedRuns;
+
+  constructor(planned: PlannedRuns = { labs: [], seedChoice: { firstSeed: 1 } }) {
+    this.#planned = planned;
+  }
+
+  get isReached(): boolean {
+    return this.#killed.length >= KILLS_MAX;
+  }
+
+  /** The result of a run that is left out; `null` if it must be played. */
+  skipped(run: Pick<RunResult, 'scenario' | 'seed'>): RunResult | null {
+    if (!this.isReached) return null;
+    const { basis = [] } =
+      this.#planned.labs.find((lab) => lab.scenarios.some(({ id }) => id === run.scenario)) ?? {};
+    const cause = this.#killed.findLast(({ scenario }) =>
+      basis.includes(scenario) ? this.#beginsWithKills(scenario) : scenario === run.scenario,
+    );
+    return cause === undefined ? null : notPlayed(run, cause);
+  }
+
+  /** Counts a run, and returns its result. A run that is left out does not count, even if it was played. */
+  count(played: RunResult): RunResult {
+    const result = this.skipped(played) ?? played;
+    if (isKilled(result)) this.#killed.push(result);
     return result;
+  }
+
+  #beginsWithKills(id: string): boolean {
+    const { labs, seedChoice } = this.#planned;
+    return labs
+      .flatMap(({ scenarios }) => scenarios.filter((one) => one.id === id))
+      .flatMap((one) => seedsOf(one, seedChoice).slice(0, KILLS_MAX))
+      .every((seed) => this.#killed.some((run) => run.scenario === id && run.seed === seed));
   }
 }
 

@@ -1,7 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { resultWithoutRun } from '../run/verdict.ts';
 import type { RunJob } from './jobs.ts';
-import { KILLS_MAX, KillLimit } from './kill-limit.ts';
 import { endOf, endsOf, job, KNOWN, poolOf, writes } from './worker-process.test-helper.ts';
 
 const passed = { ...resultWithoutRun(job, 'passed', ''), events: 100 };
@@ -158,18 +157,17 @@ it('runs are played in their order, and a request to describe a run comes before
   expect(order).toEqual([1, 4, 2, 3]);
 });
 
-it('no run counts after several killed runs, even if it was played', () => {
-  const patience = new KillLimit();
-  const killed = resultWithoutRun(job, 'endless loop', 'restart never returns', 'killed');
-  const before = patience.resultOf({ kind: 'played', result: passed });
-  for (let kill = 1; kill <= KILLS_MAX; kill++) {
-    expect(patience.resultOf({ kind: 'played', result: killed })).toBe(killed);
-  }
-  expect(before.verdict).toBe('passed');
-  expect(patience.resultOf({ kind: 'played', result: passed })).toMatchObject({
-    verdict: 'endless loop',
-    text: expect.stringContaining('not played, because 3 earlier runs had to be killed'),
-  });
+it('after three kills, each further scenario loses one process, also with several workers', async () => {
+  const pool = await poolOf('process.exit(0);', 'none', { size: 2 });
+  const play = (scenario: string) =>
+    Promise.all([1, 2, 3].map((seed) => pool.do({ ...job, scenario, seed })));
+  await play('2A.2');
+  const reports = await play('2A.3').finally(() => pool.close());
+  expect(reports.map(({ result }) => result.unfinished)).toEqual([
+    'killed',
+    'not played',
+    'not played',
+  ]);
 });
 
 it("a process cannot write escape sequences to the grader's terminal", async () => {

@@ -14,7 +14,7 @@ const bundle = { name: 'x', code: '', sourceMap: '', insertions: [] };
 export async function poolOf(
   script: string,
   sandbox: SandboxLevel,
-  limits: Pick<PoolOptions, 'memoryMb' | 'processorMs' | 'runMs'> = {},
+  limits: Partial<Pick<PoolOptions, 'memoryMb' | 'processorMs' | 'runMs' | 'size'>> = {},
 ): Promise<Pool> {
   const program = join(await mkdtemp(join(tmpdir(), 'raft-program-')), 'program.mjs');
   await writeFile(program, `(await import('node:fs')).writeSync(3, '${READY}');\n${script}`);
