@@ -42,6 +42,16 @@ describe('the page of the scenarios', () => {
     expect(scenarioPage(lab2B, all, [])).toContain('do not count in your course');
   });
 
+  it('begins with the numbers of a course', () => {
+    const scenarios = lab2B.scenarios.slice(0, 1).map((one) => ({ ...one, points: 173.6 }));
+    const lab = { ...lab2B, scenarios, scoring: { weight: 2, safetyCap: 60 } };
+    expect(scenarioPage(lab2B, all, [lab])).toMatch(
+      /has 200 points\.\n.*private scenarios have 26\.4 .*\n.* at 120 points\.\n.* costs 4 points/,
+    );
+    const open = { ...lab2B, scoring: { weight: 1, safetyCap: null } };
+    expect(scenarioPage(lab2B, all, [open])).toMatch(/has 100 points\.\n.* at 70 points/);
+  });
+
   it('has the names of Go in the stories only', () => {
     const text = scenarioPage(lab2B, all, undefined, 'go');
     expect(text).toContain('CommitIndex');
