@@ -20,7 +20,7 @@ import { type ClassSource, type Cohort, findCohort } from './intake/cohort.ts';
 import { skeletonFiles } from './intake/find-raft.ts';
 import { hashOf, NOTHING, type OpeningOptions } from './intake/open-submission.ts';
 import type { ClassSubmission } from './intake/submissions.ts';
-import { manifestOf, type Only } from './manifest.ts';
+import { manifestOf, type Only, regradeOf } from './manifest.ts';
 import { submissionsOf } from './regrade.ts';
 import { BASE_FILE, rememberedBase, rememberFolders } from './remembered-folders.ts';
 import { classHash, type Shard, shardOf } from './shard.ts';
@@ -109,8 +109,7 @@ async function gradeCohort(
     ...grading,
     shard:
       shard === null ? null : { ...shard, class: classHash(found.submissions.map(({ id }) => id)) },
-    regrade:
-      earlier === null ? null : { only: earlier.only, kitHash: earlier.from.manifest.kitHash },
+    regrade: earlier === null ? null : regradeOf(earlier.from.manifest, earlier.only),
   });
   const base = await baseOf(grading);
   const given = await Promise.all([grading.skeleton, ...base].map(skeletonRuns));

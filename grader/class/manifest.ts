@@ -145,6 +145,16 @@ export function readManifest(content: FileContent, file: string): Manifest {
   );
 }
 
+/** The hash of the other kit whose grades a regrade may have reused; `null` if one kit gave all grades. */
+export function otherKitOf({ kitHash, regrade }: Manifest): string | null {
+  return regrade === null || regrade.kitHash === kitHash ? null : regrade.kitHash;
+}
+
+/** The `regrade` of a grading that reuses these results. A second regrade still names the kit before an upgrade. */
+export function regradeOf(from: Manifest, only: Only): Manifest['regrade'] {
+  return { only, kitHash: otherKitOf(from) ?? from.kitHash };
+}
+
 const COURSE = 'titles, weights or cap of the course file';
 
 /** Returns a text for each setting that differs, such as `number of seeds (1 → 2)`. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { gradeAll, gradeLab, gradeScenario } from '../../run/points.ts';
+import { gradeAll, gradeLab, gradeScenario, keepsPoints, worth } from '../../run/points.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { NOT_PLAYED, type RunResult, resultWithoutRun } from '../../run/verdict.ts';
 import { formatsOfMany, formatsOfOne } from './index.ts';
@@ -72,3 +72,21 @@ it('students see the sum of the private scenarios of a lab', () => {
   ]);
   expect(lab?.cap?.scenario).toBe('2A.private');
 });
+
+it.each([1, null])(
+  'an unsafe private scenario without points is no habit (first seed %s)',
+  (seed) => {
+    const isHabit = (end: Partial<RunResult>): boolean => {
+      const grade = results(seed, end);
+      const labs = grade.labs.map((lab) => ({
+        ...lab,
+        points: 95,
+        scenarios: lab.scenarios.map((one) => (one.id === '2A.P2' ? worth(0, one) : one)),
+      }));
+      return redactFor('student', { ...grade, labs }).labs.some((lab) =>
+        lab.scenarios.some(keepsPoints),
+      );
+    };
+    expect([isHabit({ rule }), isHabit({ rule, isExcused: true })]).toEqual([false, true]);
+  },
+);

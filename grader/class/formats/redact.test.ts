@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ScenarioGrade } from '../../run/points.ts';
+import { resultsText } from '../../run/report/results.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
 import { AUDIENCES, type Audience } from './audience.ts';
 import { gradescope } from './gradescope.ts';
@@ -142,7 +143,12 @@ describe('redacted results', () => {
   it.each(AUDIENCES)('for %s fit the schema', (audience) => {
     for (const results of [record, sample(), hidden(unloaded())]) {
       const shown = redactFor(audience, results);
-      expect(readResults(JSON.stringify(shown))).toEqual(shown);
+      const labs = shown.labs.map((lab) => ({
+        ...lab,
+        scenarios: lab.scenarios.map(({ summary: _, ...stored }) => stored),
+      }));
+      expect(readResults(JSON.stringify({ ...shown, labs }))).toEqual({ ...shown, labs });
+      expect(resultsText(shown)).toBe(resultsText({ ...shown, labs }));
     }
   });
 

@@ -157,3 +157,8 @@ export function percentKept(policy: LatePolicy, days: number, budget = 0): numbe
 export function pointsKept(earned: number, percent: number): number {
   return Math.floor(Math.round(earned * 10 * percent) / 100) / 10;
 }
+
+/** The late penalty in points. */
+export function pointsLost(points: number, percent: number): number {
+  return Math.round(10 * (points - pointsKept(points, percent))) / 10;
+}

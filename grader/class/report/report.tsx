@@ -1,6 +1,6 @@
 /** The HTML report of a class. It is for the staff, because it names students and seeds. */
 import type { StoredSubmission } from '../directory.ts';
-import type { Manifest } from '../manifest.ts';
+import { type Manifest, otherKitOf } from '../manifest.ts';
 import { type ClassProps, Separated, SubmissionLink } from './elements.tsx';
 import { HeatMap } from './heat-map.tsx';
 import type { Hours } from './hours.ts';
@@ -117,9 +117,12 @@ function Attention({ all, ungraded }: AttentionProps) {
   );
 }
 
-function Settings({ kit, kitHash, node, firstSeed, seeds, shard }: Manifest) {
+function Settings(manifest: Manifest) {
+  const { kit, kitHash, node, firstSeed, seeds, shard } = manifest;
+  const other = otherKitOf(manifest)?.slice(0, 12);
   const parts = [
     `Graded with kit ${kit} (${kitHash.slice(0, 12)}) and Node.js ${node}`,
+    ...(other ? [`Reused grades can come from another version of the kit (${other})`] : []),
     firstSeed === null ? 'Seeds chosen by a salt' : `First seed: ${firstSeed}`,
     `Seeds per scenario: ${seeds ?? 'default'}`,
     ...(shard === null ? [] : [`Shard ${shard.index} of ${shard.of}`]),

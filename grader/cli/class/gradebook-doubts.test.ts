@@ -248,7 +248,7 @@ Teilnehmer/in103,Cat Cole,Abgegeben,"Montag, 2. November 2026, 00:00","${due}","
     'Lab 2A: 0 of 100 points. [This submission cannot be graded: raft.ts:3: Expected ;]',
   ])("the kit's earlier comment is replaced: %s", async (comment) => {
     expect((await gradebook({ comment })).file).toMatch(
-      /,-,"Lab 2A: 70 of 100 points, 3 days late\."\r\n$/,
+      /,-,"Lab 2A: 70 of 100 points, 3 days late\. \[−30 points: the penalty for 3 late days\.\]"\r\n$/,
     );
   });
 });

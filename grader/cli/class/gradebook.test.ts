@@ -1,6 +1,8 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { NOTHING } from '../../class/intake/open-submission.ts';
+import { manifestText, readManifest, regradeOf } from '../../class/manifest.ts';
+import { raftLab } from '../../testing/run.test-helper.ts';
 import { Term } from './term.test-helper.ts';
 
 const ada = { name: 'Ada Quill', login: 'ada', student: '4101' };
@@ -77,7 +79,7 @@ Bob Marsh,,4102,bob,A,,`;
     const changed = term.write('course.yaml', 'version: 1\nsafetyCap: 60');
     const { text } = await term.gradebook(results, '--course', changed, '--safety-cap', '50');
     expect(text).toMatch(
-      /leaves 70 points\. \(results\/submissions\/ada\/result.json, scenario 2A.1\)\n.*leaves 60 points\. \(course.yaml\)\n.*leaves 50 points\. \(--safety-cap\)/,
+      /gave 70 of 100 points\. \(course.yaml\)\n.*50 %\. \(--safety-cap\)\n +−4 points.*\n +−46 points.*leaves 50 points\. \(results\/submissions\/ada\/result.json, scenario 2A.1\)/,
     );
     expect(text).not.toContain('bob');
   });
@@ -322,7 +324,7 @@ describe('two gradings', () => {
 });
 
 it.each([
-  [{ submitted: '2026-12-02 09:00' }, 'Earlier labs used 2 days of the budget. This leaves 80'],
+  [{ submitted: '2026-12-02 09:00' }, /Earlier labs used 2 days of the budget.*\n.*This leaves 80/],
   [
     { isUngraded: true },
     'lab 2A is not graded yet, and shares the budget of late days. These grades may still drop: bob in lab 2B.',
@@ -335,7 +337,7 @@ it.each([
     ...['--late', term.write('policy.json', JSON.stringify({ ...POLICY, budgetDays: 2 }))],
     ...['--due', DUE, '--lab', '2B'],
   );
-  expect(text).toContain(line);
+  expect(text).toMatch(line);
 });
 
 it('errors pass no control character to the terminal', async () => {
@@ -350,5 +352,20 @@ it('errors pass no control character to the terminal', async () => {
   ]) {
     const { code, text } = await term.gradebook(...args);
     expect([code, text.includes('\u009b')]).toEqual([2, false]);
+  }
+});
+
+it('the gradebook and the report say that two kits have graded, also after a second regrade', async () => {
+  const term = new Term();
+  const results = term.results('results', ['2A'], [{ id: 'bob' }], 1);
+  const own = readManifest(readFileSync(term.at('results/manifest.json')), 'manifest.json');
+  const upgraded = { ...own, regrade: regradeOf({ ...own, kitHash: 'old' }, 'latest') };
+  for (const from of [own, upgraded]) {
+    const manifest = { ...own, regrade: regradeOf(from, 'latest') };
+    term.write('results/manifest.json', manifestText(manifest));
+    await raftLab('class', 'report', results);
+    const report = readFileSync(term.at('results/report.html'), 'utf8');
+    for (const text of [report, (await term.gradebook(results)).text])
+      expect(text.includes('can come from another version')).toBe(from === upgraded);
   }
 });

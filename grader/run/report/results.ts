@@ -6,7 +6,8 @@ const ABOUT_EVENTS = ['recording', 'since'];
 
 /** The document: JSON with a trailing newline. */
 export function resultsText(grade: Grade): string {
+  // The format has no `summary`, which only a redacted grade has.
   const shown = (name: string, value: unknown): unknown =>
-    ABOUT_EVENTS.includes(name) ? undefined : value;
+    ABOUT_EVENTS.includes(name) || name === 'summary' ? undefined : value;
   return `${JSON.stringify(grade, shown, 2)}\n`;
 }
