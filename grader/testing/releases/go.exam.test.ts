@@ -12,7 +12,7 @@ async function expectToPass(folder: string): Promise<void> {
   expect(code).toBe(0);
 }
 
-describe.each(shard(['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0'], ['0.5.0', '0.9.0']))(
+describe.each(shard(['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0', '0.10.0'], ['0.5.0', '0.10.0']))(
   'release %s',
   (version) => {
     const at = filesOfRelease(version);

@@ -21,7 +21,7 @@ async function declarationsIn(cwd: string): Promise<readonly string[]> {
   });
 }
 
-describe.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0'])('release %s', (version) => {
+describe.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0', '0.10.0'])('release %s', (version) => {
   const at = filesOfRelease(version);
 
   it('the contract in Go keeps its declarations', async () => {

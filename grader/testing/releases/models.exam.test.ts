@@ -10,7 +10,7 @@ const read = (path: string) => readFileSync(path, 'utf8');
 const models = await defaultModels('spec');
 
 // The default check covers the models that have not changed.
-const cases = ['0.8.0', '0.9.0'].flatMap((version) => {
+const cases = ['0.8.0', '0.9.0', '0.10.0'].flatMap((version) => {
   const at = filesOfRelease(`${version}-models`);
   cpSync('spec', at('today'), { recursive: true });
   mkdirSync(at('today/models'));

@@ -130,6 +130,37 @@ describe('a grade of 0.9.0 with a deduction', () => {
   });
 });
 
+describe('a term of 0.10.0', () => {
+  const files = filesOfRelease('0.10.0-labs');
+  const at = (path: string) => files(`term/${path}`);
+
+  it.each([
+    ['import.csv', ['--course', at('course.yaml'), '--export', at('gradebook.csv')]],
+    ['table.csv', ['--course', at('changed.yaml')]],
+  ])('gives the same %s', async (file, args) => {
+    const results = [at('results-2A'), at('results-2B')];
+    const times = ['--submitted', at('times-2A.csv'), at('times-2B.csv')];
+    await raftLab('class', 'gradebook', ...results, ...times, ...args, '--out', at(`now-${file}`));
+    expect(text(at(`now-${file}`))).toBe(text(at(file)));
+  });
+
+  it.each([
+    ['results-slow/submissions/gus', 63],
+    ['results-loop/submissions/hal', 4],
+  ])('%s keeps %d points, and says why the rest was not played', async (folder, score) => {
+    await raftLab(
+      'convert',
+      at(`${folder}/result.json`),
+      '--to',
+      'gradescope',
+      '--out',
+      at('now.json'),
+    );
+    const output = expect.stringContaining('did not run, because earlier runs hung');
+    expect(JSON.parse(text(at('now.json')))).toMatchObject({ score, output });
+  });
+});
+
 describe('lab 2F of 0.6.0, which has gained scenarios since', () => {
   const at = filesOfRelease('0.6.0-labs');
   const gradebook = async (labs: string, ...results: string[]) => {
