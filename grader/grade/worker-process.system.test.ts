@@ -160,7 +160,9 @@ it('runs are played in their order, and a request to describe a run comes before
 it('after three kills, each further scenario loses one process, also with several workers', async () => {
   const pool = await poolOf('process.exit(0);', 'none', { size: 2 });
   const play = (scenario: string) =>
-    Promise.all([1, 2, 3].map((seed) => pool.do({ ...job, scenario, seed })));
+    Promise.all(
+      [1, 2, 3].map((seed) => pool.do({ kind: 'play', scenario, seed, checkDeterminism: false })),
+    );
   await play('2A.2');
   const reports = await play('2A.3').finally(() => pool.close());
   expect(reports.map(({ result }) => result.unfinished)).toEqual([
