@@ -5,6 +5,7 @@ import { bundle, type Edit } from '../../grade/sandbox/bundle.ts';
 import { load } from '../../grade/sandbox/load.ts';
 import { stepMistakes } from '../../mutants/step-mistakes.test-helper.ts';
 import { STEPS_WITH_CODE, solutionAfter } from '../../mutants/steps.test-helper.ts';
+import { scenarioIn } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
 import { pathOf } from '../../student/round/path.ts';
 import { isPassed, labsBefore } from '../../student/round/results.ts';
@@ -88,7 +89,8 @@ describeSlow('what the handouts promise', () => {
 
   it('a loop down to index 1 is told about the large index', async () => {
     const edit = { file: 'replication.ts', find: 'i > base(s)', replace: 'i > 0' };
-    const text = await outputOf(await runAfter('2D', edit));
-    expect(text.replace(/\s+/g, ' ')).toMatch(/takes too long .* snapshot ends at index \d{8}/);
+    const run = { scenario: scenarioIn(labs, '2D.52'), subject: await subjectAfter('2D', edit) };
+    const { text } = play({ ...run, properties: [], seed: 1 });
+    expect(text).toMatch(/takes too long .* snapshot ends at index \d{8}/);
   });
 });
