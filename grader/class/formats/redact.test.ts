@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ScenarioGrade } from '../../run/points.ts';
+import type { ScenarioGrade, ShownScenarioGrade } from '../../run/points.ts';
 import { resultsText } from '../../run/report/results.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
 import { AUDIENCES, type Audience } from './audience.ts';
@@ -145,7 +145,7 @@ describe('redacted results', () => {
       const shown = redactFor(audience, results);
       const labs = shown.labs.map((lab) => ({
         ...lab,
-        scenarios: lab.scenarios.map(({ summary: _, ...stored }) => stored),
+        scenarios: lab.scenarios.map(({ summary: _, ...stored }: ShownScenarioGrade) => stored),
       }));
       expect(readResults(JSON.stringify({ ...shown, labs }))).toEqual({ ...shown, labs });
       expect(resultsText(shown)).toBe(resultsText({ ...shown, labs }));
