@@ -49,7 +49,7 @@ describe('a folder in Go', () => {
   });
 
   it('lab --test shows the prints of a scenario that passes', async () => {
-    const folder = goCopy([inElection('println("term", s.CurrentTerm)')]);
+    const folder = goCopy([inElection('println("term", s.CurrentTerm); s.CurrentTerm++')]);
     const { code, text } = await raftLab('lab', '2A', '--test', '2A.6', '--folder', folder);
     expect(text).toMatch(/in 2A\.6, with seed 1:\n {2}#2 at \d+ ms on \w+: term 0\n\n/);
     expect(code).toBe(0);

@@ -55,7 +55,8 @@ it('finished labs end in "done", and not in a report about a lab that is not beg
   const lines = closingLines(results, { size: null, paint: (_, text) => text });
   expect(lines.at(-5)).toMatch(/^Labs 2A to 2D are done: (\d+) of \1 points\. What to try next:$/);
   expect(lines.at(-4)).toContain('npx raft-lab lab 2E --watch');
-  expect(lines).toHaveLength(12);
+  expect(lines.at(-6)).toMatch(/^Read steps 6 to 7 of lab 2D too/);
+  expect(lines).toHaveLength(13);
 });
 
 describe('a worker', () => {
