@@ -29,6 +29,7 @@ it.each([
     '2B.1',
     change.replication('termAt(s, next - 1)!', 's.log[next - 2].term'),
   ],
+  ['a winner keeps its role', '2A-4', '2A.13', change.election("role: 'leader', ", '')],
   ['index 0 has no term', '2B-1', '2B.10', change.log('if (index === 0) return 0;', '')],
   ['the last entry is not applied', '2B-1', '2B.10', change.commit('i <= commit', 'i < commit')],
   ['a leader has no nextIndex', '2B-5', '2B.1', change.election(', nextIndex, matchIndex }', ' }')],
