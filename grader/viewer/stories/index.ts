@@ -2,7 +2,7 @@
 
 import { crashBeforeReply, leaderElection, splitVote } from './elections.ts';
 import { brokenLink, brokenLinkWithPreVote, newDataCentre, plannedRestart } from './extensions.ts';
-import { bugOf2015, oneServerAtATime, snapshotOvertakes } from './later-labs.ts';
+import { bugOf2015, fixOf2015, oneServerAtATime, snapshotOvertakes } from './later-labs.ts';
 import { figure7, figure8, figure8Safe, logReplication, partitionHeals } from './replication.ts';
 import { earlyAcknowledgement } from './slow-disk.ts';
 import type { Story } from './story.ts';
@@ -19,6 +19,7 @@ export const stories: readonly Story[] = [
   snapshotOvertakes,
   oneServerAtATime,
   bugOf2015,
+  fixOf2015,
   brokenLink,
   brokenLinkWithPreVote,
   plannedRestart,

@@ -1,4 +1,5 @@
 /** Stories about snapshots (§7) and membership changes (dissertation, chapter 4). */
+import type { Effect, Raft } from '../../../skeleton/contract/index.ts';
 import { APPEND_REPLIES, APPENDS, VOTE_REPLIES } from './spotlight.ts';
 import {
   arrives,
@@ -8,6 +9,7 @@ import {
   proposes,
   replicates,
   restarts,
+  type Scene,
   type Story,
   timesOut,
   votes,
@@ -93,67 +95,118 @@ export const oneServerAtATime: Story = {
   ],
 };
 
-export const bugOf2015: Story = {
-  id: 'bug-of-2015',
-  title: 'The bug of 2015',
+const unknownChange: readonly Scene[] = [
+  {
+    text: 's1 leads a cluster of four servers.',
+    steps: [
+      ...elects('s1', 's2', 's3'),
+      proposes('s1', 'a'),
+      ...replicates('s1', 's2', 's3', 's4'),
+    ],
+    isQuick: true,
+  },
+  {
+    text: 's1 adds s5. Only s5 gets the new configuration, and then s1 crashes.',
+    about: APPENDS,
+    steps: [
+      { does: 'changeServers', server: 's1', servers: ['s1', 's2', 's3', 's4', 's5'] },
+      ...replicates('s1', 's5', 's5'),
+      crashes('s1'),
+    ],
+  },
+  {
+    text: 's2 starts an election, and s3 and s4 vote for it.',
+    about: VOTE_REPLIES,
+    steps: elects('s2', 's3', 's4'),
+    result: 's2 leads term 2. It does not know that s1 added s5.',
+  },
+];
+
+const removesS1 = { does: 'changeServers', server: 's2', servers: ['s2', 's3', 's4'] } as const;
+
+const s1Returns = [restarts('s1'), timesOut('s1'), timesOut('s1'), ...votes('s1', 's4', 's5')];
+
+const clusterOf2015 = {
   paper: 'raft-dev, July 2015',
   focus: 'logs',
   alsoShows: ['commits', 'client'],
   servers: ['s1', 's2', 's3', 's4', 's5'],
   initial: ['s1', 's2', 's3', 's4'],
+} as const;
+
+export const bugOf2015: Story = {
+  ...clusterOf2015,
+  id: 'bug-of-2015',
+  title: 'The bug of 2015',
+  bug: { server: 's2', inject: changesAtOnce },
   scenes: [
+    ...unknownChange,
     {
-      text: 's1 leads a cluster of four servers.',
-      steps: [
-        ...elects('s1', 's2', 's3'),
-        proposes('s1', 'a'),
-        ...replicates('s1', 's2', 's3', 's4'),
-      ],
-      isQuick: true,
-    },
-    {
-      text: 's1 adds s5. Only s5 gets the new configuration, and then s1 crashes.',
+      text: 'An administrator asks s2 to remove s1. s2 sees no change under way, so it agrees at once. Until 2015, Raft allowed this.',
       about: APPENDS,
-      steps: [
-        { does: 'changeServers', server: 's1', servers: ['s1', 's2', 's3', 's4', 's5'] },
-        ...replicates('s1', 's5', 's5'),
-        crashes('s1'),
-      ],
+      steps: [removesS1],
     },
     {
-      text: 's2 starts an election, and s3 and s4 vote for it.',
+      text: 'A client sends b. Only s3 gets the two new entries.',
+      about: APPEND_REPLIES,
+      steps: [proposes('s2', 'b'), ...replicates('s2', 's3')],
+      result: 's2 and s3 are two of three. So s2 has committed b, and tells the client.',
+    },
+    {
+      text: 's2 crashes. s1 restarts, and starts elections until it reaches term 3. It still counts five servers.',
       about: VOTE_REPLIES,
-      steps: elects('s2', 's3', 's4'),
-      result: 's2 leads term 2. It does not know that s1 added s5.',
+      steps: [crashes('s2'), ...s1Returns],
+      result: 's1, s4 and s5 are three of five, so s1 leads. None of them has b.',
     },
     {
-      text: 'An administrator asks s2 to remove s1, and s2 rejects the request.',
-      steps: [{ does: 'changeServers', server: 's2', servers: ['s2', 's3', 's4'] }],
-    },
-    {
-      text: 'Until 2015, Raft allowed this. s2 and s3 could commit the removal, while s1, s4 and s5 could elect s1. These majorities have no server in common, so s1 would replace committed entries.',
-      steps: [],
-    },
-    {
-      text: 'The fix is one rule: a leader must first commit an entry from its own term. s2 sends a no-op entry for this purpose.',
-      result: 's3 and s4 have it now, so s2 accepts the change.',
-      about: APPENDS,
+      text: 's2 restarts. s1 gets the command c, and makes all logs match its own.',
+      about: APPEND_REPLIES,
       steps: [
-        ...replicates('s2', 's3', 's4'),
-        { does: 'changeServers', server: 's2', servers: ['s2', 's3', 's4'] },
+        restarts('s2'),
+        proposes('s1', 'c'),
+        ...replicates('s1', 's2', 's2', 's3', 's3', 's4', 's4', 's5'),
       ],
+      result: 'The committed b is lost, because the two majorities had no server in common.',
+    },
+  ],
+};
+
+export const fixOf2015: Story = {
+  ...clusterOf2015,
+  id: 'fix-of-2015',
+  title: 'The fix of 2015',
+  scenes: [
+    ...unknownChange,
+    {
+      text: 'An administrator asks s2 to remove s1. s2 rejects the request, because it has committed no entry of its own term. It appends a no-op for this purpose.',
+      steps: [removesS1],
+    },
+    {
+      text: 'The no-op needs three of the four old servers. Then the administrator asks again.',
+      result: 's3 and s4 have the no-op, so s2 accepts the change.',
+      about: APPENDS,
+      steps: [...replicates('s2', 's3', 's4'), removesS1],
     },
     {
       text: 's1 restarts, and starts elections until it reaches term 3.',
       result: 's5 has voted for it, but s4 has denied its vote, because its own log is newer.',
       about: VOTE_REPLIES,
-      steps: [
-        restarts('s1'),
-        timesOut('s1'),
-        ...votes('s1', 's4'),
-        timesOut('s1'),
-        ...votes('s1', 's4', 's5'),
-      ],
+      steps: s1Returns,
     },
   ],
 };
+
+/** Appends a configuration without any check. */
+function changesAtOnce(raft: Raft): Raft {
+  return {
+    ...raft,
+    changeServers(s, servers, env) {
+      const { currentTerm, votedFor, snapshot } = s;
+      const log = [...s.log, { term: currentTerm, payload: { kind: 'config', servers } } as const];
+      const sent = raft.heartbeatTimeout({ ...s, log }, env);
+      const stored: Effect = { type: 'persist', state: { currentTerm, votedFor, log, snapshot } };
+      const reply: Effect = { type: 'accepted', index: log.length, term: currentTerm };
+      return { ...sent, effects: [stored, reply, ...sent.effects] };
+    },
+  };
+}

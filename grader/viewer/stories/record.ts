@@ -29,12 +29,13 @@ export interface RecordedScene extends Omit<Scene, 'steps'> {
   readonly events: number;
 }
 
-/** Plays the export `raft` on one server, which ignores the notices of its disk. */
-function withPlainRaftOn(place: number, { subject }: Judged): Judged {
+function withBugOf({ bug, servers }: Story, judged: Judged): Judged {
+  if (bug === undefined) return judged;
+  const { subject } = judged;
   const boot: Subject['boot'] = (server, name) => {
-    if (server !== place) return subject.boot(server, name);
+    if (servers[server] !== bug.server) return subject.boot(server, name);
     const { raft, ...booted } = subject.boot(server);
-    return { ...booted, raft: { ...raft, handleCustom: (state) => ({ state, effects: [] }) } };
+    return { ...booted, raft: bug.inject(raft) };
   };
   return { subject: { boot, explain: (thrown) => subject.explain(thrown) }, properties: [] };
 }
@@ -43,10 +44,9 @@ function withPlainRaftOn(place: number, { subject }: Judged): Judged {
 export function recordStory(story: Story, judged: Judged): RecordedStory {
   const { id, title, paper, focus = 'ring', alsoShows = [], servers, initial = servers } = story;
   const plain = { scenario: id, seed: 1, attempt: 1, servers, puppets: [], initial };
-  const hasty = servers.indexOf(story.neverWaits ?? '');
-  const usual = hasty < 0 ? plain : { ...plain, slowDisks: true };
+  const usual = story.slowDisks ? { ...plain, slowDisks: true } : plain;
   const run = story.isExtended ? withAdministrator(plain) : usual;
-  const player = new Player(run, hasty < 0 ? judged : withPlainRaftOn(hasty, judged));
+  const player = new Player(run, withBugOf(story, judged));
   const steps: ScheduleStep[] = [];
   const starts: number[] = [];
   const take = (gesture: Gesture): void => {

@@ -28,7 +28,12 @@ export const earlyAcknowledgement: Story = {
   focus: 'logs',
   alsoShows: ['commits', 'disks'],
   servers: ['s1', 's2', 's3'],
-  neverWaits: 's2',
+  slowDisks: true,
+  // The plain Raft waits for no write, and this one ignores the notices of its disk.
+  bug: {
+    server: 's2',
+    inject: (raft) => ({ ...raft, handleCustom: (state) => ({ state, effects: [] }) }),
+  },
   scenes: [
     {
       text: 's1 leads term 1. In this story, a write to a disk takes time, and s2 has a bug.',

@@ -1,4 +1,4 @@
-/** The messages that a scene's text is about. The picture at the end of the scene has these, and no others. */
+/** The messages that a scene's text is about. Readers see mostly the end of a scene, so its picture has exactly these. */
 import type { Message } from '../../../skeleton/contract/index.ts';
 import type { Picture } from '../drawing/picture.ts';
 import { type Journey, journeysBetween } from '../ring/journeys.ts';

@@ -88,6 +88,16 @@ it('new-data-centre commits a learner, a joint configuration and the new voters'
   ]);
 });
 
+it('bug-of-2015 loses an applied command, and in fix-of-2015 the old leader cannot win', () => {
+  const story = told('bug-of-2015');
+  const picture = pictureOf(readRecording(story.trace));
+  expect(clusterAt(picture, story.scenes[4]?.events ?? 0).servers[1]?.applied).toContain('b');
+  expect(logsAfter(story, 4)).toEqual(['11', '122', '122', '1', '11']);
+  expect(new Set(logsAfter(story, -1))).toEqual(new Set(['1133']));
+  expect(logsAfter(told('fix-of-2015'), -1)).toEqual(['11', '122', '12', '12', '11']);
+  expect(situationsOf('fix-of-2015').at(-1)).not.toContain('s1 is the leader');
+});
+
 it('early-acknowledgement holds one reply, loses two writes, and replaces a committed entry', () => {
   const story = told('early-acknowledgement');
   const picture = pictureOf(readRecording(story.trace));

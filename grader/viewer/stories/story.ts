@@ -3,7 +3,7 @@
  *
  * A story names a message by its type, sender and receiver, so that the same story runs on every correct Raft.
  */
-import type { Json, Message, ServerId } from '../../../skeleton/contract/index.ts';
+import type { Json, Message, Raft, ServerId } from '../../../skeleton/contract/index.ts';
 import type { InFlight } from '../../run/in-flight.ts';
 import type { NewStep } from '../playground/protocol.ts';
 import type { RingDetail } from '../ring/details.ts';
@@ -20,8 +20,9 @@ export interface Story {
   readonly initial?: readonly ServerId[];
   /** True if the story has an administrator, and plays the Raft of labs 2F and 2G. */
   readonly isExtended?: true;
-  /** Makes the disks slow. This server plays the plain Raft, which waits for no write, so no rule judges the story. */
-  readonly neverWaits?: ServerId;
+  readonly slowDisks?: true;
+  /** This server plays the plain Raft with a bug, so no rule judges the story. */
+  readonly bug?: { readonly server: ServerId; inject(raft: Raft): Raft };
   /** The part of the picture that comes first, by default the ring. */
   readonly focus?: 'ring' | 'logs';
   /** The details that the story needs, besides roles, terms, timers, logs and the kinds of messages. */
