@@ -15,6 +15,14 @@ describe('leader-has-quorum', () => {
     );
   });
 
+  test('finds a new server that elects itself', () => {
+    const trace = new TraceBuilder();
+    Object.assign(trace.run, { initial: ['n2', 'n3'] });
+    expect(trace.timeout('n1', leading(1, 'n1')).verdict(leaderHasQuorum)).toBe(
+      'n1 became leader of term 1, although it knows no configuration.',
+    );
+  });
+
   test('finds a voter that is counted twice', () => {
     const trace = new TraceBuilder(['n1', 'n2', 'n3', 'n4'])
       .timeout('n1', { currentTerm: 1, role: 'candidate' })
