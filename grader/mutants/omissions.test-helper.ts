@@ -18,10 +18,10 @@ export interface Omission {
   readonly edit: Edit;
 }
 
-/** Each omission, in the step that first has its code. If its lab keeps that code, also at the end of the lab. */
+/** Each omission of labs 2A to 2D, in the step that first has its code. If its lab keeps that code, also at the end of the lab. */
 export async function allOmissions(): Promise<readonly (readonly Omission[])[]> {
   const found = new Map<string, Omission[]>();
-  for (const step of STEPS_WITH_CODE) {
+  for (const step of STEPS_WITH_CODE.filter((one) => one < '2E')) {
     const lab = step.slice(0, 2);
     for (const one of await omissionsAfter(step))
       if (!found.has(one.name)) found.set(one.name, [one]);

@@ -134,6 +134,44 @@ const ROWS: Readonly<Record<string, readonly MistakeRow[]>> = {
     ['sends the snapshot too late', 'replication', 'next <= base(s)', 'next < base(s)'],
     ['counts its newest snapshot', 'snapshot', ']: m.matchIndex }', ']: base(s) }'],
   ],
+  '2E-1': [
+    ['waits for the commit', 'configuration', 'lastIndex(state), env', 'state.commitIndex, env'],
+    ['ignores the snapshot', 'configuration', 'state.snapshot?.servers ?? '],
+    ['stores the first servers', 'snapshot', 'configurationAt(state, index, env)', 'env.servers'],
+  ],
+  '2E-2': [
+    [
+      'a new server starts elections',
+      'election',
+      '!configuration(state, env).includes(env.id)',
+      'false',
+    ],
+    ['a snapshot without servers', 'snapshot', 'servers.length === 0', 'false'],
+  ],
+  '2E-3': [
+    [
+      'the bug of 2015',
+      'membership',
+      'termAt(state, state.commitIndex) !== state.currentTerm',
+      'false',
+    ],
+    ['no no-op', 'membership', 'lastTerm(state) === state.currentTerm', 'true'],
+    ['two changes under way', 'membership', ' || !configurationIsCommitted(state)'],
+  ],
+  '2E-4': [
+    ['never steps down', 'commit', 'mayBeNeeded(committed.state, env)', 'true'],
+    ['counts its own vote', 'quorum', '.filter((server) => servers.includes(server))'],
+    [
+      'stops its elections early',
+      'election',
+      'mayBeNeeded(state, env)',
+      'configuration(state, env).includes(env.id)',
+    ],
+  ],
+  '2E-5': [
+    ['listens to a removed server', 'election', 'state.leaderId !== null', 'false'],
+    ['keeps matchIndex', 'replication', 's.matchIndex[m.from]! >= next', 'false'],
+  ],
 };
 
 export const stepMistakes: readonly SubjectMistake[] = Object.entries(ROWS).flatMap(

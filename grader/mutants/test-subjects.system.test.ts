@@ -1,8 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { buildFile, buildProgram } from '../grade/build.ts';
 import { load } from '../grade/sandbox/load.ts';
+import { writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
 import { runStudentTests } from '../student/own-scenarios/run-tests.ts';
 import { readSubjects, subjectsText } from '../student/own-scenarios/test-subjects.ts';
 import { buildSubjects, ofKind, subjects } from './test-subjects.test-helper.ts';
@@ -44,15 +46,29 @@ describe('the subjects', () => {
   });
 });
 
-describe('the example', () => {
+/** The given file, with the worked scenario where the handout says to put it. */
+async function withWorkedScenario(): Promise<string> {
+  const handout = readFileSync(join(dirname(EXAMPLE), 'README.md'), 'utf8');
+  const [, worked] = /^```ts\n(.*?)^```/ms.exec(handout) ?? [];
+  const text = readFileSync(EXAMPLE, 'utf8')
+    .replace('export const scenarios', (list) => `${worked}${list}`)
+    .replace('[twoSides]', '[twoSides, emptyLog]')
+    .replaceAll("from '../", `from '${dirname(EXAMPLE)}/../`);
+  return join(await writeSubmission({ 'scenarios.ts': text }), 'scenarios.ts');
+}
+
+describe('the example, with the scenario of the handout,', () => {
   it('exposes some wrong Rafts and rejects no correct one', async () => {
     const program = await buildProgram('grader/student/own-scenarios/worker.ts');
-    const { path: tests } = await buildFile(EXAMPLE);
-    const options = { subjects, program, tests, source: EXAMPLE };
+    const source = await withWorkedScenario();
+    const { path: tests } = await buildFile(source);
+    const options = { subjects, program, tests, source };
     const { rafts, setAside } = await runStudentTests(options);
     expect(setAside).toEqual([]);
     const rejected = rafts.filter(({ rejections }) => rejections.length > 0);
     expect(rejected.map(({ raft }) => raft.id)).toContain('half-is-a-majority');
+    const voter = rejected.find(({ raft }) => raft.id === 'any-log-wins');
+    expect(voter?.rejections).toMatchObject([{ scenario: { id: 'T.2' }, rule: 'up-to-date' }]);
     expect(rejected.filter(({ raft }) => raft.kind === 'right')).toEqual([]);
   });
 });

@@ -45,11 +45,12 @@ export const lab: Lab = {
     '2E.15 to 2E.17, 2E.29, 2E.36, 2E.37, 2E.42 and 2E.46: your server finds its configuration in its log.',
     '2E.30, 2E.32 and 2E.43: a new server waits until it is added.',
     '2E.1, 2E.8, 2E.9, 2E.11 to 2E.14, 2E.18 and 2E.27: your leader changes the configuration.',
-    '2E.2, 2E.6, 2E.21, 2E.22 and 2E.28: a removed server disturbs nobody, and can come back.',
     '2E.3, 2E.7, 2E.10, 2E.25, 2E.34, 2E.38, 2E.40, 2E.41, 2E.44 and 2E.48: your leader removes itself.',
+    '2E.2, 2E.6, 2E.21, 2E.22 and 2E.28: a removed server disturbs nobody, and can come back.',
     '2E.4, 2E.5, 2E.19, 2E.20, 2E.23, 2E.24, 2E.33, 2E.35, 2E.47 and 2E.49: whole clusters grow and shrink.',
     '2E.26, 2E.31, 2E.39 and 2E.45: the grader looks for the bugs that are left.',
   ],
+  stepsToRead: [6, 7],
   basis: ['2A.1', '2B.1', '2C.1', '2E.1'],
   properties: [...safetyProperties, durability],
   scenarios: [

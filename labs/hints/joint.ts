@@ -4,7 +4,7 @@ import type { Hint } from './hint.ts';
 export const jointHints: readonly Hint[] = [
   {
     about: ['2G.1', '2G.9', '2G.10'],
-    read: '"A request" in the handout of lab 2G',
+    read: 'steps 1 and 3 in the handout of lab 2G',
     lookAt: ['reconfigure', 'enterJoint', 'leaveJoint'],
     mistakes: [
       {
@@ -64,7 +64,7 @@ export const jointHints: readonly Hint[] = [
   },
   {
     about: ['2G.8', 'learners-stay-learners'],
-    read: '"Learners" in the handout of lab 2G',
+    read: 'step 2 in the handout of lab 2G',
     lookAt: ['withLearners', 'changeServers'],
     mistakes: [
       'The leader appends a plain list of servers, which makes all learners voters.',
@@ -116,7 +116,7 @@ export const jointHints: readonly Hint[] = [
   },
   {
     about: ['2G.19', '2G.30'],
-    read: '"Learners" in the handout of lab 2G',
+    read: 'step 2 and "A learner follows" in the handout of lab 2G',
     lookAt: ['withLearners', 'handleRequestVoteRequest'],
     mistakes: [
       'A learner denies votes or pre-votes. Only the candidate knows whether they count.',
@@ -127,7 +127,7 @@ export const jointHints: readonly Hint[] = [
   },
   {
     about: ['2G.32', 'request-ends-with-term'],
-    read: '"A request" in the handout of lab 2G',
+    read: 'steps 4 and 5 in the handout of lab 2G',
     lookAt: ['reconfigure', 'hasCaughtUp', 'leaveJoint'],
     mistakes: [
       'A leader continues a request of its earlier term, and undoes the work of the leader in between.',

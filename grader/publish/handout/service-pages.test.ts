@@ -30,9 +30,11 @@ describe.each(labs)('the handout of lab $id', ({ id, steps = [], scenarios }) =>
   const sections = page.split(/^(?=##+ )/m).filter((section) => section.startsWith('### Step '));
 
   it('has the steps of the lab, which name each scenario once', () => {
-    expect(sections.map((section) => section.split('\n\n')[1])).toEqual(
-      steps.map((step) => `**Goal.** ${goalOf(step)}`),
-    );
+    const headings = sections.map((section) => section.split(':')[0]);
+    expect(headings).toEqual(steps.map((_, at) => `### Step ${at + 1}`));
+    const goals = page.match(/(?<=^\*\*Goal\.\*\* ).*/gm);
+    if (goals === null) expect(page.match(/^\*\*Your task\./gm)).toHaveLength(steps.length);
+    else expect(goals).toEqual(steps.map(goalOf));
     const named = steps.flatMap((step) => scenarios.filter((one) => isNamed(step, one.id)));
     expect(named).toEqual(scenarios);
   });
