@@ -5,7 +5,7 @@ import { readableSpec } from '../formal/conformance/spec-source.ts';
 import { load } from '../grade/sandbox/load.ts';
 import type { Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
-import { gradeScenario, type ScenarioGrade } from '../run/points.ts';
+import { gradeLab, gradeScenario, type ScenarioGrade } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { change, type TestedRaft, variantsOf, withoutAssertions } from './mutant.ts';
 import { codeOf } from './mutation-test.ts';
@@ -19,6 +19,19 @@ export async function graderOf(raft: TestedRaft, lab: Lab) {
     const run = { ...judged(lab, scenario, specification), subject };
     const runs = Array.from({ length: seeds }, (_, at) => play({ ...run, seed: at + 1 }));
     return gradeScenario(scenario, runs);
+  };
+}
+
+/** Returns a function that names the rule with which a scenario caps the lab. It stops at the first seed that does. */
+export async function capFinderOf(raft: TestedRaft, lab: Lab) {
+  const subject = load(await codeOf(raft));
+  return (scenario: Scenario): string | null => {
+    const run = { ...judged(lab, scenario, specification), subject };
+    for (let seed = 1; seed <= scenario.seeds; seed++) {
+      const graded = gradeScenario(scenario, [play({ ...run, seed })]);
+      if (gradeLab(lab, [graded]).cap !== null) return graded.violation?.rule?.id ?? null;
+    }
+    return null;
   };
 }
 

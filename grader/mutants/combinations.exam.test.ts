@@ -1,14 +1,13 @@
 /** A habit or an allowed choice must not lift the cap of an unsafe mutant that only a few scenarios expose. */
 import { expect, it } from 'vitest';
 import type { Lab } from '../run/lab.ts';
-import { gradeLab } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { LONG_MS, shard } from '../testing/exam.test-helper.ts';
-import { graderOf } from './cap.test-helper.ts';
+import { capFinderOf } from './cap.test-helper.ts';
 import { choices } from './choices.test-helper.ts';
 import { checkEdits } from './edits.ts';
 import { habits } from './habits.ts';
-import { killersFirst } from './killers.ts';
+import { killersFirst, recordedKills } from './killers.ts';
 import { labOf, labsOf, labsWithHabit } from './labs.ts';
 import { type Habit, type Mutant, type Variant, withoutAssertions } from './mutant.ts';
 import { mutants } from './mutants.ts';
@@ -112,15 +111,17 @@ function combine(mutant: Mutant, other: Habit | Variant): Mutant | null {
 
 /** The first scenarios that cap a Raft. */
 async function cappers(raft: Mutant, most: number, first: readonly Scenario[] = []) {
-  const lab = labOf(raft);
-  const grade = await graderOf(raft, lab);
+  const ruleIn = await capFinderOf(raft, labOf(raft));
+  const { killers } = recordedKills(raft);
   const found: Scenario[] = [];
   for (const scenario of new Set([...first, ...killersFirst(raft)])) {
     if (found.length === most || scenario.isSpecified) continue;
+    // An old record can only make the list too short, and then the mutant is tested more.
+    if (found.length > 0 && !killers.includes(scenario.id)) continue;
     // The long run behind a search is much cheaper than the search.
     const { search, ...longRun } = scenario;
     const parts = search ? [longRun, scenario] : [scenario];
-    if (parts.some((part) => gradeLab(lab, [grade(part)]).cap !== null)) found.push(scenario);
+    if (parts.some((part) => ruleIn(part) !== null)) found.push(scenario);
   }
   return found;
 }
@@ -138,10 +139,16 @@ it.each(shard(unsafe, []))('$id stays capped', { timeout: LONG_MS }, async (muta
   ];
   const safe = SAFE.flatMap(([ids, safeWith]) => (ids.includes(mutant.id) ? safeWith : []));
   const lifting: string[] = [];
+  const skipped: string[] = [];
   for (const other of others.filter(({ id }) => !safe.includes(id))) {
     const both = combine(mutant, other);
-    if (both !== null && (await cappers(both, 1, alone)).length === 0) lifting.push(other.id);
+    if (both === null) skipped.push(other.id);
+    else if ((await cappers(both, 1, alone)).length === 0) lifting.push(other.id);
   }
+  if (skipped.length > 0)
+    process.stderr.write(
+      `\nNOT CHECKED: ${mutant.id} with ${skipped.join(', ')}: the edits overlap\n`,
+    );
   expect(lifting).toEqual([]);
 });
 

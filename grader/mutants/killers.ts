@@ -1,7 +1,7 @@
 /**
  * The recorded killers of each mutant. `raft-lab mutants --out` writes them as JSON, beside its page.
  *
- * A record can be missing or out of date. Use it to order work, never to choose a test or its expected result.
+ * A record can be missing or out of date. Use it only to save work: a wrong record must not leave out a case or change a result.
  */
 import { readFileSync } from 'node:fs';
 import type { Scenario } from '../run/scenario.ts';

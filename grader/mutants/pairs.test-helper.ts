@@ -1,6 +1,5 @@
 /** For tests of the cap: Rafts with both an unsafe and a harmless bug. */
-import { gradeLab } from '../run/points.ts';
-import { graderOf } from './cap.test-helper.ts';
+import { capFinderOf } from './cap.test-helper.ts';
 import { killersFirst } from './killers.ts';
 import { labOf } from './labs.ts';
 import type { Mutant } from './mutant.ts';
@@ -234,12 +233,11 @@ export async function cappingRule(
   mutant: Mutant,
   only?: readonly string[],
 ): Promise<string | null> {
-  const lab = labOf(mutant);
-  const grade = await graderOf(mutant, lab);
+  const ruleIn = await capFinderOf(mutant, labOf(mutant));
   for (const scenario of killersFirst(mutant)) {
     if (!(only?.includes(scenario.id) ?? !scenario.isSpecified)) continue;
-    const graded = grade(scenario);
-    if (gradeLab(lab, [graded]).cap !== null) return graded.violation?.rule?.id ?? null;
+    const rule = ruleIn(scenario);
+    if (rule !== null) return rule;
   }
   return null;
 }

@@ -52,12 +52,34 @@ const NO_SNAPSHOT =
     .exec(raft)?.[0]
     .replace(/^.*?==/, '') ?? '';
 
-const page = readFileSync('spec/ideas.md', 'utf8');
+/** The weakenings in which the verdict finds no violation. `spec/ideas.md` has the reasons. */
+const EXCEPTIONS = [
+  'InstallDropsTheRest',
+  'SnapshotOfTheNewestServers',
+  'CompactsWithoutServers',
+  'TrustsNewServers',
+  'UsesTheCommittedServers',
+  'UsesTheFirstServers',
+  'CompactsUncommitted',
+  'NeverInstalls',
+  'InstallsOnlyLongerSnapshots',
+  'LogsAnotherCommand',
+  'TrustsNextIndex',
+  'MatchIndexGoesBack',
+  'InstallsOldSnapshots',
+];
+
 const weakenings = await readWeakenings('spec');
 const ofProgress = ['MCLiveness', 'MCFollows', 'MCNewcomer'];
 const unsafe = weakenings.filter(
-  ({ name, model }) => !ofProgress.includes(model) && !page.includes(`\`${name}\``),
+  ({ name, model }) => !ofProgress.includes(model) && !EXCEPTIONS.includes(name),
 );
+
+it('the guide has exactly these exceptions', () => {
+  const [table = ''] = /^\| weakenings .*?\n\n/ms.exec(readFileSync('spec/ideas.md', 'utf8')) ?? [];
+  expect(table.match(/(?<=`)\w+(?=`)/g)).toEqual(EXCEPTIONS);
+  expect(weakenings.map(({ name }) => name)).toEqual(expect.arrayContaining(EXCEPTIONS));
+});
 
 it.each(shard(unsafe))('$name is unsafe', { timeout: LONG_MS }, async (weakening) => {
   expect(await verdictOn(weakened(weakening))).toContain('this Raft is unsafe');
