@@ -1,5 +1,5 @@
 # Tests the clone and the package on three systems, with each supported version of Node.js.
-# Linux also runs .ci/run, and .ci/run --all once a week.
+# Linux also runs .ci/run, and .ci/run --all once a week, in nine parts.
 name: test
 on:
   push:
@@ -61,6 +61,10 @@ jobs:
           npm ci
           npm run grade -- ../submissions/right --lab 2A
   long:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(github.event_name == 'schedule' && '[0,1,2,3,4,5,6,7,8]' || '[0]') }}
     runs-on: ubuntu-latest
     timeout-minutes: ${{ github.event_name == 'schedule' && 360 || 90 }}
     steps:
@@ -77,4 +81,4 @@ jobs:
       - if: github.event_name != 'schedule'
         run: .ci/run
       - if: github.event_name == 'schedule'
-        run: .ci/run --all
+        run: .ci/run --all ${{ matrix.part }}/8
