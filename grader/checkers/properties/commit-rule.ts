@@ -17,7 +17,7 @@ import { noPastCommit, noteCommit, wasCommitted } from './past-commits.ts';
 export const commitRule: Property = {
   id: 'commit-rule',
   sentence:
-    'A leader advances commitIndex only to an entry of its own term that a majority of the servers has, itself included unless it is removed.',
+    'A leader advances commitIndex only to an entry of its own term that a majority of the servers has, itself included if it is a voter.',
   paper: '§5.3, §5.4.2, Figure 2 "Leaders"',
   caps: true,
   reason:
