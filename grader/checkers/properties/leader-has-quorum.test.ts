@@ -17,7 +17,7 @@ describe('leader-has-quorum', () => {
 
   test('finds a new server that elects itself', () => {
     const trace = new TraceBuilder();
-    Object.assign(trace.run, { initial: ['n2', 'n3'] });
+    Object.assign(trace.run, { initial: [] });
     expect(trace.timeout('n1', leading(1, 'n1')).verdict(leaderHasQuorum)).toBe(
       'n1 became leader of term 1, although it knows no configuration.',
     );

@@ -28,7 +28,7 @@ describe.each([true, false])('with its rule: %s', (hasRule) => {
     const env = { id: 's1', servers, random: () => 0, raft, limits };
     let { state } = service.start(env);
     const effects: ServiceEffect[] = [];
-    const take = (step: ServiceStep) => {
+    const take = (step: ServiceStep<typeof state>) => {
       state = step.state;
       effects.push(...step.effects);
     };

@@ -1,4 +1,5 @@
 /** A browser for the tests of the stored work. */
+import { setMaxListeners } from 'node:events';
 import type { SourceFiles } from '../lab-site.ts';
 import { Work, type WorkWindow } from './work.ts';
 
@@ -14,6 +15,11 @@ export class FakeBrowser {
   /** The characters of all items together. */
   quota = Infinity;
   isDenied = false;
+
+  constructor() {
+    // Each tab adds listeners, and Node.js takes more than ten for a leak.
+    setMaxListeners(Infinity, this.#events);
+  }
 
   open(skeleton: SourceFiles = SKELETON, pathname = '/course/lab.html'): Work {
     const check = (length: number): void => {
