@@ -1,5 +1,6 @@
 /** The votes with which a candidate wins. Its own vote matters only if it needs that vote (`CanWin` in Core.tla). */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
+import { isStored } from '../../trace/disks.ts';
 import type { StepEvent } from '../../trace/event.ts';
 import { needs } from '../event-mask.ts';
 import { becameLeader, type Members, perServer } from '../servers.ts';
@@ -25,7 +26,7 @@ export function isVisible({ crashed, effects, changedFrom }: StepEvent): boolean
   return effects.some((effect) =>
     effect.type === 'apply'
       ? changedFrom !== null && effect.index >= changedFrom
-      : effect.type === 'send' || effect.type === 'accepted',
+      : (effect.type === 'send' && !isStored(effect.message)) || effect.type === 'accepted',
   );
 }
 
