@@ -19,7 +19,7 @@ export const needsElections: number =
 
 /**
  * False for a step that crashes before another server or a client can learn of it. Applying an entry of an earlier
- * step reveals nothing about this one.
+ * step reveals nothing about this one, and neither does the notice of a slow disk.
  */
 export function isVisible({ crashed, effects, changedFrom }: StepEvent): boolean {
   if (!crashed) return true;
