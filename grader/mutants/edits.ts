@@ -30,19 +30,29 @@ export function findBrokenEdits(rafts: readonly (TestedRaft | Habit)[]): readonl
   );
 }
 
-/** Returns the problems of a folder's edits. Only TypeScript is checked for names. */
-export function checkEdits(folder: string, edits: readonly Edit[]): readonly string[] {
+/** Returns the edited texts by their paths, or the error of the first edit that does not apply. */
+export function applyEdits(
+  folder: string,
+  edits: readonly Edit[],
+): ReadonlyMap<string, string> | Error {
   const texts = new Map<string, string>();
-  const read = (path: string) => texts.get(path) ?? readOnce(path);
   for (const edit of edits) {
     const path = join(folder, edit.file);
     try {
-      texts.set(path, applyEdit(read(path), edit));
+      texts.set(path, applyEdit(texts.get(path) ?? readOnce(path), edit));
     } catch (error) {
       if (!(error instanceof Error)) throw error;
-      return [error.message];
+      return error;
     }
   }
+  return texts;
+}
+
+/** Returns the problems of a folder's edits. Only TypeScript is checked for names. */
+export function checkEdits(folder: string, edits: readonly Edit[]): readonly string[] {
+  const texts = applyEdits(folder, edits);
+  if (texts instanceof Error) return [texts.message];
+  const read = (path: string) => texts.get(path) ?? readOnce(path);
   const isExported = (path: string, name: string): boolean =>
     existsSync(path) && (checkModule(path, read(path)).exports?.includes(name) ?? true);
   return [...texts].flatMap(([path, text]) => {

@@ -12,15 +12,19 @@ const [unrecorded = expect.fail()] = mutantsOf('2A', {
   unrecorded: { story: 'A story.', source: 'a source', edits: [] },
 });
 
-// `vitest -u` writes the pages again, and plays nothing.
 it.each([
   { name: 'catalogues/mutants.md', all: mutants },
   { name: 'catalogues/wrong-services.md', all: wrongServices },
-])('$name has the stories of the tables and the recorded killers', async ({ name, all }) => {
-  const [measured = ''] = /^Measured with .+(\n.+)*/m.exec(pageOf(`grader/mutants/${name}`)) ?? [];
-  const rows = all.map((mutant) => ({ mutant, ...recordedKills(mutant) }));
-  await expect(page(rows, allLabs, [measured])).toMatchFileSnapshot(name);
-});
+])(
+  '$name has the stories of the tables and the recorded killers',
+  { tags: 'renew' },
+  async ({ name, all }) => {
+    const [measured = ''] =
+      /^Measured with .+(\n.+)*/m.exec(pageOf(`grader/mutants/${name}`)) ?? [];
+    const rows = all.map((mutant) => ({ mutant, ...recordedKills(mutant) }));
+    await expect(page(rows, allLabs, [measured])).toMatchFileSnapshot(name);
+  },
+);
 
 describe('a catalogue', () => {
   it('marks a mutant without a record', () => {

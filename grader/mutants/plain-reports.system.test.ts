@@ -53,7 +53,7 @@ it.each([
     '2D.33',
     change.replication('next <= base', 'next < base'),
   ],
-])('%s', async (_, step, id, edit) => {
+])('%s', { tags: 'renew' }, async (_, step, id, edit) => {
   const folder = await solutionAfter(step);
   const subject = load(await bundle(folder, { edits: [edit] }));
   const { text } =

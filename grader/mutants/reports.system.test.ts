@@ -1,4 +1,4 @@
-/** Whole reports, as a student reads them. After a change, run this with `-u`, and read the differences. */
+/** Whole reports, as a student reads them. */
 import { expect, it } from 'vitest';
 import { load } from '../grade/sandbox/load.ts';
 import { firstReport } from './census.test-helper.ts';
@@ -12,7 +12,7 @@ it.each([
   'match-index-outlives-the-term',
   'term-of-a-vote-answer-not-persisted',
   'current-term-in-the-snapshot',
-])('the report of %s', async (id) => {
+])('the report of %s', { tags: 'renew' }, async (id) => {
   const mutant = mutantWith(id);
   const { rows } = firstReport(mutant, load(await codeOf(mutant)));
   await expect(`${rows.join('\n')}\n`).toMatchFileSnapshot(`reports/${id}.txt`);

@@ -1,6 +1,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { NOTHING } from '../../class/intake/open-submission.ts';
+import { expectQuote } from '../../testing/quotes.test-helper.ts';
 import { Term } from './term.test-helper.ts';
 
 const ada = { name: 'Ada Quill', login: 'ada', student: '4101' };
@@ -10,11 +11,10 @@ const POLICY = { version: 1, graceMinutes: 0, freeDays: 0, percentPerDay: 10, da
 const DUE = '2026-11-30 23:59 Europe/Berlin';
 
 describe('a term with two due dates', () => {
-  const guide = readFileSync('docs/teachers/instructor-guide.md', 'utf8');
+  const page = 'docs/teachers/instructor-guide.md';
+  const guide = readFileSync(page, 'utf8');
   const example = guide.slice(guide.indexOf('## A term with two due dates'));
-  const [course = '', reasons = '', account = ''] = [...example.matchAll(/```\w+\n(.*?)```/gs)].map(
-    ([, text]) => text,
-  );
+  const [, course = ''] = /```\w+\n(.*?)```/s.exec(example) ?? [];
   const handedIn = (...times: readonly string[]) =>
     alone.map((one, at) => ({ ...one, submitted: times[at] ?? null }));
 
@@ -23,7 +23,7 @@ Points Possible,,,,,20,20
 Ada Quill,,4101,ada,A,,
 Bob Marsh,,4102,bob,A,,`;
 
-  it('gives the output that the guide shows', async () => {
+  it('gives the output that the guide shows', { tags: 'renew' }, async () => {
     const term = new Term();
     const commands =
       example.match(/(?<=^ {4}npx raft-lab ).*/gm)?.map((line) => line.split(' ')) ?? [];
@@ -45,12 +45,13 @@ Bob Marsh,,4102,bob,A,,`;
         ...['--course', term.write('course.yaml', course)],
       ]);
     const { text, file } = await term.gradebook(...(filled ?? []));
-    expect(text).toContain(reasons);
     expect(text).not.toContain('Warning');
     expect(file).toMatch(/ada,A,20,20\r\n.*bob,A,16,20\r\n$/);
     const first = filled?.filter((word) => !/-2B(\.csv)?$/.test(word)) ?? [];
     expect((await term.gradebook(...first)).file).toMatch(/ada,A,20\r\n.*bob,A,16\r\n$/);
-    expect((await term.gradebook(...(told ?? []))).file).toBe(account);
+    const [reasons = ''] = /^.*\nbob, .*\n( .*\n)+/m.exec(text) ?? [];
+    expectQuote({ page, after: 'After the first due date' }, reasons);
+    expectQuote({ page, after: 'If Bob asks' }, (await term.gradebook(...(told ?? []))).file);
   });
 
   it('warns if one upload meets both, and names each deduction', async () => {

@@ -15,7 +15,9 @@ import { outputOf, roundOf, runOf, specification } from './play-labs.test-helper
 vi.mock('open', () => ({ default: vi.fn(async () => {}) }));
 
 describe('a lab', () => {
-  it('ends with the most useful failure, the next step, and the points', async () => {
+  it('ends with the most useful failure, the next step, and the points', {
+    tags: 'renew',
+  }, async () => {
     const labs = selectLabs({ scenario: ['2B.1', '2B.14', '2B.28', '2B.29', '2B.31'] });
     const run = await runOf('2B', 'any-log-wins', { labs });
     expect(await outputOf(run)).toMatchInlineSnapshot(`
@@ -54,7 +56,7 @@ describe('a lab', () => {
     `);
   });
 
-  it('says that it is done, and what to try next', async () => {
+  it('says that it is done, and what to try next', { tags: 'renew' }, async () => {
     const labs = selectLabs({ scenario: ['2A.1', '2A.3'] });
     expect(await outputOf(await runOf('2A', 'reference', { labs }))).toMatchInlineSnapshot(`
       "
@@ -130,7 +132,9 @@ describe('saved schedules', () => {
     return (await outputOf(run)).replaceAll(temporary, 'skeleton');
   }
 
-  it('are played first, and a failure looks like that of a scenario', async () => {
+  it('are played first, and a failure looks like that of a scenario', {
+    tags: 'renew',
+  }, async () => {
     const asks = (from: ServerId) =>
       ({
         does: 'say',

@@ -1,7 +1,7 @@
 /**
  * Generates the Go types of the contract, the interface of the handlers, and their readers and writers of JSON.
  *
- * `npx vitest run --mode system grader/grade/go/generate -u` writes them to `skeleton/go/contract`.
+ * `npm run renew` writes them to `skeleton/go/contract`.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

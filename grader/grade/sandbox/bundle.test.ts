@@ -177,7 +177,7 @@ describe('a submission that cannot be bundled', () => {
     expect(message).toBe('election.ts:3: Unexpected "="\n    export const b = = 2;');
   });
 
-  it('imports a part of Node.js', async () => {
+  it('imports a part of Node.js', { tags: 'renew' }, async () => {
     const { message, where } = await refusal({
       'raft.ts': `import { a } from './a.ts';\nimport { readFileSync } from 'node:fs';\n${raftText({ restart: 'return [a, readFileSync];' })}`,
       'a.ts': 'export const a = 1;',
@@ -189,7 +189,7 @@ describe('a submission that cannot be bundled', () => {
     `);
   });
 
-  it('imports a package', async () => {
+  it('imports a package', { tags: 'renew' }, async () => {
     const { message } = await refusal({
       'raft.ts': raftText({ top: `import _ from 'lodash';`, restart: 'return _;' }),
     });

@@ -13,7 +13,7 @@ function contractText(file: string): string {
 }
 
 describe('the checksums of the contract', () => {
-  it('are up to date; npx vitest run grader/grade/sandbox/contract.test.ts -u writes them', async () => {
+  it('are up to date', { tags: 'renew' }, async () => {
     const files = readdirSync(CONTRACT).sort();
     const checksums = Object.fromEntries(
       files.map((file) => [file, checksumOf(contractText(file))]),

@@ -15,7 +15,7 @@ async function failedRunOf(id: string) {
   return failed;
 }
 
-it('a report shows the shortest run from its first step', async () => {
+it('a report shows the shortest run from its first step', { tags: 'renew' }, async () => {
   const failed = await failedRunOf('counts-what-was-sent');
   const { steps } = describeFailedRun(failed.result, failed);
   expect(`\n${steps.join('\n')}\n`).toMatchInlineSnapshot(`

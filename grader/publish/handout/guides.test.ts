@@ -3,31 +3,44 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { ROOT } from '../../grade/root.ts';
+import { expectQuote } from '../../testing/quotes.test-helper.ts';
 import { filesOf } from './files.ts';
 
 function page(name: string): string {
   return readFileSync(join(ROOT, 'docs', name), 'utf8');
 }
 
+/** Returns an aligned Markdown table, with numbers to the right. */
+function formatTable(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  const columns = head.map((title, at) => {
+    const cells = rows.map((row) => row[at] ?? '');
+    const width = Math.max(title.length, ...cells.map(({ length }) => length));
+    return cells.every((cell) => Number.isFinite(Number(cell)))
+      ? [title, ':'.padStart(width, '-'), ...cells].map((cell) => cell.padStart(width))
+      : [title, '-'.repeat(width), ...cells].map((cell) => cell.padEnd(width));
+  });
+  const line = (at: number): string => `| ${columns.map((cells) => cells[at]).join(' | ')} |`;
+  return Array.from({ length: rows.length + 2 }, (_, at) => line(at)).join('\n');
+}
+
 describe('docs/teachers/instructor-guide.md', () => {
-  it('has the points of all labs', () => {
-    const rows = page('teachers/instructor-guide.md')
-      .split('\n')
-      .filter((line) => /^\| 2[A-E] /.test(line))
-      .map((line) =>
-        line
-          .split('|')
-          .slice(1, -1)
-          .map((cell) => cell.trim()),
-      );
-    const expected = labs.map(({ id, title, scenarios }) => {
+  it('has the points of all labs', { tags: 'renew' }, () => {
+    const rows = labs.map(({ id, title, scenarios }) => {
       const of = (kind: string): number =>
         scenarios.reduce((sum, one) => sum + (one.kind === kind ? one.points : 0), 0);
       const points = ['safety', 'liveness', 'efficiency'].map(of);
       const sum = points.reduce((all, some) => all + some, 0);
       return [id, title, scenarios.length, ...points, sum].map(String);
     });
-    expect(rows).toEqual(expected);
+    const head = ['lab', 'topic', 'scenarios', 'safety', 'liveness', 'efficiency', 'points'];
+    expectQuote(
+      {
+        page: 'docs/teachers/instructor-guide.md',
+        after: '## Points',
+        pattern: /^\|.*?(?=\n\n)/ms,
+      },
+      formatTable(head, rows),
+    );
   });
 });
 

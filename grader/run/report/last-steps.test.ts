@@ -52,7 +52,7 @@ describe('lastSteps', () => {
     ]);
   });
 
-  it('counts the events that are left out', () => {
+  it('counts the events that are left out', { tags: 'renew' }, () => {
     const events = [election(1), election(2), idle(3), idle(4), election(5)];
     expect(`\n${lastSteps(events, 2).flatMap(describeEvent).join('\n')}\n`).toMatchInlineSnapshot(`
       "
@@ -78,7 +78,9 @@ describe('a report without progress', () => {
       effects: [timer],
     });
 
-  it('shows what led to the end, the repeated steps once, and the servers that have no timer', () => {
+  it('shows what led to the end, the repeated steps once, and the servers that have no timer', {
+    tags: 'renew',
+  }, () => {
     const sleeps = step({ n: 1, server: 'n3', to: { role: 'leader', currentTerm: 1 } });
     const crash: TraceEvent = { kind: 'crash', n: 2, at: 0, server: 'n4' };
     // The network may change the order of two steps.

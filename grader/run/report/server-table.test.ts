@@ -3,7 +3,9 @@ import { entry, freshState, snapshotAt, step } from '../../trace/events.test-hel
 import { emptyDisk } from '../../trace/log.ts';
 import { serverTable } from './server-table.ts';
 
-it('shows the state of each running server, the disk of a crashed one, and the indexes of a leader', () => {
+it('shows the state of each running server, the disk of a crashed one, and the indexes of a leader', {
+  tags: 'renew',
+}, () => {
   const log = [1, 1, 2].map((term) => entry(term));
   const indexes = { nextIndex: { n2: 1, n3: 1 }, matchIndex: { n2: 0, n3: 0 } };
   const disk = { ...emptyDisk, currentTerm: 3, votedFor: 'n1', snapshot: snapshotAt(5, 2) };

@@ -14,7 +14,7 @@ function send(message: Message): Effect {
 const disk = { currentTerm: 3, votedFor: null, log: [], snapshot: null };
 
 describe('describeEvent', () => {
-  it('describes an election', () => {
+  it('describes an election', { tags: 'renew' }, () => {
     const request = (to: ServerId) =>
       send({
         type: 'RequestVoteRequest',
@@ -96,7 +96,7 @@ describe('describeEvent', () => {
     `);
   });
 
-  it("describes the repair of a follower's log", () => {
+  it("describes the repair of a follower's log", { tags: 'renew' }, () => {
     const old = [entry(1), entry(1), entry(1), entry(2), entry(2)];
     const entries = [entry(3, 'a'), entry(3, 'b')];
     const message = appendEntries({ prevLogIndex: 4, prevLogTerm: 2, entries, leaderCommit: 5 });
@@ -165,7 +165,7 @@ describe('describeEvent', () => {
     `);
   });
 
-  it('describes a leader that sends missing entries', () => {
+  it('describes a leader that sends missing entries', { tags: 'renew' }, () => {
     const log = [entry(1), entry(1), entry(3), { term: 3, payload: { kind: 'noop' } } as const];
     const leader = {
       role: 'leader',
@@ -250,7 +250,7 @@ describe('describeEvent', () => {
     `);
   });
 
-  it('describes snapshots, configurations and crashes', () => {
+  it('describes snapshots, configurations and crashes', { tags: 'renew' }, () => {
     const log = [entry(1), entry(1), entry(2)];
     const config = { term: 2, payload: { kind: 'config', servers: ['n1', 'n2'] } } as const;
     const taken = { snapshot: snapshotAt(2, 1), log: log.slice(2) };
@@ -329,7 +329,7 @@ describe('describeEvent', () => {
     `);
   });
 
-  it('describes lost messages', () => {
+  it('describes lost messages', { tags: 'renew' }, () => {
     const message = appendEntries();
     const reasons = ['partition', 'weather', 'down', 'scenario'] as const;
     const events = reasons.map((why, place) => {
@@ -345,7 +345,7 @@ describe('describeEvent', () => {
     `);
   });
 
-  it('describes puppets and changes of the network', () => {
+  it('describes puppets and changes of the network', { tags: 'renew' }, () => {
     const message = appendEntries({ from: 'n3', to: 'n2' });
     expect(
       story(

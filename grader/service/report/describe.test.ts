@@ -4,7 +4,9 @@ import { appendedTwice, neverAnswered, staleRead } from './failures.test-helper.
 
 const name = 'The shortest run';
 
-it('tells a stale read: the steps, the impossible reply, the lanes and the servers', () => {
+it('tells a stale read: the steps, the impossible reply, the lanes and the servers', {
+  tags: 'renew',
+}, () => {
   expect(describeServiceRun(staleRead(), { name }).join('\n')).toMatchInlineSnapshot(`
     "The shortest run that breaks this rule: 12 steps
       #9: s1 becomes the leader of term 1, elected by s2 and s3

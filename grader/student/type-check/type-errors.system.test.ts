@@ -61,7 +61,7 @@ describe('typeErrors', () => {
     expect(await typeErrors(folder, signal)).toEqual([]);
   });
 
-  it('names each kind of harmful error, also with CRLF', async () => {
+  it('names each kind of harmful error, also with CRLF', { tags: 'renew' }, async () => {
     const folder = await studentRaft('typo-state');
     expect(await errorsWith(HARMFUL.replaceAll('\n', '\r\n'), folder)).toMatchInlineSnapshot(`
       [
