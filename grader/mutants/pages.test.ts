@@ -4,7 +4,7 @@ import { play } from '../run/play.ts';
 import { gradeScenario } from '../run/points.ts';
 import { failuresOf } from '../run/report/failures.ts';
 import { failureReport } from '../run/report/terminal.ts';
-import { expectQuote, withoutPlaces } from '../testing/quotes.test-helper.ts';
+import { expectQuote, INDENTED_BLOCK, withoutPlaces } from '../testing/quotes.test-helper.ts';
 import { allRaftLabs as labs } from './labs.ts';
 import { subjectWith } from './rafts.test-helper.ts';
 
@@ -34,7 +34,7 @@ it('the student guide quotes a real report', { tags: 'renew' }, async () => {
     {
       page: 'docs/students/student-guide.md',
       after: '## How to read a failure',
-      pattern: /^ {4}.*?(?=\n\n\S)/ms,
+      pattern: INDENTED_BLOCK,
     },
     withoutPlaces(report.join('\n')).replace(/^(?=.)/gm, '    '),
   );

@@ -5,8 +5,10 @@ import { describe, expect, it } from 'vitest';
 import { buildFile, buildProgram } from '../grade/build.ts';
 import { load } from '../grade/sandbox/load.ts';
 import { writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
-import { runStudentTests } from '../student/own-scenarios/run-tests.ts';
+import { runStudentTests, type TestRun } from '../student/own-scenarios/run-tests.ts';
+import { scoreLines, scoreOf, testRunLines } from '../student/own-scenarios/score.ts';
 import { readSubjects, subjectsText } from '../student/own-scenarios/test-subjects.ts';
+import { expectQuote, INDENTED_BLOCK } from '../testing/quotes.test-helper.ts';
 import { buildSubjects, ofKind, subjects } from './test-subjects.test-helper.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
@@ -46,6 +48,32 @@ describe('the subjects', () => {
   });
 });
 
+/** Expects that the handout quotes the result of the first scenario alone. */
+function expectQuoted(whole: TestRun): void {
+  const rafts = whole.rafts.map((one) => ({
+    ...one,
+    rejections: one.rejections.filter(({ scenario }) => scenario.id === 'T.1'),
+  }));
+  const run = { ...whole, rafts, scenarios: whole.scenarios.slice(0, 1) };
+  expect(scoreOf(run).exposed).toBe(4);
+  const lines = [testRunLines, scoreLines].flatMap((format) => format(run, (_, text) => text));
+  const from = (id: string) => lines.slice(lines.findIndex((line) => line.includes(id)));
+  const [survivor = '', story = ''] = from('same-candidate-is-refused');
+  const shown = [
+    ...lines.slice(0, 2),
+    '...',
+    ...from('half-is-a-majority').slice(0, 2),
+    survivor,
+    story.replace(/,.*/s, ', ...'),
+    '...',
+    ...from('T.1 two-sides'),
+  ];
+  expectQuote(
+    { page: 'labs/2T/README.md', after: 'With only `two-sides`', pattern: INDENTED_BLOCK },
+    shown.join('\n').replace(/^(?=.)/gm, '    '),
+  );
+}
+
 /** The given file, with the worked scenario where the handout says to put it. */
 async function withWorkedScenario(): Promise<string> {
   const handout = readFileSync(join(dirname(EXAMPLE), 'README.md'), 'utf8');
@@ -58,18 +86,20 @@ async function withWorkedScenario(): Promise<string> {
 }
 
 describe('the example, with the scenario of the handout,', () => {
-  it('exposes some wrong Rafts and rejects no correct one', async () => {
+  it('exposes some wrong Rafts and rejects no correct one', { tags: 'renew' }, async () => {
     const program = await buildProgram('grader/student/own-scenarios/worker.ts');
     const source = await withWorkedScenario();
     const { path: tests } = await buildFile(source);
     const options = { subjects, program, tests, source };
-    const { rafts, setAside } = await runStudentTests(options);
+    const run = await runStudentTests(options);
+    const { rafts, setAside } = run;
     expect(setAside).toEqual([]);
     const rejected = rafts.filter(({ rejections }) => rejections.length > 0);
     expect(rejected.map(({ raft }) => raft.id)).toContain('half-is-a-majority');
     const voter = rejected.find(({ raft }) => raft.id === 'any-log-wins');
     expect(voter?.rejections).toMatchObject([{ scenario: { id: 'T.2' }, rule: 'up-to-date' }]);
     expect(rejected.filter(({ raft }) => raft.kind === 'right')).toEqual([]);
+    expectQuoted(run);
   });
 });
 

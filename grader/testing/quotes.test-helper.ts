@@ -7,6 +7,8 @@ import { ROOT } from '../grade/root.ts';
 /** The lines of a block of text, without its fences. */
 const TEXT_BLOCK = /(?<=^```text\n).*?(?=\n```)/ms;
 
+export const INDENTED_BLOCK = /^ {4}.*?(?=\n\n\S)/ms;
+
 export interface QuotePlace {
   readonly page: string;
   /** The quote is the first match of `pattern` after these words. */
