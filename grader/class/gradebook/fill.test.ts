@@ -73,6 +73,18 @@ Lovelace\tal\tYes\t\tNeeds Grading`;
     );
   });
 
+  it.each([',', '\t'])('Blackboard Ultra, with %j between the cells', (delimiter) => {
+    const column = 'Lab 2A [Total Pts: 20 Score] |8';
+    const rows = [
+      ['Last Name', 'First Name', 'Username', 'Student ID', 'Last Access', 'Availability', column],
+      ['Lovelace', 'Ada', 'al', '', '2026-11-30 22:15:00', 'Yes', 'Needs Grading(15.00)'],
+    ];
+    const text = rows.map((cells) => cells.map((cell) => `"${cell}"`).join(delimiter)).join('\n');
+    const { file, lines } = fill([ada], text);
+    expect(file).toBe(`Last Name,First Name,Username,${column}\nLovelace,Ada,al,12.5`);
+    expect(lines.join()).toContain('the import lowers grades');
+  });
+
   it('Brightspace', () => {
     const column = 'Lab 2A Points Grade <Numeric MaxPoints:20 Weight:10>';
     const text = `OrgDefinedId,Username,Email,${column},End-of-Line Indicator\n#001,#al,,,#`;
@@ -209,9 +221,12 @@ describe('an earlier entry', () => {
     expect(lines.join()).not.toContain('Warning');
   });
 
-  it.each(['-', '12,50', 'Needs Grading'])('%s is not another grade', (mark) => {
-    expect(fill([ada], withMark(mark)).lines.join()).not.toContain('Replaced');
-  });
+  it.each(['-', '12,50', 'Needs Grading', 'Needs Marking', 'Ready to Post(12.50)'])(
+    '%s is not another grade',
+    (mark) => {
+      expect(fill([ada], withMark(mark)).lines.join()).not.toMatch(/Replaced|Warning/);
+    },
+  );
 
   it.each(['N/A', 'EX', 'entschuldigt'])('%s stays', (mark) => {
     const { file, lines } = fill([ada], withMark(mark));

@@ -7,11 +7,14 @@ const EXEMPT =
   /^(ex|exc|excused|exempt(ed)?|excluded|n\/a|n\.\s?a\.|entschuldigt|befreit|(excus|exempt|dispens)ée?|(exent|isent)[oa])$/i;
 
 /** Blackboard's words for an attempt without a grade. */
-const UNGRADED = /^(needs grading|in progress)(\s?\(\))?$/i;
+const UNGRADED = /^(needs (grad|mark)ing|in progress)(\s?\(\))?$/i;
 
-/** Returns the text of a cell; empty for a dash. */
+/** Blackboard's status around a grade, as in `Needs Grading(12.50)`. */
+const WITH_STATUS = /^(?:needs (?:grad|mark)ing|in progress|ready to post)\s?\((.+)\)$/i;
+
+/** Returns the text of a cell without the status of its grade; empty for a dash. */
 export function markAt({ cells }: TableRow, column: number): string {
-  return (cells[column] ?? '').replace(/^[-–—]+$/, '');
+  return (cells[column] ?? '').replace(/^[-–—]+$/, '').replace(WITH_STATUS, '$1');
 }
 
 /** True for a mark that no grade replaces. */
