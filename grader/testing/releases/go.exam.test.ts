@@ -2,7 +2,7 @@ import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { shard } from '../exam.test-helper.ts';
 import { raftLab } from '../run.test-helper.ts';
-import { filesOfRelease } from './releases.test-helper.ts';
+import { filesOfRelease, releasesSince } from './releases.test-helper.ts';
 
 /** Grades elections, crashes, snapshots and a change of the servers. */
 async function expectToPass(folder: string): Promise<void> {
@@ -12,17 +12,14 @@ async function expectToPass(folder: string): Promise<void> {
   expect(code).toBe(0);
 }
 
-describe.each(shard(['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0', '0.10.0'], ['0.5.0', '0.10.0']))(
-  'release %s',
-  (version) => {
-    const at = filesOfRelease(version);
+describe.each(shard(releasesSince('0.5.0'), ['0.5.0', '0.11.0']))('release %s', (version) => {
+  const at = filesOfRelease(version);
 
-    it('a submission in Go passes', () => expectToPass(at('go')));
+  it('a submission in Go passes', () => expectToPass(at('go')));
 
-    it('a module with its contract, which speaks protocol 1, passes', async () => {
-      const go = execa({ cwd: at('go'), env: { GOOS: 'wasip1', GOARCH: 'wasm' } });
-      await go`go build -buildmode=c-shared -o ${at('module/raft.wasm')}`;
-      await expectToPass(at('module'));
-    });
-  },
-);
+  it('a module with its contract, which speaks protocol 1, passes', async () => {
+    const go = execa({ cwd: at('go'), env: { GOOS: 'wasip1', GOARCH: 'wasm' } });
+    await go`go build -buildmode=c-shared -o ${at('module/raft.wasm')}`;
+    await expectToPass(at('module'));
+  });
+});

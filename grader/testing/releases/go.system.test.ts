@@ -3,7 +3,7 @@ import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { GO_SKELETON, goCopy } from '../go.test-helper.ts';
 import { raftLab } from '../run.test-helper.ts';
-import { filesOfRelease } from './releases.test-helper.ts';
+import { filesOfRelease, releasesSince } from './releases.test-helper.ts';
 
 /** The lines of a package's exported declarations, without comments and alignment. */
 async function declarationsIn(cwd: string): Promise<readonly string[]> {
@@ -21,7 +21,7 @@ async function declarationsIn(cwd: string): Promise<readonly string[]> {
   });
 }
 
-describe.each(['0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0', '0.10.0'])('release %s', (version) => {
+describe.each(releasesSince('0.5.0'))('release %s', (version) => {
   const at = filesOfRelease(version);
 
   it('the contract in Go keeps its declarations', async () => {

@@ -4,13 +4,13 @@ import { expect, it } from 'vitest';
 import { defaultModels } from '../../formal/tla/tlc/default-check.ts';
 import { shard } from '../exam.test-helper.ts';
 import { raftLab } from '../run.test-helper.ts';
-import { filesOfRelease } from './releases.test-helper.ts';
+import { filesOfRelease, releasesSince } from './releases.test-helper.ts';
 
 const read = (path: string) => readFileSync(path, 'utf8');
 const models = await defaultModels('spec');
 
 // The default check covers the models that have not changed.
-const cases = ['0.8.0', '0.9.0', '0.10.0'].flatMap((version) => {
+const cases = releasesSince('0.8.0').flatMap((version) => {
   const at = filesOfRelease(`${version}-models`);
   cpSync('spec', at('today'), { recursive: true });
   mkdirSync(at('today/models'));

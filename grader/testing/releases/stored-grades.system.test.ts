@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { readResults } from '../../class/formats/read-results.ts';
 import { raftLab } from '../run.test-helper.ts';
-import { COURSE_RELEASES, filesOfRelease } from './releases.test-helper.ts';
+import { COURSE_RELEASES, filesOfRelease, releasesSince } from './releases.test-helper.ts';
 
 const text = (path: string): string => readFileSync(path, 'utf8');
 const RESULT = 'submissions/ada/result.json';
@@ -130,8 +130,8 @@ describe('a grade of 0.9.0 with a deduction', () => {
   });
 });
 
-describe('a term of 0.10.0', () => {
-  const files = filesOfRelease('0.10.0-labs');
+describe.each(releasesSince('0.10.0'))('a term of %s', (version) => {
+  const files = filesOfRelease(`${version}-labs`);
   const at = (path: string) => files(`term/${path}`);
 
   it.each([
@@ -143,23 +143,24 @@ describe('a term of 0.10.0', () => {
     await raftLab('class', 'gradebook', ...results, ...times, ...args, '--out', at(`now-${file}`));
     expect(text(at(`now-${file}`))).toBe(text(at(file)));
   });
-
-  it.each([
-    ['results-slow/submissions/gus', 63],
-    ['results-loop/submissions/hal', 4],
-  ])('%s keeps %d points, and says why the rest was not played', async (folder, score) => {
-    await raftLab(
-      'convert',
-      at(`${folder}/result.json`),
-      '--to',
-      'gradescope',
-      '--out',
-      at('now.json'),
-    );
-    const output = expect.stringContaining('did not run, because earlier runs hung');
-    expect(JSON.parse(text(at('now.json')))).toMatchObject({ score, output });
-  });
 });
+
+it.each([
+  ['0.10.0', 'results-slow/submissions/gus', 63, 'did not run, because earlier runs hung'],
+  ['0.10.0', 'results-loop/submissions/hal', 4, 'did not run, because earlier runs hung'],
+  ['0.11.0', 'results-2B/submissions/zellhal_4108', 31.2, 'did not run'],
+  ['0.11.0', 'results-2B/submissions/stonedee_4104', 70, 'capped at 70'],
+  ['0.11.0', 'results-2B/submissions/marshbob_4102', 0, '−100 points: hidden tests'],
+])(
+  'in the term of %s, %s keeps %d points and their reason',
+  async (version, folder, score, why) => {
+    const at = filesOfRelease(`${version}-labs`);
+    const args = ['--to', 'gradescope', '--out', at('now.json')];
+    await raftLab('convert', at(`term/${folder}/result.json`), ...args);
+    const output = expect.stringContaining(why);
+    expect(JSON.parse(text(at('now.json')))).toMatchObject({ score, output });
+  },
+);
 
 describe('lab 2F of 0.6.0, which has gained scenarios since', () => {
   const at = filesOfRelease('0.6.0-labs');
