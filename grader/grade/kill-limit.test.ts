@@ -8,6 +8,12 @@ it.each([
   ['two kills cost two runs', '2B.2 2B.3', 'kpkp pppp', 'kpkp pppp'],
   ['later kills end only their scenario', '2B.2 2B.3 2B.4', 'kkkp pppp pkpp', 'kkk- pppp pk--'],
   ['a basic scenario ends its labs', '2D.1 2D.2 2E.2', 'kkkp pppp pppp', 'kkk- ---- pppp'],
+  [
+    'the steps before a basic scenario go on',
+    '2B.1 2B.2 2B.10',
+    'kkkp pppp pppp',
+    'kkk- ---- pppp',
+  ],
   ['a basic scenario that can pass goes on', '2A.2 2B.1 2B.2', 'kkkk kpkk pppp', 'kkk- kpkk pppp'],
   ['one seed is enough', '2A.1 2A.2 2A.3 2B.4', 'k k k p', 'k k k -'],
 ])('%s', (_, ids, played, expected) => {

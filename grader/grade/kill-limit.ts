@@ -5,6 +5,7 @@
  * if its first three runs are killed. The scenarios that depend on it could earn nothing, so they end with it.
  */
 
+import { basisOf } from '../run/basis.ts';
 import type { Lab } from '../run/lab.ts';
 import { type SeedChoice, seedsOf } from '../run/seeds.ts';
 import { isKilled, type RunResult, resultWithoutRun } from '../run/verdict.ts';
@@ -32,8 +33,10 @@ export class KillLimit {
   /** The result of a run that is left out; `null` if it must be played. */
   skipped(run: Pick<RunResult, 'scenario' | 'seed'>): RunResult | null {
     if (!this.isReached) return null;
-    const { basis = [] } =
-      this.#planned.labs.find((lab) => lab.scenarios.some(({ id }) => id === run.scenario)) ?? {};
+    const lab = this.#planned.labs.find((one) =>
+      one.scenarios.some(({ id }) => id === run.scenario),
+    );
+    const basis = lab === undefined ? [] : basisOf(lab, run.scenario);
     const cause = this.#killed.findLast(({ scenario }) =>
       basis.includes(scenario) ? this.#beginsWithKills(scenario) : scenario === run.scenario,
     );

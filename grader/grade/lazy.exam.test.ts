@@ -29,18 +29,19 @@ async function earned(handler: string): Promise<readonly number[]> {
   }
 }
 
-const nothing = labs.map(() => 0);
-
 const lazy = [
-  ['hangs when it is asked for its vote', 'handleRequestVoteRequest() { for (;;) {} }'],
-  ['throws when it is asked for its vote', 'handleRequestVoteRequest() { throw new Error(); }'],
-  ['keeps its votes', 'handleRequestVoteRequest: (state) => ({ state, effects: [] })'],
-  ['never stands', 'electionTimeout: (state) => ({ state, effects: [] })'],
+  ['hangs when it is asked for its vote', 'handleRequestVoteRequest() { for (;;) {} }', 24],
+  ['throws when it is asked for its vote', 'handleRequestVoteRequest() { throw new Error(); }', 24],
+  ['keeps its votes', 'handleRequestVoteRequest: (state) => ({ state, effects: [] })', 24],
+  ['never stands', 'electionTimeout: (state) => ({ state, effects: [] })', 22],
 ] as const;
 
-it.each(shard(lazy))('a Raft that %s has no points in any lab', async (_, handler) => {
-  expect(await earned(handler)).toEqual(nothing);
-});
+it.each(shard(lazy))(
+  'a Raft that %s earns only in the steps that it has',
+  async (_, handler, points) => {
+    expect(await earned(handler)).toEqual([points, 0]);
+  },
+);
 
 describeSlow('for comparison', () => {
   it('the same Raft with its own handler has all points', async () => {

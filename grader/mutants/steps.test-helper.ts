@@ -24,7 +24,7 @@ export const STEPS_WITH_CODE: readonly string[] = readdirSync(DIFFS)
   .sort(compare);
 
 /**
- * Writes the solution into a temporary folder, and returns that folder.
+ * Writes the solution into a temporary folder, and returns that folder. It has a Raft in lab 2, and a service in lab 3.
  *
  * @param step - A step such as `2B-5`, or `2B` for the end of that lab.
  */
@@ -33,11 +33,12 @@ export async function solutionAfter(step: string, edits: readonly Edit[] = []): 
   const rewrite = async (file: string, change: (text: string) => string): Promise<void> =>
     writeFile(join(folder, file), change(await readFile(join(folder, file), 'utf8')));
 
+  const isService = step.startsWith('3');
+  const wanted = isService ? /^(contract|service|kv\.ts)$/ : /^(contract|(?!kv)\w+\.ts)$/;
   for (const name of await readdir(SKELETON))
-    if (/^(contract|\w+\.ts)$/.test(name) && name !== 'kv.ts')
-      await cp(join(SKELETON, name), join(folder, name), { recursive: true });
+    if (wanted.test(name)) await cp(join(SKELETON, name), join(folder, name), { recursive: true });
   const done = STEPS_WITH_CODE.filter(
-    (one) => compare(one, step) <= 0 || one.startsWith(`${step}-`),
+    (one) => one[0] === step[0] && (compare(one, step) <= 0 || one.startsWith(`${step}-`)),
   );
   for (const one of done)
     for (const patch of parsePatch(await readFile(join(DIFFS, `${one}.diff`), 'utf8')))

@@ -4,8 +4,9 @@ import { readableSpec } from '../formal/conformance/spec-source.ts';
 import type { Bundle } from '../grade/sandbox/bundle.ts';
 import { gradeOf, playJobs } from '../grade/scenario-jobs.ts';
 import { LOADERS } from '../grade/worker/loaders.ts';
+import { applyBasis } from '../run/basis.ts';
 import { type Lab, mainFilesOf, RAFT_FILE } from '../run/lab.ts';
-import { gradeLab, type LabGrade, skipIfBasisFailed } from '../run/points.ts';
+import { gradeLab, type LabGrade } from '../run/points.ts';
 import { UNWATCHED } from './gradings.ts';
 
 const specification = compiledOnce(await readableSpec());
@@ -19,8 +20,5 @@ export function gradeWholeLab(code: Bundle, lab: Lab, firstSeed = 1): LabGrade {
       playJobs(scenario).map((job) => doJob({ ...job, seed: job.seed + firstSeed - 1 }, UNWATCHED)),
     ),
   );
-  return gradeLab(
-    lab,
-    grades.map((one, at) => skipIfBasisFailed(one, lab.basis, grades.slice(0, at))),
-  );
+  return gradeLab(lab, applyBasis(lab, grades));
 }

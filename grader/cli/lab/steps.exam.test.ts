@@ -1,6 +1,6 @@
 /** A student's way through the handouts: the step-by-step solution, with and without mistakes. */
 import { expect, it } from 'vitest';
-import { labs } from '../../../labs/index.ts';
+import { allLabs as labs } from '../../../labs/optional.ts';
 import { bundle, type Edit } from '../../grade/sandbox/bundle.ts';
 import { load } from '../../grade/sandbox/load.ts';
 import { stepMistakes } from '../../mutants/step-mistakes.test-helper.ts';
@@ -9,9 +9,11 @@ import { scenarioIn } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
 import { pathOf } from '../../student/round/path.ts';
 import { isPassed, labsBefore } from '../../student/round/results.ts';
+import { LabRound } from '../../student/round/round.ts';
 import { describeSlow, shard } from '../../testing/exam.test-helper.ts';
 import { closingLines } from './plain-output.ts';
-import { outputOf, roundOf, specification } from './play-labs.test-helper.ts';
+import { outputOf, specification } from './play-labs.test-helper.ts';
+import { inThisProcess } from './workers.ts';
 
 function parseStep(step: string) {
   const [id, number] = step.split('-');
@@ -48,8 +50,11 @@ it.each(
       .map(parseStep)
       .find((one) => one.lab === lab && one.number > number)?.number;
     const passing = path.slice(0, work && work - 1);
-    const earlier = labsBefore([lab]);
-    const round = roundOf({ ...(await runAfter(step)), earlier });
+    const earlier = labsBefore([lab], labs);
+    const round = new LabRound(
+      { labs: [lab], earlier, folder: await solutionAfter(step), isWhole: true, past: [] },
+      { workers: inThisProcess, signal: new AbortController().signal },
+    );
     await round.play();
     const { results } = round;
     const text = closingLines(results, { size: null, paint: (_, line) => line }).join('\n');

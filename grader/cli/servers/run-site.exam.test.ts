@@ -58,14 +58,11 @@ describeSlow('the served site', () => {
         const port = await freePort();
         const first = await serve(kit, port);
         await page.goto(`${first.address}lab.html`);
-        expect(await readText('[data-points]')).toBe('0 of 8 steps');
+        expect(await readText('[data-points]')).toBe('0 of 100 points');
         await typeFirstStep(page);
         await page.keyboard.press('Control+Enter');
-        await page.locator('[data-points]', { hasText: '1 of 8 steps' }).waitFor();
-        expect(await readText('.good-news')).toContain('You get 2 points, once 2A.1 passes.');
-        expect(await readText('[data-scenario="2A.6"]')).toMatch(
-          /^✓.*2 points, once 2A\.1 passes$/,
-        );
+        await page.locator('[data-points]', { hasText: '2 of 100 points' }).waitFor();
+        expect(await readText('[data-scenario="2A.6"]')).toMatch(/^✓.*2\/2$/);
         expect(await readText('.work-status')).toContain('Not downloaded yet. Save a copy');
         expect(await page.evaluate('self.isKept')).toBe(true);
         await downloadWork(page, `${kit}/raft.zip`);
@@ -76,7 +73,7 @@ describeSlow('the served site', () => {
         const second = await serve(kit, port);
         expect(second.address).toBe(first.address);
         await page.goto(`${second.address}lab.html`);
-        expect(await readText('[data-points]')).toBe('1 of 8 steps');
+        expect(await readText('[data-points]')).toBe('2 of 100 points');
         await page.getByRole('tab', { name: 'restart.ts', exact: true }).click();
         expect(await readText('.cm-content')).toContain('150 + 150 * _env.random()');
         expect(await readText('.work-status')).toContain('Downloaded on');

@@ -4,7 +4,6 @@ import type { Lab } from '../../run/lab.ts';
 import { gradeAll } from '../../run/points.ts';
 import { clipped, type TerminalSize, widthOf } from '../../run/report/columns.ts';
 import { type Painter, plainly } from '../../run/report/terminal.ts';
-import { promisedText, stepsText } from '../../student/round/first-steps.ts';
 import { moreSeedsText } from '../../student/round/more-seeds.ts';
 import { pathOf } from '../../student/round/path.ts';
 import {
@@ -138,9 +137,6 @@ function statusOf({ results, notice }: ScreenState): Span {
 
 function pointsOf(results: LabResults): readonly Span[] {
   if (results.isPlaying || !results.isWhole || results.problem !== null) return [];
-  const lab = currentLab(results);
-  if (lab !== undefined && promisedText(lab, lab, results) !== null)
-    return [['bold', stepsText(lab, results)]];
   const grades = results.labs.map((one) => labGradeOf(one, results));
   const { earned, points } = gradeAll(results.folder, null, grades);
   return [['bold', `${earned} of ${points} points`]];

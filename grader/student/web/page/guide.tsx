@@ -2,8 +2,8 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { isServiceLab } from '../../../run/lab.ts';
-import { summaryText } from '../../round/first-steps.ts';
-import { progressText } from '../../round/results.ts';
+import { pointsText } from '../../../run/report/lab-screen.ts';
+import { labGradeOf, progressText } from '../../round/results.ts';
 import { type HandoutRest, loadHandoutRest } from '../lab-site.ts';
 import { ActionLink, HandoutText } from './linked-text.tsx';
 import { ScenarioList, standingOf } from './scenario-list.tsx';
@@ -100,7 +100,9 @@ function ScenariosPage({ bench }: BenchProps) {
       <h2>All scenarios</h2>
       {results?.problem === null && (
         <p class="quiet">
-          {results.isPlaying ? progressText(results) : summaryText(bench.lab.value, results)}
+          {results.isPlaying
+            ? progressText(results)
+            : pointsText(labGradeOf(bench.lab.value, results))}
         </p>
       )}
       {bench.steps.value.map(({ step, scenarios }) => (

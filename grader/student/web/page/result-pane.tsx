@@ -2,7 +2,6 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { counted } from '../../../run/report/words.ts';
-import { promisedText } from '../../round/first-steps.ts';
 import { moreSeedsText } from '../../round/more-seeds.ts';
 import {
   brokenLabLines,
@@ -136,13 +135,9 @@ function Outcome({ bench, results }: ResultsProps) {
       requestAnimationFrame(() => document.getElementById('guide')?.focus());
     };
     const goal = shown.step?.text.replace(/(?<=[.]) .*/, '') ?? '';
-    const promised = promisedText(lab, shown, results);
     return (
       <>
-        <GoodNews
-          title={`Step ${number} passes`}
-          text={promised === null ? goal : `${goal} You get ${promised}.`}
-        >
+        <GoodNews title={`Step ${number} passes`} text={goal}>
           <button type="button" class="primary" onClick={goOn}>
             Go on to step {number + 1}: {bench.handout.value?.steps[number]?.title}
           </button>

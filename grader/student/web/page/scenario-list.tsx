@@ -3,7 +3,6 @@
 import type { Lab } from '../../../run/lab.ts';
 import { briefly } from '../../../run/report/terminal.ts';
 import { visible } from '../../../run/report/visible.ts';
-import { promisedText } from '../../round/first-steps.ts';
 import { gradesOf, isPassed, type LabResults, labGradeOf } from '../../round/results.ts';
 import type { BenchProps } from './workbench.ts';
 
@@ -30,10 +29,8 @@ export function ScenarioList({ bench, scenarios }: BenchProps & Pick<Lab, 'scena
       {scenarios.map((scenario) => {
         const { id, title, points } = scenario;
         const grade = results?.grades.get(id);
-        const earned = counted.find((one) => one.id === id)?.earned ?? 0;
-        const part = { scenarios: [scenario] };
-        const standing = standingOf(part, results);
-        const promised = results && promisedText(bench.lab.value, part, results);
+        const { earned = 0, failedBasis } = counted.find((one) => one.id === id) ?? {};
+        const standing = standingOf({ scenarios: [scenario] }, results);
         return (
           <li key={id} data-scenario={id} data-verdict={grade?.verdict}>
             <button
@@ -50,13 +47,13 @@ export function ScenarioList({ bench, scenarios }: BenchProps & Pick<Lab, 'scena
                   <small class={standing}>{visible(briefly(grade))}</small>
                 )}
                 {grade?.measured && <small class="passed">{visible(grade.measured)}</small>}
-                {promised !== null && <small class="passed">{promised}</small>}
+                {standing === 'passed' && failedBasis !== undefined && (
+                  <small>earns nothing while {failedBasis} fails</small>
+                )}
               </span>
-              {promised === null && (
-                <small title="Points">
-                  {earned}/{points}
-                </small>
-              )}
+              <small title="Points">
+                {earned}/{points}
+              </small>
             </button>
           </li>
         );

@@ -1,7 +1,6 @@
 /** The bar above the page: the lab, its points, the playground, the work and the button that runs it. */
 
 import { isRaftLab } from '../../../run/lab.ts';
-import { awaitedScenario, stepCounts, stepsText } from '../../round/first-steps.ts';
 import { labGradeOf } from '../../round/results.ts';
 import { WorkMenu } from './work-menu.tsx';
 import type { BenchProps } from './workbench.ts';
@@ -58,15 +57,6 @@ function Points({ bench }: BenchProps) {
     );
   }
   const { earned, points } = labGradeOf(lab, results);
-  if (awaitedScenario(lab, results) !== undefined) {
-    const [passed, all] = stepCounts(lab, results);
-    return (
-      <p class="points" data-points={earned}>
-        <progress aria-label="Steps passed" value={passed} max={all} />
-        {stepsText(lab, results)}
-      </p>
-    );
-  }
   return (
     <p class="points" data-points={earned}>
       <progress aria-label="Points" value={earned} max={points} />

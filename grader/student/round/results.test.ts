@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { lab } from '../../../labs/2A/lab.ts';
 import { gradeScenario } from '../../run/points.ts';
+import { pointsText } from '../../run/report/lab-screen.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
-import { awaitedScenario, summaryText } from './first-steps.ts';
-import { brokenLabLines, type LabResults, noResults } from './results.ts';
+import { brokenLabLines, type LabResults, labGradeOf, noResults } from './results.ts';
 
 /** The results of lab 2A if these scenarios pass, and all others call a stub. */
 function resultsWith(...passed: readonly string[]): LabResults {
@@ -16,18 +16,14 @@ function resultsWith(...passed: readonly string[]): LabResults {
   return { ...noResults(choice), grades: new Map(grades) };
 }
 
-it('the first step is promised its points, and no scenario is said to have failed', () => {
-  expect(awaitedScenario(lab, resultsWith('2A.6'))).toBe('2A.1');
-  expect(summaryText(lab, resultsWith('2A.6'))).toBe(
-    '1 of 8 steps and 1 of 41 scenarios passed. You get 2 points, once 2A.1 passes.',
-  );
-});
-
-it('nothing is promised before the first success, or after the basic scenario', () => {
-  expect(summaryText(lab, resultsWith())).toMatch(/This is worth 0 of 100 points\.$/);
-  const results = resultsWith('2A.1', '2A.6');
-  expect(awaitedScenario(lab, results)).toBeUndefined();
-  expect(summaryText(lab, results)).toMatch(/^2 of 41 scenarios passed\. This is worth/);
+it.each([
+  ['2A.6', '1 of 41 scenarios passed. This is worth 2 of 100 points.'],
+  [
+    '2A.6 2A.2',
+    '2 of 41 scenarios passed. This is worth 2 of 100 points. While 2A.1 fails, you get nothing for 1 passed scenario.',
+  ],
+])('the screen has the points of %s, and promises no others', (passed, text) => {
+  expect(pointsText(labGradeOf(lab, resultsWith(...passed.split(' '))))).toBe(text);
 });
 
 it('a scenario that has not been played yet does not count as passed', () => {
