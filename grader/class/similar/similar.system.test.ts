@@ -114,7 +114,9 @@ describe('fingerprints', () => {
     const taken = ['reference', 'pre-vote', 'longest-log-wins'].map(async (id) => {
       const code = rafts.find((raft) => raft.id === id)?.bundle.code ?? '';
       const folder = newFolder();
-      const uncounted = code.replace(/\+\+\$\$ticks>\d+&&\$\$stop\(\)[;,]/g, '');
+      const uncounted = code
+        .replace(/\+\+\$\$ticks>\$\$limit&&\$\$stop\(\)[;,]/g, '')
+        .replace(/\$\$copied\(\$\$costs\.\w+,/g, '(');
       writeFileSync(join(folder, 'raft.ts'), `export const raft = (${uncounted})().exports.raft;`);
       return percentShared(new Set(await fingerprintsOf(folder, skeleton)), known);
     });

@@ -13,7 +13,7 @@ import type { LoadOptions } from '../sandbox/load.ts';
 import { loadRaft } from '../wasm/load-raft.ts';
 
 /** The time for one call, in milliseconds. A report repeats an endless call often, so later ones get less. */
-const CALL_MS = { first: 5_000, later: 250 } as const;
+const CALL_MS = { first: 5_000, later: 250, short: 50 } as const;
 
 /** @throws SubmissionError if the code cannot be loaded. */
 export function loadHere(code: CompiledCode, options: LoadOptions = {}): Subject {
@@ -35,9 +35,11 @@ class CallLimit {
   readonly #context = createContext();
   /** The number of calls that were ended. */
   ended = 0;
+  isShort = false;
 
   call<Result>(action: () => Result): Result {
-    const timeout = this.ended === 0 ? CALL_MS.first : CALL_MS.later;
+    const later = this.isShort ? CALL_MS.short : CALL_MS.later;
+    const timeout = this.ended === 0 ? CALL_MS.first : later;
     this.#context['action'] = action;
     try {
       return this.#script.runInContext(this.#context, { timeout, displayErrors: false });
@@ -59,7 +61,14 @@ function limited(first: Subject, limit: CallLimit): Subject {
         name,
         handler && ((...inputs: unknown[]) => limit.call(() => handler(...inputs))),
       ]);
-      return { ...booted, raft: Object.fromEntries(handlers) as Raft };
+      return {
+        ...booted,
+        raft: Object.fromEntries(handlers) as Raft,
+        beginCall(limits) {
+          limit.isShort = limits === 'short';
+          return booted.beginCall(limits);
+        },
+      };
     },
     explain: (thrown) =>
       isTimeout(thrown)

@@ -54,8 +54,9 @@ export function explainError(error: unknown, bundle: Bundle): Explanation {
   }
 }
 
-/** The parts of V8's messages that differ between versions of Node.js, each with a text that all can give. */
+/** The parts of V8's messages that differ between versions of Node.js or name the loop guard, each with a common text. */
 const VARYING: readonly (readonly [RegExp, string])[] = [
+  [/\$\$\w*copied\(\.\.\.\)/g, '(intermediate value)'],
   [/^(?:number|boolean|bigint|object) (\S+ is not a function)$/, '$1'],
   [/^string "(.*)"( is not a function)$/s, '$1$2'],
   [/^(?:#<\w+>|\[object \w+\])( is not a function)$/, 'object$1'],
@@ -89,6 +90,9 @@ function display(value: unknown): string {
   }
 }
 
+/** A search explains thousands of errors. */
+const maps = new WeakMap<Bundle, TraceMap>();
+
 /**
  * The innermost stack location in the submission's own files, excluding the contract. The nearest caller in a different
  * file follows, if there is one: `assert.ts:4, called in log.ts:57`.
@@ -96,10 +100,10 @@ function display(value: unknown): string {
 function placeOf(stack: string, bundle: Bundle): string | null {
   const named = scriptAddresses.reduce((text, one) => text.replaceAll(one, SCRIPT_NAME), stack);
   const positions = named.matchAll(/submission\.bundle\.js:(\d+):(\d+)/g);
-  let map: TraceMap | null = null;
   let first: { readonly file: string; readonly line: number | null } | null = null;
   for (const [, line, column] of positions) {
-    map ??= new TraceMap(bundle.sourceMap);
+    const map = maps.get(bundle) ?? new TraceMap(bundle.sourceMap);
+    maps.set(bundle, map);
     const position = { line: Number(line), column: Number(column) - 1 };
     const { source: file, line: found } = originalPositionFor(map, {
       line: position.line,

@@ -139,7 +139,8 @@ describe('an endless loop ends', () => {
     const body = '\n\nlet i = 0;\nwhile (i >= 0) {\n  i += 1;\n}';
     expect(thrown(await bundled(raftText({ restart: body })))).toMatchObject({
       where: 'raft.ts:7',
-      message: 'a handler took more than 10,000,000 loop turns and function calls',
+      message:
+        'a handler took more than 10,000,000 loop turns and function calls, or copied too much',
     });
   });
 

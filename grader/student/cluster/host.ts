@@ -133,12 +133,15 @@ function mayPrecedeSync(effect: Effect, input: Input, { before, state }: StepRes
   return effect.type === 'accepted' || effect.type === 'setTimer';
 }
 
-/** Each handler call keeps its budget of loop turns, but their sum has no limit: a real server may run for days. */
-export function withoutRunBudget(booted: Booted): Booted {
+/**
+ * Each handler call keeps its budget of loop turns. Their sum and the copies have no limit, because a real server may
+ * run for days, and its log can have any length.
+ */
+export function withoutRunBudget<B extends Pick<Booted, 'beginCall'>>(booted: B): B {
   return {
     ...booted,
     beginCall() {
-      booted.beginCall();
+      booted.beginCall('only-ticks');
       return 0;
     },
   };

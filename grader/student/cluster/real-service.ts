@@ -1,4 +1,5 @@
 /** The service of a real server: connects its handlers to the server's Raft, a real timer and the network. */
+
 import type { Json, ServerId } from '../../../skeleton/contract/index.ts';
 import type { Packet, RaftStatus, ServiceLimits } from '../../../skeleton/contract/service.ts';
 import type { ServiceInput } from '../../service/event.ts';
@@ -9,6 +10,7 @@ import { freezeJson } from '../../sim/json.ts';
 import type { StepEvent } from '../../trace/event.ts';
 import { snapshotIndex } from '../../trace/log.ts';
 import type { Host } from './host.ts';
+import { withoutRunBudget } from './host.ts';
 import type { Journal } from './journal.ts';
 import { RealTimer } from './real-timer.ts';
 
@@ -47,7 +49,7 @@ export class RealService {
     freezeJson([servers, limits]);
     this.#options = options;
     this.#host = new ServiceHost({
-      booted: subject.boot(id),
+      booted: withoutRunBudget(subject.boot(id)),
       env: { id, servers, limits, random: () => Math.random() },
       log: {
         status: () => this.status(),

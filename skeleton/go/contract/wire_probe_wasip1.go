@@ -9,6 +9,8 @@ import "runtime"
 const (
 	// The loop turns and function calls of one handler.
 	ticksMax = 10_000_000
+	// The limit for a line that ends with a space. A search asks for it after its first endless loop.
+	shortTicksMax = ticksMax / 100
 	// After the limit, the code runs on for this many ticks, to show which loop is the outermost one.
 	ticksToFindLoop = 100_000
 	// An endless loop with effects must end before they fill the memory.
@@ -90,9 +92,13 @@ func probedAnswer(slot int, line string) []byte {
 	if probeFuel < fuelMin {
 		loop = outermostLoop{}
 	}
-	probeFuel, fuelMin = ticksMax, 0
+	ticks := ticksMax
+	if last := len(line) - 1; last >= 0 && line[last] == ' ' {
+		ticks, line = shortTicksMax, line[:last]
+	}
+	probeFuel, fuelMin = ticks, 0
 	if recordsBlocks {
-		probeFuel, fuelMin = -1, -1-ticksMax
+		probeFuel, fuelMin = -1, -1-ticks
 	}
 	text := answer(slot, line, func() float64 { return random() })
 	if loop.isEndless {
