@@ -17,13 +17,7 @@ async function gradeOf(id: string, ...edits: Mutant['edits']) {
 }
 
 it('a candidate that also asks itself may store its vote late, but before it leads', async () => {
-  const never = [
-    change.election('[persist(candidate), ', '[persist({ ...candidate, votedFor: null }), '),
-    change.election(
-      'requests = peers(candidate, env)',
-      'requests = [...peers(candidate, env), env.id]',
-    ),
-  ];
+  const never = testedRaft('vote-sent-to-itself-not-persisted').edits;
   const late = change.election(
     'finished.state, effects: [',
     'finished.state, effects: [persist(candidate), ',

@@ -73,6 +73,19 @@ export const mutants2CDisk = mutantsOf('2C', {
       ELECTION_EFFECTS.replace('persist(candidate)', 'persist({ ...candidate, votedFor: null })'),
     ),
   },
+  'vote-sent-to-itself-not-persisted': {
+    story: `A candidate also asks itself for a vote, and leads before it has stored that vote. After a crash, it votes for
+      another candidate in that term.`,
+    source: '§5.2',
+    breaksSafety: true,
+    edits: [
+      change.election('[persist(candidate), ', '[persist({ ...candidate, votedFor: null }), '),
+      change.election(
+        'requests = peers(candidate, env)',
+        'requests = [...peers(candidate, env), env.id]',
+      ),
+    ],
+  },
   'leader-does-not-persist-its-entries': {
     story: `A leader does not write the commands of its clients to disk. It commits an entry when one of two
       followers has it, although the entry is on only one disk.`,

@@ -17,6 +17,15 @@ export const mutants2FLeaders = mutantsOf('2F', {
     source: 'dissertation §6.2',
     edits: check('hasQuorum(heard, s, env) ?', 'heard.length > 1 || hasQuorum(heard, s, env) ?'),
   },
+  'rejections-keep-an-old-term': {
+    story: `Every rejection has the term of the follower's last entry, not only its first reply in a new term. A new leader
+      drops them all, so it never repairs that log, and steps down if it needs that follower.`,
+    source: 'Figure 2 "AppendEntries RPC, results"',
+    edits: change.replication(
+      'send(response),',
+      'send(response.success || m.term < state.currentTerm ? response : { ...response, term: state.log.at(-1)?.term ?? 0 }),',
+    ),
+  },
   'check-quorum-only-once': {
     story:
       'A server starts its rounds only in the first term that it leads. Later, it never steps down by itself.',
