@@ -60,7 +60,8 @@ function violationOf(property: Property, event: TraceEvent, fault: Fault): Viola
     return { property: { ...property, ...property.harmless }, ...found, since: null };
   }
   // An event can also contradict itself, for example if it applies an entry twice.
-  return { property, ...found, since: fault.since === event.n ? null : (fault.since ?? null) };
+  const since = 'since' in fault && fault.since !== event.n ? fault.since : null;
+  return { property, ...found, since: since ?? null };
 }
 
 /** Judges a recorded run. Returns the first violation, or `null`. */
