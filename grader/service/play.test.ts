@@ -175,3 +175,24 @@ describe('a trace', () => {
     expect(() => readServiceTrace(damaged)).toThrow(problem);
   });
 });
+
+it('keeps the earlier states of a log whose entries are replaced, also in its trace', () => {
+  const { trace } = playOnThree(options, 1, (world) => {
+    world.take({ does: 'elect', server: 's1' });
+    world.take({ does: 'noop', leader: 's1' });
+    world.take({ does: 'elect', server: 's2' });
+    world.take({ does: 'copy', leader: 's2', follower: 's1' });
+  });
+  const played = trace ?? expect.fail();
+  for (const { events } of [played, readServiceTrace(serviceTraceText(played))]) {
+    const logs = events.flatMap((one) =>
+      one.kind === 'log' && one.node === 's1' ? one.state : [],
+    );
+    expect(logs.map(({ entries }) => entries.map(({ term }) => term))).toEqual([
+      [],
+      [1],
+      [1, 1],
+      [2],
+    ]);
+  }
+});

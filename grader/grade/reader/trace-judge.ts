@@ -8,7 +8,7 @@ import { type Lab, serviceLabs } from '../../run/lab.ts';
 import { Milestones } from '../../run/milestones.ts';
 import type { Milestone } from '../../run/scenario.ts';
 import { judgeRecording } from '../../service/properties/index.ts';
-import { readServiceTrace } from '../../service/trace/file.ts';
+import { ServiceTraceParser } from '../../service/trace/file.ts';
 import { TraceError, TraceParser } from '../../trace/file.ts';
 import { type ScenarioLibrary, withScripts } from '../private/load.ts';
 import { CHECK_TRACE, type PieceToCheck, type TraceFacts } from '../trace-check.ts';
@@ -66,21 +66,25 @@ class TraceJudge {
   }
 }
 
-/** Judges a trace of lab 3. It is read at its end, because the order of the replies is judged only then. */
+/** Judges a trace of lab 3. It parses each piece as it arrives, because one task has too little time for all. */
 class ServiceTraceJudge {
-  readonly #pieces: string[] = [];
+  readonly #parser = new ServiceTraceParser();
   readonly #excuse: Excuse;
+  #rest = '';
 
   constructor(excuse: Excuse) {
     this.#excuse = excuse;
   }
 
   add(piece: string): void {
-    this.#pieces.push(piece);
+    const lines = (this.#rest + piece).split('\n');
+    this.#rest = lines.pop() ?? '';
+    for (const line of lines) this.#parser.add(line);
   }
 
   finish(): TraceFacts {
-    const recording = readServiceTrace(this.#pieces.join(''));
+    if (this.#rest !== '') this.#parser.add(this.#rest);
+    const recording = this.#parser.finish();
     const { blame = {}, message = '' } = judgeRecording(recording, this.#excuse) ?? {};
     const { rule, since = null } = blame;
     const { scenario, seed } = recording.run;

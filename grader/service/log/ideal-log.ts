@@ -257,7 +257,9 @@ function append(reign: LedTerm, payload: Payload): void {
 /** Gives a follower a prefix of the leader's log. Only a conflict inside that prefix removes entries (§5.3). */
 function copy(reign: LedTerm, follower: Replica, upTo: number): void {
   const shared = reign.sharedWith(follower.entries);
-  if (shared < upTo) follower.entries.length = shared;
+  // Recorded states share the array, so it only grows.
+  if (shared < Math.min(upTo, follower.entries.length))
+    follower.entries = follower.entries.slice(0, shared);
   for (let at = shared; at < upTo; at++) follower.entries.push(reign.entries[at] as LogEntry);
   reign.matched.set(follower, Math.max(upTo, reign.matched.get(follower) ?? 0));
 }

@@ -47,15 +47,18 @@ function snapshotTexts(before: ServerLog, after: ServerLog): readonly string[] {
 }
 
 function entryTexts(before: ServerLog, after: ServerLog): readonly string[] {
-  const termAt = ({ entries, snapshotIndex }: ServerLog, index: number): number | undefined =>
-    entries[index - snapshotIndex - 1]?.term;
+  const termsOf =
+    ({ entries, snapshotIndex }: ServerLog) =>
+    (index: number): number | undefined =>
+      entries[index - snapshotIndex - 1]?.term;
+  const [oldTerm, newTerm] = [termsOf(before), termsOf(after)];
   const last = lastIndexOf(after);
   let first = after.snapshotIndex + 1;
-  while (first <= last && termAt(before, first) === termAt(after, first)) first += 1;
+  while (first <= last && oldTerm(first) === newTerm(first)) first += 1;
   const lost =
     first > lastIndexOf(before)
       ? []
-      : [`loses ${rangeText(first, lastIndexOf(before))} of term ${termAt(before, first)}`];
+      : [`loses ${rangeText(first, lastIndexOf(before))} of term ${oldTerm(first)}`];
   if (first > last) return lost;
   const isNoop = first === last && after.entries.at(-1)?.payload.kind === 'noop';
   const range = rangeText(first, last);

@@ -1,7 +1,7 @@
 /** Reads and validates the trace file of a run of lab 3. */
 import { AFTER_THE_END, LineValidator, WRONG_HASH } from '../../trace/validation.ts';
 import type { ServiceRecording } from '../event.ts';
-import { hashOfLines, linesIn, ServiceLineReader, type ServiceTraceLine } from './lines.ts';
+import { LineHash, linesIn, ServiceLineReader, type ServiceTraceLine } from './lines.ts';
 import { serviceLineSchema } from './schema.ts';
 
 /**
@@ -11,18 +11,31 @@ import { serviceLineSchema } from './schema.ts';
  */
 export function readServiceTrace(text: string): ServiceRecording & { readonly hash: string } {
   const texts = linesIn(text);
-  const reader = new ServiceLineReader();
-  const validator = new LineValidator<ServiceTraceLine>(serviceLineSchema, reader);
-  const eventTexts: string[] = [];
-  for (const [at, lineText] of texts.entries()) {
-    if (texts.length === 1 && lineText === '') break;
-    const line = validator.add(lineText);
-    if (line.kind === 'end' && at + 1 < texts.length) validator.refuse(AFTER_THE_END);
-    if (line.kind === 'header' || line.kind === 'end') continue;
-    if (line.n !== at) validator.refuse(`\`n\` is ${line.n}, but this is event ${at}`);
-    eventTexts.push(JSON.stringify(line));
+  const parser = new ServiceTraceParser();
+  if (texts.length > 1 || texts[0] !== '')
+    for (const [at, line] of texts.entries()) parser.add(line, at + 1 < texts.length);
+  return parser.finish();
+}
+
+/** Does the work of {@link readServiceTrace} line by line. */
+export class ServiceTraceParser {
+  readonly #reader = new ServiceLineReader();
+  readonly #validator = new LineValidator<ServiceTraceLine>(serviceLineSchema, this.#reader);
+  readonly #hash = new LineHash();
+  #events = 0;
+
+  add(text: string, hasMore = false): void {
+    const line = this.#validator.add(text);
+    if (line.kind === 'end' && hasMore) this.#validator.refuse(AFTER_THE_END);
+    if (line.kind === 'header' || line.kind === 'end') return;
+    const n = ++this.#events;
+    if (line.n !== n) this.#validator.refuse(`\`n\` is ${line.n}, but this is event ${n}`);
+    this.#hash.add(JSON.stringify(line));
   }
-  const hash = validator.finish();
-  if (hash !== hashOfLines(eventTexts)) validator.refuse(WRONG_HASH);
-  return { ...reader.recording(), hash };
+
+  finish(): ServiceRecording & { readonly hash: string } {
+    const hash = this.#validator.finish();
+    if (hash !== this.#hash.hex()) this.#validator.refuse(WRONG_HASH);
+    return { ...this.#reader.recording(), hash };
+  }
 }

@@ -14,7 +14,11 @@ export function patchesBetween(
 ): JsonPatch[] {
   if (before === after) return [];
   if (Array.isArray(before) && Array.isArray(after)) {
-    const patches = after.flatMap((item, at) => patchesBetween(before[at], item, [...path, at]));
+    let same = 0;
+    while (same < after.length && before[same] === after[same]) same++;
+    const patches = after
+      .slice(same)
+      .flatMap((item, at) => patchesBetween(before[same + at], item, [...path, same + at]));
     return after.length < before.length ? [...patches, [[...path, after.length]]] : patches;
   }
   if (!isObject(before) || !isObject(after)) return [[path, after]];
