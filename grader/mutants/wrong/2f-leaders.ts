@@ -21,9 +21,14 @@ export const mutants2FLeaders = mutantsOf('2F', {
     story: `Every rejection has the term of the follower's last entry, not only its first reply in a new term. A new leader
       drops them all, so it never repairs that log, and steps down if it needs that follower.`,
     source: 'Figure 2 "AppendEntries RPC, results"',
-    edits: change.replication(
-      'send(response),',
-      'send(response.success || m.term < state.currentTerm ? response : { ...response, term: state.log.at(-1)?.term ?? 0 }),',
+    edits: check(
+      '...inner,',
+      `...inner,
+      handleAppendEntriesRequest(s, m, env) {
+        const { state, effects } = inner.handleAppendEntriesRequest(s, m, env);
+        const term = m.term < s.currentTerm ? s.currentTerm : (s.log.at(-1)?.term ?? 0);
+        return { state, effects: effects.map((one) => one.message?.success === false ? { ...one, message: { ...one.message, term } } : one) };
+      },`,
     ),
   },
   'check-quorum-only-once': {
