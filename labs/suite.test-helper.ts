@@ -1,45 +1,43 @@
-/** A lab as a vitest suite with one test per scenario, for `npm test` and `npx raft-lab lab --ui`. */
-import { beforeAll, describe, expect, test } from 'vitest';
-import { reportOf, serviceTest } from '../grader/cli/lab/vitest-scenarios.ts';
-import type { LoadedSubmission } from '../grader/grade/local/in-process.ts';
+/** A lab as a vitest suite with the steps of its handout, for `npm test` and `npx raft-lab lab --ui`. */
+import { describe, test } from 'vitest';
+import { runnerOn } from '../grader/cli/lab/runner.test-helper.ts';
+import { type ScenarioTest, scenarioTest } from '../grader/cli/lab/suite/scenario-test.ts';
+import { SuitePlayer } from '../grader/cli/lab/suite/suite-player.ts';
 import { loadSubmission } from '../grader/grade/local/load-submission.ts';
-import type { Lab } from '../grader/index.ts';
+import { suiteSteps } from '../grader/publish/handout/suite-steps.ts';
+import { isRaftLab, type Lab, moduleOf } from '../grader/run/lab.ts';
+import type { Workers } from '../grader/student/round/runner.ts';
 
 /** The student's folder, under `npx raft-lab lab --ui`. */
-const asked = process.env['RAFT_LAB_SUBMISSION'];
-const folder = asked ?? 'reference';
+const folder = process.env['RAFT_LAB_SUBMISSION'] ?? 'reference';
 
-/** For `npm test`: one seed of each scenario, and no search on a Raft. `all-seeds.exam.test.ts` plays the rest. */
-function inBrief(lab: Lab): Lab {
-  const scenarios = lab.scenarios.map(({ search: _, ...scenario }) => ({ ...scenario, seeds: 1 }));
-  return { ...lab, scenarios };
+/** The reference needs no copy of its results, which saves time. */
+const withoutCopies: Workers = {
+  open: async (_, signal) => runnerOn(await loadSubmission(folder), signal),
+  close() {},
+};
+
+/** Skips nothing. The reference has no module, so the model solution stands in. */
+function referenceTest(lab: Lab, isBrief: boolean): ScenarioTest {
+  const own = moduleOf(lab) === null ? folder : `labs/solutions/${lab.id}`;
+  const player = new SuitePlayer(lab, own, isRaftLab(lab) ? withoutCopies : undefined);
+  const choice = {
+    checksDeterminism: false,
+    ...(isBrief && { seeds: 1, isBrief: isRaftLab(lab) }),
+  };
+  return async (id) => {
+    if (!(await player.passes(id, choice))) throw (await player.failureOf(id)).error;
+  };
 }
 
-/** Declares the tests of a lab. They report failures like `npx raft-lab grade`. */
-export function suite(whole: Lab, isBrief = asked === undefined): void {
-  const lab = isBrief ? inBrief(whole) : whole;
-  describe(`Lab ${lab.id} ${lab.title}: ${folder}`, () => {
-    let submission: LoadedSubmission | null = null;
-    beforeAll(async () => {
-      submission = await loadSubmission(folder);
-    });
-    for (const scenario of lab.scenarios) {
-      test(`${scenario.id} ${scenario.name}: ${scenario.title} [${scenario.points}]`, () => {
-        if (submission === null) expect.fail(`${folder} could not be loaded`);
-        const report = reportOf(lab, scenario, submission);
-        if (report !== null) expect.fail(report);
+/** @param isBrief - One seed of each scenario, and no search on a Raft. `all-seeds.exam.test.ts` plays the rest. */
+export function suite(lab: Lab, isBrief = !('RAFT_LAB_SUBMISSION' in process.env)): void {
+  const play = folder === 'reference' ? referenceTest(lab, isBrief) : scenarioTest(lab.id);
+  describe(`Lab ${lab.id} ${lab.title}: ${folder}`, async () => {
+    for (const step of await suiteSteps(lab))
+      describe(step.title, () => {
+        for (const { id, name, title, points } of step.scenarios)
+          test(`${id} ${name}: ${title} [${points}]`, (context) => play(id, context));
       });
-    }
-  });
-}
-
-/** Declares the tests of a lab that plays a service. */
-export function serviceSuite(whole: Lab, isBrief = asked === undefined): void {
-  const lab = isBrief ? inBrief(whole) : whole;
-  const play = serviceTest(lab, folder, true);
-  describe(`Lab ${lab.id} ${lab.title}: ${folder}`, () => {
-    for (const { id, name, title, points } of lab.scenarios) {
-      test(`${id} ${name}: ${title} [${points}]`, ({ skip }) => play(id, skip));
-    }
   });
 }

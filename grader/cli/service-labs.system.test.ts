@@ -7,7 +7,8 @@ import { newFolder } from '../class/samples.test-helper.ts';
 import { writeFiles } from '../publish/handout/files.ts';
 import { solutionFiles } from '../publish/handout/solutions/solution.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
-import { serviceTest } from './lab/vitest-scenarios.ts';
+import { isStarted } from './lab/suite/started.ts';
+import { SuitePlayer } from './lab/suite/suite-player.ts';
 
 it.each([
   ['explain skeleton --scenario 3A.1', 'explain needs a Raft, but lab 3A judges kv.ts.'],
@@ -45,11 +46,8 @@ describe('a service', () => {
   ] as const)('that solves lab %s has not started lab %s for npm test', async (solved, next) => {
     const folder = newFolder();
     await writeFiles(folder, await solutionFiles(solved));
-    const notes: string[] = [];
-    for (const lab of allLabs.filter(({ id }) => id === solved || id === next)) {
-      await serviceTest(lab, folder, false)(`${lab.id}.1`, (note) => notes.push(note));
-    }
-    expect(notes).toEqual([expect.stringContaining(`You have not started lab ${next}.`)]);
+    for (const lab of allLabs.filter(({ id }) => id === solved || id === next))
+      expect(await isStarted(new SuitePlayer(lab, folder))).toBe(lab.id === solved);
   });
 
   it("fails with the student's line and a trace that can be replayed", async () => {

@@ -172,6 +172,12 @@ const ROWS: Readonly<Record<string, readonly MistakeRow[]>> = {
     ['listens to a removed server', 'election', 'state.leaderId !== null', 'false'],
     ['keeps matchIndex', 'replication', 's.matchIndex[m.from]! >= next', 'false'],
   ],
+  '3A-1': [['keeps the old store', 'service/sessions', '{ ...r, store }', 'r']],
+  '3B-1': [['does not count a no-op', 'service/server', '{ ...s, lastApplied: index }', 's']],
+  '3C-1': [
+    ['saves the old state', 'service/server', '(index, replicated)', '(index, s.replicated)'],
+  ],
+  '3D-1': [['does not count itself', 'service/reads', 'count: 1', 'count: 0']],
 };
 
 export const stepMistakes: readonly SubjectMistake[] = Object.entries(ROWS).flatMap(

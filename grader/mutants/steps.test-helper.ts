@@ -23,6 +23,16 @@ export const STEPS_WITH_CODE: readonly string[] = readdirSync(DIFFS)
   .map((name) => basename(name, '.diff'))
   .sort(compare);
 
+/** The change of this step saves messages, but the solution is within the limits without it. */
+const OPTIONAL = '2B-9';
+
+/** The number of the first step of the same lab that fails after this one. */
+export function nextStepWithWork(step: string): number | undefined {
+  const next = STEPS_WITH_CODE.find((one) => one !== OPTIONAL && compare(one, step) > 0);
+  const [lab, number] = next?.split('-') ?? [];
+  return step.startsWith(`${lab}-`) ? Number(number) : undefined;
+}
+
 /**
  * Writes the solution into a temporary folder, and returns that folder. It has a Raft in lab 2, and a service in lab 3.
  *

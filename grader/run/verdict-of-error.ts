@@ -51,7 +51,7 @@ function verdictOfThrow(threw: HandlerThrew, explained: Explanation): RunEnded {
   const { name, message, where } = explained;
   const place = where === null ? '' : ` (${where})`;
   const who = `${handler} on ${nameOf(server)}`;
-  const blame = { server, handler };
+  const blame = { server, handler, where };
   switch (explained.kind) {
     case 'not-written':
       return new RunEnded('not written yet', message.replace(/^not written yet: /, ''), blame);

@@ -1,4 +1,4 @@
-import { serviceSuite } from '../suite.test-helper.ts';
+import { suite } from '../suite.test-helper.ts';
 import { lab } from './lab.ts';
 
-serviceSuite(lab);
+suite(lab);

@@ -13,7 +13,7 @@ import { ANY_LOG } from '../bench/go.ts';
 import { playScenario } from '../library.ts';
 import { inElection } from './go.test-helper.ts';
 import { expectOneSearch } from './search-once.test-helper.ts';
-import { scenarioTest } from './vitest-scenarios.ts';
+import { scenarioTest } from './suite/scenario-test.ts';
 
 const LOOP = inElection('for s.CurrentTerm >= 0 {}');
 

@@ -4,7 +4,11 @@ import { allLabs as labs } from '../../../labs/optional.ts';
 import { bundle, type Edit } from '../../grade/sandbox/bundle.ts';
 import { load } from '../../grade/sandbox/load.ts';
 import { stepMistakes } from '../../mutants/step-mistakes.test-helper.ts';
-import { STEPS_WITH_CODE, solutionAfter } from '../../mutants/steps.test-helper.ts';
+import {
+  nextStepWithWork,
+  STEPS_WITH_CODE,
+  solutionAfter,
+} from '../../mutants/steps.test-helper.ts';
 import { scenarioIn } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
 import { pathOf } from '../../student/round/path.ts';
@@ -13,6 +17,7 @@ import { LabRound } from '../../student/round/round.ts';
 import { describeSlow, shard } from '../../testing/exam.test-helper.ts';
 import { closingLines } from './plain-output.ts';
 import { outputOf, specification } from './play-labs.test-helper.ts';
+import { SuitePlayer } from './suite/suite-player.ts';
 import { inThisProcess } from './workers.ts';
 
 function parseStep(step: string) {
@@ -33,9 +38,6 @@ async function runAfter(step: string, ...edits: Edit[]) {
   return { labs: [parseStep(step).lab], earlier: [], submission, isWhole: true, past: [] };
 }
 
-/** The change of this step saves messages, but the solution is within the limits without it. */
-const OPTIONAL = '2B-9';
-
 it.each(
   shard(
     STEPS_WITH_CODE,
@@ -46,9 +48,7 @@ it.each(
   async (step) => {
     const { lab, number } = parseStep(step);
     const path = pathOf(lab, true);
-    const work = STEPS_WITH_CODE.filter((one) => one !== OPTIONAL)
-      .map(parseStep)
-      .find((one) => one.lab === lab && one.number > number)?.number;
+    const work = nextStepWithWork(step);
     const passing = path.slice(0, work && work - 1);
     const earlier = labsBefore([lab], labs);
     const round = new LabRound(
@@ -75,13 +75,10 @@ it.each(
   ),
 )('step $step fails with its mistake $name', async ({ step, edit }) => {
   const { lab, number } = parseStep(step);
-  const run = { subject: await subjectAfter(step, edit), properties: lab.properties };
-  const killer = pathOf(lab, true)[number - 1]?.scenarios.find((scenario) =>
-    Array.from({ length: scenario.seeds }).some(
-      (_, at) => play({ ...run, scenario, seed: at + 1 }).verdict !== 'passed',
-    ),
-  );
-  expect(killer).toBeDefined();
+  const player = new SuitePlayer(lab, await solutionAfter(step, [edit]));
+  for (const { id } of pathOf(lab, true)[number - 1]?.scenarios ?? [])
+    if ((await player.grade(id)).verdict !== 'passed') return;
+  expect.fail('all scenarios of the step pass');
 });
 
 describeSlow('what the handouts promise', () => {

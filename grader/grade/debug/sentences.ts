@@ -18,6 +18,8 @@ const BRIEF_MAX = 74;
 export interface CodePointer {
   /** Such as `log.ts:6 (entryAt)`. The best one comes first. */
   readonly places: readonly string[];
+  /** The same places as data. */
+  readonly lines: RanLines['ran'];
   /** Completes "where #7 …". */
   readonly deed: string;
 }
@@ -56,7 +58,8 @@ export function sentencesAbout(
   const place = pointers.length === 0 ? '' : lookLine(step, pointers);
   const ran = lines?.ran.length ? ranLine(`Event #${n} ran`, lines) : '';
   const code = [...traps, cause, place, ...further, ran].filter((line) => line !== '');
-  return { code, focus: { n, cause, place } };
+  const first = pointers[0]?.lines[0];
+  return { code, focus: { n, cause, place, where: first && `${first.file}:${first.line}` } };
 }
 
 /** One line about a step other than the faulty one, whose number is `faulty`; none if nothing is known. */

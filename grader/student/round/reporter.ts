@@ -77,12 +77,12 @@ export class RoundReporter {
     onReport?.(this.#round.results());
   }
 
-  /** The full report of any scenario; `null` if it has no failed run. */
-  async report(lab: Lab, grade: ScenarioGrade): Promise<TracedFailure | null> {
+  /** The report of any scenario; `null` if it has no failed run. A brief one has no explanation. */
+  async report(lab: Lab, grade: ScenarioGrade, isBrief: boolean): Promise<TracedFailure | null> {
     const [failed] = failuresOf([grade]);
     if (failed === undefined) return null;
     const traced = await this.#describe(lab, failed);
-    const specification = await this.#explain(lab, traced);
+    const specification = isBrief ? [] : await this.#explain(lab, traced);
     return { ...traced, details: { ...traced.details, specification } };
   }
 

@@ -1,0 +1,36 @@
+/** Compares the stubs in a student's files with those of the skeleton, in both languages. */
+import { readFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { readStarters } from '../../../publish/handout/starters.ts';
+
+/** A call of `notWrittenYet` outside a comment. A formatter may have changed its quotes and lines. */
+const STUB = /^[^/*\n]*[nN]otWrittenYet\(\s*['"]([\w.]+)['"],\s*['"](\w+)['"]/gm;
+
+interface SkeletonStub {
+  readonly name: string;
+  readonly lab: string;
+  /** `log.ts:12`; `null` if the student's file no longer has the stub. */
+  readonly where: string | null;
+  /** False if the student has deleted the function or its file. */
+  readonly exists: boolean;
+}
+
+/** Only `skeleton/` of a students' folder has a skeleton to compare with. */
+export async function stubsOf(folder: string): Promise<readonly SkeletonStub[]> {
+  const stubs: SkeletonStub[] = [];
+  for (const [path, given] of await readStarters(dirname(folder))) {
+    const file = path.replace('skeleton/', '');
+    const text = await readFile(join(folder, file), 'utf8').catch(() => '');
+    for (const [, name = '', lab = ''] of `${given}`.matchAll(STUB)) {
+      const left = [...text.matchAll(STUB)].find((match) => match[1] === name);
+      const where = left ? `${file}:${text.slice(0, left.index).split('\n').length}` : null;
+      const declaration = `\\b(function|const|func( \\(.*\\))?) ${name.split('.').at(-1)}\\b`;
+      stubs.push({ name, lab, where, exists: new RegExp(declaration).test(text) });
+    }
+  }
+  return stubs;
+}
+
+export async function hasReplacedStub(folder: string, lab: string): Promise<boolean> {
+  return (await stubsOf(folder)).some((stub) => stub.lab === lab && stub.exists && !stub.where);
+}

@@ -1,0 +1,19 @@
+/** The `describe` blocks of a lab's suite, in the kit and in the students' folder. */
+import type { Lab } from '../../run/lab.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { pathOf } from '../../student/round/path.ts';
+import { kitText } from './kit-files.ts';
+
+interface SuiteStep {
+  /** The heading in the handout, such as `Step 3: Vote`. */
+  readonly title: string;
+  readonly scenarios: readonly Scenario[];
+}
+
+export async function suiteSteps(lab: Lab): Promise<readonly SuiteStep[]> {
+  const titles = (await kitText(`labs/${lab.id}/README.md`)).match(/(?<=^### )Step \d+: .*/gm);
+  return pathOf(lab, true).map(({ step, scenarios }) => {
+    const number = step?.number ?? 1;
+    return { title: titles?.[number - 1] ?? `Step ${number}`, scenarios };
+  });
+}
