@@ -13,9 +13,12 @@ export function basisOf(
   scenario: string,
   known: readonly ScenarioGrade[] = [],
 ): readonly string[] {
-  const lacksCode = known.some((one) => one.id === lab.needsCode && earningSeeds(one) === 0);
+  const { needsCode, scenarios } = lab;
+  const isDropped = needsCode !== undefined && scenarios.every(({ id }) => id !== needsCode);
+  const lacksCode =
+    isDropped || known.some((one) => one.id === needsCode && earningSeeds(one) === 0);
   const step = firstStepFor(lab, [scenario]);
-  if (step === null || (lacksCode && scenario !== lab.needsCode)) return lab.basis;
+  if (step === null || (lacksCode && scenario !== needsCode)) return lab.basis;
   return lab.basis.filter((id) => (firstStepFor(lab, [id])?.number ?? 0) <= step.number);
 }
 

@@ -30,7 +30,3 @@ export async function stubsOf(folder: string): Promise<readonly SkeletonStub[]> 
   }
   return stubs;
 }
-
-export async function hasReplacedStub(folder: string, lab: string): Promise<boolean> {
-  return (await stubsOf(folder)).some((stub) => stub.lab === lab && stub.exists && !stub.where);
-}

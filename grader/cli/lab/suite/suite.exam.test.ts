@@ -100,6 +100,16 @@ describe('with the edited settings of an older folder', () => {
     expect(alone.text).toMatch(/`handleRequestVoteResponse`.*\n ❯ skeleton\/election\.ts:\d+/);
   });
 
+  it.each(shard(['2B'], []))('a habit hides no unsafe step of lab %s', async (id) => {
+    const edits = [
+      { file: 'commit.ts', find: ' && termAt(state, n) === state.currentTerm', replace: '' },
+      { file: 'replication.ts', find: 'leaderId: m.from', replace: 'leaderId: env.id' },
+    ];
+    await useCode(await solutionAfter(id, edits));
+    const { text } = await npm('test', '--', id, '-t', '2B.(10|11|37) ');
+    expect(redSteps(text)).toEqual([1, 7]);
+  });
+
   it('after a finished lab, the others look skipped, and the next one is named', async () => {
     await useCode(await solutionAfter('2A'));
     const { text, code } = await npm('test');
