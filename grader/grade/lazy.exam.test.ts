@@ -30,10 +30,10 @@ async function earned(handler: string): Promise<readonly number[]> {
 }
 
 const lazy = [
-  ['hangs when it is asked for its vote', 'handleRequestVoteRequest() { for (;;) {} }', 24],
-  ['throws when it is asked for its vote', 'handleRequestVoteRequest() { throw new Error(); }', 24],
-  ['keeps its votes', 'handleRequestVoteRequest: (state) => ({ state, effects: [] })', 24],
-  ['never stands', 'electionTimeout: (state) => ({ state, effects: [] })', 22],
+  ['hangs when it is asked for its vote', 'handleRequestVoteRequest() { for (;;) {} }', 19],
+  ['throws when it is asked for its vote', 'handleRequestVoteRequest() { throw new Error(); }', 19],
+  ['keeps its votes', 'handleRequestVoteRequest: (state) => ({ state, effects: [] })', 32],
+  ['never stands', 'electionTimeout: (state) => ({ state, effects: [] })', 13],
 ] as const;
 
 it.each(shard(lazy))(

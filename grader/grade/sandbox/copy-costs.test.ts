@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { CallLimits } from '../../sim/machine.ts';
+import type { CallLimits } from '../../run/subject.ts';
 import { withoutGuard } from './insertions.ts';
 import { type Guarded, instrument } from './instrument.ts';
 
