@@ -40,7 +40,11 @@ export async function censusRowOf(versions: readonly Omission[]): Promise<Census
     if (lab === undefined) throw new Error(`${step} is in no lab`);
     const steps = pathOf(lab, true).slice(0, Number(number));
     const scenarios = steps.flatMap((one) => one.scenarios).filter(({ search }) => !search);
-    const report = firstReportIn(lab, scenarios, load(await bundle(folder, { edits: [edit] })));
+    const report = firstReportIn(
+      lab,
+      scenarios,
+      load(await bundle(folder, { edits: [edit], isQuoted: true })),
+    );
     if (report !== null)
       return {
         id: `${step} ${name}`,

@@ -28,6 +28,9 @@ describe('a lab', () => {
         s1 voted for s3 in term 3, but the log of s3 is older. Last entries: s3 (none), s1 (index 3, term
         1).
         Look at log.ts:144 (isUpToDate) and election.ts:93, where #5 computed voteGranted.
+         144 │ return true;
+          93 │ const grant = thisTerm && voteFree && logOk;
+             │   thisTerm = true; voteFree = true; logOk = true
         Rule: A vote goes only to a candidate whose log is at least as up to date as the voter's. (§5.4.1,
         Figure 2 "RequestVote RPC, receiver 2")
 
@@ -164,6 +167,10 @@ describe('saved schedules', () => {
       schedules/two-votes.json saved-run: A run that failed before must not fail again
         s1 voted for s3 in term 1, but had already voted for s2 in that term.
         Look at election.ts:93, where #5 computed voteGranted.
+          92 │ const logOk = isUpToDate({ term: m.lastLogTerm, index: m.lastLogIndex }, s);
+             │   m.lastLogTerm = 0; m.lastLogIndex = 0; isUpToDate(…) = true
+          93 │ const grant = thisTerm && voteFree && logOk;
+             │   thisTerm = true; voteFree = true; logOk = true
         Rule: Each server votes for at most one candidate in a given term. (§5.2)
 
         The saved run that breaks this rule: 4 steps

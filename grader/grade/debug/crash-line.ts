@@ -1,27 +1,73 @@
-/** Finds the line at which a handler has thrown, in every language and lab. */
+/** Finds and quotes the line at which a handler has thrown, in every language and lab. */
 import type { CodeReport } from '../../run/report/failure-text.ts';
+import { QUOTED_MAX, type QuotedLine } from '../../run/report/quoted-lines.ts';
 import { RunEnded } from '../../run/verdict.ts';
-import type { CodeSubject } from '../sandbox/load.ts';
+import type { CodeSubject, LoadedCode } from '../sandbox/load.ts';
+import { isGivenFile } from './given-files.ts';
+import type { GoCode } from './go/go-code.ts';
+import { ProbedCode } from './probed-code.ts';
+import { type FileLine, placeText } from './program.ts';
+import { StepQuotes } from './quotes.ts';
 import type { RepeatableCall } from './repeat-step.ts';
 
-/** If the last call of a run has failed, repeats the calls, and makes its line the one for an editor. */
-export function withCrashLine<Handlers>(
+interface ModuleCode<Handlers> extends CodeSubject<Handlers> {
+  forRun?(): CodeSubject<Handlers>;
+  readonly probed?: { readonly code: GoCode } | null;
+}
+
+interface CrashedRun<Handlers> {
+  readonly subject: LoadedCode<Handlers> | ModuleCode<Handlers>;
+  /** Returns the calls of the run, on servers that have not started. */
+  calls(): readonly RepeatableCall<Handlers>[];
+}
+
+/** If the last call of a run has failed, repeats the calls, quotes its line, and makes it the one for an editor. */
+export function withCrashLine<Handlers extends object>(
   report: CodeReport,
-  {
-    subject,
-    calls,
-  }: { subject: CodeSubject<Handlers>; calls: readonly RepeatableCall<Handlers>[] },
+  run: CrashedRun<Handlers>,
   alive = (): void => {},
 ): CodeReport {
+  const calls = run.calls();
   if (calls.at(-1)?.step !== null) return report;
+  const subject = ('forRun' in run.subject && run.subject.forRun?.()) || run.subject;
   for (const { n, again } of calls) {
     alive();
     const ended = again(subject);
-    if (ended instanceof RunEnded && ended.blame.where)
-      return {
-        ...report,
-        focus: { n, cause: '', place: '', ...report.focus, where: ended.blame.where },
-      };
+    if (!(ended instanceof RunEnded && ended.blame.where)) continue;
+    const lines = ownLinesIn(ended.blame.where);
+    const crash = ended.verdict === 'not written yet' ? [] : quoteCrash(run, lines, alive);
+    const quote = (report.focus?.quote ?? [])
+      .filter(({ line, code }) => !crash.some((one) => one.line === line && one.code === code))
+      .slice(0, QUOTED_MAX - crash.length);
+    const where = lines[0] ? placeText(lines[0]) : report.focus?.where;
+    return { ...report, focus: { n, cause: '', place: '', ...report.focus, where, crash, quote } };
   }
   return report;
+}
+
+/** @param where - Such as `assert.ts:4, called in log.ts:57`. */
+function ownLinesIn(where: string): readonly FileLine[] {
+  return where.split(', called in ', 2).flatMap((place) => {
+    const [, file, line] = /^(.+):(\d+)$/.exec(place) ?? [];
+    return file === undefined || isGivenFile(file) ? [] : { file, line: Number(line) };
+  });
+}
+
+function quoteCrash<Handlers extends object>(
+  { subject, calls }: CrashedRun<Handlers>,
+  lines: readonly FileLine[],
+  alive: () => void,
+): readonly QuotedLine[] {
+  if (!('bundle' in subject)) return subject.probed?.code.quote(lines) ?? [];
+  try {
+    const code = new ProbedCode(subject, { logs: true });
+    for (const { again } of code.watchingLast(calls())) {
+      alive();
+      again(code);
+    }
+    return new StepQuotes(code).ofCrash(lines);
+  } catch {
+    // Code that notices the probes can throw anything.
+    return [];
+  }
 }

@@ -7,8 +7,9 @@
  */
 
 import type { CodeReport } from '../../run/report/failure-text.ts';
+import type { QuotedLine } from '../../run/report/quoted-lines.ts';
 import { isGivenFile } from './given-files.ts';
-import type { CodePlace } from './program.ts';
+import type { FileLine } from './program.ts';
 import type { StepToExplain } from './suspect-step.ts';
 
 /** The length of a brief list of lines. With the indentation of a report, it fits into 80 columns. */
@@ -28,7 +29,7 @@ export const RETURNED = 'returned';
 
 interface RanLines {
   /** The lines that ran in a step. Their files are listed in this order. */
-  readonly ran: readonly Omit<CodePlace, 'column'>[];
+  readonly ran: readonly FileLine[];
   /** All lines with code. */
   readonly all: RanLines['ran'];
   readonly isBrief?: boolean | undefined;
@@ -41,6 +42,8 @@ export interface StepFindings {
   /** Replaces the step's own remark. */
   readonly remark?: string | undefined;
   readonly pointers?: readonly CodePointer[];
+  /** The code at the pointers. */
+  readonly quote?: readonly QuotedLine[];
   /** Sentences of less weight. */
   readonly further?: readonly string[];
   readonly lines?: RanLines;
@@ -50,7 +53,14 @@ type ToldStep = Pick<StepToExplain, 'n' | 'handler' | 'remark'>;
 
 export function sentencesAbout(
   step: ToldStep | null,
-  { traps = [], pointers = [], further = [], lines, remark = step?.remark }: StepFindings,
+  {
+    traps = [],
+    pointers = [],
+    quote = [],
+    further = [],
+    lines,
+    remark = step?.remark,
+  }: StepFindings,
 ): CodeReport {
   if (step === null) return { code: traps };
   const { n } = step;
@@ -59,7 +69,13 @@ export function sentencesAbout(
   const ran = lines?.ran.length ? ranLine(`Event #${n} ran`, lines) : '';
   const code = [...traps, cause, place, ...further, ran].filter((line) => line !== '');
   const first = pointers[0]?.lines[0];
-  return { code, focus: { n, cause, place, where: first && `${first.file}:${first.line}` } };
+  const where = first && `${first.file}:${first.line}`;
+  return { code, focus: { n, cause, place, where, quote: first ? quote : [] } };
+}
+
+/** The lines of the pointers that the student has written. */
+export function namedLines({ pointers = [] }: StepFindings): readonly FileLine[] {
+  return pointers.flatMap(({ lines }) => lines).filter(({ file }) => !isGivenFile(file));
 }
 
 /** One line about a step other than the faulty one, whose number is `faulty`; none if nothing is known. */

@@ -21,6 +21,8 @@ export interface GoBlock {
 export interface GoSource {
   /** Without comments and strings. */
   readonly files: Readonly<Record<string, string>>;
+  /** The same files as the student wrote them. */
+  readonly texts: GoSource['files'];
   /** By the numbers of their probes. */
   readonly blocks: readonly GoBlock[];
 }
@@ -28,7 +30,11 @@ export interface GoSource {
 export class GoProbes {
   /** All inserted names begin with it. The submission does not have it, so it can neither use nor shadow them. */
   readonly name: string;
-  readonly source = { files: {} as Record<string, string>, blocks: [] as GoBlock[] };
+  readonly source = {
+    files: {} as Record<string, string>,
+    texts: {} as Record<string, string>,
+    blocks: [] as GoBlock[],
+  };
   readonly #isService: boolean;
 
   constructor(sources: GoFiles) {
@@ -55,6 +61,7 @@ export class GoProbes {
     const { name, source } = this;
     const [marked = '', table = ''] = covered.replace(/[^\n]*\n/, '').split(`\nvar ${name} = `);
     const first = source.blocks.length;
+    source.texts[file] = text;
     source.files[file] = withoutTexts(text);
     for (const block of blocksIn(table, text)) source.blocks.push({ file, ...block });
     const contract = `${name}.${name}`;

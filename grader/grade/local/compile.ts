@@ -7,5 +7,7 @@ export async function compile(
   folder: string,
   options: Pick<BundleOptions, 'main'> = {},
 ): Promise<CompiledCode> {
-  return (await codeIn(folder, options.main).module()) ?? bundle(folder, options);
+  return (
+    (await codeIn(folder, options.main).module()) ?? bundle(folder, { ...options, isQuoted: true })
+  );
 }

@@ -5,6 +5,8 @@ import { withCommas } from '../../run/with-commas.ts';
 export const FILE_MAX = 128 * 1024;
 /** The maximum size of the bundled code, and of its source map, in bytes. The reference needs 30,000. */
 export const OUTPUT_MAX = 2_000_000;
+/** The maximum length of the sources in a bundle, as JSON. The reports of a larger submission quote no lines. */
+export const SOURCES_MAX = 1_000_000;
 /** The maximum depth of nested brackets. Nobody writes deeper ones by hand. */
 const NESTING_MAX = 200;
 

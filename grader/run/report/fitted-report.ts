@@ -1,7 +1,9 @@
 /** The report of a failure for a terminal of any size. The headline, the place to look and the faulty step are cut last. */
+
 import { firstRows, folded, type TerminalSize, widthOf } from './columns.ts';
 import { type FailureDetails, reportParts } from './failure-text.ts';
 import { FAULTY_MARK } from './key-steps.ts';
+import { isQuotedRow } from './quoted-lines.ts';
 import { unwrapped } from './story.ts';
 import { type Painter, plainly } from './terminal.ts';
 
@@ -34,6 +36,9 @@ export function fittedReport(
   const steps = groupByIndent(unwrapped(parts.steps)).map(fold);
   const closing = groupByIndent(parts.closing, '  ').map(fold);
   const faulty = steps.find(([head]) => head?.text.startsWith(FAULTY_MARK)) ?? [];
+  const quoted = lead.filter(({ text }) => isQuotedRow(text));
+  const second = quoted.findIndex(({ text }, at) => at > 0 && /^ +\d/.test(text));
+  const laterQuotes = second < 0 ? [] : quoted.slice(second);
   const core = [
     ...lead.slice(0, 1),
     ...faulty.slice(0, 1),
@@ -42,8 +47,14 @@ export function fittedReport(
   const gaps = steps.filter(([head]) => head?.text === '');
   const told = steps.filter((step) => !gaps.includes(step));
   const granted = shareRows(size.rows, {
-    begun: [...core, ...heading],
-    cut: [...core, ...lead, ...faulty, ...heading],
+    begun: [...core, ...heading, ...quoted.slice(0, 1)],
+    cut: [
+      ...core,
+      ...lead.filter((line) => !laterQuotes.includes(line)),
+      ...faulty,
+      ...heading,
+      ...laterQuotes,
+    ],
     whole: [...(faulty.length > 0 ? told.toReversed() : told), ...closing, ...gaps],
   });
   const lastShown = faulty.findLast((line) => granted.get(line));

@@ -20,7 +20,7 @@ const DATA = '<script type="text/plain" id="flight">';
 
 const known = new Map<ViewerFile, Promise<string>>();
 
-/** The page of a failed run. It holds data, and no code of the submission. */
+/** The page of a failed run. It holds data, and runs no code of the submission. */
 export async function recorderPage(flight: Flight): Promise<string> {
   const page = await viewerFile('grader/viewer/recorder/recorder.tsx');
   return page.replace(DATA, (tag) => `${tag}${packed(flight)}`);

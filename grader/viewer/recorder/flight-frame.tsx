@@ -65,15 +65,21 @@ function headingOf(verdict: string | undefined): string {
 }
 
 export function About({
-  about: { story, specification, replay },
+  about: { story, specification, quote = [], replay },
   isOfShortest,
 }: {
   readonly about: FlightData['about'];
-  /** True if the specification explains the shortest run, but the whole run is on the screen. */
+  /** True if the report explains the shortest run, but the whole run is on the screen. */
   readonly isOfShortest: boolean;
 }) {
   return (
     <footer>
+      {quote.length > 0 && (
+        <details open>
+          <summary>In the code{isOfShortest && ', for the shortest run'}</summary>
+          <pre>{quote.join('\n')}</pre>
+        </details>
+      )}
       {specification.length > 0 && (
         <details open>
           <summary>In terms of the specification{isOfShortest && ', for the shortest run'}</summary>

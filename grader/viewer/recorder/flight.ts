@@ -1,5 +1,7 @@
-/** The data of a flight recorder page. It contains none of the submission's code. */
+/** The data of a flight recorder page. Of the submission's code, it has only the lines that the report quotes. */
+
 import type { FailureDetails } from '../../run/report/failure-text.ts';
+import { quotedRows } from '../../run/report/quoted-lines.ts';
 import type { TraceLine } from '../../trace/lines.ts';
 import type { StepRule } from '../spec/rules.ts';
 
@@ -15,6 +17,8 @@ export interface Flight {
   readonly specification: readonly string[];
   /** The step that the report names: in the shortest run if there is one, or else in the whole run. */
   readonly faulty?: NamedStep | undefined;
+  /** The rows of code that the report quotes, below the sentence that names them. */
+  readonly quote?: readonly string[];
   /** The rules of `Raft.tla` that each event used, by event number. Present only for a model's counterexamples. */
   readonly rules?: Readonly<Record<number, readonly StepRule[]>>;
   /** The command that replays the run. */
@@ -54,5 +58,19 @@ export function flightOf(failure: FailureDetails, traces: FlightTraces): Flight 
   const { scenario, run, about = '', specification = [], replay } = failure;
   const seed = replay === null ? '' : `, seed ${run.seed}`;
   const title = `${scenario.id} ${scenario.name}${seed}`;
-  return { title, story: about, specification, faulty: namedStepIn(failure), replay, traces };
+  const { crash = [], quote: named = [], place = '' } = failure.focus ?? {};
+  const quote = [
+    ...crash.flatMap(quotedRows),
+    ...(named.length > 0 ? [place] : []),
+    ...named.flatMap(quotedRows),
+  ];
+  return {
+    title,
+    story: about,
+    specification,
+    faulty: namedStepIn(failure),
+    quote,
+    replay,
+    traces,
+  };
 }

@@ -8,7 +8,7 @@ import { diskAfter, emptyDisk } from '../../../trace/log.ts';
 import { parseReply, stepOf } from '../../wasm/reply.ts';
 import { withCause } from '../invalid-effect.ts';
 import { pointersTo } from '../pointers.ts';
-import type { StepFindings } from '../sentences.ts';
+import { namedLines, type StepFindings } from '../sentences.ts';
 import type { StepToExplain, SuspectStep } from '../suspect-step.ts';
 import { goStepCode } from './go-step-code.ts';
 import type { GoSubject, ProbedCall } from './probed-go.ts';
@@ -47,6 +47,7 @@ export function goFindings(
     .filter(({ server, n }) => server === event.server && n < event.n);
   const code = goStepCode(probed, { ...call, effects: step?.effects ?? [], past }, about);
   const all = probed.code.blocks.flatMap(({ lines }) => lines);
+  const found = pointersTo({ ...about, effect }, code);
   return {
     traps: [
       ...traps,
@@ -54,7 +55,8 @@ export function goFindings(
       ...sharedArrays(probed.code, call.ran),
     ],
     remark: about.remark && withGoNames(about.remark),
-    ...pointersTo({ ...about, effect }, code),
+    ...found,
+    quote: probed.code.quote(namedLines(found)),
     lines: { ran: call.ran, all, isBrief: suspect.isBrief },
   };
 }

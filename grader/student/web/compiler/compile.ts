@@ -20,5 +20,5 @@ export function compile(files: SourceFiles, main: MainFile = RAFT_FILE): Bundle 
     throw new SubmissionError(`there is no ${main}. Add it, with ${kindOfFile(main).exports}.`);
   }
   const { script, sourceMap } = link(modulesFrom(main, files));
-  return { name: 'skeleton', ...checked(script, sourceMap), sourceMap };
+  return { name: 'skeleton', ...checked(script, sourceMap), sourceMap, sources: files };
 }

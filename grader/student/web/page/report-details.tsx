@@ -1,8 +1,10 @@
 /** The report of the terminal, without its headline and its commands. The button "Hint" has the story. */
+
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { type FailureDetails, inFull, reportParts } from '../../../run/report/failure-text.ts';
 import { isPreformatted, splitAtFaulty } from '../../../run/report/key-steps.ts';
+import { isQuotedRow } from '../../../run/report/quoted-lines.ts';
 import { unwrapped } from '../../../run/report/story.ts';
 import { LinkedText } from './linked-text.tsx';
 import type { BenchProps } from './workbench.ts';
@@ -70,7 +72,7 @@ function makeRoomFor(step: HTMLElement | null): void {
 function Lines({ bench, lines }: LinesProps) {
   return lines.map((line, at) => (
     <p key={at} class={classOfLine(line)}>
-      <LinkedText bench={bench} text={line} />
+      {isQuotedRow(line) ? line : <LinkedText bench={bench} text={line} />}
     </p>
   ));
 }

@@ -1,0 +1,68 @@
+/** Words the values that a line of TypeScript has read in one call of a handler. */
+import type { AnyNode, Node } from 'acorn';
+import { VALUES_WIDTH } from '../../run/report/quoted-lines.ts';
+import type { ProbeReading } from './probed-code.ts';
+import { isRead } from './probes.ts';
+import { lastNameIn, type ParsedBundle } from './program.ts';
+
+const VALUES_MAX = 4;
+const NAME_MAX = 40;
+
+/**
+ * Returns a text such as `n = 0; state.commitIndex = 0`. If not all values fit, the last ones stay: they end a condition.
+ *
+ * @param pass - The readings of one pass through the line.
+ * @param note - Follows the values.
+ */
+export function describeValues(
+  parsed: ParsedBundle,
+  pass: readonly ProbeReading[],
+  note: string,
+): string {
+  const byNode = new Map<AnyNode, string[]>();
+  for (const { site, text } of pass.filter(isTelling)) {
+    const texts = byNode.get(site.node) ?? [];
+    byNode.set(site.node, texts);
+    texts.push(text || '…');
+  }
+  const all = [...byNode].flatMap(([node, texts]) => {
+    const name = shortName(parsed, node);
+    const isKnown = texts.some((text) => text !== '…' && text !== name);
+    return isKnown && name.length <= NAME_MAX ? `${name} = ${inTurn(texts)}` : [];
+  });
+  const shown = [...new Set(all)].slice(-2 * VALUES_MAX);
+  const row = (): string => `${shown.join('; ')} ${note}`;
+  while (shown.length > (row().length > VALUES_WIDTH ? 1 : VALUES_MAX)) {
+    // The arguments of a test say more than its result.
+    const result = shown.findLastIndex((one) => /\) = (true|false)$/.test(one));
+    shown.splice(Math.max(result, 0), 1);
+  }
+  return shown.length === 0 ? '' : row();
+}
+
+export function isInside(node: Node, outer: Node): boolean {
+  return outer.start <= node.start && node.end <= outer.end;
+}
+
+/** The steps of the report show results and effects. The owner of a field matters only if it is missing. */
+function isTelling({ site: { node, use }, value, text }: ProbeReading): boolean {
+  if (use.kind === 'owner') return value === undefined || value === null;
+  const isResult = /^\{(state|effects|type): /.test(text) || lastNameIn(node) === 'effects';
+  return isRead(node) && use.kind !== 'sorted' && !isResult;
+}
+
+/** A long call loses its arguments, and then its object. */
+function shortName(parsed: ParsedBundle, node: AnyNode): string {
+  const whole = parsed.codeOf(node);
+  if (whole.length <= NAME_MAX || node.type !== 'CallExpression') return whole;
+  const call = `${parsed.codeOf(node.callee)}(…)`;
+  return call.length <= NAME_MAX ? call : `…${lastNameIn(node.callee) ?? ''}(…)`;
+}
+
+/** `1, 2, then 3`, for a loop or a callback within the line. */
+function inTurn(texts: readonly string[]): string {
+  const [first = ''] = texts;
+  if (texts.every((text) => text === first)) return first;
+  const earlier = texts.length > VALUES_MAX ? [first, '…'] : texts.slice(0, -1);
+  return `${earlier.join(', ')}, then ${texts.at(-1)}`;
+}

@@ -1,0 +1,53 @@
+/**
+ * The lines of a submission that a report quotes:
+ *
+ *     12 │ if (votes.length > half) {
+ *        │   votes.length = 2; half = 2.5
+ */
+import { clipped } from './columns.ts';
+import { visible } from './visible.ts';
+
+export interface QuotedLine {
+  readonly line: number;
+  readonly code: string;
+  /** Empty if none is known. */
+  readonly values: string;
+}
+
+/** The maximum number of lines that a report quotes. */
+export const QUOTED_MAX = 3;
+/** The columns for the values. With its margin, a row fits into 100. */
+export const VALUES_WIDTH = 89;
+
+/** A line of a file, trimmed. A line that only opens a value, such as `send({`, comes with the lines of that value. */
+export function codeAt(text: string, line: number): readonly string[] {
+  const [first = '', ...rest] = text.split(/\r\n?|\n/).slice(line - 1);
+  const start = first.trim();
+  const isOpen = /(?:[([]|(?:[\w([]|return |[=:,] ){)$/.test(start);
+  const end = isOpen ? rest.findIndex((one) => one.search(/\S/) <= first.search(/\S/)) : -1;
+  return [start, ...rest.slice(0, end + 1).map((one) => one.trim().replace(/(^| )\/\/ .*/, ''))];
+}
+
+export function quotedLine(line: number, code: readonly string[], values = ''): QuotedLine {
+  // A mark without width could otherwise repeat without limit.
+  const cut = (text: string, width: number): string =>
+    clipped(
+      visible(
+        text
+          .trim()
+          .replace(/\s/g, ' ')
+          .slice(0, 2 * width),
+      ),
+      width,
+    );
+  return { line, code: cut(code.filter(Boolean).join(' '), VALUES_WIDTH + 2), values: cut(values, VALUES_WIDTH) };
+}
+
+export function quotedRows({ line, code, values }: QuotedLine): string[] {
+  const number = ` ${line}`.padStart(4);
+  return [`${number} │ ${code}`, ...(values ? [`${' '.repeat(number.length)} │   ${values}`] : [])];
+}
+
+export function isQuotedRow(row: string): boolean {
+  return /^ +\d* │ /.test(row);
+}
