@@ -55,7 +55,7 @@ it.each([
   ],
 ])('%s', { tags: 'renew' }, async (_, step, id, edit) => {
   const folder = await solutionAfter(step);
-  const subject = load(await bundle(folder, { edits: [edit] }));
+  const subject = load(await bundle(folder, { edits: [edit], isQuoted: true }));
   const { text } =
     firstReportIn(labWith(labs, id), [scenarioIn(labs, id)], subject) ?? expect.fail('it passes');
   expect(aimOf(text, changedLines(folder, [], [edit])).kind).toBe('sentence');

@@ -167,8 +167,6 @@ describe('saved schedules', () => {
       schedules/two-votes.json saved-run: A run that failed before must not fail again
         s1 voted for s3 in term 1, but had already voted for s2 in that term.
         Look at election.ts:93, where #5 computed voteGranted.
-          92 │ const logOk = isUpToDate({ term: m.lastLogTerm, index: m.lastLogIndex }, s);
-             │   m.lastLogTerm = 0; m.lastLogIndex = 0; isUpToDate(…) = true
           93 │ const grant = thisTerm && voteFree && logOk;
              │   thisTerm = true; voteFree = true; logOk = true
         Rule: Each server votes for at most one candidate in a given term. (§5.2)

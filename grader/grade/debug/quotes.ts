@@ -108,7 +108,10 @@ export class StepQuotes {
       return isInside(node, use.owner) || hit === this.#all[at - 1];
     });
     // An empty list can lack an effect, and a constant without a condition can be wrong.
-    const isInDoubt = contains(node, ({ type }) => type === 'ArrayExpression' || (type === 'Literal' && test < 0));
+    const isInDoubt = contains(
+      node,
+      ({ type }) => type === 'ArrayExpression' || (type === 'Literal' && test < 0),
+    );
     return [...this.#endOf(test), ...(isInDoubt ? [pass] : [])];
   }
 
@@ -124,8 +127,11 @@ export class StepQuotes {
       ({ site, value }) => site.node.type === 'Identifier' && /number|boolean/.test(typeof value),
     );
     // No single operand decides an `&&` that holds. A whole effect has no wrong value.
-    const isShared = pass.readings.some(({ site: { node }, value }) => 'operator' in node && node.operator === '&&' && value === true);
-    const isMade = this.#path.length === 2 && pass.readings.some(({ value }) => value === this.#wrong);
+    const isShared = pass.readings.some(
+      ({ site: { node }, value }) => 'operator' in node && node.operator === '&&' && value === true,
+    );
+    const isMade =
+      this.#path.length === 2 && pass.readings.some(({ value }) => value === this.#wrong);
     if (read === undefined || isShared || (isMade && this.#path[0] === 'effects')) return [];
     const name = lastNameIn(read.site.node) ?? '';
     const at = lastBefore(this.#all, this.#all.indexOf(read), ({ site }) => {

@@ -40,7 +40,11 @@ export function quotedLine(line: number, code: readonly string[], values = ''): 
       ),
       width,
     );
-  return { line, code: cut(code.filter(Boolean).join(' '), VALUES_WIDTH + 2), values: cut(values, VALUES_WIDTH) };
+  return {
+    line,
+    code: cut(code.filter(Boolean).join(' '), VALUES_WIDTH + 2),
+    values: cut(values, VALUES_WIDTH),
+  };
 }
 
 export function quotedRows({ line, code, values }: QuotedLine): string[] {
