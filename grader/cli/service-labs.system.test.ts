@@ -56,6 +56,7 @@ describe('a service', () => {
     const run = ['--scenario', '3A.12', '--seed', '1', '--seeds', '1', '--trace', trace];
     const graded = await raftLab('grade', wrong, ...run);
     expect(graded.text).toMatch(/Look at service\/client\.ts:\d+.* made its return effect/);
+    expect(graded.text).toMatch(/\d+ │ .*\n +│ {3}.* = /);
     expect(graded.text).toContain('The shortest run that breaks this rule');
     expect(await raftLab('replay', trace, wrong)).toMatchObject({ code: 0 });
     const right = await raftLab('replay', trace, await writeService(newFolder(), false));

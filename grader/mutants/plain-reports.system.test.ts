@@ -1,9 +1,11 @@
 /** Reports on plain, half-written code. Each mistake lies beside correct code that a report must not accuse. */
+
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { bundle } from '../grade/sandbox/bundle.ts';
 import { load } from '../grade/sandbox/load.ts';
 import { labWith, scenarioIn } from '../run/lab.ts';
+import { isQuotedRow } from '../run/report/quoted-lines.ts';
 import { aimOf, changedLines, firstReportIn } from './census.test-helper.ts';
 import { change } from './mutant.ts';
 import { solutionAfter } from './steps.test-helper.ts';
@@ -56,8 +58,10 @@ it.each([
 ])('%s', { tags: 'renew' }, async (_, step, id, edit) => {
   const folder = await solutionAfter(step);
   const subject = load(await bundle(folder, { edits: [edit], isQuoted: true }));
-  const { text } =
+  const { text, rows } =
     firstReportIn(labWith(labs, id), [scenarioIn(labs, id)], subject) ?? expect.fail('it passes');
   expect(aimOf(text, changedLines(folder, [], [edit])).kind).toBe('sentence');
   expect(text.replace(/\nEvent #\d+ ran .*|(?<=\.ts):\d+/g, '')).toMatchSnapshot();
+  const quoted = rows.filter(isQuotedRow).map((row) => row.replace(/^ *\d* /, ''));
+  expect(quoted.join('\n')).toMatchSnapshot();
 });

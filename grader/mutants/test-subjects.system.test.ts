@@ -42,6 +42,7 @@ describe('the subjects', () => {
     expect(own.length).toBeGreaterThan(40);
     for (const { bundle } of subjects.rafts) {
       expect(bundle.code.trim().split('\n').length).toBeLessThan(5);
+      expect(bundle).not.toHaveProperty('sources');
       expect(bundle.sourceMap).not.toMatch(/reference|\.ts/);
       expect(own.filter((name) => new RegExp(`\\b${name}\\(`).test(bundle.code))).toEqual([]);
     }

@@ -34,7 +34,7 @@ export function expectQuote({ page, after, pattern = TEXT_BLOCK }: QuotePlace, t
     writeFileSync(path, whole.slice(0, start) + rest.replace(pattern, () => real));
 }
 
-/** Cuts the places in the code out of a report, because they would describe a solution to students. */
+/** Cuts the places in the code, and the lines quoted below them, out of a report, because they would describe a solution to students. */
 export function withoutPlaces(report: string): string {
   return report.replace(/(?<=^ *(?:Look at|Event #\d+ ran) ).*(?:\n(?! *[A-Z]).+)*/gm, '…');
 }

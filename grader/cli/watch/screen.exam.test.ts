@@ -7,6 +7,7 @@ import {
 } from '../../mutants/student.test-helper.ts';
 import { type TerminalSize, widthOf } from '../../run/report/columns.ts';
 import { headlineOf } from '../../run/report/failure-text.ts';
+import { quotedRows } from '../../run/report/quoted-lines.ts';
 import type { Painter } from '../../run/report/terminal.ts';
 import { hintsFor } from '../../student/round/hints.ts';
 import { type LabChoice, type LabResults, noResults } from '../../student/round/results.ts';
@@ -165,7 +166,10 @@ describe('in 80 columns and 24 rows', () => {
       const plain = [openingLines, closingLines]
         .flatMap((lines) => lines(results, { size: USUAL, paint }))
         .slice(-(USUAL.rows - 1));
+      const { crash = [], quote = [] } = next?.failure?.focus ?? {};
+      const [first] = [...crash, ...quote];
       for (const rows of [screen, plain]) {
+        if (first) expect(wordsOf(rows)).toContain(wordsOf(quotedRows(first)));
         expect(wordsOf(rows)).toContain(verdict);
         expect(wordsOf(rows)).toContain(failingStepOf(results) ?? verdict);
         expect(brokenEarly(rows, 80)).toEqual([]);

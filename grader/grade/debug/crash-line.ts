@@ -35,7 +35,9 @@ export function withCrashLine<Handlers extends object>(
     const ended = again(subject);
     if (!(ended instanceof RunEnded && ended.blame.where)) continue;
     const lines = ownLinesIn(ended.blame.where);
-    const crash = ended.verdict === 'not written yet' ? [] : quoteCrash(run, lines, alive);
+    // An endless loop has too many values.
+    const watched = ended.verdict === 'endless loop' ? { ...run, calls: () => [] } : run;
+    const crash = ended.verdict === 'not written yet' ? [] : quoteCrash(watched, lines, alive);
     const quote = (report.focus?.quote ?? [])
       .filter(({ line, code }) => !crash.some((one) => one.line === line && one.code === code))
       .slice(0, QUOTED_MAX - crash.length);

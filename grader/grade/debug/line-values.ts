@@ -33,9 +33,9 @@ export function describeValues(
   const shown = [...new Set(all)].slice(-2 * VALUES_MAX);
   const row = (): string => `${shown.join('; ')} ${note}`;
   while (shown.length > (row().length > VALUES_WIDTH ? 1 : VALUES_MAX)) {
-    // The arguments of a test say more than its result.
-    const result = shown.findLastIndex((one) => /\) = (true|false)$/.test(one));
-    shown.splice(Math.max(result, 0), 1);
+    // These follow from the other values.
+    const derived = shown.findLastIndex((one) => /^Math\.|\.length = |\) = (true|false|\[\d+ items?])$/.test(one));
+    shown.splice(Math.max(derived, 0), 1);
   }
   return shown.length === 0 ? '' : row();
 }

@@ -11,6 +11,9 @@ import { contains, type FileLine, lastNameIn, placeText } from './program.ts';
 /** These fields of a request count from its `prevLogIndex`, which can be the wrong one instead. */
 const RELATIVE_FIELDS = ['entries', 'prevLogTerm'];
 
+/** A line with more passes gets no values. The depth at which a stack overflows differs between machines. */
+const PASSES_MAX = 1_000;
+
 /** One pass through a line. */
 interface LinePass {
   readonly place: FileLine;
@@ -76,11 +79,12 @@ export class StepQuotes {
     let begun = 0;
     for (const [at, reading] of this.#all.entries()) {
       const { site } = reading;
-      if (!(site.place.line - place.line in code) || site.place.file !== place.file) continue;
+      if (code[site.place.line - place.line] === undefined || site.place.file !== place.file) continue;
       if (passes.length === 0 || site === passes[0]?.[0]?.site) passes.push([]);
       passes.at(-1)?.push(reading);
       if (at <= end) begun = passes.length;
     }
+    if (passes.length > PASSES_MAX) return { place, code, readings: [], note: '' };
     const wanted = passes.slice(0, begun).findLastIndex((pass) => pass.some(isWanted));
     const number = wanted + 1 || begun || 1;
     const note = passes.length > 1 ? `(pass ${number} of ${passes.length})` : '';

@@ -21,7 +21,7 @@ import { compile } from './compile.ts';
 async function withBoth(folder: string, use: (one: Bundle) => unknown): Promise<unknown[]> {
   const files = { ...(await filesIn(folder)), ...SITE.contract };
   const results = [];
-  for (const make of [async () => compile(files), () => bundle(folder)]) {
+  for (const make of [async () => compile(files), () => bundle(folder, { isQuoted: true })]) {
     const result = make()
       .then(use)
       .catch((error: unknown) => {

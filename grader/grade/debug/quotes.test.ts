@@ -1,0 +1,65 @@
+import { expect, it } from 'vitest';
+import { quotedRows } from '../../run/report/quoted-lines.ts';
+import { bundle } from '../sandbox/bundle.ts';
+import { loadWith } from '../sandbox/load.ts';
+import { writeSubmission } from '../sandbox/submissions.test-helper.ts';
+import type { StepPath } from './origin.ts';
+import { ProbedCode } from './probed-code.ts';
+import { StepQuotes } from './quotes.ts';
+
+/** The rows for a line of a handler's body. */
+async function rowsOf(
+  body: string,
+  line: number,
+  path: StepPath = [],
+  isQuoted = true,
+): Promise<string[]> {
+  const folder = await writeSubmission({ 'raft.ts': `export function handle() {\n${body}\n}` });
+  const loaded = loadWith(
+    await bundle(folder, { isQuoted }),
+    {},
+    ({ exports }) => exports as { handle(): unknown },
+  );
+  const code = new ProbedCode(loaded, { logs: true });
+  for (const { again } of code.watchingLast([{ again: () => code.boot().handle() }])) again();
+  const quote = new StepQuotes(code, path).of([{ file: 'raft.ts', line: line + 1 }]);
+  return quote.flatMap(quotedRows).map((row) => row.slice('   1 │ '.length));
+}
+
+it('shows a value as the line read it', async () => {
+  const body = 'const list = [2, 1];\nconst has = list.includes(3);\nlist.push(3);';
+  expect((await rowsOf(body, 2))[1]).toBe('  list = [2, 1]; list.includes(3) = false');
+  expect(await rowsOf(body, 2, [], false)).toEqual([]);
+});
+
+it('shows the pass that made the wrong effect', async () => {
+  const body = `const effects = [];
+    for (const n of [5, 6, 7])
+      effects.push({ type: 'apply', index: n + 1 });
+    return { effects };`;
+  expect((await rowsOf(body, 3, ['effects', '1', 'index']))[1]).toBe('  n = 6 (pass 2 of 3)');
+  expect(await rowsOf(body, 4)).toEqual([]);
+});
+
+it('quotes the operand that led to a bare return', async () => {
+  const body = `const state = { a: 1, b: 2 };
+    if (state.a > 1 ||
+      state.b > 1) {
+      return state;
+    }`;
+  expect(await rowsOf(body, 4)).toEqual(['state.b > 1) {', '  state.b = 2']);
+});
+
+it.each([
+  ['{ get a() { for (;;); }, toJSON() { for (;;); } }', '  odd = {a: …, toJSON: …}'],
+  ['new Proxy({}, { ownKeys() { throw 1; } })', undefined],
+  ['Array(1e9)', '  odd = [1000000000 items]'],
+  ["'\\u202e\\x1b' + 'x'.repeat(1e5)", `  odd = "\uFFFD\\u001b${'x'.repeat(18)}…"`],
+])('reads %s safely', async (value, row) => {
+  const rows = await rowsOf(
+    `const odd = ${value};\nreturn odd === 1; // \x1b${'y'.repeat(500)}`,
+    2,
+  );
+  expect(rows[0]).toMatch(/^return odd === 1; \/\/ \uFFFDy{68}…$/);
+  expect(rows[1]).toBe(row);
+});
