@@ -34,7 +34,9 @@ export function describeValues(
   const row = (): string => `${shown.join('; ')} ${note}`;
   while (shown.length > (row().length > VALUES_WIDTH ? 1 : VALUES_MAX)) {
     // These follow from the other values.
-    const derived = shown.findLastIndex((one) => /^Math\.|\.length = |\) = (true|false|\[\d+ items?])$/.test(one));
+    const derived = shown.findLastIndex((one) =>
+      /^Math\.|\.length = |\) = (true|false|\[\d+ items?])$/.test(one),
+    );
     shown.splice(Math.max(derived, 0), 1);
   }
   return shown.length === 0 ? '' : row();

@@ -79,7 +79,8 @@ export class StepQuotes {
     let begun = 0;
     for (const [at, reading] of this.#all.entries()) {
       const { site } = reading;
-      if (code[site.place.line - place.line] === undefined || site.place.file !== place.file) continue;
+      if (code[site.place.line - place.line] === undefined || site.place.file !== place.file)
+        continue;
       if (passes.length === 0 || site === passes[0]?.[0]?.site) passes.push([]);
       passes.at(-1)?.push(reading);
       if (at <= end) begun = passes.length;

@@ -69,7 +69,10 @@ export function ServiceRecorder(props: ServiceRecorderProps) {
           <ServiceStepText cursor={cursor} />
           <ServiceLogs cursor={cursor} />
         </div>
-        <About about={about} isOfShortest={props.shortest !== null && cut.value.film !== cuts[0]?.film} />
+        <About
+          about={about}
+          isOfShortest={props.shortest !== null && cut.value.film !== cuts[0]?.film}
+        />
       </main>
       <Help dialog={help} keys={KEYS}>
         <LaneSigns signs={SIGNS} />
