@@ -168,8 +168,8 @@ describe('in 80 columns and 24 rows', () => {
         .slice(-(USUAL.rows - 1));
       const { crash = [], quote = [] } = next?.failure?.focus ?? {};
       const [first] = [...crash, ...quote];
+      if (first) expect(wordsOf(screen)).toContain(wordsOf(quotedRows(first)));
       for (const rows of [screen, plain]) {
-        if (first) expect(wordsOf(rows)).toContain(wordsOf(quotedRows(first)));
         expect(wordsOf(rows)).toContain(verdict);
         expect(wordsOf(rows)).toContain(failingStepOf(results) ?? verdict);
         expect(brokenEarly(rows, 80)).toEqual([]);

@@ -28,7 +28,9 @@ export function describeValues(
   const all = [...byNode].flatMap(([node, texts]) => {
     const name = shortName(parsed, node);
     const isKnown = texts.some((text) => text !== '…' && text !== name);
-    return isKnown && name.length <= NAME_MAX ? `${name} = ${inTurn(texts)}` : [];
+    // esbuild inlines the member of an enum, and the lab page must give the same report.
+    const isEnum = /^[A-Z]\w*\.[A-Z]\w*$/.test(name);
+    return isKnown && !isEnum && name.length <= NAME_MAX ? `${name} = ${inTurn(texts)}` : [];
   });
   const shown = [...new Set(all)].slice(-2 * VALUES_MAX);
   const row = (): string => `${shown.join('; ')} ${note}`;
