@@ -7,10 +7,10 @@ import type { StepPath } from './origin.ts';
 import { ProbedCode } from './probed-code.ts';
 import { StepQuotes } from './quotes.ts';
 
-/** The rows for a line of a handler's body. */
+/** The rows for lines of a handler's body. */
 async function rowsOf(
   body: string,
-  line: number,
+  lines: number | readonly number[],
   path: StepPath = [],
   isQuoted = true,
 ): Promise<string[]> {
@@ -22,7 +22,9 @@ async function rowsOf(
   );
   const code = new ProbedCode(loaded, { logs: true });
   for (const { again } of code.watchingLast([{ again: () => code.boot().handle() }])) again();
-  const quote = new StepQuotes(code, path).of([{ file: 'raft.ts', line: line + 1 }]);
+  const quote = new StepQuotes(code, path).of(
+    [lines].flat().map((line) => ({ file: 'raft.ts', line: line + 1 })),
+  );
   return quote.flatMap(quotedRows).map((row) => row.slice('   1 │ '.length));
 }
 
@@ -39,6 +41,14 @@ it('shows the pass that made the wrong effect', async () => {
     return { effects };`;
   expect((await rowsOf(body, 3, ['effects', '1', 'index']))[1]).toBe('  n = 6 (pass 2 of 3)');
   expect(await rowsOf(body, 4)).toEqual([]);
+});
+
+it('shows a helper in the call that the quoted line made', async () => {
+  const body = `function twice(n) {
+      return 2 * n; }
+    if (twice(1) > 0)
+      twice(2);`;
+  expect((await rowsOf(body, [3, 2])).at(-1)).toBe('  n = 1 (pass 1 of 2)');
 });
 
 it('quotes the operand that led to a bare return', async () => {

@@ -61,7 +61,18 @@ export class StepQuotes {
       this.#path.length > 0 &&
       /^(return|field|variable)$/.test(use.kind) &&
       Object.is(value, this.#wrong);
-    const named = lines.flatMap((line) => this.#deciding(this.#passAt(line, this.#end, isWrong)));
+    const named: LinePass[] = [];
+    for (const line of lines) {
+      // A helper counts in the call that the line before has made.
+      const [from = -1, to = -1] = [0, -1].map((at) => this.#indexIn(named.at(-1), at));
+      const called = this.#passAt(line, Math.min(to, this.#end), isWrong);
+      const start = this.#indexIn(called, 0);
+      named.push(
+        ...this.#deciding(
+          from < start && start < to ? called : this.#passAt(line, this.#end, isWrong),
+        ),
+      );
+    }
     const base = lastBefore(this.#all, this.#end, ({ site }) => sets(site, this.#fields[1] ?? ''));
     const [first, ...others] = distinct(
       distinct(named).toSpliced(QUOTED_MAX - 1, 0, ...this.#passOf(base)),
@@ -90,6 +101,12 @@ export class StepQuotes {
     const number = wanted + 1 || begun || 1;
     const note = passes.length > 1 ? `(pass ${number} of ${passes.length})` : '';
     return { place, code, readings: passes[number - 1] ?? [], note };
+  }
+
+  /** The position of one reading of a pass among all readings. */
+  #indexIn(pass: LinePass | undefined, at: number): number {
+    const reading = pass?.readings.at(at);
+    return reading ? this.#all.indexOf(reading) : -1;
   }
 
   #passOf(at: number): readonly LinePass[] {
