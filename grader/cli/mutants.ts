@@ -1,6 +1,4 @@
 /** `raft-lab mutants`: tests the labs with wrong and correct Rafts and services. */
-import { mkdir, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { GeneratedResult } from '../mutants/generated/outcomes.ts';
 import type { TestedRaft } from '../mutants/mutant.ts';
@@ -40,7 +38,7 @@ export function addMutants(program: CommandUnknownOpts): void {
     .addOption(seedsOption())
     .addOption(jobsOption())
     .option('--explained', 'show the step that the specification forbids')
-    .option('--out <file>', 'write a page about all mutants')
+    .option('--out <file>', 'write the catalogue, with the selected part renewed')
     .addOption(
       new Option(
         '--search-alone',
@@ -65,7 +63,7 @@ Examples:
   npx raft-lab mutants --mutant votes-for-everybody
   npx raft-lab mutants --variants --scenario 2B.10
   npx raft-lab mutants --services --variants
-  npx raft-lab mutants --bases 20 --out grader/mutants/catalogues/mutants.md
+  npx raft-lab mutants --lab 2B --out grader/mutants/catalogues/mutants.md
   npx raft-lab mutants --generated --sample 20
   npx raft-lab mutants --generated --lab 2H --mutant fields`,
     )
@@ -102,36 +100,44 @@ interface MutantsOptions {
 
 /** Grades hand-written mutants and variants. */
 async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions): Promise<void> {
-  const { mutants } = await import('../mutants/mutants.ts');
   const { isFoundByLuck, isMisjudged, mutationTest } = await import('../mutants/mutation-test.ts');
-  const { blameLines, killsFile, measurement, page, resultLine, rowsOf, summary } = await import(
-    '../mutants/report.ts'
-  );
-  const { isService, wrongServices } = await import('../mutants/services.ts');
+  const { blameLines, resultLine, summary } = await import('../mutants/report.ts');
+  const { writeCatalogue } = await import('../mutants/catalogue.ts');
+  const { isService } = await import('../mutants/services.ts');
   const { labs, rafts } = await selectTested(options);
-  const all = rafts.some(isService) ? wrongServices : mutants;
-  const isWhole = rafts.length === all.length && all.every((one) => rafts.includes(one));
-  if (out !== undefined && (options.scenario !== undefined || !isWhole)) {
-    throw new UsageError(
-      '--out needs all mutants. Leave out --mutant, --variant, --lab and --scenario.',
-    );
-  }
+  const isMixed =
+    rafts.some(({ kind }) => kind === 'variant') || new Set(rafts.map(isService)).size > 1;
+  if (out !== undefined && isMixed)
+    throw new UsageError('--out needs either wrong Rafts or wrong services. Select one kind.');
   if (options.explained) refuseServices(labs, '--explained');
+  const choice = {
+    ...(options.scenario && {
+      only: labs.flatMap(({ scenarios }) => scenarios.map(({ id }) => id)),
+    }),
+    ...(seeds === undefined ? {} : { seeds }),
+  };
+  // Most mutants pass a few scenarios, so the whole record decides.
+  const renewsScenarios = out !== undefined && options.scenario !== undefined;
   const results = await mutationTest({
     rafts,
     labs: labs.map(({ id }) => id),
     bases: Array.from({ length: bases }, (_, place) => 1 + place * BASE_STEP),
-    ...(options.scenario === undefined ? {} : { only: options.scenario }),
-    ...(seeds === undefined ? {} : { seeds }),
+    ...choice,
     ...(jobs === undefined ? {} : { jobs }),
-    onResult: (result) => print([resultLine(result), ...blameLines(result)]),
+    onResult: (result) =>
+      print(
+        renewsScenarios
+          ? [`played ${result.raft.id}`]
+          : [resultLine(result), ...blameLines(result)],
+      ),
   });
-  print(['', ...summary(results, labs)]);
-  if (out !== undefined) {
-    await mkdir(dirname(out), { recursive: true });
-    await writeFile(out, page(rowsOf(results), labs, measurement(results, seeds)));
-    await writeFile(`${out.replace(/\.md$/, '')}.json`, killsFile(results));
+  const survivors = out === undefined ? [] : await writeCatalogue(out, results, choice);
+  if (renewsScenarios) {
+    print(['', `Renewed ${out}. Mutants without a killer: ${survivors.join(', ') || 'none'}.`]);
+    process.exitCode = survivors.length === 0 ? 0 : 1;
+    return;
   }
+  print(['', ...summary(results, labs)]);
   const explained = !options.explained || (await explainAll(results));
   const isWrong = results.some((one) => isMisjudged(one) || isFoundByLuck(one));
   process.exitCode = explained && !isWrong ? 0 : 1;

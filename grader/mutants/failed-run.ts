@@ -19,30 +19,40 @@ export interface FailedRun {
   readonly recording: Recording;
 }
 
-/** Returns a run in which the mutant breaks a property or one of its handlers crashes; `null` if there is none. */
-export async function failedRun(mutant: Mutant): Promise<FailedRun | null> {
-  const failed = await clearestRun(mutant);
+/**
+ * Returns a run in which the mutant breaks a property or one of its handlers crashes; `null` if there is none.
+ *
+ * @param kills - The scenarios to try first. A test passes its own, so that no record changes its run.
+ */
+export async function failedRun(
+  mutant: Mutant,
+  kills = recordedKills(mutant),
+): Promise<FailedRun | null> {
+  const failed = await clearestRun(mutant, kills);
   return failed !== null && isBroken(failed) ? failed : null;
 }
 
 /** Like `failedRun`, but falls back to any other failed run. Prefers runs with short logs. */
-export async function clearestRun(mutant: Mutant): Promise<FailedRun | null> {
+export async function clearestRun(
+  mutant: Mutant,
+  kills = recordedKills(mutant),
+): Promise<FailedRun | null> {
   const { properties } = labOf(mutant);
   const subject = load(await codeOf(mutant));
-  const { causes, killers } = recordedKills(mutant);
+  const { causes, killers } = kills;
   const breaksProperty =
     causes.length === 0 ||
     causes.includes('crashed') ||
     causes.some((cause) => properties.some(({ id }) => id === wholeRuleOf(cause)));
   const others: FailedRun[] = [];
   const isSlow = ({ search }: Scenario) => search !== undefined && killers.length !== 1;
-  const ordered = killersFirst(mutant);
+  const ordered = killersFirst(mutant, kills);
   // A search takes seconds, so it is the last resort.
   for (const scenario of [...ordered.filter((one) => !isSlow(one)), ...ordered.filter(isSlow)]) {
     if (isSlow(scenario) && others.some(shrinksWell)) break;
     // The other scenarios are played if the killers do not fail as recorded.
     const isAsRecorded = breaksProperty ? others.some(isBroken) : others.length > 0;
-    if (isAsRecorded && !killers.includes(scenario.id)) continue;
+    if (isAsRecorded && killers.length > 0 && !killers.includes(scenario.id)) continue;
     // The record lists the broken properties of all scenarios but those that only the specification judges.
     const mayBeBroken = breaksProperty || scenario.isSpecified === true;
     if (!mayBeBroken && others.some(hasShortLogs)) continue;

@@ -1,6 +1,10 @@
+import { mkdtempSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../labs/optional.ts';
-import { killersFirst, recordedKills } from './killers.ts';
+import { measurementIn, writeCatalogue } from './catalogue.ts';
+import { killersFirst, recordedKills, renewedKills } from './killers.ts';
 import { labOf } from './labs.ts';
 import { mutantsOf } from './mutant.ts';
 import { mutants } from './mutants.ts';
@@ -19,10 +23,9 @@ it.each([
   '$name has the stories of the tables and the recorded killers',
   { tags: 'renew' },
   async ({ name, all }) => {
-    const [measured = ''] =
-      /^Measured with .+(\n.+)*/m.exec(pageOf(`grader/mutants/${name}`)) ?? [];
+    const measured = measurementIn(pageOf(`grader/mutants/${name}`));
     const rows = all.map((mutant) => ({ mutant, ...recordedKills(mutant) }));
-    await expect(page(rows, allLabs, [measured])).toMatchFileSnapshot(name);
+    await expect(page(rows, allLabs, measured)).toMatchFileSnapshot(name);
   },
 );
 
@@ -55,4 +58,23 @@ it('a record orders the scenarios of a mutant, and leaves none out', () => {
   expect(killersFirst(recorded)[0]?.id).toBe(recordedKills(recorded).killers[0]);
   expect(new Set(killersFirst(recorded))).toEqual(new Set(scenarios));
   expect(killersFirst(unrecorded)).toEqual(scenarios);
+});
+
+it('played scenarios replace their part of a record', () => {
+  const old = { causes: ['a'], killers: ['2A.3', '2A.1', '2A.2'] };
+  const found = { causes: ['b'], killers: ['2A.4', '2A.3'] };
+  expect(renewedKills(old, found, ['2A.2', '2A.3', '2A.4'])).toEqual({
+    causes: ['a', 'b'],
+    killers: ['2A.3', '2A.1', '2A.4'],
+  });
+  expect(renewedKills(old, found, ['2A.1', '2A.2', '2A.3', '2A.4'])).toEqual(found);
+});
+
+it('a test of one mutant renews its row, keeps the others, and names a survivor', async () => {
+  const [raft = expect.fail(), other = expect.fail()] = mutants;
+  const gradings = [{ base: 1, failures: [], seeds: 0, hardestSetup: null, ignoredCrash: null }];
+  const path = join(mkdtempSync(join(tmpdir(), 'catalogue-')), 'mutants');
+  expect(await writeCatalogue(`${path}.md`, [{ raft, gradings }], {})).toEqual([raft.id]);
+  const record = JSON.parse(readFileSync(`${path}.json`, 'utf8'));
+  expect([record[raft.id].killers, record[other.id]]).toEqual([[], recordedKills(other)]);
 });

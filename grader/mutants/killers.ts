@@ -18,6 +18,8 @@ export interface Kills {
 
 const FILES = ['./catalogues/mutants.json', './catalogues/wrong-services.json'];
 
+export const NO_KILLS: Kills = { causes: [], killers: [] };
+
 let recorded: ReadonlyMap<string, Kills> | null = null;
 
 /** Returns the record of a wrong Raft or service. Its lists are empty if there is none yet. */
@@ -27,15 +29,30 @@ export function recordedKills({ id }: Pick<Mutant, 'id'>): Kills {
       Object.entries<Kills>(JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'))),
     ),
   );
-  return recorded.get(id) ?? { causes: [], killers: [] };
+  return recorded.get(id) ?? NO_KILLS;
 }
 
 /** All scenarios of a mutant's lab, beginning with its recorded killers. */
-export function killersFirst(mutant: Mutant): readonly Scenario[] {
+export function killersFirst(
+  mutant: Mutant,
+  { killers } = recordedKills(mutant),
+): readonly Scenario[] {
   const { scenarios } = labOf(mutant);
-  const { killers } = recordedKills(mutant);
   const known = killers.flatMap((id) => scenarios.filter((one) => one.id === id));
   return [...new Set([...known, ...scenarios])];
+}
+
+/**
+ * Returns a record after some scenarios were played again. New killers come last. A record does not say which scenario
+ * showed a cause, so old causes stay as long as an old killer does.
+ */
+export function renewedKills(old: Kills, found: Kills, played: readonly string[]): Kills {
+  if (old.killers.every((id) => played.includes(id))) return found;
+  const kept = old.killers.filter((id) => !played.includes(id) || found.killers.includes(id));
+  return {
+    causes: [...new Set([...old.causes, ...found.causes])],
+    killers: [...new Set([...kept, ...found.killers])],
+  };
 }
 
 /** The text of such a file, with one line for each mutant. */

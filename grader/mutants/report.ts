@@ -10,7 +10,7 @@ import {
   SEEDS_MIN,
 } from './gradings.ts';
 import { habits } from './habits.ts';
-import { type Kills, killsText } from './killers.ts';
+import type { Kills } from './killers.ts';
 import type { Mutant } from './mutant.ts';
 import { mutants } from './mutants.ts';
 import { isFoundByLuck, isMisjudged, type MutationResult } from './mutation-test.ts';
@@ -109,7 +109,7 @@ export function page(
   return [
     ...words.opening,
     'Each table lists the rules that a mutant broke and the scenarios that killed it in the first grading.',
-    'The scenario that needs the fewest events comes first.',
+    'The scenario that needs the fewest events comes first. `--lab`, `--mutant` and `--scenario` renew a part, but not the figures below.',
     '',
     ...measured,
     ...tested.flatMap((lab) => {
@@ -142,11 +142,6 @@ export function page(
       .map(({ id, lab, story }) => `- **${id}** (${lab}): ${story}`),
     '',
   ].join('\n');
-}
-
-/** The rules and killers of the page as JSON. */
-export function killsFile(results: readonly MutationResult[]): string {
-  return killsText(rowsOf(results).map(({ mutant, ...kills }) => [mutant.id, kills]));
 }
 
 /** The command that gave these results, and their figures. */

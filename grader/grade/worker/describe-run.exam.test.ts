@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { failedRun } from '../../mutants/failed-run.ts';
+import { NO_KILLS } from '../../mutants/killers.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { playSchedule } from '../../run/search/player.ts';
 import { scheduleOf } from '../../run/search/recorded.ts';
@@ -8,15 +9,15 @@ import type { Subject } from '../../run/subject.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
 import { describeFailedRun } from './describe-run.ts';
 
-async function failedRunOf(id: string) {
+async function failedRunOf(id: string, ...killers: string[]) {
   const mutant = mutants.find((one) => one.id === id);
-  const failed = mutant === undefined ? null : await failedRun(mutant);
+  const failed = mutant === undefined ? null : await failedRun(mutant, { ...NO_KILLS, killers });
   if (failed === null) throw new Error(`${id} breaks no property`);
   return failed;
 }
 
 it('a report shows the shortest run from its first step', { tags: 'renew' }, async () => {
-  const failed = await failedRunOf('counts-what-was-sent');
+  const failed = await failedRunOf('counts-what-was-sent', '2B.32');
   const { steps } = describeFailedRun(failed.result, failed);
   expect(`\n${steps.join('\n')}\n`).toMatchInlineSnapshot(`
     "
@@ -45,7 +46,7 @@ it('a report shows the shortest run from its first step', { tags: 'renew' }, asy
 });
 
 it('a report shows the last steps if the time or the scenario decides', async () => {
-  const failed = await failedRunOf('counts-what-was-sent');
+  const failed = await failedRunOf('counts-what-was-sent', '2B.32');
   const rule = { id: 'rule-of-the-scenario', sentence: '', paper: '' };
   for (const change of [{ rule }, { rule: null, verdict: 'no progress' }] as const) {
     const { steps, shorter } = describeFailedRun({ ...failed.result, ...change }, failed);
@@ -64,7 +65,7 @@ describe('the shown run', () => {
   it.each(shard(some).map((mutant) => [mutant.id, mutant] as const))(
     'of %s is no longer than the original, breaks the same rule, and passes on the reference',
     async (_, mutant) => {
-      const failed = await failedRun(mutant);
+      const failed = await failedRun(mutant, NO_KILLS);
       if (failed === null) return;
       const { result, recording, properties } = failed;
       const { shorter } = describeFailedRun(result, failed);

@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { failedRun } from '../../mutants/failed-run.ts';
+import { NO_KILLS } from '../../mutants/killers.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
 import { type Judged, playSchedule } from './player.ts';
@@ -17,7 +18,7 @@ describe('on mutants', () => {
   it.each(shard(some).map((mutant) => [mutant.id, mutant] as const))(
     '%s: the short run fails in the same way and needs each of its steps',
     async (_, mutant) => {
-      const failed = await failedRun(mutant);
+      const failed = await failedRun(mutant, NO_KILLS);
       if (failed === null) return;
       const schedule = scheduleOf(failed.recording);
       const { ended } = playSchedule(schedule, failed);

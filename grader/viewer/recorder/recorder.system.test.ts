@@ -7,6 +7,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { clearestRun } from '../../mutants/failed-run.ts';
+import { NO_KILLS } from '../../mutants/killers.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { shortestRun } from '../../run/search/shortest-run.ts';
 import {
@@ -21,9 +22,9 @@ const folder = mkdtempSync(join(tmpdir(), 'raft-lab-recorder-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Writes the page of a mutant's shortest run, and returns its address. */
-async function pageOfFailure(name: string): Promise<string> {
+async function pageOfFailure(name: string, ...killers: string[]): Promise<string> {
   const mutant = mutants.find(({ id }) => id === name);
-  const failed = mutant === undefined ? null : await clearestRun(mutant);
+  const failed = mutant === undefined ? null : await clearestRun(mutant, { ...NO_KILLS, killers });
   if (failed === null) expect.fail('the mutant must fail');
   const file = join(folder, `${name}.html`);
   writeFileSync(
@@ -83,7 +84,7 @@ withBrowser('the flight recorder', () => {
 
     it('shows what the leader knows about servers that the test plays', async () => {
       const other = await openPage(browser);
-      await other.goto(await pageOfFailure('counts-what-was-sent'));
+      await other.goto(await pageOfFailure('counts-what-was-sent', '2B.32'));
       await other.getByText('s2: nextIndex[s1]: 1; matchIndex[s1]: 0').waitFor();
       await other.close();
     });

@@ -1,0 +1,43 @@
+/** Writes a page of `catalogues/` and its JSON, after a test of all mutants or of some. */
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { allLabs } from '../../labs/optional.ts';
+import { killsText, recordedKills, renewedKills } from './killers.ts';
+import { mutants } from './mutants.ts';
+import type { MutationResult } from './mutation-test.ts';
+import { measurement, page, rowsOf } from './report.ts';
+import { isService, wrongServices } from './services.ts';
+
+/** The figures of the last test of all mutants. */
+export function measurementIn(text: string): readonly string[] {
+  return /^Measured with .+(\n.+)*/m.exec(text)?.slice(0, 1) ?? [];
+}
+
+/**
+ * The mutants and scenarios that were not played keep the kit's record.
+ *
+ * @returns The ids of the tested mutants that have no killer in the new record.
+ */
+export async function writeCatalogue(
+  file: string,
+  results: readonly MutationResult[],
+  { only, seeds }: { readonly only?: readonly string[]; readonly seeds?: number },
+): Promise<readonly string[]> {
+  const all = results.some(({ raft }) => isService(raft)) ? wrongServices : mutants;
+  const found = new Map(rowsOf(results).map(({ mutant, ...kills }) => [mutant, kills]));
+  const rows = all.map((mutant) => {
+    const [old, kills] = [recordedKills(mutant), found.get(mutant)];
+    return { mutant, ...(kills ? renewedKills(old, kills, only ?? old.killers) : old) };
+  });
+  const measured =
+    only === undefined && found.size === all.length
+      ? measurement(results, seeds)
+      : measurementIn(await readFile(file, 'utf8').catch(() => ''));
+  await mkdir(dirname(file), { recursive: true });
+  await writeFile(file, page(rows, allLabs, measured));
+  const json = killsText(rows.map(({ mutant, ...kills }) => [mutant.id, kills]));
+  await writeFile(`${file.replace(/\.md$/, '')}.json`, json);
+  return rows.flatMap(({ mutant, killers }) =>
+    found.has(mutant) && killers.length === 0 ? mutant.id : [],
+  );
+}
