@@ -35,9 +35,9 @@ export function describeValues(
   const shown = [...new Set(all)].slice(-2 * VALUES_MAX);
   const row = (): string => `${shown.join('; ')} ${note}`;
   while (shown.length > (row().length > VALUES_WIDTH ? 1 : VALUES_MAX)) {
-    // These follow from the other values, or take the room of several.
+    // These follow from the other values.
     const spare = shown.findLastIndex((one) =>
-      /^Math\.|\.length = | = {|\) = (true|false|\[\d+ items?])$/.test(one),
+      /^Math\.|\.length = |\) = (true|false|\[\d+ items?])$/.test(one),
     );
     shown.splice(Math.max(spare, 0), 1);
   }
