@@ -72,7 +72,7 @@ export function mustStepDown(world: World, leader: ServerId, meanwhile?: () => v
   };
   if (comes(world, THREE_TIMEOUTS, hasSteppedDown, 10)) return;
   const seen = `${leader} still leads, although no majority has answered it for ${THREE_TIMEOUTS / 1_000} s`;
-  world.breach(leaderChecksQuorum, seen);
+  world.breach(leaderChecksQuorum, seen, leader);
 }
 
 /** Asks for a transfer. The server has handled the request when this returns. */

@@ -1,7 +1,7 @@
 /** Measures where the report of a wrong Raft points. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { labs } from '../../labs/index.ts';
+import { allLabs } from '../../labs/optional.ts';
 import { compiledOnce } from '../formal/conformance/spec-query.ts';
 import { readableSpec } from '../formal/conformance/spec-source.ts';
 import { applyEdit, type Edit } from '../grade/sandbox/bundle.ts';
@@ -14,11 +14,10 @@ import { replayHint } from '../run/report/replay-hint.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { Subject } from '../run/subject.ts';
 import { pathOf } from '../student/round/path.ts';
-import { recordedKills } from './killers.ts';
 import { labOf } from './labs.ts';
 import type { Mutant } from './mutant.ts';
 
-const setting = { labs, specification: compiledOnce(await readableSpec()) };
+const setting = { labs: allLabs, specification: compiledOnce(await readableSpec()) };
 const SIGNALS = { calling(): void {}, alive(): void {}, keepTrace(): void {} };
 
 export interface FirstReport {
@@ -28,13 +27,16 @@ export interface FirstReport {
   readonly rows: readonly string[];
 }
 
-/** The report of the first killer in the handout's order. Searches are slow, so they come last. */
-export function firstReport(mutant: Mutant, subject: Subject): FirstReport {
-  const { killers } = recordedKills(mutant);
-  const rank = ({ id, search }: Scenario): number =>
-    (killers.includes(id) ? 0 : 2) + (search ? 1 : 0);
-  const scenarios = pathOf(labOf(mutant), true).flatMap((step) => step.scenarios);
-  scenarios.sort((one, other) => rank(one) - rank(other));
+/**
+ * The report of the first failing scenario in the handout's order. Searches are slow, so they come last.
+ *
+ * @param only - The id of the one scenario to play.
+ */
+export function firstReport(mutant: Mutant, subject: Subject, only?: string): FirstReport {
+  const scenarios = pathOf(labOf(mutant), true)
+    .flatMap((step) => step.scenarios)
+    .filter(({ id }) => id === (only ?? id))
+    .sort((one, other) => Number(one.search !== undefined) - Number(other.search !== undefined));
   const report = firstReportIn(labOf(mutant), scenarios, subject);
   if (report === null) throw new Error(`${mutant.id} passes its lab`);
   return report;
@@ -50,9 +52,13 @@ export function firstReportIn(
   for (const scenario of scenarios) {
     for (let seed = 1; seed <= scenario.seeds; seed++) {
       const job = { scenario: scenario.id, seed };
+      const played = doJob(
+        { ...job, kind: 'play', checkDeterminism: seed === 1, keepsRun: true },
+        SIGNALS,
+      );
+      if (played.result.verdict === 'passed') continue;
       const report = doJob({ ...job, kind: 'describe', traceUpTo: 0, isLocal: true }, SIGNALS);
       const { result } = report;
-      if (result.verdict === 'passed') continue;
       const brief = {
         scenario: gradeScenario(scenario, [result]),
         run: result,
@@ -82,12 +88,7 @@ export function changedLines(
   right: readonly Edit[],
   wrong: readonly Edit[],
 ): readonly string[] {
-  return [...new Set(wrong.map(({ file }) => file))].flatMap((file) => {
-    const [before = '', after = ''] = [right, wrong].map((edits) =>
-      edits
-        .filter((edit) => edit.file === file)
-        .reduce(applyEdit, readFileSync(join(folder, file), 'utf8')),
-    );
+  return changedFiles(folder, right, wrong).flatMap(({ file, before, after }) => {
     const all = [...after.matchAll(DECLARATION)];
     const changed = all.filter(([code]) => !before.includes(code));
     return all
@@ -99,6 +100,37 @@ export function changedLines(
         return code.split('\n').map((_, at) => `${file}:${first + at}`);
       });
   });
+}
+
+function changedFiles(
+  folder: string,
+  right: readonly Edit[],
+  wrong: readonly Edit[],
+): readonly Record<'file' | 'before' | 'after', string>[] {
+  return [...new Set(wrong.map(({ file }) => file))].map((file) => {
+    const [before = '', after = ''] = [right, wrong].map((edits) =>
+      edits
+        .filter((edit) => edit.file === file)
+        .reduce(applyEdit, readFileSync(join(folder, file), 'utf8')),
+    );
+    return { file, before, after };
+  });
+}
+
+/** True if a row such as `77 │ code` has a line that `wrong` changes. A deleted line cannot be quoted. */
+export function quotesChange(
+  { rows }: FirstReport,
+  folder: string,
+  right: readonly Edit[],
+  wrong: readonly Edit[],
+): boolean {
+  const quotes = [...rows.join('\n').matchAll(/(\d+) │ +([^…\n]{1,30})/g)];
+  return changedFiles(folder, right, wrong).some(({ before, after }) =>
+    quotes.some(([, number, start = '']) => {
+      const line = after.split('\n')[Number(number) - 1] ?? '';
+      return line.includes(start.trim()) && !before.split('\n').includes(line);
+    }),
+  );
 }
 
 export interface ReportAim {
@@ -128,7 +160,8 @@ function placesIn(text: string): ReadonlySet<string> {
   );
 }
 
-export type CensusRow = FirstReport & ReportAim & { readonly id: string };
+export type CensusRow = FirstReport &
+  ReportAim & { readonly id: string; readonly isQuoted?: boolean };
 
 export function shareOf(reports: readonly CensusRow[], wanted: ReportAim['kind']): number {
   return reports.filter(({ kind }) => kind === wanted).length / reports.length;
@@ -146,6 +179,9 @@ export function describeCensus(reports: readonly CensusRow[]): string {
     `${ids('list').length} only list it: ${ids('list').join(' ')}`,
     `${ids('other').length} name only other code: ${ids('other').join(' ')}`,
     `${ids('none').length} name no code: ${ids('none').join(' ')}`,
+    ...(reports.some((one) => 'isQuoted' in one)
+      ? [`${reports.filter(({ isQuoted }) => isQuoted).length} quote the changed line.`]
+      : []),
     `The sentences name at most ${Math.max(...reports.map(({ named }) => named))} lines.`,
     `${reports.filter(({ rows }) => rows.slice(0, 6).some((row) => placesIn(row).size > 0)).length} name a line in their first six rows.`,
     `The median report has ${medianRows(reports)} rows.`,

@@ -55,6 +55,27 @@ it.each([
     '2D.33',
     change.replication('next <= base', 'next < base'),
   ],
+  [
+    'a timer is made, but not returned',
+    '2A-5',
+    '2A.24',
+    change.term('push(cancelTimer', 'concat(cancelTimer'),
+  ],
+  [
+    'a persist is made, but not returned',
+    '2C-1',
+    '2C.27',
+    change.replication(
+      "'leader') return { state: s, effects }",
+      "'leader') return { state: s, effects: [] }",
+    ),
+  ],
+  [
+    'a leader ignores the hint',
+    '2C-5',
+    '2C.34',
+    change.replication('backUp(s, m),', 's.nextIndex[m.from]! - 1,'),
+  ],
 ])('%s', { tags: 'renew' }, async (_, step, id, edit) => {
   const folder = await solutionAfter(step);
   const subject = load(await bundle(folder, { edits: [edit], isQuoted: true }));

@@ -6,14 +6,14 @@ import { codeOf } from './mutation-test.ts';
 import { mutantWith } from './rafts.test-helper.ts';
 
 it.each([
-  'heartbeat-does-not-restart-the-timer',
-  'no-vote-for-oneself-counted',
-  'commit-stops-at-an-older-term',
-  'match-index-outlives-the-term',
-  'term-of-a-vote-answer-not-persisted',
-  'current-term-in-the-snapshot',
-])('the report of %s', { tags: 'renew' }, async (id) => {
+  ['heartbeat-does-not-restart-the-timer', '2A.25'],
+  ['no-vote-for-oneself-counted', '2A.6'],
+  ['commit-stops-at-an-older-term', '2B.40'],
+  ['match-index-outlives-the-term', '2B.33'],
+  ['term-of-a-vote-answer-not-persisted', '2C.27'],
+  ['current-term-in-the-snapshot', '2D.51'],
+])('the report of %s', { tags: 'renew' }, async (id, scenario) => {
   const mutant = mutantWith(id);
-  const { rows } = firstReport(mutant, load(await codeOf(mutant)));
+  const { rows } = firstReport(mutant, load(await codeOf(mutant)), scenario);
   await expect(`${rows.join('\n')}\n`).toMatchFileSnapshot(`reports/${id}.txt`);
 });

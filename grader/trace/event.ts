@@ -165,6 +165,8 @@ export interface RunEnding {
   readonly text: string;
   /** The number of the earlier event that the last one contradicts, such as the first of two votes, if known. */
   readonly since: number | null;
+  /** The server that the verdict accuses. A trace file does not store it. */
+  readonly server?: ServerId | null;
 }
 
 /** A rule that a Raft can break, as the report shows it. */

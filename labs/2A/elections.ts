@@ -16,7 +16,11 @@ function mustKeepAndKnowLeader(world: World, reign: Reign, ms: number): void {
   for (const server of reign.among) {
     const { leaderId } = world.state(server);
     if (leaderId === null || leaderId === reign.leader) continue;
-    world.breach(leaderHint, `leaderId of ${server} is ${leaderId}, but ${reign.leader} is leader`);
+    world.breach(
+      leaderHint,
+      `leaderId of ${server} is ${leaderId}, but ${reign.leader} is leader`,
+      server,
+    );
   }
 }
 
@@ -42,7 +46,8 @@ export const elections = scenarios(defaults, {
     setup: cluster(3),
     play(world) {
       const reign = settled(world);
-      if (reign.term < 1) world.breach(leaderStays, `${reign.leader} is leader of term 0`);
+      if (reign.term < 1)
+        world.breach(leaderStays, `${reign.leader} is leader of term 0`, reign.leader);
       mustKeepAndKnowLeader(world, reign, 2_500);
     },
   },
@@ -62,7 +67,7 @@ export const elections = scenarios(defaults, {
       const second = settled(world, without(world, first.leader));
       if (second.term <= first.term) {
         const seen = `${second.leader} becomes leader of term ${second.term}, after ${first.leader} was leader of term ${first.term}`;
-        world.wrong(majorityElects, seen);
+        world.wrong(majorityElects, seen, second.leader);
       }
       network.rejoin(first.leader);
       const third = settled(world);

@@ -28,6 +28,7 @@ function mustHaveOwnIndex(world: World, proposal: Proposal, earlier: readonly Pr
   world.wrong(
     commandsAreData,
     `${server} accepted ${brief(command)} at index ${index}, which it had given to an earlier command`,
+    server,
   );
 }
 
@@ -41,7 +42,7 @@ function mustApplyAsProposed(world: World, proposals: readonly Proposal[]): void
     const isRight = payload?.kind === 'command' && isEqual(payload.command, command);
     if (!isRight) {
       const seen = `${server} accepted ${brief(command)} at index ${index}, and applied ${brief(found ?? null)} there`;
-      world.wrong(commandsAreData, seen);
+      world.wrong(commandsAreData, seen, server);
     }
   }
 }

@@ -117,7 +117,7 @@ export const restarts = scenarios(defaults, {
           if (message.from !== leader || message.term > currentTerm || !isAppend(message))
             return false;
           const seen = `${leader} was leader of term ${currentTerm}, crashed, and sends AppendEntries in that term again`;
-          world.breach(startsAsFollower, seen);
+          world.breach(startsAsFollower, seen, leader);
           return false;
         });
         aLeaderAmong(world, world.servers, currentTerm);

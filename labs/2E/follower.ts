@@ -180,6 +180,7 @@ export const follower = scenarios(defaults, {
         world.wrong(
           onlyLeadersChange,
           `${waiting} was never added to a cluster, and accepts an entry`,
+          waiting,
         );
       }
       world.watch(60_000, newServersWait, () => {

@@ -155,7 +155,11 @@ export const learners = scenarios(defaults, {
     play(world) {
       const [a, b, c, d] = withLearners(world);
       if (world.changeServers(a, [a, b, c, d]) !== null) {
-        world.breach(learnersStayLearners, `${a} accepted changeServers while ${d} was a learner`);
+        world.breach(
+          learnersStayLearners,
+          `${a} accepted changeServers while ${d} was a learner`,
+          a,
+        );
       }
       mustReach(world, { voters: [a, b, c], learners: [] });
       mustChange(world, [a, b, c], [a, b]);

@@ -109,5 +109,7 @@ export function kindOfEffect(effect: Effect): string {
 
 /** `its AppendEntriesRequest`, or `its persist effect`. */
 export function describeEffect(effect: Effect): string {
+  if (effect.type === 'send' && effect.message.type === 'Custom')
+    return `its ${effect.message.name}`;
   return `its ${kindOfEffect(effect)}${effect.type === 'send' ? '' : ' effect'}`;
 }

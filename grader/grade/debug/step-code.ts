@@ -36,6 +36,10 @@ export interface StepCode {
   conditionAgainst(field: string): SourceLines;
   /** The condition that skipped a `persist`, after a field was set. One that also guards another change does not count. */
   conditionAgainstPersist(field: string): SourceLines;
+  /** The conditions that let the step make a part, or else its result. The nearest comes first. */
+  guardsOf(path: StepPath | null): SourceLines;
+  /** The first lines that returned a list of servers, if the step never had this one. */
+  serversOtherThan(servers: readonly string[]): SourceLines;
   /** The `return` that built the result. With `isEarly`, its conditions come before it. */
   returnOf(isEarly: boolean): SourceLines;
   /** The handler's own last line. */

@@ -34,6 +34,12 @@ export interface StepToExplain {
   readonly missing?: string | undefined;
   /** A field whose first assignment can be the wrong one, although another follows. */
   readonly overwritten?: string | undefined;
+  /** True in labs 2F to 2H. A layer often decides, and correct code below it does the work. */
+  readonly hasLayers?: boolean | undefined;
+  /** The newest configuration of the server, if it is not the first one. */
+  readonly servers?: readonly string[] | undefined;
+  /** True if a leader appends a configuration. */
+  readonly appendsConfig?: boolean | undefined;
   /** True if the handler threw, or returned invalid data. */
   readonly hasFailed?: boolean | undefined;
   /** True if a field that the submission has added to its state can be the cause. */

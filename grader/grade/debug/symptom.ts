@@ -6,7 +6,7 @@ import { endsInEchoes, endsInFlood } from '../../sim/storms.ts';
 import type { RunEnding, TraceEvent } from '../../trace/event.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { earlyElectionIn, lateHeartbeatIn } from './early-election.ts';
-import { floodIn, judgedIn } from './judged-step.ts';
+import { floodIn, heldRequestIn, judgedIn, mayBeAccused } from './judged-step.ts';
 import type { StepPath } from './origin.ts';
 import { BESIDE } from './rule-parts.ts';
 import type { SuspectStep } from './suspect-step.ts';
@@ -26,11 +26,13 @@ export function sendsTooMuch({ verdict, rule }: RunEnding, events: readonly Trac
 /** Returns `null` if no step stands out. */
 export function symptomIn(recording: Recording, ended: RunEnding): SuspectStep | null {
   const steps = recording.events.filter((event) => event.kind === 'step');
+  const own = steps.filter((step) => mayBeAccused(step, ended));
   const stalls = isStall(ended, recording.events);
   return (
     (stalls ? neglectedDutyIn(recording, ended) : violationIn(recording, ended)) ??
-    (sendsTooMuch(ended, recording.events) ? floodIn(steps) : earlyElectionIn(steps)) ??
-    judgedIn(steps, ended) ??
+    (sendsTooMuch(ended, recording.events) ? floodIn(steps) : earlyElectionIn(own)) ??
+    judgedIn(own, ended) ??
+    (stalls && recording.run.slowDisks ? heldRequestIn(recording.events) : null) ??
     (stalls || ended.rule?.id === 'leader-stays' ? lateHeartbeatIn(steps) : null)
   );
 }

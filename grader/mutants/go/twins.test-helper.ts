@@ -116,6 +116,16 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
     edits: [election('s.CurrentTerm++', 'if s.Role != contract.Candidate {\ns.CurrentTerm++\n\t}')],
     report: 'its term did not rise above 5. Look at @, where #8 decided to keep CurrentTerm',
   },
+  'restart-restores-nothing': {
+    scenario: '2D.19',
+    edits: [editsOf('restart.go')('s.Snapshot != nil', 'false')],
+    report: 'did not restore its snapshot up to index \\d+. Look at restart.go',
+  },
+  'leader-does-not-count-itself': {
+    scenario: '2B.31',
+    edits: [editsOf('commit.go')('reached, s.lastIndex())', 'reached, 0)')],
+    report: 'Look at commit.go:\\d+ \\(commitIndexOfLeader',
+  },
   'first-number-zero': {
     scenario: '3A.1',
     edits: [

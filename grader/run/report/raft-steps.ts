@@ -9,6 +9,7 @@ import { repetitionText } from './last-steps.ts';
 import { stepSentence } from './step-sentence.ts';
 import { describeAfter, effectText, inputText, isIdle, lostWriteLines } from './story.ts';
 import { sleepers } from './timers.ts';
+import { stalledWrites } from './writes.ts';
 
 /** The number of events before the faulty step, and before the end, that are rated. A run can have millions. */
 const EVENTS_RATED = 1_000;
@@ -56,7 +57,10 @@ export function describeKeySteps(
     return [step];
   });
   return [
-    ...keyStepLines(steps, { faulty: isStall ? faulty : centre.n, named }),
+    ...keyStepLines(steps, {
+      faulty: isStall || ended.verdict === 'wrong' ? faulty : centre.n,
+      named,
+    }),
     ...(isStall ? stallLines(recorded, faulty).map((line) => `  ${line}`) : []),
   ];
 }
@@ -100,6 +104,9 @@ function stallLines(recorded: Recorded, faulty: number | undefined): readonly st
   const events = recorded.events.filter(({ kind }) => kind !== 'lost');
   const cycle = cycleAtEnd(events);
   return [
+    ...(recorded.run.slowDisks ? stalledWrites(events) : []).map(
+      ({ server, n }) => `The disk of ${nameOf(server)} stalls, so its write of #${n} never ends.`,
+    ),
     ...(cycle === null ? [] : [repetitionText(cycle, events)]),
     ...(faulty === undefined ? sleepers(recorded).map(({ text }) => text) : []),
   ];

@@ -37,6 +37,23 @@ export function lastWriteOf(server: ServerId, events: readonly TraceEvent[]): nu
     .reduce<number | null>((write, event) => writeAfter(event, write), null);
 }
 
+/** No write of a working disk takes this long. */
+const STALL_MS = 500;
+
+/** For each disk that has stalled until the end of a run, the step that began its write. */
+export function stalledWrites(events: readonly TraceEvent[]): readonly StepEvent[] {
+  const begun = new Map<ServerId, StepEvent>();
+  for (const event of events) {
+    if (event.kind === 'crash') begun.delete(event.server);
+    if (event.kind !== 'step') continue;
+    const { server, input, crashed } = event;
+    if (crashed || writeDoneBy(input) !== null) begun.delete(server);
+    if (!crashed && !begun.has(server) && writeAfter(event, null) !== null)
+      begun.set(server, event);
+  }
+  return [...begun.values()].filter(({ at }) => at + STALL_MS < (events.at(-1)?.at ?? 0));
+}
+
 export function isCrash(event: TraceEvent): boolean {
   return event.kind === 'crash' || (event.kind === 'step' && event.crashed);
 }

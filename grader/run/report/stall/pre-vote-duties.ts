@@ -1,0 +1,43 @@
+/** The duties of the pre-vote in labs 2F and 2G (dissertation §9.6). */
+import type { ServerId } from '../../../../skeleton/contract/index.ts';
+import { hasName } from '../../../checkers/extensions/bodies.ts';
+import { lastIndex, lastTerm } from '../../../trace/log.ts';
+import { nameOf } from '../../../trace/server-name.ts';
+import { unconvinced } from '../../../trace/voters.ts';
+import { TIMEOUT_MAX_MS } from '../timers.ts';
+import { type Duty, type DutyOutcome, type DutyStep, sentIn } from './duty.ts';
+import { hasLeader } from './election-duties.ts';
+
+export const preVoteDuties: readonly Duty[] = [asksAllVoters, grantsPreVote, usesPreVotes];
+
+/** Longer than any lease, and than a round whose responses come too late. */
+const waitMs = 2 * TIMEOUT_MAX_MS;
+
+function asksAllVoters(step: DutyStep): DutyOutcome {
+  const asks = (to?: ServerId): boolean => sentIn(step, 'Custom', to)?.name === 'PreVoteRequest';
+  if (hasLeader(step)) return 'met';
+  if (step.input.type !== 'electionTimeout' || !asks()) return null;
+  const peer = step.voters.flat().find((one) => one !== step.server && !asks(one));
+  if (peer === undefined) return 'met';
+  return { text: `did not ask ${nameOf(peer)} for its pre-vote`, isPartial: true, waitMs };
+}
+
+function grantsPreVote(step: DutyStep): DutyOutcome {
+  const { got, before, at, heardAt } = step;
+  const sent = sentIn(step, 'Custom');
+  if (hasLeader(step) || (sent && hasName(sent, 'PreVoteResponse') && sent.body.granted))
+    return 'met';
+  if (!got || !hasName(got, 'PreVoteRequest') || at - heardAt <= TIMEOUT_MAX_MS) return null;
+  const lead = got.body.lastLogTerm - lastTerm(before) || got.body.lastLogIndex - lastIndex(before);
+  if (got.term < before.currentTerm || lead < 0) return null;
+  const text = `heard no leader, but did not give its pre-vote to ${nameOf(got.from)}, whose log is up to date`;
+  return { text, waitMs };
+}
+
+function usesPreVotes(step: DutyStep): DutyOutcome {
+  const { server, got, before, state, voters, preVotes } = step;
+  if (hasLeader(step) || state.currentTerm > before.currentTerm) return 'met';
+  if (!got || !hasName(got, 'PreVoteResponse') || unconvinced(voters, [server, ...preVotes]))
+    return null;
+  return { text: 'had a majority of the pre-votes, but started no election', waitMs };
+}
