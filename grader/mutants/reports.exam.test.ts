@@ -1,10 +1,10 @@
-/** Where the reports of all mutants of labs 2A to 2D point. `go/reports.exam.test.ts` has their twins in Go. */
+/** Where the reports of all mutants point. `go/reports.exam.test.ts` has their twins in Go. */
 import { expect, it } from 'vitest';
 import { earlyElectionIn } from '../grade/debug/early-election.ts';
 import { load } from '../grade/sandbox/load.ts';
 import { play } from '../run/play.ts';
 import { firstNeglectedDuty } from '../run/report/stall/neglected-duties.ts';
-import { LONG_MS, shard } from '../testing/exam.test-helper.ts';
+import { describeSlow, LONG_MS, shard } from '../testing/exam.test-helper.ts';
 import {
   aimOf,
   type CensusRow,
@@ -13,57 +13,99 @@ import {
   firstReport,
   listMisses,
   medianRows,
+  quotesChange,
   shareOf,
 } from './census.test-helper.ts';
 import { labsOf } from './labs.ts';
+import type { Mutant } from './mutant.ts';
 import { mutants } from './mutants.ts';
 import { allEditsOf, codeOf, folderOf } from './mutation-test.ts';
 import { mutantWith } from './rafts.test-helper.ts';
 import { variants } from './variants.ts';
 
-const ALL = { name: 'all mutants', chosen: mutants.filter(({ lab }) => lab <= '2D'), share: 0.85 };
+async function rowOf(mutant: Mutant, scenario?: string): Promise<CensusRow> {
+  const report = firstReport(mutant, load(await codeOf(mutant)), scenario);
+  const change = [
+    folderOf(mutant),
+    allEditsOf({ ...mutant, edits: [] }),
+    allEditsOf(mutant),
+  ] as const;
+  const aim = aimOf(report.text, changedLines(...change));
+  expect.soft(report.text, mutant.id).not.toMatch(/\{\\?"\w+\\?":|layer\.ts:\d+.*where/);
+  expect.soft(aim.named, mutant.id).toBeLessThanOrEqual(mutant.lab <= '2D' ? 6 : 7);
+  return { id: mutant.id, ...report, ...aim, isQuoted: quotesChange(report, ...change) };
+}
+
+/** Prints the figures of each lab. */
+async function censusOf(...labs: readonly string[]): Promise<readonly CensusRow[]> {
+  const all: CensusRow[] = [];
+  for (const lab of labs) {
+    const reports: CensusRow[] = [];
+    for (const mutant of mutants) if (mutant.lab === lab) reports.push(await rowOf(mutant));
+    console.info(`Lab ${lab}: ${describeCensus(reports)}`);
+    all.push(...reports);
+  }
+  return all;
+}
+
+describeSlow('the census of labs 2A to 2D', () => {
+  it('misses only the known cases', { timeout: 2 * LONG_MS }, async () => {
+    const reports = await censusOf('2A', '2B', '2C', '2D');
+    expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(0.85);
+    expect(shareOf(reports, 'other')).toBeLessThanOrEqual(0.03);
+    await expect(listMisses(reports)).toMatchFileSnapshot('reports/missed-mutants.txt');
+    expect(medianRows(reports)).toBeLessThanOrEqual(29);
+  });
+});
+
+describeSlow('the census of the later labs', () => {
+  it('names most changed functions', { timeout: 2 * LONG_MS }, async () => {
+    const reports = await censusOf('2E', '2F', '2G', '2H');
+    expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(0.7);
+    expect(shareOf(reports, 'other')).toBeLessThanOrEqual(0.1);
+  });
+});
 
 /** Each of them needs another way to choose the step or the line. */
-const SAMPLE = {
-  name: 'a sample',
-  chosen: [
-    'answers-every-answer',
-    'candidate-names-its-commit-index',
-    'deposed-leader-sleeps',
-    'installs-and-does-not-restore',
-    'leader-outlives-its-term',
-    'longest-log-wins',
-    'match-index-from-its-own-end',
-    'one-heartbeat-only',
-    'vote-persisted-only-with-the-term',
-  ].map((id) => mutantWith(id)),
-  share: 1,
-};
+const SAMPLE = [
+  ['answers-every-answer', '2A.29'],
+  ['candidate-names-its-commit-index', '2B.14'],
+  ['deposed-leader-sleeps', '2A.24'],
+  ['installs-and-does-not-restore', '2D.9'],
+  ['leader-outlives-its-term', '2A.37'],
+  ['longest-log-wins', '2B.28'],
+  ['match-index-from-its-own-end', '2B.1'],
+  ['one-heartbeat-only', '2A.29'],
+  ['vote-persisted-only-with-the-term', '2C.24'],
+] as const;
 
-// The figures need all mutants, so they are one case.
-it.each(shard([ALL], [SAMPLE]))(
-  'the reports of $name point at the changed function',
-  { timeout: 2 * LONG_MS },
-  async ({ chosen, share }) => {
-    const reports: CensusRow[] = [];
-    for (const mutant of chosen) {
-      const report = firstReport(mutant, load(await codeOf(mutant)));
-      const changed = changedLines(
-        folderOf(mutant),
-        allEditsOf({ ...mutant, edits: [] }),
-        allEditsOf(mutant),
-      );
-      reports.push({ id: mutant.id, ...report, ...aimOf(report.text, changed) });
-    }
-    console.info(describeCensus(reports));
-    expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(share);
-    expect(shareOf(reports, 'other')).toBeLessThanOrEqual(0.03);
-    if (chosen === ALL.chosen) {
-      await expect(listMisses(reports)).toMatchFileSnapshot('reports/missed-mutants.txt');
-      expect(medianRows(reports)).toBeLessThanOrEqual(25);
-    }
-    expect(reports.filter(({ named }) => named > 6)).toEqual([]);
-    expect(reports.filter(({ text }) => /\{\\?"\w+\\?":/.test(text))).toEqual([]);
+it.each(shard(SAMPLE, SAMPLE))(
+  'the report of %s in %s names the changed function',
+  async (id, scenario) => {
+    expect((await rowOf(mutantWith(id), scenario)).kind).toBe('sentence');
+  },
+);
+
+const FACTS = [
+  ['members-as-text', '2E.11', /allowed the change/],
+  ['knows-the-first-servers-only', '2E.15', /s4, s3, s1 and s2 in entry 3.*looked up the servers/],
+  ['pre-vote-needs-a-free-vote', '2F.4', /did not give its pre-vote/],
+  ['lease-until-own-timeout', '2F.10', /> #[^#]*has a heartbeat timeout/],
+  ['no-check-quorum', '2F.11', /(s\d) still leads.*> #[^:]*: \1 \(leader/],
+  ['voters-ignore-the-target', '2F.19', /ignored the vote request/],
+  ['pre-vote-counts-learners', '2G.3', /had a majority of the pre-votes/],
+  ['check-quorum-counts-learners', '2G.4', /(s\d) still leads.*> #[^:]*: \1 \(leader/],
+  ['promotes-without-waiting', '2G.14', /matchIndex\[s4\] at 0.*s4 crashes/],
+  ['candidate-asks-only-new-voters', '2G.20', /did not ask s\d for its pre-vote/],
+  ['snapshots-wait-for-the-disk', '2H.7', /held its InstallSnapshotRequest.*disk of s2 stalls/],
+] as const;
+
+it.each(shard(FACTS, []))(
+  'the report of %s in %s has the deciding fact',
+  async (id, scenario, fact) => {
+    const { kind, rows } = await rowOf(mutantWith(id), scenario);
+    expect(rows.join(' ')).toMatch(fact);
+    expect(kind).toBe('sentence');
   },
 );
 

@@ -126,6 +126,11 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
     edits: [editsOf('commit.go')('reached, s.lastIndex())', 'reached, 0)')],
     report: 'Look at commit.go:\\d+ \\(commitIndexOfLeader',
   },
+  'sends-no-snapshot': {
+    scenario: '2D.23',
+    edits: [editsOf('replication.go')('s.Snapshot != nil && nextIndex <= s.baseIndex()', 'false')],
+    report: 'needed its snapshot',
+  },
   'first-number-zero': {
     scenario: '3A.1',
     edits: [
