@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { hints } from '../../../labs/hints/index.ts';
+import { optionalHints } from '../../../labs/hints/optional.ts';
 import { labs } from '../../../labs/index.ts';
 import { allLabs } from '../../../labs/optional.ts';
 import {
@@ -59,7 +60,7 @@ it('knows only rules that exist', () => {
     'keeps-a-timer',
   ]);
   // Each rule of a scenario has a hint.
-  expect(hints.flatMap(({ about }) => about)).toEqual(
+  expect([...hints, ...optionalHints].flatMap(({ about }) => about)).toEqual(
     expect.arrayContaining(Object.keys(JUDGED_STEPS)),
   );
 });
