@@ -11,6 +11,6 @@ export function mustPause(world: ServiceWorld, client: Caller): void {
   const most = sent() + PACKETS_PER_SECOND;
   if (world.until(() => sent() > most, 1_000)) {
     const seen = `${client.id} sent more than ${PACKETS_PER_SECOND} packets in one second for one call`;
-    world.breach(MESSAGE_BUDGET, seen);
+    world.breach(MESSAGE_BUDGET, seen, { node: client.id });
   }
 }

@@ -59,7 +59,9 @@ export function statesMustStaySmall(world: ServiceWorld, repetition: Repetition)
     if (nodes.some(isTooLarge)) settle?.();
     for (const id of nodes) {
       if (isTooLarge(id)) {
-        world.breach(BOUNDED, excessText(id, stateOf(id), `${round} ${rounds}`, limit));
+        world.breach(BOUNDED, excessText(id, stateOf(id), `${round} ${rounds}`, limit), {
+          node: id,
+        });
         return;
       }
       // A counter that gains a digit is no leak.

@@ -2,9 +2,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
-import { labs } from '../../labs/index.ts';
+import { allLabs } from '../../labs/optional.ts';
 import { bundle, type Edit } from '../grade/sandbox/bundle.ts';
 import { load } from '../grade/sandbox/load.ts';
+import type { Lab } from '../run/lab.ts';
+import type { Scenario } from '../run/scenario.ts';
 import { pathOf } from '../student/round/path.ts';
 import { aimOf, type CensusRow, changedLines, firstReportIn } from './census.test-helper.ts';
 import { STEPS_WITH_CODE, solutionAfter } from './steps.test-helper.ts';
@@ -18,10 +20,10 @@ export interface Omission {
   readonly edit: Edit;
 }
 
-/** Each omission of labs 2A to 2D, in the step that first has its code. If its lab keeps that code, also at the end of the lab. */
-export async function allOmissions(): Promise<readonly (readonly Omission[])[]> {
+/** Each omission of some labs, in the step that first has its code. If its lab keeps that code, also at the end of the lab. */
+export async function allOmissions(wanted = /^2[A-D]/): Promise<readonly (readonly Omission[])[]> {
   const found = new Map<string, Omission[]>();
-  for (const step of STEPS_WITH_CODE.filter((one) => one < '2E')) {
+  for (const step of STEPS_WITH_CODE.filter((one) => wanted.test(one))) {
     const lab = step.slice(0, 2);
     for (const one of await omissionsAfter(step))
       if (!found.has(one.name)) found.set(one.name, [one]);
@@ -35,11 +37,7 @@ export async function allOmissions(): Promise<readonly (readonly Omission[])[]> 
 /** The first report that a student gets in the steps so far, without the search; `null` if they all pass. */
 export async function censusRowOf(versions: readonly Omission[]): Promise<CensusRow | null> {
   for (const { name, step, folder, edit } of versions) {
-    const [id, number = Infinity] = step.split('-');
-    const lab = labs.find((one) => one.id === id);
-    if (lab === undefined) throw new Error(`${step} is in no lab`);
-    const steps = pathOf(lab, true).slice(0, Number(number));
-    const scenarios = steps.flatMap((one) => one.scenarios).filter(({ search }) => !search);
+    const { lab, scenarios } = scenariosUpTo(step);
     const report = firstReportIn(
       lab,
       scenarios,
@@ -55,10 +53,21 @@ export async function censusRowOf(versions: readonly Omission[]): Promise<Census
   return null;
 }
 
+/** The scenarios of a lab up to a step such as `2B-5`, without the search. */
+export function scenariosUpTo(step: string): { lab: Lab; scenarios: readonly Scenario[] } {
+  const [id, number = Infinity] = step.split('-');
+  const lab = allLabs.find((one) => one.id === id);
+  if (lab === undefined) throw new Error(`${step} is in no lab`);
+  const steps = pathOf(lab, true).slice(0, Number(number));
+  return { lab, scenarios: steps.flatMap((one) => one.scenarios).filter(({ search }) => !search) };
+}
+
 async function omissionsAfter(step: string): Promise<readonly Omission[]> {
   const folder = await solutionAfter(step);
   const found: Omission[] = [];
-  for (const file of readdirSync(folder)
+  const inner = step.startsWith('3') ? 'service/' : '';
+  for (const file of readdirSync(join(folder, inner))
+    .map((name) => inner + name)
     .sort()
     .filter((name) => name.endsWith('.ts'))) {
     const text = readFileSync(join(folder, file), 'utf8');

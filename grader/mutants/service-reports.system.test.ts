@@ -23,10 +23,11 @@ async function reportOn(id: string | Mutant, scenario: string): Promise<string> 
   const choice = await runOf(id, scenario);
   const result = playServiceRun(choice, false);
   const described = describeService(choice, { traceUpTo: 0, alive() {} });
-  const { code, steps } = described;
+  const { code, steps, keySteps = [] } = described;
   const run = asDescribed(result, described);
   const grade = gradeScenario(choice.scenario, [result]);
   return failureText({ scenario: grade, run, code, steps, replay: '' })
+    .concat(keySteps)
     .join(' ')
     .replace(/\s+/g, ' ');
 }
@@ -76,6 +77,31 @@ it.each([
     '3C.1',
     /Look at service.* made the snapshot that the last step restores/,
   ],
+  [
+    'retry-gets-a-new-number',
+    '3A.8',
+    /In (#\d+), c1 changed number from 1 to 2 .* Look at service.client.ts:\d+, where \1 set number.* > \1: /,
+  ],
+  [
+    'cas-takes-missing-for-empty',
+    '3A.3',
+    /Look at service.store.ts:\d+ \(perform\), where #\d+ made the output/,
+  ],
+  [
+    'never-takes-a-snapshot',
+    '3C.1',
+    /(s\d) has 41 entries.* In (#\d+), \1 applied entry \d+, but took no snapshot.* > \2: \1 /,
+  ],
+  [
+    'evicts-by-number-of-writes',
+    '3C.12',
+    /In (#\d+), s\d evicted c\d+, which gave up in (#\d+).*\(evictOldest\).* Earlier, in (#\d+), .*\(write\).* matter:.* \3: .* > \1: .* \2: /,
+  ],
+  [
+    'counts-an-earlier-round',
+    '3D.9',
+    /\(receiveConfirm\).* Earlier, in (#\d+), s\d confirmed the read before the call began.* matter:.* \1: /,
+  ],
   ['restore-merges', '3C.3', /Look at service.* set replicated/],
   ['replies-to-the-index', '3B.8', /of virtual time. This report shows a shorter run/],
 ])('the report on %s in %s names the step behind the failure', async (id, scenario, text) => {
@@ -100,6 +126,14 @@ it.each([
     new RegExp(
       `In (#\\d+), \\w+ applied c1's ${type}.* left that key unchanged.* service/sessions.ts:.* ${steps}`,
     ),
+  );
+});
+
+it('a report names the call that has the number of an earlier one', async () => {
+  const edits = inService.client('number: s.number + 1', 'number: 1');
+  const [mutant = expect.fail()] = mutantsOf('3A', { reuses: { story: '', source: '', edits } });
+  expect(await reportOn(mutant, '3A.2')).toMatch(
+    /began a call with the same number.* Look at service.client.ts/,
   );
 });
 

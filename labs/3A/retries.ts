@@ -52,7 +52,9 @@ export const retries = serviceScenarios(defaults, {
       const sent = (): number => world.client(client.id)?.sent ?? 0;
       const before = sent();
       if (world.until(() => sent() > before, 5_000)) {
-        world.breach(MESSAGE_BUDGET, `${client.id} sent a packet although it had no open call`);
+        world.breach(MESSAGE_BUDGET, `${client.id} sent a packet although it had no open call`, {
+          node: client.id,
+        });
       }
       client.does(append('x', 'b'));
     },

@@ -19,7 +19,7 @@ export function readEveryKey(
   for (const key of new Set(keys)) {
     for (let tries = 1; !reads(key); tries++) {
       if (tries === TRIES)
-        world.stalled(`${client} gave up ${TRIES} reads in a row on a calm network`);
+        world.stalled(`${client} gave up ${TRIES} reads in a row on a calm network`, client);
     }
   }
 }
