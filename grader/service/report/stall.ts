@@ -82,19 +82,28 @@ function deadEndOf(
   // The end of the run may cut the last retry short.
   const start = arrivals.at(-2);
   if (start === undefined) return null;
-  const caused = new Map<number | undefined, ServiceMoment>([[start.event.n, start]]);
-  for (const moment of calm) if (caused.has(moment.origin)) caused.set(moment.event.n, moment);
-  const answer = [...caused.values()].findLast(({ node }) => node === client);
+  const caused = stepsCausedBy(start, calm);
+  const answer = caused.findLast(({ node }) => node === client);
   if (answer !== undefined)
     return {
       moment: answer,
       remark: `${name} got the answer to a retry, but the call stayed open`,
     };
-  const moment = [...caused.values()].findLast(({ node }) => node === leader) ?? start;
+  const moment = caused.findLast(({ node }) => node === leader) ?? start;
   return {
     moment,
     remark: `${leaderName} took its last step for a retry, but ${name} got no answer to it`,
   };
+}
+
+/** A step, and those that its packets and entries cause, directly or not. */
+export function stepsCausedBy(
+  start: ServiceMoment,
+  moments: readonly ServiceMoment[],
+): readonly ServiceMoment[] {
+  const caused = new Map<number | undefined, ServiceMoment>([[start.event.n, start]]);
+  for (const moment of moments) if (caused.has(moment.origin)) caused.set(moment.event.n, moment);
+  return [...caused.values()];
 }
 
 function isTimeout(event: ServiceMoment['event']): boolean {
