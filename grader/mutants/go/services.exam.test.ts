@@ -10,12 +10,8 @@ import { goHosts, goServices, inGo, withGlobals } from './services.test-helper.t
 const twins = wrongServices.filter(({ id }) => id in goServices);
 const sample = twins.filter(({ id }) => id === 'empty-value-is-no-value');
 
-/** Their reports name no line of a changed function, in either language. */
-const WITHOUT_LINE: readonly string[] = [
-  'not-the-leader-means-not-executed',
-  'follows-hints-without-a-pause',
-  'remembers-every-term',
-];
+/** Their reports need not name a line of a changed function. */
+const WITHOUT_LINE: readonly string[] = ['follows-hints-without-a-pause', 'remembers-every-term'];
 
 it.each(shard(twins, sample))('$id has the points of its twin', async (twin) => {
   const { id, lab, edits } = twin;
