@@ -10,6 +10,7 @@ import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { checkFigure3 } from './check-models.ts';
 import { figure3Jobs, figure3Verdict } from './figure3.ts';
+import { raftWith } from './idea-catalogue.test-helper.ts';
 
 function copyWith(file: string, text: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'raft-idea-'));
@@ -92,11 +93,7 @@ const safe = Object.entries({
     '/\\ (OfOwnTerm(s, n) \\/ Holders(i, s, n) = Server)}',
   ),
   'commits the previous term': edited(OWN_TERM, '/\\ TermAt(s, n) + 1 >= s.currentTerm}'),
-  'a candidate yields': edited(
-    '[s EXCEPT !.votedFor = m.from]',
-    '[BecomeFollower(s) EXCEPT !.votedFor = m.from]',
-    edited('{Nil, m.from}', '{Nil, m.from} \\/ s.role = Candidate'),
-  ),
+  yield: raftWith('yield'),
 });
 
 it.each(shard(safe, []))('no violation: %s', { timeout: LONG_MS }, async (_, text) => {

@@ -1,0 +1,109 @@
+/** Changes to Raft, most of which add a field, a variable or a message type. */
+import { edited, raft } from '../../formal/tla/tlc/default-check.test-helper.ts';
+
+type Edits = readonly (readonly [old: string, text: string])[];
+
+const NEXT = 'Next ==\n    \\/ \\E i \\in Server : ElectionTimeout(i)';
+
+/** A variable for each server, in every place where Raft.tla lists the others. */
+const variable = (name: string, first: string): Edits => [
+  ['VARIABLE messages ', `VARIABLE ${name}\nVARIABLE messages `],
+  ['volatileVars   == <<role,', `volatileVars   == <<${name}, role,`],
+  ['matchIndex  |-> matchIndex[i]]', `matchIndex  |-> matchIndex[i], ${name} |-> ${name}[i]]`],
+  [
+    'Becomes(i, s) ==\n',
+    `Becomes(i, s) ==\n    /\\ ${name}' = [${name} EXCEPT ![i] = s.${name}]\n`,
+  ],
+  [
+    'role |-> Follower, votesGranted |-> {},',
+    `role |-> Follower, votesGranted |-> {}, ${name} |-> ${first},`,
+  ],
+  ['\nInit ==\n', `\nInit ==\n    /\\ ${name} = [i \\in Server |-> ${first}]\n`],
+];
+
+const commitByVote = (condition: string): Edits => [
+  [
+    'lastLogTerm |-> LastTerm(s)]',
+    'lastLogTerm |-> LastTerm(s),\n     commit |-> s.commitIndex, commitTerm |-> TermAt(s, s.commitIndex)]',
+  ],
+  [
+    'HandleRequestVoteRequest(i, m) ==\n    LET s     == UpdateTerm(State(i), m)',
+    `HandleRequestVoteRequest(i, m) ==\n    LET t     == UpdateTerm(State(i), m)\n        s     == IF ~Leads(t) /\\ ${condition} THEN CommitTo(t, m.commit) ELSE t`,
+  ],
+];
+
+const IDEAS = {
+  // Safe, by Log Matching: a vote request tells the index and the term of a committed entry.
+  'vote-commit': commitByVote('HasEntry(t, m.commit) /\\ TermAt(t, m.commit) = m.commitTerm'),
+  // Unsafe: the voter may have another entry at that index.
+  'vote-commit-blind': commitByVote('HasEntry(t, m.commit)'),
+  // Unsafe: a heartbeat is a message of its own, and the follower cuts its commit index at the end of the log.
+  heartbeat: [
+    [
+      '\\* Passes a message to the handler for its type.',
+      `SendHeartbeat(i, j) ==
+    LET s == State(i)
+    IN  /\\ Leads(s) /\\ j \\in Configuration(s) \\ {i}
+        /\\ Step(i, s, {[type |-> "Heartbeat", from |-> i, to |-> j, term |-> s.currentTerm, commit |-> s.commitIndex]})
+
+HandleHeartbeat(i, m) ==
+    LET s == UpdateTerm(State(i), m)
+    IN  IF FromOldLeader(s, m) \\/ Leads(s) THEN Receive(i, s, m, {})
+        ELSE Receive(i, CommitTo(BecomeFollower(s), Min({m.commit, LastIndex(s)})), m, {})
+
+\\* Passes a message to the handler for its type.`,
+    ],
+    [
+      '\nHandle(m) ==\n',
+      '\nHandle(m) ==\n    \\/ m.type = "Heartbeat" /\\ HandleHeartbeat(m.to, m)\n',
+    ],
+    [NEXT, `${NEXT}\n    \\/ \\E i, j \\in Server : SendHeartbeat(i, j)`],
+  ],
+  // Unsafe: a vote tells the length of the voter's log, which becomes its matchIndex.
+  'vote-hint': [
+    ['voteGranted |-> grant]', 'voteGranted |-> grant, hint |-> LastIndex(s)]'],
+    [
+      '[s EXCEPT !.votesGranted = @ \\cup {m.from}]',
+      '[s EXCEPT !.votesGranted = @ \\cup {m.from}, !.matchIndex[m.from] = m.hint]',
+    ],
+    ['!.matchIndex = FirstMatchIndex(i),', '!.matchIndex = @,'],
+    ['!.votesGranted = {i}]', '!.votesGranted = {i}, !.matchIndex = NoIndexes]'],
+  ],
+  // Safe, since it only refuses more: no vote in a term whose leader is known.
+  'known-leader': [
+    ...variable('leaderId', 'Nil'),
+    [
+      '!.currentTerm = term, !.votedFor = Nil]',
+      '!.currentTerm = term, !.votedFor = Nil, !.leaderId = Nil]',
+    ],
+    [
+      '[follower EXCEPT !.log = StoreEntries(follower, m)]',
+      '[follower EXCEPT !.log = StoreEntries(follower, m), !.leaderId = m.from]',
+    ],
+    ['VoteFree(s, m) == s.votedFor', 'VoteFree(s, m) == s.leaderId = Nil /\\ s.votedFor'],
+  ],
+  // Safe: the leader and this follower have the entry in its own term, so a majority of three has it.
+  'follower-commit': [
+    [
+      'FollowerCommit(s, m) == Min({m.leaderCommit, LastNewEntry(s, m)})',
+      `FollowerCommit(s, m) ==
+    LET n == LastNewEntry(s, m)
+    IN  IF HasEntry(s, n) /\\ OfOwnTerm(s, n) /\\ IsQuorum({m.from, m.to}, ConfigurationAt(s, n))
+        THEN n ELSE Min({m.leaderCommit, n})`,
+    ],
+  ],
+  // Safe, since nobody else counts a candidate's own vote: it gives up, and votes for a rival of its term.
+  yield: [
+    ['VoteFree(s, m) == s.votedFor', 'VoteFree(s, m) == s.role = Candidate \\/ s.votedFor'],
+    [
+      'IF grant THEN [s EXCEPT !.votedFor = m.from]',
+      'IF grant THEN [BecomeFollower(s) EXCEPT !.votedFor = m.from]',
+    ],
+  ],
+} satisfies Record<string, Edits>;
+
+/** Returns the text of `Raft.tla` with an idea. */
+export function raftWith(idea: keyof typeof IDEAS): string {
+  const edits: Edits = IDEAS[idea];
+  return edits.reduce((text, [old, changed]) => edited(old, changed, text), raft);
+}
