@@ -7,6 +7,9 @@ import { believesItsMatchIndex, change, editsOf, withoutAssertions } from '../mu
 
 const joint = editsOf('extensions/joint.ts');
 const learners = editsOf('extensions/learners.ts');
+const preVote = editsOf('extensions/pre-vote.ts');
+const check = editsOf('extensions/check-quorum.ts');
+const transfer = editsOf('extensions/transfer.ts');
 const list = (names: string) => names.match(/\w+/g) ?? [];
 
 /** Each move also delivers its messages, among all servers or the named ones. */
@@ -41,6 +44,17 @@ class Example extends Cluster {
     this.send({ type: 'Custom', name: 'Reconfigure', from: 'admin', to, term: 0, body });
     this.deliver(0);
     this.settle(among);
+  }
+  handOver(to: string, target: string) {
+    this.send({
+      type: 'Custom',
+      name: 'TransferLeadership',
+      from: 'admin',
+      to,
+      term: 0,
+      body: { to: target },
+    });
+    this.deliver(0);
   }
   crash(ids: string) {
     for (const id of list(ids)) this.restart(this.machine(id));
@@ -186,7 +200,7 @@ describe.each([true, false])('with its rule: %s', (hasRule) => {
   });
 
   it('2F step 1: a server asks first', async () => {
-    const edit = editsOf('extensions/pre-vote.ts')('if (!mustAsk)', 'if (true)');
+    const edit = preVote('if (!mustAsk)', 'if (true)');
     const c = await start('s1 s2 s3', '', edit, 'extended');
     for (let elections = 0; elections < 3; elections++) c.elect('s3', '');
     c.beat('s1');
@@ -194,6 +208,73 @@ describe.each([true, false])('with its rule: %s', (hasRule) => {
       hasRule ? [1, 'leader'] : [4, 'follower'],
     );
   });
+
+  it('2F step 1: a denial tells the term', async () => {
+    const edit = preVote(' && logOk;', ' && logOk; if (m.term < s.currentTerm) return only(s);');
+    const c = await start('s1 s2 s3', '', edit, 'extended');
+    c.handOver('s1', 's3');
+    c.deliver(0);
+    c.settle('');
+    expect([c.elect('s2', 's2 s3'), c.elect('s2', 's2 s3')]).toEqual([false, hasRule]);
+  });
+
+  it('2F step 2: a follower has a lease', async () => {
+    const c = await start('s1 s2 s3', '', preVote('state.leaderId !== null', 'false'), 'extended');
+    c.startElection('s3');
+    c.settle('s2 s3');
+    c.beat('s1', 's1 s2');
+    expect(c.of('s1').role === 'leader').toBe(hasRule);
+  });
+
+  it('2F step 3: a leader that receives nothing steps down', async () => {
+    const c = await start('s1 s2 s3', '', check('hasQuorum(heard, s, env)', 'true'), 'extended');
+    c.startElection('s1'); // A round ends.
+    c.heartbeat('s1');
+    for (const _ of list('s2 s3')) c.deliver(0);
+    c.settle('');
+    c.startElection('s1');
+    expect(c.of('s1').role === 'follower').toBe(hasRule);
+  });
+
+  it('2F step 3: a new server is not silent', async () => {
+    const edit = check(
+      '!s.silent?.servers.includes(server)',
+      'server === env.id || s.matchIndex[server] > 0',
+    );
+    const c = await start('s1', 's2', edit, 'extended');
+    c.become('s1', 's1 s2', '');
+    c.startElection('s1');
+    expect(c.of('s1').role === 'leader').toBe(hasRule);
+  });
+
+  it('2F step 4: the log stops growing', async () => {
+    const edit = transfer('transferOf(s) ? only(s, rejected(null)) : inner.client', 'inner.client');
+    const c = await start('s1 s2 s3', '', edit, 'extended');
+    c.handOver('s1', 's2');
+    const timeoutNow = c.wire.splice(0);
+    c.write('s1', 's1 s3');
+    c.wire = timeoutNow;
+    c.settle();
+    expect(c.machines.map(({ state }) => state.role)).toEqual([
+      'follower',
+      hasRule ? 'leader' : 'candidate',
+      'follower',
+    ]);
+  });
+
+  it.each([transfer('isOver ? null', 'false ? null'), transfer(' && !transferOf(s)', '')])(
+    '2F step 5: a transfer ends (%#)',
+    async (edit) => {
+      const c = await start('s1 s2 s3', '', edit, 'extended');
+      for (let requests = 0; requests < 20; requests++) {
+        c.handOver('s1', 's2');
+        c.beat('s1', 's1 s3');
+        c.propose('s1', 'again');
+        c.settle('s1 s3');
+      }
+      expect(c.of('s1').commitIndex > 1).toBe(hasRule);
+    },
+  );
 
   it('2G step 1: learners do not count', async () => {
     const c = await withLearners(
