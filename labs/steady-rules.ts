@@ -8,6 +8,13 @@ export const healthyLeaderStays: Rule = {
   ...HARMLESS.unsettles,
 };
 
+export const leaseLasts: Rule = {
+  id: 'lease-lasts',
+  sentence: 'A follower that has just had any request from its leader denies pre-votes.',
+  paper: 'dissertation §9.6, §4.2.3',
+  ...HARMLESS.unsettles,
+};
+
 export const leaseEnds: Rule = {
   id: 'lease-ends',
   sentence:

@@ -135,10 +135,12 @@ export const preVote = scenarios(defaults, {
     name: 'minority-wins-no-pre-vote',
     title: 'A server counts each pre-vote once, and needs a majority',
     story: `Two followers of four or five servers are partitioned together, and the network duplicates messages. They
-      grant each other's pre-votes again and again, but neither may start an election.`,
-    setup: (_, seed) => administered(inTurns([5, 4], seed))(),
+      grant each other's pre-votes again and again, but neither may start an election. In a third of the runs, a server is
+      alone. Its own pre-vote is a majority, so it must become leader.`,
+    setup: (_, seed) => administered(inTurns([5, 4, 1], seed))(),
     play(world) {
       const [, b, c] = settled(world);
+      if (real(world).length === 1) return;
       world.network.partition(
         [b, c],
         real(world).filter((one) => one !== b && one !== c),

@@ -2,7 +2,7 @@
 
 import { hasName, type World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
-import { ask, mustReach, settled } from '../admin.ts';
+import { ask, mustReach, newest, settled } from '../admin.ts';
 import { mustChange } from '../changes.ts';
 import type { Tuple } from '../clusters.ts';
 import { scenarios } from '../scenarios.ts';
@@ -14,7 +14,16 @@ import {
   mustStepDown,
   THREE_HEARTBEATS,
 } from '../steady.ts';
-import { defaults, mustServe, onlyVotesOf, TWO_TIMEOUTS, withLearners } from '../voters.ts';
+import { transferStopsAppends } from '../steady-rules.ts';
+import {
+  defaults,
+  loseAcks,
+  mustServe,
+  onlyVotesOf,
+  TWO_TIMEOUTS,
+  withLearners,
+} from '../voters.ts';
+import { withLongLogs } from './catching-up.ts';
 import { learnersStayLearners } from './rules.ts';
 
 /** `b` wins while its next pre-vote is under way, if it stays a candidate. It gets those grants when it is a learner. */
@@ -109,6 +118,7 @@ export const learners = scenarios(defaults, {
     kind: 'safety',
     play(world) {
       const [a, b, c, d, e] = withLearners(world);
+      loseRequestsOf(world, d, e);
       const repair = onlyVotesOf(world, [d, e]);
       world.crash(a);
       world.run(TWO_TIMEOUTS);
@@ -137,14 +147,17 @@ export const learners = scenarios(defaults, {
   },
   '2G.7': {
     name: 'learner-is-no-target',
-    title: 'A leader ignores a request for a transfer to a learner',
-    story:
-      'The administrator names a learner as the target. The leader must send no TimeoutNow, and stay leader.',
+    title: 'Neither a transfer nor a timeout makes a learner the leader',
+    story: `The administrator names a learner as the target. The leader must send no TimeoutNow, and stay leader. Then it
+      crashes, and the voters' requests are lost. No learner may start an election.`,
     play(world) {
-      const [a, , , d] = withLearners(world);
+      const [a, b, c, d] = withLearners(world);
       askForTransfer(world, a, d);
       keepsLeading(world, a, TWO_TIMEOUTS / 2);
       mustServe(world, [a, d]);
+      loseRequestsOf(world, b, c);
+      world.crash(a);
+      world.run(TWO_TIMEOUTS);
     },
   },
   '2G.8': {
@@ -152,6 +165,7 @@ export const learners = scenarios(defaults, {
     title: 'A leader accepts `changeServers` only without learners',
     story: `A plain list of servers would make every learner a voter, so the leader must reject it. After the learners
       are dropped, a change of one server must work as in lab 2E.`,
+    points: 2,
     play(world) {
       const [a, b, c, d] = withLearners(world);
       if (world.changeServers(a, [a, b, c, d]) !== null) {
@@ -163,6 +177,46 @@ export const learners = scenarios(defaults, {
       }
       mustReach(world, { voters: [a, b, c], learners: [] });
       mustChange(world, [a, b, c], [a, b]);
+    },
+  },
+  '2G.33': {
+    name: 'learners-at-bad-times',
+    title: 'A leader adds and drops learners only when it may, and needs no command for that',
+    story: `The administrator asks a follower, asks for no voters, and asks during a transfer. It asks again while a change
+      is uncommitted, and the leader takes a snapshot. After a restart of the voters, the change must succeed without a
+      command. At last, a single voter must drop a learner that is down.`,
+    points: 1,
+    seeds: 3,
+    setup: withLongLogs,
+    play(world) {
+      const [a, b, c, d, e] = withLearners(world);
+      const voters = [a, b, c];
+      const askFor = (server: ServerId, ...wanted: readonly ServerId[]): void => {
+        ask(world, server, 'Reconfigure', { voters, learners: wanted });
+        world.run(2);
+      };
+      ask(world, a, 'Reconfigure', { voters: [], learners: voters });
+      const held = world.network.hold((m) => hasName(m, 'TimeoutNow'));
+      askForTransfer(world, a, b);
+      for (const server of [c, a]) askFor(server, d);
+      if (!newest(world, a)?.servers.includes(e))
+        world.breach(transferStopsAppends, `${a} dropped ${e} during a transfer`, a);
+      mustReach(world, { voters, learners: [d] });
+      held.drop();
+
+      const repair = loseAcks(world);
+      askFor(a);
+      askFor(a, e);
+      world.takeSnapshot(a);
+      world.run(THREE_HEARTBEATS);
+      for (const voter of voters) world.restart(voter);
+      repair();
+      for (const wanted of [[e], []]) mustReach(world, { voters, learners: wanted });
+
+      mustChange(world, voters, [a, b]);
+      mustChange(world, [a, b], [a]);
+      world.crash(d);
+      for (const wanted of [[d], []]) mustReach(world, { voters: [a], learners: wanted });
     },
   },
 });

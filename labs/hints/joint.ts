@@ -18,6 +18,15 @@ export const jointHints: readonly Hint[] = [
     ],
   },
   {
+    about: ['2G.33'],
+    read: 'step 1 in the handout of lab 2G',
+    lookAt: ['reconfigure'],
+    mistakes: [
+      'A check of the task is missing, or a new leader waits for its configuration before it appends a no-op.',
+      'The leader tries to commit its entry only when a response arrives.',
+    ],
+  },
+  {
     about: ['2G.2', '2G.4', '2G.5'],
     read: 'dissertation §4.2.1',
     lookAt: ['isQuorum', 'commitIndexOfLeader', 'checkQuorum'],

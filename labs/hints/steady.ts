@@ -13,7 +13,7 @@ export const steadyHints: readonly Hint[] = [
         go: 'steady_leader.go still begins with `//go:build ignore`, so Go leaves it out.',
       },
       'A candidate starts its next election without asking, or uses the pre-votes of an earlier term.',
-      'The server counts denials, or counts a duplicate twice.',
+      'The server counts denials, or counts a duplicate twice. A server that is alone waits for a response.',
       'The request has the next term instead of the current one, or the sender arms no election timer.',
     ],
   },
@@ -51,12 +51,13 @@ export const steadyHints: readonly Hint[] = [
     ],
   },
   {
-    about: ['2F.7', '2F.8', '2F.9', 'healthy-leader-stays'],
+    about: ['2F.7', '2F.8', '2F.9', '2F.34', 'healthy-leader-stays', 'lease-lasts'],
     read: 'dissertation §9.6 and §4.2.3',
     lookAt: ['handlePreVoteRequest', 'renewLease', 'checkQuorum'],
     mistakes: [
       'A follower grants a pre-vote while it hears the leader, or the leader itself grants one.',
-      'A server keeps counting pre-votes after it has heard from the leader.',
+      'A server keeps counting pre-votes after it has heard from the leader, or has won.',
+      'A snapshot, or a request that the follower rejects, does not renew its lease.',
       'If the leader stepped down in its own term, check-quorum missed a response or the leader itself.',
     ],
   },
@@ -77,7 +78,6 @@ export const steadyHints: readonly Hint[] = [
       'A new leader starts no round, or a new round keeps the responses of the last one.',
       'The leader always counts itself, or never. It counts only if it is in the configuration.',
       'A leader that steps down arms no election timer, or keeps leaderId and so denies all pre-votes.',
-      'A server that is alone waits for a response to its pre-vote.',
     ],
   },
   {
@@ -87,7 +87,7 @@ export const steadyHints: readonly Hint[] = [
     mistakes: [
       'Only a successful AppendEntries response counts, or only one that raises matchIndex.',
       'A snapshot, or a request that the follower rejects, does not renew its lease.',
-      'A server that was added during a round must answer before that round ends.',
+      'A server that was added during a round must answer before that round ends, or a lone leader starts no round.',
       'A PreVoteRequest counts as a response.',
     ],
   },
@@ -109,6 +109,7 @@ export const steadyHints: readonly Hint[] = [
       'The leader uses nextIndex or commitIndex. The matchIndex of the target must be the last index of the log.',
       'It looks at the target only when the request arrives, and not after each response.',
       'It rejects commands but not configurations, or ends the transfer as soon as it has sent TimeoutNow.',
+      'The target obeys a TimeoutNow of an older term.',
     ],
   },
   {
@@ -123,7 +124,7 @@ export const steadyHints: readonly Hint[] = [
   },
   {
     about: ['2F.33'],
-    read: '"Transfer" in the handout of lab 2F',
+    read: 'steps 4 and 5 in the handout of lab 2F',
     lookAt: ['transferLeadership', 'abortTransfer', 'listen', 'requestPreVotes'],
     mistakes: [
       'A new transfer keeps the term, the target or the age of the last one. Set all its fields.',

@@ -286,4 +286,11 @@ const known = new Map<number, readonly ServerId[]>();`,
       change.term("null, role: 'follower', leaderId: null", "null, role: 'follower'"),
     ],
   },
+  'computes-with-the-reply-of-a-stranger': {
+    story: `A leader lowers the nextIndex of any server that rejects a request. It has none for a server that was removed
+      before its term, so the result is not a number.`,
+    source: 'the handout of lab 2E, step 3',
+    crashes: true,
+    edits: change.replication('?? nextIndexOf(s, m.from) - 1', '?? s.nextIndex[m.from] - 1'),
+  },
 });

@@ -161,4 +161,13 @@ export const mutants2FLeaders = mutantsOf('2F', {
       'm.term === s.currentTerm && s.preVotes?.term !== m.term ?',
     ),
   },
+  'lone-leader-starts-no-round': {
+    story: `Only the vote of another server starts check-quorum. A server that wins alone and then adds others never
+      steps down.`,
+    source: 'dissertation §6.2',
+    edits: check(
+      "s.role === 'leader' && s.silent",
+      "s.role === 'leader' && s.votesGranted.length > 1 && s.silent",
+    ),
+  },
 });

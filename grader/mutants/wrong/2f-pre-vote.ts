@@ -164,4 +164,26 @@ export const mutants2FPreVote = mutantsOf('2F', {
       const counts =`,
     ),
   },
+  'lease-ends-between-snapshots': {
+    story: `A snapshot sets leaderId, but does not restart the timer of the lease. When that timer fires, the follower
+      grants pre-votes until the next snapshot arrives.`,
+    source,
+    edits: edit(
+      'renewLease(inner.handleInstallSnapshotRequest(s, m, env), m)',
+      'inner.handleInstallSnapshotRequest(s, m, env)',
+    ),
+  },
+  'late-grant-deposes-the-winner': {
+    story:
+      'A candidate that wins with late votes keeps counting pre-votes, and starts another election as leader.',
+    source,
+    edits: [
+      edit("s.role === 'leader' && s.preVotes ?", 'false ?'),
+      edit("s.currentTerm && s.role !== 'leader';", 's.currentTerm;'),
+      edit(
+        'electionTimeout({ ...s, preVotes',
+        "electionTimeout({ ...s, role: 'candidate', preVotes",
+      ),
+    ],
+  },
 });

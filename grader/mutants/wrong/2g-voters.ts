@@ -313,4 +313,10 @@ export const mutants2GVoters = mutantsOf('2G', {
     takeSnapshot: (`,
     ),
   },
+  'reconfigures-during-a-transfer': {
+    story:
+      'A leader appends a configuration after TimeoutNow. The target can lose its election without that entry.',
+    source: 'dissertation §3.10',
+    edits: joint(' && !transferOf(s)', ''),
+  },
 });
