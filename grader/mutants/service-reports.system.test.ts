@@ -100,7 +100,7 @@ it.each([
   [
     'counts-an-earlier-round',
     '3D.9',
-    /\(receiveConfirm\).* Earlier, in (#\d+), s\d confirmed the read before the call began.* matter:.* \1: /,
+    /\(receiveConfirm\).* Earlier, in (#\d+), s\d answered the leader before the call began.* matter:.* \1: /,
   ],
   ['restore-merges', '3C.3', /Look at service.* set replicated/],
   ['replies-to-the-index', '3B.8', /of virtual time. This report shows a shorter run/],

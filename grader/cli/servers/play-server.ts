@@ -86,7 +86,12 @@ async function respond(
       );
       break;
     case 'GET /beside':
-      answer(response, 200, 'application/json', JSON.stringify(await codeOf(beside)));
+      answer(
+        response,
+        200,
+        'application/json',
+        JSON.stringify(await codeOf(beside, { isQuoted: false })),
+      );
       break;
     case 'GET /stories':
       answer(response, 200, 'application/json', await recordedStories());
@@ -105,10 +110,13 @@ async function respond(
 }
 
 /** The built code, or the reason why there is none. */
-async function codeOf(folder: string | undefined): Promise<object | null> {
+async function codeOf(
+  folder: string | undefined,
+  options = { isQuoted: true },
+): Promise<object | null> {
   if (folder === undefined) return null;
   try {
-    return { bundle: await compile(folder) };
+    return { bundle: await compile(folder, options) };
   } catch (error) {
     if (error instanceof SubmissionError) return { problem: error.message };
     throw error;

@@ -5,9 +5,9 @@ import { type BundleOptions, bundle } from '../sandbox/bundle.ts';
 /** @throws SubmissionError if the code is refused or does not compile. */
 export async function compile(
   folder: string,
-  options: Pick<BundleOptions, 'main'> = {},
+  options: Pick<BundleOptions, 'main' | 'isQuoted'> = {},
 ): Promise<CompiledCode> {
   return (
-    (await codeIn(folder, options.main).module()) ?? bundle(folder, { ...options, isQuoted: true })
+    (await codeIn(folder, options.main).module()) ?? bundle(folder, { isQuoted: true, ...options })
   );
 }
