@@ -103,7 +103,11 @@ describe('with the edited settings of an older folder', () => {
   it.each(shard(['2B'], []))('a habit hides no unsafe step of lab %s', async (id) => {
     const edits = [
       { file: 'commit.ts', find: ' && termAt(state, n) === state.currentTerm', replace: '' },
-      { file: 'replication.ts', find: 'leaderId: m.from', replace: 'leaderId: env.id' },
+      {
+        file: 'replication.ts',
+        find: 's.currentTerm } as const',
+        replace: 'state.currentTerm } as const',
+      },
     ];
     await useCode(await solutionAfter(id, edits));
     const { text } = await npm('test', '--', id, '-t', '2B.(10|11|37) ');
