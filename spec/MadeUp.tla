@@ -175,6 +175,21 @@ MadeUpMessage(s, shared, mine, theirs) ==
                  [prevLogIndex |-> prev, prevLogTerm |-> EndTerm(UpTo(theirs, prev)), leaderCommit |-> done,
                   entries |-> SubSeq(theirs, prev + 1, Between(69, prev, Len(theirs)))]
 
+\* Completes such a message with the fields that you have added to its definition in Raft.tla.
+WithAddedFields(m, s, theirs) ==
+    LET peer == [s EXCEPT !.currentTerm = m.term, !.log = theirs, !.snapshot = NoSnapshot(Peer),
+                          !.commitIndex = 0, !.applied = <<>>]
+    IN  m @@ CASE m.type = "RequestVoteRequest"     -> RequestVoteRequest(Peer, peer, Me)
+               [] m.type = "InstallSnapshotRequest" -> InstallSnapshotRequest(Peer, peer, Me)
+               [] m.type = "AppendEntriesRequest"   ->
+                      AppendEntriesRequest(Peer, peer, Me, m.prevLogIndex, m.prevLogIndex + Len(m.entries))
+               [] m.type = "RequestVoteResponse"    ->
+                      RequestVoteResponse(Peer, s, RequestVoteRequest(Me, s, Peer), m.voteGranted)
+               [] m.type = "AppendEntriesResponse"  ->
+                      AppendEntriesResponse(Peer, s, AppendEntriesRequest(Me, s, Peer, LastIndex(s), LastIndex(s)),
+                                            m.success, m.matchIndex)
+               [] OTHER -> InstallSnapshotResponse(Peer, s, InstallSnapshotRequest(Me, s, Peer), m.matchIndex)
+
 \* Configurations that an administrator asks for: up to three servers join or leave.
 Wishes(servers) ==
     LET order == [j \in Server |-> 1 + ((j + case) % Cardinality(Server))]

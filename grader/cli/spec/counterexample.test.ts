@@ -2,10 +2,13 @@ import { expect, it } from 'vitest';
 import { describeCounterexample } from './counterexample.ts';
 
 const found = { name: 'MCSample', broken: 'TypeOK does not hold.' };
+const origin = { folder: 'spec', words: [] };
 
 it('has no story for states that are no run of Raft', async () => {
   const states = [{ snapshot: 7 }];
-  expect(await describeCounterexample({ ...found, states }, 'unused.jsonl')).toBe(undefined);
+  expect(await describeCounterexample({ ...found, states }, 'unused.jsonl', origin)).toBe(
+    undefined,
+  );
 });
 
 it('reports a bug in the kit', async () => {
@@ -14,6 +17,6 @@ it('reports a bug in the kit', async () => {
       throw new TypeError('a bug');
     },
   };
-  const described = describeCounterexample({ ...found, states: [state] }, 'unused.jsonl');
+  const described = describeCounterexample({ ...found, states: [state] }, 'unused.jsonl', origin);
   await expect(described).rejects.toThrow('a bug');
 });

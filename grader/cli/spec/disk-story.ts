@@ -1,4 +1,5 @@
 /** Tells a counterexample of `spec/RaftDisk.tla` in words, by comparing each state with the one before it. */
+import { describeAdditions } from '../../formal/conformance/additions.ts';
 import { entriesOf, messageOf, snapshotOf } from '../../formal/conformance/messages.ts';
 import { type SpecState, variable, variableOf } from '../../formal/conformance/spec-state.ts';
 import { field, items, nameOf, UnexpectedValue } from '../../formal/conformance/values.ts';
@@ -58,6 +59,7 @@ function stepLines(before: SpecState, after: SpecState, placed: (action: string)
     ...news('has stored', onDisk('stored')),
     ...added('holds back', 'covered', 'held'),
     ...added('sends', 'messages'),
+    ...describeAdditions(before, after, input === null ? undefined : field(last, 'input')),
   ];
   if (input !== null) return [`${head}, from ${input.from} (${messageText(input)})`, ...parts];
   if (action === 'ChangeServers') return [`${head}, to ${show(field(last, 'input'))}`, ...parts];

@@ -29,6 +29,7 @@ export function copyWith(...edits: readonly IdeaEdit[]) {
     writeFileSync(join(mine, file), after);
   }
   return {
+    mine,
     /** The default check, with only these models. */
     async verdict(...models: string[]) {
       const others = readdirSync(mine).filter(
@@ -50,6 +51,11 @@ export function copyWith(...edits: readonly IdeaEdit[]) {
     },
   };
 }
+
+/** The example with a new variable, field and message type. */
+export const ADDITIONS = [...page.matchAll(/^-(.*)((?:\n\+.*)+)/gm)].map(
+  ([, old = '', text = '']): IdeaEdit => ['Raft.tla', old, text.replaceAll('\n+', '\n').slice(1)],
+);
 
 export const SAFE: IdeaEdit = ['Raft.tla', COMMITTABLE, safe];
 export const UNSAFE_RULE: IdeaEdit = ['Raft.tla', COMMITTABLE, unsafe];

@@ -10,7 +10,7 @@ import type { TlcRun } from '../../formal/tla/tlc/run.ts';
 import { readValue, UnreadableValue } from '../../formal/tla/values/read.ts';
 import { visible } from '../../run/report/visible.ts';
 import { counted } from '../common/terminal.ts';
-import { describeCounterexample, isOfRaft } from './counterexample.ts';
+import { type CheckOrigin, describeCounterexample, isOfRaft } from './counterexample.ts';
 import { diskStory, isOfDisk } from './disk-story.ts';
 import { isOfService, serviceStory } from './service-story.ts';
 
@@ -22,6 +22,7 @@ export async function endingLines(
   name: string,
   ending: Ending,
   file: string,
+  origin: CheckOrigin,
 ): Promise<readonly string[]> {
   if (ending.kind === 'holds') return [];
   if (ending.kind === 'failed') return [...ending.text.split('\n').map(visible), ...listed(ending)];
@@ -33,7 +34,7 @@ export async function endingLines(
   if (told) return told;
   const states = isOfRaft(variables) ? readStates(ending.trace) : undefined;
   const broken = `${ending.property} does not hold.`;
-  const story = states && (await describeCounterexample({ name, states, broken }, file));
+  const story = states && (await describeCounterexample({ name, states, broken }, file, origin));
   if (!states || !story) return listed(ending);
   const rest = lassoLines(ending.lasso, (to) => {
     const last = traceOf(name, states.slice(0, to + 1)).events.at(-1);

@@ -16,7 +16,9 @@ it('lists the states of a module that only has the names of Raft', async () => {
   const trace = [{ action: null, variables }];
   const lasso = { kind: 'stuttering' } as const;
   const ending = { kind: 'violated', property: 'Ends', trace, lasso } as const;
-  expect(await endingLines('Mine', ending, join(folder, 'trace.jsonl'))).toEqual([
+  expect(
+    await endingLines('Mine', ending, join(folder, 'trace.jsonl'), { folder, words: [] }),
+  ).toEqual([
     ...['State 1:', '  lastStep = 1', '  messages = {}', '  currentTerm = 0', '  log = <<>>'],
     'Stuttering: the behaviour stays in this state forever.',
   ]);

@@ -17,11 +17,12 @@ it.each([
   'the shorter walk of %s has no idle step, and is a run of Raft up to its mistake',
   async (name, rule, seed) => {
     const change = { name, breaks: { [rule]: name }, model: 'MCWide', constants: {} };
-    const model = await loadJob('spec', await weakeningJob('spec', change));
+    const job = await weakeningJob('spec', change);
+    const model = await loadJob('spec', job);
     const { outcome, variables } = checkModel(model, {
       walks: { seed, behaviours: 100, depth: 100 },
     });
-    const shorter = shorterWalk(model, outcome);
+    const shorter = await shorterWalk(model, outcome, job, (one) => loadJob('spec', one));
     if (!('property' in outcome && 'property' in shorter)) expect.fail('no counterexample');
     expect(shorter.property).toBe(outcome.property);
     expect(outcome.trace.length, 'choose a seed with a long walk').toBeGreaterThan(50);

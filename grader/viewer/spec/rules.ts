@@ -21,10 +21,13 @@ export interface StepRule {
 export function rulesOf(
   event: TraceEvent,
   { original, checked, read }: TextsOfRaft,
+  newAction?: string,
 ): readonly StepRule[] {
-  const action = event.kind === 'step' ? actionOf(event) : event.kind === 'lost' ? 'Lose' : null;
-  if (action === null) return [];
+  if (event.kind !== 'step' && event.kind !== 'lost') return [];
   const definitions = definitionsIn(checked);
+  const named = event.kind === 'lost' ? 'Lose' : (newAction ?? actionOf(event));
+  const action = named ?? 'Handle'; // It leads to the handler for a new type of message.
+  if (!definitions.has(action)) return [];
   const needed = neededBy(action, definitions);
   const changed = changedIn(definitions, definitionsIn(original));
   const shown = [

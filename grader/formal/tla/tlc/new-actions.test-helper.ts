@@ -1,10 +1,14 @@
-import { edited, read } from './default-check.test-helper.ts';
+import { edited } from './default-check.test-helper.ts';
 
-const [, example = ''] =
-  /## A new action\n[\s\S]*?```text\n([\s\S]*?)```/.exec(read('ideas.md')) ?? [];
+/** `Raft.tla` in which a leader may step down at any time. */
+export const RESIGNS = edited(
+  'Next ==\n',
+  String.raw`Resign(i) == LET s == State(i) IN Leads(s) /\ Step(i, BecomeFollower(s), {})
 
-/** `Raft.tla` with the example of `spec/ideas.md`. */
-export const RESIGNS = edited('Next ==\n', example.replace(/ {4}\\\/ \.\.\.\n$/, ''));
+Next ==
+    \/ \E i \in Server : Resign(i)
+`,
+);
 
 /** The same action, but the leader also drops the entries that it has not committed. */
 export const DROPS_ENTRIES = edited(
