@@ -1,6 +1,6 @@
 /** Finds the run of a service that `raft-lab debug` plays. */
-import { nodeCalls } from '../../grade/debug/service-lines.ts';
-import { suspectCallOf } from '../../grade/debug/service-suspect.ts';
+import { nodeCalls } from '../../grade/debug/service/service-lines.ts';
+import { suspectCallOf } from '../../grade/debug/service/service-suspect.ts';
 import type { ServiceHandlers } from '../../grade/sandbox/load-service.ts';
 import { quietly } from '../../grade/worker/console.ts';
 import { playServiceRun, type ServiceRunChoice } from '../../grade/worker/play-service.ts';

@@ -7,7 +7,7 @@ import { isGivenFile } from './given-files.ts';
 import type { GoCode } from './go/go-code.ts';
 import { ProbedCode } from './probed-code.ts';
 import { type FileLine, placeText } from './program.ts';
-import { StepQuotes } from './quotes.ts';
+import { StepQuotes } from './quotes/quotes.ts';
 import type { RepeatableCall } from './repeat-step.ts';
 
 interface ModuleCode<Handlers> extends CodeSubject<Handlers> {

@@ -3,7 +3,7 @@ import type { Environment } from '../../../../skeleton/contract/index.ts';
 import type { ServiceEnvironment } from '../../../../skeleton/contract/service.ts';
 import { raftCalls } from '../../../grade/debug/code-lines.ts';
 import { isHandlerEvent } from '../../../grade/debug/repeat-step.ts';
-import { nodeCalls } from '../../../grade/debug/service-lines.ts';
+import { nodeCalls } from '../../../grade/debug/service/service-lines.ts';
 import type { Subject } from '../../../run/subject.ts';
 import type { Recording } from '../../../run/verdict.ts';
 import type { ServiceRecording } from '../../../service/event.ts';

@@ -1,15 +1,15 @@
 /** Finds the earlier steps behind a failure of lab 3. States and packets have any shape, so it looks for known values. */
-import type { Operation } from '../../../skeleton/contract/service.ts';
-import { isNodeCall, type NodeCallEvent } from '../../service/replay.ts';
-import { type ClientCall, callText } from '../../service/report/call-words.ts';
-import { copiesIn } from '../../service/report/executions.ts';
-import { dataText, stateChanges } from '../../service/report/json-words.ts';
-import { packetOf, type ServiceMoment } from '../../service/report/moments.ts';
-import { sameJson } from '../../trace/json.ts';
-import { nameOf } from '../../trace/server-name.ts';
-import { fieldOf, type StepPath } from './origin.ts';
+import type { Operation } from '../../../../skeleton/contract/service.ts';
+import { isNodeCall, type NodeCallEvent } from '../../../service/replay.ts';
+import { type ClientCall, callText } from '../../../service/report/call-words.ts';
+import { copiesIn } from '../../../service/report/executions.ts';
+import { dataText, stateChanges } from '../../../service/report/json-words.ts';
+import { packetOf, type ServiceMoment } from '../../../service/report/moments.ts';
+import { sameJson } from '../../../trace/json.ts';
+import { nameOf } from '../../../trace/server-name.ts';
+import { fieldOf, type StepPath } from '../origin.ts';
+import type { StepToExplain } from '../suspect-step.ts';
 import type { FollowedValue } from './service-values.ts';
-import type { StepToExplain } from './suspect-step.ts';
 
 export interface SuspectCall
   extends Pick<StepToExplain, 'path' | 'effect' | 'remark' | 'hasNoDecision'> {

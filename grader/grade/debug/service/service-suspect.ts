@@ -1,15 +1,15 @@
 /** Chooses the step of a failed run of lab 3 to look at, and the part of its result that the broken rule is about. */
-import type { ServiceRecording } from '../../service/event.ts';
-import { isNodeCall, type NodeCallEvent } from '../../service/replay.ts';
-import { type ClientCall, callText } from '../../service/report/call-words.ts';
-import { callsIn, failedCallOf } from '../../service/report/calls.ts';
-import { replyStepOf } from '../../service/report/cause.ts';
-import { sourceOfRestore } from '../../service/report/describe.ts';
-import { momentsIn, packetOf, type ServiceMoment } from '../../service/report/moments.ts';
-import { stallIn, stepsCausedBy } from '../../service/report/stall.ts';
-import { INVALID_PATH } from '../../trace/event.ts';
-import { canonical, sameJson } from '../../trace/json.ts';
-import { nameOf } from '../../trace/server-name.ts';
+import type { ServiceRecording } from '../../../service/event.ts';
+import { isNodeCall, type NodeCallEvent } from '../../../service/replay.ts';
+import { type ClientCall, callText } from '../../../service/report/call-words.ts';
+import { callsIn, failedCallOf } from '../../../service/report/calls.ts';
+import { replyStepOf } from '../../../service/report/cause.ts';
+import { sourceOfRestore } from '../../../service/report/describe.ts';
+import { momentsIn, packetOf, type ServiceMoment } from '../../../service/report/moments.ts';
+import { stallIn, stepsCausedBy } from '../../../service/report/stall.ts';
+import { INVALID_PATH } from '../../../trace/event.ts';
+import { canonical, sameJson } from '../../../trace/json.ts';
+import { nameOf } from '../../../trace/server-name.ts';
 import {
   earlyTermOf,
   growthOf,

@@ -1,16 +1,21 @@
 /** Names the lines of a service or a client behind a failure, see `step-lines.ts`. */
 
-import type { CodeReport } from '../../run/report/failure-text.ts';
-import type { ServiceRecording } from '../../service/event.ts';
-import { isNodeCall, kindOfNode, type NodeCallEvent, ReplayedNodes } from '../../service/replay.ts';
-import type { LoadedService, ServiceHandlers } from '../sandbox/load-service.ts';
-import type { RepeatableCall } from './repeat-step.ts';
-import { type StepFindings, sentencesAbout } from './sentences.ts';
+import type { CodeReport } from '../../../run/report/failure-text.ts';
+import type { ServiceRecording } from '../../../service/event.ts';
+import {
+  isNodeCall,
+  kindOfNode,
+  type NodeCallEvent,
+  ReplayedNodes,
+} from '../../../service/replay.ts';
+import type { LoadedService, ServiceHandlers } from '../../sandbox/load-service.ts';
+import type { RepeatableCall } from '../repeat-step.ts';
+import { type StepFindings, sentencesAbout } from '../sentences.ts';
+import { findingsIn } from '../step-lines.ts';
+import { isExplainable } from '../suspect.ts';
 import { relatedLine, type SuspectCall } from './service-history.ts';
 import { suspectCallOf } from './service-suspect.ts';
 import { followValues } from './service-values.ts';
-import { findingsIn } from './step-lines.ts';
-import { isExplainable } from './suspect.ts';
 
 /** Returns a few sentences about a failed run; none if nothing is known. */
 export function serviceLines(

@@ -1,11 +1,11 @@
 /** Follows the values of a step of lab 3 to the lines that made them. The line that replies only passes them on. */
-import { conditionOf } from './decision.ts';
-import { fieldOf, isOwn, resultOf, type StepPath } from './origin.ts';
-import { lineText } from './pointers.ts';
-import type { ProbedCode, ProbeHit } from './probed-code.ts';
-import type { ProbeSite } from './probes.ts';
-import type { CodePointer } from './sentences.ts';
-import { lineOf } from './typescript-step-code.ts';
+import { conditionOf } from '../decision.ts';
+import { fieldOf, isOwn, resultOf, type StepPath } from '../origin.ts';
+import { lineText } from '../pointers.ts';
+import type { ProbedCode, ProbeHit } from '../probed-code.ts';
+import type { ProbeSite } from '../probes.ts';
+import type { CodePointer } from '../sentences.ts';
+import { lineOf } from '../typescript-step-code.ts';
 
 /** A part of the result, the id of a node, or the code of a condition. The deed completes "where #7 …". */
 export type FollowedValue = readonly [value: StepPath | string | RegExp, deed: string];
