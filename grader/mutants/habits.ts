@@ -217,9 +217,9 @@ const services = habitsOf('3A', {
       'A client returns the same output again when a copy of the reply arrives before its next call.',
     edits: inService.client(
       'if (!isAwaited) return { state: s, effects: [] };',
-      `const isCopy = s.operation === null && reply.number === s.number && reply.type === 'done' && reply.output === s.output;
+      `const isCopy = s.operation === null && s.hasReturned && reply.number === s.number && reply.type === 'done' && reply.output === s.output;
   if (!isAwaited) return { state: s, effects: isCopy ? [returnOutput(reply.output)] : [] };
-  s = { ...s, output: reply.output ?? null };`,
+  s = { ...s, output: reply.output ?? null, hasReturned: reply.type === 'done' };`,
     ),
   },
 });

@@ -59,7 +59,10 @@ it.each(
     const { results } = round;
     const text = closingLines(results, { size: null, paint: (_, line) => line }).join('\n');
 
-    expect([...earlier, ...passing].map((part) => isPassed(part, results))).not.toContain(false);
+    // As its handout says, step 1 of lab 3D allows stale reads.
+    const broken = earlier.filter((one) => !isPassed(one, results)).map(({ id }) => id);
+    expect(broken).toEqual(step === '3D-1' ? ['3C'] : []);
+    expect(passing.map((part) => isPassed(part, results))).not.toContain(false);
     expect(text).toContain(work ? `Next step, ${work} of` : `Lab ${lab.id} is done: 100 of 100`);
     if (passing.length === number) return;
     const [, first, last = first] = /Read steps? (\d+)(?: to (\d+))?/.exec(text) ?? [];
