@@ -9,6 +9,10 @@ export interface SubjectMistake {
 
 type MistakeRow = readonly [name: string, file: string, find: string, replace?: string];
 
+const PRE_VOTE = 'extensions/pre-vote';
+const CHECK_QUORUM = 'extensions/check-quorum';
+const TRANSFER = 'extensions/transfer';
+
 const ROWS: Readonly<Record<string, readonly MistakeRow[]>> = {
   '2A-1': [
     ['no first timer', 'restart', '[armElectionTimer(env)]', '[]'],
@@ -171,6 +175,53 @@ const ROWS: Readonly<Record<string, readonly MistakeRow[]>> = {
   '2E-5': [
     ['listens to a removed server', 'election', 'state.leaderId !== null', 'false'],
     ['keeps matchIndex', 'replication', 's.matchIndex[m.from]! >= next', 'false'],
+  ],
+  '2F-1': [
+    ['a lone server asks', PRE_VOTE, ' || alone'],
+    ['a new server asks', PRE_VOTE, ' || !mayBeNeeded(s, env)'],
+    ['asks only once', PRE_VOTE, 'armElectionTimer(env), '],
+    ['asks and keeps its leader', PRE_VOTE, 'leaderId: null, '],
+    ['grants to an older term', PRE_VOTE, 'm.term >= s.currentTerm && '],
+    ['grants to an older log', PRE_VOTE, ' && fresh'],
+    ['reads its vote', PRE_VOTE, '&& fresh', '&& fresh && s.votedFor === null'],
+    ['a pre-vote restarts the timer', PRE_VOTE, 'only(s, ', 'only(s, armElectionTimer(env), '],
+    ['counts denials', PRE_VOTE, '!m.body.granted || '],
+    ['counts old grants', PRE_VOTE, ' || m.term !== s.currentTerm'],
+    ['counts a grant twice', PRE_VOTE, ' || s.preVotes.from.includes(m.from)'],
+    ['counts on in a new term', PRE_VOTE, ' || s.preVotes.term !== s.currentTerm'],
+  ],
+  '2F-2': [
+    ['grants during the lease', PRE_VOTE, ' && s.leaderId === null'],
+    ['the lease does not end', PRE_VOTE, ': endLease(s)', ': only(s)'],
+    ['a snapshot renews no lease', PRE_VOTE, 'm.term !== step', "'snapshot' in m || m.term !== step"],
+    ['an old leader renews the lease', PRE_VOTE, 'm.term !== step.state.currentTerm', 'false'],
+    ['a follower counts on', PRE_VOTE, 'only({ ...s, preVotes: null }', 'only(s'],
+    ['a leader counts on', PRE_VOTE, '? { ...s, preVotes: null }', '? s'],
+  ],
+  '2F-3': [
+    ['each heartbeat starts a round', CHECK_QUORUM, ' && s.silent?.term !== s.currentTerm'],
+    ['rounds only in its first term', CHECK_QUORUM, 's.silent?.term !== s.currentTerm', '!s.silent'],
+    ['only one round', CHECK_QUORUM, 'return listen(s, env)', 'return only(s)'],
+    ['needs all servers', CHECK_QUORUM, 'isQuorum(heard, members)', 'silent.length === 0'],
+    ['counts the first servers', CHECK_QUORUM, 'configuration(s, env)', 'env.servers'],
+    ['steps down and keeps leaderId', CHECK_QUORUM, ', leaderId: null'],
+    ['steps down without a timer', CHECK_QUORUM, ', ...termEffects(s, follower, env)'],
+  ],
+  '2F-4': [
+    ['accepts any target', TRANSFER, ' || !peers(s, env).includes(to)'],
+    ['accepts commands', TRANSFER, '=== null ? inner.client', '!== undefined ? inner.client'],
+    ['accepts changes', TRANSFER, '=== null ? inner.change', '!== undefined ? inner.change'],
+    ['does not wait for the target', TRANSFER, 's.matchIndex[to] !== lastIndex(s)', 'false'],
+    ['checks the target only once', TRANSFER, 'from === target(s)', 'false'],
+    ['obeys an old leader', TRANSFER, 'm.term < s.currentTerm', 'false'],
+    ['a transfer outlives its term', TRANSFER, '?.term === s.currentTerm'],
+    ['ignores the target', 'election', ' && !configuration(state, env).includes(m.from)'],
+    ['always ignores outsiders', 'election', 'state.leaderId !== null && '],
+  ],
+  '2F-5': [
+    ['never aborts', TRANSFER, 'beats + 1', 'beats'],
+    ['aborts at once', TRANSFER, '>= electionTimeoutMaxMs', '> 0'],
+    ['each request restarts the time', TRANSFER, 'target(s) !== null', 'false'],
   ],
   '3A-1': [['keeps the old store', 'service/sessions', '{ ...r, store }', 'r']],
   '3B-1': [['does not count a no-op', 'service/server', '{ ...s, lastApplied: index }', 's']],

@@ -45,8 +45,10 @@ export async function solutionAfter(step: string, edits: readonly Edit[] = []): 
 
   const isService = step.startsWith('3');
   const wanted = isService ? /^(contract|service|kv\.ts)$/ : /^(contract|(?!kv)\w+\.ts)$/;
+  const hasLayers = !isService && compare(step, '2F') >= 0;
   for (const name of await readdir(SKELETON))
-    if (wanted.test(name)) await cp(join(SKELETON, name), join(folder, name), { recursive: true });
+    if (wanted.test(name) || (hasLayers && name === 'extensions'))
+      await cp(join(SKELETON, name), join(folder, name), { recursive: true });
   const done = STEPS_WITH_CODE.filter(
     (one) => one[0] === step[0] && (compare(one, step) <= 0 || one.startsWith(`${step}-`)),
   );
