@@ -2,13 +2,14 @@
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { afterAll, expect, it } from 'vitest';
 import { definition, edited, raft, read } from '../../formal/tla/tlc/default-check.test-helper.ts';
-import { raftJobs } from '../../formal/tla/tlc/default-check.ts';
+import { defaultJobs, raftJobs } from '../../formal/tla/tlc/default-check.ts';
 import { readWeakenings, type Weakening } from '../../formal/tla/tlc/models.ts';
 import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
-import { checkFigure3 } from './check-models.ts';
+import type { Checked } from './check-models.ts';
+import { checkerProcess } from './checker-process.ts';
 import { figure3Jobs, figure3Verdict } from './figure3.ts';
 import { raftWith } from './idea-catalogue.test-helper.ts';
 
@@ -19,16 +20,16 @@ function copyWith(file: string, text: string): string {
   return folder;
 }
 
-async function verdictOn(text: string): Promise<string> {
+/** The checker never frees a value, and its process restarts before the heap is full. */
+const checker = checkerProcess<object, Checked>(['spec', '--serve']);
+afterAll(() => checker.close());
+
+async function verdictOn(text: string, jobsOf = raftJobs): Promise<string> {
   const folder = copyWith('Raft.tla', text);
   const options = { folder, states: 1_000_000, seed: 1, behaviours: 1, depth: 1 };
   const lines = await figure3Verdict(
-    figure3Jobs(await raftJobs(folder)),
-    ({ job, walks }) =>
-      checkFigure3(
-        { name: job.name, folder, job, weakening: null, violates: null },
-        { ...options, ...walks },
-      ),
+    figure3Jobs(await jobsOf(folder)),
+    (planned) => checker.ask({ planned, options, onlyFigure3: true }),
     options,
   );
   return lines.join('\n');
@@ -55,13 +56,11 @@ const NO_SNAPSHOT =
 
 /** The weakenings in which the verdict finds no violation. `spec/ideas.md` has the reasons. */
 const EXCEPTIONS = [
-  'InstallDropsTheRest',
   'SnapshotOfTheNewestServers',
   'CompactsWithoutServers',
   'TrustsNewServers',
   'UsesTheCommittedServers',
   'UsesTheFirstServers',
-  'CompactsUncommitted',
   'NeverInstalls',
   'InstallsOnlyLongerSnapshots',
   'LogsAnotherCommand',
@@ -82,7 +81,9 @@ it('the guide has exactly these exceptions', () => {
   expect(weakenings.map(({ name }) => name)).toEqual(expect.arrayContaining(EXCEPTIONS));
 });
 
-it.each(shard(unsafe))('$name is unsafe', { timeout: LONG_MS }, async (weakening) => {
+const quick = unsafe.filter(({ name }) => name === 'VotesBlindly');
+
+it.each(shard(unsafe, quick))('$name is unsafe', { timeout: LONG_MS }, async (weakening) => {
   expect(await verdictOn(weakened(weakening))).toContain('this Raft is unsafe');
 });
 
@@ -94,11 +95,40 @@ const safe = Object.entries({
   ),
   'commits the previous term': edited(OWN_TERM, '/\\ TermAt(s, n) + 1 >= s.currentTerm}'),
   yield: raftWith('yield'),
+  'vote-commit': raftWith('vote-commit'),
+  'known-leader': raftWith('known-leader'),
 });
 
 it.each(shard(safe, []))('no violation: %s', { timeout: LONG_MS }, async (_, text) => {
   expect(await verdictOn(text)).toMatch(/^Figure 3: no violation found/m);
 });
+
+const PLAIN_UNSAFE = 'Figure 3: this Raft is unsafe. ';
+
+it.each(shard(['vote-commit-blind', 'heartbeat'] as const, []))(
+  'the idea %s is unsafe',
+  async (idea) => {
+    expect(await verdictOn(raftWith(idea))).toContain(PLAIN_UNSAFE);
+  },
+);
+
+it.each(shard([1, 2, 3, 4, 5], []))('the idea vote-hint is unsafe with seed %i', async (seed) => {
+  const firstWalks: typeof raftJobs = async (folder) =>
+    (await raftJobs(folder))
+      .slice(0, 1)
+      .map(({ job, walks }) => ({ job, walks: walks && { ...walks, seed } }));
+  expect(await verdictOn(raftWith('vote-hint'), firstWalks)).toContain(PLAIN_UNSAFE);
+});
+
+it.each(shard(['follower-commit'] as const, []))(
+  '%s is unsafe only with a slow disk',
+  { timeout: LONG_MS },
+  async (idea) => {
+    expect(await verdictOn(raftWith(idea), defaultJobs)).toMatch(
+      /unsafe with the extension RaftDisk\.tla\..*\nFor Raft\.tla alone, the idea is undecided\.$/,
+    );
+  },
+);
 
 const chunks = [
   ['m.offset > Len(bytes)', 'm.offset > 0 /\\ bytes = <<>>'],
@@ -108,6 +138,6 @@ const chunks = [
 it.each(shard(chunks, []))('chunks are unsafe without %s', async (right, wrong) => {
   const folder = copyWith('RaftChunks.tla', edited(right, wrong, read('RaftChunks.tla')));
   expect((await raftLab('spec', 'MCChunks', '--folder', folder)).text).toContain(
-    'this Raft is unsafe',
+    'this Raft is unsafe with the extension RaftChunks.tla',
   );
 });

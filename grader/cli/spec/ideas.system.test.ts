@@ -32,7 +32,7 @@ describe('the page', () => {
       /FAIL {2}MCRules.*Figure 3: this Raft is unsafe\. .* in MCFigure8\.$/s,
     );
     expect(await copyWith(SAFE).verdict('MCRules', 'MCFigure8')).toMatch(
-      /Figure 3: no violation found in all states of 1 small model.*spec prove --folder /s,
+      /Figure 3: no violation found in all states of 1 small model.*spec prove --folder .*undecided, because it breaks 1 helper: \w+\.$/s,
     );
   });
 });

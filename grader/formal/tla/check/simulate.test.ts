@@ -37,6 +37,44 @@ function places({ outcome }: WalkReport): unknown[] {
   return 'trace' in outcome ? outcome.trace.map(({ values }) => values[0]) : [];
 }
 
+describe('walks with clues', () => {
+  /** Each rung has one way up and three ways off. */
+  const ladder = (fallen: string) => `EXTENDS Naturals, TLC
+VARIABLE at
+Init == at = 0
+Next == IF at < 8 THEN at' \\in {at + 1, 97, 98, 99} ELSE ${fallen}
+Top == at # 8
+Two == at # 2
+Four == [][at' # 4]_at
+Six == at = 6 => at % 0 = 0`;
+
+  async function climb(fallen: string, { top = true, withClues = true } = {}) {
+    const config = 'INIT Init NEXT Next CHECK_DEADLOCK FALSE INVARIANTS Top Two Six PROPERTY Four';
+    const model = await modelOf({ M: ladder(fallen) }, config);
+    const clues = withClues ? [...model.invariants.slice(1), ...model.steps] : [];
+    const invariants = model.invariants.slice(0, top ? 1 : 0);
+    const options = { behaviours: 30, depth: 20, random: numbers(1) };
+    return simulate({ ...model, invariants, steps: [], clues }, options);
+  }
+
+  it('find a violation that plain walks miss, with its whole path', async () => {
+    expect((await climb('FALSE', { withClues: false })).outcome.kind).toBe('holds');
+    const report = await climb('FALSE');
+    expect(places(report)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8]);
+    expect(report.clues).toEqual(['Two', 'Four', 'Six']);
+  });
+
+  it('never report a clue as a violation', async () => {
+    expect((await climb('FALSE', { top: false })).outcome.kind).toBe('holds');
+  });
+
+  it('go on after an error, and report it if they find no violation', async () => {
+    const error = `TLCGet("level") > 2 /\\ at' = 50 /\\ at % 0 = 0`;
+    expect(places(await climb(error))).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8]);
+    expect((await climb(error, { top: false })).outcome.kind).toBe('error');
+  });
+});
+
 describe('random walks', () => {
   it('are the same for the same seed, and different for another', async () => {
     const config = 'INVARIANT Stands\nCHECK_DEADLOCK FALSE';
@@ -79,6 +117,13 @@ describe('random walks', () => {
     const outside = await walk('CONSTRAINT Near\nINVARIANT Near');
     expect(places(outside).at(-1)).toBe(8);
     expect(places(outside).slice(0, -1)).not.toContain(8);
+  });
+
+  it('neither take nor check a skipped action', async () => {
+    const model = await modelOf({ M: walker }, 'INIT Init NEXT Next INVARIANT Stands');
+    const options = { behaviours: 50, depth: 20, random: numbers(1) };
+    expect(simulate({ ...model, skipped: ['Fall'] }, options).outcome.kind).toBe('holds');
+    expect(simulate(model, options).outcome.kind).toBe('invariant');
   });
 
   it('find a deadlock', async () => {

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import type { Checked } from './check-models.ts';
+import { figure3Verdict } from './figure3.ts';
+
+async function lastLines(
+  failure: Partial<Checked>,
+  wide: Partial<Checked>,
+): Promise<readonly string[]> {
+  const job = { name: 'MCWide', root: 'MCWide', config: '' };
+  const checked = { passed: true, lines: [], summary: '', unchecked: [], ...wide };
+  const options = { folder: 'mine', states: 1, seed: 1, behaviours: 1, depth: 1 };
+  return (
+    await figure3Verdict([{ job, walks: null }], async () => checked, options, failure)
+  ).slice(-2);
+}
+
+it('names the helpers of the default check and of the walks', async () => {
+  expect(await lastLines({ helpers: ['TypeOK'] }, { helpers: ['TermsRise', 'TypeOK'] })).toContain(
+    'The idea is undecided, because it breaks 2 helpers: TypeOK, TermsRise.',
+  );
+});
+
+it('names an unsafe extension, unless plain Raft is unsafe too', async () => {
+  const failure = { extension: 'RaftDisk.tla' };
+  expect(await lastLines(failure, {})).toEqual([
+    'Figure 3: this Raft is unsafe with the extension RaftDisk.tla.',
+    'For Raft.tla alone, the idea is undecided.',
+  ]);
+  expect(await lastLines(failure, { figure3: 'violated', lines: ['plain'] })).toEqual(['plain']);
+});
