@@ -34,3 +34,10 @@ export const fastBackup: Rule = {
     '§5.3, "the protocol can be optimized to reduce the number of rejected AppendEntries RPCs"',
   ...HARMLESS.wastes,
 };
+
+export const leaderHint: Rule = {
+  id: 'leader-hint',
+  sentence: 'leaderId is the leader of the current term, or null.',
+  paper: '§5.1 and the contract, `data.ts`',
+  ...HARMLESS.misleads,
+};

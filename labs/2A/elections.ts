@@ -5,9 +5,9 @@
 import type { World } from '../../grader/index.ts';
 import { cluster, take, without } from '../clusters.ts';
 import { agreement, type Reign, settled } from '../reign.ts';
-import { leaderStays } from '../rules.ts';
+import { leaderHint, leaderStays } from '../rules.ts';
 import { type ScenarioDefaults, scenarios } from '../scenarios.ts';
-import { leaderHint, majorityElects, splitVotesAreRare } from './rules.ts';
+import { majorityElects, splitVotesAreRare } from './rules.ts';
 import { mustKeepLeader } from './stage.ts';
 
 /** Rule: the servers keep their leader and their term for some time, and none of them names another leader. */

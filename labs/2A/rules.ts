@@ -75,10 +75,3 @@ export const splitVotesAreRare: Rule = {
   paper: '§5.2, §9.3',
   ...HARMLESS.unsettles,
 };
-
-export const leaderHint: Rule = {
-  id: 'leader-hint',
-  sentence: 'leaderId is the leader of the current term, or null.',
-  paper: '§5.1 and the contract, `data.ts`',
-  ...HARMLESS.misleads,
-};

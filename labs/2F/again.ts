@@ -3,7 +3,7 @@ import { hasName, type World } from '../../grader/index.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { administered, real, settled } from '../admin.ts';
 import { mustAccept, mustApply } from '../changes.ts';
-import { accepts, aLeader, QUIET } from '../clusters.ts';
+import { aLeader, QUIET } from '../clusters.ts';
 import { scenarios } from '../scenarios.ts';
 import {
   askForTransfer,
@@ -16,10 +16,7 @@ import {
   THREE_HEARTBEATS,
   THREE_TIMEOUTS,
 } from '../steady.ts';
-import { heldTimeoutNow, mustAbort, mustRejectCommand } from './transfer.ts';
-
-/** The handout lets no transfer be aborted within 70 ms. */
-const SLOW_ACK_MS = 60;
+import { heldTimeoutNow, mustAbort, mustHandOver, SLOW_ACK_MS } from './transfer.ts';
 
 /** The ways in which the term of the leader `a` ends. `b` is the target of its transfer. */
 const ENDINGS: Readonly<Record<string, (world: World, a: ServerId, b: ServerId) => void>> = {
@@ -87,21 +84,6 @@ export const again = scenarios(defaults, {
 
 function othersThan(world: World, ...servers: readonly ServerId[]): readonly ServerId[] {
   return real(world).filter((server) => !servers.includes(server));
-}
-
-/** Goal: one request makes the target the leader. Rule: the transfer lasts until its acknowledgement has arrived. */
-function mustHandOver(world: World, leader: ServerId, target: ServerId): void {
-  const last = world.lastIndex(leader);
-  const acks = world.network.hold(
-    (m) => m.from === target && 'matchIndex' in m && m.matchIndex > last,
-  );
-  accepts(world, leader, `before ${target}`);
-  world.reach(`${target} acknowledges the command`, () => acks.messages[0]);
-  askForTransfer(world, leader, target);
-  world.run(SLOW_ACK_MS);
-  mustRejectCommand(world, leader);
-  acks.release();
-  world.expect(`the target ${target} becomes leader`, () => leads(world, target), THREE_TIMEOUTS);
 }
 
 /** Rule: a leader checks its quorum, also if the lease of its time as a follower has ended while it was a candidate. */

@@ -68,6 +68,7 @@ export const steadyHints: readonly Hint[] = [
     mistakes: [
       'Only the election timer ends the lease, or the lease lasts for the longest election timeout.',
       'A later effect of the same step cancels the timer of the lease.',
+      'A request of an older term renews the lease.',
     ],
   },
   {
