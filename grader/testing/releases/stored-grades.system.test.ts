@@ -150,7 +150,12 @@ it.each([
   ['0.10.0', 'results-loop/submissions/hal', 4, 'did not run, because earlier runs hung'],
   ['0.11.0', 'results-2B/submissions/zellhal_4108', 31.2, 'did not run'],
   ['0.11.0', 'results-2B/submissions/stonedee_4104', 70, 'capped at 70'],
-  ['0.11.0', 'results-2B/submissions/marshbob_4102', 0, '−100 points: hidden tests'],
+  [
+    '0.11.0',
+    'results-2B/submissions/marshbob_4102',
+    0,
+    'hidden tests earned nothing, because a basic scenario failed',
+  ],
 ])(
   'in the term of %s, %s keeps %d points and their reason',
   async (version, folder, score, why) => {
