@@ -108,8 +108,9 @@ describeSlow('the run of an idea', () => {
 
       skip(jar === '', 'no TLA2TOOLS_JAR');
       expect(mock.calls).not.toEqual([]);
-      const next = name === 'yield' || name === 'vote-hint' ? 'WideNext' : 'Next';
-      for (const [{ states }] of mock.calls) {
+      for (const [at, [{ states }]] of mock.calls.entries()) {
+        // Only the run of a broken helper may take a step of MCWide, and the output then says so.
+        const next = at === 0 && text.includes('that Raft.tla lacks') ? 'WideNext' : 'Next';
         expect(await isBehaviour(mine, states, next)).toBe(true);
         if (name === 'the page')
           expect(await isBehaviour(mine, states.toSpliced(1, 1), 'WideNext')).toBe(false);
