@@ -26,7 +26,7 @@ export interface Recorded {
 
 export type Header = RunInfo & { readonly kind: 'header'; readonly version: 1 | 2 | 3 };
 
-export interface EndLine extends Partial<Omit<RunEnding, 'rule'>> {
+export interface EndLine extends Partial<Omit<RunEnding, 'rule' | 'server'>> {
   readonly kind: 'end';
   readonly rule?: Pick<Rule, 'id' | 'sentence' | 'paper'> | null;
   /** The number of events. */
