@@ -86,3 +86,12 @@ it.each([
   const quoted = rows.filter(isQuotedRow).map((row) => row.replace(/^ *\d* /, ''));
   expect(quoted.join('\n')).toMatchSnapshot();
 });
+
+it('a line that changes the state ran once, although the simulator calls its handler twice', async () => {
+  const edit = change.election('const free', 'state.votedFor = m.from;\nconst free');
+  const subject = load(await bundle(await solutionAfter('2A-3', [edit]), { isQuoted: true }));
+  const report = firstReportIn(labWith(labs, '2A.11'), [scenarioIn(labs, '2A.11')], subject);
+  expect(report?.rows.join('\n')).toMatch(
+    /(\d+) │ state\.votedFor = m\.from;\n +│ +m\.from = "s\d"\nEvent #\d+ ran election\.ts:\d+-\1 /,
+  );
+});
