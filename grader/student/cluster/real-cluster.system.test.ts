@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
@@ -64,6 +64,23 @@ describe('a cluster of real servers', () => {
     expect(trace.events.filter(({ kind }) => kind === 'crash')).toHaveLength(3);
     expect(replay(trace, subject)).toEqual({ hash: trace.hash, divergence: null });
   });
+
+  it.runIf(process.platform === 'linux')(
+    'loses a message to a server that has just died',
+    async () => {
+      const cluster = await open(await bundle('reference'), { size: 1 });
+      const pid = cluster.pidOf('s1') ?? expect.fail();
+      process.kill(pid, 'SIGKILL');
+      // A synchronous wait keeps the death from the cluster. The pipe closes with the last thread.
+      const status = () => readFileSync(`/proc/${pid}/status`, 'utf8');
+      const deadline = Date.now() + 60_000;
+      while (!/^State:\sZ.*^Threads:\s1$/ms.test(status()))
+        expect(Date.now()).toBeLessThan(deadline);
+      cluster.heal();
+      await expect(cluster.kill('s1')).resolves.toBeUndefined();
+      await cluster.stop();
+    },
+  );
 
   it('shows that a Raft forgets its log', async () => {
     const code = await codeOf(testedRaft('log-not-persisted'));

@@ -321,7 +321,7 @@ export class RealCluster {
   }
 }
 
-/** A message to a server that is down is lost. */
+/** A message to a server that is down is lost. Without a callback, its `error` event would make `kill` fail. */
 function tell(child: ChildProcess, message: ParentMessage): void {
-  if (child.connected) child.send(message);
+  if (child.connected) child.send(message, () => {});
 }
