@@ -67,6 +67,7 @@ const EXCEPTIONS = [
   'TrustsNextIndex',
   'MatchIndexGoesBack',
   'InstallsOldSnapshots',
+  'InstallKeepsConflicts',
 ];
 
 const weakenings = await readWeakenings('spec');
