@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Checked } from './check-models.ts';
-import { figure3Verdict } from './figure3.ts';
+import { type FailedCheck, figure3Verdict } from './figure3.ts';
 
 async function lastLines(
-  failure: Partial<Checked>,
+  failure: Partial<FailedCheck>,
   wide: Partial<Checked>,
 ): Promise<readonly string[]> {
   const job = { name: 'MCWide', root: 'MCWide', config: '' };
@@ -17,6 +17,13 @@ async function lastLines(
 it('names the helpers of the default check and of the walks', async () => {
   expect(await lastLines({ helpers: ['TypeOK'] }, { helpers: ['TermsRise', 'TypeOK'] })).toContain(
     'The idea is undecided, because it breaks 2 helpers: TypeOK, TermsRise.',
+  );
+});
+
+it('blames Raft.tla alone only for the helpers of its own models', async () => {
+  const failure = { model: 'MCJoint', extension: 'RaftJoint.tla', helpers: ['TypeOK'] };
+  expect(await lastLines(failure, { helpers: ['TermsRise'] })).toContain(
+    'For Raft.tla alone, the idea is undecided, because it breaks 1 helper: TermsRise.',
   );
 });
 
