@@ -2,36 +2,43 @@ import { expect, it } from 'vitest';
 import type { Checked } from './check-models.ts';
 import { type FailedCheck, figure3Verdict } from './figure3.ts';
 
-async function lastLines(
+async function verdictLines(
   failure: Partial<FailedCheck>,
   wide: Partial<Checked>,
 ): Promise<readonly string[]> {
   const job = { name: 'MCWide', root: 'MCWide', config: '' };
   const checked = { passed: true, lines: [], summary: '', unchecked: [], ...wide };
   const options = { folder: 'mine', states: 1, seed: 1, behaviours: 1, depth: 1 };
-  return (
-    await figure3Verdict([{ job, walks: null }], async () => checked, options, failure)
-  ).slice(-2);
+  return await figure3Verdict(
+    [{ job, walks: { seed: 1, behaviours: 60, depth: 200 } }],
+    async () => checked,
+    options,
+    failure,
+  );
 }
 
 it('names the helpers of the default check and of the walks', async () => {
-  expect(await lastLines({ helpers: ['TypeOK'] }, { helpers: ['TermsRise', 'TypeOK'] })).toContain(
-    'The idea is undecided, because it breaks 2 helpers: TypeOK, TermsRise.',
-  );
+  expect(
+    await verdictLines({ helpers: ['TypeOK'] }, { helpers: ['TermsRise', 'TypeOK'] }),
+  ).toContain('The idea is undecided, because it breaks 2 helpers: TypeOK, TermsRise.');
 });
 
 it('blames Raft.tla alone only for the helpers of its own models', async () => {
   const failure = { model: 'MCJoint', extension: 'RaftJoint.tla', helpers: ['TypeOK'] };
-  expect(await lastLines(failure, { helpers: ['TermsRise'] })).toContain(
+  expect(await verdictLines(failure, { helpers: ['TermsRise'] })).toContain(
     'For Raft.tla alone, the idea is undecided, because it breaks 1 helper: TermsRise.',
   );
 });
 
+it('counts the further walks, too', async () => {
+  expect((await verdictLines({}, { behaviours: 95 }))[0]).toContain('or in 95 random walks');
+});
+
 it('names an unsafe extension, unless plain Raft is unsafe too', async () => {
   const failure = { extension: 'RaftDisk.tla' };
-  expect(await lastLines(failure, {})).toEqual([
+  expect(await verdictLines(failure, {})).toEqual([
     'Figure 3: this Raft is unsafe with the extension RaftDisk.tla.',
     'For Raft.tla alone, the idea is undecided.',
   ]);
-  expect(await lastLines(failure, { figure3: 'violated', lines: ['plain'] })).toEqual(['plain']);
+  expect(await verdictLines(failure, { figure3: 'violated', lines: ['plain'] })).toEqual(['plain']);
 });

@@ -95,6 +95,10 @@ const safe = Object.entries({
     '/\\ (OfOwnTerm(s, n) \\/ Holders(i, s, n) = Server)}',
   ),
   'commits the previous term': edited(OWN_TERM, '/\\ TermAt(s, n) + 1 >= s.currentTerm}'),
+  'counts every vote, since only members are asked': edited(
+    'IsQuorum(s.votesGranted, Configuration(s))',
+    '2 * Cardinality(s.votesGranted \\ ({i} \\ Configuration(s))) > Cardinality(Configuration(s))',
+  ),
   yield: raftWith('yield'),
   'vote-commit': raftWith('vote-commit'),
   'known-leader': raftWith('known-leader'),

@@ -119,6 +119,17 @@ describe('random walks', () => {
     expect(places(outside).slice(0, -1)).not.toContain(8);
   });
 
+  it('wait in a state that offers only a skipped action', async () => {
+    const M = `${walker.replace('Naturals', 'Naturals, TLC')}
+Rarely == RandomElement(1..10) = 1 /\\ at' = at + 5
+Slow == Left \\/ Rarely`;
+    const model = await modelOf({ M }, 'INIT Init NEXT Slow CHECK_DEADLOCK FALSE INVARIANT Stands');
+    const options = { behaviours: 1, depth: 200, random: numbers(1) };
+    expect(simulate({ ...model, skipped: ['Left'] }, options).outcome).toMatchObject({
+      trace: [{}, { action: 'Rarely' }, { action: 'Rarely' }],
+    });
+  });
+
   it('neither take nor check a skipped action', async () => {
     const model = await modelOf({ M: walker }, 'INIT Init NEXT Next INVARIANT Stands');
     const options = { behaviours: 50, depth: 20, random: numbers(1) };
