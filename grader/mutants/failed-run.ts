@@ -76,9 +76,9 @@ function firstFailedRun(
   return null;
 }
 
-/** True for a crash or a broken property. Only properties blame a server; a scenario's rule may share their ids. */
-function isBroken({ result: { rule, server, verdict } }: FailedRun): boolean {
-  return (rule !== null && server !== null) || verdict === 'crashed';
+/** True for a crash or a broken property. Only properties blame a handler; a scenario's rule may share their ids. */
+function isBroken({ result: { rule, handler, verdict } }: FailedRun): boolean {
+  return (rule !== null && handler !== null) || verdict === 'crashed';
 }
 
 /** True if all logs stay short enough to read. Even a run with few events can have hundreds of entries. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { failedRun } from './failed-run.ts';
+import { clearestRun, failedRun } from './failed-run.ts';
 import { change, mutantsOf, variantsOf } from './mutant.ts';
 import { mutants } from './mutants.ts';
 import { isMisjudged, mutationTest } from './mutation-test.ts';
@@ -54,4 +54,11 @@ it('a mutant whose record is out of date still has a failed run', async () => {
   const stale = { ...mutantWith('counts-a-vote-twice'), id: 'same-candidate-is-refused' };
   expect((await failedRun(stale))?.result.rule?.id).toBe('leader-has-quorum');
   expect(await failedRun({ ...stale, id: 'unrecorded' })).not.toBe(null);
+});
+
+it("a scenario's own rule is no broken property, although it accuses a server", async () => {
+  const mutant = mutants.find(({ id }) => id === 'changes-during-transfer') ?? expect.fail();
+  const kills = { causes: ['transfer-stops-appends'], killers: ['2F.21'] };
+  expect((await clearestRun(mutant, kills))?.result.server).toEqual(expect.any(String));
+  expect(await failedRun(mutant, kills)).toBe(null);
 });
