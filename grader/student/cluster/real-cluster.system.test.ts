@@ -73,9 +73,8 @@ describe('a cluster of real servers', () => {
       process.kill(pid, 'SIGKILL');
       // A synchronous wait keeps the death from the cluster. The pipe closes with the last thread.
       const status = () => readFileSync(`/proc/${pid}/status`, 'utf8');
-      const deadline = Date.now() + 60_000;
-      while (!/^State:\sZ.*^Threads:\s1$/ms.test(status()))
-        expect(Date.now()).toBeLessThan(deadline);
+      for (let reads = 0; !/^State:\sZ.*^Threads:\s1$/ms.test(status()); reads++)
+        expect(reads).toBeLessThan(1_000_000);
       cluster.heal();
       await expect(cluster.kill('s1')).resolves.toBeUndefined();
       await cluster.stop();
