@@ -223,9 +223,9 @@ it('after a lab, the earlier ones are played, and a scenario that broke since is
     before = round.results;
     return `${[...brokenLabLines(before), ...intactLabLines(before)].join('\n')}\n`;
   };
-  expect(await play('lonely-server-waits')).toBe('2A: 39 of 41 passed; 2A.6, 2A.40 fail.\n');
+  const { length } = selectByName('2A').flatMap((lab) => lab.scenarios);
+  const broken = `2A: ${length - 2} of ${length} passed; 2A.6, 2A.40 fail`;
+  expect(await play('lonely-server-waits')).toBe(`${broken}.\n`);
   expect(await play('reference')).toBe('2A: all scenarios still pass.\n');
-  expect(await play('lonely-server-waits')).toBe(
-    '2A: 39 of 41 passed; 2A.6, 2A.40 fail since your last change.\n',
-  );
+  expect(await play('lonely-server-waits')).toBe(`${broken} since your last change.\n`);
 });

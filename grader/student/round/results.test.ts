@@ -17,10 +17,10 @@ function resultsWith(...passed: readonly string[]): LabResults {
 }
 
 it.each([
-  ['2A.6', '1 of 41 scenarios passed. This is worth 2 of 100 points.'],
+  ['2A.6', `1 of ${lab.scenarios.length} scenarios passed. This is worth 2 of 100 points.`],
   [
     '2A.6 2A.2',
-    '2 of 41 scenarios passed. This is worth 2 of 100 points. While 2A.1 fails, you get nothing for 1 passed scenario.',
+    `2 of ${lab.scenarios.length} scenarios passed. This is worth 2 of 100 points. While 2A.1 fails, you get nothing for 1 passed scenario.`,
   ],
 ])('the screen has the points of %s, and promises no others', (passed, text) => {
   expect(pointsText(labGradeOf(lab, resultsWith(...passed.split(' '))))).toBe(text);
@@ -30,6 +30,6 @@ it('a scenario that has not been played yet does not count as passed', () => {
   const results = resultsWith('2A.1');
   const grades = new Map([...results.grades].slice(0, 2));
   expect(brokenLabLines({ ...results, earlier: [lab], grades })).toEqual([
-    '2A: 1 of 41 passed; 2A.2 fails.',
+    `2A: 1 of ${lab.scenarios.length} passed; 2A.2 fails.`,
   ]);
 });
