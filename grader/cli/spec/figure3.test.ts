@@ -18,14 +18,15 @@ async function verdictLines(
 }
 
 it('names the helpers of the default check and of the walks', async () => {
-  expect(
-    await verdictLines({ helpers: ['TypeOK'] }, { helpers: ['TermsRise', 'TypeOK'] }),
-  ).toContain('The idea is undecided, because it breaks 2 helpers: TypeOK, TermsRise.');
+  const lines = await verdictLines({ helpers: ['TypeOK'] }, { helpers: ['TermsRise', 'TypeOK'] });
+  expect(lines.at(-1)).toBe(
+    'The idea is undecided, because it breaks 2 helpers: TypeOK, TermsRise.',
+  );
 });
 
 it('blames Raft.tla alone only for the helpers of its own models', async () => {
   const failure = { model: 'MCJoint', extension: 'RaftJoint.tla', helpers: ['TypeOK'] };
-  expect(await verdictLines(failure, { helpers: ['TermsRise'] })).toContain(
+  expect((await verdictLines(failure, { helpers: ['TermsRise'] })).at(-1)).toBe(
     'For Raft.tla alone, the idea is undecided, because it breaks 1 helper: TermsRise.',
   );
 });

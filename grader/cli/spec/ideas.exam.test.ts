@@ -108,6 +108,13 @@ it.each(shard(safe, []))('no violation: %s', { timeout: LONG_MS }, async (_, tex
   expect(await verdictOn(text)).toMatch(/^Figure 3: no violation found/m);
 });
 
+// It breaks Figure 3 with KeepLog of MCWide.tla, which is no step of Raft.tla.
+const keepsConflicts = weakenings.filter(({ name }) => name === 'InstallKeepsConflicts');
+
+it.each(shard(keepsConflicts, []))('$name is undecided', { timeout: LONG_MS }, async (one) => {
+  expect(await verdictOn(weakened(one))).toMatch(/\nThe idea is undecided, .*TermsRise.*$/);
+});
+
 const PLAIN_UNSAFE = 'Figure 3: this Raft is unsafe. ';
 
 it.each(shard(['vote-commit-blind', 'heartbeat'] as const, []))(
