@@ -7,7 +7,7 @@ export const QUIET = 1_200;
 
 const NAMES: readonly ServerId[] = ['s1', 's2', 's3', 's4', 's5', 's6', 's7'];
 
-/** A cluster of this size, but of at most seven servers. The seed chooses the order of the servers. */
+/** A cluster of this size, up to seven servers. The seed chooses the order of the servers. */
 export function cluster(size: number): (random: Random) => Setup {
   return (random) => ({ servers: random.shuffle(NAMES.slice(0, size)) });
 }
