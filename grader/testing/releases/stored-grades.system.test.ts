@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { readResults } from '../../class/formats/read-results.ts';
 import { raftLab } from '../run.test-helper.ts';
-import { COURSE_RELEASES, filesOfRelease, releasesSince } from './releases.test-helper.ts';
+import { COURSE_RELEASES, filesOfRelease } from './releases.test-helper.ts';
 
 const text = (path: string): string => readFileSync(path, 'utf8');
 const RESULT = 'submissions/ada/result.json';
@@ -130,7 +130,11 @@ describe('a grade of 0.9.0 with a deduction', () => {
   });
 });
 
-describe.each(releasesSince('0.10.0'))('a term of %s', (version) => {
+describe.each([
+  { version: '0.10.0', labs: ['2A', '2B'] },
+  { version: '0.11.0', labs: ['2A', '2B'] },
+  { version: '0.12.0', labs: ['2B', '3D'] },
+])('a term of $version', ({ version, labs }) => {
   const files = filesOfRelease(`${version}-labs`);
   const at = (path: string) => files(`term/${path}`);
 
@@ -138,8 +142,8 @@ describe.each(releasesSince('0.10.0'))('a term of %s', (version) => {
     ['import.csv', ['--course', at('course.yaml'), '--export', at('gradebook.csv')]],
     ['table.csv', ['--course', at('changed.yaml')]],
   ])('gives the same %s', async (file, args) => {
-    const results = [at('results-2A'), at('results-2B')];
-    const times = ['--submitted', at('times-2A.csv'), at('times-2B.csv')];
+    const results = labs.map((lab) => at(`results-${lab}`));
+    const times = ['--submitted', ...labs.map((lab) => at(`times-${lab}.csv`))];
     await raftLab('class', 'gradebook', ...results, ...times, ...args, '--out', at(`now-${file}`));
     expect(text(at(`now-${file}`))).toBe(text(at(file)));
   });
@@ -156,6 +160,9 @@ it.each([
     0,
     'hidden tests earned nothing, because a basic scenario failed',
   ],
+  ['0.12.0', 'results-2B/submissions/bob', 63.1, '−26.3 points: hidden tests earned nothing'],
+  ['0.12.0', 'results-2B/submissions/cyd', 60, 'capped at 60'],
+  ['0.12.0', 'results-3D/submissions/bob', 0, '−41.5 points: hidden tests earned nothing'],
 ])(
   'in the term of %s, %s keeps %d points and their reason',
   async (version, folder, score, why) => {
