@@ -58,12 +58,13 @@ export async function reportRealRun(
       print([`See the run in your browser: ${picture}`]);
     }
   } else {
-    const { steps, shorter } = describeFailedRun(result, judged);
+    const { steps, listing, shorter } = describeFailedRun(result, judged);
     const details = {
       scenario: gradeScenario({ ...ABOUT, id: command }, [result]),
       // The steps show one run, so the text must come from that run.
       run: { ...result, text: shorter?.ended?.text ?? result.text },
       steps,
+      listing,
       replay: null,
     };
     const shortest = shorter === null ? null : shown(traceText(shorter));

@@ -1,14 +1,14 @@
 /** Finds and quotes the line at which a handler has thrown, in every language and lab. */
-import type { CodeReport } from '../../run/report/failure-text.ts';
 import { QUOTED_MAX, type QuotedLine } from '../../run/report/quoted-lines.ts';
 import { RunEnded } from '../../run/verdict.ts';
 import type { CodeSubject, LoadedCode } from '../sandbox/load.ts';
 import { isGivenFile } from './given-files.ts';
 import type { GoCode } from './go/go-code.ts';
-import { ProbedCode } from './probed-code.ts';
+import { probedCodeOf } from './probed-code.ts';
 import { type FileLine, placeText } from './program.ts';
 import { StepQuotes } from './quotes/quotes.ts';
 import type { RepeatableCall } from './repeat-step.ts';
+import type { CodeFindings } from './sentences.ts';
 
 interface ModuleCode<Handlers> extends CodeSubject<Handlers> {
   forRun?(): CodeSubject<Handlers>;
@@ -23,10 +23,10 @@ interface CrashedRun<Handlers> {
 
 /** If the last call of a run has failed, repeats the calls, quotes its line, and makes it the one for an editor. */
 export function withCrashLine<Handlers extends object>(
-  report: CodeReport,
+  report: CodeFindings,
   run: CrashedRun<Handlers>,
   alive = (): void => {},
-): CodeReport {
+): CodeFindings {
   const calls = run.calls();
   if (calls.at(-1)?.step !== null) return report;
   const subject = ('forRun' in run.subject && run.subject.forRun?.()) || run.subject;
@@ -42,7 +42,8 @@ export function withCrashLine<Handlers extends object>(
       .filter(({ line, code }) => !crash.some((one) => one.line === line && one.code === code))
       .slice(0, QUOTED_MAX - crash.length);
     const where = lines[0] ? placeText(lines[0]) : report.focus?.where;
-    return { ...report, focus: { n, cause: '', place: '', ...report.focus, where, crash, quote } };
+    const focus = { n, cause: '', place: '', ...report.focus, where, crash, quote };
+    return { ...report, focus, named: [...lines, ...(report.named ?? [])] };
   }
   return report;
 }
@@ -62,7 +63,7 @@ function quoteCrash<Handlers extends object>(
 ): readonly QuotedLine[] {
   if (!('bundle' in subject)) return subject.probed?.code.quote(lines) ?? [];
   try {
-    const code = new ProbedCode(subject, { logs: true });
+    const code = probedCodeOf(subject);
     for (const { again } of code.watchingLast(calls())) {
       alive();
       again(code);

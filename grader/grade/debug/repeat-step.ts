@@ -27,6 +27,8 @@ interface AnyStep {
 export interface RepeatableCall<Handlers> {
   /** The number of its event. */
   readonly n: number;
+  /** Its server or client. */
+  readonly node: string;
   /** `null` if the handler failed. */
   readonly step: AnyStep | null;
   /** True if a crash has cut its effects short. */
@@ -100,8 +102,7 @@ export function repeatStep<Handlers extends object>(
     alive();
     const isLate = at >= calls.length - FRESH_STEPS;
     const variables = isLate ? (heard.booted?.variables() ?? []) : [];
-    const now = again(subject);
-    if (!(now instanceof Error ? step === null : isSameStep(step, now))) return null;
+    if (!repeats({ step }, again(subject))) return null;
     const hits = (isLate && code.hits()) || [];
     steps.push({ n, state: step?.state, hits });
     if (!isLate || step === null || isCut || heard.call === undefined) continue;
@@ -113,6 +114,14 @@ export function repeatStep<Handlers extends object>(
     outside = { n, hits, changed };
   }
   return { hits: steps.at(-1)?.hits ?? [], past: steps.slice(0, -1), outside };
+}
+
+/** True if a call has ended as it was recorded. */
+export function repeats(
+  { step }: { readonly step: AnyStep | null },
+  now: AnyStep | Error,
+): boolean {
+  return now instanceof Error ? step === null : isSameStep(step, now);
 }
 
 type AnyHandler = (...args: unknown[]) => AnyStep;

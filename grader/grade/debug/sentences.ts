@@ -3,7 +3,6 @@
  *
  *     In #27, s5 heard its leader, but did not restart its election timer.
  *     Look at replication.ts:80, where handleAppendEntriesRequest returned in #27.
- *     Event #27 ran replication.ts:60-80 term.ts:5
  */
 
 import type { CodeReport } from '../../run/report/failure-text.ts';
@@ -12,28 +11,17 @@ import { isGivenFile } from './given-files.ts';
 import type { FileLine } from './program.ts';
 import type { StepToExplain } from './suspect-step.ts';
 
-/** The length of a brief list of lines. With the indentation of a report, it fits into 80 columns. */
-const BRIEF_MAX = 74;
-
 /** Some places in the code, and what a step did there. */
 export interface CodePointer {
   /** Such as `log.ts:6 (entryAt)`. The best one comes first. */
   readonly places: readonly string[];
   /** The same places as data. */
-  readonly lines: RanLines['ran'];
+  readonly lines: readonly FileLine[];
   /** Completes "where #7 …". */
   readonly deed: string;
 }
 
 export const RETURNED = 'returned';
-
-interface RanLines {
-  /** The lines that ran in a step. Their files are listed in this order. */
-  readonly ran: readonly FileLine[];
-  /** All lines with code. */
-  readonly all: RanLines['ran'];
-  readonly isBrief?: boolean | undefined;
-}
 
 /** The findings about the code of one step. */
 export interface StepFindings {
@@ -46,31 +34,33 @@ export interface StepFindings {
   readonly quote?: readonly QuotedLine[];
   /** Sentences of less weight. */
   readonly further?: readonly string[];
-  readonly lines?: RanLines;
+  /** The lines that `further` names. */
+  readonly furtherLines?: readonly FileLine[];
 }
 
 type ToldStep = Pick<StepToExplain, 'n' | 'handler' | 'remark'>;
 
+export interface CodeFindings extends CodeReport {
+  /** The lines that the sentences name, in their order. */
+  readonly named?: readonly FileLine[];
+  /** The wrong part of the faulty step's result. */
+  readonly path?: StepToExplain['path'] | undefined;
+}
+
 export function sentencesAbout(
-  step: ToldStep | null,
-  {
-    traps = [],
-    pointers = [],
-    quote = [],
-    further = [],
-    lines,
-    remark = step?.remark,
-  }: StepFindings,
-): CodeReport {
+  step: (ToldStep & Pick<CodeFindings, 'path'>) | null,
+  found: StepFindings,
+): CodeFindings {
+  const { traps = [], pointers = [], quote = [], further = [], remark = step?.remark } = found;
   if (step === null) return { code: traps };
-  const { n } = step;
+  const { n, path } = step;
   const cause = remark === undefined ? '' : `In #${n}, ${remark}.`;
   const place = pointers.length === 0 ? '' : lookLine(step, pointers);
-  const ran = lines?.ran.length ? ranLine(`Event #${n} ran`, lines) : '';
-  const code = [...traps, cause, place, ...further, ran].filter((line) => line !== '');
+  const code = [...traps, cause, place, ...further].filter((line) => line !== '');
   const first = pointers[0]?.lines[0];
   const where = first && `${first.file}:${first.line}`;
-  return { code, focus: { n, cause, place, where, quote: first ? quote : [] } };
+  const named = [...namedLines(found), ...(found.furtherLines ?? [])];
+  return { code, focus: { n, cause, place, where, quote: first ? quote : [] }, named, path };
 }
 
 /** The lines of the pointers that the student has written. */
@@ -100,31 +90,4 @@ function lookLine({ n, handler }: ToldStep, pointers: readonly CodePointer[]): s
     return list === '' ? [] : `at ${list}, where ${at === 0 ? first : `it ${deed}`}`;
   });
   return `Look ${clauses.join(', and ')}.`;
-}
-
-/** `Event #7 ran election.ts:32-35,39-40 term.ts:5`. It has all files, because any of them can have the mistake. */
-function ranLine(head: string, { ran, all, isBrief }: RanLines): string {
-  let text = head;
-  for (const file of new Set(ran.map((place) => place.file))) {
-    if (isGivenFile(file)) continue;
-    const linesIn = (some: RanLines['all']): number[] =>
-      some.flatMap((place) => (place.file === file ? [place.line] : []));
-    const more = ` ${file}:${rangesOf(new Set(linesIn(ran)), linesIn(all))}`;
-    if (isBrief && text !== head && text.length + more.length > BRIEF_MAX) return `${text} …`;
-    text += more;
-  }
-  return text;
-}
-
-/** `32-35,39`. A range may include lines without statements. */
-function rangesOf(ran: ReadonlySet<number>, all: readonly number[]): string {
-  const ranges: [number, number][] = [];
-  let isOpen = false;
-  for (const line of [...new Set(all)].sort((a, b) => a - b)) {
-    const last = ranges.at(-1);
-    if (ran.has(line) && isOpen && last !== undefined) last[1] = line;
-    else if (ran.has(line)) ranges.push([line, line]);
-    isOpen = ran.has(line);
-  }
-  return ranges.map(([from, to]) => (from === to ? `${from}` : `${from}-${to}`)).join(',');
 }

@@ -29,22 +29,20 @@ export function codeAt(text: string, line: number): readonly string[] {
 }
 
 export function quotedLine(line: number, code: readonly string[], values = ''): QuotedLine {
-  // A mark without width could otherwise repeat without limit.
   const cut = (text: string, width: number): string =>
-    clipped(
-      visible(
-        text
-          .trim()
-          .replace(/\s/g, ' ')
-          .slice(0, 2 * width),
-      ),
-      width,
-    );
+    printable(text.trim().replaceAll('\t', ' '), width);
   return {
     line,
     code: cut(code.filter(Boolean).join(' '), VALUES_WIDTH + 2),
     values: cut(values, VALUES_WIDTH),
   };
+}
+
+/** A text of the submission as one row of at most this width. Its tabs stay. */
+export function printable(text: string, columns: number): string {
+  // Accents such as U+0301 take no column, so the number of characters needs a limit too.
+  const parts = text.slice(0, 2 * columns).split('\t');
+  return clipped(parts.map((part) => visible(part.replace(/\s/g, ' '))).join('\t'), columns);
 }
 
 export function quotedRows({ line, code, values }: QuotedLine): string[] {

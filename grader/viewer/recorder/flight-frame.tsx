@@ -65,7 +65,7 @@ function headingOf(verdict: string | undefined): string {
 }
 
 export function About({
-  about: { story, specification, quote = [], replay },
+  about: { story, specification, replay },
   isOfShortest,
 }: {
   readonly about: FlightData['about'];
@@ -74,12 +74,6 @@ export function About({
 }) {
   return (
     <footer>
-      {quote.length > 0 && (
-        <details open>
-          <summary>In the code{isOfShortest && ', for the shortest run'}</summary>
-          <pre>{quote.join('\n')}</pre>
-        </details>
-      )}
       {specification.length > 0 && (
         <details open>
           <summary>In terms of the specification{isOfShortest && ', for the shortest run'}</summary>

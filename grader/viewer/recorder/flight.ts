@@ -1,7 +1,7 @@
-/** The data of a flight recorder page. Of the submission's code, it has only the lines that the report quotes. */
+/** The data of a flight recorder page. Of the submission's code, it has only the functions that ran. */
 
 import type { FailureDetails } from '../../run/report/failure-text.ts';
-import { quotedRows } from '../../run/report/quoted-lines.ts';
+import type { CodeListing } from '../../run/report/listing.ts';
 import type { TraceLine } from '../../trace/lines.ts';
 import type { StepRule } from '../spec/rules.ts';
 
@@ -17,8 +17,8 @@ export interface Flight {
   readonly specification: readonly string[];
   /** The step that the report names: in the shortest run if there is one, or else in the whole run. */
   readonly faulty?: NamedStep | undefined;
-  /** The rows of code that the report quotes, below the sentence that names them. */
-  readonly quote?: readonly string[];
+  /** The code of the same run. */
+  readonly listing?: CodeListing | undefined;
   /** The rules of `Raft.tla` that each event used, by event number. Present only for a model's counterexamples. */
   readonly rules?: Readonly<Record<number, readonly StepRule[]>>;
   /** The command that replays the run. */
@@ -55,21 +55,15 @@ export function namedStepIn({ focus }: Pick<FailureDetails, 'focus'>): NamedStep
 
 /** The page of a failure. It shows what the report says, and the runs. */
 export function flightOf(failure: FailureDetails, traces: FlightTraces): Flight {
-  const { scenario, run, about = '', specification = [], replay } = failure;
+  const { scenario, run, about = '', specification = [], listing, replay } = failure;
   const seed = replay === null ? '' : `, seed ${run.seed}`;
   const title = `${scenario.id} ${scenario.name}${seed}`;
-  const { crash = [], quote: named = [], place = '' } = failure.focus ?? {};
-  const quote = [
-    ...crash.flatMap(quotedRows),
-    ...(named.length > 0 ? [place] : []),
-    ...named.flatMap(quotedRows),
-  ];
   return {
     title,
     story: about,
     specification,
     faulty: namedStepIn(failure),
-    quote,
+    listing,
     replay,
     traces,
   };

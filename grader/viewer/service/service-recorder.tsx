@@ -6,6 +6,7 @@ import type { ServiceRecording } from '../../service/event.ts';
 import { Help, LaneSigns } from '../drawing/help.tsx';
 import { moveByKey, useKeys } from '../drawing/keys.ts';
 import { Moves } from '../drawing/moves.tsx';
+import { EventCode } from '../recorder/event-code.tsx';
 import type { FlightData } from '../recorder/flight.ts';
 import { About, FlightHeader } from '../recorder/flight-frame.tsx';
 import { ServiceCursor } from './service-cursor.ts';
@@ -58,6 +59,7 @@ export function ServiceRecorder(props: ServiceRecorderProps) {
     return true;
   });
   const { about } = props;
+  const isOfShortest = props.shortest !== null && cut.value.film !== cuts[0]?.film;
   return (
     <>
       <FlightHeader title={about.title} ended={cut.value.film.ended} choices={cuts} choice={cut}>
@@ -69,10 +71,8 @@ export function ServiceRecorder(props: ServiceRecorderProps) {
           <ServiceStepText cursor={cursor} />
           <ServiceLogs cursor={cursor} />
         </div>
-        <About
-          about={about}
-          isOfShortest={props.shortest !== null && cut.value.film !== cuts[0]?.film}
-        />
+        <EventCode about={about} event={cursor.current.value?.event} isOfShortest={isOfShortest} />
+        <About about={about} isOfShortest={isOfShortest} />
       </main>
       <Help dialog={help} keys={KEYS}>
         <LaneSigns signs={SIGNS} />

@@ -46,7 +46,6 @@ export function goFindings(
     .filter((one) => one.kind === 'step')
     .filter(({ server, n }) => server === event.server && n < event.n);
   const code = goStepCode(probed, { ...call, effects: step?.effects ?? [], past }, about);
-  const all = probed.code.blocks.flatMap(({ lines }) => lines);
   const found = pointersTo({ ...about, effect }, code);
   return {
     traps: [
@@ -57,7 +56,6 @@ export function goFindings(
     remark: about.remark && withGoNames(about.remark),
     ...found,
     quote: probed.code.quote(namedLines(found)),
-    lines: { ran: call.ran, all, isBrief: suspect.isBrief },
   };
 }
 

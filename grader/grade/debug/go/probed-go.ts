@@ -6,6 +6,7 @@ import { Abort } from '../../wasm/abort.ts';
 import { GLOBAL, type ModuleSubject, type WatchedModule } from '../../wasm/module-subject.ts';
 import { parseReply } from '../../wasm/reply.ts';
 import { callsUpTo, NO_SLOT, type Slots } from '../../wasm/slots.ts';
+import type { CodeTracer } from '../listing.ts';
 import { GoCode, type GoLine } from './go-code.ts';
 import { globalUses, mapLoops } from './traps.ts';
 
@@ -42,6 +43,25 @@ export class ProbedModule<S> {
     return this.#module.watched((slots) => {
       for (const block of takeRecord(slots, 'blocks').blocks) ran.add(block);
     });
+  }
+
+  /** For a listing. A panic ends a block early, so its call is repeated with the stack. */
+  tracer(): CodeTracer<S> {
+    const { code } = this;
+    let ran: readonly GoLine[] = [];
+    let hasFailed = false;
+    const subject = this.#module.watched((slots) => {
+      ran = takeRecord(slots, 'blocks').blocks.flatMap((block) => code.blocks[block]?.lines ?? []);
+    });
+    return {
+      subject,
+      sources: this.#source.texts,
+      watching(call) {
+        hasFailed = call.step === null;
+        return call;
+      },
+      functions: () => code.functionsWith(hasFailed ? (this.repeatLast()?.ran ?? []) : ran),
+    };
   }
 
   /** Repeats the last call of any server in a new instance. Returns `null` if the instance does not survive it. */

@@ -1,6 +1,5 @@
 /** Names the lines of a service or a client behind a failure, see `step-lines.ts`. */
 
-import type { CodeReport } from '../../../run/report/failure-text.ts';
 import type { ServiceRecording } from '../../../service/event.ts';
 import {
   isNodeCall,
@@ -10,7 +9,7 @@ import {
 } from '../../../service/replay.ts';
 import type { LoadedService, ServiceHandlers } from '../../sandbox/load-service.ts';
 import type { RepeatableCall } from '../repeat-step.ts';
-import { type StepFindings, sentencesAbout } from '../sentences.ts';
+import { type CodeFindings, namedLines, type StepFindings, sentencesAbout } from '../sentences.ts';
 import { findingsIn } from '../step-lines.ts';
 import { isExplainable } from '../suspect.ts';
 import { relatedLine, type SuspectCall } from './service-history.ts';
@@ -22,7 +21,7 @@ export function serviceLines(
   subject: LoadedService,
   recording: ServiceRecording,
   alive = (): void => {},
-): CodeReport {
+): CodeFindings {
   if (!isExplainable(recording.ended, [])) return { code: [] };
   const found = suspectCallOf(recording);
   const last = found?.event ?? recording.events.findLast(isNodeCall);
@@ -46,11 +45,13 @@ export function serviceLines(
       },
       alive,
     );
-  const further = (found?.related ?? []).map((call) => {
-    const places = findings(call.event, call).pointers?.flatMap((pointer) => pointer.places);
-    return relatedLine(call, last.n, [...new Set(places)].slice(0, 2));
+  const related = (found?.related ?? []).map((call) => ({ call, ...findings(call.event, call) }));
+  const further = related.map(({ call, pointers = [] }) => {
+    const places = new Set(pointers.flatMap((pointer) => pointer.places));
+    return relatedLine(call, last.n, [...places].slice(0, 2));
   });
-  return sentencesAbout(stepOf(found), { ...findings(last, found), further });
+  const furtherLines = related.flatMap((one) => namedLines(one).slice(0, 2));
+  return sentencesAbout(stepOf(found), { ...findings(last, found), further, furtherLines });
 }
 
 /** The skeleton's name for the handler of a step. */
@@ -69,6 +70,7 @@ export function nodeCalls(
     .filter(isWanted)
     .map((event) => ({
       n: event.n,
+      node: event.node,
       step: event.kind === 'fault' ? null : event,
       again: (subject) => nodes.call(event, subject),
     }));

@@ -4,6 +4,7 @@ import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { type FailureDetails, inFull, reportParts } from '../../../run/report/failure-text.ts';
 import { isPreformatted, splitAtFaulty } from '../../../run/report/key-steps.ts';
+import { isListedRow } from '../../../run/report/listing.ts';
 import { isQuotedRow } from '../../../run/report/quoted-lines.ts';
 import { unwrapped } from '../../../run/report/story.ts';
 import { LinkedText } from './linked-text.tsx';
@@ -72,7 +73,7 @@ function makeRoomFor(step: HTMLElement | null): void {
 function Lines({ bench, lines }: LinesProps) {
   return lines.map((line, at) => (
     <p key={at} class={classOfLine(line)}>
-      {isQuotedRow(line) ? line : <LinkedText bench={bench} text={line} />}
+      {isQuotedRow(line) || isListedRow(line) ? line : <LinkedText bench={bench} text={line} />}
     </p>
   ));
 }
