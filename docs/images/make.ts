@@ -2,7 +2,7 @@
  * Makes the pictures of this folder, except for the diagrams of the handouts, whose SVG is their source, and
  * `suite.png`. That is a screenshot of `npm run ui`, which must quote no line of a solution.
  *
- * Usage: npx tsx docs/images/make.ts [lab ...] (needs Chromium and ffmpeg)
+ * Usage: npx tsx docs/images/make.ts [demo] [lab ...] (needs Chromium and ffmpeg)
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -58,7 +58,8 @@ async function demoPage(): Promise<string> {
 const folder = mkdtempSync(join(tmpdir(), 'raft-lab-pictures-'));
 const browser = await openBrowser();
 const chosen = process.argv.slice(2);
-const pages = new Map<string, string>(chosen.length === 0 ? [['demo', await demoPage()]] : []);
+const pages = new Map<string, string>();
+if (chosen.length === 0 || chosen.includes('demo')) pages.set('demo', await demoPage());
 for (const [lab, id] of Object.entries(RAFTS)) {
   if (chosen.length > 0 && !chosen.includes(lab)) continue;
   const file = join(folder, `${lab}.html`);
@@ -69,7 +70,8 @@ for (const [name, file] of pages) {
   const page = await browser.newPage({ viewport: { width: WIDTH, height: 600 } });
   await page.goto(pathToFileURL(file).href);
   await page.getByRole('heading', { level: 1 }).waitFor();
-  const bottom = await page.locator('.below').boundingBox();
+  // Only the demo has code. Its picture goes only where the reference is too.
+  const bottom = await page.locator('.below, .event-code details[open]').last().boundingBox();
   const height = Math.ceil((bottom?.y ?? 0) + (bottom?.height ?? 0));
   const clip = { x: 0, y: 0, width: WIDTH, height };
   const input = await page.screenshot({ fullPage: true, clip });

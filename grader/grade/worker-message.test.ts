@@ -37,3 +37,15 @@ it('takes only a text as the file of a verdict', () => {
   expect(parsed('Specify.tla')).toMatchObject({ result: { file: 'Specify.tla' } });
   expect(parsed({})).toBeNull();
 });
+
+it('drops a listing that the picture could not draw, and keeps the report', () => {
+  const report = searchReportOf(resultWithoutRun(job, 'wrong', ''));
+  const parsedWith = (code: unknown, ran: unknown) => {
+    const functions = [{ name: 'f', file: 'a.ts', line: 1, code, named: {} }];
+    const listing = { functions, events: { 1: [{ at: 0, ran, skipped: {} }] } };
+    return parseWorkerMessage({ ...report, listing }, job);
+  };
+  expect(parsedWith(['f()'], { 1: '' })).toMatchObject({ listing: { events: {} } });
+  expect(parsedWith([7], { 1: '' })).toEqual(report);
+  expect(parsedWith(['f()'], { 1: {} })).toEqual(report);
+});

@@ -9,6 +9,7 @@ import {
 } from '../../run/report/listing.ts';
 import { printable } from '../../run/report/quoted-lines.ts';
 import { shortened } from '../../run/shortened.ts';
+import { TRACE_MAX } from '../jobs.ts';
 import type { CodeSubject, LoadedCode } from '../sandbox/load.ts';
 import { isGivenFile } from './given-files.ts';
 import type { StepPath } from './origin.ts';
@@ -72,7 +73,8 @@ export function listingOf<Handlers extends object>(
       if (!repeats(call, again(tracer.subject))) break;
       if (wanted.has(call)) listing.add(n, tracer.functions((n === focus?.n && path) || []));
     }
-    return listing.done();
+    const done = listing.done();
+    return JSON.stringify(done).length <= TRACE_MAX ? done : undefined;
   } catch {
     // Code that notices the probes can throw anything. The report is complete without a listing.
     return undefined;

@@ -11,7 +11,11 @@ const [cause, look] = ['s1 forgot its vote in #2.', 'Look at a.ts:1, where #2 se
 const failure = {
   scenario: gradeScenario(about, [run]),
   run,
-  code: [look, 'Event #2 ran a.ts:1-9'],
+  code: [look],
+  listing: {
+    functions: [{ name: 'vote', file: 'a.ts', line: 1, code: ['return vote;'], named: {} }],
+    events: { 2: [{ at: 0, ran: { 1: 'vote = true' }, skipped: {} }] },
+  },
   focus: { n: 2, cause: '', place: look },
   keySteps: ['The events that matter:', '  #1: s1 starts', '> #2: s1 votes', '      a detail'],
   steps: ['All steps'],
@@ -37,7 +41,7 @@ it('a stall follows its cause', () => {
   expect(lead).toEqual([cause, look, 'Expected a leader.']);
 });
 
-it.each(['All steps', 'A difference', 'A story.', 'Why.'])(
+it.each(['All steps', 'A difference', 'A story.', 'Why.', '1 ▌ return vote;  ← vote = true'])(
   'only the full report has "%s"',
   (text) => {
     expect(failureText(failure).join()).not.toContain(text);

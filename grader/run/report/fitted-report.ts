@@ -3,6 +3,7 @@
 import { firstRows, folded, type TerminalSize, widthOf } from './columns.ts';
 import { type FailureDetails, reportParts } from './failure-text.ts';
 import { FAULTY_MARK } from './key-steps.ts';
+import { isSkippedRow } from './listing.ts';
 import { isQuotedRow } from './quoted-lines.ts';
 import { unwrapped } from './story.ts';
 import { type Painter, plainly } from './terminal.ts';
@@ -64,6 +65,7 @@ export function fittedReport(
     const rows = firstRows([...line.rows, ...rest], { ...size, rows: granted.get(line) ?? 0 });
     if (keepsCommands && rows.length > 0 && line.text.startsWith('  npx ')) return [line.text];
     if (line === heading[0] || line === faulty[0]) return rows.map((row) => paint('bold', row));
+    if (isSkippedRow(line.text)) return rows.map((row) => paint('dim', row));
     return line === lead[0] ? rows.map((row) => paint('red', row)) : rows;
   });
 }

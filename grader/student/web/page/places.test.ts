@@ -35,7 +35,7 @@ describe('placeOf', () => {
 
 describe('linkedParts', () => {
   it('links the lines of a report, and keeps all its text', () => {
-    const sentence = 'Event #7 ran restart.ts:2-3,9 rôles/leader.ts:1 (lead) other-raft.ts:4 <b>.';
+    const sentence = 'Look at restart.ts:2-3,9 rôles/leader.ts:1 (lead) other-raft.ts:4 <b>.';
     const parts = linkedParts(sentence, files);
     expect(parts.map(({ text }) => text).join('')).toBe(sentence);
     expect(parts.flatMap(({ place }) => place ?? [])).toEqual([
