@@ -41,13 +41,10 @@ describe('a lab', () => {
               persists term 3, vote for s3, log 1–3; sets the election timer to 195 ms
               sends RequestVoteResponse to s3 (term 3, granted)
 
-        Event #5 ran election.ts:86-106 term.ts:32-91 configuration.ts:33-49,120-122 log.ts:32-48,141-144
-        arrays.ts:39-42,64 timing.ts:27-28
         Verdict: wrong (up-to-date-votes). This is unsafe, so it caps your points.
-        Failed with all 3 seeds. Play it again:
-          npx raft-lab grade skeleton --scenario 2B.14 --seed 1 --seeds 1 --trace trace.jsonl
-        See it in your browser: out/2B.14.html
+        See your code as it ran in your browser: out/2B.14.html
 
+      The full report: npx raft-lab lab 2B --test 2B.14
       1 more scenario fails with up-to-date-votes. To see all: npx raft-lab grade skeleton --lab 2B
       Read step 3 of lab 2B too: it can pass without new code.
       Next step, 4 of 10 in labs/2B/README.md:
@@ -186,8 +183,50 @@ describe('saved schedules', () => {
           server  role      term  vote  commitIndex  timers    log
           s1      follower  1     s3    0            election  empty
 
-        Event #5 ran election.ts:86-106 term.ts:32,59-91 configuration.ts:33-49,120-122
-        log.ts:32-48,141-149 arrays.ts:39-42 timing.ts:27-28
+        Your code in #5 (▌ ran, · skipped, ← values):
+          handleRequestVoteRequest, election.ts:81
+            81   export function handleRequestVoteRequest(
+            82     state: ServerState,
+            83     m: RequestVoteRequest,
+            84     env: Environment,
+            85   ): Step {
+            86 ▌   const s = updateTerm(state, m);
+            87 ▌   assert(m.term <= s.currentTerm, 'updateTerm runs first');
+               ← m.term = 1; s.currentTerm = 1
+            88 ▌   if (isDisregarded(state, m, env)) return { state, effects: [] }; // lab 2E
+               ← isDisregarded(state, m, env) = false
+            89
+            90 ▌   const thisTerm = m.term === s.currentTerm;  ← m.term = 1; s.currentTerm = 1
+            91 ▌   const voteFree = true;
+            92 ▌   const logOk = isUpToDate({ term: m.lastLogTerm, index: m.lastLogIndex }, s);
+               ← m.lastLogTerm = 0; m.lastLogIndex = 0; isUpToDate(…) = true
+            93 ▌   const grant = thisTerm && voteFree && logOk;
+               ← thisTerm = true; voteFree = true; logOk = true
+            94
+            95 ▌   const next = grant && s.votedFor !== m.from ? { ...s, votedFor: m.from } : s;
+               ← grant = true; s.votedFor = "s2"; m.from = "s3"
+            96 ▌   return {
+            97 ▌     state: next,
+            98 ▌     effects: [
+            99 ▌       ...persistIfChanged(state, next),  ← persistIfChanged(state, next) = [1 item]
+           100 ▌       ...timersAfter(state, next, { restart: grant }, env),
+               ← grant = true; timersAfter(…) = [1 item]
+           101 ▌       send({
+           102 ▌         type: 'RequestVoteResponse',
+           103 ▌         from: env.id,  ← env.id = "s1"
+           104 ▌         to: m.from,  ← m.from = "s3"
+           105 ▌         term: next.currentTerm,  ← next.currentTerm = 1
+           106 ▌         voteGranted: grant,  ← grant = true
+           107         }),
+           108       ],
+           109     };
+           110   }
+          updateTerm, term.ts:31
+            31   export function updateTerm(s: ServerState, m: Envelope): ServerState {
+            32 ▌   return m.term > s.currentTerm ? becomeFollower(s, m.term) : s;
+               ← m.term = 1; s.currentTerm = 1
+            33   }
+
         Verdict: wrong (one-vote-per-term). This is unsafe, so it caps your points.
         Two candidates can both count this server and win the term. They then commit different commands at
         one index.
@@ -199,7 +238,7 @@ describe('saved schedules', () => {
           Cause: s1 treats this as true, but it is false:
             the server has not voted for another candidate in this term (VoteFree in Raft.tla).
             state.currentTerm = 1, state.votedFor = s2, m.term = 1, m.from = s3
-        See it in your browser: out/schedules-two-votes.html
+        See your code as it ran in your browser: out/schedules-two-votes.html
 
       1 of 1 scenario passed.
       "

@@ -45,7 +45,9 @@ withBrowser('the code in a picture', () => {
     await page.goto(await picture());
     const code = page.getByRole('region', { name: /^Your code in event/ });
     const open = code.locator('details[open]');
-    await expect.poll(() => open.first().innerText()).toMatch(/^handleRequestVoteRequest election/);
+    await expect
+      .poll(() => open.first().textContent())
+      .toMatch(/^handleRequestVoteRequest election/);
     expect(await code.locator('li.ran', { hasText: MARKUP }).count()).toBe(1);
     expect(await code.locator('img').count()).toBe(0);
     expect(await code.locator('details:not([open])').count()).toBeGreaterThan(0);
@@ -54,9 +56,9 @@ withBrowser('the code in a picture', () => {
     await page.setViewportSize({ width: 360, height: 640 });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
 
-    const heading = await code.getByRole('heading').innerText();
+    const heading = await code.getByRole('heading').textContent();
     await page.keyboard.press('Home');
-    await expect.poll(() => code.getByRole('heading').innerText()).not.toBe(heading);
+    await expect.poll(() => code.getByRole('heading').textContent()).not.toBe(heading);
     await page.keyboard.press('2');
     await page.getByText('To see your code, choose the shortest run.').waitFor();
   });
