@@ -1,10 +1,9 @@
 /** Measures where the report of a wrong Raft points. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { expect } from 'vitest';
 import { allLabs } from '../../labs/optional.ts';
 import { compiledOnce } from '../formal/conformance/spec-query.ts';
 import { readableSpec } from '../formal/conformance/spec-source.ts';
-import { applyEdit, type Edit } from '../grade/sandbox/bundle.ts';
+import type { JobReport } from '../grade/jobs.ts';
 import { describedFailure } from '../grade/scenario-jobs.ts';
 import { raftRuns } from '../grade/worker/raft-runs.ts';
 import type { Lab } from '../run/lab.ts';
@@ -14,8 +13,16 @@ import { replayHint } from '../run/report/replay-hint.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { Subject } from '../run/subject.ts';
 import { pathOf } from '../student/round/path.ts';
+import { type Flight, flightOf, PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
+import {
+  type CodeChange,
+  changedDeclarations,
+  changedFiles,
+  changedPlaces,
+} from './changed-code.test-helper.ts';
 import { labOf } from './labs.ts';
 import type { Mutant } from './mutant.ts';
+import { growthOf, linesIn, picturedEvents } from './pictured-code.test-helper.ts';
 
 const setting = { labs: allLabs, specification: compiledOnce(await readableSpec()) };
 const SIGNALS = { calling(): void {}, alive(): void {}, keepTrace(): void {} };
@@ -25,6 +32,10 @@ export interface FirstReport {
   readonly text: string;
   /** The whole report of `grade`, at 100 columns. */
   readonly rows: readonly string[];
+  /** The number of the marked event. */
+  readonly marked: number | undefined;
+  /** The data of its picture. */
+  readonly flight: Flight;
 }
 
 /**
@@ -57,75 +68,36 @@ export function firstReportIn(
         SIGNALS,
       );
       if (played.result.verdict === 'passed') continue;
-      const report = doJob({ ...job, kind: 'describe', traceUpTo: 0, isLocal: true }, SIGNALS);
-      const { result } = report;
-      const brief = {
-        scenario: gradeScenario(scenario, [result]),
-        run: result,
-        replay: replayHint('skeleton', result),
-        picture: `out/${scenario.id}.html`,
-      };
-      const { details } = describedFailure(brief, lab, report);
-      const { run, code = [] } = details;
-      const rows = fittedReport(details, { columns: 100, rows: Infinity }, (_, text) => text);
-      return { text: [run.text, ...code].join('\n'), rows };
+      const describing = { kind: 'describe', traceUpTo: PICTURED_EVENTS, isLocal: true } as const;
+      return reportOf(lab, scenario, doJob({ ...job, ...describing }, SIGNALS));
     }
   }
   return null;
 }
 
-/** A declaration at the top level of a formatted file, in TypeScript or Go: one line, or all up to its closing bracket. */
-const DECLARATION =
-  /^(?:export )?(?:(?:func|function) [\s\S]*?^}$|const (\w+)(?:.*;$|[\s\S]*?^[}\])]+;$))/gm;
-
-/**
- * The lines of the declarations that `wrong` changes, such as `log.ts:17`. A changed constant includes its readers.
- *
- * @param right - The edits of the same Raft without its mistake.
- */
-export function changedLines(
-  folder: string,
-  right: readonly Edit[],
-  wrong: readonly Edit[],
-): readonly string[] {
-  return changedFiles(folder, right, wrong).flatMap(({ file, before, after }) => {
-    const all = [...after.matchAll(DECLARATION)];
-    const changed = all.filter(([code]) => !before.includes(code));
-    return all
-      .filter(
-        (one) => changed.includes(one) || changed.some(([, name]) => name && one[0].includes(name)),
-      )
-      .flatMap(({ 0: code, index }) => {
-        const first = after.slice(0, index).split('\n').length;
-        return code.split('\n').map((_, at) => `${file}:${first + at}`);
-      });
-  });
-}
-
-function changedFiles(
-  folder: string,
-  right: readonly Edit[],
-  wrong: readonly Edit[],
-): readonly Record<'file' | 'before' | 'after', string>[] {
-  return [...new Set(wrong.map(({ file }) => file))].map((file) => {
-    const [before = '', after = ''] = [right, wrong].map((edits) =>
-      edits
-        .filter((edit) => edit.file === file)
-        .reduce(applyEdit, readFileSync(join(folder, file), 'utf8')),
-    );
-    return { file, before, after };
-  });
+/** @param described - The description of a failed run. */
+export function reportOf(lab: Lab, scenario: Scenario, described: JobReport): FirstReport {
+  const { result } = described;
+  const brief = {
+    scenario: gradeScenario(scenario, [result]),
+    run: result,
+    replay: replayHint('skeleton', result),
+    picture: `out/${scenario.id}.html`,
+  };
+  const { details, traces } = describedFailure(brief, lab, described);
+  const { run, code = [], focus } = details;
+  return {
+    text: [run.text, ...code].join('\n'),
+    rows: fittedReport(details, { columns: 100, rows: Infinity }, (_, text) => text),
+    marked: focus?.n,
+    flight: flightOf(details, traces),
+  };
 }
 
 /** True if a row such as `77 │ code` has a line that `wrong` changes. A deleted line cannot be quoted. */
-export function quotesChange(
-  { rows }: FirstReport,
-  folder: string,
-  right: readonly Edit[],
-  wrong: readonly Edit[],
-): boolean {
+function quotesChange({ rows }: FirstReport, change: CodeChange): boolean {
   const quotes = [...rows.join('\n').matchAll(/(\d+) │ +([^…\n]{1,30})/g)];
-  return changedFiles(folder, right, wrong).some(({ before, after }) =>
+  return changedFiles(change).some(({ before, after }) =>
     quotes.some(([, number, start = '']) => {
       const line = after.split('\n')[Number(number) - 1] ?? '';
       return line.includes(start.trim()) && !before.split('\n').includes(line);
@@ -134,17 +106,18 @@ export function quotesChange(
 }
 
 export interface ReportAim {
-  /** Where the changed function is: in a sentence, only in the list of lines that ran, or nowhere, beside other code or none. */
+  /** Where the changed function is: in a sentence, only in the listing of the marked event, or nowhere, beside other code or none. */
   readonly kind: 'sentence' | 'list' | 'other' | 'none';
   /** The number of lines that the sentences name. */
   readonly named: number;
 }
 
-export function aimOf(text: string, changed: readonly string[]): ReportAim {
-  const [all, named] = [placesIn(text), placesIn(text.replace(/^Event #\d+ ran .*/gm, ''))];
+export function aimOf({ text, marked, flight }: FirstReport, change: CodeChange): ReportAim {
+  const changed = changedDeclarations(change);
+  const [named, listed] = [placesIn(text), linesIn(flight, marked)];
   const hits = (places: ReadonlySet<string>): boolean => changed.some((line) => places.has(line));
-  const missed = all.size > 0 ? 'other' : 'none';
-  return { kind: hits(named) ? 'sentence' : hits(all) ? 'list' : missed, named: named.size };
+  const missed = named.size + listed.size > 0 ? 'other' : 'none';
+  return { kind: hits(named) ? 'sentence' : hits(listed) ? 'list' : missed, named: named.size };
 }
 
 /** `a.ts:3-4,9` has `a.ts:3`, `a.ts:4` and `a.ts:9`. */
@@ -160,8 +133,53 @@ function placesIn(text: string): ReadonlySet<string> {
   );
 }
 
-export type CensusRow = FirstReport &
-  ReportAim & { readonly id: string; readonly isQuoted?: boolean };
+export interface CensusRow extends Pick<FirstReport, 'text' | 'rows'>, ReportAim {
+  readonly id: string;
+  readonly isQuoted: boolean;
+  /** Where the picture shows a changed line: in the event at which it opens, only in another one, or nowhere. */
+  readonly shown: 'opening' | 'elsewhere' | 'nowhere';
+}
+
+/** Also checks that the code at most doubles the size of the picture. */
+export async function censusRow(
+  id: string,
+  report: FirstReport,
+  change: CodeChange,
+): Promise<CensusRow> {
+  const { text, rows, flight } = report;
+  const places = changedPlaces(change);
+  const showsChange = (n: number | undefined): boolean => {
+    const lines = linesIn(flight, n);
+    return places.some((place) => place.every((line) => lines.has(line)));
+  };
+  const { opening, all } = picturedEvents(flight);
+  const shown = showsChange(opening) ? 'opening' : all.some(showsChange) ? 'elsewhere' : 'nowhere';
+  expect.soft(await growthOf(flight), id).toBeLessThanOrEqual(2);
+  return {
+    id,
+    text,
+    rows,
+    ...aimOf(report, change),
+    isQuoted: quotesChange(report, change),
+    shown,
+  };
+}
+
+/** The least numbers of pictures that show the changed line: in the event at which they open, and in any event. */
+export type PictureFloors = readonly [opening: number, any: number];
+
+/** Prints the figures of some reports, and checks those of their pictures. */
+export function checkCensus(
+  name: string,
+  reports: readonly CensusRow[],
+  [opening, any]: PictureFloors,
+): void {
+  console.info(`${name}: ${describeCensus(reports)}`);
+  const count = (wanted: CensusRow['shown']): number =>
+    reports.filter(({ shown }) => shown === wanted).length;
+  expect.soft(count('opening'), name).toBeGreaterThanOrEqual(opening);
+  expect.soft(count('opening') + count('elsewhere'), name).toBeGreaterThanOrEqual(any);
+}
 
 export function shareOf(reports: readonly CensusRow[], wanted: ReportAim['kind']): number {
   return reports.filter(({ kind }) => kind === wanted).length / reports.length;
@@ -171,17 +189,18 @@ export function medianRows(reports: readonly CensusRow[]): number {
   return reports.map(({ rows }) => rows.length).sort((a, b) => a - b)[reports.length >> 1] ?? 0;
 }
 
-export function describeCensus(reports: readonly CensusRow[]): string {
-  const ids = (wanted: ReportAim['kind']): string[] =>
-    reports.flatMap(({ id, kind }) => (kind === wanted ? id : []));
+function describeCensus(reports: readonly CensusRow[]): string {
+  const ids = (wanted: CensusRow['kind' | 'shown']): string[] =>
+    reports.flatMap(({ id, kind, shown }) => (kind === wanted || shown === wanted ? id : []));
   return [
     `${ids('sentence').length} of ${reports.length} reports name the changed function in a sentence.`,
     `${ids('list').length} only list it: ${ids('list').join(' ')}`,
     `${ids('other').length} name only other code: ${ids('other').join(' ')}`,
     `${ids('none').length} name no code: ${ids('none').join(' ')}`,
-    ...(reports.some((one) => 'isQuoted' in one)
-      ? [`${reports.filter(({ isQuoted }) => isQuoted).length} quote the changed line.`]
-      : []),
+    `${reports.filter(({ isQuoted }) => isQuoted).length} quote the changed line.`,
+    `${ids('opening').length} pictures show the changed line in the event at which they open.`,
+    `${ids('elsewhere').length} show it only in another event: ${ids('elsewhere').join(' ')}`,
+    `${ids('nowhere').length} do not show it: ${ids('nowhere').join(' ')}`,
     `The sentences name at most ${Math.max(...reports.map(({ named }) => named))} lines.`,
     `${reports.filter(({ rows }) => rows.slice(0, 6).some((row) => placesIn(row).size > 0)).length} name a line in their first six rows.`,
     `The median report has ${medianRows(reports)} rows.`,

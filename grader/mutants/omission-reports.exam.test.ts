@@ -1,7 +1,7 @@
 /** Where the reports point if the step-by-step solution lacks one of its parts. */
 import { expect, it } from 'vitest';
 import { describeSlow, LONG_MS } from '../testing/exam.test-helper.ts';
-import { type CensusRow, describeCensus, listMisses, medianRows } from './census.test-helper.ts';
+import { type CensusRow, checkCensus, listMisses, medianRows } from './census.test-helper.ts';
 import { allOmissions, censusRowOf } from './omissions.test-helper.ts';
 
 describeSlow('the census of omissions', () => {
@@ -11,7 +11,7 @@ describeSlow('the census of omissions', () => {
       const row = await censusRowOf(versions);
       if (row !== null) reports.push(row);
     }
-    console.info(describeCensus(reports));
+    checkCensus('Omissions', reports, [0, 0]);
     await expect(listMisses(reports)).toMatchFileSnapshot('reports/missed-omissions.txt');
     expect(medianRows(reports)).toBeLessThanOrEqual(29);
   });

@@ -8,7 +8,7 @@ import { load } from '../grade/sandbox/load.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { pathOf } from '../student/round/path.ts';
-import { aimOf, type CensusRow, changedLines, firstReportIn } from './census.test-helper.ts';
+import { type CensusRow, censusRow, firstReportIn } from './census.test-helper.ts';
 import { STEPS_WITH_CODE, solutionAfter } from './steps.test-helper.ts';
 
 export interface Omission {
@@ -43,12 +43,7 @@ export async function censusRowOf(versions: readonly Omission[]): Promise<Census
       scenarios,
       load(await bundle(folder, { edits: [edit], isQuoted: true })),
     );
-    if (report !== null)
-      return {
-        id: `${step} ${name}`,
-        ...report,
-        ...aimOf(report.text, changedLines(folder, [], [edit])),
-      };
+    if (report !== null) return censusRow(`${step} ${name}`, report, { folder, wrong: [edit] });
   }
   return null;
 }

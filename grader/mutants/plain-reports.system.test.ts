@@ -5,8 +5,9 @@ import { labs } from '../../labs/index.ts';
 import { bundle } from '../grade/sandbox/bundle.ts';
 import { load } from '../grade/sandbox/load.ts';
 import { labWith, scenarioIn } from '../run/lab.ts';
+import { functionsIn } from '../run/report/listing.ts';
 import { isQuotedRow } from '../run/report/quoted-lines.ts';
-import { aimOf, changedLines, firstReportIn } from './census.test-helper.ts';
+import { aimOf, firstReportIn } from './census.test-helper.ts';
 import { change } from './mutant.ts';
 import { solutionAfter } from './steps.test-helper.ts';
 
@@ -79,10 +80,11 @@ it.each([
 ])('%s', { tags: 'renew' }, async (_, step, id, edit) => {
   const folder = await solutionAfter(step);
   const subject = load(await bundle(folder, { edits: [edit], isQuoted: true }));
-  const { text, rows } =
+  const report =
     firstReportIn(labWith(labs, id), [scenarioIn(labs, id)], subject) ?? expect.fail('it passes');
-  expect(aimOf(text, changedLines(folder, [], [edit])).kind).toBe('sentence');
-  expect(text.replace(/\nEvent #\d+ ran .*|(?<=\.ts):\d+/g, '')).toMatchSnapshot();
+  const { text, rows } = report;
+  expect(aimOf(report, { folder, wrong: [edit] }).kind).toBe('sentence');
+  expect(text.replace(/(?<=\.ts):\d+/g, '')).toMatchSnapshot();
   const quoted = rows.filter(isQuotedRow).map((row) => row.replace(/^ *\d* /, ''));
   expect(quoted.join('\n')).toMatchSnapshot();
 });
@@ -91,7 +93,13 @@ it('a line that changes the state ran once, although the simulator calls its han
   const edit = change.election('const free', 'state.votedFor = m.from;\nconst free');
   const subject = load(await bundle(await solutionAfter('2A-3', [edit]), { isQuoted: true }));
   const report = firstReportIn(labWith(labs, '2A.11'), [scenarioIn(labs, '2A.11')], subject);
-  expect(report?.rows.join('\n')).toMatch(
-    /(\d+) │ state\.votedFor = m\.from;\n +│ +m\.from = "s\d"\nEvent #\d+ ran election\.ts:\d+-\1 /,
+  const rows = report?.rows.join('\n');
+  expect(rows).toMatch(/\d+ │ state\.votedFor = m\.from;\n +│ +m\.from = "s\d"\n/);
+  const [handler] = functionsIn(
+    report?.flight.listing ?? expect.fail('no listing'),
+    report?.marked ?? 0,
   );
+  const last = handler?.lines.findLast(({ hasRun }) => hasRun);
+  expect(last?.code.trim()).toBe('state.votedFor = m.from;');
+  expect(last?.values).toMatch(/^m\.from = "s\d"$/);
 });

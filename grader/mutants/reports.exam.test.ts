@@ -6,14 +6,13 @@ import { play } from '../run/play.ts';
 import { firstNeglectedDuty } from '../run/report/stall/neglected-duties.ts';
 import { describeSlow, LONG_MS, shard } from '../testing/exam.test-helper.ts';
 import {
-  aimOf,
   type CensusRow,
-  changedLines,
-  describeCensus,
+  censusRow,
+  checkCensus,
   firstReport,
   listMisses,
   medianRows,
-  quotesChange,
+  type PictureFloors,
   shareOf,
 } from './census.test-helper.ts';
 import { labsOf } from './labs.ts';
@@ -25,24 +24,25 @@ import { variants } from './variants.ts';
 
 async function rowOf(mutant: Mutant, scenario?: string): Promise<CensusRow> {
   const report = firstReport(mutant, load(await codeOf(mutant)), scenario);
-  const change = [
-    folderOf(mutant),
-    allEditsOf({ ...mutant, edits: [] }),
-    allEditsOf(mutant),
-  ] as const;
-  const aim = aimOf(report.text, changedLines(...change));
-  expect.soft(report.text, mutant.id).not.toMatch(/\{\\?"\w+\\?":|layer\.ts:\d+.*where/);
-  expect.soft(aim.named, mutant.id).toBeLessThanOrEqual(mutant.lab <= '2D' ? 6 : 7);
-  return { id: mutant.id, ...report, ...aim, isQuoted: quotesChange(report, ...change) };
+  const row = await censusRow(mutant.id, report, {
+    folder: folderOf(mutant),
+    right: allEditsOf({ ...mutant, edits: [] }),
+    wrong: allEditsOf(mutant),
+  });
+  expect.soft(row.text, mutant.id).not.toMatch(/\{\\?"\w+\\?":|layer\.ts:\d+.*where/);
+  expect.soft(row.named, mutant.id).toBeLessThanOrEqual(mutant.lab <= '2D' ? 6 : 7);
+  return row;
 }
 
 /** Prints the figures of each lab. */
-async function censusOf(...labs: readonly string[]): Promise<readonly CensusRow[]> {
+async function censusOf(
+  labs: Readonly<Record<string, PictureFloors>>,
+): Promise<readonly CensusRow[]> {
   const all: CensusRow[] = [];
-  for (const lab of labs) {
+  for (const [lab, floors] of Object.entries(labs)) {
     const reports: CensusRow[] = [];
     for (const mutant of mutants) if (mutant.lab === lab) reports.push(await rowOf(mutant));
-    console.info(`Lab ${lab}: ${describeCensus(reports)}`);
+    checkCensus(`Lab ${lab}`, reports, floors);
     all.push(...reports);
   }
   return all;
@@ -50,7 +50,7 @@ async function censusOf(...labs: readonly string[]): Promise<readonly CensusRow[
 
 describeSlow('the census of labs 2A to 2D', () => {
   it('misses only the known cases', { timeout: 2 * LONG_MS }, async () => {
-    const reports = await censusOf('2A', '2B', '2C', '2D');
+    const reports = await censusOf({ '2A': [0, 0], '2B': [0, 0], '2C': [0, 0], '2D': [0, 0] });
     expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(0.85);
     expect(shareOf(reports, 'other')).toBeLessThanOrEqual(0.03);
     await expect(listMisses(reports)).toMatchFileSnapshot('reports/missed-mutants.txt');
@@ -60,7 +60,7 @@ describeSlow('the census of labs 2A to 2D', () => {
 
 describeSlow('the census of the later labs', () => {
   it('names most changed functions', { timeout: 2 * LONG_MS }, async () => {
-    const reports = await censusOf('2E', '2F', '2G', '2H');
+    const reports = await censusOf({ '2E': [0, 0], '2F': [0, 0], '2G': [0, 0], '2H': [0, 0] });
     expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(0.7);
     expect(shareOf(reports, 'other')).toBeLessThanOrEqual(0.1);
   });

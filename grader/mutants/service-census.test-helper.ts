@@ -1,9 +1,12 @@
-/** The mistakes of the census of lab 3, and their first failures. */
-import { bundle, type Edit } from '../grade/sandbox/bundle.ts';
-import { type LoadedService, loadService } from '../grade/sandbox/load-service.ts';
-import { playServiceRun, type ServiceRunChoice } from '../grade/worker/play-service.ts';
+/** The mistakes of the census of lab 3, and their first reports. */
+import { bundle } from '../grade/sandbox/bundle.ts';
+import { loadService } from '../grade/sandbox/load-service.ts';
+import { type AnyService, describeService } from '../grade/worker/describe-service.ts';
+import { playServiceRun } from '../grade/worker/play-service.ts';
 import { isServiceScenario } from '../service/scenario.ts';
-import { changedLines } from './census.test-helper.ts';
+import { PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
+import { type CensusRow, censusRow, type FirstReport, reportOf } from './census.test-helper.ts';
+import type { CodeChange } from './changed-code.test-helper.ts';
 import { allEditsOf, folderOf } from './mutation-test.ts';
 import { allOmissions, scenariosUpTo } from './omissions.test-helper.ts';
 import { hostOf, wrongServices } from './services.ts';
@@ -11,47 +14,53 @@ import { hostOf, wrongServices } from './services.ts';
 /** Later seeds seldom change the first failure, and take most of the time. */
 const SEEDS_MAX = 3;
 
-export interface ServiceMistake {
+export interface ServiceMistake extends CodeChange {
   readonly id: string;
   /** A step such as `3B-2`, or `3B` for the end of that lab. */
   readonly step: string;
-  readonly folder: string;
-  readonly edits: readonly Edit[];
-  /** The lines of the changed functions. */
-  readonly changed: readonly string[];
 }
 
 export function mutantMistakes(lab: string): readonly ServiceMistake[] {
   return wrongServices
     .filter((mutant) => mutant.lab === lab)
-    .map((mutant) => {
-      const [folder, edits] = [folderOf(mutant), allEditsOf(mutant)];
-      const changed = changedLines(folder, hostOf(mutant), edits);
-      return { id: mutant.id, step: lab, folder, edits, changed };
-    });
+    .map((mutant) => ({
+      id: mutant.id,
+      step: lab,
+      folder: folderOf(mutant),
+      right: hostOf(mutant),
+      wrong: allEditsOf(mutant),
+    }));
 }
 
 /** The omissions of the plain service, each in the step that first has its code. */
 export async function omissionMistakes(): Promise<readonly ServiceMistake[]> {
   return (await allOmissions(/^3/))
     .flatMap((versions) => versions.slice(0, 1))
-    .map(({ name, step, folder, edit }) => {
-      const changed = changedLines(folder, [], [edit]);
-      return { id: `${step} ${name}`, step, folder, edits: [edit], changed };
-    });
+    .map(({ name, step, folder, edit }) => ({
+      id: `${step} ${name}`,
+      step,
+      folder,
+      wrong: [edit],
+    }));
 }
 
-/** The first run that fails in the handout's order, without the search; `null` if there is none. */
-export async function firstFailureOf({
-  step,
-  folder,
-  edits,
-}: ServiceMistake): Promise<(ServiceRunChoice & { readonly subject: LoadedService }) | null> {
-  const subject = loadService(await bundle(folder, { main: 'kv.ts', edits }));
-  for (const scenario of scenariosUpTo(step).scenarios.filter(isServiceScenario)) {
+/** Returns `null` if no run fails. */
+export async function serviceRowOf(mistake: ServiceMistake): Promise<CensusRow | null> {
+  const { id, step, folder, wrong: edits } = mistake;
+  const subject = loadService(await bundle(folder, { main: 'kv.ts', edits, isQuoted: true }));
+  const report = firstServiceReport(step, subject);
+  return report && censusRow(id, report, mistake);
+}
+
+/** The report of the first run that fails in the handout's order, without the search; `null` if there is none. */
+export function firstServiceReport(step: string, subject: AnyService): FirstReport | null {
+  const { lab, scenarios } = scenariosUpTo(step);
+  for (const scenario of scenarios.filter(isServiceScenario)) {
     for (let seed = 1; seed <= Math.min(scenario.seeds, SEEDS_MAX); seed++) {
       const choice = { subject, scenario, seed };
-      if (playServiceRun(choice, false).verdict !== 'passed') return choice;
+      if (playServiceRun(choice, false).verdict === 'passed') continue;
+      const described = describeService(choice, { traceUpTo: PICTURED_EVENTS, alive() {} });
+      return reportOf(lab, scenario, described);
     }
   }
   return null;

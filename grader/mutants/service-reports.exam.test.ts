@@ -1,42 +1,56 @@
 /** Where the reports of lab 3 point, for the wrong services and for omissions in the step-by-step solution. */
 import { expect, it } from 'vitest';
-import { describeService } from '../grade/worker/describe-service.ts';
 import { describeSlow, LONG_MS } from '../testing/exam.test-helper.ts';
-import { aimOf } from './census.test-helper.ts';
 import {
-  firstFailureOf,
+  type CensusRow,
+  checkCensus,
+  listMisses,
+  type PictureFloors,
+} from './census.test-helper.ts';
+import {
   mutantMistakes,
   omissionMistakes,
   type ServiceMistake,
+  serviceRowOf,
 } from './service-census.test-helper.ts';
 
-/** A count, and a line for each mistake whose report does not name the changed function in a sentence. */
-async function censusOf(name: string, mistakes: readonly ServiceMistake[]): Promise<string> {
-  const misses: string[] = [];
-  let reports = 0;
+async function rowsOf(mistakes: readonly ServiceMistake[]): Promise<readonly CensusRow[]> {
+  const reports: CensusRow[] = [];
   for (const mistake of mistakes) {
-    const choice = await firstFailureOf(mistake);
-    if (choice === null) continue;
-    reports++;
-    const { result, code } = describeService(choice, { traceUpTo: 0, alive() {} });
-    const { kind } = aimOf([result.text, ...code].join('\n'), mistake.changed);
-    expect.soft(code.join(), mistake.id).not.toMatch(/service.(map|effects)\.ts/);
-    if (kind !== 'sentence') misses.push(`${kind}: ${mistake.id}\n`);
+    const row = await serviceRowOf(mistake);
+    if (row === null) continue;
+    expect.soft(row.text, row.id).not.toMatch(/service.(map|effects)\.ts/);
+    reports.push(row);
   }
-  const hits = `${reports - misses.length} of their reports name the changed function`;
-  return `${name}: ${reports} of ${mistakes.length} fail, and ${hits}.\n${misses.join('')}`;
+  return reports;
 }
 
+const FLOORS: Readonly<Record<string, PictureFloors>> = {
+  '3A': [0, 0],
+  '3B': [0, 0],
+  '3C': [0, 0],
+  '3D': [0, 0],
+};
+
 describeSlow('the census of lab 3', () => {
-  it.each(['3A', '3B', '3C', '3D'])(
+  it.each(Object.entries(FLOORS))(
     'misses only the known cases of %s',
     { timeout: LONG_MS },
-    async (lab) => {
+    async (lab, floors) => {
       const omissions = (await omissionMistakes()).filter(({ step }) => step.startsWith(lab));
-      const parts = [
-        await censusOf('Wrong services', mutantMistakes(lab)),
-        await censusOf('Omissions', omissions),
-      ];
+      const groups = { 'Wrong services': mutantMistakes(lab), Omissions: omissions };
+      const all: CensusRow[] = [];
+      const parts: string[] = [];
+      for (const [name, mistakes] of Object.entries(groups)) {
+        const reports = await rowsOf(mistakes);
+        const named = reports.filter(({ kind }) => kind === 'sentence');
+        const hits = `${named.length} of their reports name the changed function`;
+        parts.push(
+          `${name}: ${reports.length} of ${mistakes.length} fail, and ${hits}.\n${listMisses(reports)}`,
+        );
+        all.push(...reports);
+      }
+      checkCensus(`Lab ${lab}`, all, floors);
       await expect(parts.join('\n')).toMatchFileSnapshot(`reports/missed-${lab}.txt`);
     },
   );

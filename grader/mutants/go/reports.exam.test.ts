@@ -1,16 +1,18 @@
 /** The points and the first reports of wrong Rafts in Go, beside those of their twins in TypeScript. */
 import { expect, it } from 'vitest';
+import { allLabs } from '../../../labs/optional.ts';
 import { compile } from '../../grade/local/compile.ts';
 import { loadRaft } from '../../grade/wasm/load-raft.ts';
+import { labWith, scenarioIn } from '../../run/lab.ts';
 import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { typeScriptIn } from '../../testing/go-words.test-helper.ts';
 import {
-  aimOf,
   type CensusRow,
-  changedLines,
-  describeCensus,
+  censusRow,
+  checkCensus,
   firstReport,
+  firstReportIn,
   shareOf,
 } from '../census.test-helper.ts';
 import { editsOf } from '../mutant.ts';
@@ -41,13 +43,9 @@ it.each(shard([twins.length], []))(
     for (const twin of twins) {
       const edits = goTwins[twin.id] ?? [];
       const report = firstReport(twin, loadRaft(await compile(goCopy(edits))));
-      reports.push({
-        id: twin.id,
-        ...report,
-        ...aimOf(report.text, changedLines(GO_SOLUTION, [], edits)),
-      });
+      reports.push(await censusRow(twin.id, report, { folder: GO_SOLUTION, wrong: edits }));
     }
-    console.info(describeCensus(reports));
+    checkCensus('Twins in Go', reports, [0, 0]);
     expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(0.85);
     expect(reports.filter(({ kind, named }) => kind === 'other' || named > 6)).toEqual([]);
   },
@@ -76,3 +74,22 @@ it.each(shard(slips, sample))('the report of %s names its line', async (_, slip)
   expect(changed).not.toEqual([]);
   expect(report).toMatch(new RegExp(slip.report.replace('@', `(${changed.join('|')})\\b`)));
 });
+
+/** `services.exam.test.ts` counts those of lab 3. */
+const raftSlips = slips.filter(([, { scenario }]) => scenario.startsWith('2'));
+
+it.each(shard([raftSlips.length], []))(
+  'the pictures of %i slips show the changed line',
+  { timeout: LONG_MS },
+  async () => {
+    const reports: CensusRow[] = [];
+    for (const [id, { scenario, edits }] of raftSlips) {
+      const subject = loadRaft(await compile(goCopy(edits)));
+      const report =
+        firstReportIn(labWith(allLabs, scenario), [scenarioIn(allLabs, scenario)], subject) ??
+        expect.fail(`${id} passes`);
+      reports.push(await censusRow(id, report, { folder: GO_SOLUTION, wrong: edits }));
+    }
+    checkCensus('Slips in Go', reports, [0, 0]);
+  },
+);

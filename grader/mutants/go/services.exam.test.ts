@@ -1,11 +1,16 @@
 /** The points and the first reports of wrong services in Go, beside those of their twins in TypeScript. */
 import { expect, it } from 'vitest';
+import { compile } from '../../grade/local/compile.ts';
+import { loadAnyService } from '../../grade/worker/load-any-service.ts';
 import { describeSlow, LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { typeScriptIn } from '../../testing/go-words.test-helper.ts';
+import { type CensusRow, censusRow, checkCensus } from '../census.test-helper.ts';
+import { firstServiceReport } from '../service-census.test-helper.ts';
 import { hostOf, wrongServices } from '../services.ts';
 import { graded, namesChange, REFERENCE } from './graded.test-helper.ts';
 import { goHosts, goServices, inGo, withGlobals } from './services.test-helper.ts';
+import { goSlips } from './twins.test-helper.ts';
 
 const twins = wrongServices.filter(({ id }) => id in goServices);
 const sample = twins.filter(({ id }) => id === 'empty-value-is-no-value');
@@ -23,6 +28,30 @@ it.each(shard(twins, sample))('$id has the points of its twin', async (twin) => 
   if (WITHOUT_LINE.includes(id)) return;
   expect.soft(namesChange(go), 'Go').toBe(true);
   expect.soft(namesChange(typescript), 'TypeScript').toBe(true);
+});
+
+describeSlow('the census of lab 3 in Go', () => {
+  it('finds the changed line in the pictures', { timeout: LONG_MS }, async () => {
+    const mistakes = [
+      ...twins.map(({ id, lab }) => ({
+        id,
+        lab,
+        right: goHosts[lab] ?? [],
+        edits: goServices[id] ?? [],
+      })),
+      ...Object.entries(goSlips)
+        .filter(([, { scenario }]) => scenario.startsWith('3'))
+        .map(([id, { scenario, edits }]) => ({ id, lab: scenario.slice(0, 2), right: [], edits })),
+    ];
+    const reports: CensusRow[] = [];
+    for (const { id, lab, right, edits } of mistakes) {
+      const wrong = [...right, ...edits];
+      const subject = loadAnyService(await compile(goCopy(wrong), { main: 'kv.ts' }), {});
+      const report = firstServiceReport(lab, subject) ?? expect.fail(`${id} passes`);
+      reports.push(await censusRow(id, report, { folder: GO_SOLUTION, right, wrong }));
+    }
+    checkCensus('Services in Go', reports, [0, 0]);
+  });
 });
 
 describeSlow('a debug log in a global variable', () => {
