@@ -29,7 +29,7 @@ it('the student guide quotes a real report', { tags: 'renew' }, async () => {
   const [failure] = failuresOf([grade]);
   if (failure === undefined) expect.fail(`${id} passed`);
   const { details } = describeFailure(failure, lab, submission);
-  const report = failureReport(details, (_style, text) => text);
+  const report = failureReport({ ...details, replay: null }, (_style, text) => text);
   expectQuote(
     {
       page: 'docs/students/student-guide.md',
