@@ -63,6 +63,8 @@ describeSlow('the handout', () => {
         'skeleton/mine.ts',
         'labs/2T/scenarios.ts',
         'labs/2S/Toy.tla',
+        'vitest.config.ts',
+        '.vscode/settings.json',
       ];
       const ofTheKit = [
         'skeleton/contract/data.ts',
@@ -79,9 +81,12 @@ describeSlow('the handout', () => {
       for (const file of [...own, ...ofTheKit]) writeFileSync(join(out, file), 'changed');
       const old = ['grader/engine/old.mjs', 'docs/glossary.md'].map((path) => join(out, path));
       for (const path of old) writeFileSync(path, 'of an earlier version');
+      rmSync(join(out, 'AGENTS.md'));
       await execa({ cwd: out })`git init`;
       const { code, text: said } = await raftLab('kit', 'students', '--out', out, '--update');
       expect(said).toContain('For lab 2T, it contains');
+      expect(said).toContain('plugins: [raftLab()]');
+      expect(existsSync(join(out, 'AGENTS.md'))).toBe(false);
       expect(code).toBe(0);
       expect(own.map(text)).toEqual(own.map(() => 'changed'));
       expect(ofTheKit.map(text)).toEqual(before);
