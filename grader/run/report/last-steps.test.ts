@@ -134,12 +134,14 @@ describe('a report without progress', () => {
 
 it('the output of a submission appears under its step', () => {
   const events = [step({ n: 1 }), step({ n: 2 })];
-  const output = new Map([[2, ['votes: 2', ...Array.from({ length: 12 }, () => 'x')]]]);
+  const output = new Map([[2, ['votes: 2', ...Array.from({ length: 51 }, () => 'x'), 'last']]]);
   const lines = describeLastSteps('wrong', { run, events }, output);
   expect(lines.slice(4, 7)).toEqual([
     '      nothing changes',
     '      console: votes: 2',
     '      console: x',
   ]);
-  expect(lines.at(-1)).toBe('      console: … 3 more lines');
+  expect(lines.filter((line) => line.includes('console: '))).toHaveLength(51);
+  expect(lines.at(-26)).toBe('      console: … 3 more lines');
+  expect(lines.at(-1)).toBe('      console: last');
 });
