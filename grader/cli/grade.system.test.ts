@@ -190,7 +190,7 @@ describe('grade explains a failure', () => {
   it('once if all scenarios fail for the same reason', async () => {
     writeFileSync(join(folder, 'raft.ts'), 'export const raft = {');
     const { text } = await grade(folder, '2A.11', '2A.12');
-    expect(text.split('\n  raft.ts:1: ')).toHaveLength(2);
+    expect(text.split(`\n  ${folder}/raft.ts:1: `)).toHaveLength(2);
     expect(text).toContain('\n  1 more scenario fails with "crashed": 2A.12.\n');
   });
 });

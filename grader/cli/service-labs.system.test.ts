@@ -55,7 +55,9 @@ describe('a service', () => {
     const trace = join(newFolder(), 'trace.jsonl');
     const run = ['--scenario', '3A.12', '--seed', '1', '--seeds', '1', '--trace', trace];
     const graded = await raftLab('grade', wrong, ...run);
-    expect(graded.text).toMatch(/Look at service\/client\.ts:\d+.* made its return effect/);
+    expect(graded.text).toMatch(
+      /Look at\s+\S+\/service\/client\.ts:\d+.*made\s+its\s+return\s+effect/s,
+    );
     expect(graded.text).toMatch(/\d+ │ .*\n +│ {3}.* = /);
     expect(graded.text).toContain('The shortest run that breaks this rule');
     expect(await raftLab('replay', trace, wrong)).toMatchObject({ code: 0 });

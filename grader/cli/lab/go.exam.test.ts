@@ -32,7 +32,7 @@ function withService(folder: string): string {
 inShard('lab names the handler of an endless loop', async () => {
   const { code, text } = await raftLab('lab', '2A', '--test', '2A.6', '--folder', goCopy([LOOP]));
   expect(text).toMatch(
-    /ElectionTimeout on \w+ never returns\s+\(election.go:\d+\).*Verdict: endless loop/s,
+    /ElectionTimeout on \w+ never returns\s+\(\S+\/election.go:\d+\).*Verdict: endless loop/s,
   );
   expect(code).toBe(1);
 });

@@ -37,13 +37,13 @@ describe('a folder in Go', () => {
     const ended = (rounds: number) =>
       vi.waitFor(() => expect(text.match(/Waiting for changes/g)).toHaveLength(rounds), 120_000);
     await ended(1);
-    expect(text).toMatch(/cannot be loaded. election.go:\d+: s.currentTerm undefined/);
+    expect(text).toMatch(/cannot be loaded. \S+\/election.go:\d+: s.currentTerm undefined/);
     const file = join(folder, 'election.go');
     const panic = 'println("term", s.CurrentTerm); s.Log[3].Term++';
     writeFileSync(file, readFileSync(file, 'utf8').replace('s.currentTerm++', panic));
     await ended(2);
     expect(text).toContain('after a change to election.go');
-    expect(text).toMatch(/panics \(election.go:\d+\)/);
+    expect(text).toMatch(/panics\s+\(\S+\/election.go:\d+\)/);
     expect(text).toContain('console: term 0');
     expect(text).not.toMatch(/type error|debug|\.ts\b/);
   });

@@ -27,7 +27,8 @@ describe('a lab', () => {
       2B.14 new-term-deletes-nothing: A new term alone deletes no entry
         s1 voted for s3 in term 3, but the log of s3 is older. Last entries: s3 (none), s1 (index 3, term
         1).
-        Look at log.ts:144 (isUpToDate) and election.ts:93, where #5 computed voteGranted.
+        Look at skeleton/log.ts:144 (isUpToDate) and skeleton/election.ts:93, where #5 computed
+        voteGranted.
          144 │ return true;
           93 │ const grant = thisTerm && voteFree && logOk;
              │   thisTerm = true; voteFree = true; logOk = true

@@ -136,7 +136,7 @@ describe('the screen', () => {
       isPlaying: true,
     };
     const screen = after([], USUAL, stateOf(results));
-    expect(screen[3]).toMatch(/^Type error: log\.ts:3: /);
+    expect(screen[3]).toMatch(/^Type error: skeleton\/log\.ts:3: /);
     expect(wordsOf(screen)).toContain('s2 voted for s3');
     const all = [...screen, ...after([], USUAL, stateOf({ ...results, problem: text }))];
     expect(all.join('')).not.toMatch(/[\p{Cc}\u202E]/u);

@@ -17,6 +17,7 @@ import {
   otherFailureLines,
   progressText,
 } from '../../student/round/results.ts';
+import { resultsWithPaths } from '../common/code-paths.ts';
 import {
   canDebug,
   hasReport,
@@ -73,7 +74,8 @@ interface ScreenBody {
 }
 
 /** The part between the title and the keys. A page scrolls below the verdict. */
-export function bodyOf(state: ScreenState, screen: TerminalSize, paint: Painter): ScreenBody {
+export function bodyOf(given: ScreenState, screen: TerminalSize, paint: Painter): ScreenBody {
+  const state = { ...given, results: resultsWithPaths(given.results) };
   const size = bodySize(screen);
   if (state.view === 'verdict') {
     return { rows: verdictRows(state, size, paint), height: size.rows, scroll: 0, place: '' };

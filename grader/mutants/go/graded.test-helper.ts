@@ -40,7 +40,10 @@ export async function graded(
     );
   });
   const [, first = ''] = /^\d\w\.\d+ [^\n]*\n(.*)/ms.exec(text) ?? [];
-  const [report = ''] = first.replace(/\s+/g, ' ').split('Play it again');
+  const [report = ''] = first
+    .replaceAll(`${folder}/`, '')
+    .replace(/\s+/g, ' ')
+    .split('Play it again');
   return { points: grade.labs[0]?.earned, report, changed };
 }
 

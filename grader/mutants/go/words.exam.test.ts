@@ -17,7 +17,7 @@ it.each(
     {
       id: '2A.11',
       edits: goTwins['votes-for-everybody'],
-      words: /Look at election\.go.*\d │ .*VotedFor/s,
+      words: /Look at\s+\S*election\.go.*\d │ .*VotedFor/s,
       background: /in HandleRequestVoteRequest on s1/,
     },
     {
