@@ -69,7 +69,10 @@ export function firstReportIn(
       );
       if (played.result.verdict === 'passed') continue;
       const describing = { kind: 'describe', traceUpTo: PICTURED_EVENTS, isLocal: true } as const;
-      return reportOf(lab, scenario, doJob({ ...job, ...describing }, SIGNALS));
+      const described = doJob({ ...job, ...describing }, SIGNALS);
+      // A nondeterministic run passes when it is described.
+      const { result } = described.result.verdict === 'passed' ? played : described;
+      return reportOf(lab, scenario, { ...described, result });
     }
   }
   return null;

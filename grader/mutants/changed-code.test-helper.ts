@@ -32,6 +32,8 @@ export function changedDeclarations(change: CodeChange): readonly string[] {
   });
 }
 
+const WORD = /\w/;
+
 /** Each new or changed line with a word in it. A deletion has two lines: those before and after its place. */
 export function changedPlaces(change: CodeChange): readonly (readonly string[])[] {
   return changedFiles(change).flatMap(({ file, before, after }) => {
@@ -39,10 +41,12 @@ export function changedPlaces(change: CodeChange): readonly (readonly string[])[
     const parts = diffLines(before, after);
     let line = 1;
     for (const [at, { added, removed, value, count }] of parts.entries()) {
-      if (removed && !parts[at + 1]?.added) places.push([line - 1, line]);
+      const next = parts[at + 1];
+      const isReplaced = next?.added && WORD.test(next.value);
+      if (removed && !isReplaced) places.push([line - 1, line]);
       if (added)
         for (const [offset, text] of value.split('\n').entries())
-          if (/\w/.test(text)) places.push([line + offset]);
+          if (WORD.test(text)) places.push([line + offset]);
       if (!removed) line += count;
     }
     return places.map((lines) => lines.map((one) => `${file}:${one}`));

@@ -19,7 +19,8 @@ async function rowsOf(mistakes: readonly ServiceMistake[]): Promise<readonly Cen
   for (const mistake of mistakes) {
     const row = await serviceRowOf(mistake);
     if (row === null) continue;
-    expect.soft(row.text, row.id).not.toMatch(/service.(map|effects)\.ts/);
+    const [_verdict, ...code] = row.text.split('\n');
+    expect.soft(code.join(), row.id).not.toMatch(/service.(map|effects)\.ts/);
     reports.push(row);
   }
   return reports;
