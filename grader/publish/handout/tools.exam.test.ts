@@ -34,8 +34,8 @@ describeSlow("in the students' folder", () => {
       '2B',
       'skeleton',
     );
-    expect(text).toMatch(/Error: 2B\.37 figure-8: .*\n {2}Rule: /s);
-    expect(text).toContain('npx raft-lab grade skeleton --scenario 2B.37');
+    expect(text).toMatch(/2B\.37 figure-8: .*\nError: s\d, leader of term .*\nRule: /s);
+    expect(text).toContain('See your code as it ran in your browser: out/2B.37.html');
     expect(text).toMatch(/Tests +1 failed \| 3 passed/);
     expect(code).toBe(1);
   });

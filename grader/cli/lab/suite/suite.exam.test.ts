@@ -1,5 +1,5 @@
 /** `npm test` in the students' folder, along the step-by-step solution. */
-import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -22,6 +22,14 @@ import { SuitePlayer } from './suite-player.ts';
 
 /** Step 1 of these labs replaces no stub, so its mistake can look like no work. */
 const WITHOUT_FIRST_STUB = ['2C', '2E', '3B'];
+
+/** Those of 0.12.0, without `env`. */
+const OLDER_SETTINGS = `export default {
+  test: {
+    setupFiles: ['./grader/engine/vitest-setup.mjs'],
+    server: { deps: { external: [/commands\\.mjs$/] } },
+  },
+};`;
 
 const before = (id: string) => trackOf(id)[trackOf(id).indexOf(id) - 1];
 const redSteps = (text: string) => [...new Set(text.match(/(?<=FAIL .* > Step )\d+/g))].map(Number);
@@ -57,8 +65,7 @@ describe('with the edited settings of an older folder', () => {
   copyFolder();
   beforeAll(async () => {
     await install('vitest');
-    const file = join(out, 'vitest.config.ts');
-    await writeFile(file, (await readFile(file, 'utf8')).replace(/env: .*/, '// Mine.'));
+    await writeFile(join(out, 'vitest.config.ts'), OLDER_SETTINGS);
   });
 
   // `steps.exam.test.ts` demands the same step of `lab`.
@@ -94,7 +101,7 @@ describe('with the edited settings of an older folder', () => {
     const { text } = await npm('test', '2A');
     expect(redSteps(text)).toEqual([3]);
     expect(text).toMatch(/Look at election\.ts:(\d+).*❯ skeleton\/election\.ts:\1:1/s);
-    expect(text.match(/See it in your browser/g)).toHaveLength(1);
+    expect(text.match(/in your browser/g)).toHaveLength(1);
     expect(text.split('\n').length).toBeLessThanOrEqual(150);
     const alone = await npm('test', '--', '2A', '-t', '2A.16');
     expect(alone.text).toMatch(/`handleRequestVoteResponse`.*\n ❯ skeleton\/election\.ts:\d+/);
