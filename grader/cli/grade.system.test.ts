@@ -170,7 +170,7 @@ describe('grade explains a failure', () => {
     writeMutant(folder, { id: 'barbara', mutant: 'commit-index-never-in-heartbeats' });
     const { text } = await grade(join(folder, 'barbara'), '2B.1');
     expect(text).not.toContain('In terms of the specification:');
-    const [, picture = ''] = /See it in your browser: (.+)/.exec(text) ?? [];
+    const [, picture = ''] = /in your browser:\s+(.+)/.exec(text) ?? [];
     const { whole } = flightIn(readFileSync(picture, 'utf8'));
     expect(whole?.length).toBeGreaterThan(EXPLAINED_EVENTS);
   });

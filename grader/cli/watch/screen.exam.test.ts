@@ -14,6 +14,7 @@ import { type LabChoice, type LabResults, noResults } from '../../student/round/
 import { LabRound } from '../../student/round/round.ts';
 import type { Workers } from '../../student/round/runner.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
+import { resultsWithPaths } from '../common/code-paths.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';
 import { inFiles } from '../lab/in-files.ts';
 import { closingLines, openingLines } from '../lab/plain-output.ts';
@@ -136,7 +137,7 @@ describe('the screen', () => {
       isPlaying: true,
     };
     const screen = after([], USUAL, stateOf(results));
-    expect(screen[3]).toMatch(/^Type error: skeleton\/log\.ts:3: /);
+    expect(screen[3]).toMatch(/^Type error: \S+\/log\.ts:3: /);
     expect(wordsOf(screen)).toContain('s2 voted for s3');
     const all = [...screen, ...after([], USUAL, stateOf({ ...results, problem: text }))];
     expect(all.join('')).not.toMatch(/[\p{Cc}\u202E]/u);
@@ -160,7 +161,7 @@ describe('in 80 columns and 24 rows', () => {
     'the mistake %s shows its verdict, and no line breaks twice',
     async (name) => {
       const results = await resultsOf(name);
-      const { problem, next } = results;
+      const { problem, next } = resultsWithPaths(results);
       const verdict = wordsOf([problem ?? headlineOf(next?.failure?.run ?? expect.fail())]);
       const screen = screenRows(stateOf(results), USUAL, paint);
       const plain = [openingLines, closingLines]
