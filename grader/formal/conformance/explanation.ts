@@ -1,15 +1,16 @@
 /** Explains a run in terms of the specification, for students. They read TypeScript, so it uses no syntax of TLA+. */
+import type { StepEvent } from '../../trace/event.ts';
 import { Func, type Value } from '../tla/values/value.ts';
 import { codeText, handlerOfAction } from './code-text.ts';
 import { mistakeIn } from './mistake.ts';
 import { isTest, meaningOf, moduleOf } from './operators.ts';
-import type { Override } from './spec-query.ts';
 import type { RecordedStep, SpecDifference } from './step-match.ts';
 import type { BeyondCount, ForbiddenStep, LastBeyond, TraceFindings } from './trace-check.ts';
 import { type BrokenRule, unspecified } from './unspecified.ts';
 import {
   isSnapshot,
   logMismatch,
+  messageText,
   SNAPSHOT_HEAD,
   shownDifferences,
   valueText,
@@ -98,7 +99,7 @@ export function blameExplanation(cause: ForbiddenStep | undefined, aside: Forbid
 }
 
 function forbiddenLines(forbidden: ForbiddenStep, description: readonly string[]): string[] {
-  const { event, action, step, differences, enabled, overrides, disk } = forbidden;
+  const { event, action, step, differences, enabled, disk } = forbidden;
   const closest = differenceText(differences, step);
   const handler = handlerOfAction(action);
   const heading = enabled
@@ -108,7 +109,7 @@ function forbiddenLines(forbidden: ForbiddenStep, description: readonly string[]
     `The specification does not allow event ${event.n}, a step of ${event.server}:`,
     ...indented(description),
     ...(closest.length === 0 ? [] : [heading, ...indented(closest)]),
-    ...causeLines(overrides, step),
+    ...causeLines(forbidden),
     ...(disk === null ? [] : indented([disk])),
   ];
 }
@@ -122,18 +123,20 @@ function beyondLines(heading: string, beyond: ReadonlyMap<string, BeyondCount>):
 }
 
 /** Describes the last step if it goes beyond the specification, which may explain why the run failed there. */
-function lastLines(lead: string, { event, step, what, overrides }: LastBeyond): string[] {
-  const lines = [`${lead}, event ${event.n}: ${what.join('; ')}.`];
-  return [...lines, ...causeLines(overrides, step)];
+function lastLines(lead: string, last: LastBeyond): string[] {
+  return [`${lead}, event ${last.event.n}: ${last.what.join('; ')}.`, ...causeLines(last)];
 }
 
 /** The most likely cause of a step, with the values that it depends on. Other causes that fit are only named. */
-function causeLines([first, ...others]: readonly Override[], { query }: RecordedStep): string[] {
+function causeLines({ event, step, overrides }: ForbiddenStep | LastBeyond): string[] {
+  const [first, ...others] = overrides;
   if (first === undefined) return [];
-  const { before, input, me } = query;
+  const { before, input, me } = step.query;
   const { server, message } = meaningOf(first.name);
   const values = [
-    ...server.map((each) => `state.${each} = ${valueText(field(before, each), before)}`),
+    ...server.map(
+      (each) => `state.${each} = ${ownText(each, event) ?? valueText(field(before, each), before)}`,
+    ),
     ...message.map((each) => `m.${each} = ${valueText(field(input, each), null)}`),
   ];
   const { name, holds } = first;
@@ -143,6 +146,14 @@ function causeLines([first, ...others]: readonly Override[], { query }: Recorded
     `${others.length === 0 ? 'Cause' : 'Likely cause'}: ${nameOf(me)} ${claim}:`,
     ...indented([ruleText(name), ...(values.length === 0 ? [] : [values.join(', ')]), ...checks]),
   ];
+}
+
+/** The server's own value of a field that the specification sees in another form, see `server.ts`. */
+function ownText(name: string, { before }: StepEvent): string | null {
+  if (name === 'votesGranted') return `[${before?.votesGranted.join(', ') ?? ''}]`;
+  if (name !== 'matchIndex') return null;
+  const indexes = Object.entries(before?.matchIndex ?? {}).map(([id, index]) => `${id}: ${index}`);
+  return indexes.length === 0 ? '{}' : `{ ${indexes.join(', ')} }`;
 }
 
 /** A rule, and its name in the specification. */
@@ -188,7 +199,7 @@ function valueLine(name: string, spec: Value | null, trace: Value | null): strin
 function messageLines(name: string, spec: Value | null, trace: Value | null): string[] {
   if (!(trace instanceof Func)) return [];
   const to = `${name} to ${nameOf(field(trace, 'to'))}`;
-  if (spec === null) return [`${to}: expected none`];
+  if (spec === null) return [`${to}: not allowed with ${messageText(trace)}`];
   return trace.domain.elements.map(nameOf).flatMap((key) => {
     const [right, wrong] = [field(spec, key), field(trace, key)];
     if (right === wrong) return [];
@@ -203,7 +214,7 @@ function logLine(spec: Value, trace: Value, after: Value): string {
 }
 
 function line(name: string, spec: string, trace: string): string {
-  return `${name}: expected ${spec}, got ${trace}`;
+  return spec === trace ? `${name}: wrong value` : `${name}: expected ${spec}, got ${trace}`;
 }
 
 function indented(lines: readonly string[]): string[] {

@@ -38,6 +38,18 @@ export function valueText(value: Value | null, server: Func | null): string {
   return codeText(value);
 }
 
+/** The fields of a message without its type and addresses, such as `term 2, voteGranted true`. */
+export function messageText(message: Value): string {
+  const fields = keysOf(message).filter((key) => !['type', 'from', 'to', 'term'].includes(key));
+  return ['term', ...fields.sort()]
+    .map((key) => {
+      const value = field(message, key);
+      if (isSnapshot(value)) return `snapshot up to ${codeText(field(value, 'lastIncludedIndex'))}`;
+      return `${key} ${valueText(value, null)}`;
+    })
+    .join(', ');
+}
+
 const SHOWN = 5;
 
 /** The last entries of a log, with the index of the first one shown. */
