@@ -17,3 +17,11 @@ it.each([
   const { rows } = firstReport(mutant, load(await codeOf(mutant)), scenario);
   await expect(`${rows.join('\n')}\n`).toMatchFileSnapshot(`reports/${id}.txt`);
 });
+
+it('marks a step of the accused server, also after a forbidden message of another', async () => {
+  const [first, second] = [mutantWith('no-pre-vote'), mutantWith('changes-during-transfer')];
+  const mutant = { ...second, edits: [...first.edits, ...second.edits] };
+  const { text, rows } = firstReport(mutant, load(await codeOf(mutant)), '2F.21');
+  const [accused] = /^s\d(?= accepted a configuration)/.exec(text) ?? expect.fail(text);
+  expect(rows.find((row) => row.includes('> #'))).toContain(`: ${accused} (leader`);
+});

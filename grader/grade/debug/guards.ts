@@ -1,6 +1,6 @@
 /** Finds the conditions that let a handler call go on, in all its layers. */
 import type { AnyNode } from 'acorn';
-import { binds, fieldOf, isOwn } from './origin.ts';
+import { fieldOf, isOwn } from './origin.ts';
 import type { ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 import { contains } from './program.ts';
@@ -35,7 +35,7 @@ export function guardsOf(hits: readonly ProbeHit[], goal?: ProbeSite): readonly 
       .reverse();
   const ofLayers = guards.filter(({ site }) => isInLayer(site));
   const chain = lastOfEachFunction(ofLayers.length > 0 ? ofLayers : guards).flatMap(({ site }) => [
-    definitionOf(site, before),
+    site,
     ...calledBy(site),
   ]);
   return [...(goal && isInLayer(goal) ? calledBy(goal) : []), ...chain].filter(isOwn);
@@ -56,11 +56,4 @@ function isStep({ site: { use, node }, value }: ProbeHit): boolean {
 function lastOfEachFunction(hits: readonly ProbeHit[]): readonly ProbeHit[] {
   const last = new Map(hits.map((hit) => [hit.site.within?.node, hit]));
   return hits.filter((hit) => last.get(hit.site.within?.node) === hit).reverse();
-}
-
-/** For `if (!mayChange)`, the line that computed `mayChange`. */
-function definitionOf(test: ProbeSite, hits: readonly ProbeHit[]): ProbeSite {
-  const read = test.node.type === 'UnaryExpression' ? test.node.argument : test.node;
-  if (read.type !== 'Identifier') return test;
-  return hits.findLast(({ site }) => binds(site, read.name, test))?.site ?? test;
 }

@@ -24,6 +24,8 @@ export interface StepCode {
   /** A name of the contract, as this language spells it. */
   spell(name: string): string;
   originOf(path: StepPath): PartOrigin;
+  /** The line of the handler that was running when a part was made. */
+  callBehind(path: StepPath): SourceLines;
   /** The lines that assigned a field of the state, in their order. */
   assignmentsOf(field: string): SourceLines;
   /** The conditions behind an effect that falls short, and the place that chose it. */

@@ -18,16 +18,14 @@ export interface StepToExplain {
   readonly isOmission?: boolean | undefined;
   /** True if only the path can single out a line. The `return` of such a step says nothing about its oddity. */
   readonly hasNoDecision?: boolean | undefined;
-  /** A field of the state that the effect lacks. The effect may be too early, or a later one may be missing. */
-  readonly lacks?: string | undefined;
   /** If the step has left something out, the field beside whose assignment that belongs. */
   readonly beside?: string | undefined;
   /** Matches the code of the condition that the step got wrong, such as the comparison of two logs. */
   readonly condition?: RegExp | undefined;
   /** The type of an effect that the step lacks. */
   readonly skipped?: 'persist' | 'setTimer' | undefined;
-  /** True if only the order of the effects is wrong. The handler chooses it, so the list of lines may be cut. */
-  readonly isBrief?: boolean | undefined;
+  /** The `persist` that had to come before the effect of the path. */
+  readonly latePersist?: StepPath | undefined;
   /** For a held message, the other one of the steps that make and release it. The lines of both count. */
   readonly other?: StepEvent | undefined;
   /** A field of the state that lacks an assignment. Those that ran do not count. */

@@ -17,7 +17,7 @@ export function lastPersistIn(steps: readonly StepEvent[], last: StepEvent): Sus
 
 /**
  * The `persist` that takes a promise back, or else the step that changed a field which is still not on the disk. If the
- * field got there too late, the first message.
+ * field got there too late, the first message and the last `persist`.
  */
 export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): SuspectStep {
   const steps = all.filter(({ server }) => server === last.server);
@@ -30,7 +30,7 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
     );
   const outdated = (event: StepEvent, at: number, lacks: string): SuspectStep => {
     const remark = `${nameOf(event.server)} persisted an outdated ${lacks}`;
-    return { event, path: ['effects', `${at}`], remark, lacks };
+    return { event, path: ['effects', `${at}`], remark, readsOwnFields: false };
   };
   const isPersist = ({ type }: Effect): boolean => type === 'persist';
   const back = last.effects.findIndex(
@@ -59,7 +59,10 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
     return { event, path: null, remark, beside: field, skipped: 'persist' };
   }
   const sent = last.effects.findIndex(({ type }) => type === 'send');
-  return { event: last, path: sent < 0 ? null : ['effects', `${sent}`], isBrief: sent >= 0 };
+  if (sent < 0) return { event: last, path: null };
+  const stored = last.effects.findLastIndex(isPersist);
+  const latePersist = stored > sent ? ['effects', `${stored}`] : undefined;
+  return { event: last, path: ['effects', `${sent}`], latePersist };
 }
 
 /** The field in which a `persist` takes back a term or a vote. */

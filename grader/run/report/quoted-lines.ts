@@ -18,6 +18,8 @@ export interface QuotedLine {
 export const QUOTED_MAX = 3;
 /** The columns for the values. With its margin, a row fits into 100. */
 export const VALUES_WIDTH = 89;
+/** The columns for the code, which is indented less. */
+export const CODE_WIDTH = VALUES_WIDTH + 2;
 
 /** A line of a file, trimmed. A line that only opens a value, such as `send({`, comes with the lines of that value. */
 export function codeAt(text: string, line: number): readonly string[] {
@@ -33,7 +35,7 @@ export function quotedLine(line: number, code: readonly string[], values = ''): 
     printable(text.trim().replaceAll('\t', ' '), width);
   return {
     line,
-    code: cut(code.filter(Boolean).join(' '), VALUES_WIDTH + 2),
+    code: cut(code.filter(Boolean).join(' '), CODE_WIDTH),
     values: cut(values, VALUES_WIDTH),
   };
 }
