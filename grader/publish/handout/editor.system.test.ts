@@ -76,7 +76,10 @@ it('a half-typed line fails one test, at that line', async () => {
   await appendFile(own('log.ts'), 'const half = ;\n');
   const line = (await readFile(own('log.ts'), 'utf8')).split('\n').length - 1;
   expect(await inEditor(`return run(fileOf('2A'), fileOf('2D'));`)).toMatchObject([
-    { place: { file: expect.stringMatching(/log\.ts$/), line } },
+    {
+      message: expect.stringMatching(`^skeleton/log.ts:${line}: Unexpected`),
+      place: { file: expect.stringMatching(/log\.ts$/), line },
+    },
   ]);
 });
 

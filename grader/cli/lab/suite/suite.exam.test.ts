@@ -100,7 +100,8 @@ describe('with the edited settings of an older folder', () => {
     await useCode(await solutionAfter('2A-3', [edit]));
     const { text } = await npm('test', '2A');
     expect(redSteps(text)).toEqual([3]);
-    expect(text).toMatch(/Look at election\.ts:(\d+).*❯ skeleton\/election\.ts:\1:1/s);
+    expect(text).toMatch(/Look at skeleton\/election\.ts:(\d+).*❯ skeleton\/election\.ts:\1:1/s);
+    expect(text).not.toMatch(/ election\.ts:\d/);
     expect(text.match(/in your browser/g)).toHaveLength(1);
     expect(text.split('\n').length).toBeLessThanOrEqual(150);
     const alone = await npm('test', '--', '2A', '-t', '2A.16');
