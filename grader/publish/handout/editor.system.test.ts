@@ -106,3 +106,11 @@ it('a debugger stops at the faulty event', async () => {
   expect(script.url).toMatch(/skeleton\/election\.ts$/);
   expect(await debug.finish()).toMatchObject({ code: 1 });
 });
+
+it('a test has a time limit, except under a debugger', async () => {
+  const script = `import { labSuite } from './grader/engine/commands.mjs';
+    process.stdout.write(String(labSuite('2A', { inject() {} }).timeout));`;
+  const limit = async (...flags: string[]) =>
+    (await execa({ cwd: out })`node ${flags} --input-type=module -e ${script}`).stdout;
+  expect([await limit(), await limit('--inspect=127.0.0.1:0')]).toEqual(['300000', '0']);
+});
