@@ -1,6 +1,6 @@
 /**
  * Makes the pictures of this folder, except for the diagrams of the handouts, whose SVG is their source, and
- * `suite.png`. That is a screenshot of `npm run ui`, which must quote no line of a solution.
+ * `editor.png`. That is a screenshot of VS Code with the extension Vitest, which must show no line of a solution.
  *
  * Usage: npx tsx docs/images/make.ts [demo] [lab ...] (needs Chromium and ffmpeg)
  */
