@@ -7,6 +7,7 @@ import { load } from '../grade/sandbox/load.ts';
 import { describeFailedRun } from '../grade/worker/describe-run.ts';
 import { scenarioIn } from '../run/lab.ts';
 import { play } from '../run/play.ts';
+import { eventsNamedIn } from '../run/report/key-steps.ts';
 import { traceText } from '../trace/file.ts';
 import { failureOf, filmOf } from '../viewer/recorder/film.tsx';
 import { namedStepIn } from '../viewer/recorder/flight.ts';
@@ -45,17 +46,17 @@ it.each([
   [
     'own-write-commits-nothing',
     'leader-waits-for-its-disk',
-    /did not commit.*ran disk\//s,
+    /did not commit.*Look at disk\//s,
     'begins write',
   ],
   [
     'takes-any-notice-for-the-last',
     'write-after-write',
-    /made and held the AppendEntriesResponse that (#\d+) sent. Either step.*Event \1 ran disk/s,
+    /made and held the AppendEntriesResponse that #\d+ sent. Either step/,
     'is done',
   ],
   ['snapshot-renews-held-responses', '2H.11', /held the RequestVoteResponse/, 'holds'],
-  ['second-snapshot-hides-a-write', '2H.11', /It is from (#\d+).*Event \1 ran/s, 'holds'],
+  ['second-snapshot-hides-a-write', '2H.11', /It is from #\d+, and either step/, 'holds'],
   ['stored-index-zero-after-restart', '2H.12', /no write was in flight.*computed held/s, 'holds'],
   [
     'stored-index-never-falls',
@@ -71,7 +72,8 @@ it.each([
   ],
 ])('describes %s', async (id, scenario, lines, words) => {
   const { result, judged } = await played(id, scenario);
-  const { code, steps } = describeFailedRun(result, judged);
+  const { code, steps, listing } = describeFailedRun(result, judged);
+  for (const n of eventsNamedIn(code)) expect(listing?.events[n]?.length).toBeGreaterThan(0);
   expect(code.join('\n')).toMatch(lines);
   expect(steps.join('\n')).toContain(words);
   expect([...code, ...steps].join('\n')).not.toMatch(/outside the state|\bStored|\{"|not persist/);

@@ -55,7 +55,7 @@ it('says what the server failed to do for a missed milestone', async () => {
       const mayStart =`,
     ),
   );
-  expect([text, ...code.slice(0, -1)]).toEqual([
+  expect([text, ...code]).toEqual([
     'expected that s1 starts an election in a term above 1, but it happened in none of 10 tries',
     'In #, s1 had an election timeout, but started no election.',
     'Look at election.ts and election.ts, where # decided to return.',
@@ -102,7 +102,7 @@ it('follows a missing commit to the function that computes the index', async () 
     '2B.32',
     change.commit('N > s.commitIndex;', 'N > s.commitIndex && N === lastIndex(s);'),
   );
-  expect(code.slice(0, -1)).toEqual([
+  expect(code).toEqual([
     'In #, s2 did not commit index 2, which is of its term and on a majority.',
     'Look at commit.ts (commitIndexOfLeader), configuration.ts (indexOfQuorum) and commit.ts (commitTo), where # decided to keep commitIndex.',
   ]);

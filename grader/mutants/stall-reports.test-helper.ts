@@ -13,7 +13,7 @@ import { codeOf } from './mutation-test.ts';
 
 export interface StallReport extends Pick<DescribedRun, 'code' | 'steps'> {
   readonly text: string;
-  /** The functions in which the report names a single line. The list of lines that ran does not count. */
+  /** The functions in which the report names a single line. */
   readonly named: readonly string[];
 }
 
@@ -31,8 +31,7 @@ export async function stallReportOf(mutant: Mutant, id: string): Promise<StallRe
     const result = play({ ...run, seed, record: true });
     if (!isStall(result, result.recording?.events ?? [])) continue;
     const { code, steps } = describeFailedRun(result, run);
-    const lines = code.filter((line) => !/^Event #\d+ ran /.test(line));
-    const places = [...lines.join().matchAll(/(\w+\.ts):(\d+)/g)];
+    const places = [...code.join().matchAll(/(\w+\.ts):(\d+)/g)];
     const named = functionsIn(bundle).filter((one) =>
       places.some(([, file = '', line]) => one.has(file, Number(line))),
     );

@@ -36,5 +36,5 @@ export function expectQuote({ page, after, pattern = TEXT_BLOCK }: QuotePlace, t
 
 /** Cuts the places in the code, and the lines quoted below them, out of a report, because they would describe a solution to students. */
 export function withoutPlaces(report: string): string {
-  return report.replace(/(?<=^ *(?:Look at|Event #\d+ ran) ).*(?:\n(?! *[A-Z]).+)*/gm, '…');
+  return report.replace(/(?<=^ *Look at ).*(?:\n(?! *[A-Z]).+)*/gm, '…');
 }

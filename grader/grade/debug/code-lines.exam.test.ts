@@ -40,10 +40,7 @@ it('follows a wrong value into another file, and prints that after the verdict',
   const failure = await failureOf(await studentRaft('offby1'), '2B.11', 1);
   const look =
     'Look at log.ts:6 (entryAt), where #3 computed entry, and at commit.ts:14 (commitTo), where it made its apply effect.';
-  expect(failure.code).toEqual([
-    look,
-    expect.stringMatching(/^Event #3 ran replication.ts:30-39,44-53 term.ts:5-9 /),
-  ]);
+  expect(failure.code).toEqual([look]);
   expect(failureText(failure)[1]).toBe(look);
 });
 

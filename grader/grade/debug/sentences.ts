@@ -77,7 +77,7 @@ export function secondLines(
   const place = pointer?.places[0];
   if (remark === undefined) return pointer ? [`Event #${n} ${pointer.deed} at ${place}.`] : [];
   const lead = n < faulty ? 'Apart from that, an earlier step is wrong: in' : 'Later, in';
-  return [`${lead} #${n}, ${remark}.${place ? ` See ${place}.` : ''}`];
+  return [`${lead} #${n}, ${remark.replace(/\.$/, '')}.${place ? ` See ${place}.` : ''}`];
 }
 
 function lookLine({ n, handler }: ToldStep, pointers: readonly CodePointer[]): string {

@@ -26,7 +26,7 @@ export interface StepToExplain {
   readonly skipped?: 'persist' | 'setTimer' | undefined;
   /** The `persist` that had to come before the effect of the path. */
   readonly latePersist?: StepPath | undefined;
-  /** For a held message, the other one of the steps that make and release it. The lines of both count. */
+  /** For a held message, the other one of the steps that make and release it. */
   readonly other?: StepEvent | undefined;
   /** A field of the state that lacks an assignment. Those that ran do not count. */
   readonly missing?: string | undefined;

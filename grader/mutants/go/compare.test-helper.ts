@@ -31,7 +31,7 @@ export async function expectFailureOfTwin(id: string): Promise<{ text: string; f
   expect(code, text).toBe(1);
   const grade: Grade = JSON.parse(readFileSync(json, 'utf8'));
   expect(grade.labs[0]?.scenarios[0]?.failure).toMatchObject({ verdict, rule, server, events });
-  const [, path = ''] = /See it in your browser: (.*)/.exec(text) ?? [];
+  const [, path = ''] = / in your browser: (.*)/.exec(text) ?? [];
   const [, data = ''] = /id="flight">([^<]*)/.exec(readFileSync(path, 'utf8')) ?? [];
   const picture: FlightData = JSON.parse(gunzipSync(Buffer.from(data, 'base64')).toString());
   expect(picture.about.title).toContain(scenario);

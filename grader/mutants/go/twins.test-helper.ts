@@ -137,7 +137,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
       inGo.client('c.number++', ''),
       inGo.client('c.env.Return(', 'c.number++\n\t\tc.env.Return('),
     ],
-    report: "applied c1's put.* left that key unchanged.* kv/sessions.go:",
+    report: "applied c1's put.* left that key unchanged",
   },
   'defer-copies-the-reply': {
     scenario: '2A.1',

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../../../labs/optional.ts';
 import { suiteSteps } from '../../../publish/handout/suite-steps.ts';
-import { mentions, selectionOf, type TestRun } from './selection.ts';
+import { mentions, type RequestedTests, selectionOf } from './selection.ts';
 
 const files = await Promise.all(
   allLabs.map(async (lab) => {
@@ -11,7 +11,7 @@ const files = await Promise.all(
   }),
 );
 
-function selected(run: Partial<TestRun>) {
+function selected(run: Partial<RequestedTests>) {
   const labs = files.map(({ id }) => id);
   return selectionOf({ labs, filters: [], pattern: '', filePatterns: [], ...run }, files).selected;
 }

@@ -19,7 +19,7 @@ export interface LabFile {
   readonly names: readonly string[];
 }
 
-export interface TestRun {
+export interface RequestedTests {
   readonly labs: readonly string[];
   /** The words that choose files, as in `npm test 2A`. */
   readonly filters: readonly string[];
@@ -29,7 +29,7 @@ export interface TestRun {
   readonly filePatterns: readonly string[];
 }
 
-export function selectionOf(run: TestRun, all: readonly LabFile[]): TestSelection {
+export function selectionOf(run: RequestedTests, all: readonly LabFile[]): TestSelection {
   const { labs, filters, pattern, filePatterns } = run;
   const text = [...filters, pattern, ...filePatterns].join(' ').replace(/\\(?=\W)/g, '');
   // Without a filter, only a click leaves out a lab.
