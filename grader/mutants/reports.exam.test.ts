@@ -50,7 +50,12 @@ async function censusOf(
 
 describeSlow('the census of labs 2A to 2D', () => {
   it('misses only the known cases', { timeout: 2 * LONG_MS }, async () => {
-    const reports = await censusOf({ '2A': [0, 0], '2B': [0, 0], '2C': [0, 0], '2D': [0, 0] });
+    const reports = await censusOf({
+      '2A': [67, 67],
+      '2B': [116, 118],
+      '2C': [51, 52],
+      '2D': [95, 95],
+    });
     expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(0.85);
     expect(shareOf(reports, 'other')).toBeLessThanOrEqual(0.03);
     await expect(listMisses(reports)).toMatchFileSnapshot('reports/missed-mutants.txt');
@@ -60,7 +65,12 @@ describeSlow('the census of labs 2A to 2D', () => {
 
 describeSlow('the census of the later labs', () => {
   it('names most changed functions', { timeout: 2 * LONG_MS }, async () => {
-    const reports = await censusOf({ '2E': [0, 0], '2F': [0, 0], '2G': [0, 0], '2H': [0, 0] });
+    const reports = await censusOf({
+      '2E': [88, 92],
+      '2F': [49, 67],
+      '2G': [49, 58],
+      '2H': [29, 34],
+    });
     expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(0.7);
     expect(shareOf(reports, 'other')).toBeLessThanOrEqual(0.1);
   });

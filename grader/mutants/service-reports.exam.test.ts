@@ -27,10 +27,10 @@ async function rowsOf(mistakes: readonly ServiceMistake[]): Promise<readonly Cen
 }
 
 const FLOORS: Readonly<Record<string, PictureFloors>> = {
-  '3A': [0, 0],
-  '3B': [0, 0],
-  '3C': [0, 0],
-  '3D': [0, 0],
+  '3A': [37, 43],
+  '3B': [23, 25],
+  '3C': [44, 49],
+  '3D': [43, 55],
 };
 
 describeSlow('the census of lab 3', () => {

@@ -45,7 +45,7 @@ it.each(shard([twins.length], []))(
       const report = firstReport(twin, loadRaft(await compile(goCopy(edits))));
       reports.push(await censusRow(twin.id, report, { folder: GO_SOLUTION, wrong: edits }));
     }
-    checkCensus('Twins in Go', reports, [0, 0]);
+    checkCensus('Twins in Go', reports, [11, 11]);
     expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(0.85);
     expect(reports.filter(({ kind, named }) => kind === 'other' || named > 6)).toEqual([]);
   },
@@ -90,6 +90,6 @@ it.each(shard([raftSlips.length], []))(
         expect.fail(`${id} passes`);
       reports.push(await censusRow(id, report, { folder: GO_SOLUTION, wrong: edits }));
     }
-    checkCensus('Slips in Go', reports, [0, 0]);
+    checkCensus('Slips in Go', reports, [20, 21]);
   },
 );

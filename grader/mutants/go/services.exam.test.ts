@@ -6,7 +6,7 @@ import { describeSlow, LONG_MS, shard } from '../../testing/exam.test-helper.ts'
 import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { typeScriptIn } from '../../testing/go-words.test-helper.ts';
 import { type CensusRow, censusRow, checkCensus } from '../census.test-helper.ts';
-import { firstServiceReport } from '../service-census.test-helper.ts';
+import { firstServiceReport, mutantMistakes, serviceRowOf } from '../service-census.test-helper.ts';
 import { hostOf, wrongServices } from '../services.ts';
 import { graded, namesChange, REFERENCE } from './graded.test-helper.ts';
 import { goHosts, goServices, inGo, withGlobals } from './services.test-helper.ts';
@@ -17,6 +17,7 @@ const sample = twins.filter(({ id }) => id === 'empty-value-is-no-value');
 
 /** Their reports need not name a line of a changed function. */
 const WITHOUT_LINE: readonly string[] = ['follows-hints-without-a-pause', 'remembers-every-term'];
+const NAMED_OR_LISTED = /^(sentence|list)$/;
 
 it.each(shard(twins, sample))('$id has the points of its twin', async (twin) => {
   const { id, lab, edits } = twin;
@@ -26,31 +27,29 @@ it.each(shard(twins, sample))('$id has the points of its twin', async (twin) => 
   expect.soft(go.points).toBe(typescript.points);
   expect.soft(typeScriptIn(go.report, true)).toEqual([]);
   if (WITHOUT_LINE.includes(id)) return;
-  expect.soft(namesChange(go), 'Go').toBe(true);
-  expect.soft(namesChange(typescript), 'TypeScript').toBe(true);
+  // A report that names only other functions must have the changed one in the listing of its event.
+  const [mistake = expect.fail(id)] = mutantMistakes(lab).filter((one) => one.id === id);
+  if (!namesChange(go)) expect.soft((await goRowOf(id, lab)).kind, 'Go').toMatch(NAMED_OR_LISTED);
+  if (!namesChange(typescript))
+    expect.soft((await serviceRowOf(mistake))?.kind, 'TypeScript').toMatch(NAMED_OR_LISTED);
 });
+
+/** The first report of a twin or a slip. */
+async function goRowOf(id: string, lab: string): Promise<CensusRow> {
+  const right = id in goServices ? (goHosts[lab] ?? []) : [];
+  const wrong = [...right, ...(goServices[id] ?? goSlips[id]?.edits ?? [])];
+  const subject = loadAnyService(await compile(goCopy(wrong), { main: 'kv.ts' }), {});
+  const report = firstServiceReport(lab, subject) ?? expect.fail(`${id} passes`);
+  return censusRow(id, report, { folder: GO_SOLUTION, right, wrong });
+}
 
 describeSlow('the census of lab 3 in Go', () => {
   it('finds the changed line in the pictures', { timeout: LONG_MS }, async () => {
-    const mistakes = [
-      ...twins.map(({ id, lab }) => ({
-        id,
-        lab,
-        right: goHosts[lab] ?? [],
-        edits: goServices[id] ?? [],
-      })),
-      ...Object.entries(goSlips)
-        .filter(([, { scenario }]) => scenario.startsWith('3'))
-        .map(([id, { scenario, edits }]) => ({ id, lab: scenario.slice(0, 2), right: [], edits })),
-    ];
     const reports: CensusRow[] = [];
-    for (const { id, lab, right, edits } of mistakes) {
-      const wrong = [...right, ...edits];
-      const subject = loadAnyService(await compile(goCopy(wrong), { main: 'kv.ts' }), {});
-      const report = firstServiceReport(lab, subject) ?? expect.fail(`${id} passes`);
-      reports.push(await censusRow(id, report, { folder: GO_SOLUTION, right, wrong }));
-    }
-    checkCensus('Services in Go', reports, [0, 0]);
+    for (const { id, lab } of twins) reports.push(await goRowOf(id, lab));
+    for (const [id, { scenario }] of Object.entries(goSlips))
+      if (scenario.startsWith('3')) reports.push(await goRowOf(id, scenario.slice(0, 2)));
+    checkCensus('Services in Go', reports, [11, 12]);
   });
 });
 
