@@ -31,8 +31,12 @@ export interface CodeTracer<Subject> {
   readonly sources: Readonly<Record<string, string>>;
   /** Returns the same call. {@link functions} then describes it. */
   watching<Call extends { step: unknown; again(subject: Subject): unknown }>(call: Call): Call;
-  /** @param path - The wrong part of the result. */
-  functions(path: StepPath): readonly RanFunction[];
+  /**
+   * Returns `null` if the call has left no record.
+   *
+   * @param path - The wrong part of the result.
+   */
+  functions(path: StepPath): readonly RanFunction[] | null;
 }
 
 interface TracedRun<Handlers> {
@@ -71,7 +75,8 @@ export function listingOf<Handlers extends object>(
       const { again, n } = wanted.has(call) ? tracer.watching(call) : call;
       // After a step that differs, the lines would belong to another run.
       if (!repeats(call, again(tracer.subject))) break;
-      if (wanted.has(call)) listing.add(n, tracer.functions((n === focus?.n && path) || []));
+      const functions = wanted.has(call) && tracer.functions((n === focus?.n && path) || []);
+      if (functions) listing.add(n, functions);
     }
     const done = listing.done();
     return JSON.stringify(done).length <= TRACE_MAX ? done : undefined;

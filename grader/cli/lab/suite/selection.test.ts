@@ -35,10 +35,17 @@ it.each([
   ['Find the configuration', ['2E']],
   ['Step 1: Find the configuration', ['2E']],
   ['one-vote-per-term', ['2A']],
+  ['Step 3: Vote', ['2A']],
+  ['Register', []],
   ['search', []],
   ['Find the last bugs', []],
   ['', []],
 ])('the pattern "%s" selects %j', (pattern, labs) => expect(selected({ pattern })).toEqual(labs));
+
+it('no lab leaves an error to one whose tests a pattern may filter out', () => {
+  const run = { labs: ['3A', '3B'], filters: [], pattern: '3B.1 ', filePatterns: [] };
+  expect(selectionOf(run, files)).toMatchObject({ labs: [], selected: ['3B'] });
+});
 
 it('an id is a whole word', () => {
   expect(['2A', '2A.11', '2A.1', '2B'].filter((id) => mentions('-t 2a.11', id))).toEqual([

@@ -5,7 +5,7 @@
  */
 
 export interface TestSelection {
-  /** The ids of the labs in the run, in their order. */
+  /** The ids of the labs that are sure to run a test, in their order. */
   readonly labs: readonly string[];
   readonly selected: readonly string[];
   /** The arguments of the command, and the patterns for the names of tests. */
@@ -21,7 +21,7 @@ export interface LabFile {
 
 export interface RequestedTests {
   readonly labs: readonly string[];
-  /** The words that choose files, as in `npm test 2A`. */
+  /** The words and options that choose files, as in `npm test 2A`. */
   readonly filters: readonly string[];
   /** The pattern for all files, as in `-t vote`; empty if there is none. */
   readonly pattern: string;
@@ -38,7 +38,7 @@ export function selectionOf(run: RequestedTests, all: readonly LabFile[]): TestS
   const [named, other] = all.filter(({ names }) => names.some((one) => isName(pattern, one)));
   const isSelected = (id: string): boolean =>
     isClick || mentions(text, id) || (id === named?.id && other === undefined);
-  return { labs, selected: labs.filter(isSelected), text };
+  return { labs: pattern === '' ? labs : [], selected: labs.filter(isSelected), text };
 }
 
 /** True if a text has the id of a scenario or a lab. `2A.11` mentions lab 2A, but not 2A.1. */
@@ -47,9 +47,9 @@ export function mentions(text: string, id: string): boolean {
   return words.some((word) => word === id || word.startsWith(`${id}.`));
 }
 
-/** True for the whole name of a step or a test, its title, or the name of its scenario. */
+/** True for the whole name of a step or a test, its title, or the name of its scenario. One word can match by chance. */
 function isName(pattern: string, name: string): boolean {
   const [, label = '', title] = /^(.*?): (.*)/.exec(name) ?? [];
   const names = [name, title, ...(label.startsWith('Step ') ? [] : label.split(' '))];
-  return names.includes(pattern.replace(/\\(?=\W)/g, '').trim());
+  return /\S[ -]\S/.test(pattern) && names.includes(pattern.replace(/\\(?=\W)/g, '').trim());
 }

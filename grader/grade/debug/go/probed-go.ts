@@ -60,7 +60,10 @@ export class ProbedModule<S> {
         hasFailed = call.step === null;
         return call;
       },
-      functions: () => code.functionsWith(hasFailed ? (this.repeatLast()?.ran ?? []) : ran),
+      functions: () => {
+        const lines = hasFailed ? this.repeatLast()?.ran : ran;
+        return lines ? code.functionsWith(lines) : null;
+      },
     };
   }
 
