@@ -1,5 +1,6 @@
 /** Finds the code that the picture of a failure shows, without a browser. */
 import { signal } from '@preact/signals';
+import { eventsOfRows } from '../run/report/key-steps.ts';
 import { functionsIn } from '../run/report/listing.ts';
 import { isServiceTrace, readServiceRecording } from '../service/trace/lines.ts';
 import { recorderPage } from '../viewer/bundles/viewer-files.ts';
@@ -26,9 +27,16 @@ interface PicturedEvents {
   readonly all: readonly number[];
 }
 
-export function picturedEvents({ traces: { shortest, whole }, faulty }: Flight): PicturedEvents {
+export function picturedEvents({
+  traces: { shortest, whole },
+  faulty,
+  report,
+}: Flight): PicturedEvents {
   const trace = shortest ?? whole;
-  if (trace === null) return { opening: undefined, all: [] };
+  if (trace === null) {
+    const all = eventsOfRows(report?.keySteps ?? []).map(({ n }) => n);
+    return { opening: faulty?.n ?? all.at(-1), all };
+  }
   if (isServiceTrace(trace)) {
     const film = serviceFilmOf(readServiceRecording(trace));
     const cut = shortest === null ? eventsCut(film, '') : stepsCut(film, String);

@@ -52,9 +52,9 @@ describeSlow('the census of labs 2A to 2D', () => {
   it('misses only the known cases', { timeout: 2 * LONG_MS }, async () => {
     const reports = await censusOf({
       '2A': [67, 67],
-      '2B': [116, 118],
-      '2C': [51, 52],
-      '2D': [95, 95],
+      '2B': [121, 123],
+      '2C': [52, 53],
+      '2D': [97, 97],
     });
     expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(0.85);
     expect(shareOf(reports, 'other')).toBeLessThanOrEqual(0.03);
@@ -66,10 +66,10 @@ describeSlow('the census of labs 2A to 2D', () => {
 describeSlow('the census of the later labs', () => {
   it('names most changed functions', { timeout: 2 * LONG_MS }, async () => {
     const reports = await censusOf({
-      '2E': [88, 92],
+      '2E': [90, 94],
       '2F': [49, 67],
-      '2G': [49, 58],
-      '2H': [29, 34],
+      '2G': [52, 63],
+      '2H': [33, 38],
     });
     expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(0.7);
     expect(shareOf(reports, 'other')).toBeLessThanOrEqual(0.1);

@@ -54,6 +54,9 @@ interface ListedReport extends CodeFindings {
   readonly keySteps: readonly string[];
 }
 
+/** A long run has code for the report's events, for this many before the faulty one, and then for its first ones. */
+const LEAD_IN = 50;
+
 /** Returns nothing for code without sources, such as secret code and a ready module. */
 export function listingOf<Handlers extends object>(
   { subject, calls }: TracedRun<Handlers>,
@@ -61,7 +64,8 @@ export function listingOf<Handlers extends object>(
   alive = (): void => {},
 ): CodeListing | undefined {
   const [all, events] = [calls(), [focus?.n, ...eventsNamedIn([...code, ...keySteps])]];
-  const first = [...all.filter(({ n }) => events.includes(n)), ...all];
+  const before = all.filter(({ n }) => n < (focus?.n ?? 0)).slice(-LEAD_IN);
+  const first = [...all.filter(({ n }) => events.includes(n)), ...before, ...all];
   const wanted = new Set([...new Set(first)].slice(0, LISTING_MAX.events));
   const lastOfNode = new Map(
     all.filter((call) => wanted.has(call)).map(({ node, n }) => [node, n]),

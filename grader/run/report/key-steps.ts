@@ -42,6 +42,15 @@ export function eventsNamedIn(sentences: readonly string[]): number[] {
   return [...sentences.join(' ').matchAll(/#(\d+)/g)].map(([, n]) => Number(n));
 }
 
+/** The events in the rows of {@link keyStepLines}, each with the rows below it. */
+export function eventsOfRows(rows: readonly string[]): { n: number; text: string }[] {
+  return rows
+    .join('\n')
+    .split(/^[> ] (?=#\d)/m)
+    .slice(1)
+    .map((text) => ({ n: Number.parseInt(text.slice(1), 10), text: text.trimEnd() }));
+}
+
 /** A heading, the faulty step in detail, and a row for each of the other steps that matter most. */
 export function keyStepLines(
   steps: readonly ReportedStep[],

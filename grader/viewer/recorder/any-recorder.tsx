@@ -4,6 +4,7 @@ import type { ServiceRecording } from '../../service/event.ts';
 import { ServiceLineReader, type ServiceTraceLine } from '../../service/trace/lines.ts';
 import { ServiceRecorder } from '../service/service-recorder.tsx';
 import type { FlightData } from './flight.ts';
+import { LongRun } from './long-run.tsx';
 import { Recorder } from './recorder-view.tsx';
 
 type ServiceFlightData = FlightData<ServiceTraceLine>;
@@ -11,6 +12,7 @@ export type AnyFlightData = FlightData | ServiceFlightData;
 
 /** Shows one flight. For another flight, give it another `key`. */
 export function AnyRecorder({ data }: { readonly data: AnyFlightData }) {
+  if (data.shortest === null && data.whole === null) return <LongRun about={data.about} />;
   return isOfService(data) ? <ServiceFlight data={data} /> : <Recorder data={data} />;
 }
 

@@ -23,7 +23,7 @@ import { flightOf } from './flight.ts';
 const MARKUP = '</script><img src=x>';
 
 /** The picture of a Raft that grants every vote. */
-async function picture(): Promise<string> {
+async function picture(isLong = false): Promise<string> {
   const edits = [editsOf('election.ts')('const grant = ', `const grant = '${MARKUP}' !== '' || `)];
   const subject = load(await bundle(join(ROOT, 'reference'), { edits, isQuoted: true }));
   const [lab, submission] = [
@@ -33,7 +33,10 @@ async function picture(): Promise<string> {
   const [failure] = failuresOf([playScenario(lab, scenarioIn(labs, '2A.11'), submission, 1)]);
   const { details, traces } = describeFailure(failure ?? expect.fail('it passes'), lab, submission);
   const file = join(mkdtempSync(join(tmpdir(), 'raft-lab-code-')), 'run.html');
-  writeFileSync(file, await recorderPage(flightOf(details, traces)));
+  writeFileSync(
+    file,
+    await recorderPage(flightOf(details, isLong ? { shortest: null, whole: null } : traces)),
+  );
   return pathToFileURL(file).href;
 }
 
@@ -61,5 +64,12 @@ withBrowser('the code in a picture', () => {
     await expect.poll(() => code.getByRole('heading').textContent()).not.toBe(heading);
     await page.keyboard.press('2');
     await page.getByText('To see your code, choose the shortest run.').waitFor();
+
+    // A run that is too long to draw still has the events of its report.
+    await page.goto(await picture(true));
+    expect(await code.getByRole('heading').textContent()).toBe(heading);
+    await page.getByRole('button').first().press('Enter');
+    await expect.poll(() => code.getByRole('heading').textContent()).not.toBe(heading);
+    expect(await brokenRulesInLightAndDark(page)).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 /** The data of a flight recorder page. Of the submission's code, it has only the functions that ran. */
 
-import type { FailureDetails } from '../../run/report/failure-text.ts';
+import { type FailureDetails, headlineOf } from '../../run/report/failure-text.ts';
 import type { CodeListing } from '../../run/report/listing.ts';
 import type { TraceLine } from '../../trace/lines.ts';
 import type { StepRule } from '../spec/rules.ts';
@@ -19,6 +19,8 @@ export interface Flight {
   readonly faulty?: NamedStep | undefined;
   /** The code of the same run. */
   readonly listing?: CodeListing | undefined;
+  /** Takes the place of a run that is too long to draw. */
+  readonly report?: { readonly headline: string; readonly keySteps: readonly string[] } | undefined;
   /** The rules of `Raft.tla` that each event used, by event number. Present only for a model's counterexamples. */
   readonly rules?: Readonly<Record<number, readonly StepRule[]>>;
   /** The command that replays the run. */
@@ -53,9 +55,18 @@ export function namedStepIn({ focus }: Pick<FailureDetails, 'focus'>): NamedStep
   return focus && text ? { n: focus.n, text } : undefined;
 }
 
+/** True if the page of a failure would show a run, or the code of the report's events. */
+export function hasPicture({ listing }: FailureDetails, traces: FlightTraces): boolean {
+  return hasRun(traces) || listing !== undefined;
+}
+
+function hasRun({ shortest, whole }: FlightTraces): boolean {
+  return shortest !== null || whole !== null;
+}
+
 /** The page of a failure. It shows what the report says, and the runs. */
 export function flightOf(failure: FailureDetails, traces: FlightTraces): Flight {
-  const { scenario, run, about = '', specification = [], listing, replay } = failure;
+  const { scenario, run, about = '', specification = [], keySteps = [], listing, replay } = failure;
   const seed = replay === null ? '' : `, seed ${run.seed}`;
   const title = `${scenario.id} ${scenario.name}${seed}`;
   return {
@@ -64,6 +75,7 @@ export function flightOf(failure: FailureDetails, traces: FlightTraces): Flight 
     specification,
     faulty: namedStepIn(failure),
     listing,
+    report: hasRun(traces) ? undefined : { headline: headlineOf(run), keySteps },
     replay,
     traces,
   };

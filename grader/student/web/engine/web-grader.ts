@@ -5,7 +5,12 @@ import type { Bundle } from '../../../grade/sandbox/bundle.ts';
 import { hasFeature, isRaftLab, isServiceLab, type Lab } from '../../../run/lab.ts';
 import type { FailureDetails } from '../../../run/report/failure-text.ts';
 import { SubmissionError } from '../../../run/submission-error.ts';
-import { type Flight, type FlightTraces, flightOf } from '../../../viewer/recorder/flight.ts';
+import {
+  type Flight,
+  type FlightTraces,
+  flightOf,
+  hasPicture,
+} from '../../../viewer/recorder/flight.ts';
 import { type LabResults, labsBefore } from '../../round/results.ts';
 import { LabRound } from '../../round/round.ts';
 import type { FailureKeeper } from '../../round/round-options.ts';
@@ -174,7 +179,6 @@ export class WebGrader {
 }
 
 function flightFor(failure: FailureDetails, traces: FlightTraces): Flight | null {
-  const hasRun = traces.shortest !== null || traces.whole !== null;
   // The command that replays the run needs a terminal.
-  return hasRun ? { ...flightOf(failure, traces), replay: null } : null;
+  return hasPicture(failure, traces) ? { ...flightOf(failure, traces), replay: null } : null;
 }
