@@ -21,6 +21,12 @@ it('finds a write that runs twice, finds the same run again, and shortens it', a
   expect(shortest?.rule?.id).toBe('linearizability');
   expect(shortest?.trace?.steps?.length).toBeLessThanOrEqual(25);
 
+  // A module whose first attempt uses up the budget.
+  let characters = 0;
+  const costly = { ...options.subject, characters: () => (characters += 1e9) };
+  const early = shortestServiceRun(found, { ...options, subject: costly });
+  expect([early?.rule?.id, characters]).toEqual(['linearizability', 2e9]);
+
   // A flood of packets is not shortened.
   const steps = Array.from({ length: 10_000 }, () => shortest?.schedule?.steps ?? []).flat();
   const flood = { ...found, schedule: found.schedule && { ...found.schedule, steps } };

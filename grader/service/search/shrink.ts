@@ -12,6 +12,10 @@ import type { ServiceAction, ServiceSchedule, TakenAction } from '../schedule.ts
 
 /** The budget in handler calls. A time limit would give different reports on different machines. */
 const CALLS_MAX = 150_000;
+/** A module starts a new instance for each run, which costs as much as this number of calls. */
+const CALLS_PER_INSTANCE = 100;
+/** A module also encodes its state in each step. This length of JSON costs as much as one call. */
+const CHARACTERS_PER_CALL = 200;
 /** The budget would allow only a few tries of a longer run, such as a flood of packets. */
 const STEPS_MAX = 10_000;
 
@@ -43,14 +47,25 @@ export function shortestServiceRun(
   if (first.schedule === null || !isSameFailure(first, result)) return null;
   const shrinker = new ServiceShrinker(first.schedule, (schedule) => {
     alive?.();
-    const played = playSchedule(judged, schedule);
-    return {
-      cost: played.handlerCalls,
-      taken: isSameFailure(played, result) ? played.schedule : null,
-    };
+    const { played, cost } = playWithCost(judged, schedule);
+    return { cost, taken: isSameFailure(played, result) ? played.schedule : null };
   });
   const shortest = playSchedule({ ...judged, record: true }, shrinker.shrink());
   return isSameFailure(shortest, result) ? shortest : null;
+}
+
+/** The cost is in handler calls. */
+function playWithCost(
+  options: ServiceOptions,
+  schedule: ServiceSchedule,
+): { readonly played: ServiceResult; readonly cost: number } {
+  const { characters } = options.subject;
+  const before = characters?.() ?? 0;
+  const played = playSchedule(options, schedule);
+  const ofModule = characters
+    ? CALLS_PER_INSTANCE + (characters() - before) / CHARACTERS_PER_CALL
+    : 0;
+  return { played, cost: played.handlerCalls + ofModule };
 }
 
 function isSameFailure(one: ServiceResult, other: ServiceResult): boolean {
