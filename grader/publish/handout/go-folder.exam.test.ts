@@ -6,7 +6,7 @@ import { describeSlow } from '../../testing/exam.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { unzipped, writeFiles } from './files.ts';
 import { installSolution, out, run, text, writeGoFolder } from './go-folder.test-helper.ts';
-import { addStarters } from './starters.ts';
+import { addStarters, GO_LAB_TESTS } from './starters.ts';
 import { skeletonIn, writeStudentsFolder } from './students.ts';
 
 describeSlow("the students' folder of a course in Go", () => {
@@ -67,15 +67,16 @@ describeSlow("the students' folder of a course in Go", () => {
     expect(text('skeleton/kv/server.go')).toBe(own);
   });
 
-  it('gives a service of 0.7.0 the example test in an update, and replaces no test', async () => {
+  it('gives a service of 0.7.0 the newer tests in an update, and replaces no test', async () => {
     const file = 'skeleton/kv/example_test.go';
     const example = text(file);
     const updated = () =>
       writeStudentsFolder(out, { lab2T: false, language: 'go' }).then(() => text(file));
     writeFileSync(join(out, file), 'package main\n');
     expect(await updated()).toBe('package main\n');
-    rmSync(join(out, file));
+    for (const path of [file, ...GO_LAB_TESTS]) rmSync(join(out, path));
     expect(await updated()).toBe(example);
+    for (const path of GO_LAB_TESTS) expect(text(path)).toContain('func TestRaftLab');
   });
 
   it('keeps a service in TypeScript in an update, until the student deletes it', async () => {

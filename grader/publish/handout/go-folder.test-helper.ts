@@ -34,6 +34,10 @@ export function writeGoFolder(): void {
 export function installSolution(): void {
   const filter = (path: string): boolean => !path.endsWith('go.mod');
   cpSync(GO_SOLUTION, join(out, 'skeleton'), { recursive: true, filter });
+  installPackages();
+}
+
+export function installPackages(): void {
   for (const name of ['esbuild', '@esbuild']) {
     cpSync(join(ROOT, 'node_modules', name), join(out, 'node_modules', name), {
       recursive: true,

@@ -5,14 +5,22 @@ import { allLabs } from '../../../labs/optional.ts';
 import { deadMarkdownLinks } from '../../testing/dead-links.test-helper.ts';
 import { describeSlow } from '../../testing/exam.test-helper.ts';
 import { filesOf, readFiles } from './files.ts';
-import { installSolution, out, run, text, writeGoFolder } from './go-folder.test-helper.ts';
+import {
+  installPackages,
+  installSolution,
+  out,
+  run,
+  text,
+  writeGoFolder,
+} from './go-folder.test-helper.ts';
 import { addStarters } from './starters.ts';
 
 /** Runs `go test` or `go vet` as the guide has it. */
 function fromGuide(tool: string) {
   const [line = ''] =
-    RegExp(`(?<=^ {4}go )${tool} .*?(?= {2})`, 'm').exec(text('docs/students/student-guide.md')) ??
-    [];
+    RegExp(`(?<=^ {4}go )${tool} .*?\\./\\.{3}`, 'm').exec(
+      text('docs/students/student-guide.md'),
+    ) ?? [];
   return run('go', ...line.split(' '));
 }
 
@@ -79,8 +87,17 @@ describeSlow('a new folder in Go', () => {
     rmSync(file);
   });
 
-  it('passes a scenario and the example test with the solution', async () => {
+  it('fails go test -run without npm ci and on the stubs, and passes it with the solution', async () => {
+    const play = (folder: string, lab: string) => run('go', 'test', '-C', folder, '-run', lab);
+    expect((await play('skeleton', '2A')).all).toMatch(/Run npm ci.*\nFAIL/s);
+    installPackages();
+    expect((await play('skeleton', '2A')).all).toMatch(/need `restart`.*\nFAIL/s);
+    expect((await play('skeleton/kv', '3A')).all).toMatch(/Lab 3A.*not written yet.*\nFAIL/s);
     installSolution();
+    expect((await play('skeleton', '2A')).all).toMatch(/scenarios passed.*\nok/s);
+  });
+
+  it('passes a scenario and the example test with the solution', async () => {
     const grade = ['grader/engine/raft-lab.mjs', 'grade', 'skeleton', '--scenario', '2A.1'];
     const graded = await run(process.execPath, ...grade);
     expect(graded.all).toMatch(/2A\.1 +initial-election +4\/4/);
