@@ -3,6 +3,7 @@ import { showValue } from '../../checkers/entry.ts';
 import { pairsIn } from '../report/json-words.ts';
 
 const VALUE_LENGTH_MAX = 80;
+const MISSING = 'missing';
 
 export interface StateDifference {
   /** Such as `.sessions.c1` or `[2]`; empty if the values differ as a whole. */
@@ -40,6 +41,12 @@ export function differenceOf(
   return null;
 }
 
+/** The same difference in JSON that leaves out zero fields. It cannot tell such a field from a key that a map lacks. */
+export function withZeros({ path, one, other }: StateDifference): StateDifference {
+  const side = (text: string): string => (text === MISSING ? 'missing or zero' : text);
+  return { path, one: side(one), other: side(other) };
+}
+
 /** The difference of two maps of the skeleton, with a key in its path instead of the place of a pair. */
 function byKey(one: unknown, other: unknown): StateDifference | null {
   const [pairs, otherPairs] = [pairsIn(one), pairsIn(other)];
@@ -61,6 +68,6 @@ function stepTo(key: string, isIndex: boolean): string {
 }
 
 function inShort(value: unknown): string {
-  const text = value === undefined ? 'missing' : showValue(value);
+  const text = value === undefined ? MISSING : showValue(value);
   return text.length > VALUE_LENGTH_MAX ? `${text.slice(0, VALUE_LENGTH_MAX)}…` : text;
 }

@@ -61,8 +61,8 @@ export class ServiceJudge {
   readonly #watches: readonly { readonly rule: ServiceProperty; readonly watch: ServiceWatch }[];
   readonly #excuse: Excuse;
 
-  constructor(run: ServiceRun, excuse: Excuse = () => false) {
-    this.#watches = serviceProperties.map((rule) => ({ rule, watch: rule.watch(run) }));
+  constructor(run: ServiceRun, excuse: Excuse = () => false, omitsZeros = false) {
+    this.#watches = serviceProperties.map((rule) => ({ rule, watch: rule.watch(run, omitsZeros) }));
     this.#excuse = excuse;
   }
 

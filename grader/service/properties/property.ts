@@ -21,5 +21,6 @@ export interface ServiceWatch {
 export interface ServiceProperty extends Rule {
   /** The part of this rule whose violation gives no wrong result. */
   readonly harmless?: Rule;
-  watch(run: ServiceRun): ServiceWatch;
+  /** @param omitsZeros - See `ServiceSubject`. */
+  watch(run: ServiceRun, omitsZeros?: boolean): ServiceWatch;
 }

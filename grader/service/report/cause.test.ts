@@ -3,7 +3,8 @@ import type { ServiceRecording } from '../event.ts';
 import type { ClientCall } from './call-words.ts';
 import { callsIn } from './calls.ts';
 import { causeOf } from './cause.ts';
-import { appendedTwice, staleRead } from './failures.test-helper.ts';
+import { executionsOf } from './executions.ts';
+import { appendedTwice, staleRead, wroteEmptyString } from './failures.test-helper.ts';
 import { momentsIn } from './moments.ts';
 
 function causeIn({ events }: ServiceRecording, calls: readonly ClientCall[] = callsIn(events)) {
@@ -21,6 +22,19 @@ it('guesses only what the entries of a run show', () => {
   expect(causeIn(appendedTwice())?.kind).toBe('repeated');
   expect(causeIn(encoded(appendedTwice()))).toBeNull();
   expect(causeIn(encoded(staleRead()))?.kind).toBe('stale');
+});
+
+it('finds the entry of a write whose command leaves out zero fields', () => {
+  const run = wroteEmptyString();
+  const calls = callsIn(run.events);
+  const zeros = /,"expected":null|(?<="key":"x"),"value":""/g;
+  const inGo: ServiceRecording = JSON.parse(JSON.stringify(run).replace(zeros, ''));
+  expect(inGo).not.toEqual(run);
+  const executions = executionsOf(calls, momentsIn(inGo.events));
+  expect(executions.map(({ index }) => index)).toEqual([1, 2, 3]);
+  const input = { type: 'get', key: 'x' } as const;
+  const old = { client: 'c2', input, calledAt: 90, answer: { at: 91, output: 'a' } };
+  expect(causeIn(inGo, [...calls, old])).toBeNull();
 });
 
 it('blames an earlier reply that looked right, but differs from the log', () => {

@@ -85,6 +85,23 @@ export function appendedTwice(value = 'a'): ServiceRecording {
   });
 }
 
+/** Correct writes with the values that Go leaves out of a struct. */
+export function wroteEmptyString(): ServiceRecording {
+  const operations: readonly Operation[] = [
+    { type: 'put', key: 'x', value: 'a' },
+    { type: 'cas', key: 'x', expected: null, value: 'b' },
+    { type: 'put', key: 'x', value: '' },
+  ];
+  return failure(1, (world) => {
+    for (const operation of operations) {
+      world.take({ does: 'call', client: 'c1', operation });
+      take(world, 'deliver');
+      world.take({ does: 'commit', leader: 's1' });
+      take(world, 'deliver');
+    }
+  });
+}
+
 /** A replaced leader answers a read. */
 export function staleRead(): ServiceRecording {
   return failure(3, (world) => {

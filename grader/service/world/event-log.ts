@@ -1,5 +1,6 @@
 /** The clock of a run, its steps and its events. Each event is judged as it happens. */
 
+import type { Excuse } from '../../checkers/property.ts';
 import { runAs } from '../../run/past-failures.ts';
 import { withCommas } from '../../run/with-commas.ts';
 import { OutOfBudget } from '../../sim/fault.ts';
@@ -27,8 +28,10 @@ export class EventLog {
   /** For each step, the number of events before it. */
   readonly #starts: number[] = [];
 
-  constructor(run: ServiceRun, { record = false, onlySafety = false, excuse }: ServiceOptions) {
-    this.judge = new ServiceJudge(run, excuse ?? (({ caps }) => onlySafety && !caps));
+  constructor(run: ServiceRun, options: ServiceOptions) {
+    const { record = false, onlySafety = false, subject } = options;
+    const excuse: Excuse = options.excuse ?? (({ caps }) => onlySafety && !caps);
+    this.judge = new ServiceJudge(run, excuse, subject.omitsZeros);
     this.isRecording = record;
   }
 

@@ -2,7 +2,7 @@
 import type { Operation } from '../../../../skeleton/contract/service.ts';
 import { isNodeCall, type NodeCallEvent } from '../../../service/replay.ts';
 import { type ClientCall, callText } from '../../../service/report/call-words.ts';
-import { copiesIn } from '../../../service/report/executions.ts';
+import { copiesIn, isBareCopy } from '../../../service/report/executions.ts';
 import { dataText, stateChanges } from '../../../service/report/json-words.ts';
 import { packetOf, type ServiceMoment } from '../../../service/report/moments.ts';
 import { sameJson } from '../../../trace/json.ts';
@@ -104,7 +104,7 @@ export function reuseOf(
       .filter(({ event }) => event.n >= calledAt)
       .map(({ event }) => fieldOf(event, 'effects'));
     return partsOf(requestsIn(effects, input)[0]).filter(
-      ([name, part]) => !(name in input || sameJson(part, input)),
+      ([name, part]) => !(name in input || isBareCopy(part, input)),
     );
   });
   const numbers = is.flatMap(([name, part]) => (typeof part === 'number' ? name : []));
@@ -161,7 +161,7 @@ export function notingOf(call: ClientCall, own: ServiceMoments): SuspectCall | u
     holding.find(({ event }) => packetOf(event)?.from === call.client);
   if (moment === undefined) return undefined;
   const [field = '', ...rest] = pathsIn(moment)[1] ?? [];
-  const deed = `noted the call in ${field}, at commitIndex ${moment.log.commitIndex}`;
+  const deed = `noted the call in ${field}, at commit index ${moment.log.commitIndex}`;
   return suspectAt(moment, deed, [['state', field, ...rest], 'noted it'], setting(field));
 }
 
@@ -274,7 +274,7 @@ function pathTo(id: string, value: unknown, except?: string): StepPath | undefin
 
 /** The innermost objects that have an operation and more. */
 function requestsIn(value: unknown, operation: Operation): readonly unknown[] {
-  if (copiesIn(value, operation) === 0 || sameJson(value, operation)) return [];
+  if (copiesIn(value, operation) === 0 || isBareCopy(value, operation)) return [];
   const inner = partsOf(value).flatMap(([, part]) => requestsIn(part, operation));
   return inner.length > 0 ? inner : [value];
 }

@@ -254,10 +254,11 @@ function behindGivingUp(client: string, all: ServiceMoments): SuspectCall | unde
     (!change || change.related)
   )
     return leading(
-      suspectAt(registered, `answered ${nameOf(client)}, but replicated then lacked that id`, [
-        bodyPath(registered, resumed),
-        'made the reply',
-      ]),
+      suspectAt(
+        registered,
+        `answered ${nameOf(client)}, but its replicated state then lacked that id`,
+        [bodyPath(registered, resumed), 'made the reply'],
+      ),
       refused,
     );
   if (previous && change && previous.event.n > change.event.n)
