@@ -34,8 +34,8 @@ export function withCrashLine<Handlers extends object>(
     alive();
     const ended = again(subject);
     if (!(ended instanceof RunEnded && ended.blame.where)) continue;
-    const lines = ownLinesIn(ended.blame.where);
-    // An endless loop has too many values.
+    const go = 'bundle' in run.subject ? undefined : run.subject.probed?.code;
+    const lines = ownLinesIn(ended.blame.where).filter((one) => !go?.at(placeText(one))?.isGiven);
     const watched = ended.verdict === 'endless loop' ? { ...run, calls: () => [] } : run;
     const crash = ended.verdict === 'not written yet' ? [] : quoteCrash(watched, lines, alive);
     const quote = (report.focus?.quote ?? [])

@@ -1,5 +1,4 @@
 /** Follows the value of a field back through the lines of Go that ran in one step. */
-import { isGivenFile } from '../given-files.ts';
 import { assignedIn, functionOf, type GoCode, type GoLine } from './go-code.ts';
 
 export function setsField(line: GoLine, field: string): boolean {
@@ -24,7 +23,7 @@ export function computersOf(
   ran: readonly GoLine[],
   code: GoCode,
 ): readonly GoLine[] {
-  const own = ran.filter(({ file }) => !isGivenFile(file));
+  const own = ran.filter(({ isGiven }) => !isGiven);
   const functions = new Map(
     own.map(({ within }) => [within, own.filter((line) => line.within === within)]),
   );
