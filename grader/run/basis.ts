@@ -14,9 +14,9 @@ export function basisOf(
   known: readonly ScenarioGrade[] = [],
 ): readonly string[] {
   const { needsCode, scenarios } = lab;
-  const isDropped = needsCode !== undefined && scenarios.every(({ id }) => id !== needsCode);
+  const isUnselected = needsCode !== undefined && scenarios.every(({ id }) => id !== needsCode);
   const lacksCode =
-    isDropped || known.some((one) => one.id === needsCode && earningSeeds(one) === 0);
+    isUnselected || known.some((one) => one.id === needsCode && earningSeeds(one) === 0);
   const step = firstStepFor(lab, [scenario]);
   if (step === null || (lacksCode && scenario !== needsCode)) return lab.basis;
   return lab.basis.filter((id) => (firstStepFor(lab, [id])?.number ?? 0) <= step.number);

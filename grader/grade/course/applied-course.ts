@@ -69,7 +69,7 @@ export class AppliedCourse {
       lab.scenarios.every((one) => one.id !== id),
     );
     const scenarios = [...lab.scenarios, ...lost.map((id) => ({ id, name: id }))];
-    checkScenarios(rules, { id: lab.id, basis: base.basis, scenarios });
+    checkScenarios(rules, { id: lab.id, scenarios });
     const points = pointsOf(base, rules, lab);
     this.#refuseUnplayed(stored, [...points.keys()], where);
     const scoring = { weight: rules.weight, safetyCap: this.course.safetyCap };

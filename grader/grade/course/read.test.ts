@@ -142,7 +142,6 @@ describe('a course file', () => {
     [in2A('drop: [2B.5]'), 4, 'lab 2A has no scenario "2B.5"'],
     [in2A('drop: [re-election]'), 4, 'Did you mean 2A.2?'],
     [in2A('drop: 2A.2, 2A.3'), 4, 'Write a list'],
-    [in2A('drop: [2A.1]'), 4, 'Give it the weight 0'],
     [in2A('weights: {2A.3: 2}\n    drop: [2a.3]'), 5, 'one weight, or drop it'],
   ])('%j is refused at line %i: %s', (content, line, cause) => {
     const apply = () => applyCourse(read(content), labs);
