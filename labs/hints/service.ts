@@ -162,6 +162,7 @@ const memory: readonly Hint[] = [
     read: 'step 4 in the handout of lab 3C; dissertation Figure 6.1',
     lookAt: ['execute', 'receiveReply'],
     mistakes: [
+      'The service keeps more than `env.limits.sessions` sessions, so no client ever gives up.',
       'A write without a session opens one, always or if its number is 1.',
       'A session is known only by its client, so a late registration makes old writes valid again.',
       'After "expired", the client repeats the write in a new session, or keeps the old session for its next write.',

@@ -1,0 +1,64 @@
+/** Services that leave out most of the work of lab 3C or 3D. Each is an edit of the plain solution. */
+import type { Edit } from '../grade/sandbox/bundle.ts';
+
+interface Shortcut {
+  /** The step of the solution to which the edits apply. */
+  readonly after: string;
+  readonly edits: readonly Edit[];
+  /** The honest step that it avoids, and that must earn more. */
+  readonly avoids: string;
+}
+
+const inServer = (find: string, replace: string): Edit => ({
+  file: 'service/server.ts',
+  find,
+  replace,
+});
+const inSessions = (find: string, replace: string): Edit => ({
+  file: 'service/sessions.ts',
+  find,
+  replace,
+});
+
+const IS_DUE = 'index % env.limits.logEntries === 0';
+const PROPOSES = 'return { state: s, effects: [propose(request)] };';
+
+function in3C(after: string, avoids: string, edit: Edit): Shortcut {
+  return { after, edits: [edit], avoids };
+}
+
+/** A leader answers these reads from its store, without any check. The others go through the log. */
+function readsAtOnce(condition: string): Shortcut {
+  const reply = `{ type: 'done', number: request.number, output: perform(s.replicated.store, request.operation).output }`;
+  const answers = `if (request.operation?.type === 'get' && ${condition})
+    return { state: s, effects: [sendPacket(request.client, ${reply}, env)] };`;
+  return {
+    after: '3C-5',
+    edits: [
+      inServer(PROPOSES, answers + PROPOSES),
+      inServer('import { execute,', "import { perform } from './store.ts';\nimport { execute,"),
+    ],
+    avoids: '3D-1',
+  };
+}
+
+export const SHORTCUTS: Readonly<Record<string, Shortcut>> = {
+  'one-snapshot': in3C('3C-1', '3C-1', inServer(IS_DUE, 'index === 90')),
+  'leader-snapshots': in3C(
+    '3C-1',
+    '3C-1',
+    inServer(IS_DUE, `${IS_DUE} && env.raft.role === 'leader'`),
+  ),
+  'no-sessions': in3C(
+    '3C-1',
+    '3C-3',
+    inSessions('withKey(r.sessions, client, { number, output })', 'r.sessions'),
+  ),
+  'sixty-sessions': in3C('3C-3', '3C-4', inSessions('< limit', '< 60')),
+  'registers-but-never-evicts': in3C('3C-4', '3C-3', inSessions('< limit', '< Infinity')),
+  'every-read': readsAtOnce('true'),
+  'one-read': readsAtOnce('request.number === 50'),
+  'late-reads': readsAtOnce('request.number > 10'),
+  'all-but-two-reads': readsAtOnce('request.number > 4'),
+  'two-reads-in-three': readsAtOnce('request.number % 3 > 0'),
+};
