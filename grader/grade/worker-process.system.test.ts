@@ -84,7 +84,8 @@ describe('a process is killed', () => {
     ]);
   });
 
-  const alive = Buffer.from(JSON.stringify({ kind: 'alive' })).toString('base64');
+  const encoded = (message: object) => Buffer.from(JSON.stringify(message)).toString('base64');
+  const alive = encoded({ kind: 'alive' });
   /** Reports that it is alive, but never a result. */
   const script = `
     import { writeSync } from 'node:fs';
@@ -98,6 +99,12 @@ describe('a process is killed', () => {
   it('if a single run is too slow', async () => {
     const end = 'out of budget: the run takes more than 0.5 s of processor time';
     expect(await endsOf(script, { runs: 2, runMs: () => 500 })).toEqual([end, end]);
+  });
+
+  it('and the verdict names deep copies', async () => {
+    const copying = script.replace(alive, encoded({ kind: 'alive', isCopying: true }));
+    const [end] = await endsOf(copying, { runs: 1, runMs: () => 500 });
+    expect(end).toContain('processor time, while its handlers make deep copies');
   });
 
   it('if the submission has used up its processor time, and no further run is played', async () => {

@@ -26,7 +26,7 @@ it('reports the start of each run, and is killed when its time is spent', async 
   const time = new BatchTime(Infinity, new ProcessorTime(Infinity));
   const alive = vi.spyOn(time, 'alive');
   expect(await play(3, time)).toHaveLength(3);
-  expect([...new Set(alive.mock.calls.flat())]).toEqual([1, 2, 3]);
+  expect([...new Set(alive.mock.calls.map(([seed]) => seed))]).toEqual([1, 2, 3]);
   await expect(play(100_000, new BatchTime(Infinity, new ProcessorTime(0)))).rejects.toThrow(
     'the submission has used up its 0 s of processor time',
   );

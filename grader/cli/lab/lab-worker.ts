@@ -77,7 +77,7 @@ export class LabWorker {
     const sent = { ...request, announce: this.#hanging === request.file };
     const asked = this.#child.ask(sent, time, (message) => {
       const answer = message as LabAnswer;
-      if (answer.kind === 'alive') time.alive(answer.seed);
+      if (answer.kind === 'alive') time.alive(answer.seed, answer.isCopying);
       if (answer.kind === 'calling') this.#call = answer;
       return answer.kind === 'alive' || answer.kind === 'calling' ? null : answer;
     });

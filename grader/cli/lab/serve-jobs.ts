@@ -12,6 +12,7 @@ import { isEndlessLoop, type WorkerFault } from '../../grade/jobs.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../grade/process/frames.ts';
 import { completeStack, lockDown } from '../../grade/sandbox/compartment.ts';
 import { type ConsoleCall, consoleWith, printCall } from '../../grade/sandbox/console.ts';
+import { hasCopiedMuch } from '../../grade/sandbox/deep-copies.ts';
 import { KitFault } from '../../run/installation-error.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { BatchHandler, JobBatch } from '../../student/round/batch.ts';
@@ -41,7 +42,7 @@ export interface LabRequest {
 
 export type LabAnswer =
   | { readonly kind: 'done'; readonly reports: readonly TimedReport[] }
-  | { readonly kind: 'alive'; readonly seed: number }
+  | { readonly kind: 'alive'; readonly seed: number; readonly isCopying: boolean }
   | { readonly kind: 'calling'; readonly handler: string; readonly seed: number }
   | { readonly kind: 'outdated' }
   | { readonly kind: 'unloadable'; readonly text: string }
@@ -141,7 +142,7 @@ class JobServer {
     if (isSameRun && now - this.#signed < SIGN_MS) return;
     this.#signed = now;
     this.#seed = seed;
-    this.#send({ kind: 'alive', seed });
+    this.#send({ kind: 'alive', seed, isCopying: hasCopiedMuch() });
   }
 
   #send(answer: LabAnswer): void {

@@ -3,10 +3,14 @@
  *
  * Node's own function would throw errors created outside a compartment, which code could use to escape.
  */
+import { countCopied } from './deep-copies.ts';
 
 /** Copies arrays, maps, sets and the fields of other objects. Supports cycles. */
 export function clone(value: unknown): unknown {
-  return copyOf(value, new Map());
+  const copies = new Map<object, object>();
+  const copy = copyOf(value, copies);
+  countCopied(copies.size);
+  return copy;
 }
 
 function copyOf(value: unknown, copies: Map<object, object>): unknown {
@@ -18,17 +22,16 @@ function copyOf(value: unknown, copies: Map<object, object>): unknown {
 }
 
 function copyOfObject(value: object, copies: Map<object, object>): object {
-  const inside = (part: unknown): unknown => copyOf(part, copies);
   if (value instanceof Map) {
     const copy = new Map<unknown, unknown>();
     copies.set(value, copy);
-    for (const [key, of] of value) copy.set(inside(key), inside(of));
+    for (const [key, of] of value) copy.set(copyOf(key, copies), copyOf(of, copies));
     return copy;
   }
   if (value instanceof Set) {
     const copy = new Set<unknown>();
     copies.set(value, copy);
-    for (const part of value) copy.add(inside(part));
+    for (const part of value) copy.add(copyOf(part, copies));
     return copy;
   }
   const copy = (Array.isArray(value) ? new Array(value.length) : {}) as Record<string, unknown>;
@@ -36,7 +39,7 @@ function copyOfObject(value: object, copies: Map<object, object>): object {
   for (const name of Object.keys(value)) {
     // An assignment alone would fail for an inherited name such as `__proto__`.
     if (name in copy) Object.defineProperty(copy, name, FIELD);
-    copy[name] = inside(Reflect.get(value, name));
+    copy[name] = copyOf(Reflect.get(value, name), copies);
   }
   return copy;
 }

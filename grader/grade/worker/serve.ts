@@ -25,6 +25,7 @@ import {
 import { type ScenarioLibrary, withScripts } from '../private/load.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../process/frames.ts';
 import { completeStack, lockDown } from '../sandbox/compartment.ts';
+import { hasCopiedMuch } from '../sandbox/deep-copies.ts';
 import { loadRaft } from '../wasm/load-raft.ts';
 import type { JobHandler, JobWatch } from './job-handler.ts';
 import { LOADERS } from './loaders.ts';
@@ -137,7 +138,7 @@ function signsOfLife(send: SendToGrader): () => void {
     const now = process.uptime();
     if (now - last < SIGN_SECONDS) return;
     last = now;
-    send({ kind: 'alive' });
+    send({ kind: 'alive', isCopying: hasCopiedMuch() });
   };
 }
 

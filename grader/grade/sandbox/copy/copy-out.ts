@@ -9,6 +9,7 @@
  * Only then does a slow search look for the getter or proxy. The copier freezes and marks its copies, and reuses
  * them when a handler returns them again. So an append to a log of 10,000 entries copies only the new entry.
  */
+import { countCopied } from '../deep-copies.ts';
 import { Copied } from './copied.ts';
 import { DEEPEST, refusalOf, TEXT_MAX, VALUES_MAX } from './refused.ts';
 import { hasStateFields, stateOf } from './state.ts';
@@ -133,6 +134,7 @@ export class Copier {
       );
     }
     if (isArray(value) || !isFields(value) || !isFields(old)) return false;
+    countCopied(1);
     const names = Object.keys(old);
     let count = 0;
     for (const name in value) {

@@ -13,6 +13,6 @@ export type WebRequest =
 
 export type WebAnswer =
   | { readonly kind: 'done'; readonly output: unknown }
-  | { readonly kind: 'alive'; readonly seed: number }
+  | { readonly kind: 'alive'; readonly seed: number; readonly isCopying: boolean }
   /** The submission cannot be loaded, or the kit has a bug. */
   | { readonly kind: 'unloadable' | 'fault'; readonly text: string };

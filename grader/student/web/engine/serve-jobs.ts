@@ -1,8 +1,10 @@
 /** The part that the workers for a Raft and for a service share. They compile the student's code, and do jobs on it. */
+
 import { compiledOnce, type SpecSource } from '../../../formal/conformance/spec-query.ts';
 import type { Bundle } from '../../../grade/sandbox/bundle.ts';
 import { lockDown } from '../../../grade/sandbox/compartment.ts';
 import { consoleWith, printCall } from '../../../grade/sandbox/console.ts';
+import { hasCopiedMuch } from '../../../grade/sandbox/deep-copies.ts';
 import { quietly } from '../../../grade/worker/console.ts';
 import type { Loader } from '../../../grade/worker/job-handler.ts';
 import type { Lab } from '../../../run/lab.ts';
@@ -64,7 +66,7 @@ function alive(seed: number): void {
   if (seed === signedSeed && now - signed < SIGN_MS) return;
   signed = now;
   signedSeed = seed;
-  send({ kind: 'alive', seed });
+  send({ kind: 'alive', seed, isCopying: hasCopiedMuch() });
 }
 
 function send(answer: WebAnswer): void {

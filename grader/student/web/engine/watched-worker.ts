@@ -222,7 +222,7 @@ function answerOf(
     worker.onmessage = ({ data }: { readonly data: WebAnswer }) => {
       if (data.kind !== 'alive') return finish(data);
       ticks.silent = 0;
-      time?.alive(data.seed);
+      time?.alive(data.seed, data.isCopying);
     };
     worker.postMessage(request);
   });
