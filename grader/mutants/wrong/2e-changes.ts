@@ -58,6 +58,16 @@ export const mutants2EChanges = mutantsOf('2E', {
     breaksSafety: true,
     edits: change.membership(ONE_STEP, ONE_STEP.replace('eachOnce && ', '')),
   },
+  'compares-only-neighbours': {
+    story: `A leader finds a server that is named twice only if the two names are next to each other. Otherwise the
+      server counts twice.`,
+    source: 'slices.Compact in Go, on a list that is not sorted',
+    breaksSafety: true,
+    edits: change.membership(
+      'new Set(next).size === next.length',
+      'next.every((server, at) => server !== next[at - 1])',
+    ),
+  },
   'members-as-text': {
     story: `A leader joins the names in the new configuration into one string and searches it for substrings. It finds 0
       in 10 and rejects the removal of server 0.`,
