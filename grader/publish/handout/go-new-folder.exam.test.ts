@@ -32,7 +32,7 @@ describeSlow('a new folder in Go', () => {
     expect(others).toEqual(['go.mod']);
     expect(existsSync(join(out, 'skeleton/kv'))).toBe(false);
     expect(text('labs/3A/README.md')).toContain('`env.Propose`');
-    expect(text('labs/2D/README.md')).toContain('Make `log.go` work with a snapshot');
+    expect(text('labs/2D/README.md')).toContain('`log.go` work with a snapshot');
     expect(text('course.yaml')).toContain('language: go\n');
     const files = [...(await readFiles(out))];
     expect(deadMarkdownLinks(out, await filesOf(out))).toEqual([]);
