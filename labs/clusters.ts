@@ -5,11 +5,10 @@ import type { Json, ServerId } from '../skeleton/contract/index.ts';
 /** Longer than any election timeout that the handout allows, in milliseconds. */
 export const QUIET = 1_200;
 
-const NAMES: readonly ServerId[] = ['s1', 's2', 's3', 's4', 's5', 's6', 's7'];
-
-/** A cluster of this size, up to seven servers. The seed chooses the order of the servers. */
+/** A cluster of this size: s1, s2 and so on. The seed chooses the order of the servers. */
 export function cluster(size: number): (random: Random) => Setup {
-  return (random) => ({ servers: random.shuffle(NAMES.slice(0, size)) });
+  const names = Array.from({ length: size }, (_, at) => `s${at + 1}`);
+  return (random) => ({ servers: random.shuffle(names) });
 }
 
 /** A cluster of one of these sizes. */

@@ -9,7 +9,7 @@ const EXEMPT =
 /** Blackboard's words for an attempt without a grade. */
 const UNGRADED = /^(needs (grad|mark)ing|in progress)(\s?\(\))?$/i;
 
-/** Blackboard's status around a grade, as in `Needs Grading(12.50)`. */
+/** Blackboard's status around a grade, as in `Needs Grading(12.50)`. No source confirms `Ready to Post`, but a release reads it. */
 const WITH_STATUS = /^(?:needs (?:grad|mark)ing|in progress|ready to post)\s?\((.+)\)$/i;
 
 /** Returns the text of a cell without the status of its grade; empty for a dash. */

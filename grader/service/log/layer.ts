@@ -6,7 +6,7 @@ import type { LogChangeEvent, LogOutput, ServerLog } from '../event.ts';
 import type { ReplicatedLog } from '../host/log.ts';
 import type { LogAction, ServiceRun } from '../schedule.ts';
 
-/** The run around a layer. */
+/** The parts of the simulator that a {@link LogLayer} uses: the clock, the network, and the services that get its output. */
 export interface LayerParts {
   readonly run: ServiceRun;
   /** Virtual time in microseconds. The layer moves it on in `advance`. */

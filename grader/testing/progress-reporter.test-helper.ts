@@ -1,0 +1,14 @@
+/** The reporter of `npm test`. It shows only the progress, the failures and the totals, so a green run fits on one screen. */
+import { DefaultReporter, type TestModule } from 'vitest/node';
+
+const DOTS_PER_ROW = 80;
+
+export default class ProgressReporter extends DefaultReporter {
+  #files = 0;
+
+  /** In a terminal, vitest itself shows the progress. Elsewhere, each file that passes prints a dot. */
+  protected override printTestModule(file: TestModule): void {
+    if (file.state() === 'failed') super.printTestModule(file);
+    else if (!this.isTTY) process.stdout.write(++this.#files % DOTS_PER_ROW === 0 ? '.\n' : '.');
+  }
+}
