@@ -1,8 +1,13 @@
 /** Where the reports point if the step-by-step solution lacks one of its parts. */
 import { expect, it } from 'vitest';
 import { describeSlow, LONG_MS } from '../testing/exam.test-helper.ts';
-import { type CensusRow, checkCensus, listMisses, medianRows } from './census.test-helper.ts';
 import { allOmissions, censusRowOf } from './omissions.test-helper.ts';
+import {
+  type CensusRow,
+  checkCensus,
+  listMisses,
+  medianRows,
+} from './reports/census.test-helper.ts';
 
 describeSlow('the census of omissions', () => {
   it('misses only the known cases', { timeout: 2 * LONG_MS }, async () => {

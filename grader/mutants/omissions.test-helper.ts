@@ -8,7 +8,7 @@ import { load } from '../grade/sandbox/load.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { pathOf } from '../student/round/path.ts';
-import { type CensusRow, censusRow, firstReportIn } from './census.test-helper.ts';
+import { type CensusRow, censusRow, firstReportIn } from './reports/census.test-helper.ts';
 import { STEPS_WITH_CODE, solutionAfter } from './steps.test-helper.ts';
 
 export interface Omission {

@@ -7,8 +7,8 @@ import { load } from '../grade/sandbox/load.ts';
 import { labWith, scenarioIn } from '../run/lab.ts';
 import { functionsIn } from '../run/report/listing.ts';
 import { isQuotedRow } from '../run/report/quoted-lines.ts';
-import { aimOf, firstReportIn } from './census.test-helper.ts';
 import { change } from './mutant.ts';
+import { aimOf, firstReportIn } from './reports/census.test-helper.ts';
 import { solutionAfter } from './steps.test-helper.ts';
 
 const OLD_HEARTBEAT = `send({ type: 'AppendEntriesRequest', term: state.currentTerm, from: env.id, to: peer,

@@ -5,6 +5,11 @@ import { load } from '../grade/sandbox/load.ts';
 import { play } from '../run/play.ts';
 import { firstNeglectedDuty } from '../run/report/stall/neglected-duties.ts';
 import { describeSlow, LONG_MS, shard } from '../testing/exam.test-helper.ts';
+import { labsOf } from './labs.ts';
+import type { Mutant } from './mutant.ts';
+import { mutants } from './mutants.ts';
+import { allEditsOf, codeOf, folderOf } from './mutation-test.ts';
+import { mutantWith } from './rafts.test-helper.ts';
 import {
   type CensusRow,
   censusRow,
@@ -14,12 +19,7 @@ import {
   medianRows,
   type PictureFloors,
   shareOf,
-} from './census.test-helper.ts';
-import { labsOf } from './labs.ts';
-import type { Mutant } from './mutant.ts';
-import { mutants } from './mutants.ts';
-import { allEditsOf, codeOf, folderOf } from './mutation-test.ts';
-import { mutantWith } from './rafts.test-helper.ts';
+} from './reports/census.test-helper.ts';
 import { variants } from './variants.ts';
 
 async function rowOf(mutant: Mutant, scenario?: string): Promise<CensusRow> {

@@ -1,9 +1,9 @@
 /** Whole reports, as a student reads them. */
 import { expect, it } from 'vitest';
 import { load } from '../grade/sandbox/load.ts';
-import { firstReport } from './census.test-helper.ts';
 import { codeOf } from './mutation-test.ts';
 import { mutantWith } from './rafts.test-helper.ts';
+import { firstReport } from './reports/census.test-helper.ts';
 
 it.each([
   ['heartbeat-does-not-restart-the-timer', '2A.25'],

@@ -6,13 +6,13 @@ import {
   checkCensus,
   listMisses,
   type PictureFloors,
-} from './census.test-helper.ts';
+} from './reports/census.test-helper.ts';
 import {
   mutantMistakes,
   omissionMistakes,
   type ServiceMistake,
   serviceRowOf,
-} from './service-census.test-helper.ts';
+} from './reports/service-census.test-helper.ts';
 
 async function rowsOf(mistakes: readonly ServiceMistake[]): Promise<readonly CensusRow[]> {
   const reports: CensusRow[] = [];

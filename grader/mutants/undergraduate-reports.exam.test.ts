@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { bundle, type Edit } from '../grade/sandbox/bundle.ts';
 import { load } from '../grade/sandbox/load.ts';
 import { describeSlow, LONG_MS } from '../testing/exam.test-helper.ts';
+import { scenariosUpTo } from './omissions.test-helper.ts';
 import {
   type CensusRow,
   censusRow,
@@ -10,8 +11,7 @@ import {
   type FirstReport,
   firstReportIn,
   listMisses,
-} from './census.test-helper.ts';
-import { scenariosUpTo } from './omissions.test-helper.ts';
+} from './reports/census.test-helper.ts';
 import { UNDERGRADUATE_MISTAKES, undergraduateRaft } from './undergraduate.test-helper.ts';
 
 async function firstReportOf(

@@ -8,8 +8,8 @@ import { load } from '../grade/sandbox/load.ts';
 import { raftRuns } from '../grade/worker/raft-runs.ts';
 import { labWith, scenarioIn } from '../run/lab.ts';
 import { isQuotedRow } from '../run/report/quoted-lines.ts';
-import { reportOf } from './census.test-helper.ts';
 import { change } from './mutant.ts';
+import { reportOf } from './reports/census.test-helper.ts';
 import { UNDERGRADUATE_MISTAKES, undergraduateRaft } from './undergraduate.test-helper.ts';
 
 const setting = { labs, specification: compiledOnce(await readableSpec()) };

@@ -1,5 +1,5 @@
 /** The reporter of `npm test`. It shows only the progress, the failures and the totals, so a green run fits on one screen. */
-import { DefaultReporter, type TestModule } from 'vitest/node';
+import { DefaultReporter, type TestCase, type TestModule, type TestModuleState } from 'vitest/node';
 
 const DOTS_PER_ROW = 80;
 
@@ -10,5 +10,9 @@ export default class ProgressReporter extends DefaultReporter {
   protected override printTestModule(file: TestModule): void {
     if (file.state() === 'failed') super.printTestModule(file);
     else if (!this.isTTY) process.stdout.write(++this.#files % DOTS_PER_ROW === 0 ? '.\n' : '.');
+  }
+
+  protected override printTestCase(state: TestModuleState, test: TestCase): void {
+    if (test.result().state === 'failed') super.printTestCase(state, test);
   }
 }

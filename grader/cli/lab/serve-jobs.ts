@@ -12,7 +12,7 @@ import { isEndlessLoop, type WorkerFault } from '../../grade/jobs.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../../grade/process/frames.ts';
 import { completeStack, lockDown } from '../../grade/sandbox/compartment.ts';
 import { type ConsoleCall, consoleWith, printCall } from '../../grade/sandbox/console.ts';
-import { hasCopiedMuch } from '../../grade/sandbox/deep-copies.ts';
+import { hasCopiedMuch } from '../../grade/sandbox/copy/deep-copies.ts';
 import { KitFault } from '../../run/installation-error.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { BatchHandler, JobBatch } from '../../student/round/batch.ts';

@@ -36,6 +36,7 @@ export function withCrashLine<Handlers extends object>(
     if (!(ended instanceof RunEnded && ended.blame.where)) continue;
     const go = 'bundle' in run.subject ? undefined : run.subject.probed?.code;
     const lines = ownLinesIn(ended.blame.where).filter((one) => !go?.at(placeText(one))?.isGiven);
+    // An endless loop has too many values.
     const watched = ended.verdict === 'endless loop' ? { ...run, calls: () => [] } : run;
     const crash = ended.verdict === 'not written yet' ? [] : quoteCrash(watched, lines, alive);
     const quote = (report.focus?.quote ?? [])

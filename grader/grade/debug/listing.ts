@@ -4,7 +4,6 @@ import {
   type CodeListing,
   type FunctionRun,
   LISTING_MAX,
-  type LineMarks,
   type ListedFunction,
 } from '../../run/report/listing.ts';
 import { printable } from '../../run/report/quoted-lines.ts';
@@ -12,32 +11,11 @@ import { shortened } from '../../run/shortened.ts';
 import { TRACE_MAX } from '../jobs.ts';
 import type { CodeSubject, LoadedCode } from '../sandbox/load.ts';
 import { isGivenFile } from './given-files.ts';
-import type { StepPath } from './origin.ts';
 import { type FileLine, placeText } from './program.ts';
 import { typeScriptTracer } from './ran-functions.ts';
 import { type RepeatableCall, repeats } from './repeat-step.ts';
 import type { CodeFindings } from './sentences.ts';
-
-/** A function that ran in one call of a handler. */
-export interface RanFunction extends FileLine, LineMarks {
-  readonly name: string;
-  readonly lastLine: number;
-}
-
-/** A submission that tells which of its lines run. */
-export interface CodeTracer<Subject> {
-  readonly subject: Subject;
-  /** The submission's own files. */
-  readonly sources: Readonly<Record<string, string>>;
-  /** Returns the same call. {@link functions} then describes it. */
-  watching<Call extends { step: unknown; again(subject: Subject): unknown }>(call: Call): Call;
-  /**
-   * Returns `null` if the call has left no record.
-   *
-   * @param path - The wrong part of the result.
-   */
-  functions(path: StepPath): readonly RanFunction[] | null;
-}
+import type { CodeTracer, RanFunction } from './tracer.ts';
 
 interface TracedRun<Handlers> {
   readonly subject:

@@ -3,7 +3,7 @@
  *
  * Node's own function would throw errors created outside a compartment, which code could use to escape.
  */
-import { countCopied } from './deep-copies.ts';
+import { countCopied } from './copy/deep-copies.ts';
 
 /** Copies arrays, maps, sets and the fields of other objects. Supports cycles. */
 export function clone(value: unknown): unknown {

@@ -25,7 +25,7 @@ import {
 import { type ScenarioLibrary, withScripts } from '../private/load.ts';
 import { FrameReader, frameOf, READY, writeFrame } from '../process/frames.ts';
 import { completeStack, lockDown } from '../sandbox/compartment.ts';
-import { hasCopiedMuch } from '../sandbox/deep-copies.ts';
+import { hasCopiedMuch } from '../sandbox/copy/deep-copies.ts';
 import { loadRaft } from '../wasm/load-raft.ts';
 import type { JobHandler, JobWatch } from './job-handler.ts';
 import { LOADERS } from './loaders.ts';

@@ -7,6 +7,8 @@ import { labWith, scenarioIn } from '../../run/lab.ts';
 import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { typeScriptIn } from '../../testing/go-words.test-helper.ts';
+import { editsOf } from '../mutant.ts';
+import { mutants } from '../mutants.ts';
 import {
   type CensusRow,
   censusRow,
@@ -14,9 +16,7 @@ import {
   firstReport,
   firstReportIn,
   shareOf,
-} from '../census.test-helper.ts';
-import { editsOf } from '../mutant.ts';
-import { mutants } from '../mutants.ts';
+} from '../reports/census.test-helper.ts';
 import { graded, namesChange, REFERENCE } from './graded.test-helper.ts';
 import { goSlips, goTwins } from './twins.test-helper.ts';
 

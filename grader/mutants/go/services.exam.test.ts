@@ -5,8 +5,12 @@ import { loadAnyService } from '../../grade/worker/load-any-service.ts';
 import { describeSlow, LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { typeScriptIn } from '../../testing/go-words.test-helper.ts';
-import { type CensusRow, censusRow, checkCensus } from '../census.test-helper.ts';
-import { firstServiceReport, mutantMistakes, serviceRowOf } from '../service-census.test-helper.ts';
+import { type CensusRow, censusRow, checkCensus } from '../reports/census.test-helper.ts';
+import {
+  firstServiceReport,
+  mutantMistakes,
+  serviceRowOf,
+} from '../reports/service-census.test-helper.ts';
 import { hostOf, wrongServices } from '../services.ts';
 import { graded, namesChange, REFERENCE } from './graded.test-helper.ts';
 import { goHosts, goServices, inGo, withGlobals } from './services.test-helper.ts';

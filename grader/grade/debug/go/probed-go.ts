@@ -6,7 +6,7 @@ import { Abort } from '../../wasm/abort.ts';
 import { GLOBAL, type ModuleSubject, type WatchedModule } from '../../wasm/module-subject.ts';
 import { parseReply } from '../../wasm/reply.ts';
 import { callsUpTo, NO_SLOT, type Slots } from '../../wasm/slots.ts';
-import type { CodeTracer } from '../listing.ts';
+import type { CodeTracer } from '../tracer.ts';
 import { GoCode, type GoLine } from './go-code.ts';
 import { globalUses, mapLoops } from './traps.ts';
 

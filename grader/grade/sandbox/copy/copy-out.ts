@@ -9,8 +9,9 @@
  * Only then does a slow search look for the getter or proxy. The copier freezes and marks its copies, and reuses
  * them when a handler returns them again. So an append to a log of 10,000 entries copies only the new entry.
  */
-import { countCopied } from '../deep-copies.ts';
+
 import { Copied } from './copied.ts';
+import { countCopied } from './deep-copies.ts';
 import { DEEPEST, refusalOf, TEXT_MAX, VALUES_MAX } from './refused.ts';
 import { hasStateFields, stateOf } from './state.ts';
 

@@ -4,7 +4,7 @@ import { compiledOnce, type SpecSource } from '../../../formal/conformance/spec-
 import type { Bundle } from '../../../grade/sandbox/bundle.ts';
 import { lockDown } from '../../../grade/sandbox/compartment.ts';
 import { consoleWith, printCall } from '../../../grade/sandbox/console.ts';
-import { hasCopiedMuch } from '../../../grade/sandbox/deep-copies.ts';
+import { hasCopiedMuch } from '../../../grade/sandbox/copy/deep-copies.ts';
 import { quietly } from '../../../grade/worker/console.ts';
 import type { Loader } from '../../../grade/worker/job-handler.ts';
 import type { Lab } from '../../../run/lab.ts';

@@ -1,15 +1,15 @@
 /** The mistakes of the census of lab 3, and their first reports. */
-import { bundle } from '../grade/sandbox/bundle.ts';
-import { loadService } from '../grade/sandbox/load-service.ts';
-import { type AnyService, describeService } from '../grade/worker/describe-service.ts';
-import { playServiceRun } from '../grade/worker/play-service.ts';
-import { isServiceScenario } from '../service/scenario.ts';
-import { PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
+import { bundle } from '../../grade/sandbox/bundle.ts';
+import { loadService } from '../../grade/sandbox/load-service.ts';
+import { type AnyService, describeService } from '../../grade/worker/describe-service.ts';
+import { playServiceRun } from '../../grade/worker/play-service.ts';
+import { isServiceScenario } from '../../service/scenario.ts';
+import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
+import { allEditsOf, folderOf } from '../mutation-test.ts';
+import { allOmissions, scenariosUpTo } from '../omissions.test-helper.ts';
+import { hostOf, wrongServices } from '../services.ts';
 import { type CensusRow, censusRow, type FirstReport, reportOf } from './census.test-helper.ts';
 import type { CodeChange } from './changed-code.test-helper.ts';
-import { allEditsOf, folderOf } from './mutation-test.ts';
-import { allOmissions, scenariosUpTo } from './omissions.test-helper.ts';
-import { hostOf, wrongServices } from './services.ts';
 
 /** Later seeds seldom change the first failure, and take most of the time. */
 const SEEDS_MAX = 3;

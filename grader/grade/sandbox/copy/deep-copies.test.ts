@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { clone } from './clone.ts';
-import { Copier } from './copy/copy-out.ts';
+import { clone } from '../clone.ts';
+import { Copier } from './copy-out.ts';
 import { hasCopiedMuch } from './deep-copies.ts';
 
 const state = {

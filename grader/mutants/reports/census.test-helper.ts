@@ -1,27 +1,27 @@
 /** Measures where the report of a wrong Raft points. */
 import { expect } from 'vitest';
-import { allLabs } from '../../labs/optional.ts';
-import { compiledOnce } from '../formal/conformance/spec-query.ts';
-import { readableSpec } from '../formal/conformance/spec-source.ts';
-import type { JobReport } from '../grade/jobs.ts';
-import { describedFailure } from '../grade/scenario-jobs.ts';
-import { raftRuns } from '../grade/worker/raft-runs.ts';
-import type { Lab } from '../run/lab.ts';
-import { gradeScenario } from '../run/points.ts';
-import { fittedReport } from '../run/report/fitted-report.ts';
-import { replayHint } from '../run/report/replay-hint.ts';
-import type { Scenario } from '../run/scenario.ts';
-import type { Subject } from '../run/subject.ts';
-import { pathOf } from '../student/round/path.ts';
-import { type Flight, flightOf, PICTURED_EVENTS } from '../viewer/recorder/flight.ts';
+import { allLabs } from '../../../labs/optional.ts';
+import { compiledOnce } from '../../formal/conformance/spec-query.ts';
+import { readableSpec } from '../../formal/conformance/spec-source.ts';
+import type { JobReport } from '../../grade/jobs.ts';
+import { describedFailure } from '../../grade/scenario-jobs.ts';
+import { raftRuns } from '../../grade/worker/raft-runs.ts';
+import type { Lab } from '../../run/lab.ts';
+import { gradeScenario } from '../../run/points.ts';
+import { fittedReport } from '../../run/report/fitted-report.ts';
+import { replayHint } from '../../run/report/replay-hint.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import type { Subject } from '../../run/subject.ts';
+import { pathOf } from '../../student/round/path.ts';
+import { type Flight, flightOf, PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
+import { labOf } from '../labs.ts';
+import type { Mutant } from '../mutant.ts';
 import {
   type CodeChange,
   changedDeclarations,
   changedFiles,
   changedPlaces,
 } from './changed-code.test-helper.ts';
-import { labOf } from './labs.ts';
-import type { Mutant } from './mutant.ts';
 import { growthOf, linesIn, picturedEvents } from './pictured-code.test-helper.ts';
 
 const setting = { labs: allLabs, specification: compiledOnce(await readableSpec()) };

@@ -1,14 +1,14 @@
 /** Finds the code that the picture of a failure shows, without a browser. */
 import { signal } from '@preact/signals';
-import { eventsOfRows } from '../run/report/key-steps.ts';
-import { functionsIn } from '../run/report/listing.ts';
-import { isServiceTrace, readServiceRecording } from '../service/trace/lines.ts';
-import { recorderPage } from '../viewer/bundles/viewer-files.ts';
-import { withoutStarts } from '../viewer/drawing/views.ts';
-import { filmOf } from '../viewer/recorder/film.tsx';
-import type { Flight } from '../viewer/recorder/flight.ts';
-import { ServiceCursor } from '../viewer/service/service-cursor.ts';
-import { eventsCut, serviceFilmOf, stepsCut } from '../viewer/service/service-film.ts';
+import { eventsOfRows } from '../../run/report/key-steps.ts';
+import { functionsIn } from '../../run/report/listing.ts';
+import { isServiceTrace, readServiceRecording } from '../../service/trace/lines.ts';
+import { recorderPage } from '../../viewer/bundles/viewer-files.ts';
+import { withoutStarts } from '../../viewer/drawing/views.ts';
+import { filmOf } from '../../viewer/recorder/film.tsx';
+import type { Flight } from '../../viewer/recorder/flight.ts';
+import { ServiceCursor } from '../../viewer/service/service-cursor.ts';
+import { eventsCut, serviceFilmOf, stepsCut } from '../../viewer/service/service-film.ts';
 
 /** The lines of the functions that ran in an event, such as `log.ts:17`. Folded functions count too. */
 export function linesIn({ listing }: Flight, n: number | undefined): ReadonlySet<string> {
