@@ -1,12 +1,12 @@
 /**
- * Caches the values of an expression, keyed by the variables that it reads. Most steps change few variables, so a
- * property that reads three of them is often evaluated for the same values.
+ * Caches the values of an expression, keyed by the variables and parameters that it reads. Most steps change few
+ * variables, so a property that reads three of them is often evaluated for the same values.
  *
  * The keys are fingerprints, which can collide with a tiny probability; see `values/fingerprints.ts`.
  */
 import { Fingerprint, slotOf } from '../values/fingerprints.ts';
 import { idOf, valueWith } from '../values/table.ts';
-import type { Value } from '../values/value.ts';
+import { LazySet, type Result, type Value } from '../values/value.ts';
 import { type Code, type Compiler, UNKNOWN } from './code.ts';
 
 /** After this many lookups the cache is used only if at least half of them were hits. */
@@ -14,20 +14,20 @@ const TRIAL = 2_000;
 /** The maximum number of cached values. */
 const ANSWERS_MAX = 1 << 18;
 
-/** Adds a cache to the code of an expression that uses no names bound outside it. */
-export function remembered(compiler: Compiler, code: Code): Code {
-  const { now, next, variables } = compiler.machine;
-  const { reads, lazy } = code;
-  if (reads === UNKNOWN || lazy) return code;
+/** Adds a cache to the code of an expression. Of the names bound outside it, it may use only the registers `params`. */
+export function remembered(compiler: Compiler, code: Code, params: readonly number[] = []): Code {
+  const { now, next, registers, variables } = compiler.machine;
+  const { reads } = code;
+  if (reads === UNKNOWN) return code;
   const read = variables.map((_, index) => index);
   const old = read.filter((index) => (reads >> BigInt(index)) & 1n);
   const fresh = read.filter((index) => (reads >> BigInt(variables.length + index)) & 1n);
-  if (old.length + fresh.length === 0) return code;
-  const run = compiler.run(code) as () => Value;
+  if (old.length + fresh.length + params.length === 0) return code;
+  const run = compiler.run(code);
   const print = new Fingerprint();
   const answers = new KnownAnswers();
   let [asked, known] = [0, 0];
-  const ask = (): Value => {
+  const ask = (): Result => {
     if (asked >= TRIAL && known * 2 < asked) return run();
     asked += 1;
     print.reset();
@@ -37,6 +37,7 @@ export function remembered(compiler: Compiler, code: Code): Code {
     for (let place = 0; place < fresh.length; place += 1) {
       print.add(idOf(next[fresh[place] as number] as Value));
     }
+    for (const register of params) print.add(idOf(registers[register] as Value));
     print.finish();
     const { high, low } = print;
     const slot = answers.find(high, low);
@@ -45,6 +46,7 @@ export function remembered(compiler: Compiler, code: Code): Code {
       return valueWith(answers.ids[slot] as number);
     }
     const value = run();
+    if (value instanceof LazySet) return value;
     if (answers.size < ANSWERS_MAX) answers.add({ high, low, id: idOf(value) });
     return value;
   };

@@ -28,6 +28,15 @@ describe('an operator', () => {
     );
   });
 
+  it('that maps a set has its own value for each argument', async () => {
+    const given =
+      'Shifted(set, by) == {n + by : n \\in set}\nFrom(a) == {n : n \\in {a}} \\cup Nat';
+    expect(await evaluate('[k \\in 1..4 |-> Shifted({1, k % 2}, k \\div 3)]', given)).toBe(
+      '<<{1}, {0, 1}, {2}, {1, 2}>>',
+    );
+    expect(await evaluate('\\A k \\in 1..4 : 9 \\in From(k % 2)', given)).toBe('TRUE');
+  });
+
   it('evaluates a parameter with a prime in the next state', async () => {
     const text = `EXTENDS Naturals
 VARIABLES x, y

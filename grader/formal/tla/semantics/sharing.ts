@@ -5,6 +5,7 @@
 import type { Expr } from '../syntax/ast.ts';
 import {
   ACTION,
+  CONSTANT,
   type Code,
   type CompiledAction,
   type Compiler,
@@ -14,9 +15,10 @@ import {
   type Env,
   primesOf,
 } from './code.ts';
+import { remembered } from './memo.ts';
 import { resolve } from './resolve.ts';
 import type { Operator, Scope } from './scope.ts';
-import { bodyScope, needs, takesValues, usesEnabled } from './usage.ts';
+import { bodyScope, buildsASet, needs, takesValues, usesEnabled } from './usage.ts';
 
 /** The arguments of an operator, and their context. */
 interface SharedCall {
@@ -99,7 +101,10 @@ function compiled(
     scope = scope.with(name, { kind: 'register', register, lazy });
     return { register, name: program.name() };
   });
-  const code = compiler.code(operator.body, { ...env, scope });
+  const body = compiler.code(operator.body, { ...env, scope });
+  const isPure = body.level === CONSTANT && body.low >= first && !values.some(({ lazy }) => lazy);
+  const registers = params.map(({ register }) => register);
+  const code = isPure && buildsASet(operator) ? remembered(compiler, body, registers) : body;
   const binds = params.map(({ register, name }) => `r[${register}] = ${name};`);
   const name = program.function(
     `${binds.join(' ')} return ${code.text};`,

@@ -38,6 +38,11 @@ export function usesEnabled(expr: Expr, scope: Scope): boolean {
   return reaches(expr, scope, isEnabled);
 }
 
+/** True if an operator maps or filters a set. Its value then usually costs more than a cache. */
+export function buildsASet(operator: Operator): boolean {
+  return reaches(operator.body, bodyScope(operator), isComprehension);
+}
+
 /** True if a definition uses another one, directly or indirectly. */
 export function uses(user: Binding | null, used: Binding | undefined): boolean {
   const isUsed: Test = (expr, scope) => expr.type === 'apply' && lookUp(expr, scope) === used;
@@ -62,6 +67,10 @@ function isPrimed({ type }: Expr): boolean {
   return type === 'prime' || type === 'unchanged' || type === 'box';
 }
 
+function isComprehension({ type }: Expr): boolean {
+  return type === 'map' || type === 'filter';
+}
+
 function isEnabled({ type }: Expr): boolean {
   return type === 'enabled';
 }
@@ -70,9 +79,14 @@ function isNotPlain(expr: Expr, scope: Scope): boolean {
   if (expr.type === 'box' || expr.type === 'enabled') return true;
   if (expr.type === 'prime' || expr.type === 'unchanged') return !isVariables(expr.of, scope);
   if (expr.type !== 'apply') return false;
-  if (expr.prefix.length > 0) return true; // The name belongs to another scope, which is not analysed.
-  const binding = scope.find(expr.name);
+  if (hasInstanceArguments(expr)) return true;
+  const binding = lookUp(expr, scope);
   return binding?.kind === 'operator' && binding.recursive;
+}
+
+/** True for `Name(x)!Operator`. Such an instance has a scope for each use, which is not analysed. */
+function hasInstanceArguments({ prefix }: ExprOf<'apply'>): boolean {
+  return prefix.some(({ args }) => args.length > 0);
 }
 
 /** True if an expression is a variable or a tuple of variables, directly or by definition. */
@@ -176,27 +190,26 @@ export function needs(expr: Expr, name: string, scope: Scope): boolean {
   }
 }
 
-/** True if the body needs the name, directly or through a definition of the LET. */
+/** True if the body needs the name, directly or through definitions of the LET. */
 function needsInLet({ units, body }: ExprOf<'let'>, name: string, scope: Scope): boolean {
   const definitions = units.flatMap((unit) => (unit.type === 'definition' ? [unit] : []));
   const inner = inside(
     scope,
     definitions.map((definition) => definition.name),
   );
-  if (needs(body, name, inner)) return true;
-  return definitions.some(
-    (definition) =>
-      definition.params.length === 0 &&
-      !definition.isFunction &&
-      needs(definition.body, name, inner) &&
-      needs(body, definition.name, inner),
-  );
+  const needed = [body];
+  for (const definition of definitions.toReversed()) {
+    const isValue = definition.params.length === 0 && !definition.isFunction;
+    if (isValue && needed.some((one) => needs(one, definition.name, inner)))
+      needed.push(definition.body);
+  }
+  return needed.some((one) => needs(one, name, inner));
 }
 
 function needsInApplied(expr: ExprOf<'apply'>, name: string, scope: Scope): boolean {
-  if (expr.prefix.length > 0) return false;
-  if (expr.name === name) return expr.args.length === 0;
-  const binding = scope.find(expr.name);
+  if (hasInstanceArguments(expr)) return false;
+  if (expr.prefix.length === 0 && expr.name === name) return expr.args.length === 0;
+  const binding = lookUp(expr, scope);
   const given = (index: number) => {
     const arg = expr.args[index];
     return arg !== undefined && needs(arg, name, scope);

@@ -133,7 +133,9 @@ function listRows(
 function combinations(choices: readonly (readonly Value[])[]): Value[][] {
   let rows: Value[][] = [[]];
   for (const choice of choices) {
-    rows = rows.flatMap((row) => choice.map((value) => [...row, value]));
+    const longer: Value[][] = [];
+    for (const row of rows) for (const value of choice) longer.push([...row, value]);
+    rows = longer;
   }
   return rows;
 }
