@@ -65,9 +65,9 @@ ChunksClaim(witness) ==
 \* Replaces Replications. A replacement also applies to RefinesRaft, so this one has the implied
 \* messages, and Remains, Answers and Installs have none. The actions below limit the steps instead.
 FewReplications(i, s) ==
-    {{}} \cup IF ~Leads(s) \/ s # State(i) THEN {}
-              ELSE {IF s.nextIndex[j] <= BaseIndex(s) THEN Implies(i, s, j) ELSE {Request(i, s, j)} :
-                       j \in Server \ {i}}
+    LET To(j)  == IF s.nextIndex[j] <= BaseIndex(s) THEN Implies(i, s, j) ELSE {Request(i, s, j)}
+        wanted == IF ~Leads(s) \/ s # State(i) THEN {} ELSE {To(j) : j \in Server \ {i}}
+    IN  UNION {AllowedSends(i, s, sent) : sent \in {{}} \cup wanted}
 
 Connected(i, j) == Events(budget) > 0 /\ {i, j} \subseteq Guide[Events(budget)].connected
 
@@ -90,7 +90,7 @@ Lags(i, j) ==
 MCReplicate(i) ==
     \E j \in Server \ {i} :
         /\ Connected(i, j) /\ Lags(i, j) /\ InFlightTo(i, j) = {}
-        /\ MCHeartbeatTimeout(i) /\ messages' \ messages = {Request(i, State(i), j)} /\ IsChunked /\ KeepAll(i)
+        /\ MCHeartbeatTimeout(i) /\ j \in {m.to : m \in messages' \ messages} /\ IsChunked /\ KeepAll(i)
 
 \* These messages can also arrive after the guide has partitioned their servers.
 MCHandleChunkMessage == \E m \in chunks : HandleChunkMessage(m) /\ IsChunked /\ Free("Handle" \o m.type, m.to, m)

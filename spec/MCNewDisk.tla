@@ -19,7 +19,7 @@ LosesItsLog(i) ==
 NewDiskSpec == MCInit /\ [][MCNext \/ \E i \in Server : LosesItsLog(i)]_mcVars
 
 \* After a rejection, nextIndex decreases by one, also below matchIndex.
-BackByOne(s, j) == {Max({1, s.nextIndex[j] - 1})}
+BackByOne(s, j) == NarrowChoice(Plain!RetryIndexes(s, j), Max({1, s.nextIndex[j] - 1}), 1 .. s.nextIndex[j])
 
 \* After a rejection, a leader can go back further. This is a promise of progress in the form of an
 \* invariant. Without it, the leader would repeat one request forever.

@@ -41,7 +41,7 @@ WideInstalls(s, m, isNew) == OneOf(Plain!Installs(s, m, isNew))
 
 \* The subsets of all requests are too many to list. A server draws some requests, and sends them
 \* if Raft.tla allows it. Usually a leader sends the requests of the paper instead.
-WideReplications(i, s) ==
+DrawnRequests(i, s) ==
     IF Chance(200)
     THEN LET all == ReplicationMessages(i, s)
          IN  {IF sent \in Plain!Replications(i, s) THEN sent ELSE {} :
@@ -49,6 +49,10 @@ WideReplications(i, s) ==
     ELSE IF s.role # Leader THEN {{}}
     ELSE {{Request(i, s, j) : j \in {k \in Configuration(s) \ {i} :
               TellsNews(s, k) /\ Chance(IF InFlightTo(i, k) = {} THEN 700 ELSE 100)}}}
+
+WideReplications(i, s) ==
+    UNION {IF sent \in Plain!Replications(i, s) THEN {sent} ELSE OneOf(OtherSends(i, s, sent)) :
+              sent \in DrawnRequests(i, s)}
 
 -----------------------------------------------------------------------------
 (* The seven steps of Trace.tla, which says what each of them is for.      *)

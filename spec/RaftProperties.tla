@@ -94,6 +94,11 @@ LogMatching ==
             \A k \in InLog(i) \cap InLog(j) :
                 k <= n => EntryAt(LogOf(i), k) = EntryAt(LogOf(j), k)
 
+\* The same for the last entry of a snapshot, of which a log keeps only the term.
+LogMatchingAtSnapshots ==
+    \A i, j \in Server : \A n \in InLog(i) \cap InLog(j) :
+        TermAt(LogOf(i), n) = TermAt(LogOf(j), n) => TermAt(LogOf(i), n - 1) = TermAt(LogOf(j), n - 1)
+
 \* An entry that was committed in some term is in the log of every leader of a later term.
 LeaderCompleteness ==
     \A i \in Leaders : \A n \in 1..Len(committed) :

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Checked } from './check-models.ts';
 import { type FailedCheck, figure3Verdict } from './figure3.ts';
@@ -22,6 +23,14 @@ it('names the helpers of the default check and of the walks', async () => {
   expect(lines.at(-1)).toBe(
     'The idea is undecided, because it breaks 2 helpers: TypeOK, TermsRise.',
   );
+});
+
+it('points an undecided idea to the section on stories', async () => {
+  const [, title] =
+    /"(.*)" in spec\/ideas\.md/.exec(
+      (await verdictLines({ helpers: ['TypeOK'] }, {})).join('\n'),
+    ) ?? [];
+  expect(readFileSync('spec/ideas.md', 'utf8')).toContain(`## ${title}\n`);
 });
 
 it('blames Raft.tla alone only for the helpers of its own models', async () => {

@@ -32,7 +32,59 @@ const commitByVote = (condition: string): Edits => [
   ],
 ];
 
+const COMMIT_RULE = ' /\\ OfOwnTerm(s, n)}';
+const ANY_TERM: Edits = [[COMMIT_RULE, '}']];
+
 const IDEAS = {
+  // Safe: a leader starts with a no-op, and each request reaches the end of its log.
+  'noop-first': [
+    ['{<<>>, <<NoopEntry(term)>>}', '{<<NoopEntry(term)>>}'],
+    ['places : p[1] <= p[2]}', 'places : p[2] = LastIndex(s)}'],
+    ...ANY_TERM,
+  ],
+  // Unsafe: the same without those two rules.
+  'any-term': ANY_TERM,
+  // Safe: a follower must acknowledge all that it knows to be committed, which the paper's does not.
+  'highest-reply': [['last .. Max({last, s.commitIndex})', '{Max({last, s.commitIndex})}']],
+  // Unsafe: it may acknowledge a snapshot that it needs, and not install it.
+  'skips-snapshots': [['ELSE {isNew}', 'ELSE {isNew, FALSE}']],
+  // Unsafe: a restart may commit the whole log.
+  'restart-commits': [['.. Min({reached, LastIndex(s)})', '.. LastIndex(s)']],
+  // Unsafe: a configuration counts from its commit on, and a restart forgets that commit.
+  'on-commit': [['== ConfigurationAt(s, LastIndex(s))', '== ConfigurationAt(s, s.commitIndex)']],
+  // Safe unless the disk is slow: a leader that restarts leads on in its term.
+  resume: [
+    ['role |-> Follower,', 'role |-> IF role[i] = Leader THEN Leader ELSE Follower,'],
+    [
+      'nextIndex |-> NoIndexes,',
+      'nextIndex |-> [j \\in Server |-> IF role[i] = Leader THEN LastIndex(disk) + 1 ELSE 0],',
+    ],
+  ],
+  // Unsafe: a rejection has a hint, which the leader stores as matchIndex.
+  'nack-match': [
+    ['FiniteSets\n', 'FiniteSets, TLC\n'],
+    [
+      'refusal  == AppendEntriesResponse(',
+      'refusal  == [hint |-> Min({LastIndex(s), Max({1, m.prevLogIndex}) - 1})] @@ AppendEntriesResponse(',
+    ],
+    [
+      'Rejected(s, m.from, index)',
+      '[s EXCEPT !.nextIndex[m.from] = m.hint + 1, !.matchIndex[m.from] = m.hint]',
+    ],
+  ],
+  // Safe: a leader remembers where its term begins, and reads no term to commit.
+  'first-index': [
+    ...variable('inherited', '0'),
+    ['FirstMatchIndex(i),', 'FirstMatchIndex(i), !.inherited = LastIndex(s),'],
+    [COMMIT_RULE, ' /\\ n > s.inherited}'],
+  ],
+  // MCWide.tla has an action of the same name.
+  'step-down': [
+    [
+      NEXT,
+      `StepDown(i) == Step(i, BecomeFollower(State(i)), {})\n\n${NEXT}\n    \\/ \\E i \\in Server : StepDown(i)`,
+    ],
+  ],
   // Safe, by Log Matching: a vote request tells the index and the term of a committed entry.
   'vote-commit': commitByVote('HasEntry(t, m.commit) /\\ TermAt(t, m.commit) = m.commitTerm'),
   // Unsafe: the voter may have another entry at that index.

@@ -8,18 +8,11 @@ import { runTlc } from '../../formal/tla/tlc/run.ts';
 import { show } from '../../formal/tla/values/print.ts';
 import { describeSlow, LONG_MS } from '../../testing/exam.test-helper.ts';
 import { describeCounterexample } from './counterexample.ts';
-import { raftWith } from './idea-catalogue.test-helper.ts';
-import { ADDITIONS, copyWith, type IdeaEdit, jar, UNSAFE } from './ideas.test-helper.ts';
+import { ADDITIONS, copyWith, type IdeaEdit, idea, jar, UNSAFE } from './ideas.test-helper.ts';
 
 vi.mock('./counterexample.ts', { spy: true });
 const { mock } = vi.mocked(describeCounterexample);
 beforeEach(() => void vi.clearAllMocks());
-
-const idea = (name: Parameters<typeof raftWith>[0]): IdeaEdit => [
-  'Raft.tla',
-  /^.*$/s,
-  raftWith(name),
-];
 
 /** The seven steps that `MCWide.tla` adds to `Next`. */
 const WIDE_NEXT = String.raw`OneOf(set) == set

@@ -56,10 +56,8 @@ const NO_SNAPSHOT =
 
 /** The weakenings in which the verdict finds no violation. `spec/ideas.md` has the reasons. */
 const EXCEPTIONS = [
-  'SnapshotOfTheNewestServers',
   'CompactsWithoutServers',
   'TrustsNewServers',
-  'UsesTheCommittedServers',
   'UsesTheFirstServers',
   'NeverInstalls',
   'InstallsOnlyLongerSnapshots',
@@ -67,7 +65,6 @@ const EXCEPTIONS = [
   'TrustsNextIndex',
   'MatchIndexGoesBack',
   'InstallsOldSnapshots',
-  'InstallKeepsConflicts',
 ];
 
 const weakenings = await readWeakenings('spec');
@@ -99,6 +96,7 @@ const safe = Object.entries({
     'IsQuorum(s.votesGranted, Configuration(s))',
     '2 * Cardinality(s.votesGranted \\ ({i} \\ Configuration(s))) > Cardinality(Configuration(s))',
   ),
+  'highest-reply': raftWith('highest-reply'),
   yield: raftWith('yield'),
   'vote-commit': raftWith('vote-commit'),
   'known-leader': raftWith('known-leader'),
@@ -108,16 +106,9 @@ it.each(shard(safe, []))('no violation: %s', { timeout: LONG_MS }, async (_, tex
   expect(await verdictOn(text)).toMatch(/^Figure 3: no violation found/m);
 });
 
-// It breaks Figure 3 with KeepLog of MCWide.tla, which is no step of Raft.tla.
-const keepsConflicts = weakenings.filter(({ name }) => name === 'InstallKeepsConflicts');
-
-it.each(shard(keepsConflicts, []))('$name is undecided', { timeout: LONG_MS }, async (one) => {
-  expect(await verdictOn(weakened(one))).toMatch(/\nThe idea is undecided, .*TermsRise.*$/);
-});
-
 const PLAIN_UNSAFE = 'Figure 3: this Raft is unsafe. ';
 
-it.each(shard(['vote-commit-blind', 'heartbeat'] as const, []))(
+it.each(shard(['vote-commit-blind', 'heartbeat', 'nack-match'] as const, []))(
   'the idea %s is unsafe',
   async (idea) => {
     expect(await verdictOn(raftWith(idea))).toContain(PLAIN_UNSAFE);

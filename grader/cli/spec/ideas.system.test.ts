@@ -3,6 +3,7 @@ import {
   copyWith,
   HELPER,
   type IdeaEdit,
+  idea,
   jar,
   SAFE,
   UNSAFE,
@@ -26,6 +27,13 @@ describe('the page', () => {
     expect((await copyWith(...UNSAFE).spec('MCFigure8')).code).toBe(0);
   });
 
+  it('has a story, which only the edited Raft fails', async () => {
+    expect((await copyWith().playStory()).code).toBe(0);
+    expect((await copyWith(idea('on-commit')).playStory()).text).toContain(
+      'LeaderCompleteness is a property of Figure 3, so this Raft is unsafe',
+    );
+  });
+
   it('calls a Raft without the rule of Figure 8 unsafe, but not the safe idea', async () => {
     const anyTerm: IdeaEdit = ['Raft.tla', ' /\\ OfOwnTerm(s, n)}', '}'];
     expect(await copyWith(anyTerm).verdict('MCRules', 'MCFigure8')).toMatch(
@@ -41,7 +49,10 @@ const WALKS = ['--behaviours', '20', '--depth', '200'];
 
 describe('a check of the models finds', () => {
   it('a replacement that lets a candidate send', async () => {
-    const copy = copyWith(['MCRaft.tla', 's.role # Leader \\/ s # State(i)', 's # State(i)']);
+    const copy = copyWith(
+      ['MCRaft.tla', 's.role # Leader \\/ s # State(i)', 's # State(i)'],
+      ['MCRaft.tla', 'wanted \\in AsWritten!Replications(i, s)', 'TRUE'],
+    );
     expect((await copy.spec('MCDiskWide', ...WALKS)).text).toContain(
       'ChoicesOnlyNarrow is a check of the model',
     );

@@ -5,15 +5,22 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect } from 'vitest';
 import { raftLab } from '../../testing/run.test-helper.ts';
+import { raftWith } from './idea-catalogue.test-helper.ts';
 
 const page = readFileSync('spec/ideas.md', 'utf8');
-const [module = '', config = '', safe = '', unsafe = '', copies = ''] = [
+const [module = '', config = '', safe = '', unsafe = '', copies = '', story = ''] = [
   ...page.matchAll(/```text\n(.*?)```/gs),
 ].map(([, text]) => text);
 const COMMITTABLE = /^Committable\(i, s\) ==\n(?: .*\n)*/m;
 export const jar = process.env['TLA2TOOLS_JAR'] ?? '';
 
 export type IdeaEdit = readonly [file: string, old: string | RegExp, text: string];
+
+export const idea = (name: Parameters<typeof raftWith>[0]): IdeaEdit => [
+  'Raft.tla',
+  /^.*$/s,
+  raftWith(name),
+];
 
 /** Returns a folder with `mine`, a copy of `spec/` with the page's model and these edits. */
 export function copyWith(...edits: readonly IdeaEdit[]) {
@@ -42,6 +49,11 @@ export function copyWith(...edits: readonly IdeaEdit[]) {
     async tlcLoop() {
       const loop = /^for model.*?^rm .*?$/ms.exec(page)?.[0].replace('tla2tools.jar', jar) ?? '';
       return (await execa('sh', ['-c', loop], { cwd: folder })).stdout;
+    },
+    async playStory() {
+      writeFileSync(join(mine, 'Story.tla'), story);
+      await execa('sh', ['-c', /^sed .*Story.cfg$/m.exec(page)?.[0] ?? ''], { cwd: folder });
+      return await raftLab('spec', 'Story', '--folder', mine);
     },
     spec: (...args: string[]) => raftLab('spec', ...args, '--folder', mine),
     async tlc() {

@@ -58,7 +58,7 @@ export function remarkLines({ output, ending }: TlcRun): readonly string[] {
 }
 
 /** Returns the values of the states if the kit can read them. */
-function readStates(trace: readonly State[]): readonly SpecState[] | undefined {
+export function readStates(trace: readonly State[]): readonly SpecState[] | undefined {
   try {
     return trace.map(({ variables }) =>
       Object.fromEntries(Object.entries(variables).map(([key, text]) => [key, readValue(text)])),

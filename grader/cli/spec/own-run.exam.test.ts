@@ -1,0 +1,112 @@
+/** A verdict is about the user's own Raft: its choices, its steps and its lines. */
+import { expect, it } from 'vitest';
+import { describeSlow, LONG_MS } from '../../testing/exam.test-helper.ts';
+import { copyWith, type IdeaEdit, idea, jar } from './ideas.test-helper.ts';
+
+const UNSAFE = 'this Raft is unsafe';
+const checkers = jar === '' ? [[]] : [[], ['tlc']];
+
+/** Leaves only Figure 3 in a model. */
+const figure3 = (model: string): IdeaEdit => [
+  `${model}.cfg`,
+  /^INVARIANTS.*/ms,
+  'INVARIANTS ElectionSafety LogMatching LeaderCompleteness StateMachineSafety\n',
+];
+
+describeSlow('a search', () => {
+  it('takes only the choices that are left', { timeout: LONG_MS }, async () => {
+    expect(await copyWith(idea('noop-first')).verdict('MCFigure8')).not.toContain(UNSAFE);
+    expect(await copyWith(idea('any-term')).verdict('MCFigure8')).toContain(UNSAFE);
+  });
+
+  it.for([
+    ['skips-snapshots', 'MCSnapshotOverConflict'],
+    ['restart-commits', 'MCAnotherEntry'],
+  ] as const)('takes the option that %s adds', async ([name, model]) => {
+    const { spec } = copyWith(idea(name));
+    for (const checker of checkers)
+      expect((await spec(...checker, model)).text).toContain('does not hold');
+  });
+
+  it('sends other requests if those of the paper are forbidden', async () => {
+    const oneEntry: IdeaEdit = ['Raft.tla', 'p[1] <= p[2]}', 'p[2] - p[1] \\in {0, 1}}'];
+    const checks: IdeaEdit = ['MCTwoSnapshots.cfg', /$/, 'PROPERTY OnlyOneEntry\n'];
+    const property =
+      'OnlyOneEntry == [][\\A m \\in MessagesOf("AppendEntriesRequest") : Len(m.entries) <= 1]_vars\n====';
+    const { spec } = copyWith(oneEntry, checks, ['MCTwoSnapshots.tla', /^=+$/m, property]);
+    const { code, text } = await spec('MCTwoSnapshots');
+    expect(code, text).toBe(0);
+  });
+
+  it('names an edit that the slow disk does not use', async () => {
+    expect(await copyWith(idea('resume')).verdict('MCDiskAlone')).toContain(
+      'Your edit of Restart is not searched in full: RaftDisk.tla has its own rule',
+    );
+  });
+});
+
+describeSlow('a counterexample', () => {
+  it.for(checkers)('with a forbidden choice gives no verdict: checker %$', async (checker) => {
+    const withoutNoop: IdeaEdit = [
+      'MCRaft.tla',
+      /^MCFirstEntries.*/m,
+      'MCFirstEntries(term) == {<<>>}',
+    ];
+    const { spec } = copyWith(idea('noop-first'), withoutNoop, figure3('MCFigure8'));
+    const { text } = await spec(...checker, 'MCFigure8');
+    expect(text).toMatch(
+      /LeaderCompleteness does not hold.*is a step of MCFigure8 that Raft.tla lacks/s,
+    );
+    expect(text).not.toContain(UNSAFE);
+  });
+
+  const ALONE = 'Cardinality(supporters \\cap servers) > 0';
+  const minority: IdeaEdit = ['Raft.tla', /2 \* Cardinality\(supporters.*/, ALONE];
+  const anyVote: IdeaEdit = ['Raft.tla', /^LogUpToDate.*\n.*\n.*/m, 'LogUpToDate(s, m) == TRUE'];
+
+  it.for([
+    ['MCThreeCandidates', anyVote],
+    ['MCSteady', minority],
+    ['MCDiskRivals', anyVote],
+    ['MCJointRivals', ['RaftJoint.tla', /^JointElects.*/m, 'JointElects(supporters, s) == TRUE']],
+  ] as const)('of %s counts', async ([model, edit]) => {
+    const { spec } = copyWith(edit, figure3(model), [`${model}.cfg`, /$/, 'CONSTANT Goals = {}\n']);
+    for (const checker of checkers) expect((await spec(...checker, model)).text).toContain(UNSAFE);
+  });
+
+  it('of MCThreeCandidates does not count if the network loses nothing', async () => {
+    const reliable: IdeaEdit = ['Raft.tla', '    \\/ \\E m \\in messages : Lose(m)\n', ''];
+    const { spec } = copyWith(anyVote, reliable, figure3('MCThreeCandidates'));
+    expect((await spec('MCThreeCandidates')).text).toContain('that Raft.tla lacks');
+  });
+
+  it('from a made-up state shows the added variable', async () => {
+    expect((await copyWith(idea('first-index')).spec('MCRules')).text).toMatch(
+      /inherited.*may be unreachable/s,
+    );
+  });
+});
+
+describeSlow('an error', () => {
+  const WALKS = ['MCWide', '--seed', '1', '--behaviours', '60', '--depth', '200'];
+
+  it('names the model if only the model makes the message', async () => {
+    expect((await copyWith(idea('nack-match')).spec(...WALKS)).text).toContain(
+      'a step of MCWide that Raft.tla lacks',
+    );
+  });
+
+  it("blames the user's line if Next meets it", async () => {
+    const { text } = await copyWith(['Raft.tla', '/\\ m.voteGranted', '/\\ m.granted']).spec(
+      ...WALKS,
+    );
+    expect(text).toContain('Error: Raft.tla, line');
+    expect(text).not.toContain('lacks');
+  });
+
+  it("names the user's line for a name that a model has, too", async () => {
+    expect((await copyWith(idea('step-down')).spec(...WALKS)).text).toMatch(
+      /StepDown already has a meaning here, from Raft.tla, line \d+/,
+    );
+  });
+});

@@ -1,0 +1,4 @@
+------------------------- MODULE MCForgottenChanges -------------------------
+\* A server restarts after two changes, and starts an election.
+EXTENDS Guides
+=============================================================================

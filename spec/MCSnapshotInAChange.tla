@@ -1,0 +1,4 @@
+------------------------- MODULE MCSnapshotInAChange ------------------------
+\* A leader compacts its log during a change that is later overwritten.
+EXTENDS MCTwoRightChanges
+=============================================================================

@@ -1,0 +1,4 @@
+------------------------ MODULE MCSnapshotOverTwoLogs -----------------------
+\* A snapshot replaces entries that another server still has.
+EXTENDS Guides
+=============================================================================
