@@ -13,18 +13,16 @@ const SERVICE = ['labs/solutions/go/kv'];
 
 /** The files of a later folder replace those of an earlier one. */
 function codeIn(folders: readonly string[], find = '', replace = ''): GoCode {
-  const files = folders.flatMap((folder) =>
+  const texts = folders.flatMap((folder) =>
     readdirSync(join(ROOT, folder))
       .filter((name) => /(?<!_test)\.go$/.test(name))
       .map((name) => {
         const text = readFileSync(join(ROOT, folder, name), 'utf8');
-        return [
-          name,
-          withoutTexts(text.replace(/^type Joint/m, `${START}\n$&`).replace(find, replace)),
-        ];
+        return [name, text.replace(/^type Joint/m, `${START}\n$&`).replace(find, replace)] as const;
       }),
   );
-  return new GoCode({ files: Object.fromEntries(files), texts: {}, blocks: [] });
+  const files = Object.fromEntries(texts.map(([name, text]) => [name, withoutTexts(text)]));
+  return new GoCode({ files, texts: Object.fromEntries(texts), blocks: [] });
 }
 
 it.each([
@@ -53,16 +51,39 @@ it.each([
 it.each([
   'func (s Steady) forget() {\n\ts.LeaderID = ""\n}',
   'func (s *Steady) campaign() {\n\ts.Server.ElectionTimeout()\n}',
+  'func (s *Steady) logVote(m contract.RequestVoteResponse) {\n\tprintln(m.Term)\n}',
   'type peerView struct {\n\t*Server\n\tNextIndex int\n}',
 ])('accepts %j', (declaration) => {
   const code = codeIn(RAFT, 'type ofTerm struct', `${declaration}\n\ntype ofTerm struct`);
   expect(lostChanges(code)).toEqual([]);
 });
 
-it('takes a function of lab 2F for given until the student adds to it', () => {
-  const givenIn = ({ lines }: GoCode) =>
-    new Set(lines.filter((one) => one.isGiven && one.file === 'steady_leader.go').map(functionOf));
-  expect(givenIn(codeIn(['skeleton/go']))).toEqual(new Set(['tell', 'bodyOf', 'HandleCustom']));
-  const edited = codeIn(['skeleton/go'], '\tswitch m.Name', '\ts.persist()\n\tswitch m.Name');
-  expect(givenIn(edited)).toEqual(new Set(['tell', 'bodyOf']));
+it('explains a handler that has only the message of the one that it should replace', () => {
+  const handler = 'func (s *Steady) onVote(m contract.RequestVoteResponse) {\n\ts.persist()\n}';
+  const code = codeIn(RAFT, 'type ofTerm struct', `${handler}\n\ntype ofTerm struct`);
+  expect(lostChanges(code)).toEqual([expect.stringMatching(/onVote .*RequestVoteResponse\.$/)]);
+});
+
+it.each([
+  ['s.env.Snapshot(index, r)', 0],
+  ['return Saved{r}', 0],
+  ['s.env.Snapshot(index, other.r)', 1],
+])('a changed copy before %j has %i sentences', (last, count) => {
+  const method = `func (r Replicated) save() {\n\tr.store = maps.Clone(r.store)\n\t${last}\n}`;
+  const code = codeIn(SERVICE, 'type Replicated struct', `${method}\n\ntype Replicated struct`);
+  expect(lostChanges(code)).toHaveLength(count);
+});
+
+it.each([
+  ['', '', true],
+  ['\tswitch m.Name', '\t// A note.\r\n\r\n  switch  m.Name', true],
+  ['\tswitch m.Name', '\ts.persist()\n\tswitch m.Name', false],
+  ['s.handleTimeoutNow(m.Envelope)', 's.ElectionTimeout()', false],
+  ['case "TimeoutNow"', 'case "timeoutNow"', false],
+])('after the change of %j to %j, HandleCustom is given: %s', (find, replace, isGiven) => {
+  const { lines } = codeIn(['skeleton/go'], find, replace);
+  const given = lines.filter((one) => one.isGiven && one.file === 'steady_leader.go');
+  expect(new Set(given.map(functionOf))).toEqual(
+    new Set(['tell', 'bodyOf', ...(isGiven ? ['HandleCustom'] : [])]),
+  );
 });
