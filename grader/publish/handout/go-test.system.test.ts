@@ -14,7 +14,8 @@ import { skeletonIn } from './students.ts';
 const out = mkdtempSync(join(tmpdir(), 'go test '));
 const OWN_MAIN = `package main
 import ("os"; "testing")
-func TestMain(m *testing.M) { os.Chdir(os.TempDir()); os.Exit(m.Run()) }`;
+func TestMain(m *testing.M) { os.Chdir(os.TempDir()); os.Exit(m.Run()) }
+func TestOwnVote2B(t *testing.T) {}`;
 
 const writeGrader = (code: string) => writeFiles(out, new Map([[COMMAND, code]]));
 
@@ -35,14 +36,21 @@ it('has the same test for both programs', () => {
 
 it('plays the labs that a filter names, and no others', async () => {
   const played = async (folder: string, ...flags: readonly string[]) =>
-    (await goTest(folder, ...flags)).match(/(?<=^lab )\w+/gm) ?? [];
+    (await goTest(folder, ...flags)).match(/(?<=^lab .*)\b[23][A-Z]\S*(?!.*--test)/gm) ?? [];
   const inGo = allLabs.filter((lab) => isRaftLab(lab) && !hasFeature(lab, 'disks'));
   const [raft, service] = [inGo, allLabs.filter(isServiceLab)].map((all) =>
     all.map(({ id }) => id),
   );
   expect(await played('skeleton', '-run', '[23][a-y]')).toEqual([raft, service].flat());
   expect(await played('skeleton/kv', '-run', 'Test3')).toEqual(service);
-  expect(await played('skeleton', '-run', '2|3')).toEqual(['2A', '2B', '2C', '2D', '2E']);
+  expect(await played('skeleton', '-run', '2|3|2F')).toEqual([
+    ...['2A', '2B', '2C', '2D', '2E'],
+    ...(service ?? []),
+    '2F',
+  ]);
+  const spelled = '2a.1|2A\\.12|TestInitialElection2C|Lab2D|With3Candidates';
+  expect(await played('skeleton', '-run', spelled)).toEqual(['2A.1', '2A.12', '2C', '2D']);
+  expect(await played('skeleton', '-run', '^TestOwnVote2B$')).toEqual([]);
   expect(await played('skeleton', '-run', '2A', '-list', '.')).toEqual([]);
   expect(await goTest('skeleton', '-run', '.')).toMatch(/^No lab is played.*-run 2A\nPASS/);
 });
