@@ -10,6 +10,7 @@ import type { Kit } from '../grade/kit.ts';
 import { privateHash } from '../grade/private/load.ts';
 import { SANDBOX_LEVELS, type SandboxLevel } from '../grade/sandbox/level.ts';
 import type { Lab } from '../run/lab.ts';
+import type { Scenario } from '../run/scenario.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { type FileContent, readJson } from '../trace/saved-json.ts';
 import { OWN_SCHEMA } from '../trace/schemas.ts';
@@ -104,11 +105,15 @@ export function versioned(fields: Omit<Manifest, 'version'>): Manifest {
 
 /** A lab, or its grade with the `scoring` of the course. */
 export type ScoredLab = Pick<Lab, 'id' | 'title' | 'scoring'> & {
-  readonly scenarios: readonly { readonly id: string; readonly points: number }[];
+  readonly scenarios: readonly Pick<Scenario, 'id' | 'points' | 'isDropped'>[];
 };
 
 /** The fields of a manifest that say which scenarios count, and how much. */
-export function scoringOf(labs: readonly ScoredLab[]): Pick<Manifest, 'labs' | 'course'> {
+export function scoringOf(all: readonly ScoredLab[]): Pick<Manifest, 'labs' | 'course'> {
+  const labs = all.map((lab) => ({
+    ...lab,
+    scenarios: lab.scenarios.filter((one) => !one.isDropped),
+  }));
   const played = labs.map(({ id, scenarios }) => ({
     id,
     scenarios: scenarios.map((one) => one.id),

@@ -54,6 +54,22 @@ it("a class is not graded with the students' copy", async () => {
   expect(code).toBe(2);
 });
 
+it('a dropped scenario that is still played is marked, and not counted', async () => {
+  const { text: graded } = await raftLab(
+    'grade',
+    'skeleton',
+    '--seeds=1',
+    '--jobs=1',
+    ...courseWith('drop: 2A.1'),
+  );
+  const rows = graded.match(/^(FAIL|ok {2}) 2A\..*/gm) ?? [];
+  expect(rows.filter((row) => row.endsWith('(dropped)'))).toEqual([
+    expect.stringContaining('2A.1 '),
+  ]);
+  const { text: checked } = await raftLab('course', 'check', ...courseWith('drop: 2A.1'));
+  expect(checked).toContain(`100 points in ${rows.length - 1} scenarios`);
+});
+
 it('hint has the points of the course', async () => {
   const { text: said } = await raftLab('hint', '2A.1', ...courseWith('weight: 2'));
   expect(said).toContain('is worth 8 of 200 points');

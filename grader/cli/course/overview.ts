@@ -40,8 +40,9 @@ function labLines({ id, title, scenarios }: Lab, rules: CourseLab): readonly str
     const line = `  ${scenario.id} ${scenario.name}: ${[...facts, pointsOf([scenario])].join(', ')}`;
     return facts.length === 0 ? [] : [line];
   });
+  const { length } = scenarios.filter(({ isDropped }) => !isDropped);
   return [
-    `Lab ${id} ${title}: ${pointsOf(scenarios)} in ${counted(scenarios.length, 'scenario')}${due}`,
+    `Lab ${id} ${title}: ${pointsOf(scenarios)} in ${counted(length, 'scenario')}${due}`,
     ...changed,
     ...(rules.drop.length === 0 ? [] : [`  Dropped: ${rules.drop.join(', ')}`]),
   ];
