@@ -19,7 +19,13 @@ const inSessions = (find: string, replace: string): Edit => ({
   find,
   replace,
 });
+const inClient = (find: string, replace: string): Edit => ({
+  file: 'service/client.ts',
+  find,
+  replace,
+});
 
+const RETURNS = 'return { state: { ...s, operation: null, lastServer';
 const IS_DUE = 'index % env.limits.logEntries === 0';
 const PROPOSES = 'return { state: s, effects: [propose(request)] };';
 
@@ -56,9 +62,30 @@ export const SHORTCUTS: Readonly<Record<string, Shortcut>> = {
   ),
   'sixty-sessions': in3C('3C-3', '3C-4', inSessions('< limit', '< 60')),
   'registers-but-never-evicts': in3C('3C-4', '3C-3', inSessions('< limit', '< Infinity')),
+  'refuses-retries-but-never-evicts': {
+    after: '3C-1',
+    edits: [
+      inServer('import { execute,', "import { sizeOf } from './map.ts';\nimport { execute,"),
+      inServer(
+        'if (outcome.reply !== null)',
+        `const isRetry = outcome.replicated === s.replicated && outcome.reply !== null;
+        if (isRetry && sizeOf(replicated.sessions) > env.limits.sessions)
+          outcome.reply = { type: 'expired', number: request.number };
+        if (outcome.reply !== null)`,
+      ),
+      inClient('import { armTimer,', 'import { giveUp, armTimer,'),
+      inClient(
+        RETURNS,
+        `if (reply.type === 'expired') return { state: { ...s, operation: null }, effects: [giveUp()] };
+        ${RETURNS}`,
+      ),
+    ],
+    avoids: '3C-3',
+  },
   'every-read': readsAtOnce('true'),
   'one-read': readsAtOnce('request.number === 50'),
   'late-reads': readsAtOnce('request.number > 10'),
+  'one-early-read': readsAtOnce('(request.number === 3 || request.number > 10)'),
   'all-but-two-reads': readsAtOnce('request.number > 4'),
   'two-reads-in-three': readsAtOnce('request.number % 3 > 0'),
 };
