@@ -28,7 +28,8 @@ it.each(shard(cases, sample))('$model of $version', async ({ model, at }) => {
     `${own}.tla`,
     read(at(`${model}.tla`)).replace(`MODULE ${model}`, `MODULE My${model}`),
   );
-  const walks = ['--behaviours', '30', '--depth', '200'];
+  // MCWide reaches all its goals only with the 60 walks of the default check.
+  const walks = ['--behaviours', model === 'MCWide' ? '60' : '30', '--depth', '200'];
   const { code, text } = await raftLab(
     'spec',
     `My${model}`,
