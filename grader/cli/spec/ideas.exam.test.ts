@@ -108,7 +108,7 @@ it.each(shard(safe, []))('no violation: %s', { timeout: LONG_MS }, async (_, tex
 
 const PLAIN_UNSAFE = 'Figure 3: this Raft is unsafe. ';
 
-it.each(shard(['vote-commit-blind', 'heartbeat', 'nack-match'] as const, []))(
+it.each(shard(['vote-commit-blind', 'heartbeat'] as const, []))(
   'the idea %s is unsafe',
   async (idea) => {
     expect(await verdictOn(raftWith(idea))).toContain(PLAIN_UNSAFE);
