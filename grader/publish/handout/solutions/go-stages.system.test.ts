@@ -104,7 +104,7 @@ it('the solution of 3D has exactly the declarations of the complete service', as
       .declarations.map(({ code }) => code)
       .sort();
   const files = [...(goServiceStages.at(-1)?.files ?? [])].filter(
-    ([name]) => name.startsWith('kv/') && name !== 'kv/example_test.go',
+    ([name]) => name.startsWith('kv/') && !name.endsWith('_test.go'),
   );
   expect(files).toHaveLength(7);
   for (const [name, text] of files)
