@@ -159,7 +159,9 @@ describe('the first report is the same as with esbuild, for', () => {
       const submission = loadBundle('skeleton', one, specification);
       for (const scenario of lab.scenarios.filter(({ search }) => search === undefined)) {
         const [failure] = failuresOf([playScenario(lab, scenario, submission, 1)]);
-        if (failure) return failureText(describeFailure(failure, lab, submission).details);
+        if (!failure) continue;
+        const { details } = describeFailure(failure, lab, submission);
+        return [failureText(details), details.listing];
       }
       return null;
     });

@@ -130,7 +130,7 @@ function renamings(
   return [...all.values()];
 }
 
-/** A script, and a source map that is exact to the line. */
+/** A script, and its source map. */
 class MappedScript {
   readonly #lines: string[] = [];
   readonly #mappings: SourceMapSegment[][] = [];
@@ -143,14 +143,15 @@ class MappedScript {
     this.#mappings.push([]);
   }
 
-  addModule({ path, code }: GraphModule, replacements: readonly Replacement[]): void {
+  addModule({ path, code, columns }: GraphModule, replacements: readonly Replacement[]): void {
     const source = this.#sources.push(path) - 1;
     const first = this.#lines.length;
-    const write = (text: string, name?: string): void => {
+    const write = (text: string, start: number, name?: string): void => {
       for (const [at, part] of text.split('\n').entries()) {
         if (at > 0) this.addLine('');
         const before = this.#lines.pop() ?? '';
-        const place = [before.length, source, this.#lines.length - first, 0] as const;
+        const column = (at === 0 && columns.get(start)) || 0;
+        const place = [before.length, source, this.#lines.length - first, column] as const;
         this.#lines.push(before + part);
         if (part === '') continue;
         this.#mappings
@@ -158,15 +159,22 @@ class MappedScript {
           ?.push(name === undefined ? [...place] : [...place, this.#names.push(name) - 1]);
       }
     };
+    const copy = (from: number, to: number): void => {
+      for (let start = from, end = from + 1; end <= to; end++) {
+        if (end < to && !columns.has(end)) continue;
+        write(code.slice(start, end), start);
+        start = end;
+      }
+    };
     this.addLine('');
     let done = 0;
     const sorted = replacements.toSorted((a, b) => a.start - b.start || a.end - b.end);
     for (const { start, end, text, name } of sorted) {
-      write(code.slice(done, start));
-      write(text + blank(code.slice(start, end)).replaceAll(' ', ''), name);
+      copy(done, start);
+      write(text + blank(code.slice(start, end)).replaceAll(' ', ''), start, name);
       done = end;
     }
-    write(code.slice(done));
+    copy(done, code.length);
   }
 
   result(): { script: string; sourceMap: string } {

@@ -1,4 +1,5 @@
 /** Reads one file of a submission in a browser: Sucrase removes the types, and keeps every token on its line. */
+import { decodedMappings, TraceMap } from '@jridgewell/trace-mapping';
 import { type Program, parse } from 'acorn';
 import { analyze, type Scope } from 'eslint-scope';
 import { transform } from 'sucrase';
@@ -13,6 +14,8 @@ export interface SourceText {
 export interface ParsedModule extends SourceText {
   /** The JavaScript that the positions of the nodes refer to. */
   readonly code: string;
+  /** The column of each token in `text`, by its position in `code`. Only TypeScript has these. */
+  readonly columns: ReadonlyMap<number, number>;
   readonly program: Program;
   /** The scope of the module, and then all scopes in it. */
   readonly scopes: readonly Scope[];
@@ -33,10 +36,11 @@ export function parseModule(path: string, saved: string): ParsedModule | Compile
   if (namespace !== null) return problemAt(file, lineAt(text, namespace.index), NO_NAMESPACES);
   let code = text;
   try {
-    code = javaScriptOf(file);
+    const compiled = javaScriptOf(file);
+    code = compiled.code;
     const program = parse(code, { ecmaVersion: 'latest', sourceType: 'module', ranges: true });
     const { scopes } = analyze(program as never, { ecmaVersion: 2022, sourceType: 'module' });
-    return { ...file, code, program, scopes: scopes.slice(1) };
+    return { ...file, ...compiled, program, scopes: scopes.slice(1) };
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     const at = 'pos' in error && typeof error.pos === 'number' ? error.pos : 0;
@@ -44,10 +48,23 @@ export function parseModule(path: string, saved: string): ParsedModule | Compile
   }
 }
 
-function javaScriptOf({ path, text }: SourceText): string {
-  if (path.endsWith('.json')) return jsonModule(JSON.parse(text));
-  if (!path.endsWith('ts')) return text;
-  return transform(text, { transforms: ['typescript'], disableESTransforms: true }).code;
+function javaScriptOf({ path, text }: SourceText): Pick<ParsedModule, 'code' | 'columns'> {
+  const columns = new Map<number, number>();
+  if (path.endsWith('.json')) return { code: jsonModule(JSON.parse(text)), columns };
+  if (!path.endsWith('ts')) return { code: text, columns };
+  const { code, sourceMap } = transform(text, {
+    transforms: ['typescript'],
+    disableESTransforms: true,
+    filePath: path,
+    sourceMapOptions: { compiledFilename: path },
+  });
+  const mappings = decodedMappings(new TraceMap(JSON.stringify({ ...sourceMap, sources: [path] })));
+  let start = 0;
+  for (const [at, line] of code.split('\n').entries()) {
+    for (const [offset, , , column = 0] of mappings[at] ?? []) columns.set(start + offset, column);
+    start += line.length + 1;
+  }
+  return { code, columns };
 }
 
 /** A JSON file exports its value, and each of its fields. */
@@ -77,6 +94,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
 function inWordsOfEsbuild(message: string, code: string, at: number): string {
   const [token] = /[\w$]+|=>|\.\.\.|[=!]==?|&&|\|\||\S/u.exec(code.slice(at)) ?? [];
   const plain = message
+    .replace(/^Error transforming .*?ts: /, '')
     .replace(/ \(\d+:\d+\)$/, '')
     .replace('expected ","', `expected "${closingBracketAfter(code.slice(0, at))}"`);
   const [pattern, words = plain] = WORDS.find(([known]) => known.test(plain)) ?? [];
