@@ -65,9 +65,9 @@ ChunksClaim(witness) ==
 \* Replaces Replications. A replacement also applies to RefinesRaft, so this one has the implied
 \* messages, and Remains, Answers and Installs have none. The actions below limit the steps instead.
 FewReplications(i, s) ==
-    LET To(j)  == IF s.nextIndex[j] <= BaseIndex(s) THEN Implies(i, s, j) ELSE {Request(i, s, j)}
-        wanted == IF ~Leads(s) \/ s # State(i) THEN {} ELSE {To(j) : j \in Server \ {i}}
-    IN  UNION {AllowedSends(i, s, sent) : sent \in {{}} \cup wanted}
+    LET To(j)       == IF s.nextIndex[j] <= BaseIndex(s) THEN Implies(i, s, j) ELSE {Request(i, s, j)}
+        wantedSends == IF ~Leads(s) \/ s # State(i) THEN {} ELSE {To(j) : j \in Server \ {i}}
+    IN  UNION {AllowedSends(i, s, sent) : sent \in {{}} \cup wantedSends}
 
 Connected(i, j) == Events(budget) > 0 /\ {i, j} \subseteq Guide[Events(budget)].connected
 

@@ -38,6 +38,41 @@ describeSlow('a search', () => {
     expect(code, text).toBe(0);
   });
 
+  const sendsOnly = (condition: string): IdeaEdit => {
+    const all = 'SUBSET ReplicationMessages(i, s)';
+    return ['Raft.tla', all, `{x \\in ${all} : ${condition}}`];
+  };
+
+  it.for(['MCSnapshotOverConflict', 'MCTwoSnapshots'])(
+    'of %s does not list the sets of requests to filter them',
+    async (model) => {
+      const { code, text } = await copyWith(sendsOnly('Cardinality(x) <= 1')).spec(model);
+      expect(code, text).toBe(0);
+    },
+  );
+
+  it('does not list them if each send is a broadcast', { timeout: LONG_MS }, async () => {
+    const { spec } = copyWith(sendsOnly('x = {} \\/ {m.to : m \\in x} = Server \\ {i}'));
+    const { code, text } = await spec(
+      'MCWide',
+      '--seed',
+      '1',
+      '--behaviours',
+      '60',
+      '--depth',
+      '200',
+    );
+    expect(code, text).toBe(0);
+  });
+
+  it("leaves common names to the user's definitions", async () => {
+    const names = ['allowed', 'wanted', 'some', 'singles', 'choices', 'usual', 'known'];
+    const definitions = names.map((name) => `${name} == 1\n`).join('');
+    const { spec } = copyWith(['Raft.tla', /^Next ==/m, `${definitions}Next ==`]);
+    const { code, text } = await spec('MCTwoSnapshots');
+    expect(code, text).toBe(0);
+  });
+
   it('names an edit that the slow disk does not use', async () => {
     expect(await copyWith(idea('resume')).verdict('MCDiskAlone')).toContain(
       'Your edit of Restart is not searched in full: RaftDisk.tla has its own rule',

@@ -35,8 +35,8 @@ import {
   equality,
   equivalence,
   implication,
-  membership,
 } from './logic.ts';
+import { membership } from './membership.ts';
 import { remembered } from './memo.ts';
 import type { Memory } from './memory.ts';
 import { emptied, named } from './names.ts';

@@ -124,6 +124,29 @@ describe('definitions', () => {
   });
 });
 
+describe('a filter of a large set is not listed to find an element', () => {
+  const small = 'Small(n) == {s \\in SUBSET (1..99) : Cardinality(s) <= n}';
+  it.for([
+    'Small(1)',
+    'IF k = 1 THEN Small(k) ELSE {{}}',
+    'IF k = 2 THEN {} ELSE Small(k)',
+    'CASE k = 2 -> {} [] k = 1 -> Small(k)',
+    'CASE k = 2 -> {} [] OTHER -> Small(k)',
+    'LET n == k * k  all == Small(n) IN all',
+    '{t \\in Small(2) : t # {3, 4}}',
+    '{{1}} \\cup Small(k)',
+    'Small(2) \\cap Small(k)',
+    'Small(2) \\ {{3, 4}}',
+  ])('%s', async (set) => {
+    const found = `{{e \\in {{3}, {3, 4}, {100}} : e \\in (${set})} : k \\in {1}}`;
+    expect(await evaluate(found, small)).toBe('{{{3}}}');
+  });
+
+  it('with other arguments each time', async () => {
+    expect(await evaluate('{k \\in 0..3 : {3, 4} \\in Small(k + 0)}', small)).toBe('{2, 3}');
+  });
+});
+
 /** Expressions without a value, and their errors. */
 const failures: readonly (readonly [string, string])[] = [
   ['<<1, 2>>[3]', '3 is not in the domain of <<1, 2>>'],

@@ -1,8 +1,6 @@
 /** Connectives, comparisons, IF and CASE. */
 import type { BinaryExpr, Expr, ExprOf } from '../syntax/ast.ts';
-import { CONSTANT, type Code, type Compiler, closed, combine, type Env } from './code.ts';
-import { loopsOf } from './loops.ts';
-import { resolve } from './resolve.ts';
+import { type Code, type Compiler, combine, type Env } from './code.ts';
 
 /** `a /\ b /\ c`: evaluation stops at the first FALSE. */
 export function conjunction(compiler: Compiler, items: readonly Expr[], env: Env): Code {
@@ -40,46 +38,6 @@ export function equality(compiler: Compiler, { left, right, at }: BinaryExpr, en
   return combine(compiler, [one, other], `${same}(${one.text}, ${other.text}, ${place})`, {
     sort: 'truth',
   });
-}
-
-/** `a \in S` */
-export function membership(compiler: Compiler, { left, right, at }: BinaryExpr, env: Env): Code {
-  const [element, set] = [compiler.value(left, env), compiler.code(right, env)];
-  const isConstant = set.level === CONSTANT && set.low === Number.POSITIVE_INFINITY;
-  const filter = isConstant || compiler.reach !== null ? null : filterIn(compiler, right, env);
-  const direct = filter && filteredMembership(compiler, element, filter);
-  if (direct !== null) return direct;
-  const text = `isElement(${element.text}, ${set.text}, ${compiler.program.constant(at)})`;
-  return combine(compiler, [element, set], text, { sort: 'truth' });
-}
-
-/** The expression `{x \in S : P}` behind a name, and its context. */
-interface Filter {
-  readonly expr: ExprOf<'choose' | 'filter'>;
-  readonly env: Env;
-}
-
-function filterIn(compiler: Compiler, expr: Expr, env: Env): Filter | null {
-  if (expr.type === 'filter') return { expr, env };
-  const binding = expr.type === 'apply' ? resolve(compiler, expr, env) : null;
-  if (binding?.kind !== 'operator' || binding.recursive || binding.params.length > 0) return null;
-  return filterIn(compiler, binding.body, { ...env, scope: binding.scope });
-}
-
-/** `a \in {x \in S : P}` without listing `S`, which may have millions of elements. */
-function filteredMembership(compiler: Compiler, element: Code, { expr, env }: Filter): Code | null {
-  const { program } = compiler;
-  const { loops, sets, inner, first } = loopsOf(compiler, [expr.bound], env);
-  const [loop] = loops;
-  if (loop === undefined || !sets.some(({ lazy }) => lazy)) return null;
-  const test = compiler.test(expr.body, inner);
-  const value = program.name();
-  const text = program.define(
-    `const ${value} = ${element.text}; ` +
-      `if (!isElement(${value}, ${loop.set}, ${program.constant(loop.at)})) return false; ` +
-      `${loop.bind(value)} return ${test.text};`,
-  );
-  return combine(compiler, [element, ...sets, closed(test, first)], text, { sort: 'truth' });
 }
 
 /** `IF test THEN yes ELSE no` */
