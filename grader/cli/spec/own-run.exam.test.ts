@@ -109,6 +109,32 @@ describeSlow('a counterexample', () => {
     for (const checker of checkers) expect((await spec(...checker, model)).text).toContain(UNSAFE);
   });
 
+  it.for(checkers)('of the disk names the edit that it may break: checker %$', async (checker) => {
+    const keepsCommit: IdeaEdit = [
+      'Raft.tla',
+      /^RestartIndexes.*/m,
+      'RestartIndexes(s, reached) == {Min({reached, LastIndex(s)})}',
+    ];
+    const { spec } = copyWith(anyVote, keepsCommit, figure3('MCDiskRivals'));
+    expect((await spec(...checker, 'MCDiskRivals')).text).toMatch(
+      /RaftDisk.tla has its own rule.*\n.*your edit of RestartIndexes forbids\.\n.*this Raft is unsafe/,
+    );
+  });
+
+  it.skipIf(jar === '')('of TLC is not confirmed if the kit cannot load the model', async () => {
+    const forTlc: IdeaEdit = [
+      'MCFigure8.cfg',
+      /$/,
+      'CONSTANT MayDisregard <- [Raft]MCMayDisregard\n',
+    ];
+    const { text } = await copyWith(idea('any-term'), figure3('MCFigure8'), forTlc).spec(
+      'tlc',
+      'MCFigure8',
+    );
+    expect(text).toMatch(/does not hold.*cannot confirm that your Raft allows this run/s);
+    expect(text).not.toContain(UNSAFE);
+  });
+
   it('of MCThreeCandidates does not count if the network loses nothing', async () => {
     const reliable: IdeaEdit = ['Raft.tla', '    \\/ \\E m \\in messages : Lose(m)\n', ''];
     const { spec } = copyWith(anyVote, reliable, figure3('MCThreeCandidates'));
@@ -138,6 +164,24 @@ describeSlow('an error', () => {
     expect(text).toContain('Error: Raft.tla, line');
     expect(text).not.toContain('lacks');
   });
+
+  it.for(checkers)(
+    'in an action names the model only if Next lacks it: checker %$',
+    async (checker) => {
+      const slip: IdeaEdit = [
+        'Raft.tla',
+        'CommandEntry(before.currentTerm, v)',
+        'CommandEntry(before.term, v)',
+      ];
+      const unused: IdeaEdit = ['Raft.tla', /^.*v \\in Value : ClientRequest.*\n/m, ''];
+      const textOf = async (...edits: IdeaEdit[]): Promise<string> =>
+        (await copyWith(...edits).spec(...checker, 'MCTwoSnapshots')).text;
+      expect(await textOf(slip, unused)).toContain(
+        'The error is in a step of MCTwoSnapshots that Raft.tla lacks',
+      );
+      expect(await textOf(slip)).not.toContain('lacks');
+    },
+  );
 
   it("names the user's line for a name that a model has, too", async () => {
     expect((await copyWith(idea('step-down')).spec(...WALKS)).text).toMatch(

@@ -41,7 +41,7 @@ export function checkModel(model: Model, manner: CheckManner): Report | WalkRepo
   return withGoals(model, report);
 }
 
-function randomOf(seed: number): (below: number) => number {
+export function randomOf(seed: number): (below: number) => number {
   const generator = xoroshiro128plus(seed);
   generator.jump(); // The first numbers of close seeds are alike.
   return (below) => Math.floor(((generator.next() >>> 0) / 2 ** 32) * below);
