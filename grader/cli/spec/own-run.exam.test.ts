@@ -43,10 +43,12 @@ describeSlow('a search', () => {
     return ['Raft.tla', all, `{x \\in ${all} : ${condition}}`];
   };
 
-  it.for(['MCSnapshotOverConflict', 'MCTwoSnapshots'])(
+  it.for(['MCSnapshotOverConflict', 'MCTwoSnapshots', 'MCTwoSnapshots --coverage'])(
     'of %s does not list the sets of requests to filter them',
     async (model) => {
-      const { code, text } = await copyWith(sendsOnly('Cardinality(x) <= 1')).spec(model);
+      const { code, text } = await copyWith(sendsOnly('Cardinality(x) <= 1')).spec(
+        ...model.split(' '),
+      );
       expect(code, text).toBe(0);
     },
   );

@@ -31,8 +31,7 @@ export function membership(compiler: Compiler, { left, right, at }: BinaryExpr, 
     lazy: false,
     reads: 0n,
   };
-  // Coverage counts the evaluations of each expression as it is written.
-  const test = compiler.reach === null ? unlisted({ compiler, element: held }, right, env) : null;
+  const test = unlisted({ compiler, element: held }, right, env);
   if (test === null) return lookUp({ compiler, element }, compiler.code(right, env), at);
   const text = `(${held.text} = ${element.text}, ${test.text})`;
   return combine(compiler, [element, closed(test, register)], text, TRUTH);
@@ -45,6 +44,12 @@ function lookUp({ compiler, element }: Question, set: Code, at: Expr['at']): Cod
 
 /** Returns the test for a set, or `null` if no filter of a lazy set gives it its value. */
 function unlisted(question: Question, set: Expr, env: Env): Code | null {
+  const { reach, program } = question.compiler;
+  const test = inExpression(question, set, env);
+  return test && reach ? { ...test, text: reach.counted(program, set, test.text) } : test;
+}
+
+function inExpression(question: Question, set: Expr, env: Env): Code | null {
   switch (set.type) {
     case 'filter':
       return inFilter(question, set, env);
