@@ -27,7 +27,7 @@ export function copyOfKit(): KitCopy {
   for (const name of readdirSync('node_modules').filter((one) => one !== '.cache')) {
     symlinkSync(resolve('node_modules', name), join(kit, 'node_modules', name));
   }
-  const env = { NO_COLOR: '1', RAFT_LAB_BUILT: undefined };
+  const env = { NO_COLOR: '1', RAFT_LAB_BUILT: undefined, RAFT_LAB_CI_LOGS: undefined };
   const options = { cwd: kit, env, reject: false, all: true } as const;
   return {
     kit,

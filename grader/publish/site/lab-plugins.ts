@@ -2,11 +2,11 @@
 import { readFile } from 'node:fs/promises';
 import type { Plugin } from 'esbuild';
 
-/** The modules of Sucrase for JSX, Flow, CommonJS, Jest, older engines and source maps, and the check of its options. */
+/** The modules of Sucrase for JSX, Flow, CommonJS, Jest and older engines, and the check of its options. */
 const UNUSED_IN_SUCRASE =
   `CJSImportProcessor CJSImportTransformer FlowTransformer JestHoistTransformer JSXTransformer
   NumericSeparatorTransformer OptionalCatchBindingTransformer OptionalChainingNullishTransformer Options
-  ReactDisplayNameTransformer ReactHotLoaderTransformer HelperManager computeSourceMap flow jsx.index xhtml`.split(
+  ReactDisplayNameTransformer ReactHotLoaderTransformer HelperManager flow jsx.index xhtml`.split(
     /\s+/,
   );
 
