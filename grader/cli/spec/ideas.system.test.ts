@@ -51,7 +51,7 @@ describe('a check of the models finds', () => {
   it('a replacement that lets a candidate send', async () => {
     const copy = copyWith(
       ['MCRaft.tla', 's.role # Leader \\/ s # State(i)', 's # State(i)'],
-      ['MCRaft.tla', 'wanted \\in AsWritten!Replications(i, s)', 'TRUE'],
+      ['MCRaft.tla', 'wantedSend \\in AsWritten!Replications(i, s)', 'TRUE'],
     );
     expect((await copy.spec('MCDiskWide', ...WALKS)).text).toContain(
       'ChoicesOnlyNarrow is a check of the model',
