@@ -1,5 +1,5 @@
 /** Says whether a counterexample is about the user's own Raft, and which of the user's edits the models leave out. */
-import { foreignStep, type ModelRun } from '../../formal/conformance/foreign-step.ts';
+
 import { randomOf } from '../../formal/tla/check/check.ts';
 import type { Model } from '../../formal/tla/check/model.ts';
 import { evaluationError } from '../../formal/tla/check/outcome.ts';
@@ -8,10 +8,11 @@ import { needsWalks } from '../../formal/tla/tlc/default-check.ts';
 import { loadJob } from '../../formal/tla/tlc/embedded.ts';
 import { familyOf, type Job } from '../../formal/tla/tlc/models.ts';
 import type { Value } from '../../formal/tla/values/value.ts';
+import { type CheckedRun, foreignStep } from './foreign-step.ts';
 import { extensionIn } from './property-kinds.ts';
 
 /** Returns a sentence if the checked modules do not allow a run of a model, or if that is not known. */
-export async function foreignLine(folder: string, run: ModelRun): Promise<string | undefined> {
+export async function foreignLine(folder: string, run: CheckedRun): Promise<string | undefined> {
   const { job, modules, states } = run;
   const names = modules.map(({ name }) => name);
   if (!names.includes('RaftProperties') || names.includes('MadeUp')) return undefined;
@@ -52,7 +53,7 @@ const DRAWS = 200;
  * True if the kit's checker, too, meets an error of Raft in a model's step from the last state. TLC has errors of its
  * own, and does not say whether one is in a step or in a property.
  */
-export function stepThrows(model: Model, { job, states }: ModelRun): boolean {
+export function stepThrows(model: Model, { job, states }: CheckedRun): boolean {
   const { machine, search } = model;
   const run = states.map((state) => machine.variables.flatMap((name) => state[name] ?? []));
   const last = run.at(-1);

@@ -6,7 +6,7 @@ import { emptied } from './names.ts';
 import { type Application, type Entered, enter, letIn, resolve } from './resolve.ts';
 
 /** The element that is looked for. */
-interface Question {
+interface MembershipTest {
   readonly compiler: Compiler;
   readonly element: Code;
 }
@@ -37,19 +37,19 @@ export function membership(compiler: Compiler, { left, right, at }: BinaryExpr, 
   return combine(compiler, [element, closed(test, register)], text, TRUTH);
 }
 
-function lookUp({ compiler, element }: Question, set: Code, at: Expr['at']): Code {
+function lookUp({ compiler, element }: MembershipTest, set: Code, at: Expr['at']): Code {
   const text = `isElement(${element.text}, ${set.text}, ${compiler.program.constant(at)})`;
   return combine(compiler, [element, set], text, TRUTH);
 }
 
 /** Returns the test for a set, or `null` if no filter of a lazy set gives it its value. */
-function unlisted(question: Question, set: Expr, env: Env): Code | null {
+function unlisted(question: MembershipTest, set: Expr, env: Env): Code | null {
   const { reach, program } = question.compiler;
   const test = inExpression(question, set, env);
   return test && reach ? { ...test, text: reach.counted(program, set, test.text) } : test;
 }
 
-function inExpression(question: Question, set: Expr, env: Env): Code | null {
+function inExpression(question: MembershipTest, set: Expr, env: Env): Code | null {
   switch (set.type) {
     case 'filter':
       return inFilter(question, set, env);
@@ -67,7 +67,7 @@ function inExpression(question: Question, set: Expr, env: Env): Code | null {
 }
 
 /** Returns a test for each set, or `null` if all can be evaluated as usual. */
-function inEach(question: Question, sets: readonly Expr[], env: Env): readonly Code[] | null {
+function inEach(question: MembershipTest, sets: readonly Expr[], env: Env): readonly Code[] | null {
   const tests = sets.map((set) => unlisted(question, set, env));
   if (tests.every((test) => test === null)) return null;
   return sets.map(
@@ -75,7 +75,11 @@ function inEach(question: Question, sets: readonly Expr[], env: Env): readonly C
   );
 }
 
-function inFilter(question: Question, set: ExprOf<'choose' | 'filter'>, env: Env): Code | null {
+function inFilter(
+  question: MembershipTest,
+  set: ExprOf<'choose' | 'filter'>,
+  env: Env,
+): Code | null {
   const { compiler, element } = question;
   const { loops, sets, inner, first } = loopsOf(compiler, [set.bound], env);
   const [[loop], [source]] = [loops, sets];
@@ -92,7 +96,7 @@ function inFilter(question: Question, set: ExprOf<'choose' | 'filter'>, env: Env
 }
 
 function inCases(
-  question: Question,
+  question: MembershipTest,
   { arms, other, at }: Pick<ExprOf<'case'>, 'arms' | 'other' | 'at'>,
   env: Env,
 ): Code | null {
@@ -108,7 +112,7 @@ function inCases(
   return combine(compiler, [...tests, ...answers], `(${text})`, TRUTH);
 }
 
-function inNamed(question: Question, set: Application, env: Env): Code | null {
+function inNamed(question: MembershipTest, set: Application, env: Env): Code | null {
   const { compiler } = question;
   const { args } = set;
   const binding = resolve(compiler, set, env);
@@ -126,7 +130,7 @@ function inNamed(question: Question, set: Application, env: Env): Code | null {
   return inBody(question, binding.body, enter(compiler, binding, { args, env }));
 }
 
-function inBody(question: Question, body: Expr, { env, thunks }: Entered): Code | null {
+function inBody(question: MembershipTest, body: Expr, { env, thunks }: Entered): Code | null {
   const test = unlisted(question, body, env);
   return test && { ...test, text: emptied(question.compiler, thunks, test.text) };
 }

@@ -2,13 +2,14 @@
  * Checks that a run of a model is a behaviour of the modules that it checks, with their own choices. A model replaces
  * operators and adds steps, so its counterexample alone does not show that a user's Raft is unsafe.
  */
-import type { Model } from '../tla/check/model.ts';
-import { evaluationError } from '../tla/check/outcome.ts';
-import { SpecError } from '../tla/error.ts';
-import type { Job } from '../tla/tlc/models.ts';
-import type { Value } from '../tla/values/value.ts';
-import { messagesIn, type SpecState } from './spec-state.ts';
-import { set } from './values.ts';
+
+import { messagesIn, type SpecState } from '../../formal/conformance/spec-state.ts';
+import { set } from '../../formal/conformance/values.ts';
+import type { Model } from '../../formal/tla/check/model.ts';
+import { evaluationError } from '../../formal/tla/check/outcome.ts';
+import { SpecError } from '../../formal/tla/error.ts';
+import type { Job } from '../../formal/tla/tlc/models.ts';
+import type { Value } from '../../formal/tla/values/value.ts';
 
 const CHOICES =
   'Remains|Answers|Replications|RetryIndexes|ReplyIndexes|Installs|RestartIndexes|MayDisregard|FirstEntries';
@@ -28,7 +29,7 @@ const RELATIONS: Readonly<Record<string, string>> = {
   RaftChunks: '[ChunksNext]_<<vars, chunkVars>>',
 };
 
-export interface ModelRun {
+export interface CheckedRun {
   readonly job: Job;
   readonly modules: Model['modules'];
   readonly states: readonly SpecState[];
@@ -41,7 +42,7 @@ export interface ModelRun {
  * even start, and one more than the last step if only the model meets the error at its end.
  */
 export async function foreignStep(
-  run: ModelRun,
+  run: CheckedRun,
   load: (job: Job) => Promise<Model>,
 ): Promise<number | null> {
   const edited = run.job.config.replace(OF_THE_KIT, '');
@@ -63,7 +64,7 @@ export async function foreignStep(
  * The sets of requests are too many to list, so the job tries only those that the variable `inNetwork` has. It handles
  * only the message that leaves, because another one may cause an error.
  */
-function ownJob({ job, modules }: ModelRun, config: string): Job {
+function ownJob({ job, modules }: CheckedRun, config: string): Job {
   const relations = modules.flatMap(({ name }) => RELATIONS[name] ?? []);
   const next = (relations.length > 0 ? relations : ['[Next]_vars'])
     .join(' \\/ ')
@@ -88,7 +89,7 @@ OwnStepsNext == ${next}
   };
 }
 
-function firstRefused(model: Model, { states, endsInError }: ModelRun): number | null {
+function firstRefused(model: Model, { states, endsInError }: CheckedRun): number | null {
   const variables = model.machine.variables.slice(0, -1);
   const isWhole = (state: SpecState): boolean => variables.every((name) => name in state);
   if (states.length === 0 || !states.every(isWhole)) return 0; // TLC prints only the fields of an ALIAS.
