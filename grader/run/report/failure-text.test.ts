@@ -84,6 +84,20 @@ it('a terminal of any height has the mistake, the place and the faulty step', ()
   }
 });
 
+it('a low terminal cuts the quoted code before the verdict on a stall', () => {
+  const stall = resultWithoutRun(run, 'no progress', 'expected a leader');
+  const quote = [{ line: 1, code: 'return vote;', values: 'vote = true' }];
+  const stalled = { ...failure, ...withCause, run: stall, focus: { ...withCause.focus, quote } };
+  const lines = fittedReport(stalled, { columns: 40, rows: 6 }, (_, text) => text);
+  expect(lines.slice(1)).toEqual([
+    cause,
+    look,
+    '   1 │ return vote;',
+    'Expected a leader.',
+    '> #2: s1 votes …',
+  ]);
+});
+
 it('a report tells the cause of nondeterminism once', () => {
   const why = 'It loops over a map. See a.go:3.';
   const differs = resultWithoutRun(run, 'nondeterministic', `s1 differs. ${why}`);

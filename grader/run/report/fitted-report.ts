@@ -1,7 +1,7 @@
 /** The report of a failure for a terminal of any size. The headline, the place to look and the faulty step are cut last. */
 
 import { firstRows, folded, type TerminalSize, widthOf } from './columns.ts';
-import { type FailureDetails, reportParts } from './failure-text.ts';
+import { type FailureDetails, headlineOf, reportParts } from './failure-text.ts';
 import { FAULTY_MARK } from './key-steps.ts';
 import { isSkippedRow } from './listing.ts';
 import { isQuotedRow } from './quoted-lines.ts';
@@ -40,10 +40,12 @@ export function fittedReport(
   const quoted = lead.filter(({ text }) => isQuotedRow(text));
   const second = quoted.findIndex(({ text }, at) => at > 0 && /^ +\d/.test(text));
   const laterQuotes = second < 0 ? [] : quoted.slice(second);
+  // After "no progress", the cause comes first and the headline last.
+  const needed = [failed.focus?.place, headlineOf(failed.run)];
   const core = [
     ...lead.slice(0, 1),
     ...faulty.slice(0, 1),
-    ...lead.filter((_, at) => parts.lead[at] === failed.focus?.place),
+    ...lead.filter((_, at) => needed.includes(parts.lead[at])),
   ];
   const gaps = steps.filter(([head]) => head?.text === '');
   const told = steps.filter((step) => !gaps.includes(step));
