@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Bundle } from '../grade/sandbox/bundle.ts';
-import { LONG_MS } from '../testing/exam.test-helper.ts';
+import { LONG_MS, shard } from '../testing/exam.test-helper.ts';
 import { recordedKills } from './killers.ts';
 import { allRaftLabs as labs } from './labs.ts';
 import type { TestedRaft } from './mutant.ts';
@@ -18,10 +18,10 @@ function codeFor(raft: TestedRaft): Promise<Bundle> {
   return bundle;
 }
 
-// Not sharded: the recorded killers make it cheap.
+// The sample has all mutants: the recorded killers make them cheap.
 it('the labs kill every mutant', { timeout: LONG_MS }, async () => {
   const results = await mutationTest({
-    rafts: mutants,
+    rafts: shard(mutants, mutants),
     labs: labs.map(({ id }) => id),
     bases: [1],
     brief: true,
@@ -31,11 +31,14 @@ it('the labs kill every mutant', { timeout: LONG_MS }, async () => {
   expect(results.filter(isMisjudged).map(resultLine)).toEqual([]);
 });
 
-it('each Raft compiles, and has its own code', async () => {
-  const codes = new Map<string, string>();
-  for (const raft of testedRafts) {
-    const { code } = await codeFor(raft);
-    expect(codes.get(code), `${raft.id} has the code of another one`).toBe(undefined);
-    codes.set(code, raft.id);
-  }
-});
+it.each(shard([testedRafts.length]))(
+  'each of %i Rafts compiles, and has its own code',
+  async () => {
+    const codes = new Map<string, string>();
+    for (const raft of testedRafts) {
+      const { code } = await codeFor(raft);
+      expect(codes.get(code), `${raft.id} has the code of another one`).toBe(undefined);
+      codes.set(code, raft.id);
+    }
+  },
+);
