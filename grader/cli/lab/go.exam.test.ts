@@ -61,7 +61,7 @@ inShard('the tests of lab --ui pass or fail with a report', async () => {
   const test = scenarioTest('2A');
   vi.unstubAllEnvs();
   await expect(test('2A.6', expect.unreachable)).resolves.toBeUndefined();
-  await expect(test('2A.2', expect.unreachable)).rejects.toThrow(/panics \(election.go:\d+\)/);
+  await expect(test('2A.2', expect.unreachable)).rejects.toThrow(/panics \(\S+\/election.go:\d+\)/);
 });
 
 inShard('lab 3 runs on a Raft in Go', async () => {
