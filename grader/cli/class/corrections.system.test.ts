@@ -1,5 +1,6 @@
 /** Corrections, extra credit and Canvas's feedback. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { build } from 'esbuild';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
@@ -104,6 +105,25 @@ Points Possible,,,,,20
     ),
   });
   expect(text).toMatch(/no graded upload on Canvas.*cyd/i);
+});
+
+it("a regrade gives older results the upload's name, which Canvas's feedback needs", async () => {
+  const term = new Term();
+  const [uploads, old, regraded] = [term.at('uploads'), term.at('old'), term.at('regraded')];
+  term.write('uploads/marshbob_12_902_raft.ts', 'export const = ;');
+  await raftLab('class', 'grade', uploads, '--scenario', '2A.1', '--seeds', '1', '--out', old);
+  const [id = ''] = readdirSync(join(old, 'submissions'));
+  const file = join(old, 'submissions', id, 'submission.json');
+  const record = JSON.parse(readFileSync(file, 'utf8'));
+  writeFileSync(file, JSON.stringify({ ...record, version: 1, canvasFile: undefined }));
+  expect(await term.gradebook(old, '--to', 'canvas-feedback')).toMatchObject({
+    code: 2,
+    text: expect.stringContaining('--only latest'),
+  });
+
+  await raftLab('class', 'regrade', old, uploads, '--only', 'latest', '--out', regraded);
+  const { files } = await feedback(term, regraded);
+  expect(Object.keys(files)).toEqual(['marshbob_12_902_raft.ts']);
 });
 
 describe('a list of corrections', () => {
