@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { folderWith, privateFile } from '../grade/private/private.test-helper.ts';
-import { writePublicCourse } from '../publish/handout/students.ts';
+import { publicCourseFile } from '../publish/handout/students.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
 import { openCourse } from './common/course.ts';
 
@@ -69,7 +69,7 @@ gradebook: [{ column: Project 1, points: 20 }]
     const file = join(folderWith({ 'course.yaml': course }), 'course.yaml');
     rmSync(join(students, 'course.yaml'));
     const applied = await openCourse(file);
-    await expect(applied && writePublicCourse(students, applied)).rejects.toThrow(
+    await expect(applied && publicCourseFile(students, applied)).rejects.toThrow(
       /lies in the students' folder/,
     );
   });

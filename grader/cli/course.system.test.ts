@@ -4,7 +4,8 @@ import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { newFolder } from '../class/samples.test-helper.ts';
 import { ROOT } from '../grade/root.ts';
-import { writePublicCourse } from '../publish/handout/students.ts';
+import { writeFiles } from '../publish/handout/files.ts';
+import { publicCourseFile } from '../publish/handout/students.ts';
 import { filesOfRelease } from '../testing/releases/releases.test-helper.ts';
 import { printed, raftLab } from '../testing/run.test-helper.ts';
 import { courseFileIn, openCourse } from './common/course.ts';
@@ -81,9 +82,9 @@ it("the students' copy replaces an earlier copy, but not an instructor's file", 
   await printed(async () => {
     const course = await openCourse(file);
     if (course === null) throw new Error('there is no course');
-    await writePublicCourse(out, course);
-    await writePublicCourse(out, course);
-    await expect(writePublicCourse(join(file, '..'), course)).rejects.toThrow('your own');
+    await writeFiles(out, await publicCourseFile(out, course));
+    await writeFiles(out, await publicCourseFile(out, course));
+    await expect(publicCourseFile(join(file, '..'), course)).rejects.toThrow('your own');
     return 0;
   });
   expect(text(join(out, 'course.yaml'))).toContain('title: Votes');

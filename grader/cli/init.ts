@@ -66,7 +66,7 @@ interface InitOptions {
 }
 
 async function makeStudentsFolder(out: string, options: InitOptions): Promise<void> {
-  const { hasLab2T, writePublicCourse, writeStudentsFolder } = await import(
+  const { hasLab2T, publicCourseFile, writeStudentsFolder } = await import(
     '../publish/handout/students.ts'
   );
   const { courseFileIn, languageOf, openCourse } = await import('./common/course.ts');
@@ -79,10 +79,15 @@ async function makeStudentsFolder(out: string, options: InitOptions): Promise<vo
   const language = options.update
     ? await keptLanguage(out, options.language)
     : (options.language ?? languageOf(course?.course));
-  if (course !== null) await writePublicCourse(out, course);
+  const courseFile = course === null ? new Map() : await publicCourseFile(out, course);
   // An update without a course keeps the folder's course file, and so its points.
   const counting = course ?? (await openCourse(courseFileIn(out)));
-  const notes = await writeStudentsFolder(out, { lab2T, language, course: counting?.labs });
+  const notes = await writeStudentsFolder(out, {
+    lab2T,
+    language,
+    course: counting?.labs,
+    courseFile,
+  });
   if (notes.length > 0) print([...notes, '']);
   // The package was searched when it was built.
   if (!IS_PACKAGE && (await hasLeaks(out))) {

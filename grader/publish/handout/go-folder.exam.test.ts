@@ -2,6 +2,8 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
+import { COPY_HEADING } from '../../grade/course/public-part.ts';
+import { folderWith } from '../../grade/private/private.test-helper.ts';
 import { describeSlow } from '../../testing/exam.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { unzipped, writeFiles } from './files.ts';
@@ -65,6 +67,23 @@ describeSlow("the students' folder of a course in Go", () => {
     await addStarters(out, course);
     expect(text('skeleton/Specify.tla')).toContain('MODULE Specify');
     expect(text('skeleton/kv/server.go')).toBe(own);
+  });
+
+  it('saves the edited and added files that an update replaces or deletes', async () => {
+    const course = join(folderWith({ 'course.yaml': 'version: 2\nlabs: [2A]' }), 'course.yaml');
+    const edited = new Map([
+      ['course.yaml', `${COPY_HEADING}\nversion: 2\nlabs: [2B]\n`],
+      ['docs/glossary.md', 'Mine.'],
+      ['skeleton/contract/data.go', '// Edited.'],
+      ['skeleton/contract/helpers.go', '// Added.'],
+    ]);
+    await writeFiles(out, edited);
+    const said = await raftLab('init', out, '--update', '--course', course);
+    expect(text('course.yaml')).toContain('2A');
+    rmSync(join(out, 'course.yaml'));
+    const saved = unzipped(readFileSync(/ are in (.*\.zip)/.exec(said.text)?.[1] ?? ''));
+    for (const [path, content] of edited)
+      expect(`${Buffer.from(saved.get(path) ?? '')}`).toBe(content);
   });
 
   it('gives a service of 0.7.0 the newer tests in an update, and replaces no test', async () => {

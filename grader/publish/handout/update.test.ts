@@ -32,6 +32,22 @@ it('keeps own scripts and packages, with the versions of the kit', async () => {
   expect(notes).toContain('npm install');
 });
 
+it('saves an obsolete file before it deletes it', async () => {
+  const out = mkdtempSync(join(tmpdir(), 'update-'));
+  await writeFiles(
+    out,
+    new Map([
+      ['old.go', 'mine'],
+      ['same.go', 'kit'],
+    ]),
+  );
+  await updateFiles(out, new Map([['same.go', 'kit']]), ['old.go', 'same.go', 'missing.go']);
+  const files = await readFiles(out);
+  expect([...files.keys()]).toEqual([expect.stringMatching(/\.zip$/), 'same.go']);
+  const [zip = ''] = files.values();
+  expect([...unzipped(Buffer.from(zip))]).toEqual([['old.go', new TextEncoder().encode('mine')]]);
+});
+
 it.each(['README.md', 'tsconfig.json', 'package.json'])('saves a replaced %s', async (path) => {
   const notes = expect.stringMatching(/^Replaced 1 file .*replaced-\w+\.zip\.$/);
   expect(await updated(path, 'mine', '{}\n')).toEqual({ text: '{}\n', saved: ['mine'], notes });

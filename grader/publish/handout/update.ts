@@ -1,15 +1,22 @@
 /** Writes the kit's files over those of a students' folder, and loses nothing that a user has added. */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { counted } from '../../run/report/words.ts';
 import { isRecord } from '../../trace/json.ts';
 import { JsonError, readJson } from '../../trace/saved-json.ts';
 import { type FileMap, jsonText, writeFiles, zipped } from './files.ts';
 
-/** Returns notes for the user. */
-export async function updateFiles(out: string, files: FileMap): Promise<readonly string[]> {
-  const [merged, replaced] = [new Map(files), new Map<string, Buffer>()];
+/** Also deletes the `obsolete` files that `files` lacks. Returns notes for the user. */
+export async function updateFiles(
+  out: string,
+  files: FileMap,
+  obsolete: readonly string[] = [],
+): Promise<readonly string[]> {
+  const merged = new Map(files);
+  const deleted = obsolete.filter((path) => !files.has(path) && existsSync(join(out, path)));
+  const replaced = new Map(deleted.map((path) => [path, readFileSync(join(out, path))]));
   const notes: string[] = [];
   for (const [path, content] of files) {
     if (!existsSync(join(out, path))) continue;
@@ -20,7 +27,7 @@ export async function updateFiles(out: string, files: FileMap): Promise<readonly
       merged.set(path, text);
       if (text !== `${ofKit}`)
         notes.push(
-          'Kept your entries in package.json. If they add packages, run npm install before npm ci.',
+          "package.json has your additions, and the kit's values for the rest. If you added packages, run npm install before npm ci.",
         );
     }
     if (!old.equals(Buffer.from(merged.get(path) ?? ''))) replaced.set(path, old);
@@ -33,6 +40,7 @@ export async function updateFiles(out: string, files: FileMap): Promise<readonly
       `Replaced ${counted(replaced.size, 'file')} of the kit. Any edits of yours are in ${join(out, name)}.`,
     );
   }
+  for (const path of deleted) await rm(join(out, path));
   await writeFiles(out, merged);
   return notes;
 }
