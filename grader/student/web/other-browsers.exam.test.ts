@@ -217,7 +217,8 @@ describe.each(browsers)('$name', ({ name, open }) => {
     await openLab(kind.lab);
     const jobs = someScenarios(kind.lab).map(({ id }) => hashBatch(kind.lab, id, kind.traceUpTo));
     const { specification } = await loadSubmission(REFERENCE);
-    const work = kind.loader(await bundle(REFERENCE, { main: kind.main }), { copied: true });
+    const code = await bundle(REFERENCE, { main: kind.main, isQuoted: true });
+    const work = kind.loader(code, { copied: true });
     const doBatch = batchHandler(work, { labs: allLabs, specification });
     const inNode = jobs.map((batch) => doBatch(batch));
     expect(await outputsOfWorker(tab, FILES, jobs, kind.program)).toEqual(inNode);
