@@ -129,11 +129,12 @@ async function openWebKit(): Promise<BrowserTab> {
     return {
       version: capabilities.browserVersion,
       goto: (url) => ask('POST', `${session}/url`, { url }),
+      // WebDriver's own JSON turns a property that is `undefined` into `null`.
       evaluate: (code, input) =>
         ask('POST', `${session}/execute/sync`, {
-          script: `return ${callOf(code, input)}`,
+          script: `return Promise.resolve(${callOf(code, input)}).then(JSON.stringify)`,
           args: [],
-        }),
+        }).then(JSON.parse),
       close: () => ask('DELETE', session).finally(stop),
     };
   } catch (error) {
