@@ -1,7 +1,13 @@
 /** A verdict is about the user's own Raft: its choices, its steps and its lines. */
 import { expect, it } from 'vitest';
-import { describeSlow, LONG_MS } from '../../testing/exam.test-helper.ts';
+import { BEYOND_RAFT } from '../../formal/conformance/shorter-walk.ts';
+import { specStates } from '../../formal/conformance/spec-state.ts';
+import { checkModel } from '../../formal/tla/check/check.ts';
+import { loadJob } from '../../formal/tla/tlc/embedded.ts';
+import { modelJob, modelNames, withoutGoals } from '../../formal/tla/tlc/models.ts';
+import { describeSlow, LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { copyWith, type IdeaEdit, idea, jar } from './ideas.test-helper.ts';
+import { foreignLine } from './own-run.ts';
 
 const UNSAFE = 'this Raft is unsafe';
 const checkers = jar === '' ? [[]] : [[], ['tlc']];
@@ -12,6 +18,20 @@ const figure3 = (model: string): IdeaEdit => [
   /^INVARIANTS.*/ms,
   'INVARIANTS ElectionSafety LogMatching LeaderCompleteness StateMachineSafety\n',
 ];
+
+const models = shard(await modelNames('spec'), ['MCChunks']);
+
+it.for(models)('the kit confirms a walk of %s', async (name) => {
+  const job = withoutGoals(await modelJob('spec', name));
+  const model = await loadJob('spec', job);
+  let checked = 0;
+  const invariants = [{ name: 'EndsTheWalk', holds: () => ++checked < 100, reason: () => '' }];
+  const walks = { seed: 1, behaviours: 100, depth: 100 };
+  const short = { ...model, invariants, steps: [], skipped: BEYOND_RAFT };
+  const { outcome, variables } = checkModel(short, { walks });
+  const states = specStates('trace' in outcome ? outcome.trace : expect.fail(), variables);
+  expect(await foreignLine('spec', { job, modules: model.modules, states })).toBeUndefined();
+});
 
 describeSlow('a search', () => {
   it('takes only the choices that are left', { timeout: LONG_MS }, async () => {

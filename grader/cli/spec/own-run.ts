@@ -18,9 +18,9 @@ export async function foreignLine(folder: string, run: CheckedRun): Promise<stri
   const names = modules.map(({ name }) => name);
   if (!names.includes('RaftProperties') || names.includes('MadeUp')) return undefined;
   const kept = process.env['RAFT_LAB_BUILT'];
-  const at = await foreignStep(run, (one) =>
-    loadJob(folder, one, kept === undefined ? {} : { kept }),
-  );
+  // A refinement such as RefinesRaft does not compile with the replacements of `foreignStep`.
+  const manner = { stepsOnly: true, ...(kept !== undefined && { kept }) };
+  const at = await foreignStep(run, (one) => loadJob(folder, one, manner));
   if (at === null) return undefined;
   const own = extensionIn(modules) ?? 'Raft.tla';
   if (at === 0) return `The kit cannot play this run from Init of ${own}, so it gives no verdict.`;

@@ -22,6 +22,8 @@ export interface ModelFiles {
   readonly folders?: readonly string[];
   /** Counts how often each expression is evaluated, which makes the search slower. */
   readonly coverage?: boolean;
+  /** Leaves out the invariants and properties of the configuration. */
+  readonly stepsOnly?: boolean;
   /** A folder for a cache of parsed modules, see {@link keepingParse}; no cache by default. */
   readonly kept?: string;
 }
@@ -94,5 +96,6 @@ function compiled(files: ModelFiles, parse: Parse): Model {
   }
   const config = files.config ?? join(dirname(module), `${name}.cfg`);
   const text = files.configText ?? readFileSync(config, 'utf8');
-  return compileModel(root, parseConfig(text, basename(config)), library, files);
+  const none = files.stepsOnly ? { invariants: [], properties: [] } : {};
+  return compileModel(root, { ...parseConfig(text, basename(config)), ...none }, library, files);
 }

@@ -17,7 +17,7 @@ function aliasOf({ config }: Job): string {
 export async function loadJob(
   spec: string,
   job: Job,
-  manner: Pick<ModelFiles, 'coverage' | 'kept'> = {},
+  manner: Pick<ModelFiles, 'coverage' | 'kept' | 'stepsOnly'> = {},
 ): Promise<Model> {
   const following = await withNewActions(spec, job, manner.kept);
   const triesAll = following !== job && needsWalks(job);
