@@ -25,7 +25,8 @@ it.for(models)('the kit confirms a walk of %s', async (name) => {
   const job = withoutGoals(await modelJob('spec', name));
   const model = await loadJob('spec', job);
   let checked = 0;
-  const invariants = [{ name: 'EndsTheWalk', holds: () => ++checked < 100, reason: () => '' }];
+  const at = { file: name, line: 1, column: 1 };
+  const invariants = [{ name: 'EndsTheWalk', at, holds: () => ++checked < 100, reason: () => '' }];
   const walks = { seed: 1, behaviours: 100, depth: 100 };
   const short = { ...model, invariants, steps: [], skipped: BEYOND_RAFT };
   const { outcome, variables } = checkModel(short, { walks });
