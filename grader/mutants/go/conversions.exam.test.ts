@@ -1,10 +1,11 @@
 /** Services in Go that rely on the conversions of version 0.7.0, or on a type that no version has carried. */
 import { Buffer } from 'node:buffer';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
+import { withoutDelve } from '../../cli/debug/go/debug-go.test-helper.ts';
 import type { Edit } from '../../grade/sandbox/bundle.ts';
 import { moduleService } from '../../grade/wasm/module-service.ts';
 import { serviceScenarioIn } from '../../grade/worker/play-service.ts';
@@ -98,8 +99,12 @@ describeSlow('conversions in Go', () => {
     expect(code).toBe(0);
     expect(text.replace(/\s+/g, ' ')).toContain('With the current ones, the service is unsafe:');
     expect(text).toMatch(/^ +npx raft-lab debug 3A\.1 --seed 5$/m);
-    const debugged = await raftLab('debug', '3A.1', '--seed=5', '--folder', folder);
-    expect(debugged.text).toMatch(/seed 5.*\nVerdict: wrong/);
+    // The solution's go.mod has a relative path to the contract, which the copy lacks.
+    rmSync(join(folder, 'go.mod'));
+    const debugged = await withoutDelve(folder, '3A.1', '--seed=5');
+    expect(debugged.stdout).toMatch(/seed 5.*\nVerdict: wrong/);
+    expect(debugged.stdout).toMatch(/^PASS$/m);
+    expect(debugged.exitCode).toBe(0);
   });
 
   it('prints the note after a search', async () => {
