@@ -109,8 +109,20 @@ describeSlow("the students' folder of a course in Go", () => {
         [service, old],
       ]),
     );
-    await writeStudentsFolder(out, { lab2T: false, language: 'go' });
+    const notes = await writeStudentsFolder(out, { lab2T: false, language: 'go' });
     expect(GO_LAB_TESTS.map(text)).toEqual([own, current]);
+    expect(notes.filter((note) => note.includes('raft_lab_test.go'))).toEqual([
+      expect.stringContaining(`Kept ${join(out, raft)}, because it has tests of your own.`),
+    ]);
+  });
+
+  it('keeps current lab tests with an added test, and has no note on them', async () => {
+    const [raft = '', service = ''] = GO_LAB_TESTS;
+    const own = `${text(service)}func TestMine(t *testing.T) {}\n`;
+    writeFileSync(join(out, raft), own);
+    const notes = await writeStudentsFolder(out, { lab2T: false, language: 'go' });
+    expect(text(raft)).toBe(own);
+    expect(notes.join('\n')).not.toContain('raft_lab_test.go');
   });
 
   it('keeps a service in TypeScript in an update, until the student deletes it', async () => {
