@@ -9,6 +9,7 @@ import { withoutDelve } from '../../cli/debug/go/debug-go.test-helper.ts';
 import type { Edit } from '../../grade/sandbox/bundle.ts';
 import { moduleService } from '../../grade/wasm/module-service.ts';
 import { serviceScenarioIn } from '../../grade/worker/play-service.ts';
+import { STEP_TEST } from '../../publish/handout/go-launch.ts';
 import type { Grade } from '../../run/points.ts';
 import { playService } from '../../service/play.ts';
 import { serviceTraceText } from '../../service/trace/lines.ts';
@@ -103,7 +104,7 @@ describeSlow('conversions in Go', () => {
     rmSync(join(folder, 'go.mod'));
     const debugged = await withoutDelve(folder, '3A.1', '--seed=5');
     expect(debugged.stdout).toMatch(/seed 5.*\nVerdict: wrong/);
-    expect(debugged.stdout).toMatch(/^PASS$/m);
+    expect(debugged.stdout).toContain(`--- PASS: ${STEP_TEST}`);
     expect(debugged.exitCode).toBe(0);
   });
 
