@@ -8,7 +8,8 @@ import { describeSlow } from '../../testing/exam.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { unzipped, writeFiles } from './files.ts';
 import { installSolution, out, run, text, writeGoFolder } from './go-folder.test-helper.ts';
-import { addStarters, GO_LAB_TESTS } from './starters.ts';
+import { GO_LAB_TESTS } from './go-tests.ts';
+import { addStarters } from './starters.ts';
 import { skeletonIn, writeStudentsFolder } from './students.ts';
 
 describeSlow("the students' folder of a course in Go", () => {
@@ -112,8 +113,25 @@ describeSlow("the students' folder of a course in Go", () => {
     const notes = await writeStudentsFolder(out, { lab2T: false, language: 'go' });
     expect(GO_LAB_TESTS.map(text)).toEqual([own, current]);
     expect(notes.filter((note) => note.includes('raft_lab_test.go'))).toEqual([
-      expect.stringContaining(`Kept ${join(out, raft)}, because it has tests of your own.`),
+      expect.stringContaining(`Kept ${join(out, raft)}, because it is edited.`),
     ]);
+    rmSync(join(out, raft));
+    await writeStudentsFolder(out, { lab2T: false, language: 'go' });
+    expect(text(raft)).toBe((await skeletonIn('go')).get(raft));
+  });
+
+  it('has no note on old lab tests in a folder in TypeScript, which gets no new ones', async () => {
+    const other = folderWith({});
+    const old = 'func TestRaftLab(t *testing.T) {}\nfunc TestMine(t *testing.T) {}\n';
+    await writeFiles(
+      other,
+      new Map([
+        ['skeleton/raft.ts', ''],
+        ['skeleton/raft_lab_test.go', old],
+      ]),
+    );
+    const notes = await writeStudentsFolder(other, { lab2T: false, language: 'typescript' });
+    expect(notes).toEqual([]);
   });
 
   it('keeps current lab tests with an added test, and has no note on them', async () => {

@@ -8,7 +8,7 @@ import { allLabs } from '../../../labs/optional.ts';
 import { hasFeature, isRaftLab, isServiceLab } from '../../run/lab.ts';
 import { COMMAND } from './engine.ts';
 import { writeFiles } from './files.ts';
-import { GO_LAB_TESTS } from './starters.ts';
+import { GO_LAB_TESTS } from './go-tests.ts';
 import { skeletonIn } from './students.ts';
 
 const out = mkdtempSync(join(tmpdir(), 'go test '));

@@ -1,8 +1,10 @@
 /** Decides what an update does with the kit's tests in a students' folder in Go. */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { GO_LAB_TESTS, GO_SERVICE_EXAMPLE } from './starters.ts';
 
+/** The tests with which `go test -run 2A` plays a lab. */
+export const GO_LAB_TESTS = ['skeleton/raft_lab_test.go', 'skeleton/kv/raft_lab_test.go'];
+const GO_SERVICE_EXAMPLE = 'skeleton/kv/example_test.go';
 const OWN_TEST = /^func (Test(?!RaftLab(\d[A-G])?\()|Benchmark|Example|Fuzz)/m;
 
 const textOf = (file: string): string => (existsSync(file) ? readFileSync(file, 'utf8') : '');
@@ -13,13 +15,14 @@ export function onlyPlaysLabs(file: string): boolean {
   return text.includes('func findGrader(') && !OWN_TEST.test(text);
 }
 
-/** Says how to renew a kept file that has one test for all labs. */
+/** After an update, says how to renew each file that still has the one test for all labs of 0.13.0. */
 export function goTestNotes(out: string): readonly string[] {
   return GO_LAB_TESTS.map((path) => join(out, path))
-    .filter((file) => textOf(file).includes('func TestRaftLab(') && OWN_TEST.test(textOf(file)))
+    .filter((file) => textOf(file).includes('func TestRaftLab('))
     .flatMap((file) => [
-      `Kept ${file}, because it has tests of your own.`,
-      '  To get a Go test for each lab, move yours to another _test.go file, and repeat this command.',
+      `Kept ${file}, because it is edited. To get a Go test for each lab:`,
+      '  1. Move your own tests to another _test.go file.',
+      '  2. Delete the kept file, and repeat this command.',
     ]);
 }
 

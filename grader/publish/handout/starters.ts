@@ -22,9 +22,6 @@ const LAYERS_FILE = 'extensions/index.ts';
 const DISK_FILE = 'disk/writes.ts';
 /** The first file of lab 3 in Go. */
 const GO_SERVICE_FILE = 'kv/kv.go';
-export const GO_SERVICE_EXAMPLE = 'skeleton/kv/example_test.go';
-/** The tests with which `go test -run 2A` plays a lab. */
-export const GO_LAB_TESTS = ['skeleton/raft_lab_test.go', 'skeleton/kv/raft_lab_test.go'];
 const FIRST_FILES = [LAYERS_FILE, DISK_FILE, GO_STEADY_FILE, GO_JOINT_FILE, GO_SERVICE_FILE];
 
 const TYPESCRIPT_CONTRACT = /^skeleton\/contract\/.*\.ts$/;
