@@ -102,7 +102,7 @@ describeSlow("the students' folder of a course in Go", () => {
   it('replaces the lab tests of 0.13.0 in an update, unless a student has added a test', async () => {
     const [raft = '', service = ''] = GO_LAB_TESTS;
     const old = 'package main_test\nfunc TestRaftLab(t *testing.T) {}\nfunc findGrader() {}\n';
-    const [current, own] = [text(service), `${old}func TestMine(t *testing.T) {}\n`];
+    const [current, own] = [await skeletonIn('go'), `${old}func TestMine(t *testing.T) {}\n`];
     await writeFiles(
       out,
       new Map([
@@ -111,13 +111,13 @@ describeSlow("the students' folder of a course in Go", () => {
       ]),
     );
     const notes = await writeStudentsFolder(out, { lab2T: false, language: 'go' });
-    expect(GO_LAB_TESTS.map(text)).toEqual([own, current]);
+    expect(GO_LAB_TESTS.map(text)).toEqual([own, current.get(service)]);
     expect(notes.filter((note) => note.includes('raft_lab_test.go'))).toEqual([
       expect.stringContaining(`Kept ${join(out, raft)}, because it is edited.`),
     ]);
     rmSync(join(out, raft));
     await writeStudentsFolder(out, { lab2T: false, language: 'go' });
-    expect(text(raft)).toBe((await skeletonIn('go')).get(raft));
+    expect(text(raft)).toBe(current.get(raft));
   });
 
   it('has no note on old lab tests in a folder in TypeScript, which gets no new ones', async () => {
@@ -135,8 +135,8 @@ describeSlow("the students' folder of a course in Go", () => {
   });
 
   it('keeps current lab tests with an added test, and has no note on them', async () => {
-    const [raft = '', service = ''] = GO_LAB_TESTS;
-    const own = `${text(service)}func TestMine(t *testing.T) {}\n`;
+    const [raft = ''] = GO_LAB_TESTS;
+    const own = `${(await skeletonIn('go')).get(raft)}func TestMine(t *testing.T) {}\n`;
     writeFileSync(join(out, raft), own);
     const notes = await writeStudentsFolder(out, { lab2T: false, language: 'go' });
     expect(text(raft)).toBe(own);
