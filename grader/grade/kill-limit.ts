@@ -1,28 +1,30 @@
 /**
- * Leaves out the runs that would probably have to be killed, because each takes several seconds.
+ * Leaves out the runs of a lab that would probably have to be killed, because each takes several seconds. Each lab has
+ * a limit of its own, so the kills in one lab cost no points in another.
  *
  * After three kills, a scenario ends with its first killed run, and the other scenarios go on. A basic scenario ends only
  * if its first three runs are killed. The scenarios that depend on it could earn nothing, so they end with it.
  */
 
 import { basisOf, isNeeded } from '../run/basis.ts';
-import type { Lab } from '../run/lab.ts';
+import { type Lab, scenarioIn } from '../run/lab.ts';
 import { type SeedChoice, seedsOf } from '../run/seeds.ts';
 import { isKilled, type RunResult, resultWithoutRun } from '../run/verdict.ts';
 
 export const KILLS_MAX = 3;
 
-/** The runs of a grading. */
+/** The runs that a grading plays in one lab. */
 export interface PlannedRuns {
-  readonly labs: readonly Lab[];
+  readonly lab: Lab;
   readonly seedChoice: SeedChoice;
 }
 
 export class KillLimit {
   readonly #killed: RunResult[] = [];
-  readonly #planned: PlannedRuns;
+  readonly #planned: PlannedRuns | undefined;
 
-  constructor(planned: PlannedRuns = { labs: [], seedChoice: { firstSeed: 1 } }) {
+  /** @param planned - Without it, no scenario counts as basic. */
+  constructor(planned?: PlannedRuns) {
     this.#planned = planned;
   }
 
@@ -33,16 +35,7 @@ export class KillLimit {
   /** The result of a run that is left out; `null` if it must be played. */
   skipped(run: Pick<RunResult, 'scenario' | 'seed'>): RunResult | null {
     if (!this.isReached) return null;
-    const lab = this.#planned.labs.find((one) =>
-      one.scenarios.some(({ id }) => id === run.scenario),
-    );
-    // A course can drop a basic scenario later, and may then need the runs that depend on it.
-    const basis = lab
-      ? basisOf(lab, run.scenario).filter((id) => id === run.scenario || isNeeded(lab, id))
-      : [];
-    const cause = this.#killed.findLast(({ scenario }) =>
-      basis.includes(scenario) ? this.#beginsWithKills(scenario) : scenario === run.scenario,
-    );
+    const cause = this.#killed.findLast((killed) => this.#ends(killed.scenario, run.scenario));
     return cause === undefined ? null : notPlayed(run, cause);
   }
 
@@ -53,12 +46,22 @@ export class KillLimit {
     return result;
   }
 
-  #beginsWithKills(id: string): boolean {
-    const { labs, seedChoice } = this.#planned;
-    return labs
-      .flatMap(({ scenarios }) => scenarios.filter((one) => one.id === id))
-      .flatMap((one) => seedsOf(one, seedChoice).slice(0, KILLS_MAX))
-      .every((seed) => this.#killed.some((run) => run.scenario === id && run.seed === seed));
+  /** True if a killed run of the scenario `killed` ends `scenario`, once the limit is reached. */
+  #ends(killed: string, scenario: string): boolean {
+    const planned = this.#planned;
+    if (!planned?.lab.basis.includes(killed)) return killed === scenario;
+    const { lab } = planned;
+    // A course can drop some basic scenarios after the grading, and then needs the runs that depend on them.
+    const dependsOnIt = basisOf(lab, scenario).includes(killed) && isNeeded(lab, killed);
+    return (killed === scenario || dependsOnIt) && this.#beginsWithKills(killed, planned);
+  }
+
+  /** True if the first three runs of a scenario were killed, or all of them if it has fewer. */
+  #beginsWithKills(id: string, { lab, seedChoice }: PlannedRuns): boolean {
+    const firstSeeds = seedsOf(scenarioIn([lab], id), seedChoice).slice(0, KILLS_MAX);
+    return firstSeeds.every((seed) =>
+      this.#killed.some((run) => run.scenario === id && run.seed === seed),
+    );
   }
 }
 

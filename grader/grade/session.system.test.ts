@@ -5,7 +5,7 @@ import type { Grade } from '../run/points.ts';
 import { freshState } from '../trace/events.test-helper.ts';
 import { buildPrograms, type Programs } from './build.ts';
 import { raftText, writeSubmission } from './sandbox/submissions.test-helper.ts';
-import { Session } from './session.ts';
+import { Session, type SessionOptions } from './session.ts';
 
 /** Two scenarios of lab 2A that do not depend on each other. */
 const [first] = labs;
@@ -25,7 +25,7 @@ beforeAll(async () => {
   programs = await buildPrograms();
 });
 
-async function graded(text: string, change: { readonly jobs?: number } = {}): Promise<Grade> {
+async function graded(text: string, change: Partial<SessionOptions> = {}): Promise<Grade> {
   const folder = await writeSubmission({ 'raft.ts': text });
   const session = await Session.open({
     folder,
@@ -102,6 +102,18 @@ describe('a scenario that kills the worker does not affect the others:', () => {
 });
 
 describe('a session', () => {
+  it('gives a lab the same grade after the kills of another lab as alone', async () => {
+    const text = raftText({ restart: bomb });
+    const two = labs.slice(0, 2).map((lab) => ({ ...lab, scenarios: lab.scenarios.slice(0, 3) }));
+    const together = await graded(text, { labs: two });
+    const alone = await graded(text, { labs: two.slice(1) });
+    const unfinished = alone.labs[0]?.scenarios.map(
+      (one) => (one.ownFailure ?? one.failure)?.unfinished,
+    );
+    expect(unfinished).toEqual(['killed', 'killed', 'not played']);
+    expect(together.labs[1]).toEqual(alone.labs[0]);
+  });
+
   it('reports scenarios in the order of the labs, and gives the same grade with any number of workers', async () => {
     const text = raftText({ restart: `return ${blank};` });
     const one = await graded(text, { jobs: 1 });

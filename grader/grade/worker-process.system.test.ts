@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import { labs } from '../../labs/index.ts';
 import { resultWithoutRun } from '../run/verdict.ts';
 import type { RunJob } from './jobs.ts';
 import { endOf, endsOf, job, KNOWN, poolOf, writes } from './worker-process.test-helper.ts';
@@ -108,8 +109,18 @@ describe('a process is killed', () => {
   });
 
   it('if the submission has used up its processor time, and no further run is played', async () => {
-    const end = 'out of budget: the submission has used up its 1 s of processor time';
+    const end = 'out of budget: the submission has used up its 1 s of processor time for this lab';
     expect(await endsOf(script, { runs: 2, processorMs: 1_000 })).toEqual([end, end]);
+  });
+
+  it('but each lab has its own time', async () => {
+    const seedChoice = { firstSeed: 1 };
+    const planned = labs.map((lab, at) => ({ lab, seedChoice, processorMs: 1_000 * (at + 1) }));
+    const pool = await poolOf(script, 'process', { planned });
+    const textOf = async (scenario: string) => (await pool.do({ ...job, scenario })).result.text;
+    const texts = [await textOf('2A.1'), await textOf('2B.1'), await textOf('2A.2')];
+    pool.close();
+    expect(texts.map((text) => /used up its (\d) s/.exec(text)?.[1])).toEqual(['1', '2', '1']);
   });
 });
 

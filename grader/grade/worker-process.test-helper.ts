@@ -14,7 +14,9 @@ const bundle = { name: 'x', code: '', sourceMap: '', insertions: [] };
 export async function poolOf(
   script: string,
   sandbox: SandboxLevel,
-  limits: Partial<Pick<PoolOptions, 'memoryMb' | 'processorMs' | 'runMs' | 'size'>> = {},
+  limits: Partial<
+    Pick<PoolOptions, 'memoryMb' | 'processorMs' | 'runMs' | 'size' | 'planned'>
+  > = {},
 ): Promise<Pool> {
   const program = join(await mkdtemp(join(tmpdir(), 'raft-program-')), 'program.mjs');
   await writeFile(program, `(await import('node:fs')).writeSync(3, '${READY}');\n${script}`);

@@ -1,129 +1,168 @@
-/** Decides which scenarios are "not judged", because a basic scenario has failed. `grade/course` tests the laws. */
+/**
+ * Decides which scenarios of a lab earn nothing, because a basic scenario of that lab has failed.
+ *
+ * A server that does nothing breaks no rule, so without this file it would earn the points of all safety scenarios.
+ * And a Raft that never elects a leader would get forty different reports on one mistake.
+ *
+ * The section "Basic scenarios" of `docs/teachers/scoring.md` has seven rules. Each is quoted here, above its code.
+ * Every function needs the results of one lab only, so a lab gets the same grade alone and with other labs.
+ */
 import { isDropped, type Lab } from './lab.ts';
 import type { Scenario } from './scenario.ts';
-import { earningSeeds, type ScenarioGrade, worth } from './scenario-grade.ts';
+import { earningSeeds, type ScenarioGrade } from './scenario-grade.ts';
 import { firstStepFor } from './steps.ts';
 import { earnsPoints, isKilled, isNotPlayed, resultWithoutRun, type Verdict } from './verdict.ts';
 
 /**
- * Returns a grade as it counts. Only a scenario before it can make it "not judged".
+ * Returns the grades of a lab as they count.
  *
- * @param lab - As its course has it.
- * @param played - The grades of all labs, in their order: up to this one, and those of {@link awaitedBy}.
+ * @param lab - The lab, after a course file or a selection of scenarios has changed it.
+ * @param grades - The grades that its scenarios have earned by their own runs.
+ */
+export function applyBasis(lab: Lab, grades: readonly ScenarioGrade[]): ScenarioGrade[] {
+  return grades.map((grade) => judgeScenario(lab, grade, grades));
+}
+
+/**
+ * Returns the grade of one scenario as it counts.
+ *
+ * @param grades - The lab's grades so far: those listed before this scenario, and those of {@link awaitedBy}.
  */
 export function judgeScenario(
   lab: Lab,
   grade: ScenarioGrade,
-  played: readonly ScenarioGrade[],
+  grades: readonly ScenarioGrade[],
 ): ScenarioGrade {
-  const own = ownGrade(grade);
-  const { id, failure } = own;
-  // If the code does not load, each lab says so.
-  const isUnloaded =
-    lab.basis.includes(id) && failure?.verdict === 'crashed' && failure.events === 0;
-  if (
-    !hasFailedBasis(lab, played) ||
-    isUnloaded ||
-    (earningSeeds(own) === 0 && isNotPlayed(failure))
-  )
-    return own;
-  return skipIfBasisFailed(own, basisOf(lab, id, played), played.slice(0, played.indexOf(grade)));
+  // Such a scenario has no points to lose, and its own text says why the grader left it out.
+  const wasLeftOut = hasFailed(grade) && isNotPlayed(grade.failure);
+  if (wasLeftOut) return grade;
+  return skipIfBasisFailed(grade, basisOf(lab, grade.id, grades), grades);
 }
 
-/** Judges each grade of a lab. */
-export function applyBasis(lab: Lab, played: readonly ScenarioGrade[]): ScenarioGrade[] {
-  const own = played.filter(({ id }) => lab.scenarios.some((one) => one.id === id));
-  return own.map((grade) => judgeScenario(lab, grade, played));
-}
-
-/** The later scenarios whose results a grading needs, before it can judge the last of these. */
-export function awaitedBy(lab: Lab, played: readonly ScenarioGrade[]): readonly Scenario[] {
-  return lab.scenarios.filter(({ id }) => id === lab.needsCode && hasFailedBasis(lab, played));
-}
-
-function hasFailedBasis({ basis }: Lab, played: readonly ScenarioGrade[]): boolean {
-  return played.some((one) => basis.includes(one.id) && earningSeeds(one) === 0);
-}
-
-/** True if a scenario decides others even if a course drops it. It is then played without points. */
-export function isNeeded({ basis, needsCode, droppableBasis = [] }: Lab, id: string): boolean {
-  return [...basis, needsCode].includes(id) && !droppableBasis.includes(id);
-}
-
-/** Leaves out the dropped scenarios, unless their failure can cost others their points, also in a later lab. */
-export function withoutDropped(lab: Lab, grades: readonly ScenarioGrade[]): ScenarioGrade[] {
-  const hasUnjudged = grades.some(({ failedBasis }) => failedBasis !== undefined);
-  return grades.filter((one) => {
-    if (!isDropped(lab, one.id)) return true;
-    if (earningSeeds(one) > 0 || one.failure?.unfinished === 'interrupted') return false;
-    return hasUnjudged || (lab.basis.includes(one.id) && makesNoProgress(one));
-  });
+/** Rule 1: "A scenario _fails_ if none of its seeds earns points." */
+function hasFailed(grade: ScenarioGrade): boolean {
+  return earningSeeds(grade) === 0;
 }
 
 /**
- * Returns the basis without the scenarios of later steps, so that the first steps of a lab earn their points.
+ * Rule 2: "A failed scenario _makes no progress_ unless a broken rule is the only obstacle. To find out, the grader
+ * repeats such a run without the rules."
  *
- * @param known - Grades, among which that of {@link Lab.needsCode} counts.
+ * `past-failures.ts` repeats the run, and sets `isStalled` if it still does not finish.
+ */
+export function makesNoProgress(grade: ScenarioGrade): boolean {
+  const { violation } = grade;
+  const isRuleTheOnlyObstacle = violation !== null && violation.isStalled !== true;
+  return hasFailed(grade) && !isRuleTheOnlyObstacle;
+}
+
+/**
+ * Returns the ids of the basic scenarios that a scenario depends on, by rules 3 and 4.
+ *
+ * @param grades - The lab's grades so far. Without that of {@link Lab.needsCode}, that scenario counts as passed.
  */
 export function basisOf(
   lab: Lab,
   scenario: string,
-  known: readonly ScenarioGrade[] = [],
+  grades: readonly ScenarioGrade[] = [],
 ): readonly string[] {
-  const { needsCode, scenarios } = lab;
-  const isUnselected = needsCode !== undefined && scenarios.every(({ id }) => id !== needsCode);
-  const lacksCode =
-    isUnselected || known.some((one) => one.id === needsCode && earningSeeds(one) === 0);
-  const step = firstStepFor(lab, [scenario]);
-  if (step === null || (lacksCode && scenario !== needsCode)) return lab.basis;
-  return lab.basis.filter((id) => (firstStepFor(lab, [id])?.number ?? 0) <= step.number);
-}
-
-/** True if no seed earns points, and the code would make no progress even if no rule ended its runs. */
-export function makesNoProgress(grade: ScenarioGrade): boolean {
-  return (
-    earningSeeds(grade) === 0 && (grade.violation === null || grade.violation.isStalled === true)
-  );
+  const [firstBasic] = lab.basis;
+  const needsFirstBasic = scenario !== lab.needsCode && lacksNewCode(lab, grades);
+  return lab.basis
+    .filter((basic) => basic !== scenario)
+    .filter(
+      (basic) => isInStepOrLater(lab, scenario, basic) || (basic === firstBasic && needsFirstBasic),
+    );
 }
 
 /**
- * Changes a grade to "not judged" if a basic scenario failed with every seed. Otherwise a Raft that never elects a
- * leader would fail forty scenarios in forty ways. It would also earn points, because a server that does nothing breaks
- * no rule.
+ * Rule 3: "A scenario depends on the basic scenarios of its own step and of earlier steps. A private scenario depends
+ * on all of them."
+ */
+function isInStepOrLater(lab: Lab, scenario: string, basic: string): boolean {
+  const step = firstStepFor(lab, [scenario]);
+  const basicStep = firstStepFor(lab, [basic]);
+  // No step of a handout names a private scenario.
+  if (step === null || basicStep === null) return true;
+  return step.number >= basicStep.number;
+}
+
+/**
+ * Rule 4: "While a lab's test for new code fails, or `--scenario` leaves it out, all other scenarios also depend on the
+ * lab's first basic scenario."
+ */
+function lacksNewCode({ needsCode, scenarios }: Lab, grades: readonly ScenarioGrade[]): boolean {
+  if (needsCode === undefined) return false;
+  const isLeftOut = !scenarios.some(({ id }) => id === needsCode);
+  return isLeftOut || grades.some((grade) => grade.id === needsCode && hasFailed(grade));
+}
+
+/**
+ * Returns the scenarios that a grading must wait for, before it judges the next one. Rule 4 needs the test for new code,
+ * which the lab can list late. Its result matters only after a basic scenario has failed.
+ */
+export function awaitedBy(lab: Lab, grades: readonly ScenarioGrade[]): readonly Scenario[] {
+  const hasBasicFailed = grades.some((grade) => lab.basis.includes(grade.id) && hasFailed(grade));
+  return hasBasicFailed ? lab.scenarios.filter(({ id }) => id === lab.needsCode) : [];
+}
+
+/**
+ * Returns the grade of a scenario as it counts: without points, and usually "not judged", if a basic scenario that it
+ * depends on has failed.
  *
- * A scenario that failed by a broken rule or a stub keeps its verdict, so that the student sees it, but earns nothing. If
- * only a broken rule keeps the basic scenario from passing, the others keep their points, because the Raft does something.
- *
- * @param basis - See {@link Lab.basis}.
- * @param earlier - The grades so far, of all labs.
+ * @param basis - The ids of the basic scenarios that it depends on.
+ * @param earlier - The grades so far, which include those of the basic scenarios.
  */
 export function skipIfBasisFailed(
   grade: ScenarioGrade,
   basis: readonly string[],
   earlier: readonly ScenarioGrade[],
 ): ScenarioGrade {
-  const { id, violation, verdict } = grade;
-  const failed = earlier.filter((one) => basis.includes(one.id) && earningSeeds(one) === 0);
-  const reason = earningSeeds(grade) === 0 ? failed[0] : failed.find(makesNoProgress);
-  if (reason === undefined) return grade;
-  const isExcused = violation !== null && earnsPoints(violation);
-  if (
-    !isExcused &&
-    verdict !== 'passed' &&
-    (violation !== null || !NO_PROGRESS_VERDICTS.has(verdict))
-  )
-    return earningSeeds(grade) === 0 ? grade : { ...grade, earned: 0, failedBasis: reason.id };
-  const text = `not judged, because ${reason.id} ${reason.name} failed`;
-  const seed = grade.failure?.seed ?? reason.failure?.seed ?? 1;
-  const { recording: _, ...failure } = resultWithoutRun({ scenario: id, seed }, 'not judged', text);
-  // Code that does not load has no run to show.
-  const { failure: ownFailure } = grade;
-  const own = ownFailure !== null &&
-    (ownFailure.events > 0 || isKilled(ownFailure) || earningSeeds(grade) > 0) && { ownFailure };
-  return { ...grade, verdict: 'not judged', earned: 0, failure, failedBasis: reason.id, ...own };
+  const failedBasics = earlier.filter((one) => basis.includes(one.id) && hasFailed(one));
+  return hasFailed(grade)
+    ? judgeWithoutPoints(grade, failedBasics)
+    : judgeWithPoints(grade, failedBasics);
 }
 
-const NO_PROGRESS_VERDICTS: ReadonlySet<Verdict> = new Set([
+/**
+ * Rule 5: "If a basic scenario makes no progress, the scenarios that depend on it earn nothing, and are "not judged".
+ * If it only breaks a rule, they keep their points."
+ */
+function judgeWithPoints(
+  grade: ScenarioGrade,
+  failedBasics: readonly ScenarioGrade[],
+): ScenarioGrade {
+  const cause = failedBasics.find(makesNoProgress);
+  if (cause === undefined) return grade;
+  if (keepsVerdict(grade)) return { ...grade, earned: 0, failedBasis: cause.id };
+  return markNotJudged(grade, cause);
+}
+
+/**
+ * Rule 6: "A scenario that fails anyway is "not judged" after any failure of a basic scenario that it depends on,
+ * because both probably have the same cause."
+ */
+function judgeWithoutPoints(
+  grade: ScenarioGrade,
+  failedBasics: readonly ScenarioGrade[],
+): ScenarioGrade {
+  const [cause] = failedBasics;
+  if (cause === undefined || keepsVerdict(grade)) return grade;
+  return markNotJudged(grade, cause);
+}
+
+/**
+ * Rule 7: "A scenario keeps its own verdict instead of "not judged" if it loses points for a broken rule, reaches a
+ * stub, or finds forbidden or nondeterministic code."
+ */
+function keepsVerdict({ verdict, violation }: ScenarioGrade): boolean {
+  if (violation !== null) return !earnsPoints(violation);
+  return !REPLACED_VERDICTS.has(verdict);
+}
+
+/** The verdicts that "not judged" replaces. */
+const REPLACED_VERDICTS: ReadonlySet<Verdict> = new Set([
+  'passed',
   'no progress',
   'crashed',
   'endless loop',
@@ -131,10 +170,44 @@ const NO_PROGRESS_VERDICTS: ReadonlySet<Verdict> = new Set([
   'inconclusive',
 ]);
 
-/** Undoes {@link skipIfBasisFailed}, for a stored grade. */
-function ownGrade(stored: ScenarioGrade): ScenarioGrade {
-  const { failedBasis, ownFailure, ...grade } = stored;
-  if (failedBasis === undefined) return stored;
-  const failure = grade.passed === grade.seeds ? null : (ownFailure ?? grade.failure);
-  return worth(grade.points, { ...grade, failure, verdict: failure?.verdict ?? 'passed' });
+/** Returns a grade whose failure names the basic scenario. The scenario's own failure moves to `ownFailure`. */
+function markNotJudged(grade: ScenarioGrade, cause: ScenarioGrade): ScenarioGrade {
+  const seed = grade.failure?.seed ?? cause.failure?.seed ?? 1;
+  const text = `not judged, because ${cause.id} ${cause.name} failed`;
+  const result = resultWithoutRun({ scenario: grade.id, seed }, 'not judged', text);
+  const { recording: _, ...failure } = result;
+  const marked: ScenarioGrade = {
+    ...grade,
+    verdict: 'not judged',
+    earned: 0,
+    failure,
+    failedBasis: cause.id,
+  };
+  const ownFailure = grade.failure;
+  return ownFailure !== null && hasRunToShow(grade) ? { ...marked, ownFailure } : marked;
+}
+
+/** True if any run of a scenario has started. Code that does not load has none, and the basic scenario names its error. */
+function hasRunToShow(grade: ScenarioGrade): boolean {
+  const hasEvents = (grade.failure?.events ?? 0) > 0;
+  return hasEvents || isKilled(grade.failure) || !hasFailed(grade);
+}
+
+/** True if the rules above need the result of a scenario even if a course drops it. It then runs without points. */
+export function isNeeded({ basis, needsCode, droppableBasis = [] }: Lab, id: string): boolean {
+  const decidesOthers = basis.includes(id) || id === needsCode;
+  return decidesOthers && !droppableBasis.includes(id);
+}
+
+/** Removes the scenarios that a course has dropped from a lab's grades, unless their failure explains lost points. */
+export function withoutDropped(lab: Lab, grades: readonly ScenarioGrade[]): ScenarioGrade[] {
+  const hasUnjudged = grades.some(({ failedBasis }) => failedBasis !== undefined);
+  function explainsLoss(grade: ScenarioGrade): boolean {
+    const wasInterrupted = grade.failure?.unfinished === 'interrupted';
+    if (!hasFailed(grade) || wasInterrupted) return false;
+    // Killed runs of a basic scenario also make the grader leave out others, which are then not marked "not judged".
+    const isStalledBasic = lab.basis.includes(grade.id) && makesNoProgress(grade);
+    return hasUnjudged || isStalledBasic;
+  }
+  return grades.filter((grade) => !isDropped(lab, grade.id) || explainsLoss(grade));
 }

@@ -36,7 +36,7 @@ export async function searchInParts(options: PartsOptions): Promise<SearchReport
       rafts: { bundle, beside: null, sandbox: 'none' },
       specification,
       // No limit on processor time: the seconds limit the search.
-      time: new ProcessorTime(Number.POSITIVE_INFINITY),
+      totalTime: () => new ProcessorTime(Number.POSITIVE_INFINITY),
       memoryMb: MEMORY_MB,
       silentMs: HUNG_MS,
     });

@@ -7,7 +7,7 @@ import type { ResultsDirectory, StoredSubmission } from '../../class/directory.t
 import { manifestOf } from '../../class/manifest.ts';
 import { hardestScenarios } from '../../class/report/statistics.ts';
 import { asScoredBy } from '../../class/rescored.ts';
-import { applyBasis } from '../../run/basis.ts';
+import { applyBasis, skipIfBasisFailed } from '../../run/basis.ts';
 import { type Grade, gradeAll, gradeLab, gradeScenario } from '../../run/points.ts';
 import { failuresOf } from '../../run/report/failures.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
@@ -39,17 +39,17 @@ function courseOf(ids: readonly string[], drop: readonly string[] = []): Applied
 }
 
 function graded({ labs }: AppliedCourse, runs: Runs): Grade {
-  const played = labs.flatMap(({ scenarios }) =>
-    scenarios.map((scenario) => {
+  const grades = labs.map((lab) => {
+    const played = lab.scenarios.map((scenario) => {
       const results = (runs[scenario.id] ?? runs['others'] ?? ['passed']).map((outcome, seed) => ({
         ...resultWithoutRun({ scenario: scenario.id, seed }, 'passed', ''),
         events: 1,
         ...OUTCOMES[outcome],
       }));
       return gradeScenario(scenario, results);
-    }),
-  );
-  const grades = labs.map((lab) => gradeLab(lab, applyBasis(lab, played)));
+    });
+    return gradeLab(lab, applyBasis(lab, played));
+  });
   return gradeAll('ada', 1, grades, 'v20.0.0');
 }
 
@@ -57,7 +57,6 @@ const scenariosOf = ({ labs }: Grade) => labs.flatMap(({ scenarios }) => scenari
 
 describe.each(allLabs)('in lab $id', (lab) => {
   const deciding = [...new Set([...lab.basis, lab.needsCode ?? []].flat())];
-  const earlier = lab.basis.map((id) => id.slice(0, 2)).filter((id) => id !== lab.id);
   const own = lab.scenarios.map(({ id }) => id).filter((id) => !deciding.includes(id));
   const anyIds = fc
     .tuple(fc.subarray(deciding), fc.subarray(own, { maxLength: 3 }))
@@ -70,8 +69,7 @@ describe.each(allLabs)('in lab $id', (lab) => {
     const runs = anyIds.chain((ids) =>
       fc.record({ others, ...Object.fromEntries(ids.map((id) => [id, seeds])) }),
     );
-    const labIds = fc.subarray(earlier).map((ids) => [...ids, lab.id]);
-    fc.assert(fc.property(labIds, anyIds, runs, law), { numRuns: 40 });
+    fc.assert(fc.property(fc.constant([lab.id]), anyIds, runs, law), { numRuns: 40 });
   }
 
   it('no scenario is "not judged" because of itself', () => {
@@ -162,6 +160,25 @@ it('a course can leave out eviction, but a grade of 0.13.0 stays', () => {
   const old = JSON.parse(JSON.stringify(stored));
   old.labs[0].base.basis.push('3C.9');
   expect(course.rescore(old, '').earned).toBeLessThan(60);
+});
+
+it('a stored grade that names a scenario of another lab keeps its meaning in any course', () => {
+  const ids = ['3B', '3C'];
+  const [first, second] = graded(courseOf(ids), { '3B.1': ['stall'] }).labs;
+  const [basic] = first?.scenarios ?? [];
+  if (!first || !second?.base || !basic) return expect.fail();
+  // Version 0.14.0 stored lab 3C like this.
+  const scenarios = second.scenarios.map((one) => skipIfBasisFailed(one, ['3B.1'], [basic]));
+  const base = { ...second.base, basis: ['3B.1', ...second.base.basis] };
+  const stored = gradeAll('ada', 1, [first, { ...second, earned: 0, scenarios, base }], 'v20.0.0');
+  expect(second.earned).toBe(100);
+  for (const drop of [[], ['3B.1'], ['3C.1'], ['3C.9'], ['3C.2', '3C.9']]) {
+    const lab = courseOf(ids, drop).rescore(stored, '').labs[1];
+    expect(lab?.earned).toBe(0);
+    expect(new Set(lab?.scenarios.map(({ failedBasis }) => failedBasis))).toEqual(
+      new Set(['3B.1']),
+    );
+  }
 });
 
 describe('a class in which only some fail a dropped scenario', () => {

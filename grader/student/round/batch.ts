@@ -22,12 +22,13 @@ export interface JobBatch {
 
 /** A batch of a round. */
 export interface RoundBatch extends JobBatch {
-  /** All batches with the same object share one total of processor time. */
+  /** All batches with the same object share one total of processor time, and one limit of killed runs. */
   readonly workload: Workload;
 }
 
-/** The runs that a round plays on one file. */
+/** The runs that a round plays in one lab. */
 export interface Workload {
+  /** The file that the lab judges. */
   readonly file: string;
   readonly runs: readonly TimedRun[];
 }

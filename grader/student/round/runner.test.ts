@@ -5,8 +5,9 @@ import { timeLimits } from '../../grade/process/limits.ts';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
 import type { Lab } from '../../run/lab.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
+import { isPassed } from './results.ts';
 import { LabRound } from './round.ts';
-import { type JobRunner, pooledRunner } from './runner.ts';
+import { type BatchTime, type JobRunner, KilledJob, pooledRunner } from './runner.ts';
 
 const { signal } = new AbortController();
 const [whole = expect.fail('no lab')] = labs;
@@ -76,8 +77,24 @@ it('limits all runs of a round as a grading does, and starts again with the next
   expect(await failures(justEnough)).toEqual([null, null]);
   expect(await failures(charging(() => share + 1))).toEqual([
     null,
-    'seed 1: the submission has used up its 120 s of processor time',
+    'seed 1: the submission has used up its 120 s of processor time for this lab',
   ]);
+});
+
+it.each([
+  ['kills', () => Promise.reject(KilledJob.silent())],
+  ['time', async (time: BatchTime) => time.spend(1e9)],
+])('the %s of one lab cost no scenario of another', async (_, inFirstLab) => {
+  const queue = new WorkQueue({ size: 1, open: () => null });
+  const runner = pooledRunner({ queue, size: 1 }, signal, async (batch, _worker, time) => {
+    if (batch.lab === '2A') await inFirstLab(time);
+    return batch.jobs.map((job) => reportOf(job, resultWithoutRun(job, 'passed', '')));
+  });
+  const two = labs.slice(0, 2).map((one) => ({ ...one, scenarios: one.scenarios.slice(0, 5) }));
+  const choice = { labs: two, earlier: [], folder: '.', isWhole: false, past: [] };
+  const round = new LabRound(choice, { workers: { open: async () => runner }, signal });
+  await round.play();
+  expect(two.map((one) => isPassed(one, round.results))).toEqual([false, true]);
 });
 
 it('describes a search in the worker that has played it', async () => {
