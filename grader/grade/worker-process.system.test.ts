@@ -117,7 +117,8 @@ describe('a process is killed', () => {
     const seedChoice = { firstSeed: 1 };
     const planned = labs.map((lab, at) => ({ lab, seedChoice, processorMs: 1_000 * (at + 1) }));
     const pool = await poolOf(script, 'process', { planned });
-    const textOf = async (scenario: string) => (await pool.do({ ...job, scenario })).result.text;
+    const textOf = async (scenario: string) =>
+      (await pool.do({ kind: 'play', scenario, seed: 1, checkDeterminism: false })).result.text;
     const texts = [await textOf('2A.1'), await textOf('2B.1'), await textOf('2A.2')];
     pool.close();
     expect(texts.map((text) => /used up its (\d) s/.exec(text)?.[1])).toEqual(['1', '2', '1']);

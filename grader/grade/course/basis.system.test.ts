@@ -56,31 +56,32 @@ function graded({ labs }: AppliedCourse, runs: Runs): Grade {
 const scenariosOf = ({ labs }: Grade) => labs.flatMap(({ scenarios }) => scenarios);
 
 describe.each(allLabs)('in lab $id', (lab) => {
+  const ids = [lab.id];
   const deciding = [...new Set([...lab.basis, lab.needsCode ?? []].flat())];
   const own = lab.scenarios.map(({ id }) => id).filter((id) => !deciding.includes(id));
   const anyIds = fc
     .tuple(fc.subarray(deciding), fc.subarray(own, { maxLength: 3 }))
     .map((two) => two.flat());
 
-  function holds(law: (ids: string[], drop: string[], runs: Runs) => void, except: Outcome[] = []) {
+  function holds(law: (drop: string[], runs: Runs) => void, except: Outcome[] = []) {
     const outcomes = (Object.keys(OUTCOMES) as Outcome[]).filter((one) => !except.includes(one));
     const seeds = fc.array(fc.constantFrom(...outcomes), { minLength: 1, maxLength: 2 });
     const others = fc.oneof(fc.constant<Outcome[]>(['passed']), seeds);
-    const runs = anyIds.chain((ids) =>
-      fc.record({ others, ...Object.fromEntries(ids.map((id) => [id, seeds])) }),
+    const runs = anyIds.chain((drawn) =>
+      fc.record({ others, ...Object.fromEntries(drawn.map((id) => [id, seeds])) }),
     );
-    fc.assert(fc.property(fc.constant([lab.id]), anyIds, runs, law), { numRuns: 40 });
+    fc.assert(fc.property(anyIds, runs, law), { numRuns: 40 });
   }
 
   it('no scenario is "not judged" because of itself', () => {
-    holds((ids, drop, runs) => {
+    holds((drop, runs) => {
       const all = scenariosOf(graded(courseOf(ids, drop), runs));
       expect(all.filter(({ id, failedBasis }) => id === failedBasis)).toEqual([]);
     });
   });
 
   it('the grade has the failure of a scenario that costs others their points', () => {
-    holds((ids, drop, runs) => {
+    holds((drop, runs) => {
       const course = courseOf(ids, drop);
       const all = scenariosOf(graded(course, runs));
       const shown = failuresOf(all).map(({ scenario }) => scenario);
@@ -97,7 +98,7 @@ describe.each(allLabs)('in lab $id', (lab) => {
   });
 
   it('a drop gives the same grade before and after a grading', () => {
-    holds((ids, drop, runs) => {
+    holds((drop, runs) => {
       const course = courseOf(ids, drop);
       const before = graded(course, runs);
       expect(course.rescore(graded(courseOf(ids), runs), '')).toEqual(before);
@@ -106,7 +107,7 @@ describe.each(allLabs)('in lab $id', (lab) => {
   });
 
   it('one more passed run does not lower the grade', () => {
-    const law = (ids: string[], drop: string[], runs: Runs) => {
+    const law = (drop: string[], runs: Runs) => {
       const course = courseOf(ids, drop);
       const before = graded(course, runs);
       for (const [id, seeds] of Object.entries(runs).slice(1)) {
