@@ -4,6 +4,7 @@ import { DAY_MS, offsetIn, splitZone } from '../../grade/course/zones.ts';
 import { ClassError } from '../class-error.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { printable } from '../intake/unreadable.ts';
+import { isOtherName } from '../lists/full-names.ts';
 import { byPlatformId, matchRows } from '../lists/match-rows.ts';
 import { hasClock, readDue, readTime, zoneOf } from '../times.ts';
 import { type Deadline, deadlineOf } from './deadline.ts';
@@ -174,7 +175,8 @@ function extensionsOf(
   for (const [at, [name, granted]] of entries.entries()) {
     const source = places.get(name) ?? file;
     const [student, other] = matches[at]?.students ?? [];
-    if (student === undefined || other !== undefined || found.has(student)) {
+    const isCertain = student !== undefined && other === undefined && !isOtherName(name, student);
+    if (!isCertain || found.has(student)) {
       throw new ClassError(
         `${source}: the late policy has an extension for ${printable(name)}, but this name matches no student, more than one, or one who has another extension; use the name from the first column of grades.csv, once`,
       );

@@ -7,8 +7,8 @@ export const SHOWN_MAX = 10;
 export class Remarks {
   /** Prints a line at once. Such lines say how the inputs were read. */
   readonly print: (line: string) => void;
-  readonly #notes = new Map<string, readonly string[]>();
-  readonly #warnings = new Map<string, readonly string[]>();
+  readonly #notes = new Map<string, Set<string>>();
+  readonly #warnings = new Map<string, Set<string>>();
 
   constructor(print: (line: string) => void) {
     this.print = (line) => print(visible(line));
@@ -27,20 +27,20 @@ export class Remarks {
   /** True if a list is too long for the terminal. */
   get isLong(): boolean {
     return [...this.#notes.values(), ...this.#warnings.values()].some(
-      ({ length }) => length > SHOWN_MAX,
+      ({ size }) => size > SHOWN_MAX,
     );
   }
 
   /** @param file - The file that has the whole lists. With it, a long list is only counted. */
   notes(file?: string): readonly string[] {
-    return [...this.#notes].map(([label, items]) =>
+    return [...this.#notes].map(([label, [...items]]) =>
       lineOf(label, file && items.length > SHOWN_MAX ? [`${items.length}, see ${file}`] : items),
     );
   }
 
   /** @param file - The file that has the whole lists. With it, a long list is cut short. */
   warnings(file?: string): readonly string[] {
-    return [...this.#warnings].map(([label, items]) => {
+    return [...this.#warnings].map(([label, [...items]]) => {
       const rest = `and ${items.length - SHOWN_MAX} more in ${file}`;
       const isCut = file && items.length > SHOWN_MAX;
       const count = items.length > 1 ? ` (${items.length})` : '';
@@ -49,8 +49,10 @@ export class Remarks {
   }
 }
 
-function add(lists: Map<string, readonly string[]>, label: string, items: readonly string[]): void {
-  lists.set(label, [...new Set([...(lists.get(label) ?? []), ...items])]);
+function add(lists: Map<string, Set<string>>, label: string, items: readonly string[]): void {
+  const list = lists.get(label) ?? new Set();
+  for (const item of items) list.add(item);
+  lists.set(label, list);
 }
 
 function lineOf(label: string, items: readonly string[]): string {

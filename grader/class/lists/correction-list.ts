@@ -45,13 +45,13 @@ export function readCorrections(table: CsvTable, labs: readonly string[]): reado
     ([field, { heading }]) => field === 'submitted' || meaningOf(heading)?.kind === 'id',
   );
   const mark = decimalMarkOf(layout.body.map(({ cells }) => cells[pointsAt] ?? ''));
+  const people = new Map(students.map(({ row, person }) => [row.line, person]));
   return layout.body.map(({ line, cells }) => {
     const source = `${table.file}, line ${line}`;
     const refuse = (problem: string): never => {
       throw new ClassError(`${source}: ${problem}`);
     };
-    const { person } =
-      students.find(({ row }) => row.line === line) ?? refuse('no student is named; add a login');
+    const person = people.get(line) ?? refuse('no student is named; add a login');
     const { [labAt]: name = '', [pointsAt]: number = '', [reasonAt]: reason = '' } = cells;
     const lab =
       labs.find((id) => folded(id) === folded(name).replace(/^lab/, '')) ??

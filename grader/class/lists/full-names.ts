@@ -1,0 +1,38 @@
+/**
+ * Tells a student's whole name from a part of it. `matchRows` also finds a login inside a longer text, such as
+ * `lab-2a-bob`. So it takes `Bob Jones` for the login `bob`, which is not enough to change a grade by hand.
+ */
+import type { Person } from '../formats/person.ts';
+import { idKey, isWeakMatch, keysOf, otherWordsIn, wordsOf } from '../intake/people.ts';
+import { grouped, type NamedPerson } from './match-rows.ts';
+
+/** Returns a function that finds the students whom a field of a row names in full, or whose submission it names. */
+export function indexByFullNames<Student extends NamedPerson>(
+  students: readonly Student[],
+): (row: NamedPerson) => readonly Student[] {
+  const withKey = grouped(students, fullKeysOf);
+  return (row) => [...new Set(fullKeysOf(row).flatMap(withKey))];
+}
+
+/** True if a row has a whole id or the whole name of a person. The name of their submission does not count. */
+export function namesInFull(row: NamedPerson, person: Person): boolean {
+  const own = fullKeysOf({ id: '', person });
+  return fullKeysOf(row).some((key) => own.includes(key));
+}
+
+/** True for a name that shares only one word with the student's, as `Bob Jones` does with Bob Marsh. */
+export function isOtherName(text: string, { id, person }: NamedPerson): boolean {
+  const isName = text !== id && text.includes(' ') && wordsOf(text).length > 1;
+  return isName && isWeakMatch(text, person) && otherWordsIn(text, [person]).length > 0;
+}
+
+/** All spellings of the ids and names of a row or a student. */
+function fullKeysOf({ id, person, aliases = [] }: NamedPerson): readonly string[] {
+  // A text of unknown meaning can be a name or an id.
+  const texts = [...new Set([id, ...aliases])].filter((text) => text !== '');
+  const records = [person, ...texts.map((name) => ({ name }))];
+  const spellings = records
+    .map(keysOf)
+    .flatMap(({ ids, names, phrases }) => [...ids, ...names, ...phrases]);
+  return [...texts.map(idKey), ...spellings.filter((key) => key !== undefined)];
+}
