@@ -109,16 +109,25 @@ function columnOf({ id, title }: LabGrade): string {
   return `Lab ${id} ${title}`;
 }
 
-/** One line each: the note, the losses, the failures, and the number of scenarios that were not judged. */
+/** One line each: the note, the losses, the failures, the number of scenarios that were not judged, and the closing. */
 function feedbackOf(lab: LabGrade, submission: string, context: FormatContext): string {
   const tests = testResultsOfLab(lab, context);
   const failed = tests.filter(({ status }) => status === 'failed');
   const unjudged = tests.filter(({ status }) => status === 'not judged').length;
   const lines = failed.map(({ scenario, reason, replay }) => {
-    return `${scenario.id} ${scenario.name} ${scenario.earned}/${scenario.points}: ${reason} ${replay ?? ''}`;
+    // The points of all hidden tests together would read like the lab's grade.
+    const points = scenario.id === lab.id ? '' : ` ${scenario.earned}/${scenario.points}`;
+    return `${scenario.id} ${scenario.name}${points}: ${reason} ${replay ?? ''}`;
   });
   const note = context.notes?.get(submission) ?? '';
-  return [note, ...lossLines(lab), ...lines, unjudged === 0 ? '' : `${unjudged} not judged`]
+  const closing = context.closings?.get(submission)?.get(lab.id) ?? [];
+  return [
+    note,
+    ...lossLines(lab),
+    ...lines,
+    unjudged === 0 ? '' : `${unjudged} not judged`,
+    ...closing,
+  ]
     .filter((line) => line !== '')
     .join('\n');
 }

@@ -1,7 +1,8 @@
 /** Accounts of stored submissions, without files. */
 import type { StoredSubmission } from '../directory.ts';
 import { readTimeList } from '../lists/time-list.ts';
-import { type Account, accountsOf } from './account.ts';
+import type { Account } from './account.ts';
+import { accountsOf } from './compute-accounts.ts';
 import type { LatePolicy } from './late-policy.ts';
 import { Remarks } from './remarks.ts';
 

@@ -2,7 +2,8 @@
  * The zip for Canvas's "Re-Upload Submissions", see `infer_comment_context_from_filename` in its abstract_assignment.rb.
  *
  * Canvas finds an upload by the ids of the user and the attachment in a file's name. It shows the file under the name of
- * that upload, and to the user's whole group.
+ * that upload, and to the user's whole group. Groups can change between assignments, so each upload gets the feedback
+ * on its own labs.
  */
 import { strToU8, zipSync } from 'fflate';
 import { ClassError } from '../class-error.ts';
@@ -11,63 +12,114 @@ import { GROUP_MAX } from '../intake/list-match.ts';
 import { printable } from '../intake/unreadable.ts';
 import { hasGroupName } from '../lists/canvas-groups.ts';
 import { grouped } from '../lists/match-rows.ts';
-import { type Account, correctionsIn, isSkipped } from './account.ts';
+import { type Account, isSkipped, type LabAccount } from './account.ts';
+import { type Feedback, type FeedbackSources, writeFeedback } from './feedback.ts';
 import type { Remarks } from './remarks.ts';
+import type { StudentWork } from './students.ts';
 
-/** @throws ClassError if no submission is from Canvas. */
-export function canvasFeedbackZip(
+/** The work of one student for one assignment, with its feedback. */
+interface HandIn extends Feedback {
+  readonly account: Account;
+  readonly work: StudentWork;
+  /** The name of the file on Canvas; empty if there is none. */
+  readonly upload: string;
+}
+
+/**
+ * @param ids - The labs that the feedback covers.
+ * @throws ClassError if no submission is from Canvas.
+ */
+export async function canvasFeedbackZip(
   all: readonly Account[],
-  texts: ReadonlyMap<string, string>,
+  ids: readonly string[],
+  sources: FeedbackSources,
   remarks: Remarks,
-): Uint8Array {
-  if (all.flatMap(uploadsOf).length === 0) {
+): Promise<Uint8Array> {
+  const handIns: HandIn[] = [];
+  for (const account of all) handIns.push(...(await handInsOf(account, ids, sources)));
+  if (handIns.every(({ upload }) => upload === '')) {
     throw new ClassError(
       'the results lack the names of the files on Canvas; run `class regrade` with the zip from "Download Submissions" and --only latest',
     );
   }
-  const authorsOf = grouped(all, uploadsOf);
-  const membersOf = grouped(all, ({ person }) => [person.group ?? '']);
+  const authorsOf = grouped(handIns, ({ upload }) => [upload]);
+  const membersOf = grouped(handIns, (handIn) => [groupKey(handIn)]);
+  const isOnCanvas = (upload: string): boolean =>
+    authorsOf(upload).some(({ account }) => mayHaveUploaded(account, upload));
+  const needsUpload = (lab: LabAccount): boolean =>
+    ids.includes(lab.id) && !isSkipped(lab) && !isOnCanvas(uploadOf(lab.work));
+  remarks.warn(
+    'no graded upload on Canvas; send this feedback by hand',
+    all.filter(({ labs }) => labs.some(needsUpload)).map(({ id }) => printable(id)),
+  );
+
   const files: Record<string, Uint8Array> = {};
-  for (const account of all) {
-    const { id, person, labs } = account;
-    const warn = (text: string): void => remarks.warn(text, [printable(id)]);
-    const uploads = uploadsOf(account).filter((name) =>
-      authorsOf(name).some((one) => mayHaveUploaded(one, name)),
-    );
-    if (uploads.length === 0 && !labs.every(isSkipped))
-      warn('no graded upload on Canvas; send this feedback by hand');
-    const { group = '', ...alone } = person;
-    const members = membersOf(group).length > GROUP_MAX ? [] : membersOf(group);
-    const records = labs.flatMap(({ work }) => work?.submission.exported ?? []);
-    const hasUnknownPartners =
-      members.length === 0 && records.some((one) => hasGroupName(one, alone));
-    for (const name of uploads) {
-      const readers = [...authorsOf(name), ...members];
-      if (
-        readers.some((other) => texts.get(other.id) !== texts.get(id)) ||
-        (hasUnknownPartners && labs.flatMap(correctionsIn).length > 0)
-      ) {
-        warn('the members of a group have different feedback; send it by hand');
-        continue;
-      }
-      if (authorsOf(name).length > 1 && !name.includes(`_${person.canvas}_`))
-        remarks.note('With feedback only in a group assignment', [printable(id)]);
-      const [text, isZip] = [strToU8(texts.get(id) ?? ''), /\.zip$/i.test(name)];
-      if (!isZip && !isText(name) && !isGo(name) && !name.endsWith('.tla'))
-        warn('Canvas names the feedback like the upload; tell these students to open it as text');
-      // Canvas takes a name such as `links.ts` for a web address, and ignores the file.
-      files[name.replace(/_(?=link[^_]*$)/, '_-')] = isZip
-        ? zipSync({ 'raft-labs.txt': text })
-        : text;
+  for (const handIn of handIns.filter(({ upload }) => isOnCanvas(upload))) {
+    const { account, upload, text } = handIn;
+    const name = [printable(account.id)];
+    if (!mayShare(handIn, authorsOf(upload), membersOf(groupKey(handIn)))) {
+      remarks.warn('the members of a group have different feedback; send it by hand', name);
+      continue;
     }
+    if (authorsOf(upload).length > 1 && !upload.includes(`_${account.person.canvas}_`))
+      remarks.note('With feedback only in a group assignment', name);
+    const isZip = /\.zip$/i.test(upload);
+    if (!isZip && !isText(upload) && !isGo(upload) && !upload.endsWith('.tla'))
+      remarks.warn(
+        'Canvas names the feedback like the upload; tell these students to open it as text',
+        name,
+      );
+    // Canvas takes a name such as `links.ts` for a web address, and ignores the file.
+    files[upload.replace(/_(?=link[^_]*$)/, '_-')] = isZip
+      ? zipSync({ 'raft-labs.txt': strToU8(text) })
+      : strToU8(text);
   }
   return zipSync(files);
 }
 
-function uploadsOf({ labs }: Account): readonly string[] {
-  return labs.flatMap(
-    ({ work }) => (work && 'results' in work.submission && work.submission.canvasFile) || [],
-  );
+/** One upload can be graded into several folders, and still has one feedback. */
+async function handInsOf(
+  account: Account,
+  ids: readonly string[],
+  sources: FeedbackSources,
+): Promise<readonly HandIn[]> {
+  const labs = account.labs.filter(({ id }) => ids.includes(id));
+  const keyOf = ({ work }: LabAccount): string | StudentWork | null => uploadOf(work) || work;
+  const handIns: HandIn[] = [];
+  for (const key of new Set(labs.map(keyOf))) {
+    const own = labs.filter((lab) => keyOf(lab) === key);
+    const work = own[0]?.work;
+    if (!work) continue;
+    const feedback = await writeFeedback(
+      account,
+      own.map(({ id }) => id),
+      sources,
+    );
+    handIns.push({ ...feedback, account, work, upload: uploadOf(work) });
+  }
+  return handIns;
+}
+
+/** True if everybody to whom Canvas may show the feedback has the same. */
+function mayShare(handIn: HandIn, authors: readonly HandIn[], group: readonly HandIn[]): boolean {
+  // Platforms also call a tutorial section a group.
+  const members = group.length > GROUP_MAX ? [] : group;
+  if ([...authors, ...members].some(({ text }) => text !== handIn.text)) return false;
+  const { group: _, ...alone } = handIn.account.person;
+  const records = handIn.work.submission.exported ?? [];
+  const hasUnknownPartners =
+    members.length === 0 && records.some((one) => hasGroupName(one, alone));
+  return !(hasUnknownPartners && handIn.isPersonal);
+}
+
+/** Identifies a group in one grading; empty for a student without a group. */
+function groupKey({ work: { person, grading } }: HandIn): string {
+  return person.group === undefined ? '' : `${grading.path}\n${person.group}`;
+}
+
+function uploadOf(work: StudentWork | null): string {
+  if (work === null || !('results' in work.submission)) return '';
+  return work.submission.canvasFile ?? '';
 }
 
 function mayHaveUploaded({ person: { canvas } }: Account, name: string): boolean {

@@ -9,7 +9,8 @@ import { type CsvTable, readTable } from '../lists/table.ts';
 import { stored } from '../samples.test-helper.ts';
 import { type Account, resultsOf } from './account.ts';
 import { accountsFor, quiet } from './accounts.test-helper.ts';
-import { gradebookCsv, gradingsOf, onlyLabs, warnOfMissingIds } from './gradebook.ts';
+import { gradingsOf } from './feedback.ts';
+import { gradebookCsv, onlyLabs, warnOfMissingIds } from './gradebook.ts';
 import { feedbackZip, fillWorksheet as fill } from './moodle.ts';
 import type { Remarks } from './remarks.ts';
 
@@ -151,7 +152,7 @@ describe('the grading worksheet of Moodle', () => {
     ];
     const rows = fillWorksheet(all, readTable(Buffer.from(german.join('\r\n')), '')).split('\r\n');
     expect(rows[1]).toBe(
-      `Teilnehmer/in101,Ada Lovelace,Abgegeben,38.46,"100,00",,"Lab 2A: 6 of 18 points. [${LOSSES.join(' ')}] Lab 2B: 1.5 of 1.5 points."`,
+      `Teilnehmer/in101,Ada Lovelace,Abgegeben,38.46,"100,00",,"Lab 2A: 6 of 18 points. [${LOSSES.join(' ')}] Lab 2B: 1.5 of 1.5 points. Your grade: 38.46 of 100 points."`,
     );
     expect(rows[2]).toBe('Teilnehmer/in103,Cleo,,,"100,00",,');
   });

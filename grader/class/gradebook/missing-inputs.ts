@@ -35,25 +35,31 @@ interface StudentLabs {
   /** The labs of the gradings. The points are `null` if a lab is not graded yet. */
   readonly labs: readonly { readonly id: string; readonly points: number | null }[];
   readonly lateness: readonly Lateness[];
+  /** The ids of the course's extra credit, also those without results. */
+  readonly extraCredit: readonly string[];
 }
 
 /** Warns if a student's late days come from the budget, and a lab without a grade may have used them. */
 export function warnOfOpenBudget(
-  { labs, lateness }: StudentLabs,
+  { labs, lateness, extraCredit }: StudentLabs,
   { policy, labs: sharing }: LateRules,
   remarks: Remarks,
 ): void {
-  const open = labs.find(({ points }) => points === null);
   for (const { student, lab, due } of lateness.filter(({ days }) => days > policy.freeDays)) {
     const warn = (cause: string): void =>
       remarks.warn(`${cause}, and shares the budget of late days. These grades may still drop`, [
         `${printable(student.id)} in lab ${lab}`,
       ]);
+    // Extra credit takes no days from a required lab, and every lab can take days from extra credit.
+    const isExtraCredit = extraCredit.includes(lab);
+    const competes = (id: string): boolean => isExtraCredit || !extraCredit.includes(id);
+    const open = labs.find(({ id, points }) => points === null && competes(id));
     if (open !== undefined) warn(`lab ${open.id} is not graded yet`);
-    for (const other of sharing.filter((id) => labs.every((one) => one.id !== id))) {
+    const withoutResults = sharing.filter((id) => labs.every((one) => one.id !== id));
+    for (const other of withoutResults.filter(competes)) {
       const text = policy.due?.[other];
       const isEarlier = text === undefined ? other < lab : deadlineOf(text)(0) <= due.deadline(0);
-      if (isEarlier) warn(`lab ${other} has no results in this command`);
+      if (isEarlier || isExtraCredit) warn(`lab ${other} has no results in this command`);
     }
   }
 }

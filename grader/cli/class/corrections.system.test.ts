@@ -97,13 +97,14 @@ Points Possible,,,,,20
     '10 of 20 points',
   );
 
-  const { files, text } = await feedback(term, ...all, '--lab', '2A');
+  const { files, text } = await feedback(term, ...all, '--lab', '2A', '--export', roster);
   expect(files).toEqual({
     'quillada_11_901_raft.ts': expect.not.stringMatching(/bob|copied/),
     'marshbob_12_903_raft-1.ts': expect.stringContaining(
-      `(copied a helper). Your grade is ${full / 2} of ${full} points.`,
+      `(copied a helper).\nLab 2E Membership: 0 of ${extra} points of extra credit`,
     ),
   });
+  expect(files['marshbob_12_903_raft-1.ts']).toMatch(/2E\): 10 of 20 points\n$/);
   expect(text).toMatch(/no graded upload on Canvas.*cyd/i);
 });
 
@@ -147,6 +148,7 @@ describe('a list of corrections', () => {
 
   it.each([
     ['zed,2A,1,x', '"zed" matches no student'],
+    ['Bob Jones,2A,1,x', '"Bob Jones" matches no student'],
     ['Al Li,2A,1,x', '"Al Li" matches li1 and li2'],
     [',2A,1,x', 'no student is named'],
     ['ada 2A 1 x', 'separate the cells'],
@@ -168,7 +170,7 @@ describe('a list of corrections', () => {
       '--to',
       'moodle',
     );
-    expect(file).toMatch(/\nada,105,Lab 2A: [^,]*=1\+1[^,]*,40,/);
+    expect(file).toMatch(/\nada,105,"'\+5 points: [^,]*=1\+1[^,]*,40,/);
     expect(text).toContain("more than the lab's points: ada (lab 2A)");
     expect(file + text).not.toContain('\u001b[2J');
   });
@@ -187,7 +189,7 @@ describe('a list of corrections', () => {
       term.write('list.csv', `${HEAD}ada,2A,15,x`),
     ];
     expect((await term.gradebook(...args, '--to', 'moodle')).file).toMatch(
-      /90 of 100\..*Your grade is 105 of 100/,
+      /−10 points: the penalty.*\n\+15 points.*\nYour grade: 105 of 100/,
     );
     const { file, text } = await term.gradebook(...args, '--to', 'moodle-worksheet');
     expect(file).toMatch(/ada,100,.*\+15 points: a correction/);
@@ -203,14 +205,14 @@ it("Canvas's feedback fits the name of the upload, and tells no partner of a cor
     { id: 'dan', people: [{ canvas: '14' }], canvasFile: 'eve_15_905_raft.ts' },
   ];
   const results = term.results('results', ['2A'], all, 1);
-  term.write('results/submissions/cyd/student.txt', 'for Cyd');
+  term.write('results/submissions/cyd/student.txt', 'Note: for Cyd');
   const { files, text } = await feedback(
     term,
     results,
     '--corrections',
     term.write('list.csv', `${HEAD}bob,2A,-1,x`),
   );
-  expect(files).toEqual({ 'cyd_LATE_13_903_-links.zip': 'for Cyd' });
+  expect(files).toEqual({ 'cyd_LATE_13_903_-links.zip': expect.stringContaining('Note: for Cyd') });
   expect(text).toMatch(/different feedback.*Ada Quill, Bob Marsh/);
   expect(text).toMatch(/no graded upload.*dan/);
 });

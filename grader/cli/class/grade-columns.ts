@@ -2,9 +2,9 @@
 
 import type { Account } from '../../class/gradebook/account.ts';
 import { changesOf, fillExport } from '../../class/gradebook/fill.ts';
+import { type ScaledColumn, UNNAMED_COLUMN } from '../../class/gradebook/final-grade.ts';
 import { labIdsOf, warnOfMissingIds } from '../../class/gradebook/gradebook.ts';
 import { withOwnColumns } from '../../class/gradebook/own-columns.ts';
-import type { ScaledColumn } from '../../class/gradebook/reasons.ts';
 import type { Remarks } from '../../class/gradebook/remarks.ts';
 import {
   dueColumns,
@@ -14,14 +14,16 @@ import {
 } from '../../class/gradebook/targets.ts';
 import { type ClassList, classListOf } from '../../class/lists/class-list.ts';
 import { describeList } from '../../class/lists/description.ts';
+import { grouped } from '../../class/lists/match-rows.ts';
 import { numbersIn } from '../../class/lists/numbers.ts';
-import { readTable } from '../../class/lists/table.ts';
+import { inQuotes, readTable } from '../../class/lists/table.ts';
 import type { Course } from '../../grade/course/course.ts';
 import { UsageError } from '../command-line.ts';
 import { columnChoice, readList } from '../common/list-options.ts';
 
 export interface ColumnOptions {
   readonly to?: string;
+  readonly lab?: readonly string[];
   readonly export?: string;
   readonly into?: readonly string[];
   readonly outOf?: string;
@@ -46,16 +48,17 @@ export async function inOwnColumns(
   if (file !== undefined) {
     const list = await readExport(file, options);
     for (const line of describeList(list, true)) remarks.print(line);
-    return fillExport(all, list, { ...choice, to, remarks });
+    return fillExport(all, list, { ...selectColumns(choice, options, all), to, remarks });
   }
   if ((to === 'canvas' || to === 'moodle') && choice.wanted.length > 0) {
     const graded = labIdsOf(all);
-    warnOfLabsWithoutColumn(graded, dueColumns(choice.wanted, graded), remarks);
+    const selected = selectColumns(choice, options, all);
+    warnOfLabsWithoutColumn(graded, dueColumns(selected.wanted, graded), remarks);
     warnOfMissingIds(to, all, remarks);
     remarks.warn(
       'this file replaces all earlier entries of its students, also EX, and an empty cell erases a grade. To keep them, add --export <csv>.',
     );
-    return withOwnColumns(all, to, choice, remarks);
+    return withOwnColumns(all, to, selected, remarks);
   }
   if (to === 'moodle-worksheet' && into === undefined) return null;
   if (to !== 'blackboard' && to !== 'brightspace' && (into ?? outOf) === undefined) return null;
@@ -64,29 +67,60 @@ export async function inOwnColumns(
   );
 }
 
-/** Returns the columns that have all their labs and a known scale, for the account of one student. */
+/** Returns a function that gives a student's columns, for feedback. It leaves out columns that lack a lab. */
 export async function scaledColumns(
-  { all, shown }: { readonly all: readonly Account[]; readonly shown: Account },
+  all: readonly Account[],
   options: ColumnOptions,
   { course, remarks }: ColumnContext,
-): Promise<readonly ScaledColumn[]> {
+): Promise<(student: Account) => readonly ScaledColumn[]> {
   const [graded, file] = [labIdsOf(all), options.export];
   const choice = choiceOf(options, course, graded);
   if (file !== undefined) {
     const list = await readExport(file, options);
-    const { targets, changes } = changesOf(all, list, { ...choice, to: options.to, remarks });
-    const own = changes.flat().filter(({ student, grade }) => student === shown && grade === null);
-    return targets.map((target) => ({
-      ...target,
-      title: target.column.title,
-      kept: own.find((change) => change.target === target)?.before || undefined,
-    }));
+    const filling = { ...selectColumns(choice, options, all), to: options.to, remarks };
+    const { targets, changes } = changesOf(all, list, filling);
+    const keptCells = changes.flat().filter(({ grade }) => grade === null);
+    const keptBy = grouped(keptCells, ({ student }) => [student]);
+    return (student) =>
+      targets.map((target) => ({
+        ...target,
+        title: target.column.title,
+        kept: keptBy(student).find((cell) => cell.target === target)?.before || undefined,
+      }));
   }
-  return choice.wanted.flatMap(({ column: title, labs, points: own }) => {
-    const points = choice.outOf ?? own;
-    if (points === null || labs.some((lab) => !graded.includes(lab))) return [];
-    return { title, points, labs: labs.length === 0 ? graded : labs };
-  });
+  const { wanted, outOf } = choice;
+  const columns = wanted
+    .filter(({ labs }) => labs.every((lab) => graded.includes(lab)))
+    .map(({ column, labs, points }) => ({
+      title: column,
+      labs: labs.length === 0 ? graded : labs,
+      points: outOf ?? points,
+    }));
+  if (columns.length === 0 && outOf !== null)
+    return () => [{ title: UNNAMED_COLUMN, labs: graded, points: outOf }];
+  return () => columns;
+}
+
+/**
+ * Applies `--lab`: keeps the columns that have all their labs.
+ *
+ * @throws UsageError if none is left.
+ */
+function selectColumns(
+  choice: TargetChoice,
+  { lab }: ColumnOptions,
+  all: readonly Account[],
+): TargetChoice {
+  if (lab === undefined || choice.wanted.length === 0) return choice;
+  const selected = labIdsOf(all);
+  const wanted = choice.wanted.filter(({ labs }) => labs.every((id) => selected.includes(id)));
+  if (wanted.length > 0) return { ...choice, wanted };
+  const needs = choice.wanted.map(
+    ({ column, labs }) => `${inQuotes(column)} needs lab ${labs.join(' + ')}`,
+  );
+  throw new UsageError(
+    `--lab ${lab.join(' ')} selects no whole column: ${needs.join(', ')}. Name all labs of a column, or choose another with --into.`,
+  );
 }
 
 /** A column does not wait for the results of its extra credit. */

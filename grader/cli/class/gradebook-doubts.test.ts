@@ -217,6 +217,7 @@ Participant 103,Cat Cole,"${status}",,20.00,"Thursday, 3 December 2026, 10:15 PM
     ['Good names. See me about your timers.', 'With a comment that stays: cat.'],
     ['- handed in by mail', 'With a comment that stays: cat.'],
     ['Lab 2A: 50 of 100 points. See me.', 'Warning: these comments state old points'],
+    ['Your grade: 5 of 20 points.', 'With a comment that stays: cat.'],
   ])("a tutor's comment stays: %s", async (comment, says) => {
     const { file, text } = await gradebook({ comment });
     expect(file).toContain(`,-,${comment}\r\n`);
@@ -246,9 +247,10 @@ Teilnehmer/in103,Cat Cole,Abgegeben,"Montag, 2. November 2026, 00:00","${due}","
     'Lab 2A: 0 of 100 points. This submission cannot be graded: nothing was handed in.',
     'Lab 2A: 0 of 100 points. Lab 2B: 0 of 100 points. Lab 2A cannot be graded: nothing was handed in.',
     'Lab 2A: 0 of 100 points. [This submission cannot be graded: raft.ts:3: Expected ;]',
+    'Lab 2A: 900 of 1,000 points. Lab 2C: 0 of 50 points of extra credit. Your grade: 18 of 20 points.',
   ])("the kit's earlier comment is replaced: %s", async (comment) => {
     expect((await gradebook({ comment })).file).toMatch(
-      /,-,"Lab 2A: 70 of 100 points, 3 days late\. \[−30 points: the penalty for 3 late days\.\]"\r\n$/,
+      /,-,"Lab 2A: 70 of 100 points, 3 days late\. \[−30 points: the penalty for 3 late days\.\] Your grade: 14 of 20 points\."\r\n$/,
     );
   });
 });

@@ -107,7 +107,10 @@ describe('a student without results in one lab', () => {
   it.each([
     [[], /^bob,.*,100,0,100,100,,,,not graded,200,not graded\r$/m],
     [['--to', 'canvas'], /^Bob Marsh,.*,100,\r$/m],
-    [['--to', 'moodle'], /^bob,100,"Lab 2B: The submission is not graded yet.*,,\r$/m],
+    [
+      ['--to', 'moodle'],
+      /^bob,100,"Lab 2B: The submission is not graded yet.*\n.*100 points",,\r$/m,
+    ],
     [['--to', 'moodle', '--into', 'Raft', '--out-of', '20'], /^Username,Raft\r\nada,20\r\n$/],
     [['--to', 'moodle-worksheet'], /^Participant 11,Bob Marsh,,200/m],
     [['--student', 'Bob Marsh'], /^Lab 2B: no grade yet$/m],

@@ -1,0 +1,187 @@
+/**
+ * The feedback file of one student: the tests, the failures, the points of each lab, and last the grade.
+ *
+ * A stored feedback text has the points before late days, corrections and extra credit. So all points come from the
+ * account, and the stored text gives only its failure reports and notes.
+ */
+import type { LabGrade } from '../../run/points.ts';
+import { lossLines } from '../../run/report/losses.ts';
+import {
+  labHeading,
+  measurementsOf,
+  type Painter,
+  plainly,
+  scenarioLine,
+  wrapText,
+} from '../../run/report/terminal.ts';
+import { counted } from '../../run/report/words.ts';
+import { ClassError } from '../class-error.ts';
+import type { ResultsDirectory } from '../directory.ts';
+import { readStoredParts, seedLines } from '../feedback-parts.ts';
+import type { Audience } from '../formats/audience.ts';
+import { labOf } from '../formats/results.ts';
+import { loadingErrorTexts, unplayable } from '../formats/test-result.ts';
+import type { Manifest } from '../manifest.ts';
+import {
+  type Account,
+  correctionsIn,
+  isUnattempted,
+  type LabAccount,
+  resultsOf,
+} from './account.ts';
+import {
+  columnLine,
+  NOTHING_LOST,
+  outcomeText,
+  type ScaledColumn,
+  totalLine,
+  withoutExcused,
+} from './final-grade.ts';
+import { isMissing, type StudentWork } from './students.ts';
+
+export interface FeedbackSources {
+  readonly directories: readonly ResultsDirectory[];
+  readonly audience: Audience;
+  /** Returns a student's columns in the gradebook. */
+  readonly columnsOf: (account: Account) => readonly ScaledColumn[];
+}
+
+export interface Feedback {
+  readonly text: string;
+  /** True if it has a correction, or points from another hand-in. Partners must not read those. */
+  readonly isPersonal: boolean;
+}
+
+/**
+ * Writes the feedback on some labs. It also has the points of the other labs in their columns, but nothing about the
+ * tests of those.
+ */
+export async function writeFeedback(
+  account: Account,
+  ids: readonly string[],
+  sources: FeedbackSources,
+): Promise<Feedback> {
+  const columns = sources
+    .columnsOf(account)
+    .filter(({ labs }) => labs.some((id) => ids.includes(id)));
+  const covered = account.labs.filter(({ id }) => ids.includes(id));
+  const counting = withoutExcused(account, columns).labs.filter(
+    (lab) => covered.includes(lab) || columns.some(({ labs }) => labs.includes(lab.id)),
+  );
+
+  const paragraphs: string[] = [];
+  for (const work of new Set(covered.flatMap((lab) => lab.work ?? []))) {
+    const labs = covered.filter((lab) => lab.work === work);
+    paragraphs.push(...(await describeTests({ ...account, labs }, work, sources)));
+  }
+  const points = counting.flatMap((lab) =>
+    covered.includes(lab) ? explainPoints(lab, account) : [labLine(lab)],
+  );
+  const grade =
+    columns.length === 0
+      ? [totalLine(counting)]
+      : ['Your grade:', ...columns.map((column) => `  ${columnLine(account, column)}`)];
+  paragraphs.push(points.map(plainly).join('\n'), grade.map(plainly).join('\n'));
+
+  const isOfOtherHandIn = (lab: LabAccount): boolean => !covered.includes(lab);
+  return {
+    text: `${paragraphs.filter((one) => one !== '').join('\n\n')}\n`,
+    isPersonal: counting.some((lab) => isOfOtherHandIn(lab) || correctionsIn(lab).length > 0),
+  };
+}
+
+/**
+ * Returns the paragraphs about one submission: a table for each lab, its errors, its failures and its notes.
+ *
+ * @param account - Has only the labs of this submission.
+ */
+async function describeTests(
+  account: Account,
+  work: StudentWork,
+  { directories, audience }: FeedbackSources,
+): Promise<readonly string[]> {
+  const { submission, grading } = work;
+  if (!('results' in submission) || isMissing(work)) return [];
+  const tested = account.labs.flatMap((lab) => {
+    const { grade, isExtraCredit = false } = lab;
+    const hasRuns = grade !== null && unplayable({ labs: [grade] }) === null;
+    return hasRuns && !isUnattempted(lab, account) ? { grade, isExtraCredit } : [];
+  });
+  const grades = tested.map(({ grade }) => grade);
+  const tables = tested
+    .filter(({ grade }) => !isOnlySum(grade))
+    .map(({ grade, isExtraCredit }) => scenarioTable(grade, submission.id, isExtraCredit));
+
+  const directory = directories.find(({ path }) => path === grading.path);
+  const text = await directory?.readText(submission.storedAs ?? submission.id, `${audience}.txt`);
+  const { reports, notes } = readStoredParts(
+    text ?? '',
+    grades.flatMap(({ scenarios }) => scenarios),
+  );
+  const errors = loadingErrorTexts(resultsOf(account)).map(plainly);
+  const seeds = audience === 'staff' ? seedLines(grades).join('\n').trimEnd() : '';
+  return [...tables, ...errors, ...reports, seeds, notes.join('\n')];
+}
+
+const plain: Painter = (_, text) => text;
+
+/** Extra credit is optional, so its table marks only the scenarios that pass. */
+const withoutFailMarks: Painter = (style, text) =>
+  style === 'red' ? ' '.repeat(text.length) : text;
+
+function scenarioTable(grade: LabGrade, submission: string, isExtraCredit: boolean): string {
+  const title = `Lab ${grade.id} ${grade.title}${isExtraCredit ? ' (extra credit)' : ''}`;
+  const paint = isExtraCredit ? withoutFailMarks : plain;
+  const rows = grade.scenarios.map((scenario) => scenarioLine(scenario, paint));
+  return [...labHeading(title, submission, plain), ...rows].join('\n');
+}
+
+/** True if the student sees only the sum of a lab's hidden tests. As a table, it would be a second total. */
+function isOnlySum({ id, scenarios }: LabGrade): boolean {
+  return scenarios.some((scenario) => scenario.id === id);
+}
+
+function labLine(lab: LabAccount): string {
+  const name = lab.grade === null ? `Lab ${lab.id}` : `Lab ${lab.id} ${lab.grade.title}`;
+  const late = lab.days === 0 ? '' : `, ${counted(lab.days, 'day')} late`;
+  return `${name}: ${outcomeText(lab)}${late}`;
+}
+
+/** Returns the line of a lab, and below it each loss and correction. */
+function explainPoints(lab: LabAccount, account: Account): readonly string[] {
+  const sentences = [...reasonsFor(lab, account), ...correctionsIn(lab)];
+  const lines = sentences.flatMap((sentence) => wrapText(sentence));
+  return [labLine(lab), ...lines.map((line) => `  ${line}`)];
+}
+
+function reasonsFor(lab: LabAccount, account: Account): readonly string[] {
+  if (isUnattempted(lab, account)) return [NOTHING_LOST];
+  const grade = labOf(resultsOf(account), lab.id);
+  const withoutResults = lab.steps.filter(
+    ({ kind }) => kind === 'missing' || kind === 'not graded',
+  );
+  if (grade === undefined || withoutResults.length > 0)
+    return withoutResults.map(({ text }) => text);
+  const hasHiddenRuns = isOnlySum(grade) && unplayable({ labs: [grade] }) === null;
+  const runs = (hasHiddenRuns ? grade.scenarios : []).map(
+    ({ passed, seeds }) => `Hidden tests: ${passed} of ${counted(seeds, 'run')} passed.`,
+  );
+  return [...runs, ...lossLines(grade), ...measurementsOf(grade.scenarios)];
+}
+
+/**
+ * The gradings whose feedback is about these labs.
+ *
+ * @throws ClassError if one of them also covers another lab: the feedback would reveal that lab's hidden seeds.
+ */
+export function gradingsOf<Grading extends { readonly manifest: Pick<Manifest, 'labs'> }>(
+  ids: readonly string[],
+  all: readonly Grading[],
+): readonly Grading[] {
+  const chosen = all.filter(({ manifest }) => manifest.labs.some(({ id }) => ids.includes(id)));
+  const other = chosen.flatMap(({ manifest }) => manifest.labs).find(({ id }) => !ids.includes(id));
+  if (other === undefined) return chosen;
+  throw new ClassError(
+    `the stored feedback also covers lab ${other.id}; add it to --lab, or grade the labs separately`,
+  );
+}

@@ -1,0 +1,68 @@
+/** The feedback comment in Moodle's worksheet. The kit replaces its own earlier comments, and keeps those of tutors. */
+import { lossLines } from '../../run/report/losses.ts';
+import { counted } from '../../run/report/words.ts';
+import { labOf } from '../formats/results.ts';
+import { loadingErrorTexts, unplayable } from '../formats/test-result.ts';
+import { printable } from '../intake/unreadable.ts';
+import { type Account, correctionsIn, isSkipped, isUnattempted, resultsOf } from './account.ts';
+import { outcomeText } from './final-grade.ts';
+import type { Remarks } from './remarks.ts';
+
+/** The grade in the worksheet, and its maximum. */
+interface WorksheetGrade {
+  readonly points: number;
+  readonly possible: number;
+}
+
+/** The sentences of `describeLabs` about one lab. Up to version 0.9.0, its losses had no brackets. */
+const LAB_TEXT =
+  /Lab \w+: (no submission|[\d.]+ of [\d,.]+ points?( of extra credit)?(, \d+ days? late)?)\.( \[[−+][\d.,]+ points?: [^\]]*\]| [\d.]+ points?, [\w .]+?(: \S+ broke a safety rule| for harmless rules( \([\w ,-]+\))?)\.)?/g;
+
+/** Its sentences about code that cannot run. Older comments have no brackets, so only a fixed text is known there. */
+const ERROR_TEXT =
+  /\[(This submission|Labs? [\w, ]+?) (cannot be graded|has an error): [^\]]*\]|(This submission|Labs? [\w, ]+?) cannot be graded: nothing was handed in\./g;
+
+/** The last sentence. Comments up to version 0.14.0 lack it. */
+const GRADE_TEXT = /Your grade: [\d.]+ of [\d,.]+ points?\./g;
+
+/** Returns the new comment of a student; `null` if the old one has a tutor's words, and stays. */
+export function replaceComment(
+  old: string,
+  student: Account,
+  grade: WorksheetGrade,
+  remarks: Remarks,
+): string | null {
+  const labsText = describeLabs(student);
+  const gradeText = `Your grade: ${outcomeText(grade)}.`;
+  const withoutLabs = old.replace(ERROR_TEXT, '').replace(LAB_TEXT, '');
+  const name = [printable(student.id)];
+  const isKitsOwn = withoutLabs !== old && withoutLabs.replace(GRADE_TEXT, '').trim() === '';
+  if (isKitsOwn || old.trim() === '') return `${labsText} ${gradeText}`;
+
+  const hasOldGrade = (old.match(GRADE_TEXT) ?? []).some((text) => text !== gradeText);
+  if (withoutLabs === old) remarks.note('With a comment that stays', name);
+  else if (hasOldGrade || !old.includes(labsText))
+    remarks.warn('these comments state old points, and stay because they say more', name);
+  return null;
+}
+
+function describeLabs(student: Account): string {
+  const results = resultsOf(student);
+  const texts = student.labs.map((lab) => {
+    const text = `Lab ${lab.id}: ${outcomeText(lab)}`;
+    if (isUnattempted(lab, student)) return `${text}.`;
+    const grade = labOf(results, lab.id);
+    if (grade === undefined) return `Lab ${lab.id}: no submission.`;
+    const late = lab.days === 0 ? '' : `, ${counted(lab.days, 'day')} late`;
+    const losses = unplayable({ labs: [grade] }) === null ? lossLines(grade) : [];
+    const changes = [...losses, ...correctionsIn(lab)].join(' ');
+    return changes === '' ? `${text}${late}.` : `${text}${late}. ${bracketed(changes)}`;
+  });
+  const handedIn = { ...student, labs: student.labs.filter((lab) => !isSkipped(lab)) };
+  return [...texts, ...loadingErrorTexts(resultsOf(handedIn)).map(bracketed)].join(' ');
+}
+
+/** The brackets show where the kit's text ends, and a tutor's begins. */
+function bracketed(text: string): string {
+  return `[${text.replaceAll('[', '(').replaceAll(']', ')')}]`;
+}

@@ -1,0 +1,54 @@
+/** Whom a correction, an extension or `--student` names, if students work in groups or share a first name. */
+import { expect, it } from 'vitest';
+import { PEOPLE, Term } from './term.test-helper.ts';
+
+const term = new Term();
+const results = term.results(
+  'results',
+  ['2A'],
+  [
+    { id: 'red', people: PEOPLE.slice(0, 2), isLate: false },
+    { id: 'cyd', people: PEOPLE.slice(2, 4), isLate: false },
+    { id: 'ada', people: PEOPLE.slice(4), isLate: false },
+  ],
+  1,
+);
+
+function correct(...names: readonly string[]) {
+  const rows = names.map((name) => `${name},2A,-10,style`);
+  const list = term.write('list.csv', ['student,lab,points,reason', ...rows].join('\n'));
+  return term.gradebook(results, '--corrections', list, '--to', 'canvas');
+}
+
+const FULL = { ada: 100, bob: 100, cyd: 100, dan: 100, eve: 100 };
+const PARTNERS = 'the others stay unchanged';
+
+it.each([
+  ['the submission of a group counts for each member', ['red'], { ada: 90, bob: 90 }, false],
+  ['a member counts alone, with a warning', ['bob'], { bob: 90 }, true],
+  ['each member needs no warning', ['Ada Quill', 'bob'], { ada: 90, bob: 90 }, false],
+  ['a group and a member add up', ['red', 'bob'], { ada: 90, bob: 80 }, true],
+  ['a submission named after a member is that member', ['cyd'], { cyd: 90 }, true],
+])('a row for %s', async (_, names, changed, isWarned) => {
+  const { grades, text } = await correct(...names);
+  expect(grades).toEqual({ ...FULL, ...changed });
+  expect(text.includes(PARTNERS), text).toBe(isWarned);
+});
+
+it("a row is refused if it has one student's login, and the name of another's submission", async () => {
+  expect(await correct('ada')).toMatchObject({
+    code: 2,
+    text: expect.stringContaining('"ada" matches Ada Quill and ada'),
+  });
+});
+
+it.each([
+  ['Bob Marsh', 0],
+  ['Bob Jones', 2],
+])('an extension and --student for %s end with exit code %d', async (name, code) => {
+  const rules = { version: 1, graceMinutes: 0, freeDays: 0, percentPerDay: 10, daysMax: 5 };
+  const policy = term.write('late.json', JSON.stringify({ ...rules, extensions: { [name]: 1 } }));
+  const late = ['--late', policy, '--due', '2026-11-30T23:59Z'];
+  expect((await term.gradebook(results, ...late)).code).toBe(code);
+  expect((await term.gradebook(results, '--student', name)).code).toBe(code);
+});

@@ -1,0 +1,101 @@
+/** Extra credit beside `--lab`, the budget of late days, and the maximum of a platform. */
+import { describe, expect, it } from 'vitest';
+import { PEOPLE, Term } from './term.test-helper.ts';
+
+const [ADA = expect.fail()] = PEOPLE;
+
+/** Lab 2B is required. The extra credit is due before it, and 2C is worth a tenth of 2D. */
+const COURSE = `version: 2
+labs:
+  2B: { due: 2026-10-20 23:59 UTC }
+  2C: { due: 2026-10-10 23:59 UTC, weight: 0.1 }
+  2D: { due: 2026-10-15 23:59 UTC }
+late: { percentPerDay: 10, budgetDays: 2 }
+gradebook: [{ column: Raft, points: 20, labs: [2B], extraCredit: [2C, 2D] }]`;
+
+/** @param days - The day in October on which Ada hands in each lab. */
+function gradebook(days: Readonly<Record<string, number>>, ...options: readonly string[]) {
+  const term = new Term();
+  const folders = Object.entries(days).map(([lab, day]) =>
+    term.results(lab, [lab], [{ id: 'ada', people: [ADA], submitted: `2026-10-${day} 12:00` }], 1),
+  );
+  return term.gradebook(...folders, '--course', term.write('course.yaml', COURSE), ...options);
+}
+
+describe('the budget of late days', () => {
+  it.each([
+    ['goes to a required lab first', { '2B': 22, '2C': 12 }, 20 + 1.6],
+    ['leaves the rest to extra credit', { '2B': 21, '2C': 12 }, 20 + 1.8],
+    ['goes to the extra credit that gains most', { '2B': 20, '2C': 12, '2D': 17 }, 20 + 1.6 + 20],
+    ['is divided', { '2B': 20, '2C': 12, '2D': 16 }, 20 + 1.8 + 20],
+  ])('%s', async (_, days, grade) => {
+    expect((await gradebook(days, '--to', 'canvas')).grades).toEqual({ ada: grade });
+  });
+
+  it('can be taken from extra credit by a later lab, but not the other way round', async () => {
+    expect((await gradebook({ '2C': 12 })).text).toMatch(/lab 2B has no results.*ada in lab 2C/);
+    expect((await gradebook({ '2B': 22 })).text).not.toContain('may still drop');
+  });
+});
+
+it('an account lists no losses for extra credit that an upload leaves out', async () => {
+  const term = new Term();
+  const ada = { id: 'ada', people: [ADA], isLate: false, stalls: { '2C': 1 } };
+  const results = term.results('results', ['2B', '2C'], [ada], 1);
+  const course = ['--course', term.write('course.yaml', COURSE)];
+  const { file } = await term.gradebook(results, ...course, '--student', 'ada');
+  expect(file).toContain('0 of 10 points of extra credit\n  Extra credit is optional');
+  expect(file).not.toContain('−');
+});
+
+describe('--lab', () => {
+  const days = { '2B': 20, '2C': 10 };
+
+  it.each([[[]], [['--into', 'Raft', '--out-of', '20']]])(
+    'keeps the extra credit of a column, with %j',
+    async (options) => {
+      const { grades, text } = await gradebook(days, '--to', 'canvas', ...options, '--lab', '2B');
+      expect(grades).toEqual({ ada: 22 });
+      expect(text).toContain('Extra credit that counts with --lab: 2C.');
+    },
+  );
+
+  it('must select a whole column', async () => {
+    expect(await gradebook(days, '--to', 'canvas', '--lab', '2C')).toMatchObject({
+      code: 2,
+      text: expect.stringContaining('selects no whole column: "Raft" needs lab 2B'),
+    });
+  });
+});
+
+describe('a grade above the maximum', () => {
+  const exportOf = (heading: string) => new Term().write('export.csv', `Username,${heading}\nada,`);
+
+  it.each([
+    ['moodle', 'Assignment: Raft (Real)', /cancels the whole import.*"Unlimited grades"/],
+    ['brightspace', 'Raft Points Grade <Numeric MaxPoints:20>', /"Can Exceed"/],
+    ['blackboard', 'Raft [Total Pts: 20 Score] |8', /Blackboard may not take/],
+  ])('has a warning for %s', async (_, heading, warning) => {
+    const { text } = await gradebook({ '2B': 20, '2C': 10 }, '--export', exportOf(heading));
+    expect(text).toMatch(new RegExp(`Warning: .*${warning.source}.*: ada 22 of 20\\.`));
+    const full = await gradebook({ '2B': 20 }, '--export', exportOf(heading));
+    expect(full.text).not.toContain('above the maximum');
+  });
+
+  it('has one for Moodle without an export, and none for Canvas', async () => {
+    const textFor = async (to: string) =>
+      (await gradebook({ '2B': 20, '2C': 10 }, '--to', to)).text;
+    expect(await textFor('moodle')).toContain('"Unlimited grades"');
+    expect(await textFor('canvas')).not.toContain('above the maximum');
+  });
+
+  it("has one if a correction causes it in a lab's own column", async () => {
+    const term = new Term();
+    const { text } = await term.gradebook(
+      term.results('2A', ['2A'], [{ id: 'ada', people: [ADA] }], 1),
+      ...['--corrections', term.write('list.csv', 'student,lab,points,reason\nada,2A,5,x')],
+      ...['--to', 'moodle'],
+    );
+    expect(text).toMatch(/"Unlimited grades".*: ada 105 of 100\./);
+  });
+});

@@ -1,0 +1,96 @@
+/** The feedback that `class gradebook` writes. It ends with the grades in the columns that the options describe. */
+import type { ResultsDirectory } from '../../class/directory.ts';
+import { type Account, totalOf } from '../../class/gradebook/account.ts';
+import { canvasFeedbackZip } from '../../class/gradebook/canvas-feedback.ts';
+import { gradingsOf, writeFeedback } from '../../class/gradebook/feedback.ts';
+import type { ScaledColumn } from '../../class/gradebook/final-grade.ts';
+import { labIdsOf, onlyLabs } from '../../class/gradebook/gradebook.ts';
+import { feedbackZip, worksheetColumn } from '../../class/gradebook/moodle.ts';
+import type { Remarks } from '../../class/gradebook/remarks.ts';
+import { printable } from '../../class/intake/unreadable.ts';
+import { type CsvTable, readTable } from '../../class/lists/table.ts';
+import { readList } from '../common/list-options.ts';
+import { type ColumnContext, pointsOf, scaledColumns } from './grade-columns.ts';
+import {
+  CANVAS_FEEDBACK,
+  type GradebookOptions,
+  MOODLE_FEEDBACK,
+  WORKSHEET,
+} from './gradebook-options.ts';
+
+/** The platform whose export belongs to a zip of feedback. */
+const PLATFORM_OF: Readonly<Record<string, string>> = {
+  [CANVAS_FEEDBACK]: 'canvas',
+  [MOODLE_FEEDBACK]: 'moodle',
+};
+
+export async function writeFeedbackZip(
+  all: readonly Account[],
+  options: GradebookOptions,
+  context: ColumnContext & { readonly directories: readonly ResultsDirectory[] },
+): Promise<Uint8Array> {
+  const { to, audience, lab } = options;
+  const { remarks } = context;
+  const ids = lab ?? labIdsOf(all);
+  const directories =
+    lab === undefined ? context.directories : gradingsOf(lab, context.directories);
+  const columnsOf = await readColumns(all, options, context);
+  const columns = all.slice(0, 1).flatMap(columnsOf);
+  if (columns.length === 0 || columns.some(({ points }) => points === null))
+    remarks.print(
+      "The feedback ends with the labs' points. If your gradebook scales them, add the --export, --worksheet or --out-of of its import.",
+    );
+  const sources = { directories, audience, columnsOf };
+  if (to === CANVAS_FEEDBACK) return canvasFeedbackZip(all, ids, sources, remarks);
+  if ((options.export ?? options.worksheet) === undefined)
+    warnOfWorksheetMaximum(all, columns, remarks);
+  const texts = new Map<string, string>();
+  for (const account of all)
+    texts.set(account.id, (await writeFeedback(account, ids, sources)).text);
+  // Extra credit from another assignment has other groups and numbers.
+  return feedbackZip(onlyLabs(ids, all), texts, remarks);
+}
+
+/** Moodle's gradebook can take more than the maximum, but its worksheet cannot. */
+function warnOfWorksheetMaximum(
+  all: readonly Account[],
+  columns: readonly ScaledColumn[],
+  remarks: Remarks,
+): void {
+  const isAbove = (account: Account, { labs }: Pick<ScaledColumn, 'labs'>): boolean => {
+    const { points, possible } = totalOf(account.labs.filter(({ id }) => labs.includes(id)));
+    return points !== null && points > possible;
+  };
+  const sums = columns.length === 0 ? [{ labs: labIdsOf(all) }] : columns;
+  remarks.warn(
+    'this feedback states a grade above the maximum, which a worksheet cannot have. If you import one, add --worksheet <csv>',
+    all.filter((one) => sums.some((sum) => isAbove(one, sum))).map(({ id }) => printable(id)),
+  );
+}
+
+/** Returns a function that gives a student's columns in the gradebook. */
+export async function readColumns(
+  all: readonly Account[],
+  options: GradebookOptions,
+  context: ColumnContext,
+): Promise<(account: Account) => readonly ScaledColumn[]> {
+  const { to = '', outOf } = options;
+  const sheet = await readWorksheetOption(options);
+  // Beside an export, the worksheet only gives the submission times.
+  if (sheet !== null && (to === WORKSHEET || options.export === undefined)) {
+    const columnOf = worksheetColumn(all, sheet, context.remarks, pointsOf(outOf));
+    return (account) => [columnOf(account)];
+  }
+  const platform = PLATFORM_OF[to];
+  return scaledColumns(all, platform ? { ...options, to: platform } : options, context);
+}
+
+/** Reads the worksheet that the grades go into, if there is one. */
+export async function readWorksheetOption({
+  to,
+  worksheet,
+  encoding,
+}: GradebookOptions): Promise<CsvTable | null> {
+  if (worksheet === undefined || (to !== WORKSHEET && to !== MOODLE_FEEDBACK)) return null;
+  return readTable(await readList(worksheet, encoding), worksheet);
+}
