@@ -11,7 +11,29 @@ export function indexByFullNames<Student extends NamedPerson>(
   students: readonly Student[],
 ): (row: NamedPerson) => readonly Student[] {
   const withKey = grouped(students, fullKeysOf);
-  return (row) => [...new Set(fullKeysOf(row).flatMap(withKey))];
+  return (row) => {
+    const byKey = fullKeysOf(row).flatMap(withKey);
+    if (byKey.length > 0) return [...new Set(byKey)];
+    const parts = row.id.split(/[\s,()<>@]+/);
+    const candidates = new Set(parts.map(idKey).flatMap(withKey));
+    return [...candidates].filter(
+      ({ person }) => isNameWithId(row.id, person) || isAddressOfId(row.id, person),
+    );
+  };
+}
+
+/** True for a text such as `Chen Wei (wchen1)`, which has a whole name, and no word of anybody else. */
+function isNameWithId(text: string, person: Person): boolean {
+  const words = wordsOf(text);
+  const name = wordsOf(person.name ?? '');
+  const hasWholeName = name.length > 0 && name.every((word) => words.includes(word));
+  return hasWholeName && otherWordsIn(text, [person]).length === 0;
+}
+
+/** True for `ada@example.edu` and the login `ada`, if no address is known. Canvas's lists have none. */
+function isAddressOfId(text: string, { email, login, student }: Person): boolean {
+  if (email !== undefined) return false;
+  return [login, student].some((id) => id !== undefined && idKey(text).startsWith(`${idKey(id)}@`));
 }
 
 /** True if a row has a whole id or the whole name of a person. The name of their submission does not count. */

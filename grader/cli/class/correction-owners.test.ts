@@ -1,5 +1,5 @@
 /** Whom a correction, an extension or `--student` names, if students work in groups or share a first name. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { PEOPLE, Term } from './term.test-helper.ts';
 
 const term = new Term();
@@ -51,4 +51,34 @@ it.each([
   const late = ['--late', policy, '--due', '2026-11-30T23:59Z'];
   expect((await term.gradebook(results, ...late)).code).toBe(code);
   expect((await term.gradebook(results, '--student', name)).code).toBe(code);
+});
+
+describe('a row with an address, or with a name and an id', () => {
+  const people = [
+    { name: 'Quill, Ada', login: 'ada', student: '4100' },
+    { name: 'Bob Marsh', login: 'bob', email: 'bob@example.edu' },
+    { name: 'Chen, Wei', login: 'wchen1' },
+    { name: 'Chen, Wei', login: 'wchen2' },
+  ];
+  const uploads = people.map((person, at) => ({ id: `upload-${at}`, people: [person] }));
+  const folder = term.results('alone', ['2A'], uploads, 1);
+  const correctOne = (name: string) => {
+    const list = term.write('list.csv', `student,lab,points,reason\n"${name}",2A,-10,style`);
+    return term.gradebook(folder, '--corrections', list, '--to', 'canvas');
+  };
+
+  it.each([
+    ['ada@example.edu', 'ada'],
+    ['Ada Quill (4100)', 'ada'],
+    ['Bob Marsh <bob@example.edu>', 'bob'],
+    ['Chen Wei wchen2', 'wchen2'],
+  ])('counts for %s', async (name, login) => {
+    const { grades } = await correctOne(name);
+    expect(grades).toEqual({ ada: 100, bob: 100, wchen1: 100, wchen2: 100, [login]: 90 });
+  });
+
+  it.each(['ada.jones@example.edu', 'bob@example.org', 'Ada Quill (bob)', 'Ada Quill Jones'])(
+    'is refused for %s, who can be somebody else',
+    async (name) => expect((await correctOne(name)).code).toBe(2),
+  );
 });
