@@ -42,10 +42,16 @@ export function namesInFull(row: NamedPerson, person: Person): boolean {
   return fullKeysOf(row).some((key) => own.includes(key));
 }
 
-/** True for a name that shares only one word with the student's, as `Bob Jones` does with Bob Marsh. */
+/**
+ * True for a name that shares only one word with the student's, as `Bob Jones` and `bob.jones@example.edu` do with Bob
+ * Marsh. `Bob M.` fits him, and a text such as `lab-2a-bob` is no name.
+ */
 export function isOtherName(text: string, { id, person }: NamedPerson): boolean {
-  const isName = text !== id && text.includes(' ') && wordsOf(text).length > 1;
-  return isName && isWeakMatch(text, person) && otherWordsIn(text, [person]).length > 0;
+  const name = text.replace(/@.*/, '');
+  const isName = text !== id && /[ ,.]/.test(name);
+  const initials = wordsOf(person.name ?? '').map(([initial]) => initial);
+  const hasOtherWord = otherWordsIn(name, [person]).some((word) => !initials.includes(word));
+  return isName && isWeakMatch(name, person) && hasOtherWord;
 }
 
 /** All spellings of the ids and names of a row or a student. */

@@ -44,7 +44,13 @@ it("a row is refused if it has one student's login, and the name of another's su
 
 it.each([
   ['Bob Marsh', 0],
+  ['Bob M.', 0],
+  ['bob@example.edu', 0],
+  ['lab-2a-bob', 0],
   ['Bob Jones', 2],
+  ['Bob J.', 2],
+  ['Jones,Bob', 2],
+  ['bob.jones@example.edu', 2],
 ])('an extension and --student for %s end with exit code %d', async (name, code) => {
   const rules = { version: 1, graceMinutes: 0, freeDays: 0, percentPerDay: 10, daysMax: 5 };
   const policy = term.write('late.json', JSON.stringify({ ...rules, extensions: { [name]: 1 } }));
