@@ -172,14 +172,19 @@ function reasonsFor(lab: LabAccount, account: Account): readonly string[] {
 /**
  * The gradings whose feedback is about these labs.
  *
+ * @param extraCredit - The extra credit of their columns. The feedback has only its points, so a grading can cover it.
  * @throws ClassError if one of them also covers another lab: the feedback would reveal that lab's hidden seeds.
  */
 export function gradingsOf<Grading extends { readonly manifest: Pick<Manifest, 'labs'> }>(
   ids: readonly string[],
   all: readonly Grading[],
+  extraCredit: readonly string[] = [],
 ): readonly Grading[] {
   const chosen = all.filter(({ manifest }) => manifest.labs.some(({ id }) => ids.includes(id)));
-  const other = chosen.flatMap(({ manifest }) => manifest.labs).find(({ id }) => !ids.includes(id));
+  const allowed = [...ids, ...extraCredit];
+  const other = chosen
+    .flatMap(({ manifest }) => manifest.labs)
+    .find(({ id }) => !allowed.includes(id));
   if (other === undefined) return chosen;
   throw new ClassError(
     `the stored feedback also covers lab ${other.id}; add it to --lab, or grade the labs separately`,

@@ -1,4 +1,6 @@
 /** Extra credit beside `--lab`, the budget of late days, and the maximum of a platform. */
+import { readFileSync } from 'node:fs';
+import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { PEOPLE, Term } from './term.test-helper.ts';
 
@@ -57,6 +59,24 @@ describe('--lab', () => {
       const { grades, text } = await gradebook(days, '--to', 'canvas', ...options, '--lab', '2B');
       expect(grades).toEqual({ ada: 22 });
       expect(text).toContain('Extra credit that counts with --lab: 2C.');
+    },
+  );
+
+  it.each(['canvas-feedback', 'moodle-feedback'])(
+    'gives %s the points of extra credit from the same upload, but not its tests',
+    async (to) => {
+      const term = new Term();
+      const people = [{ ...ADA, moodle: '7' }];
+      const ada = { id: 'ada', people, isLate: false, canvasFile: 'ada_1_2_raft.ts' };
+      const results = term.results('results', ['2B', '2C'], [ada], 1);
+      const options = ['--course', term.write('course.yaml', COURSE), '--to', to, '--lab', '2B'];
+      const { code, text } = await term.gradebook(results, ...options);
+      expect(code, text).toBe(0);
+      const files = Object.values(unzipSync(readFileSync(term.at('import.csv'))));
+      const feedback = files.map((bytes) => strFromU8(bytes)).join('');
+      expect(feedback).toMatch(/Raft \(lab 2B \+ 2C\): 22 of 20 points\n$/);
+      expect(feedback).toContain('2B.1');
+      expect(feedback).not.toContain('2C.1');
     },
   );
 

@@ -32,8 +32,9 @@ export async function writeFeedbackZip(
   const { to, audience, lab } = options;
   const { remarks } = context;
   const ids = lab ?? labIdsOf(all);
+  const extraCredit = labIdsOf(all).filter((id) => !ids.includes(id));
   const directories =
-    lab === undefined ? context.directories : gradingsOf(lab, context.directories);
+    lab === undefined ? context.directories : gradingsOf(lab, context.directories, extraCredit);
   const columnsOf = await readColumns(all, options, context);
   const columns = all.slice(0, 1).flatMap(columnsOf);
   if (columns.length === 0 || columns.some(({ points }) => points === null))
