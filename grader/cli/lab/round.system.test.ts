@@ -94,6 +94,15 @@ describe('a worker', () => {
     expect(await verdictOf('console.last();')).toBe('crashed');
   });
 
+  it.each(['.push', '.toString', '[Symbol.iterator]'])(
+    'lets code assign %s of its own array',
+    async (member) => {
+      const statement = `const own: any = []; own${member} = () => 1;`;
+      const choice = choiceOf(await studentRaft(withStatement(statement)), '2A.6');
+      expect((await played(choice, { workers })).grades.get('2A.6')?.verdict).toBe('passed');
+    },
+  );
+
   it('drops an outdated round, even if it hangs in a built-in function', async () => {
     const hanging = await studentRaft(
       withStatement("if (env.servers.length > 1) /(a+)+b/.test('a'.repeat(99));"),

@@ -6,8 +6,9 @@
  */
 import { isSafetyRule } from '../../checkers/harmless.ts';
 import { excusing } from '../../checkers/property.ts';
+import { isOfFirstPlay } from '../../run/past-failures.ts';
 import { earnsPoints } from '../../run/verdict.ts';
-import { playService, type ServicePlayOptions } from '../../service/play.ts';
+import { playOnce, playService, type ServicePlayOptions } from '../../service/play.ts';
 import type { ServiceResult } from '../../service/scenario.ts';
 import type { BootedService, ServiceSubject } from '../../service/subject.ts';
 
@@ -22,7 +23,7 @@ export function playWithFallback<S extends { readonly as070?: () => S } & Servic
 ): PlayedService<S> {
   const now = { played: playService(options), subject: options.subject };
   const subject = now.played.verdict === 'passed' ? undefined : now.subject.as070?.();
-  if (subject === undefined) return now;
+  if (subject === undefined || failsAlike(now.played, { ...options, subject })) return now;
   const old = { played: playService({ ...options, subject }), subject };
   const { verdict, text, rule } = now.played;
   const isDifferent = old.played.verdict !== verdict || old.played.text !== text;
@@ -31,6 +32,17 @@ export function playWithFallback<S extends { readonly as070?: () => S } & Servic
     : isDifferent && returns(options, old) > returns(options, now);
   const as070 = { seed: options.seed, text, isUnsafe: isSafetyRule(rule) };
   return isBetter ? { played: { ...old.played, as070 }, subject } : now;
+}
+
+/**
+ * True if the run has the same first failure with the older conversions, at the same moment. Then the conversions are
+ * not its cause. Most failures are like that, and this one play saves the several plays of a whole comparison.
+ */
+function failsAlike(now: ServiceResult, older: ServicePlayOptions): boolean {
+  if (!isOfFirstPlay(now)) return false;
+  const old = playOnce({ ...older, record: false });
+  const fields = ['verdict', 'text', 'tries', 'events', 'messages', 'virtualMs'] as const;
+  return fields.every((field) => old[field] === now[field]);
 }
 
 function rank(played: ServiceResult): number {

@@ -1,0 +1,86 @@
+/** A report plays no run more often than it must. */
+import { expect, it } from 'vitest';
+import { allLabs } from '../../../labs/optional.ts';
+import type { RunJob } from '../../grade/jobs.ts';
+import { bundle } from '../../grade/sandbox/bundle.ts';
+import { loadService } from '../../grade/sandbox/load-service.ts';
+import { describeJob, gradeOf, playJobs } from '../../grade/scenario-jobs.ts';
+import { playWithFallback } from '../../grade/worker/conversions.ts';
+import { serviceScenarioIn } from '../../grade/worker/play-service.ts';
+import { mutantWith } from '../../mutants/rafts.test-helper.ts';
+import { SHORTCUTS } from '../../mutants/shortcuts.test-helper.ts';
+import { solutionAfter } from '../../mutants/steps.test-helper.ts';
+import { labWith, mainFilesOf, scenarioIn } from '../../run/lab.ts';
+import { failuresOf } from '../../run/report/failures.ts';
+import { playOnce, playService } from '../../service/play.ts';
+import { LabRound } from '../../student/round/round.ts';
+import type { JobRunner } from '../../student/round/runner.ts';
+import { writeRaft } from '../bench/watch.ts';
+import { loadCode } from './lab-code.ts';
+
+/** Does jobs of a scenario's lab, and counts the calls of handlers. */
+async function countingRunner(folder: string, scenario: string) {
+  const lab = labWith(allLabs, scenario);
+  const doBatch = await loadCode(folder, mainFilesOf([lab]));
+  return (jobs: readonly RunJob[]) => {
+    let calls = 0;
+    return { reports: doBatch({ lab: lab.id, jobs }, undefined, () => calls++), calls };
+  };
+}
+
+const { after, edits } = SHORTCUTS['one-snapshot'] ?? expect.fail();
+const growingService = () => solutionAfter(after, edits);
+
+it.each([
+  ['2C.34', () => writeRaft(mutantWith('backs-up-one-by-one'))],
+  ['3C.1', growingService],
+])('the report on %s repeats only the play that has failed', async (id, solution) => {
+  const [scenario, run] = [scenarioIn(allLabs, id), await countingRunner(await solution(), id)];
+  const [failed = expect.fail()] = failuresOf([gradeOf(scenario, run(playJobs(scenario)).reports)]);
+  const job = describeJob(failed, Infinity);
+  const [once, all] = [run([job]), run([{ ...job, isFirstPlay: false } as RunJob])];
+  const told = ({ reports }: typeof once) =>
+    reports.map(({ result, ...rest }) => [result.text, rest]);
+  expect(told(once)).toEqual(told(all));
+  expect(once.calls).toBeLessThan(all.calls);
+});
+
+it.each([
+  ['2A.41', '2A'],
+  ['3B.15', '3B'],
+])('the output of a passed search %s needs no second search', async (id, step) => {
+  const run = await countingRunner(await solutionAfter(step), id);
+  const calls: Record<string, number> = {};
+  const runner: JobRunner = {
+    size: 1,
+    async do({ jobs }) {
+      const done = run(jobs);
+      calls[jobs[0]?.kind ?? ''] = done.calls;
+      return done.reports;
+    },
+  };
+  const lab = { ...labWith(allLabs, id), scenarios: [scenarioIn(allLabs, id)] };
+  const round = new LabRound(
+    { labs: [lab], earlier: [], folder: '.', isWhole: false, past: [], showsOutput: true },
+    { workers: { open: async () => runner }, signal: new AbortController().signal },
+  );
+  await round.play();
+  expect(calls['describe']).toBeLessThan((calls['play'] ?? 0) / 4);
+});
+
+it('one play shows that the older conversions of Go do not change a failure', async () => {
+  const service = loadService(await bundle(await growingService(), { main: 'kv.ts' }));
+  const callsOf = (play: (options: Parameters<typeof playService>[0]) => unknown) => {
+    let calls = 0;
+    const scenario = serviceScenarioIn(allLabs, '3C.1');
+    play({
+      scenario,
+      seed: 1,
+      subject: { ...service, as070: () => service },
+      calling: () => calls++,
+    });
+    return calls;
+  };
+  expect(callsOf(playService)).toBeGreaterThan(callsOf(playOnce));
+  expect(callsOf(playWithFallback)).toBe(callsOf(playService) + callsOf(playOnce));
+});
