@@ -16,6 +16,8 @@ test.each<[string, (text: string) => string]>([
   ['a BOM and CRLF', (text) => `\uFEFF${text.replaceAll('\n', '\r\n')}`],
   ['CR', (text) => text.replaceAll('\n', '\r')],
   ['no-break spaces', (text) => text.replaceAll(' ', '\u00A0')],
+  ['tabs for eight spaces', (text) => text.replace(/^ {8}/gm, '\t')],
+  ['a line separator in each comment', (text) => text.replaceAll('\\* ', '\\* \u2028')],
   ['a margin', (text) => text.replace(/^/gm, '  ')],
   ['spaces and empty lines', (text) => text.replaceAll('\n', '  \n\n')],
   ['text around the module', (text) => `My answers\n${text}\nThanks (* for reading`],
@@ -23,6 +25,13 @@ test.each<[string, (text: string) => string]>([
   ['no last line', (text) => text.replace(/={4,}/, '')],
 ])('a module with %s is the same module', (_, saved) => {
   expect(treesOf(saved(SOLUTION))).toBe(treesOf(SOLUTION));
+});
+
+test('a tab in a comment moves the rest of its line', () => {
+  const listWith = (indent: string): string =>
+    moduleWith({ IsQuorum: `        \\/ /\\ TRUE\n${indent}\\/ FALSE` });
+  expect(treesOf(listWith('(*\t*)  '))).toBe(treesOf(listWith(' '.repeat(12))));
+  expect(treesOf(listWith('(* *)  '))).not.toBe(treesOf(listWith(' '.repeat(12))));
 });
 
 describe('a syntax error', () => {
@@ -35,6 +44,7 @@ describe('a syntax error', () => {
     [tla`\A x in servers : TRUE`, 5, tla`write \in`],
     ["servers = 'all'", 15, 'double quotes'],
     ['[servers EXCEPT size = 1]', 21, 'write ! before'],
+    ['TRUE\t\u200B', 10, 'an invisible character'],
     ['|servers| > 1', 5, 'write Cardinality'],
     ['TRUE /\\', 10, 'a formula must follow here'],
     [tla`TRUE /\ FALSE \/ TRUE`, 19, 'need parentheses'],

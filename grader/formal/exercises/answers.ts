@@ -6,6 +6,7 @@ import { withCommas } from '../../run/with-commas.ts';
 import { type Complaint, SpecError, specError } from '../tla/error.ts';
 import type { Unit } from '../tla/syntax/ast.ts';
 import type { Parse } from '../tla/syntax/parse.ts';
+import { expandTabs } from '../tla/syntax/source.ts';
 import { codeOf, MODULE_FILE, placeAt, slipIn } from './slips.ts';
 
 /** A part of the module that cannot be parsed. */
@@ -88,9 +89,9 @@ export function located(error: SpecError, text: string, parse: Parse): SpecError
 /** Splits a module before each unit that is indented no further than the first one. */
 function stretchesOf(code: string, { from, to }: TextStretch): TextStretch[] {
   const lines = [...code.slice(from, to).matchAll(new RegExp(`^[ \\t]*(?=${START})`, 'gm'))];
-  const margin = lines[0]?.[0].length ?? 0;
+  const margin = expandTabs(lines[0]?.[0] ?? '').length;
   const starts = lines
-    .filter(([indent]) => indent.length <= margin)
+    .filter(([indent]) => expandTabs(indent).length <= margin)
     .map(({ index }) => from + index);
   return [from, ...starts].map((start, at) => ({ from: start, to: starts[at] ?? to }));
 }

@@ -1,5 +1,6 @@
 /** Finds the usual syntax errors of newcomers to TLA+. The parser often points only to the start of the definition. */
 import type { Complaint, Place } from '../tla/error.ts';
+import { blanked } from '../tla/syntax/source.ts';
 
 export const MODULE_FILE = 'Specify.tla';
 
@@ -8,9 +9,9 @@ export function placeAt(text: string, offset: number): Place {
   return { file: MODULE_FILE, line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
 }
 
-/** Replaces the comments of a module with spaces. `unclosed` is about a comment that lasts to the end. */
+/** Replaces the comments of a module with white space. `unclosed` is about a comment that lasts to the end. */
 export function codeOf(text: string): { code: string; unclosed: Complaint | null } {
-  const marks = /"(?:[^"\\\n]|\\.)*"?|\\\*.*|\(\*/g;
+  const marks = /"(?:[^"\\\n]|\\.)*"?|\\\*[^\n]*|\(\*/g;
   let [code, done] = ['', 0];
   for (let mark = marks.exec(text); mark !== null; mark = marks.exec(text)) {
     if (mark[0].startsWith('"')) continue;
@@ -20,7 +21,7 @@ export function codeOf(text: string): { code: string; unclosed: Complaint | null
       const message = 'syntax error: this comment never ends; close it with *)';
       return { code, unclosed: { at: placeAt(text, mark.index), message, kind: 'syntax' } };
     }
-    code += text.slice(mark.index, end).replace(/[^\n]/g, ' ');
+    code += blanked(text.slice(mark.index, end));
     done = end;
     marks.lastIndex = end;
   }
@@ -42,7 +43,6 @@ function endOfComment(text: string, start: number): number | null {
 /** Habits from other languages, each with the TLA+ for it. */
 const HABITS: readonly (readonly [RegExp, string])[] = [
   [/=(?!=)(?<=^\s*\w+(?:\([\w, ]*\))? *=)/, 'a definition needs ==, with two signs'],
-  [/(?![\n\t])[\p{Cc}\p{Cf}]/u, 'there is an invisible character here; type the line again'],
   [/!==?/, 'write # for "not equal"'],
   [/===/, 'write = to compare'],
   [/&&|\band\b/, 'write /\\ for "and"'],

@@ -11,7 +11,7 @@ export interface DefinitionText {
 export type Definitions = ReadonlyMap<string, DefinitionText>;
 
 /** A definition begins in the first column. Its continuation lines are indented. */
-const DEFINITION = /^((?:\\\*.*\n)*)((\w+)(?:\(.*?\))? *==.*(?:\n .*)*)/gm;
+const DEFINITION = /^((?:\\\*.*\n)*)((\w+)(?:\(.*?\))? *==.*(?:\n[ \t].*)*)/gm;
 
 export function definitionsIn(module: string): Definitions {
   return new Map(

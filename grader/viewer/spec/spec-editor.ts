@@ -5,7 +5,7 @@ import { search, searchKeymap } from '@codemirror/search';
 import { EditorState, type Text } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import type { Complaint } from '../../formal/tla/error.ts';
-import { diagnosticsOf, tlaHighlighting } from './tla-marks.ts';
+import { diagnosticsOf, tlaHighlighting, tlaTabs } from './tla-marks.ts';
 
 export class SpecEditor {
   readonly view: EditorView;
@@ -20,6 +20,7 @@ export class SpecEditor {
           search({ top: true }),
           keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap, ...lintKeymap]),
           tlaHighlighting,
+          tlaTabs,
           changedLines(original),
           EditorView.contentAttributes.of({ 'aria-label': 'Raft.tla', tabindex: '0' }),
         ],

@@ -1,8 +1,9 @@
 /** Marks TLA+ in an editor: its tokens, and its errors. */
 import type { Diagnostic } from '@codemirror/lint';
-import type { Extension, Text } from '@codemirror/state';
+import { EditorState, type Extension, type Text } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import type { Complaint } from '../../formal/tla/error.ts';
+import { TAB_SIZE } from '../../formal/tla/syntax/source.ts';
 import { colouredTokens } from './tla-tokens.ts';
 
 /** It reads the whole text, because a comment can span lines. */
@@ -13,6 +14,9 @@ export const tlaHighlighting: Extension = EditorView.decorations.compute(['doc']
     ),
   ),
 );
+
+/** Shows a tab as wide as the checker reads it, so that lists which look aligned are aligned. */
+export const tlaTabs: Extension = EditorState.tabSize.of(TAB_SIZE);
 
 /** Marks each error from its place to the end of its line. */
 export function diagnosticsOf(complaints: readonly Complaint[], doc: Text): readonly Diagnostic[] {

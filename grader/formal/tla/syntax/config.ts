@@ -1,5 +1,6 @@
 /** The configuration of a model: the `.cfg` file beside a module, in TLC's format. */
 import { type Place, specError } from '../error.ts';
+import { refuseUtf16, withLineFeeds } from './source.ts';
 
 /** A value in a configuration. A bare word is a model value. */
 export type Setting =
@@ -73,12 +74,25 @@ interface Token {
 
 /** Reads the text of a `.cfg` file. */
 export function parseConfig(text: string, file: string): Config {
-  return new ConfigReader(tokensOf(text, file), { file, line: 1, column: 1 }).config();
+  refuseUtf16(text, file);
+  return new ConfigReader(tokensOf(withLineFeeds(text), file), {
+    file,
+    line: 1,
+    column: 1,
+  }).config();
+}
+
+/**
+ * Replaces the unusual spaces outside strings, such as a form feed or a no-break space. TLC takes one for the end of the
+ * configuration, and would silently skip the properties after it.
+ */
+export function withPlainSpaces(text: string): string {
+  return text.replace(/("(?:\\.|[^"\\\n])*")|[^\S \t\r\n]/g, (_, string?: string) => string ?? ' ');
 }
 
 /** As in a module, comments nest, and a string can contain their signs. */
 function tokensOf(text: string, file: string): Token[] {
-  const outside = /\(\*|\\\*.*|"(?:\\.|[^"\\])*"|<-|-?\d+(?!\w)|\w+|\S/g;
+  const outside = /\(\*|\\\*.*|"(?:\\.|[^"\\])*"|<-|-?\d+(?!\w)|\w+|\S/gs;
   const inside = /\(\*|\*\)/g;
   const tokens: Token[] = [];
   let depth = 0;

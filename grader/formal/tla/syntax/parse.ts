@@ -8,6 +8,7 @@ import type { Definition, Expr, Instance, Module, Param, Unit } from './ast.ts';
 import { boundsOf, expressionOf, operatorName } from './expression.ts';
 import { checkLists } from './nesting.ts';
 import { conflictsIn } from './precedence.ts';
+import { refuseUtf16, Source } from './source.ts';
 import { Tree } from './tree.ts';
 
 /** Parses a file and returns its first module. */
@@ -35,17 +36,22 @@ export async function openParser(
   const parser = new Parser();
   parser.setLanguage(await Language.load(grammar));
   return (text, file) => {
-    checkLists(text, file);
-    const tree = parser.parse((index) => text.slice(index, index + PIECE));
+    if (text.trim() === '') throw specError({ file, line: 1, column: 1 }, 'this file is empty');
+    refuseUtf16(text, file);
+    const source = new Source(text, file);
+    checkLists(source);
+    const tree = parser.parse((index) => source.copy.slice(index, index + PIECE));
     if (tree === null)
       throw specError({ file, line: 1, column: 1 }, 'the parser gave up on this file');
     const cursor = tree.walk();
     try {
-      if (tree.rootNode.hasError) throw syntaxError(tree.rootNode, file);
-      const root = new Tree(cursor, { text, file });
+      const { rootNode } = tree;
+      if (rootNode.hasError)
+        throw invisibleError(rootNode, source) ?? syntaxError(rootNode, source);
+      const root = new Tree(cursor, source);
       const conflicts = conflictsIn(root);
       if (conflicts.length > 0) throw new SpecError(conflicts);
-      return firstModule(root, text);
+      return firstModule(root, source.text);
     } finally {
       cursor.delete(); // Must precede tree.delete(), or the cursor's finalizer accesses freed memory.
       tree.delete();
@@ -59,11 +65,29 @@ function firstModule(root: Tree, text: string): Module {
   return moduleOf(module, text);
 }
 
-function syntaxError(root: Node, file: string): Error {
+/** Control characters and spaces, except the white space of ASCII. Text that was copied from a page often has some. */
+const INVISIBLE = /(?![ \t-\r])[\p{Cc}\p{Cf}\p{Z}]/u;
+
+/** Names the first invisible character that the grammar has refused. Returns `null` if there is none. */
+function invisibleError(root: Node, source: Source): Error | null {
+  const footer = source.copy.lastIndexOf('====');
+  for (const node of root.descendantsOfType('ERROR')) {
+    const [first = ''] = source.slice(node.startIndex, node.endIndex);
+    const isInModule = footer < 0 || node.startIndex < footer;
+    if (!isInModule || !INVISIBLE.test(first)) continue;
+    const code = first.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0');
+    return specError(
+      source.placeOf(node.startIndex, node.startPosition),
+      `syntax error: there is an invisible character here (U+${code}); delete it, or type a plain space`,
+    );
+  }
+  return null;
+}
+
+function syntaxError(root: Node, source: Source): Error {
   const node = firstError(root);
-  const { row, column } = node.startPosition;
-  const at = { file, line: row + 1, column: column + 1 };
-  const line = node.text.trim().split('\n')[0] ?? '';
+  const at = source.placeOf(node.startIndex, node.startPosition);
+  const line = source.slice(node.startIndex, node.endIndex).trim().split(/\r?\n/)[0] ?? '';
   const detail = node.isMissing ? `: ${node.type} is missing` : ` at: ${line.slice(0, 60)}`;
   return new SpecError([{ at, message: `syntax error${detail}`, kind: 'syntax' }]);
 }

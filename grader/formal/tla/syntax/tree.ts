@@ -5,12 +5,7 @@
 import type { TreeCursor } from 'web-tree-sitter';
 import { type Place, type SpecError, specError } from '../error.ts';
 import { nestedTooDeeply, TREE_DEPTH_MAX } from './nesting.ts';
-
-/** The text of a file and its name. */
-export interface Source {
-  readonly text: string;
-  readonly file: string;
-}
+import type { Source } from './source.ts';
 
 /** A named node of the grammar. Comments and anonymous nodes are left out. */
 export class Tree {
@@ -23,12 +18,12 @@ export class Tree {
 
   /** Copies the current node of a cursor. */
   constructor(cursor: TreeCursor, source: Source, depth = 0) {
-    const { row, column } = cursor.startPosition;
+    const { startIndex: index, startPosition } = cursor;
     this.type = cursor.nodeType;
     this.role = cursor.currentFieldName;
-    this.text = source.text.slice(cursor.startIndex, cursor.endIndex);
-    const { length } = this.text;
-    this.at = { file: source.file, line: row + 1, column: column + 1, length };
+    this.text = source.slice(index, cursor.endIndex);
+    const { file, line, column } = source.placeOf(index, startPosition);
+    this.at = { file, line, column, length: this.text.length };
     if (depth > TREE_DEPTH_MAX) throw nestedTooDeeply(this.at);
     const parts: Tree[] = [];
     if (cursor.gotoFirstChild()) {

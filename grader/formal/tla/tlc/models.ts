@@ -178,6 +178,8 @@ export function withoutChecks(config: string): string {
   return config.replace(/^(INVARIANTS|PROPERTIES)[\s\S]*/m, '');
 }
 
+/** Reads a configuration without a byte order mark and with LF, as the edits of a weakening expect it. */
 async function configOf(spec: string, model: string): Promise<string> {
-  return await readFile(specFile(spec, `${model}.cfg`), 'utf8');
+  const saved = await readFile(specFile(spec, `${model}.cfg`), 'utf8');
+  return saved.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
 }

@@ -40,6 +40,7 @@ it.each([
 it.each([
   ['an added action', RESIGNS, ['Resign']],
   ['an added action, with CRLF', RESIGNS.replaceAll('\n', '\r\n'), ['Resign']],
+  ['an added action, with CR', RESIGNS.replaceAll('\n', '\r'), ['Resign']],
   [
     'a listed action with other arguments',
     edited('messages : Handle(m)', 'messages, j \\in Server : Handle([m EXCEPT !.to = j])'),
@@ -54,6 +55,13 @@ it.each([
   ['an action beside Next', edited('[][Next]_vars', '[][Next \\/ Wipe]_vars'), ['Wipe']],
 ])('finds %s', async (_, text, names) => {
   expect(await addedFor(text)).toEqual(names);
+});
+
+it('a new step keeps its columns, also behind a tab', async () => {
+  const step = 'Wipe(/\\ TRUE\n\t\t/\\ FALSE)';
+  const text = edited('Next ==\n', `Next ==\n    \\/\t   ${step}\n`);
+  const { modules } = await withNewActions('spec', { ...job, modules: { 'Raft.tla': text } });
+  expect(modules?.['MCRaft.tla']).toContain(`\n      \t   ${step}\n`);
 });
 
 it('a search takes an action that is spelt out in Next, and its trace names the step', async () => {

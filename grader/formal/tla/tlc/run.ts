@@ -3,6 +3,7 @@ import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import type { StateCounts } from '../check/search.ts';
+import { withPlainSpaces } from '../syntax/config.ts';
 import { type Ending, endingOf } from './ending.ts';
 import { countsOf } from './messages.ts';
 import { type Job, moduleFolders } from './models.ts';
@@ -108,6 +109,6 @@ export async function layOut(spec: string, folder: string, job: Job): Promise<vo
   }
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
-  const all = { ...files, ...job.modules, [`${job.root}.cfg`]: job.config };
+  const all = { ...files, ...job.modules, [`${job.root}.cfg`]: withPlainSpaces(job.config) };
   for (const [file, content] of Object.entries(all)) await writeFile(join(folder, file), content);
 }

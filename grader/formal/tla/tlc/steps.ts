@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { type Place, specError } from '../error.ts';
 import type { Definition, Expr, Module } from '../syntax/ast.ts';
+import { blanked } from '../syntax/source.ts';
 import { specFile } from './models.ts';
 
 export const STEPS_FILE = 'steps.json';
@@ -67,7 +68,8 @@ export function unlistedSteps(
   const source = ({ file, line, column, length }: Place): string => {
     const lines = modules.find(({ at }) => at.file === file)?.text.split('\n') ?? [];
     const rest = lines.slice(line - 1).join('\n');
-    return `\n${' '.repeat(column - 1)}${rest.slice(column - 1).slice(0, length)}\n`;
+    // The text keeps its columns, because they give its lists their meaning.
+    return `\n${blanked(rest.slice(0, column - 1))}${rest.slice(column - 1).slice(0, length)}\n`;
   };
   const oneLine = (at: Place): string => source(at).trim().replace(/\s+/g, ' ');
 

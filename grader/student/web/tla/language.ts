@@ -4,7 +4,7 @@ import { indentUnit } from '@codemirror/language';
 import { linter } from '@codemirror/lint';
 import { EditorState, type Extension } from '@codemirror/state';
 import type { Complaint } from '../../../formal/tla/error.ts';
-import { diagnosticsOf, tlaHighlighting } from '../../../viewer/spec/tla-marks.ts';
+import { diagnosticsOf, tlaHighlighting, tlaTabs } from '../../../viewer/spec/tla-marks.ts';
 
 /** A prime and `<<` have no partner to add. */
 const SYNTAX = {
@@ -21,6 +21,7 @@ const HEAD = /^\w+(?:\([^)\n]*\))?(?= *==)/gm;
 export function tlaLanguage(lint: (text: string) => Promise<readonly Complaint[]>): Extension {
   return [
     tlaHighlighting,
+    tlaTabs,
     indentUnit.of('    '),
     EditorState.languageData.of(() => [SYNTAX]),
     autocompletion({ override: [completeName], icons: false }),

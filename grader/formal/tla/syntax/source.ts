@@ -1,0 +1,90 @@
+/**
+ * Makes the grammar count lines and columns as SANY does, the parser of TLC. The column of a `/\` or `\/` decides which
+ * list it belongs to, so other columns would give a module another meaning.
+ *
+ * The grammar reads a copy of the text in which each character takes one of SANY's columns. All places and names are
+ * taken from the text itself, so an editor finds them, and a string keeps its tabs.
+ */
+import { type Place, specError } from '../error.ts';
+
+/** SANY has a tab stop at every eighth column. */
+export const TAB_SIZE = 8;
+
+/**
+ * The characters that the grammar and SANY read differently. The grammar counts the two UTF-16 units of an emoji as one
+ * column, and a byte order mark as none. It fails on a NUL in a comment, and on an unusual space outside a module.
+ */
+const MISREAD = /[\uD800-\uDFFF\0\u0085]|[^\S \t-\r]/g;
+
+/** The grammar treats this like SANY treats {@link MISREAD}: as text in a comment, and as an error in a formula. */
+const STAND_IN = '\uFFFD';
+
+/** Refuses a file in UTF-16 that was read as UTF-8. Its byte order mark is then unreadable, and NULs follow. */
+export function refuseUtf16(text: string, file: string): void {
+  if (!text.startsWith('\uFFFD\uFFFD') || !text.includes('\0')) return;
+  throw specError({ file, line: 1, column: 1 }, 'this file is in UTF-16; save it as UTF-8');
+}
+
+/** Replaces each CR that ends a line alone. A CR before an LF is harmless, and stays. */
+export function withLineFeeds(text: string): string {
+  return text.replace(/\r(?!\n)/g, '\n');
+}
+
+/** Replaces each tab of a line with the spaces up to the next tab stop. */
+export function expandTabs(line: string): string {
+  return line.split('\t').reduce((done, part) => done + ' '.repeat(tabWidth(done.length)) + part);
+}
+
+/** Replaces a text with white space that ends in the same column. */
+export function blanked(text: string): string {
+  return text.replace(/[^\n\t]/g, ' ');
+}
+
+/** @param column - The number of columns before the tab. */
+function tabWidth(column: number): number {
+  return TAB_SIZE - (column % TAB_SIZE);
+}
+
+/** A position in {@link Source.copy}. Rows and columns count from 0. */
+interface CopyPosition {
+  readonly row: number;
+  readonly column: number;
+}
+
+/** The text of a file, and the copy for the grammar. */
+export class Source {
+  readonly file: string;
+  /** Each of its lines ends with an LF. */
+  readonly text: string;
+  readonly copy: string;
+  /** For each index of the copy, and for its end, the index in the text. */
+  readonly #origins: number[] = [];
+
+  constructor(saved: string, file: string) {
+    this.file = file;
+    this.text = withLineFeeds(saved);
+    this.copy = this.text.replace(MISREAD, STAND_IN).split('\n').map(expandTabs).join('\n');
+    let column = 0;
+    for (let origin = 0; origin <= this.text.length; origin += 1) {
+      const character = this.text[origin];
+      const width = character === '\t' ? tabWidth(column) : 1;
+      for (let filled = 0; filled < width; filled += 1) this.#origins.push(origin);
+      column = character === '\n' ? 0 : column + width;
+    }
+  }
+
+  /** The text between two indexes of the copy. */
+  slice(from: number, to: number): string {
+    return this.text.slice(this.#originOf(from), this.#originOf(to));
+  }
+
+  /** The place in the file of an index of the copy. Its column counts characters, so a tab is one. */
+  placeOf(index: number, { row, column }: CopyPosition): Place {
+    const before = this.#originOf(index) - this.#originOf(index - column);
+    return { file: this.file, line: row + 1, column: before + 1 };
+  }
+
+  #originOf(index: number): number {
+    return this.#origins[index] ?? this.text.length;
+  }
+}
