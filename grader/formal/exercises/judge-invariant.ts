@@ -208,9 +208,7 @@ function withRun(
 ): ExerciseFailure {
   const steps = run.moves.length;
   const heading =
-    steps === 0
-      ? `The initial state of ${raft}:`
-      : `The state of ${raft} after ${steps} step${steps === 1 ? '' : 's'}:`;
+    steps === 0 ? `The initial state of ${raft}:` : `The state of ${raft} at the end of the run:`;
   return {
     ...failure,
     lines: [...failure.lines, heading, ...linesOf(attempt, run)],

@@ -4,10 +4,8 @@ import type { Recording } from '../../run/verdict.ts';
 import { traceOf } from '../conformance/counterexample.ts';
 import { NIL, serversValue } from '../conformance/messages.ts';
 import { specStates } from '../conformance/spec-state.ts';
-import { at, field, items, nameOf, record } from '../conformance/values.ts';
-import { functionOf } from '../tla/values/functions.ts';
+import { field, items, nameOf, record } from '../conformance/values.ts';
 import { compare } from '../tla/values/order.ts';
-import { NOWHERE } from '../tla/values/sets.ts';
 import { internText, modelValueOf } from '../tla/values/table.ts';
 import type { Value } from '../tla/values/value.ts';
 import { type MoveScript, type ScriptedMove, SERVERS } from './moves.ts';
@@ -65,14 +63,7 @@ export class SpecRun implements MoveScript {
       this.states.map((values) => ({ values })),
       this.#stage.variables,
     );
-    const [first = {}, ...later] = states;
-    const snapshots = this.cast
-      .map(modelValueOf)
-      .map((id) => [id, at(first['snapshot'] ?? NIL, id)] as const);
-    return traceOf(name, [
-      { ...first, snapshot: functionOf(new Map(snapshots), NOWHERE) },
-      ...later,
-    ]);
+    return traceOf(name, states, this.cast);
   }
 
   #take(move: ScriptedMove): void {
