@@ -2,6 +2,9 @@
 \* Prints the value of each expression: npx raft-lab spec labs/2S/Calculator.tla
 EXTENDS Naturals, Sequences, FiniteSets, TLC
 
+Max(numbers) == CHOOSE n \in numbers : \A other \in numbers : other <= n
+Min(numbers) == CHOOSE n \in numbers : \A other \in numbers : n <= other
+
 basket == <<[item |-> "tea", price |-> 3], [item |-> "cake", price |-> 5]>>
 
 ASSUME PrintT(basket[2].item)

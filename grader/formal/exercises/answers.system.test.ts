@@ -45,6 +45,17 @@ describe('a syntax error', () => {
     ["servers = 'all'", 15, 'double quotes'],
     ['[servers EXCEPT size = 1]', 21, 'write ! before'],
     ['TRUE\t\u200B', 10, 'an invisible character'],
+    ['supporters = {} || servers = {}', 21, tla`write \/ for "or"`],
+    ['1 < 2 && 2 * 3 < 4', 11, 'write /\\ for "and"'],
+    ['supporters = {} OR servers = {}', 21, tla`write \/ for "or"`],
+    ['supporters = {} // none = TRUE', 21, tla`write \* before a comment`],
+    ['supporters <> servers', 16, 'write # for "not equal"'],
+    [tla`{n \in 1..3 | n > 1} = {}`, 17, ': for "such that"'],
+    [tla`\A n \in 1..3 | n > 1`, 19, 'write : for "such that"'],
+    ['1 in {1}', 7, tla`write \in`],
+    ['TRUE ? 1 : 2', 10, 'write IF, THEN and ELSE'],
+    ['return TRUE', 5, 'needs no return'],
+    ['0 < 1 <= 2', 11, tla`write (a < b) /\ (b <= c)`],
     ['|servers| > 1', 5, 'write Cardinality'],
     ['TRUE /\\', 10, 'a formula must follow here'],
     [tla`TRUE /\ FALSE \/ TRUE`, 19, 'need parentheses'],
@@ -92,6 +103,9 @@ test.each([
     'no operators of Raft',
   ],
   ['Min of two numbers', 'Min(1, 2) = 1', 'crashed', 'write Min({a, b})'],
+  ['a bar in a filter', tla`{n \in 1..3 | TRUE} = {}`, 'crashed', ': for "such that"'],
+  ['a name in other case', 'min({1}) = 1', 'crashed', 'min is not defined here; write Min'],
+  ['PrintT', 'PrintT(1)', 'crashed', 'use labs/2S/Calculator.tla'],
   ['a variable', 'currentTerm = 1', 'crashed', 'write s.currentTerm'],
   ['a prime', "supporters' = servers", 'forbidden', 'about one state'],
   ['a second definition', 'IsQuorum(a, b) == TRUE\n---\nTRUE', 'crashed', 'keep one of them'],
@@ -108,6 +122,33 @@ test.each([
   expect(judgedAlone('IsQuorum', body)).toMatchObject({
     verdict,
     text: expect.stringContaining(text),
+  });
+});
+
+describe('a module that extends another', () => {
+  const extending = (module: string, body: string) => {
+    const text = moduleWith({ VoteFree: body }).replace(/^EXTENDS .*/m, `$&, ${module}`);
+    return judged('VoteFree', text);
+  };
+
+  test.each([
+    ['TLC', 'votedFor = Nil'],
+    ['TLC', 'LastIndx(s) = 0'],
+    ['Bags', 'true'],
+    ['SequencesExt', 'votedFor = Nil'],
+  ])('such as %s gets the usual report for %s', (module, body) => {
+    expect(extending(module, body)).toEqual(judgedAlone('VoteFree', body));
+  });
+
+  test.each([
+    ['TLC', 'PrintT(s)', 'no operators of TLC'],
+    ['SequencesExt, TLC', 'PrintT(s)', 'no operators of TLC'],
+    ['SequencesExt', 'Last(s.log) = 0', 'no operators of SequencesExt'],
+  ])('such as %s cannot use %s', (module, body, text) => {
+    expect(extending(module, body)).toMatchObject({
+      verdict: 'forbidden',
+      text: expect.stringContaining(text),
+    });
   });
 });
 

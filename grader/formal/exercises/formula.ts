@@ -4,18 +4,20 @@
  */
 import { evaluationError } from '../tla/check/outcome.ts';
 import { reasonFor, reasonText } from '../tla/check/reason.ts';
-import { type Complaint, SpecError } from '../tla/error.ts';
+import { type Complaint, type Place, SpecError, type ValueError } from '../tla/error.ts';
 import type { Compiler } from '../tla/semantics/code.ts';
 import { compilerFor } from '../tla/semantics/compile.ts';
 import { Memory } from '../tla/semantics/memory.ts';
 import { baseScope, Elaboration } from '../tla/semantics/modules.ts';
 import type { Binding, Operator, Scope } from '../tla/semantics/scope.ts';
 import { standardModules } from '../tla/standard/index.ts';
-import type { Module } from '../tla/syntax/ast.ts';
+import type { ExprOf, Module } from '../tla/syntax/ast.ts';
 import { listingAtMost, NOWHERE } from '../tla/values/sets.ts';
 import type { Value } from '../tla/values/value.ts';
 import type { Answers } from './answers.ts';
+import { refuseOnComplaint, STANDARD } from './complaints.ts';
 import type { Evidence } from './evidence.ts';
+import { GIVEN, isOwnPlace } from './given.ts';
 import { FORMULA_LIMITS, LARGE_LIMITS, Meter } from './meter.ts';
 import { type Needs, needsOf } from './needs.ts';
 import { Refusal } from './refusal.ts';
@@ -30,20 +32,8 @@ import {
   type StageState,
 } from './stage.ts';
 
-const STANDARD = ['Naturals', 'Integers', 'Sequences', 'FiniteSets'];
 /** The operators of the module TLC that have no effects. */
 const OF_TLC = [':>', '@@'];
-
-/** Names from other languages that the grammar accepts, and their TLA+. */
-const SPELLINGS: ReadonlyMap<string, string> = new Map([
-  ['true', 'TRUE'],
-  ['false', 'FALSE'],
-  ['null', 'Nil'],
-  ['&&', '/\\'],
-  ['||', '\\/'],
-  ['/', '\\div'],
-  ['//', '\\* before a comment'],
-]);
 
 export class StudentFormula {
   /** The names of the parameters in the specification. */
@@ -69,7 +59,10 @@ export class StudentFormula {
     this.params = isRule ? operatorNamed(raft, name).params.map((param) => param.name) : [];
     this.words = needs.words;
     this.#answers = answers;
-    this.#meter = new Meter(size === USUAL ? FORMULA_LIMITS : LARGE_LIMITS);
+    this.#meter = new Meter(
+      size === USUAL ? FORMULA_LIMITS : LARGE_LIMITS,
+      (call) => isOwnPlace(call.at, answers) && callsOneOf([...GIVEN.keys(), ...given], call),
+    );
     checkHead(needs, this.params);
     const base = standardScope();
     for (const rule of given) base.bind(rule, operatorNamed(raft, rule));
@@ -80,18 +73,18 @@ export class StudentFormula {
         variable: (variable) => variableNamed(variable, isRule ? null : variables),
       },
     );
-    const scope = guarded(() => elaboration.scopeOf(moduleOf(needs, '')));
-    this.#check(complaints);
+    const scope = this.#guarded(() => elaboration.scopeOf(moduleOf(needs, '')));
+    refuseOnComplaint(complaints, answers, isRule);
     this.#operator = operatorNamed(scope, name);
     this.#compiler = compilerFor(new Memory(variables), complaints, this.#meter);
-    this.#run = guarded(() => callableOf(this.#compiler, this.#operator));
-    this.#check(complaints);
+    this.#run = this.#guarded(() => callableOf(this.#compiler, this.#operator));
+    refuseOnComplaint(complaints, answers, isRule);
   }
 
   /** The value of a rule. @throws Refusal */
   readonly call: Callable = (args) => {
     this.#meter.begin();
-    return guarded(() => this.#run(args));
+    return this.#guarded(() => this.#run(args));
   };
 
   /** The value of an invariant. @throws Refusal */
@@ -105,34 +98,49 @@ export class StudentFormula {
     const { body, scope } = this.#operator;
     this.valueIn(state);
     const env = { scope, primed: false, settled: true };
-    const reason = guarded(() => reasonFor(this.#compiler, body, env));
+    const isOwn = (at: Place): boolean => isOwnPlace(at, this.#answers);
+    const reason = this.#guarded(() => reasonFor(this.#compiler, body, env, isOwn));
     return reasonText(reason, [moduleOf({ units: [] }, this.#answers.text)]);
   }
 
-  /** Throws the first complaint. A name is often undefined for a reason elsewhere in the module. */
-  #check([first]: readonly Complaint[]): void {
-    if (first === undefined) return;
-    const { at, message, kind, name } = first;
-    const { unreadable, imports, units } = this.#answers;
-    if (kind === 'arity' && (name === 'Min' || name === 'Max'))
-      throw new Refusal('crashed', at, `${message}; write ${name}({a, b})`);
-    if (kind !== 'undefined' || name === undefined) throw new Refusal('crashed', at, message);
-    const broken = unreadable.find(({ names }) => names.length === 0 || names.includes(name));
-    if (broken !== undefined) throw new Refusal('crashed', broken.at, broken.message);
-    const foreign = imports.find((module) => !STANDARD.includes(module));
-    if (foreign !== undefined) {
-      const why = `of ${foreign} or any other module than Integers, Sequences and FiniteSets`;
-      throw new Refusal('forbidden', at, `${message}, and the lab has no operators ${why}`);
+  /** Turns every failure of the formula into a {@link Refusal}. */
+  #guarded<Returned>(work: () => Returned): Returned {
+    try {
+      return listingAtMost(FORMULA_LIMITS.elements, work);
+    } catch (error) {
+      if (error instanceof Refusal) throw error;
+      if (!(error instanceof SpecError)) throw this.#refusalFor(evaluationError(error));
+      const [first] = error.complaints;
+      throw new Refusal('crashed', first?.at ?? null, first?.message ?? '');
     }
-    const isVariable = units.some((unit) => unit.type === 'variables' && unit.names.includes(name));
-    const isLater = units.some((unit) => unit.type === 'definition' && unit.name === name);
-    const spelling = SPELLINGS.get(name.toLowerCase());
-    let advice = '';
-    if (isVariable && this.params.length > 0) advice = `; write s.${name} for the field of s`;
-    else if (isLater) advice = '; define it above its first use, or declare it with RECURSIVE';
-    else if (spelling !== undefined) advice = `; write ${spelling}`;
-    throw new Refusal('crashed', at, message + advice);
   }
+
+  /** Places an error in the student's own lines. If it is inside another definition, they have the call that led there. */
+  #refusalFor({ at, reason, limit }: ValueError): Refusal {
+    // The depth at which the stack overflows depends on the machine, so both ends of a recursion read the same.
+    if (limit === 'recursion') {
+      return new Refusal(
+        'out of budget',
+        null,
+        'it is nested too deeply, or its recursion never ends',
+      );
+    }
+    const verdict = limit === 'size' ? 'out of budget' : 'crashed';
+    if (isOwnPlace(at, this.#answers)) return new Refusal(verdict, at, reason);
+    const isInModule = at.file === MODULE_FILE;
+    const call = this.#meter.failedCall;
+    if (call === undefined) return new Refusal(verdict, isInModule ? at : null, reason);
+    const where = isInModule ? `in line ${at.line}` : 'in the specification';
+    const failure = `this call of ${call.name} fails ${where}: ${reason}`;
+    const needs = GIVEN.get(call.name);
+    const advice = needs === undefined ? '' : `. ${call.name} needs ${needs}`;
+    return new Refusal(verdict, call.at, failure + advice);
+  }
+}
+
+/** True if a call is of one of these operators, or passes one to another, as in `SelectSeq(log, IsNew)`. */
+function callsOneOf(names: readonly string[], call: ExprOf<'apply'>): boolean {
+  return [call, ...call.args].some((expr) => expr.type === 'apply' && names.includes(expr.name));
 }
 
 function moduleOf({ units }: Pick<Needs, 'units'>, text: string): Module {
@@ -168,35 +176,4 @@ function checkHead({ definition }: Needs, params: readonly string[]): void {
     return;
   const head = params.length === 0 ? name : `${name}(${params.join(', ')})`;
   throw new Refusal('crashed', at, `the definition must start with ${head} ==`);
-}
-
-/** Turns every failure of a student's formula into a {@link Refusal}. */
-function guarded<Returned>(work: () => Returned): Returned {
-  try {
-    return listingAtMost(FORMULA_LIMITS.elements, work);
-  } catch (error) {
-    if (error instanceof Refusal) throw error;
-    if (error instanceof SpecError)
-      throw new Refusal(
-        'crashed',
-        error.complaints[0]?.at ?? null,
-        error.complaints[0]?.message ?? '',
-      );
-    const { at, reason, limit } = evaluationError(error);
-    // The depth at which the stack overflows depends on the machine, so both ends of a recursion read the same.
-    if (limit === 'recursion') {
-      throw new Refusal(
-        'out of budget',
-        null,
-        'it is nested too deeply, or its recursion never ends',
-      );
-    }
-    const verdict = limit === 'size' ? 'out of budget' : 'crashed';
-    if (at.file === MODULE_FILE) throw new Refusal(verdict, at, reason);
-    throw new Refusal(
-      verdict,
-      null,
-      `it gives an earlier rule arguments that do not fit: ${reason}`,
-    );
-  }
 }

@@ -5,7 +5,7 @@
 import { withCommas } from '../../run/with-commas.ts';
 import type { Program } from '../tla/semantics/program.ts';
 import { Reach } from '../tla/semantics/reach.ts';
-import type { Expr } from '../tla/syntax/ast.ts';
+import type { Expr, ExprOf } from '../tla/syntax/ast.ts';
 import { FiniteSet, Func, LazySet, type Result, Text, type Value } from '../tla/values/value.ts';
 import { Refusal } from './refusal.ts';
 
@@ -41,6 +41,8 @@ const PASSING: ReadonlySet<Expr['type']> = new Set([
   'choose',
 ]);
 
+type Call = ExprOf<'apply'>;
+
 export class Meter extends Reach {
   #expressions = 0;
   #steps = 0;
@@ -48,14 +50,25 @@ export class Meter extends Reach {
   #stored = 0;
   readonly #parts = new Map<Value, number>();
   readonly #limits: StepLimits;
+  readonly #isWatched: (call: Call) => boolean;
+  /** The watched calls that are being evaluated, the outermost first. An error leaves them here. */
+  readonly #calls: Call[] = [];
 
-  constructor(limits: StepLimits) {
+  /** @param isWatched - Chooses the calls for {@link failedCall}. */
+  constructor(limits: StepLimits, isWatched: (call: Call) => boolean) {
     super();
     this.#limits = limits;
+    this.#isWatched = isWatched;
+  }
+
+  /** The innermost watched call in which the last evaluation has failed. */
+  get failedCall(): Call | undefined {
+    return this.#calls.at(-1);
   }
 
   /** Starts the evaluation for the next input. */
   begin(): void {
+    this.#calls.length = 0;
     this.#stepsMax = Math.min(this.#steps + this.#limits.stepsPerInput, this.#limits.steps);
   }
 
@@ -70,12 +83,20 @@ export class Meter extends Reach {
     }
     const isName = expr.type === 'apply' && expr.args.length === 0;
     const count = isName || PASSING.has(expr.type) ? this.#passed : this.#made;
-    return `${program.constant(count)}(${text})`;
+    const counted = `${program.constant(count)}(${text})`;
+    if (expr.type !== 'apply' || !this.#isWatched(expr)) return counted;
+    const enter = `${program.constant(this.#calls)}.push(${program.constant(expr)})`;
+    return `(${enter}, ${program.constant(this.#leave)}(${counted}))`;
   }
 
   override weighed(_program: Program, _expr: Expr, text: string): string {
     return text;
   }
+
+  readonly #leave = (result: Result): Result => {
+    this.#calls.pop();
+    return result;
+  };
 
   readonly #passed = (result: Result): Result => {
     this.#spend(typeof result === 'object' ? 1 + (sizeOf(result) >> 2) : 1);

@@ -15,9 +15,18 @@ export interface Reason {
   readonly values: ReadonlyMap<string, Value>;
 }
 
-/** Returns the reason for a property that was just evaluated and is FALSE. */
-export function reasonFor(compiler: Compiler, expr: Expr, env: Env): Reason {
-  const search = new ReasonSearch(compiler, expr.at);
+/**
+ * Returns the reason for a property that was just evaluated and is FALSE.
+ *
+ * @param isShown - Whether the reader can see a definition. Otherwise the reason is its call.
+ */
+export function reasonFor(
+  compiler: Compiler,
+  expr: Expr,
+  env: Env,
+  isShown: (at: Place) => boolean = () => true,
+): Reason {
+  const search = new ReasonSearch(compiler, expr.at, isShown);
   search.visit(expr, env, false);
   return search;
 }
@@ -48,9 +57,11 @@ class ReasonSearch implements Reason {
   at: Place;
   readonly values = new Map<string, Value>();
   readonly #compiler: Compiler;
+  readonly #isShown: (at: Place) => boolean;
 
-  constructor(compiler: Compiler, at: Place) {
+  constructor(compiler: Compiler, at: Place, isShown: (at: Place) => boolean) {
     this.#compiler = compiler;
+    this.#isShown = isShown;
     this.at = at;
   }
 
@@ -113,6 +124,7 @@ class ReasonSearch implements Reason {
       this.visit(binding.expr, { ...env, scope: binding.scope }, value);
     } else if (binding?.kind === 'operator' && !binding.recursive && !binding.isFunction) {
       const { params, body } = binding;
+      if (!this.#isShown(body.at)) return;
       const inner = enter(this.#compiler, binding, { args: expr.args, env }).env;
       this.#note(
         params.filter(({ arity }) => arity === 0).map(({ name }) => name),

@@ -115,6 +115,12 @@ describe('neighbouring operators', () => {
     );
   });
 
+  it('name an operator of another language once, instead of asking for parentheses', () => {
+    expect(() => parsed('X == a = 1 && 2 * b = c')).toThrow(
+      /^M.tla, line 2, column 12: write \/\\ for "and"; if you have defined && yourself, add parentheses$/,
+    );
+  });
+
   it('can appear in the items of a list, because its bullets are no operators', () => {
     const list = ['X == /\\ a \\/ b', '     /\\ \\/ c /\\ d', '        \\/ e', '     => f'];
     expect(() => parsed(...list)).not.toThrow();

@@ -6,6 +6,7 @@
  * operator. So `a \/ b /\ c` is invalid. The grammar accepts it: it uses the highest precedence of each operator.
  */
 import type { Complaint } from '../error.ts';
+import { spellingAdvice } from './spellings.ts';
 import type { Tree } from './tree.ts';
 
 /** The range of precedences of an operator. */
@@ -56,6 +57,9 @@ const precedences = new Map<string, Precedence>(
   ]),
 );
 
+/** The precedence of `=`, `<`, `\in` and the other relations. */
+const RELATION = 5;
+
 const APPLICATIONS = new Set(['bound_prefix_op', 'bound_infix_op', 'bound_postfix_op']);
 
 /** An application of a symbolic operator, such as `+`. */
@@ -74,11 +78,12 @@ export function conflictsIn(tree: Tree): Complaint[] {
     if (applied !== null) conflicts.push(...conflictsOf(applied));
   };
   visit(tree);
-  return conflicts;
+  // One operator of another language can cause several conflicts.
+  return [...new Map(conflicts.map((conflict) => [conflict.at, conflict])).values()];
 }
 
-function appliedIn(tree: Tree): SignApplication | null {
-  if (!APPLICATIONS.has(tree.type)) return null;
+function appliedIn(tree: Tree | null): SignApplication | null {
+  if (tree === null || !APPLICATIONS.has(tree.type)) return null;
   const [left = null] = tree.fields('lhs');
   const [right = null] = tree.fields('rhs');
   return { sign: tree.field('symbol'), left, right };
@@ -88,22 +93,23 @@ function appliedIn(tree: Tree): SignApplication | null {
 function conflictsOf(applied: SignApplication): Complaint[] {
   const { left, right } = applied;
   const found = [
-    ...(left === null ? [] : endingWith(left)).map((before) => complaint(before, applied)),
-    ...(right === null ? [] : beginningWith(right)).map((behind) => complaint(applied, behind)),
+    ...endingWith(left).map((before) => complaint(before, before.right, applied)),
+    ...beginningWith(right).map((behind) => complaint(applied, behind.left, behind)),
     right === null ? null : minusComplaint(applied, right),
   ];
   return found.filter((one) => one !== null);
 }
 
 /** Returns the operators whose last operand ends at the end of an expression, outermost first. */
-function endingWith(tree: Tree): SignApplication[] {
+function endingWith(tree: Tree | null): SignApplication[] {
   const applied = appliedIn(tree);
   if (applied === null || applied.right === null) return [];
   return [applied, ...endingWith(applied.right)];
 }
 
 /** Returns the operators whose first operand begins at the start of an expression, outermost first. */
-function beginningWith(tree: Tree): SignApplication[] {
+function beginningWith(tree: Tree | null): SignApplication[] {
+  if (tree === null) return [];
   // `f[x]` and `r.name` bind tighter than any operator.
   if (/^(function_evaluation|record_value)$/.test(tree.type)) return beginningWith(tree.part(0));
   const applied = appliedIn(tree);
@@ -112,19 +118,56 @@ function beginningWith(tree: Tree): SignApplication[] {
 }
 
 /** Returns a complaint if two operators compete for the operand between them. */
-function complaint(before: SignApplication, behind: SignApplication): Complaint | null {
+function complaint(
+  before: SignApplication,
+  operand: Tree | null,
+  behind: SignApplication,
+): Complaint | null {
   const [first, second] = [precedenceOf(before), precedenceOf(behind)];
   const apart = first.low > second.high || first.high < second.low;
   if (apart || (before.sign.type === behind.sign.type && first.associates)) return null;
+  const signs = [before.sign, ...signsIn(operand), behind.sign];
+  const habit = signs.map(habitComplaint).find((one) => one !== null);
+  if (habit !== undefined) return habit;
   const [one, other] = [before.sign.text, behind.sign.text];
-  const taken = (operand: string) => `${before.left === null ? '' : 'a '}${one} ${operand}`;
-  const takenBehind = (operand: string) =>
-    behind.right === null ? `${operand}${other}` : `${operand} ${other} c`;
-  const ways = `${takenBehind(`(${taken('b')})`)} or ${taken(`(${takenBehind('b')})`)}`;
+  const areRelations = first.high === RELATION && second.high === RELATION;
+  const ways = areRelations ? waysToRelate(before, behind) : waysToGroup(before, behind);
   return {
     at: behind.sign.at,
     message: `${one} and ${other} need parentheses, because neither binds tighter: write ${ways}`,
   };
+}
+
+/** Returns the operators of an expression that are outside any brackets. */
+function signsIn(tree: Tree | null): Tree[] {
+  const applied = appliedIn(tree);
+  if (applied === null) return [];
+  return [...signsIn(applied.left), applied.sign, ...signsIn(applied.right)];
+}
+
+/** In `a = b || c = d`, the two `=` compete for `b || c`. But parentheses do not help unless `||` is defined. */
+function habitComplaint({ text, at }: Tree): Complaint | null {
+  const advice = spellingAdvice(text);
+  // The standard module Reals defines `/`, and `a * b / c` does need parentheses.
+  if (advice === undefined || text === '/') return null;
+  return { at, message: `${advice}; if you have defined ${text} yourself, add parentheses` };
+}
+
+/** `a < b < c` means two conditions. Parentheses make sense only if one relation is `=` or `#`, which compare Booleans. */
+function waysToRelate(before: SignApplication, behind: SignApplication): string {
+  const both = `(a ${before.sign.text} b) /\\ (b ${behind.sign.text} c)`;
+  const hasEquality = [before, behind].some(({ sign }) => ['eq', 'neq'].includes(sign.type));
+  return hasEquality
+    ? `${both} for two conditions, otherwise ${waysToGroup(before, behind)}`
+    : both;
+}
+
+function waysToGroup(before: SignApplication, behind: SignApplication): string {
+  const [one, other] = [before.sign.text, behind.sign.text];
+  const taken = (operand: string) => `${before.left === null ? '' : 'a '}${one} ${operand}`;
+  const takenBehind = (operand: string) =>
+    behind.right === null ? `${operand}${other}` : `${operand} ${other} c`;
+  return `${takenBehind(`(${taken('b')})`)} or ${taken(`(${takenBehind('b')})`)}`;
 }
 
 /** Refuses `a * -b`: after an operator that binds tighter, a minus sign could also be the infix minus. */

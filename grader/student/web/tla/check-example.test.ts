@@ -29,6 +29,8 @@ describe('an example of the handout', () => {
 
   it.each([
     ['ASSUME 1 != 2', /^Calculator\.tla, line 3, column 10: .*#/],
+    ['ASSUME 1 = 2 || 2 = 2', /^Calculator\.tla, line 3, column 14: write \\\/ for "or"/],
+    ['ASSUME true', /true is not defined here; write TRUE$/],
     ['ASSUME (1', /^Calculator\.tla, line 3, /],
     ['ASSUME <<1>>[2]', /^Calculator\.tla, line 3, .*2 is not in the domain/],
     ['RECURSIVE F(_)\nF(n) == F(n + 1)\nASSUME F(1)', /^Calculator\.tla, line 4, .*F is endless/],

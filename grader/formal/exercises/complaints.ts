@@ -1,0 +1,79 @@
+/** Explains why a student's definition does not compile. A name is often undefined for a reason elsewhere in the module. */
+import type { Complaint } from '../tla/error.ts';
+import { standardModules } from '../tla/standard/index.ts';
+import type { Unit } from '../tla/syntax/ast.ts';
+import { spellingAdvice } from '../tla/syntax/spellings.ts';
+import type { Answers } from './answers.ts';
+import { Refusal } from './refusal.ts';
+
+/** The standard modules whose operators a formula can use. */
+export const STANDARD = ['Naturals', 'Integers', 'Sequences', 'FiniteSets'];
+
+const NO_VALUE = ['null', 'undefined', 'None'];
+const PRINTING = ['Print', 'PrintT'];
+const CALCULATOR = 'to see a value, use labs/2S/Calculator.tla';
+
+/**
+ * Refuses a formula if there is a complaint about it.
+ *
+ * @throws Refusal
+ */
+export function refuseOnComplaint(
+  complaints: readonly Complaint[],
+  answers: Answers,
+  isRule: boolean,
+): void {
+  // In `{n \in S | P}`, the first complaint is about `n`, but the mistake is the bar.
+  const complaint = complaints.find(({ name = '' }) => name === '|') ?? complaints[0];
+  if (complaint === undefined) return;
+  const { at, message, kind, name } = complaint;
+  if (kind === 'arity' && (name === 'Min' || name === 'Max'))
+    throw new Refusal('crashed', at, `${message}; write ${name}({a, b})`);
+  if (kind !== 'undefined' || name === undefined) throw new Refusal('crashed', at, message);
+  const broken = answers.unreadable.find(({ names }) => names.length === 0 || names.includes(name));
+  if (broken !== undefined) throw new Refusal('crashed', broken.at, broken.message);
+  const advice = adviceFor(name, answers, isRule);
+  const ending = advice === undefined ? '' : `; ${advice}`;
+  const isExplained = advice !== undefined || spellingAdvice(name) !== undefined;
+  const foreign = foreignModuleOf(name, answers, isExplained);
+  if (foreign === undefined) throw new Refusal('crashed', at, message + ending);
+  const why = `of ${foreign} or any other module than Integers, Sequences and FiniteSets`;
+  throw new Refusal('forbidden', at, `${message}, and the lab has no operators ${why}${ending}`);
+}
+
+function adviceFor(name: string, { units }: Answers, isRule: boolean): string | undefined {
+  const isVariable = units.some((unit) => unit.type === 'variables' && unit.names.includes(name));
+  if (isVariable && isRule) return `write s.${name} for the field of s`;
+  if (name === 'WholeLog' && isRule) return 'only an invariant can use it';
+  const known = [...units.flatMap(namesIn), ...STANDARD.flatMap(operatorsOf)];
+  if (known.includes(name)) return 'define it above its first use, or declare it with RECURSIVE';
+  if (NO_VALUE.includes(name)) return 'write Nil';
+  if (PRINTING.includes(name)) return CALCULATOR;
+  const inOtherCase = known.find((one) => one.toLowerCase() === name.toLowerCase());
+  return inOtherCase === undefined ? undefined : `write ${inOtherCase}`;
+}
+
+/**
+ * Returns the imported module that the lab refuses, if the name can be one of its operators. The operators of a module
+ * that is not standard are unknown, so it counts only if the name has no other explanation.
+ */
+function foreignModuleOf(
+  name: string,
+  { imports }: Answers,
+  isExplained: boolean,
+): string | undefined {
+  const foreign = imports.filter((module) => !STANDARD.includes(module));
+  const withoutInstance = name.replace(/^\w+!(?=\w)/, '');
+  const owner = foreign.find((module) => operatorsOf(module).includes(withoutInstance));
+  if (owner !== undefined || isExplained) return owner;
+  return foreign.find((module) => !standardModules.has(module));
+}
+
+function operatorsOf(module: string): string[] {
+  return (standardModules.get(module) ?? []).map(({ name }) => name);
+}
+
+function namesIn(unit: Unit): readonly string[] {
+  if (unit.type === 'constants') return unit.params.map(({ name }) => name);
+  return unit.type === 'definition' ? [unit.name] : [];
+}
