@@ -54,6 +54,26 @@ describe('the verdict', () => {
     expect(text).toContain('this Raft is unsafe');
   });
 
+  const WITH_S4_AND_S5 = '<<TimesOut(s1, {s1, s2}), TimesOut(s3, {s3, s4, s5})>>';
+
+  it.for([
+    ['connects', WITH_S4_AND_S5, '{s4, s5}'],
+    ['restarts', '<<Boots(s4, {s1})>>', '{s4}'],
+    ['adds', '<<TimesOut(s1, {s1, s2}), ChangesTo(s1, Server \\cup {s5}, {s1, s2})>>', '{s5}'],
+  ])('names the servers that a story %s, if the model lacks them', async ([, order, missing]) => {
+    const { code, text } = await copyWith().playStory(order);
+    expect(code).toBe(1);
+    expect(text).toContain(`The guide names ${missing}, but Server lacks them.`);
+  });
+
+  it('names the servers of a story that never join the cluster', async () => {
+    const fiveServers = ' Server = {s1, s2, s3, s4, s5}';
+    const copy = copyWith(['MCForgottenChanges.cfg', ' Server = {s1, s2, s3}', fiveServers]);
+    const { code, text } = await copy.playStory(WITH_S4_AND_S5);
+    expect(code).toBe(1);
+    expect(text).toContain('The guide names {s4, s5}, but they never join.');
+  });
+
   it('leaves out a discarded run, and finds two leaders of one term with logs', async () => {
     const goesBack = String.raw`IF s.role = Candidate /\ OfThisTerm(s, m) /\ ~m.voteGranted
         THEN Receive(i, BecomeFollower(EnterTerm(s, s.currentTerm - 1)), m, {}) ELSE `;
