@@ -8,6 +8,7 @@ import { modelJob, modelNames, withoutGoals } from '../../formal/tla/tlc/models.
 import { describeSlow, LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { copyWith, type IdeaEdit, idea, jar } from './ideas.test-helper.ts';
 import { foreignLine } from './own-run.ts';
+import { byState } from './printed-run.ts';
 
 const UNSAFE = 'this Raft is unsafe';
 const checkers = jar === '' ? [[]] : [[], ['tlc']];
@@ -31,7 +32,9 @@ it.for(models)('the kit confirms a walk of %s', async (name) => {
   const short = { ...model, invariants, steps: [], skipped: BEYOND_RAFT };
   const { outcome, variables } = checkModel(short, { walks });
   const states = specStates('trace' in outcome ? outcome.trace : expect.fail(), variables);
-  expect(await foreignLine('spec', { job, modules: model.modules, states })).toBeUndefined();
+  expect(
+    await foreignLine('spec', { job, modules: model.modules, states }, byState),
+  ).toBeUndefined();
 });
 
 describeSlow('a search', () => {
@@ -115,6 +118,9 @@ describeSlow('a counterexample', () => {
     expect(text).toMatch(
       /LeaderCompleteness does not hold.*is a step of MCFigure8 that Raft.tla lacks/s,
     );
+    // The first step that Raft.tla lacks is the first election without a no-op.
+    const [, elected] = /^ *#(\d+) .*\n.*candidate → leader/m.exec(text) ?? [];
+    expect(text).toContain(`Step #${elected} of this run is`);
     expect(text).not.toContain(UNSAFE);
   });
 

@@ -10,10 +10,15 @@ import { loadJob } from '../../formal/tla/tlc/embedded.ts';
 import { familyOf, type Job } from '../../formal/tla/tlc/models.ts';
 import type { Value } from '../../formal/tla/values/value.ts';
 import { CHOICES, type CheckedRun, foreignStep } from './foreign-step.ts';
+import type { NameStep } from './printed-run.ts';
 import { extensionIn } from './property-kinds.ts';
 
 /** Returns a sentence if the checked modules do not allow a run of a model, or if that is not known. */
-export async function foreignLine(folder: string, run: CheckedRun): Promise<string | undefined> {
+export async function foreignLine(
+  folder: string,
+  run: CheckedRun,
+  nameStep: NameStep,
+): Promise<string | undefined> {
   const { job, modules, states } = run;
   const names = modules.map(({ name }) => name);
   if (!names.includes('RaftProperties') || names.includes('MadeUp')) return undefined;
@@ -24,7 +29,7 @@ export async function foreignLine(folder: string, run: CheckedRun): Promise<stri
   if (at === null) return undefined;
   const own = extensionIn(modules) ?? 'Raft.tla';
   if (at === 0) return `The kit cannot play this run from Init of ${own}, so it gives no verdict.`;
-  const subject = at < states.length ? `Step ${at} of this run is` : 'The error is in';
+  const subject = at < states.length ? `${nameStep(at)} is` : 'The error is in';
   return `${subject} a step of ${job.root} that ${own} lacks, so the run says nothing about your Raft.`;
 }
 

@@ -1,6 +1,5 @@
 /** Describes what TLC has found: a counterexample of Raft, the disk or the service in words, and any other as its states. */
 
-import { traceOf } from '../../formal/conformance/counterexample.ts';
 import type { SpecState } from '../../formal/conformance/spec-state.ts';
 import { ValueError } from '../../formal/tla/error.ts';
 import type { Lasso, State, TlcBehaviour } from '../../formal/tla/tlc/behaviour.ts';
@@ -10,38 +9,49 @@ import type { TlcRun } from '../../formal/tla/tlc/run.ts';
 import { readValue, UnreadableValue } from '../../formal/tla/values/read.ts';
 import { visible } from '../../run/report/visible.ts';
 import { counted } from '../common/terminal.ts';
-import { type CheckOrigin, describeCounterexample, isOfRaft } from './counterexample.ts';
+import {
+  type CheckOrigin,
+  describeCounterexample,
+  eventNumber,
+  isOfRaft,
+} from './counterexample.ts';
 import { diskStory, isOfDisk } from './disk-story.ts';
+import { byNumber, byState, type PrintedRun } from './printed-run.ts';
 import { isOfService, serviceStory } from './service-story.ts';
 
 /** The number of lines of `Print` that are shown. An action can print in every state. */
 const PRINTED_MAX = 50;
 
 /** @param file - The trace file for a counterexample of Raft. */
-export async function endingLines(
+export async function describeEnding(
   name: string,
   ending: Ending,
   file: string,
   origin: CheckOrigin,
-): Promise<readonly string[]> {
-  if (ending.kind === 'holds') return [];
-  if (ending.kind === 'failed') return [...ending.text.split('\n').map(visible), ...listed(ending)];
+): Promise<PrintedRun> {
+  if (ending.kind === 'holds') return { lines: [], nameStep: byState };
+  if (ending.kind === 'failed') {
+    return {
+      lines: [...ending.text.split('\n').map(visible), ...listed(ending)],
+      nameStep: byState,
+    };
+  }
   const variables = Object.keys(ending.trace[0]?.variables ?? {});
   const ofService = isOfService(variables) ? readStates(ending.trace) : undefined;
-  if (ofService) return serviceStory(ofService);
+  if (ofService) return { lines: serviceStory(ofService), nameStep: byNumber };
   const ofDisk = isOfDisk(variables) ? readStates(ending.trace) : undefined;
   const told = ofDisk && diskStory(ofDisk);
-  if (told) return told;
+  if (told) return { lines: told, nameStep: byNumber };
   const states = isOfRaft(variables) ? readStates(ending.trace) : undefined;
   const broken = `${ending.property} does not hold.`;
   const story = states && (await describeCounterexample({ name, states, broken }, file, origin));
-  if (!states || !story) return listed(ending);
-  const rest = lassoLines(ending.lasso, (to) => {
-    const last = traceOf(name, states.slice(0, to + 1)).events.at(-1);
-    return to === 0 ? 'the initial state' : `the state after #${last?.n}`;
-  });
+  if (!states || !story) return { lines: listed(ending), nameStep: byState };
+  const rest = lassoLines(ending.lasso, (to) =>
+    to === 0 ? 'the initial state' : `the state after #${eventNumber(states, to)}`,
+  );
   // The last line of the story names the files.
-  return [...story.slice(0, -1), ...rest, ...story.slice(-1), ''];
+  const lines = [...story.slice(0, -1), ...rest, ...story.slice(-1), ''];
+  return { lines, nameStep: (index) => byNumber(eventNumber(states, index)) };
 }
 
 /** Returns TLC's warnings, and the lines that the module has printed. */

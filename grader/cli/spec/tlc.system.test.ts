@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { describe, expect, it, vi } from 'vitest';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { inKit } from '../places.ts';
-import { endingLines } from './tlc-lines.ts';
+import { describeEnding } from './tlc-lines.ts';
 
 const jar = process.env['TLA2TOOLS_JAR'] ?? '';
 const folder = mkdtempSync(join(tmpdir(), 'raft-spec-'));
@@ -17,7 +17,8 @@ it('lists the states of a module that only has the names of Raft', async () => {
   const lasso = { kind: 'stuttering' } as const;
   const ending = { kind: 'violated', property: 'Ends', trace, lasso } as const;
   expect(
-    await endingLines('Mine', ending, join(folder, 'trace.jsonl'), { folder, words: [] }),
+    (await describeEnding('Mine', ending, join(folder, 'trace.jsonl'), { folder, words: [] }))
+      .lines,
   ).toEqual([
     ...['State 1:', '  lastStep = 1', '  messages = {}', '  currentTerm = 0', '  log = <<>>'],
     'Stuttering: the behaviour stays in this state forever.',
