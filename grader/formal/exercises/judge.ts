@@ -19,6 +19,7 @@ import { judgeInvariant } from './judge-invariant.ts';
 import { judgeRule } from './judge-rule.ts';
 import { Refusal } from './refusal.ts';
 import { rules } from './rules.ts';
+import { tabWarnings } from './tabs.ts';
 
 export type { JudgeSource } from './evidence.ts';
 
@@ -68,9 +69,16 @@ function failureOf(given: Omit<ExerciseAttempt, 'formula'>): ExerciseFailure | n
     if (error instanceof Refusal) return refused(given, error);
     throw error;
   }
-  const [rule, invariant] = [rules[name], invariants[name]];
-  if (rule !== undefined) return judgeRule({ ...given, formula }, rule);
-  return invariant === undefined ? null : judgeInvariant({ ...given, formula }, invariant);
+  const failure = judgeFormula({ ...given, formula });
+  if (failure?.verdict !== 'wrong') return failure;
+  const warnings = tabWarnings(answers, [name, ...formula.words]);
+  return { ...failure, lines: [...warnings, ...failure.lines] };
+}
+
+function judgeFormula(attempt: ExerciseAttempt): ExerciseFailure | null {
+  const [rule, invariant] = [rules[attempt.name], invariants[attempt.name]];
+  if (rule !== undefined) return judgeRule(attempt, rule);
+  return invariant === undefined ? null : judgeInvariant(attempt, invariant);
 }
 
 /** Texts quote the module, which may contain control characters. */

@@ -1,7 +1,7 @@
 /** A report of lab 2S points at the student's own line, and shows only what has happened. */
 import { expect, test } from 'vitest';
 import { GIVEN } from './given.ts';
-import { judgedAlone, STUBS } from './judged.test-helper.ts';
+import { judged, judgedAlone, moduleWith, STUBS } from './judged.test-helper.ts';
 
 const tla = String.raw;
 
@@ -35,6 +35,24 @@ test.each([
 test("the false part of an invariant is the student's call of a rule", () => {
   const { lines } = judgedAlone('ElectionSafety', tla`\A i \in Server : IsQuorum({i}, Server)`);
   expect(lines[0]).toBe('In your formula, IsQuorum({i}, Server) is false for i = s1.');
+});
+
+test('a tab has the meaning that it has in TLC, and a wrong answer names its line', () => {
+  const moduleIndented = (indent: string): string => {
+    const body = [
+      tla`\/ /\ m.lastLogTerm = LastTerm(s)`,
+      tla`       /\ m.lastLogIndex >= LastIndex(s)`,
+      tla`${indent}\/ m.lastLogTerm > LastTerm(s)`,
+    ];
+    return moduleWith({ LogUpToDate: body.join('\n') });
+  };
+  expect(judged('LogUpToDate', moduleIndented('    ')).verdict).toBe('passed');
+  expect(judged('LogUpToDate', moduleIndented(' '.repeat(8))).lines[0]).toBe('The input:');
+  const text = moduleIndented('\t');
+  const line = text.split('\n').findIndex((one) => one.includes('\t')) + 1;
+  const { verdict, lines } = judged('LogUpToDate', text);
+  expect(verdict).toBe('wrong');
+  expect(lines[0]).toContain(`Line ${line} has a tab`);
 });
 
 test.each([
