@@ -63,5 +63,6 @@ test.each([
   const { events = [] } = judgedAlone(name, body, true).recording ?? {};
   const effects = events.flatMap((event) => (event.kind === 'step' ? event.effects : []));
   expect(effects).not.toEqual([]);
+  expect(events).not.toContainEqual(expect.objectContaining({ server: 's5' }));
   expect(effects.filter(({ type }) => type === 'note')).toEqual([]);
 });

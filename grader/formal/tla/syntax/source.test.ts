@@ -18,7 +18,7 @@ test.each([
   ['spaces and a tab', '       \t', 'TRUE'],
   ['a tab in a comment', '(*\t*)    ', 'FALSE'],
   ['a tab and spaces', '\t      ', 'FALSE'],
-  ['an emoji, which takes two columns', '(*😀😀*)', 'TRUE'],
+  ['emojis, which take two columns', '(*😀😀😀😀*)', 'FALSE'],
   ['wide characters, which take one', '(*漢漢漢漢*)', 'TRUE'],
 ])('a list is aligned with %s', async (_, indent, value) => {
   expect(await evaluate('F', listWith(indent))).toBe(value);
