@@ -1,12 +1,14 @@
 /** Each format of the releases since 0.4.0 opens whole. `stored-data.system.test.ts` has the tests that all releases share. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
 import { readResults } from '../../class/formats/read-results.ts';
 import { readPolicy } from '../../class/gradebook/late-policy.ts';
 import { manifestText, readManifest } from '../../class/manifest.ts';
 import { prepareSubmission, withDisks } from '../../cli/cluster/prepare-submission.ts';
+import { readReports } from '../../cli/common/reports-file.ts';
 import { readCourse } from '../../grade/course/read.ts';
 import { ROOT } from '../../grade/root.ts';
 import { resultsText } from '../../run/report/results.ts';
@@ -46,6 +48,7 @@ describe.each([
   { release: '0.11.0', schedule: 5, grades: 6 },
   { release: '0.12.0', schedule: 5, grades: 6 },
   { release: '0.13.0', schedule: 5, grades: 6 },
+  { release: '0.14.0', schedule: 5, grades: 6 },
 ])('release $release', ({ release, schedule, grades }) => {
   const at = filesOfRelease(release);
   const text = (path: string): string => readFileSync(at(path), 'utf8');
@@ -158,5 +161,54 @@ describe('the new formats of release 0.8.0', () => {
     const args = ['--course', at('attempts/course.yaml'), '--out', at('now.csv')];
     expect((await raftLab('class', 'gradebook', at('attempts/results'), ...args)).code).toBe(0);
     expect(text('now.csv')).toBe(text('attempts/gradebook.csv'));
+  });
+});
+
+describe('the new formats of release 0.14.0', () => {
+  const labFiles = filesOfRelease('0.14.0-labs');
+  const at = (path: string): string => labFiles(`term/${path}`);
+  const text = (path: string): string => readFileSync(at(path), 'utf8');
+
+  /** Writes the term's gradebook with these options, and returns the file. */
+  async function writeGradebook(...options: readonly string[]): Promise<Buffer> {
+    const results = [at('results-2A'), at('results-2B')];
+    const times = ['--submitted', at('times-2A.csv'), at('times-2B.csv')];
+    const files = ['--course', at('course.yaml'), '--out', at('now')];
+    const printed = await raftLab('class', 'gradebook', ...results, ...times, ...files, ...options);
+    expect(printed.code, printed.text).toBe(0);
+    return readFileSync(at('now'));
+  }
+
+  it('a course file of version 2 keeps its corrections and its extra credit', async () => {
+    expect(text('course.yaml')).toMatch(/^version: 2$/m);
+    expect(await readCourse(at('course.yaml'), allLabs)).toMatchObject({
+      columns: [
+        { column: 'Elections', points: 20, labs: ['2A'] },
+        { column: 'Replication', points: 30, labs: ['2B'], extraCredit: ['2C'] },
+      ],
+      corrections: at('corrections.csv'),
+    });
+  });
+
+  it('that course file gives the same import for Moodle', async () => {
+    const table = await writeGradebook('--export', at('moodle.csv'));
+    expect(table.toString()).toBe(text('moodle-import.csv'));
+  });
+
+  it('submission.json of version 3 names the upload that gets the feedback on Canvas', async () => {
+    const canvasFile = 'chenwei_LATE_4107_90010_assert.ts';
+    const record = JSON.parse(text('results-2A/submissions/chenwei_4107/submission.json'));
+    expect(record).toMatchObject({ version: 3, canvasFile });
+    const files = unzipSync(await writeGradebook('--lab', '2A', '--to', 'canvas-feedback'));
+    const feedback = files[canvasFile] ?? expect.fail(`the zip has no ${canvasFile}`);
+    expect(strFromU8(feedback)).toContain('a correction (loose files instead of the zip)');
+  });
+
+  it('grade.json.reports of version 1 is read whole, and convert shows its reports', async () => {
+    const grade = filesOfRelease('0.14.0')('grade.json');
+    const stored = JSON.parse(readFileSync(`${grade}.reports`, 'utf8'));
+    expect(stored).toMatchObject({ version: 1, reports: readReports(grade) });
+    const { text: converted } = await raftLab('convert', grade, '--to', 'gradescope');
+    expect(converted).toContain('Look at raft.ts:186, where #5 set votedFor.');
   });
 });

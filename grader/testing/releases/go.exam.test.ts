@@ -12,7 +12,7 @@ async function expectToPass(folder: string): Promise<void> {
   expect(code).toBe(0);
 }
 
-describe.each(shard(releasesSince('0.5.0'), ['0.5.0', '0.13.0']))('release %s', (version) => {
+describe.each(shard(releasesSince('0.5.0'), ['0.5.0', '0.14.0']))('release %s', (version) => {
   const at = filesOfRelease(version);
 
   it('a submission in Go passes', () => expectToPass(at('go')));

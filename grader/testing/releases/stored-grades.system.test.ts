@@ -17,6 +17,8 @@ const AS_GRADED = [
   ['private-results', 'private'],
   ['harmless', 'plain'],
   ['harmless-trial', 'plain'],
+  ['together-raft', 'plain'],
+  ['together-service', 'plain'],
 ] as const;
 
 describe.each(COURSE_RELEASES)('the results of release %s', (version) => {
@@ -130,11 +132,35 @@ describe('a grade of 0.9.0 with a deduction', () => {
   });
 });
 
+describe('labs that 0.14.0 graded together', () => {
+  const at = filesOfRelease('0.14.0-labs');
+
+  // The course drops 2A.1, 3B.1 and 3C.9. Of these, only 3C.9 no longer costs other scenarios their points.
+  it.each([
+    { results: 'together-raft', student: 'ada', id: '2B', earned: 0, causes: ['2A.1'] },
+    { results: 'together-service', student: 'ada', id: '3C', earned: 0, causes: ['3B.1'] },
+    { results: 'together-service', student: 'cy', id: '3C', earned: 83.2, causes: [] },
+  ])(
+    'rescore lab $id of $student as 0.14.0 did, if a course drops basic scenarios',
+    async ({ results, student, id, earned, causes }) => {
+      const out = at(`${results}-for-${student}`);
+      const args = ['--course', at('basics-dropped.yaml'), '--out', out];
+      const printed = await raftLab('class', 'rescore', at(results), ...args);
+      expect(printed.code, printed.text).toBe(0);
+      const { labs } = readResults(text(`${out}/submissions/${student}/result.json`));
+      const lab = labs.find((one) => one.id === id) ?? expect.fail(`no lab ${id}`);
+      const failedBasics = new Set(lab.scenarios.flatMap(({ failedBasis }) => failedBasis ?? []));
+      expect([lab.earned, [...failedBasics]]).toEqual([earned, causes]);
+    },
+  );
+});
+
 describe.each([
   { version: '0.10.0', labs: ['2A', '2B'] },
   { version: '0.11.0', labs: ['2A', '2B'] },
   { version: '0.12.0', labs: ['2B', '3D'] },
   { version: '0.13.0', labs: ['2A', '3C'] },
+  { version: '0.14.0', labs: ['2A', '2B'] },
 ])('a term of $version', ({ version, labs }) => {
   const files = filesOfRelease(`${version}-labs`);
   const at = (path: string) => files(`term/${path}`);
@@ -166,6 +192,8 @@ it.each([
   ['0.12.0', 'results-3D/submissions/bob', 0, '−41.5 points: hidden tests earned nothing'],
   ['0.13.0', 'results-2A/submissions/marshbob_4102', 60, 'capped at 60'],
   ['0.13.0', 'results-3C/submissions/marshbob_4102', 19.2, '−18.3 points: hidden tests earned'],
+  ['0.14.0', 'results-2A/submissions/marshbob_4102', 54.2, '−2 points: the deduction'],
+  ['0.14.0', 'results-2B/submissions/李明_4105', 200, '−1.5 points: hidden tests earned nothing'],
 ])(
   'in the term of %s, %s keeps %d points and their reason',
   async (version, folder, score, why) => {

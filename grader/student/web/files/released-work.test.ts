@@ -14,6 +14,7 @@ it.each([
   ['0.11.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
   ['0.12.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
   ['0.13.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
+  ['0.14.0', { time: expect.any(Number), files: { 'raft.ts': '// mine\n' } }],
 ])('the work that release %s stored in a browser opens whole', (version, downloaded) => {
   const file = filesOfRelease(version)('lab-page.json');
   const items = new Map<string, string>(Object.entries(JSON.parse(readFileSync(file, 'utf8'))));
