@@ -1,9 +1,10 @@
-/** Where the reports point in two students' styles of code. */
+/** Where the reports point in three students' styles of code. */
 import { expect, it } from 'vitest';
 import { bundle, type Edit } from '../grade/sandbox/bundle.ts';
 import { load } from '../grade/sandbox/load.ts';
 import { describeSlow, LONG_MS } from '../testing/exam.test-helper.ts';
 import { CLASSES_MISTAKES, classesRaft } from './classes.test-helper.ts';
+import { FUNCTIONAL_MISTAKES, functionalRaft } from './functional.test-helper.ts';
 import { scenariosUpTo } from './omissions.test-helper.ts';
 import {
   type CensusRow,
@@ -34,6 +35,7 @@ describeSlow("the census in students' styles", () => {
   it.each([
     ['undergraduate', undergraduateRaft, UNDERGRADUATE_MISTAKES, [29, 29]],
     ['classes', classesRaft, CLASSES_MISTAKES, [24, 28]],
+    ['functional', functionalRaft, FUNCTIONAL_MISTAKES, [19, 28]],
   ] as const)(
     'misses only the known cases: %s',
     { timeout: LONG_MS },

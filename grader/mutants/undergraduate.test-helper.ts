@@ -19,7 +19,9 @@ export function undergraduateRaft(): Promise<string> {
 }
 
 /** Writes the correct Raft into a temporary folder, and returns that folder. */
-export async function raftInStyle(style: 'undergraduate' | 'classes'): Promise<string> {
+export async function raftInStyle(
+  style: 'undergraduate' | 'classes' | 'functional',
+): Promise<string> {
   const files = join(ROOT, 'grader/mutants', style);
   const folder = await mkdtemp(join(tmpdir(), `${style}-`));
   await cp(join(ROOT, 'skeleton'), folder, { recursive: true });
