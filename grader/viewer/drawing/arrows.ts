@@ -47,8 +47,8 @@ export interface Box extends Point {
 const TEXT_PLACES = [0.5, 0.62, 0.38, 0.68, 0.32, 0.74, 0.26, 0.8, 0.14, 0.88] as const;
 /** The cost of a label that overlaps a band, relative to one that overlaps another label. */
 const BAND_COST = 0.02;
-/** The fraction of the way to the receiver at which a lost message's arrow ends. */
-const LOST_AT = 0.7;
+/** The distance between the end of a lost message's arrow and the lane of its receiver. Other lanes are further away. */
+const LOST_BEFORE = 20;
 /** The number of preceding events to check for label collisions when a part of the picture is drawn. */
 const NEIGHBOURS = 24;
 /** The distance of the line of a write from its lane. */
@@ -104,7 +104,7 @@ function arrowTo(column: Column, layout: Layout): readonly OpenArrow[] {
   const from = { x: Math.max(start, x - LENGTH_MAX), y: sender.y };
   const isLost = moment.event.kind === 'lost';
   const end = { x, y: receiver.y };
-  const to = isLost ? between(from, end, LOST_AT) : end;
+  const to = isLost ? endOfLost(from, end) : end;
   const text = arrowLabel(message, stateBefore(moment));
   const [first, ...others] = TEXT_PLACES;
   const textPlaces = [
@@ -112,6 +112,13 @@ function arrowTo(column: Column, layout: Layout): readonly OpenArrow[] {
     ...others.map((place) => between(from, to, place)),
   ] as const;
   return [{ id: `${moment.event.n}`, column, message, from, to, isLost, text, textPlaces }];
+}
+
+/** The place of the cross of a lost message: on its way, just before the lane of its receiver. */
+export function endOfLost(from: Point, to: Point): Point {
+  const height = Math.abs(to.y - from.y);
+  // A message to oneself stays in its lane.
+  return between(from, to, Math.max(0.5, 1 - LOST_BEFORE / height));
 }
 
 /** The line of the write that an event ends or loses. */

@@ -30,6 +30,18 @@ function overlaps(arrows: readonly Arrow[]): readonly string[] {
 }
 
 describe('the layout', () => {
+  it('ends a lost message just before its receiver, however far that is', async () => {
+    const picture = await run();
+    const layout = layoutOf(picture, withoutStarts(picture.moments));
+    const arrow = arrowsAt(layout.columns, layout).find(({ message }) => message.to === 's3');
+    const { column, message } = arrow ?? expect.fail();
+    const event = { kind: 'lost', n: column.moment.event.n, at: 0, message } as never;
+    const lost = { ...column, moment: { ...column.moment, event } };
+    const { to } = arrowsAt([lost], layout).find(({ isLost }) => isLost) ?? expect.fail();
+    expect(message.from).toBe('s1');
+    expect(to.y).toBeCloseTo((layout.rows[2]?.y ?? 0) - 20);
+  });
+
   it('says what each event did', async () => {
     const { moments } = await run();
     const texts = withoutStarts(moments).map((moment) => {

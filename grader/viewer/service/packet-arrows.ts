@@ -1,6 +1,6 @@
 /** Positions the arrows of packets and of copied entries, and their labels. */
 import { packetOf, type ServiceMoment, senderOf } from '../../service/report/moments.ts';
-import { type Box, between, boxAround, covered, type Point } from '../drawing/arrows.ts';
+import { type Box, between, boxAround, covered, endOfLost, type Point } from '../drawing/arrows.ts';
 import { packetLabel } from './marks.ts';
 import { heightOf, positionOf, type ServiceLayout } from './service-layout.ts';
 
@@ -44,7 +44,7 @@ export function packetArrows(
   });
 }
 
-/** An arrow ends beside the mark of its step, or on the way if its packet is lost. */
+/** An arrow ends beside the mark of its step, or just before its receiver's lane if its packet is lost. */
 function lineOf(
   moment: ServiceMoment,
   x: number,
@@ -56,7 +56,7 @@ function lineOf(
   if (startY === undefined || y === undefined) return null;
   const sentAt = senderOf(event);
   const start = { x: sentAt === undefined ? x - 14 : positionOf(layout, sentAt), y: startY };
-  if (event.kind === 'lost') return { start, end: { x, y: start.y + 0.6 * (y - start.y) } };
+  if (event.kind === 'lost') return { start, end: { x, y: endOfLost(start, { x, y }).y } };
   const share = 1 - 7 / Math.hypot(x - start.x, y - start.y);
   return { start, end: between(start, { x, y }, share) };
 }

@@ -24,7 +24,7 @@ import { boxAround, covered } from '../drawing/arrows.ts';
 import { barText } from './marks.ts';
 import { packetArrows } from './packet-arrows.ts';
 import { callsCut, endOf, eventsCut, serviceFilmOf } from './service-film.ts';
-import { positionOf, serviceLayoutOf, textWidth } from './service-layout.ts';
+import { heightOf, positionOf, serviceLayoutOf, textWidth } from './service-layout.ts';
 
 it('gives each call room for its words, and keeps the order of all events', () => {
   for (const film of [staleRead(), appendedTwice(), neverAnswered(true)].map(serviceFilmOf)) {
@@ -51,6 +51,21 @@ it('moves the label of a packet off the label of another one', () => {
   const arrows = packetArrows({ ...layout, columns: [...twin, ...twin] }, 0, layout.width);
   const boxes = arrows.map(({ textAt, text }) => boxAround(textAt, text));
   expect(boxes.map((box, at) => covered(box, boxes.slice(0, at)))).toEqual([0, 0]);
+});
+
+it('ends a lost packet nearer to its receiver than to any other lane', () => {
+  const layout = serviceLayoutOf(eventsCut(serviceFilmOf(staleRead()), ''));
+  const column = layout.columns[0] ?? expect.fail();
+  const nodes = [...layout.lanes.keys()];
+  for (const from of nodes) {
+    for (const to of nodes.filter((node) => node !== from)) {
+      const event = { kind: 'lost', n: 1, at: 0, packet: { from, to, body: null } } as never;
+      const columns = [{ ...column, moment: { ...column.moment, event } }];
+      const [{ end } = expect.fail()] = packetArrows({ ...layout, columns }, 0, layout.width);
+      const distance = (node: string) => Math.abs((heightOf(layout, node) ?? 0) - end.y);
+      expect(nodes.toSorted((one, other) => distance(one) - distance(other))[0]).toBe(to);
+    }
+  }
 });
 
 withBrowser('the flight recorder of lab 3', () => {
