@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { keyStepLines, type ReportedStep } from './key-steps.ts';
+import { eventsOfRows, keyStepLines, type ReportedStep } from './key-steps.ts';
 
 function stepsOf(shapes: string, relevant: readonly number[] = []): ReportedStep[] {
   return [...shapes].map((shape, n) => ({
@@ -24,6 +24,14 @@ it('repetitions are folded, but never the faulty step', () => {
     '      a detail',
     '  #5: a',
   ]);
+});
+
+it('a page gets the sentence of an event without the line breaks of a terminal', () => {
+  const text = 'a part of a long sentence, '.repeat(9).trim();
+  const steps = stepsOf('p').map((step) => ({ ...step, text }));
+  const rows = keyStepLines(steps, { faulty: undefined, named: [] });
+  expect(rows.length).toBeGreaterThan(3);
+  expect(eventsOfRows(rows)).toEqual([{ n: 0, text: `#0: ${text}\n      console: hello` }]);
 });
 
 it('the named steps are chosen first, then the relevant ones, and then the latest', () => {

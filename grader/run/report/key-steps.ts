@@ -1,5 +1,5 @@
 /** The few steps of a failed run that its report shows, for a Raft and for a service. */
-import { wrap } from './story.ts';
+import { unwrapped, wrap } from './story.ts';
 
 /** Begins the row of the faulty step, in place of the indent. */
 export const FAULTY_MARK = '> ';
@@ -42,9 +42,9 @@ export function eventsNamedIn(sentences: readonly string[]): number[] {
   return [...sentences.join(' ').matchAll(/#(\d+)/g)].map(([, n]) => Number(n));
 }
 
-/** The events in the rows of {@link keyStepLines}, each with the rows below it. */
+/** The events in the rows of {@link keyStepLines}, each with the rows below it. A page breaks long rows by itself. */
 export function eventsOfRows(rows: readonly string[]): { n: number; text: string }[] {
-  return rows
+  return unwrapped(rows)
     .join('\n')
     .split(/^[> ] (?=#\d)/m)
     .slice(1)

@@ -17,6 +17,8 @@ import { withCommas } from '../with-commas.ts';
 import { writeIn } from './writes.ts';
 
 const JSON_LENGTH_MAX = 40;
+/** Entries of more terms become one range. */
+const TERMS_LISTED_MAX = 5;
 
 /** `1 run`, `1,200 runs` */
 export function counted(count: number, noun: string): string {
@@ -86,7 +88,10 @@ export function snapshotText(snapshot: Snapshot): string {
   return `snapshot up to ${placeText(lastIncludedIndex, lastIncludedTerm)}${voters === null ? '' : ` (${voters})`}`;
 }
 
-/** Groups entries by term, starting at index `first`: `entry 5 of term 2, entries 6–7 of term 3`. */
+/**
+ * Groups entries by term, starting at index `first`: `entry 5 of term 2, entries 6–7 of term 3`. A long list becomes
+ * `entries 5–60 of terms 2–41`.
+ */
 export function entriesText(first: number, entries: readonly LogEntry[]): string {
   if (entries.length === 0) return 'no entries';
   const parts: string[] = [];
@@ -96,6 +101,10 @@ export function entriesText(first: number, entries: readonly LogEntry[]): string
     if (entries[place]?.term === term) continue;
     parts.push(`${rangeText(first + start, first + place - 1)} of term ${term}`);
     start = place;
+  }
+  if (parts.length > TERMS_LISTED_MAX) {
+    const terms = entries.map(({ term }) => term).sort((one, other) => one - other);
+    return `${rangeText(first, first + entries.length - 1)} of terms ${terms[0]}–${terms.at(-1)}`;
   }
   const [only] = entries;
   return entries.length === 1 && only !== undefined
