@@ -61,7 +61,7 @@ it.each([
   [
     'stored-index-never-falls',
     '2H.12',
-    /read `ownMatchIndex` at commit.ts.* #\d+ last set it at disk.writes.ts:\d+ \(handleStored\)/,
+    /read `ownMatchIndex` at commit.ts.* #\d+ last wrote it at disk.writes.ts:\d+ \(handleStored\)/,
     'begins write',
   ],
   [

@@ -2,14 +2,15 @@
  * Repeats the steps of one server or client with probes, up to a chosen step.
  *
  * A handler is a function of its arguments. If freshly loaded code gives another result for the same arguments, the
- * submission keeps state outside the state.
+ * submission keeps state outside the state. If another value in one expression gives the same state, that expression has
+ * no effect on the state.
  */
 import type { Environment } from '../../../skeleton/contract/index.ts';
 import type { FaultEvent, StepEvent, TraceEvent } from '../../trace/event.ts';
 import { sameJson } from '../../trace/json.ts';
 import type { CodeSubject } from '../sandbox/load.ts';
 import type { ProbedCode, ProbedServer, ProbeHit } from './probed-code.ts';
-import type { ModuleVariable } from './probes.ts';
+import type { ModuleVariable, ProbeSite } from './probes.ts';
 
 /** An event in which a handler of a Raft was called. */
 export type HandlerEvent = StepEvent | FaultEvent;
@@ -43,15 +44,22 @@ export interface RepeatableCall<Handlers> {
   again(subject: CodeSubject<Handlers>): AnyStep | Error;
 }
 
-/** A step before the chosen one. Only the last {@link FRESH_STEPS} have their probes. */
-export interface PastStep {
-  readonly n: number;
-  readonly state: unknown;
+export interface ProbedStep {
   readonly hits: readonly ProbeHit[];
+  /**
+   * True if the value of a site matters to the resulting state. That a line ran does not show this:
+   * `when(isNewer, set({ role: 'follower' }))` builds its object in every call, and applies it only in some.
+   */
+  affectsState(site: ProbeSite): boolean;
 }
 
-export interface RepeatedStep {
-  readonly hits: readonly ProbeHit[];
+/** A step before the chosen one. Only the last {@link FRESH_STEPS} have their probes. */
+export interface PastStep extends ProbedStep {
+  readonly n: number;
+  readonly state: unknown;
+}
+
+export interface RepeatedStep extends ProbedStep {
   readonly past: readonly PastStep[];
   /** The first call of each handler, and the last calls. */
   readonly covered: readonly (HandlerOutcome & Pick<PastStep, 'hits'>)[];
@@ -113,23 +121,33 @@ export function repeatStep<Handlers extends object>(
     const variables = isLate ? (heard.booted?.variables() ?? []) : [];
     if (!repeats({ step }, again(subject))) return null;
     const hits = (isLate && code.hits()) || [];
-    steps.push({ n, state: step?.state, hits });
-    const handler = heard.call?.name ?? '';
+    const [call, boot] = [heard.call, bootAgain];
+    const affectsState = (site: ProbeSite): boolean => {
+      if (call === undefined) return false;
+      alive();
+      const fresh = boot();
+      fresh.beginCall();
+      const other = code.withOtherValueAt(site, () => callAgain(fresh[exported] as object, call));
+      return !sameJson(other?.state, call.result?.state);
+    };
+    steps.push({ n, state: step?.state, hits, affectsState });
+    const handler = call?.name ?? '';
     if (isLate || covered.every((one) => one.handler !== handler))
       covered.push({
         handler,
-        step: step && (heard.call?.result ?? step),
+        step: step && (call?.result ?? step),
         hits: isLate ? hits : (code.hits() ?? []),
       });
-    if (!isLate || step === null || isCut || heard.call === undefined) continue;
+    if (!isLate || step === null || isCut || call === undefined) continue;
     const fresh = bootAgain();
     const first = fresh.variables();
     fresh.beginCall();
-    if (givesSameStep(fresh[exported] as object, heard.call)) continue;
+    if (givesSameStep(fresh[exported] as object, call)) continue;
     const changed = code.variables.filter((_, one) => variables[one] !== first[one]);
     outside = { n, hits, changed };
   }
-  return { hits: steps.at(-1)?.hits ?? [], past: steps.slice(0, -1), covered, outside };
+  const last = steps.pop();
+  return last === undefined ? null : { ...last, past: steps, covered, outside };
 }
 
 /** True if a call has ended as it was recorded. */
@@ -171,13 +189,24 @@ function withRandom(env: Environment, random: () => number): Environment {
 }
 
 function givesSameStep(fresh: object, call: HeardCall): boolean {
+  try {
+    const step = callAgain(fresh, call);
+    return step !== null && isSameStep(call.result ?? null, step);
+  } catch {
+    // The result is no step.
+    return false;
+  }
+}
+
+/** Gives the arguments and the random numbers of a call to other handlers. Returns `null` if the handler throws. */
+function callAgain(fresh: object, call: HeardCall): AnyStep | null {
   const handler: AnyHandler = Reflect.get(fresh, call.name);
   const randoms = [...call.randoms];
   const env = withRandom(call.env, () => randoms.shift() ?? 0);
   try {
-    return isSameStep(call.result ?? null, handler(...call.args, env));
+    return handler(...call.args, env);
   } catch {
-    return false;
+    return null;
   }
 }
 

@@ -8,6 +8,8 @@ export interface StepToExplain {
   readonly n: number;
   /** The name of its handler. */
   readonly handler: string;
+  /** The fields of the state that the event has changed. A failed handler changes none. */
+  readonly changed: readonly string[];
   /** The part of the result; `null` if the rule is about no single part, or about one that is missing. */
   readonly path: StepPath | null;
   /** The effect that the path leads to, such as `its AppendEntriesRequest`. */
@@ -44,7 +46,7 @@ export interface StepToExplain {
   readonly readsOwnFields?: boolean | undefined;
 }
 
-export interface SuspectStep extends Omit<StepToExplain, 'n' | 'handler' | 'effect'> {
+export interface SuspectStep extends Omit<StepToExplain, 'n' | 'handler' | 'changed' | 'effect'> {
   readonly event: HandlerEvent;
   /** One more step that the report names: an earlier one with another mistake, or a later one that fails. */
   readonly second?: SuspectStep | undefined;

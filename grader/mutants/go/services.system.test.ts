@@ -50,6 +50,6 @@ it('a report names no line that runs in every event', async () => {
     ),
   ];
   const report = await reportOn(edits, '3A.9');
-  expect(report).toContain('changed its state');
+  expect(report).toContain('made its last assignments');
   expect(report).not.toContain('tidy');
 });

@@ -204,7 +204,7 @@ export const goSlips: Readonly<Record<string, GoSlip>> = {
       ),
     ],
     report:
-      'The call at quorum.go:\\d+ reorders your field `acked` in place.* read `acked` at commit.go.* and set it at @',
+      'The call at quorum.go:\\d+ reorders your field `acked` in place.* read `acked` at commit.go.* and wrote it at @',
   },
   'old-log-shares-its-array': {
     scenario: '2C.28',

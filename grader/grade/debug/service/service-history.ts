@@ -9,7 +9,7 @@ import { sameJson } from '../../../trace/json.ts';
 import { nameOf } from '../../../trace/server-name.ts';
 import { fieldOf, type StepPath } from '../origin.ts';
 import type { StepToExplain } from '../suspect-step.ts';
-import type { FollowedValue } from './service-values.ts';
+import { type FollowedValue, setting } from './service-values.ts';
 
 export interface SuspectCall
   extends Pick<StepToExplain, 'path' | 'effect' | 'remark' | 'hasNoDecision'> {
@@ -238,10 +238,6 @@ export function missedSnapshotOf(limit: number, own: ServiceMoments): SuspectCal
   const moment = own.findLast(({ event }) => fieldOf(fieldOf(event, 'input'), 'index') === due);
   const found = suspectAt(moment, `applied entry ${due}, but took no snapshot of it`);
   return found && { ...found, values: [[/logEntries/, 'tested the limit']] };
-}
-
-function setting(field: string): FollowedValue {
-  return [['state', field], `set ${field}`];
 }
 
 function statesOf({ before, event }: ServiceMoment): [was: unknown, is: unknown] {

@@ -7,12 +7,15 @@ import {
   type NodeCallEvent,
   ReplayedNodes,
 } from '../../../service/replay.ts';
+import { momentsIn } from '../../../service/report/moments.ts';
 import type { LoadedService, ServiceHandlers } from '../../sandbox/load-service.ts';
+import { changedFields } from '../changed-fields.ts';
 import type { RepeatableCall } from '../repeat-step.ts';
 import { type CodeFindings, namedLines, type StepFindings, sentencesAbout } from '../sentences.ts';
 import { findingsIn } from '../step-lines.ts';
 import { isExplainable } from '../suspect.ts';
-import { relatedLine, type SuspectCall } from './service-history.ts';
+import type { StepToExplain } from '../suspect-step.ts';
+import { relatedLine, type ServiceMoments, type SuspectCall } from './service-history.ts';
 import { suspectCallOf } from './service-suspect.ts';
 import { followValues } from './service-values.ts';
 
@@ -26,8 +29,9 @@ export function serviceLines(
   const found = suspectCallOf(recording);
   const last = found?.event ?? recording.events.findLast(isNodeCall);
   if (last === undefined) return { code: [] };
+  const moments = momentsIn(recording.events);
   const stepOf = (call: SuspectCall | null) =>
-    call && { ...call, n: call.event.n, handler: functionOf(call.event) };
+    call && { ...call, ...describeCall(call.event, moments) };
   const findings = (event: NodeCallEvent, call: SuspectCall | null): StepFindings =>
     findingsIn(
       subject,
@@ -35,8 +39,9 @@ export function serviceLines(
         exported: kindOfNode(event),
         calls: nodeCalls(recording, ({ node, n }) => node === event.node && n <= event.n),
         suspect: stepOf(call),
-        refine({ pointers = [] }, code, hits, runsInEveryEvent) {
-          const followed = followValues(call?.values ?? [], functionOf(event), code, hits).filter(
+        refine({ pointers = [] }, code, probed, runsInEveryEvent) {
+          const step = describeCall(event, moments);
+          const followed = followValues(call?.values ?? [], step, code, probed).filter(
             ({ lines }) => !lines.some(runsInEveryEvent),
           );
           return {
@@ -54,6 +59,15 @@ export function serviceLines(
   });
   const furtherLines = related.flatMap((one) => namedLines(one).slice(0, 2));
   return sentencesAbout(stepOf(found), { ...findings(last, found), further, furtherLines });
+}
+
+function describeCall(
+  event: NodeCallEvent,
+  moments: ServiceMoments,
+): Pick<StepToExplain, 'n' | 'handler' | 'changed'> {
+  const before = moments.find((moment) => moment.event === event)?.before;
+  const changed = event.kind === 'fault' ? [] : changedFields(before, event.state);
+  return { n: event.n, handler: functionOf(event), changed };
 }
 
 /** The skeleton's name for the handler of a step. */

@@ -25,10 +25,10 @@ import {
   sessionChangeOf,
   suspectAt,
 } from './service-history.ts';
-import type { FollowedValue } from './service-values.ts';
+import { type FollowedValue, setting } from './service-values.ts';
 
 /** Leads past `apply`, to the function that executes a request. */
-const EXECUTION: FollowedValue = [REPLICATED, 'set replicated'];
+const EXECUTION = setting('replicated');
 const READINESS: FollowedValue = [/lastApplied|servers\.length/, 'tested whether to reply'];
 
 /** Returns `null` if no step stands out. */
@@ -48,7 +48,7 @@ export function suspectCallOf(recording: ServiceRecording): SuspectCall | null {
       return behindGivingUp(event.node, momentsIn(events)) ?? null;
     case 'last-applied':
     case 'no-ops-are-counted':
-      return { event, path: null, values: [[['state', 'lastApplied'], 'set lastApplied']] };
+      return { event, path: null, values: [setting('lastApplied')] };
     case 'replicas-agree':
     case 'only-the-log-writes':
       return snapshotBehind(events) ?? { event, path: REPLICATED, values: [EXECUTION] };
