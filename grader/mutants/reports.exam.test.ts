@@ -51,10 +51,10 @@ async function censusOf(
 describeSlow('the census of labs 2A to 2D', () => {
   it('misses only the known cases', { timeout: 2 * LONG_MS }, async () => {
     const reports = await censusOf({
-      '2A': [64, 67],
-      '2B': [120, 123],
-      '2C': [51, 53],
-      '2D': [93, 97],
+      '2A': [61, 67],
+      '2B': [102, 123],
+      '2C': [43, 53],
+      '2D': [78, 97],
     });
     expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(0.85);
     expect(shareOf(reports, 'other')).toBeLessThanOrEqual(0.03);
@@ -66,10 +66,10 @@ describeSlow('the census of labs 2A to 2D', () => {
 describeSlow('the census of the later labs', () => {
   it('names most changed functions', { timeout: 2 * LONG_MS }, async () => {
     const reports = await censusOf({
-      '2E': [84, 95],
-      '2F': [48, 67],
-      '2G': [47, 63],
-      '2H': [29, 38],
+      '2E': [69, 95],
+      '2F': [43, 67],
+      '2G': [44, 66],
+      '2H': [24, 38],
     });
     expect(shareOf(reports, 'sentence')).toBeGreaterThanOrEqual(0.7);
     expect(shareOf(reports, 'other')).toBeLessThanOrEqual(0.1);

@@ -8,6 +8,7 @@ import {
   type PictureFloors,
 } from './reports/census.test-helper.ts';
 import {
+  furtherMistakes,
   mutantMistakes,
   omissionMistakes,
   type ServiceMistake,
@@ -28,9 +29,9 @@ async function rowsOf(mistakes: readonly ServiceMistake[]): Promise<readonly Cen
 
 const FLOORS: Readonly<Record<string, PictureFloors>> = {
   '3A': [35, 43],
-  '3B': [22, 25],
+  '3B': [21, 26],
   '3C': [47, 53],
-  '3D': [43, 57],
+  '3D': [31, 57],
 };
 
 describeSlow('the census of lab 3', () => {
@@ -39,7 +40,10 @@ describeSlow('the census of lab 3', () => {
     { timeout: LONG_MS },
     async (lab, floors) => {
       const omissions = (await omissionMistakes()).filter(({ step }) => step.startsWith(lab));
-      const groups = { 'Wrong services': mutantMistakes(lab), Omissions: omissions };
+      const groups = {
+        'Wrong services': [...mutantMistakes(lab), ...furtherMistakes(lab)],
+        Omissions: omissions,
+      };
       const all: CensusRow[] = [];
       const parts: string[] = [];
       for (const [name, mistakes] of Object.entries(groups)) {

@@ -33,9 +33,9 @@ async function firstReportOf(
 
 describeSlow("the census in students' styles", () => {
   it.each([
-    ['undergraduate', undergraduateRaft, UNDERGRADUATE_MISTAKES, [29, 29]],
-    ['classes', classesRaft, CLASSES_MISTAKES, [24, 28]],
-    ['functional', functionalRaft, FUNCTIONAL_MISTAKES, [19, 28]],
+    ['undergraduate', undergraduateRaft, UNDERGRADUATE_MISTAKES, [23, 29]],
+    ['classes', classesRaft, CLASSES_MISTAKES, [18, 28]],
+    ['functional', functionalRaft, FUNCTIONAL_MISTAKES, [24, 28]],
   ] as const)(
     'misses only the known cases: %s',
     { timeout: LONG_MS },

@@ -223,11 +223,19 @@ describe('saved schedules', () => {
            108       ],
            109     };
            110   }
-          updateTerm, term.ts:34
-            34   export function updateTerm(s: ServerState, m: Envelope): ServerState {
-            35 ▌   return m.term > s.currentTerm ? becomeFollower(s, m.term) : s;
-               ← m.term = 1; s.currentTerm = 1
-            36   }
+          timersAfter, term.ts:86
+            86   export function timersAfter(
+            87     before: ServerState,
+            88     after: ServerState,
+            89     rule: TimerRule,
+            90     env: Environment,
+            91   ): readonly Effect[] {
+            92 ▌   const lostLead = before.role === 'leader' && after.role !== 'leader';
+               ← before.role = "follower"
+            93 ▌   if (lostLead) · return [cancelTimer('heartbeat'), armElectionTimer(env)];
+               ← lostLead = false
+            94 ▌   return rule.restart ? [armElectionTimer(env)] : nothing;  ← rule.restart = true
+            95   }
 
         Verdict: wrong (one-vote-per-term). This is unsafe, so it caps your points.
         Two candidates can both count this server and win the term. They then commit different commands at

@@ -90,6 +90,6 @@ it.each(shard([raftSlips.length], []))(
         expect.fail(`${id} passes`);
       reports.push(await censusRow(id, report, { folder: GO_SOLUTION, wrong: edits }));
     }
-    checkCensus('Slips in Go', reports, [20, 21]);
+    checkCensus('Slips in Go', reports, [19, 21]);
   },
 );

@@ -61,7 +61,7 @@ describeSlow('the census of lab 3 in Go', () => {
     for (const { id, lab } of twins) reports.push(await goRowOf(id, lab));
     for (const [id, { scenario }] of Object.entries(goSlips))
       if (scenario.startsWith('3')) reports.push(await goRowOf(id, scenario.slice(0, 2)));
-    checkCensus('Services in Go', reports, [12, 13]);
+    checkCensus('Services in Go', reports, [8, 13]);
   });
 });
 

@@ -5,14 +5,18 @@ import { compiledOnce } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import type { JobReport } from '../../grade/jobs.ts';
 import { describedFailure } from '../../grade/scenario-jobs.ts';
-import { raftRuns } from '../../grade/worker/raft-runs.ts';
+import { judgedIn, raftRuns } from '../../grade/worker/raft-runs.ts';
 import type { Lab } from '../../run/lab.ts';
+import { play } from '../../run/play.ts';
 import { gradeScenario } from '../../run/points.ts';
 import { fittedReport } from '../../run/report/fitted-report.ts';
 import { replayHint } from '../../run/report/replay-hint.ts';
 import type { Scenario } from '../../run/scenario.ts';
+import { shortestRun } from '../../run/search/shortest-run.ts';
+import { recordingOf } from '../../run/search/shrink.ts';
 import type { Subject } from '../../run/subject.ts';
 import { pathOf } from '../../student/round/path.ts';
+import type { TraceEvent } from '../../trace/event.ts';
 import { type Flight, flightOf, PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
 import { labOf } from '../labs.ts';
 import type { Mutant } from '../mutant.ts';
@@ -22,6 +26,8 @@ import {
   changedFiles,
   changedPlaces,
 } from './changed-code.test-helper.ts';
+import { changesInEvents, changesInTrace, falseClaimsIn } from './claims.test-helper.ts';
+import { linesNearTop } from './first-screen.test-helper.ts';
 import { growthOf, linesIn, picturedEvents } from './pictured-code.test-helper.ts';
 
 const setting = { labs: allLabs, specification: compiledOnce(await readableSpec()) };
@@ -36,6 +42,8 @@ export interface FirstReport {
   readonly marked: number | undefined;
   /** The data of its picture. */
   readonly flight: Flight;
+  /** The sentences about fields of the state that its run contradicts. */
+  findFalseClaims(): readonly string[];
 }
 
 /**
@@ -72,14 +80,33 @@ export function firstReportIn(
       const described = doJob({ ...job, ...describing }, SIGNALS);
       // A nondeterministic run passes when it is described.
       const { result } = described.result.verdict === 'passed' ? played : described;
-      return reportOf(lab, scenario, { ...described, result });
+      return reportOf(lab, scenario, { ...described, result }, () => reportedEvents(subject, job));
     }
   }
   return null;
 }
 
-/** @param described - The description of a failed run. */
-export function reportOf(lab: Lab, scenario: Scenario, described: JobReport): FirstReport {
+/** Plays a failed run again, and returns the events that its report is about. */
+function reportedEvents(
+  subject: Subject,
+  job: { readonly scenario: string; readonly seed: number },
+): readonly TraceEvent[] {
+  const { scenario, ...rules } = judgedIn({ ...setting, subject }, job);
+  const result = play({ ...rules, scenario, subject, seed: job.seed, record: true });
+  const shortest = shortestRun(result, { ...rules, subject });
+  return (shortest === null ? result.recording : recordingOf(shortest))?.events ?? [];
+}
+
+/**
+ * @param described - The description of a failed run.
+ * @param playAgain - Returns the events of a run that is too long for a trace.
+ */
+export function reportOf(
+  lab: Lab,
+  scenario: Scenario,
+  described: JobReport,
+  playAgain = (): readonly TraceEvent[] => [],
+): FirstReport {
   const { result } = described;
   const brief = {
     scenario: gradeScenario(scenario, [result]),
@@ -94,6 +121,11 @@ export function reportOf(lab: Lab, scenario: Scenario, described: JobReport): Fi
     rows: fittedReport(details, { columns: 100, rows: Infinity }, (_, text) => text),
     marked: focus?.n,
     flight: flightOf(details, traces),
+    findFalseClaims() {
+      const trace = traces.shortest ?? traces.whole;
+      const changes = trace === null ? changesInEvents(playAgain()) : changesInTrace(trace);
+      return falseClaimsIn(code, changes);
+    },
   };
 }
 
@@ -139,11 +171,11 @@ function placesIn(text: string): ReadonlySet<string> {
 export interface CensusRow extends Pick<FirstReport, 'text' | 'rows'>, ReportAim {
   readonly id: string;
   readonly isQuoted: boolean;
-  /** Where the picture shows a changed line: unfolded or folded in the event at which it opens, only in another one, or nowhere. */
-  readonly shown: 'unfolded' | 'folded' | 'elsewhere' | 'nowhere';
+  /** Where the picture shows a changed line: in the event at which it opens, on the first screen or not; only in another event; or nowhere. */
+  readonly shown: 'near the top' | 'further down' | 'elsewhere' | 'nowhere';
 }
 
-/** Also checks that the code at most doubles the size of the picture. */
+/** Also checks that the report claims no false change, and that the code at most doubles the size of the picture. */
 export async function censusRow(
   id: string,
   report: FirstReport,
@@ -151,14 +183,14 @@ export async function censusRow(
 ): Promise<CensusRow> {
   const { text, rows, flight } = report;
   const places = changedPlaces(change);
-  const showsChange = (n: number | undefined, which?: 'unfolded'): boolean => {
-    const lines = linesIn(flight, n, which);
-    return places.some((place) => place.every((line) => lines.has(line)));
-  };
+  const hasChange = (lines: ReadonlySet<string>): boolean =>
+    places.some((place) => place.every((line) => lines.has(line)));
+  const showsChange = (n: number | undefined): boolean => hasChange(linesIn(flight, n));
   const { opening, all } = picturedEvents(flight);
-  const inOpening = showsChange(opening, 'unfolded') ? 'unfolded' : 'folded';
+  const inOpening = hasChange(linesNearTop(flight, opening)) ? 'near the top' : 'further down';
   const inOthers = () => (all.some((n) => showsChange(n)) ? 'elsewhere' : 'nowhere');
   const shown = showsChange(opening) ? inOpening : inOthers();
+  expect.soft(report.findFalseClaims(), id).toEqual([]);
   expect.soft(await growthOf(flight), id).toBeLessThanOrEqual(2);
   return {
     id,
@@ -170,19 +202,19 @@ export async function censusRow(
   };
 }
 
-/** The least numbers of pictures that show the changed line: unfolded when they open, and in any event. */
-export type PictureFloors = readonly [unfolded: number, any: number];
+/** The least numbers of pictures that show the changed line: on their first screen, and in any event. */
+export type PictureFloors = readonly [nearTop: number, any: number];
 
 /** Prints the figures of some reports, and checks those of their pictures. */
 export function checkCensus(
   name: string,
   reports: readonly CensusRow[],
-  [unfolded, any]: PictureFloors,
+  [nearTop, any]: PictureFloors,
 ): void {
   console.info(`${name}: ${describeCensus(reports)}`);
   const count = (wanted: CensusRow['shown']): number =>
     reports.filter(({ shown }) => shown === wanted).length;
-  expect.soft(count('unfolded'), name).toBeGreaterThanOrEqual(unfolded);
+  expect.soft(count('near the top'), name).toBeGreaterThanOrEqual(nearTop);
   expect.soft(reports.length - count('nowhere'), name).toBeGreaterThanOrEqual(any);
 }
 
@@ -203,8 +235,8 @@ function describeCensus(reports: readonly CensusRow[]): string {
     `${ids('other').length} name only other code: ${ids('other').join(' ')}`,
     `${ids('none').length} name no code: ${ids('none').join(' ')}`,
     `${reports.filter(({ isQuoted }) => isQuoted).length} quote the changed line.`,
-    `${ids('unfolded').length} pictures open with the changed line unfolded.`,
-    `${ids('folded').length} have it folded: ${ids('folded').join(' ')}`,
+    `${ids('near the top').length} pictures open with the changed line near the top.`,
+    `${ids('further down').length} have it further down: ${ids('further down').join(' ')}`,
     `${ids('elsewhere').length} show it only in another event: ${ids('elsewhere').join(' ')}`,
     `${ids('nowhere').length} do not show it: ${ids('nowhere').join(' ')}`,
     `The sentences name at most ${Math.max(...reports.map(({ named }) => named))} lines.`,

@@ -12,9 +12,9 @@ export interface CodeChange {
   readonly wrong: readonly Edit[];
 }
 
-/** A method or a top-level declaration of a formatted file, in TypeScript or Go: one line, or all up to its closing bracket. */
+/** A method or a top-level declaration of a formatted file, in TypeScript or Go. A constant ends before the next line without an indent. */
 const DECLARATION =
-  /^(?:export )?(?:(?:func|function) [\s\S]*?^}$|const (\w+)(?:.*;$|[\s\S]*?^[}\])]+;$))|^ {2}(?:\w+ )*\w+\(.*{$[\s\S]*?^ {2}}$/gm;
+  /^(?:export )?(?:(?:func|function) [\s\S]*?^}$|const (\w+)[\s\S]*?;$(?!\n+ ))|^ {2}(?:\w+ )*\w+\(.*{$[\s\S]*?^ {2}}$/gm;
 
 /** The lines of the changed declarations, such as `log.ts:17`. A changed constant includes its readers. */
 export function changedDeclarations(change: CodeChange): readonly string[] {

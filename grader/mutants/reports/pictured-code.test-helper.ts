@@ -11,16 +11,12 @@ import { ServiceCursor } from '../../viewer/service/service-cursor.ts';
 import { eventsCut, serviceFilmOf, stepsCut } from '../../viewer/service/service-film.ts';
 
 /** The lines of the functions that ran in an event, such as `log.ts:17`. */
-export function linesIn(
-  { listing }: Flight,
-  n: number | undefined,
-  which: 'all' | 'unfolded' = 'all',
-): ReadonlySet<string> {
+export function linesIn({ listing }: Flight, n: number | undefined): ReadonlySet<string> {
   if (listing === undefined || n === undefined) return new Set();
   return new Set(
-    functionsIn(listing, n)
-      .filter(({ isUnfolded }) => isUnfolded || which === 'all')
-      .flatMap(({ place, lines }) => lines.map(({ line }) => place.replace(/\d+$/, `${line}`))),
+    functionsIn(listing, n).flatMap(({ place, lines }) =>
+      lines.map(({ line }) => place.replace(/\d+$/, `${line}`)),
+    ),
   );
 }
 

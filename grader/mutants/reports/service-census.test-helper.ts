@@ -1,4 +1,6 @@
 /** The mistakes of the census of lab 3, and their first reports. */
+import { join } from 'node:path';
+import { ROOT } from '../../grade/root.ts';
 import { bundle } from '../../grade/sandbox/bundle.ts';
 import { loadService } from '../../grade/sandbox/load-service.ts';
 import { type AnyService, describeService } from '../../grade/worker/describe-service.ts';
@@ -7,6 +9,7 @@ import { isServiceScenario } from '../../service/scenario.ts';
 import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
 import { allEditsOf, folderOf } from '../mutation-test.ts';
 import { allOmissions, scenariosUpTo } from '../omissions.test-helper.ts';
+import { asInLab3C, inService } from '../service-edits.ts';
 import { hostOf, wrongServices } from '../services.ts';
 import { type CensusRow, censusRow, type FirstReport, reportOf } from './census.test-helper.ts';
 import type { CodeChange } from './changed-code.test-helper.ts';
@@ -30,6 +33,18 @@ export function mutantMistakes(lab: string): readonly ServiceMistake[] {
       right: hostOf(mutant),
       wrong: allEditsOf(mutant),
     }));
+}
+
+/** Further model-written mistakes. They differ too little from a wrong service to join its catalogue. */
+export function furtherMistakes(lab: string): readonly ServiceMistake[] {
+  const edit = inService.client(
+    's.leaderId === null ? s.guesses',
+    's.leaderId !== null ? s.guesses',
+  );
+  const mistake = { id: 'same-server-again', step: '3B', folder: join(ROOT, 'reference') };
+  return lab === mistake.step
+    ? [{ ...mistake, right: asInLab3C, wrong: [...asInLab3C, edit] }]
+    : [];
 }
 
 /** The omissions of the plain service, each in the step that first has its code. */

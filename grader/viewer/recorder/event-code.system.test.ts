@@ -107,7 +107,10 @@ withBrowser('the code in a picture', () => {
       .toMatch(/^handleRequestVoteRequest election/);
     expect(await code.locator('li.ran', { hasText: MARKUP }).count()).toBe(1);
     expect(await code.locator('img').count()).toBe(0);
-    expect(await code.locator('details:not([open])').count()).toBeGreaterThan(0);
+    expect(await open.count()).toBeGreaterThan(5);
+    expect(await code.locator('details:not([open])').count()).toBe(0);
+    await code.locator('summary').last().press('Enter');
+    expect(await code.locator('details:not([open])').count()).toBe(1);
     expect(await brokenRulesInLightAndDark(page)).toEqual([]);
 
     await page.setViewportSize({ width: 360, height: 640 });

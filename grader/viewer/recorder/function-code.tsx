@@ -24,7 +24,7 @@ export function FunctionCode({ shown, all }: FunctionCodeProps) {
       return ids.length > 0 && isUse(token, shown, at) ? link(token, ids) : token;
     });
   return (
-    <details open={shown.isUnfolded}>
+    <details open>
       <summary>
         <b>{shown.name}</b> <small>{shown.place}</small>
       </summary>
@@ -62,7 +62,7 @@ function idOf({ place, lines }: ShownFunction, line = lines[0]?.line): string {
   return place.replace(/\d+$/, `${line}`);
 }
 
-/** Unfolds the functions of these lines, and goes to the first. Two classes can have methods of the same name. */
+/** Opens the functions of these lines, and goes to the first. Two classes can have methods of the same name. */
 function link(name: string, ids: readonly string[]) {
   const follow = (event: Event): void => {
     event.preventDefault();
