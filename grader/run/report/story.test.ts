@@ -379,7 +379,9 @@ describe('describeEvent', () => {
   });
 
   it('has at most 100 columns', () => {
-    const commands = Array.from({ length: 30 }, (_, place) => entry(place + 1, 'word '.repeat(30)));
+    // Entries of more than five terms would become one short range.
+    const terms = Array.from({ length: 30 }, (_, place) => 1_000 + Math.floor(place / 6));
+    const commands = terms.map((term) => entry(term, 'word '.repeat(30)));
     const message = appendEntries({ entries: commands, leaderCommit: 1_000_000 });
     const lines = describeEvent(
       step({
