@@ -69,7 +69,7 @@ DiskCoupled ==
     /\ SentIsKept /\ CoveredIsKept /\ GrantsAreKept /\ MatchesAreKept /\ CommitsAreKept
 
 -----------------------------------------------------------------------------
-(* 2. THE STEPS OF CORE. Core must not count a promise that still waits.   *)
+(* 2. THE STEPS OF Core. Core must not count a promise that still waits.   *)
 
 CountsVote(i, j) ==
     \/ j \in votesGranted[i]
