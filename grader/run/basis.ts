@@ -45,8 +45,8 @@ function hasFailed(grade: ScenarioGrade): boolean {
 }
 
 /**
- * Rule 2: "A failed scenario _makes no progress_ unless a broken rule is the only obstacle. To find out, the grader
- * repeats such a run without the rules."
+ * Rule 2: "A failed scenario _makes no progress_ if the code does not finish it. If a broken rule ended a run, the
+ * grader repeats that run without checking the rules, to see whether the code would have finished."
  *
  * `past-failures.ts` repeats the run, and sets `isStalled` if it still does not finish.
  */
@@ -76,8 +76,8 @@ export function basisOf(
 }
 
 /**
- * Rule 3: "A scenario depends on the basic scenarios of its own step and of earlier steps. A private scenario depends
- * on all of them."
+ * Rule 3: "A scenario _depends on_ each basic scenario that belongs to the same step of the handout, or to an earlier
+ * step. A private scenario is in no step, and depends on all basic scenarios of its lab."
  */
 function isInStepOrLater(lab: Lab, scenario: string, basic: string): boolean {
   const step = firstStepFor(lab, [scenario]);
@@ -88,8 +88,8 @@ function isInStepOrLater(lab: Lab, scenario: string, basic: string): boolean {
 }
 
 /**
- * Rule 4: "While a lab's test for new code fails, or `--scenario` leaves it out, all other scenarios also depend on the
- * lab's first basic scenario."
+ * Rule 4: "If a lab's test for new code fails, all its other scenarios depend on the first basic scenario, even those
+ * of earlier steps. The same holds if `--scenario` leaves that test out."
  */
 function lacksNewCode({ needsCode, scenarios }: Lab, grades: readonly ScenarioGrade[]): boolean {
   if (needsCode === undefined) return false;
@@ -139,8 +139,8 @@ function judgeWithPoints(
 }
 
 /**
- * Rule 6: "A scenario that fails anyway is "not judged" after any failure of a basic scenario that it depends on,
- * because both probably have the same cause."
+ * Rule 6: "If a basic scenario fails in any way, and a scenario that depends on it fails too, the second one is "not
+ * judged". Both failures probably have the same cause, so the student should fix the basic scenario first."
  */
 function judgeWithoutPoints(
   grade: ScenarioGrade,
@@ -152,8 +152,8 @@ function judgeWithoutPoints(
 }
 
 /**
- * Rule 7: "A scenario keeps its own verdict instead of "not judged" if it loses points for a broken rule, reaches a
- * stub, or finds forbidden or nondeterministic code."
+ * Rule 7: "The verdict "not judged" never replaces one of these: a broken rule that costs the scenario points, a
+ * function that is not written yet, and forbidden or nondeterministic code."
  */
 function keepsVerdict({ verdict, violation }: ScenarioGrade): boolean {
   if (violation !== null) return !earnsPoints(violation);
