@@ -10,3 +10,14 @@ it("names the changed part of a submission's own field", () => {
   const event = step({ n: 1, from: stateWith(4), to: stateWith(5) });
   expect(changesOf(event)).toEqual(['progress.s2.next: 4 → 5']);
 });
+
+it.each([
+  ['s1', 's1', 2, ['currentTerm: 1 → 2', 'votedFor: still s1, now in term 2']],
+  ['s1', 's2', 2, ['currentTerm: 1 → 2', 'votedFor: s1 → s2']],
+  [null, null, 2, ['currentTerm: 1 → 2']],
+  ['s1', 's1', 1, []],
+])('describes a vote for %s in term 1, and then for %s in term %i', (old, now, term, texts) => {
+  const from = { ...freshState, currentTerm: 1, votedFor: old };
+  const to = { ...freshState, currentTerm: term, votedFor: now };
+  expect(changesOf(step({ n: 1, from, to }))).toEqual(texts);
+});

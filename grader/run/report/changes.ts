@@ -33,14 +33,18 @@ export function changesOf(event: StepEvent): string[] {
   const names = new Set([...FIELDS, ...Object.keys(before), ...Object.keys(state)]);
   return [...names].flatMap((name) => {
     if (name === 'log') return logChange(event, before);
+    if (name === 'votedFor' && isSameVoteInOtherTerm(before, state)) {
+      return [
+        `votedFor: still ${valueText(name, state.votedFor)}, now in term ${state.currentTerm}`,
+      ];
+    }
     if (name === 'snapshot') return snapshotChange(event, before);
     if (name === 'nextIndex' || name === 'matchIndex') {
       return indexChanges(name, before[name], state[name]);
     }
     if (name === 'lastApplied' && isShownByApply(event)) return [];
     const [old, now]: readonly unknown[] = [Reflect.get(before, name), Reflect.get(state, name)];
-    if (sameJson(old, now) && !(name === 'votedFor' && isNewVote(before, state))) return [];
-    return valueChanges(name, old, now);
+    return sameJson(old, now) ? [] : valueChanges(name, old, now);
   });
 }
 
@@ -68,9 +72,10 @@ function waitingText(value: unknown): string | null {
   return length === 0 ? null : counted(length, 'message');
 }
 
-/** A vote for the same candidate in a different term is a new vote. */
-function isNewVote(before: ServerState, after: ServerState): boolean {
-  return after.votedFor !== null && before.currentTerm !== after.currentTerm;
+/** A vote belongs to its term, so this is a new vote, although the field keeps its value. */
+function isSameVoteInOtherTerm(before: ServerState, after: ServerState): boolean {
+  const isSameVote = after.votedFor !== null && after.votedFor === before.votedFor;
+  return isSameVote && before.currentTerm !== after.currentTerm;
 }
 
 function isShownByApply({ state, effects }: StepEvent): boolean {
