@@ -35,8 +35,8 @@ describe('a counterexample of the specification', () => {
     expect(recorded.run).toMatchObject({ servers: ['s1', 's2'], initial: ['s1'] });
     expect(story(recorded)).toEqual([
       '#3 at 3 ms: s1 (follower, term 0) has an election timeout',
-      '    role: follower → leader; currentTerm: 0 → 1; votedFor: null → s1; leaderId: null → s1;',
-      '        nextIndex[s2]: none → 1; matchIndex[s2]: none → 0',
+      '    role: follower → leader; currentTerm: 0 → 1; votedFor: null → s1; nextIndex[s2]: none → 1;',
+      '        matchIndex[s2]: none → 0',
       '    persists term 1, vote for s1, log empty',
       '#4 at 4 ms: s1 (leader, term 1) is asked to change the servers to s1 and s2',
       '    log now 1 (new: entry 1 of term 1: no-op); commitIndex: 0 → 1',

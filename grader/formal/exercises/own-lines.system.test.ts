@@ -1,5 +1,6 @@
 /** A report of lab 2S points at the student's own line, and shows only what has happened. */
 import { expect, test } from 'vitest';
+import { describeEvent } from '../../run/report/story.ts';
 import { GIVEN } from './given.ts';
 import { judged, judgedAlone, moduleWith, STUBS } from './judged.test-helper.ts';
 
@@ -65,4 +66,11 @@ test.each([
   expect(effects).not.toEqual([]);
   expect(events).not.toContainEqual(expect.objectContaining({ server: 's5' }));
   expect(effects.filter(({ type }) => type === 'note')).toEqual([]);
+});
+
+test('a run shows no leaderId, which the specification does not have', () => {
+  const { events = [] } = judgedAlone('ElectionSafety', 'TRUE', true).recording ?? {};
+  const story = events.flatMap((event) => describeEvent(event)).join('\n');
+  expect(story).toContain('→ leader');
+  expect(story).not.toContain('leaderId');
 });
