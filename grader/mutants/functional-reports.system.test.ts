@@ -67,6 +67,17 @@ it('does not name a function that only chooses between its arguments', async () 
   expect(report).toMatch(/Look at replication.ts:143 \(store\), where #\d+ set log\.$/);
 });
 
+it('does not say that a function which only joins effects has decided on one', async () => {
+  const report = await reportIn('2A.28', [
+    change.replication('respond(m, () => no),', 'seq(follow(env, m), respond(m, () => no)),'),
+  ]);
+  expect(report).toContain('put off its election timeout');
+  expect(report).not.toContain('update.ts');
+  expect(await reportIn('2B.29', mistake('longer-log-needed'))).toContain(
+    'Look at election.ts:71 (answer) and election.ts:84 (onVoteRequest), where',
+  );
+});
+
 it('names a constant that a circular import leaves undefined', async () => {
   const report = await reportIn('2A.1', [
     change.term(
