@@ -1,0 +1,88 @@
+/** Shows the code of a module. Each definition has an anchor, and each use of it links there. */
+import type { ComponentChildren } from 'preact';
+import { colouredTokens } from '../../../viewer/spec/tla-tokens.ts';
+import { narrowTla } from '../narrow-tla.ts';
+import { Sentences } from './comment.tsx';
+import type { Addresses } from './names.ts';
+
+interface ListingProps {
+  readonly code: string;
+  readonly addresses: Addresses;
+}
+
+/** The number of characters that fit on a phone. */
+const PHONE_COLUMNS = 43;
+
+const DECLARATION = /^(?:CONSTANT|VARIABLE)S?\b/;
+/** White space, or a name. A name after `!` belongs to another module, and one after `.` is a field. */
+const WORD = /\s+|(?<![!\w]|[^.]\.)\w+|./g;
+
+export function Listing({ code, addresses }: ListingProps) {
+  if (DECLARATION.test(code)) return <Declarations code={code} addresses={addresses} />;
+  return <pre class="tla">{coloured(code, addresses, phoneGaps(code))}</pre>;
+}
+
+/** Constants or variables, each with its comment beside it. */
+function Declarations({ code, addresses }: ListingProps) {
+  const rows = code.split('\n').map((line) => {
+    const [declared = '', comment = ''] = line.split(/ *\\\* */);
+    return (
+      <div key={line}>
+        <code>{coloured(declared, addresses, new Map())}</code>{' '}
+        <span>
+          <Sentences text={comment} addresses={addresses} />
+        </span>
+        {'\n'}
+      </div>
+    );
+  });
+  return <div class="declarations">{rows}</div>;
+}
+
+/** The white space that is different on a phone, by its offset in the code. */
+type PhoneGaps = ReadonlyMap<number, string>;
+
+/** `narrowTla` changes only white space. So one listing has both layouts, and the style sheet chooses. */
+function phoneGaps(code: string): PhoneGaps {
+  const narrow = narrowTla(code, PHONE_COLUMNS).match(/\s+/g) ?? [];
+  const gaps = new Map<number, string>();
+  for (const [at, { 0: gap, index }] of [...code.matchAll(/\s+/g)].entries()) {
+    const narrowGap = narrow[at] ?? gap;
+    if (narrowGap !== gap) gaps.set(index, narrowGap);
+  }
+  return gaps;
+}
+
+function coloured(code: string, addresses: Addresses, gaps: PhoneGaps): ComponentChildren {
+  const plain = (from: number, to: number): ComponentChildren =>
+    [...code.slice(from, to).matchAll(WORD)].map(({ 0: word, index }) => {
+      const gap = gaps.get(from + index);
+      if (gap !== undefined) return <Gap key={index} wide={word} narrow={gap} />;
+      const address = addresses.get(word);
+      if (address === undefined) return word;
+      return (
+        <a key={index} href={address}>
+          {word}
+        </a>
+      );
+    });
+  const tokens = colouredTokens(code);
+  const parts = tokens.map(({ name, from, to }, at) => {
+    const token = code.slice(from, to);
+    return [
+      plain(tokens[at - 1]?.to ?? 0, from),
+      <span key={from} class={name} id={addresses.get(token) === `#${token}` ? token : undefined}>
+        {token}
+      </span>,
+    ];
+  });
+  return [parts, plain(tokens.at(-1)?.to ?? 0, code.length)];
+}
+
+function Gap({ wide, narrow }: { readonly wide: string; readonly narrow: string }) {
+  return (
+    <span data-narrow={narrow}>
+      <span>{wide}</span>
+    </span>
+  );
+}
