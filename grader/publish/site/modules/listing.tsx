@@ -11,7 +11,7 @@ interface ListingProps {
 }
 
 /** The number of characters that fit on a phone. */
-const PHONE_COLUMNS = 43;
+const PHONE_COLUMNS = 50;
 
 const DECLARATION = /^(?:CONSTANT|VARIABLE)S?\b/;
 /** White space, or a name. A name after `!` belongs to another module, and one after `.` is a field. */

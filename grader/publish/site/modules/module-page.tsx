@@ -5,7 +5,7 @@ import type { MadePage, PageHead } from '../page.ts';
 import { Comment } from './comment.tsx';
 import { Listing } from './listing.tsx';
 import { type Addresses, findAddresses, pageAddress, type TlaModule } from './names.ts';
-import { type ModuleSection, type Passage, readOutline } from './outline.ts';
+import { type ModulePassage, type ModuleSection, readOutline } from './outline.ts';
 
 /** A link below a definition, to the page that says more about it. */
 export interface DefinitionLink {
@@ -136,7 +136,7 @@ function Passages({
   passages,
   addresses,
   links,
-}: Linking & { readonly passages: readonly Passage[] }) {
+}: Linking & { readonly passages: readonly ModulePassage[] }) {
   const shown = passages.map((passage) => {
     const { comment, code } = passage;
     const below = linksBelow(passage, links);
@@ -157,7 +157,7 @@ function Passages({
   return <>{shown}</>;
 }
 
-function linksBelow({ code }: Passage, links: Linking['links']): Linking['links'] {
+function linksBelow({ code }: ModulePassage, links: Linking['links']): Linking['links'] {
   const defined = definitionsIn(code);
   return links.filter(({ definition }) => defined.has(definition));
 }

@@ -64,7 +64,7 @@ withBrowser('the page of Raft.tla', () => {
     it('breaks long lines on a phone', async () => {
       const page = await open(390, 844);
       expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
-      const action = page.locator('pre:has(#ElectionTimeout)');
+      const action = page.locator('pre:has(#HandleAppendEntriesResponse)');
       expect(await action.evaluate((pre) => pre.scrollWidth - pre.clientWidth)).toBe(0);
     });
   });

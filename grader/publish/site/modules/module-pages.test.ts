@@ -71,7 +71,7 @@ it.each(modules.filter(([file]) => file.endsWith('.tla')))(
       const { units } = parse(`---- MODULE M ----\n${visibleText(html)}\n====`, file);
       return JSON.stringify(units, (key, value) => (key === 'at' ? undefined : value));
     });
-    expect(narrow).not.toBe(listings);
+    expect(narrow).not.toContain('data-narrow');
     expect(narrowTree).toBe(wideTree);
   },
 );

@@ -3,7 +3,7 @@ import { capitalized } from '../../../run/report/words.ts';
 
 export interface Outline {
   /** The part before the first title. */
-  readonly introduction: readonly Passage[];
+  readonly introduction: readonly ModulePassage[];
   readonly sections: readonly ModuleSection[];
 }
 
@@ -13,11 +13,11 @@ export interface ModuleSection {
   readonly title: string;
   /** The parentheses after the title: `(Sections 5.2, 5.4.1)`. Empty if there are none. */
   readonly source: string;
-  readonly passages: readonly Passage[];
+  readonly passages: readonly ModulePassage[];
 }
 
 /** A comment and the code below it. One of the two can be empty. */
-export interface Passage {
+export interface ModulePassage {
   /** The lines of the comment, without its markers. */
   readonly comment: string;
   readonly code: string;
@@ -56,7 +56,7 @@ function readSection(comment: string, body: string): ModuleSection {
   };
 }
 
-function readPassages(text: string): readonly Passage[] {
+function readPassages(text: string): readonly ModulePassage[] {
   const passages = text.split(PASSAGE_START).map((part) => part.trim());
   return passages
     .filter((passage) => passage !== '')
@@ -67,7 +67,7 @@ function readPassages(text: string): readonly Passage[] {
     });
 }
 
-function prose(comment: string): readonly Passage[] {
+function prose(comment: string): readonly ModulePassage[] {
   return comment === '' ? [] : [{ comment, code: '' }];
 }
 
