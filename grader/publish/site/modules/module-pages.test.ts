@@ -12,6 +12,7 @@ import { specification } from '../specification.tsx';
 import { modulePage } from './module-page.tsx';
 
 const { pages } = await specification(await weakeningsIn({ audience: 'everybody', hasApi: false }));
+const chapters = (await reference([])).pages;
 const modules = pages.flatMap((page) =>
   'render' in page && /\.(tla|cfg)$/.test(page.file ?? '')
     ? [[page.file ?? '', page] as const]
@@ -92,6 +93,8 @@ it('has a page for each file of the reading order, and a link to it in the guide
     expect(order).toContain(`[\`${file}\`](${file})`);
     expect(pages).toContainEqual(expect.objectContaining({ file: `spec/${file}` }));
   }
+  expect(order).toContain('](../reference/raft.ts)');
+  expect(chapters).toContainEqual(expect.objectContaining({ file: 'reference/raft.ts' }));
   const followed = ['raft'];
   for (const name of followed) {
     if (name !== 'proof') followed.push(...all(pageAt(name), /Next: <a href="(.*?)\.html"/g));
@@ -113,7 +116,6 @@ describe('the page of Raft.tla', () => {
   });
 
   it('links each action to its handler, and the handler back', async () => {
-    const chapters = (await reference([])).pages;
     const rows = [...(await kitText('spec/names.md')).matchAll(/^\| `(\w+)\(.*?\| `(\w+)`/gm)];
     expect(rows).toHaveLength(12);
     const html = pageAt('raft');
