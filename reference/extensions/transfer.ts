@@ -46,7 +46,10 @@ export function transferOf(s: State): State['transfer'] {
  * Paper   dissertation §3.10 "The prior leader stops accepting new client requests."
  * Spec    TransferLeadership(i, j)
  *
- * Why it rejects commands: under steady load, the target would always lack the newest entry.
+ * Why it rejects commands: `s1` hands over to `s2`, which needs the whole log to win. Under steady load, `s2` would
+ * always lack the newest entry.
+ *
+ * Story   planned-restart
  *
  * Why a repeated request changes nothing: each one would delay the end of a transfer that cannot succeed.
  */
@@ -62,8 +65,8 @@ function transferLeadership(s: State, to: ServerId, env: Environment): Step<Stat
  * Paper   dissertation §3.10 "The prior leader fully updates the target server's log to match its own"
  * Spec    SendTimeoutNow(i)
  *
- * Why the whole log: `b` lacks an entry that `a` and `c` have. Its new term deposes `a`, and both deny their votes. Now
- * nobody leads until an election timer fires.
+ * Why the whole log: `s2` lacks an entry that `s1` and `s3` have. Its new term deposes `s1`, and both deny their votes.
+ * Now nobody leads until an election timer fires.
  */
 function sendTimeoutNow(s: State, to: ServerId, env: Environment): Step<State> {
   const hasWholeLog = s.matchIndex[to] === lastIndex(s);

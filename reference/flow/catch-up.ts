@@ -1,9 +1,9 @@
 /**
  * Chapter 16.3: how a follower catches up under load (§7).
  *
- * `a` sends `c` its snapshot at index 2,000. That takes six seconds, and after four, `a` takes a snapshot at index 4,000.
- * `c` installs the first one, and needs entry 2,001, which is gone. So it gets the second snapshot, and the same happens
- * again. One transfer is enough only if `a` keeps its log until it has sent `c` the entries too.
+ * `s1` sends `s3` its snapshot at index 2,000. That takes six seconds, and after four, `s1` takes a snapshot at index
+ * 4,000. `s3` installs the first one, and needs entry 2,001, which is gone. So it gets the second snapshot, and the
+ * same happens again. One transfer is enough only if `s1` keeps its log until it has sent `s3` the entries too.
  *
  * @module
  */
@@ -48,8 +48,8 @@ export interface CatchUpState extends PipelineState {
  *
  * Why this is safe: the log has all that the snapshot has. The state machine offers a newer snapshot later.
  *
- * Why a limit: `c` crashes during the transfer, and never returns. The log would grow until `a` has no memory left. So
- * `a` takes the first snapshot after the limit, and no longer waits for `c`.
+ * Why a limit: `s3` crashes during the transfer, and never returns. The log would grow until `s1` has no memory left.
+ * So `s1` takes the first snapshot after the limit, and no longer waits for `s3`.
  */
 export function takeSnapshotUnlessNeeded(core: Raft): Raft<CatchUpState>['takeSnapshot'] {
   return (s, index, data, env) => {

@@ -1,9 +1,9 @@
 /**
  * Chapter 16.2: how a leader sends a snapshot in chunks (§7, Figure 13).
  *
- * `c` needs entries that `a` has discarded, so it must get the snapshot. A store of 30 MB takes 2.4 s at 100 Mbit/s, and
- * `c` waits at most 0.3 s for a message. So `a` cuts the snapshot's JSON text into chunks, and each resets the election
- * timer of `c`. One chunk is in flight at a time.
+ * `s3` needs entries that `s1` has discarded, so it must get the snapshot. A store of 30 MB takes 2.4 s at 100 Mbit/s,
+ * and `s3` waits at most 0.3 s for a message. So `s1` cuts the snapshot's JSON text into chunks, and each resets the
+ * election timer of `s3`. One chunk is in flight at a time.
  *
  * `sendSnapshot` begins a transfer, `handleChunk` collects the chunks, and `handleChunkResponse` sends the next one.
  *
@@ -73,9 +73,9 @@ export interface ChunkState extends ServerState {
 /**
  * A newer snapshot replaces one whose first chunk is still in flight.
  *
- * Why: `c` is down for an hour. It would get an old snapshot, and then the new one too.
+ * Why: `s3` is down for an hour. It would get an old snapshot, and then the new one too.
  *
- * Why it replaces no later chunk: `c` would lose what it has collected, and might never get a whole snapshot.
+ * Why it replaces no later chunk: `s3` would lose what it has collected, and might never get a whole snapshot.
  */
 function isReplaced(chunk: Chunk, s: ChunkState): boolean {
   return chunk.offset === 0 && chunk.lastIncludedIndex < baseIndex(s);
@@ -98,15 +98,15 @@ export const chunkLength = 250_000;
  * Spec    HandleSnapshotChunk(i, m)
  *
  * 2. "Create new snapshot file if first chunk (offset is 0)": the chunks must be of one term and one `lastIncludedIndex`.
- *    `c` has the first half of the snapshot at index 5, and gets the second half of the one at index 9. Together they
+ *    `s3` has the first half of the snapshot at index 5, and gets the second half of the one at index 9. Together they
  *    are a state that no server ever had. Two leaders may also write the same state as different texts.
  * 3. "Write data into snapshot file at given offset": a chunk that arrives twice is stored once. A chunk after a gap is
  *    rejected. The chunks are only in memory, so a crash leaves such a gap.
  * 4. "Reply and wait for more data chunks if done is false": this response promises nothing. Only the last one, from
  *    chapter 7, raises `matchIndex`.
  *
- * Why it acknowledges at once what it has committed: that last response can be lost, and the chunks are gone.
- * If `c` rejected the leader's next one, it would get the whole snapshot again.
+ * Why it acknowledges at once what it has committed: that last response can be lost, and the chunks are gone. If `s3`
+ * rejected the leader's next one, it would get the whole snapshot again.
  */
 export function handleChunk(
   core: Raft,
@@ -170,13 +170,13 @@ export function forgetChunks(s: ChunkState): ChunkState {
  * Paper   Figure 13 "Results: currentTerm, for leader to update itself"
  * Spec    HandleSnapshotChunkResponse(i, m)
  *
- * Why only the response to the chunk in flight: the network delivers a chunk twice, and `c` responds twice. If each
+ * Why only the response to the chunk in flight: the network delivers a chunk twice, and `s3` responds twice. If each
  * response caused a chunk, every duplicate would add one more to those in flight.
  *
  * Why it repeats the chunk after the response to a heartbeat: that heartbeat left after the chunk. So the chunk or its
  * response is probably lost.
  *
- * Why only once for each attempt: a chunk is lost, and `c` stalls for 10 s. Then it responds to 200 heartbeats, and
+ * Why only once for each attempt: a chunk is lost, and `s3` stalls for 10 s. Then it responds to 200 heartbeats, and
  * would get 200 copies. Only a heartbeat that left after the last copy shows that this copy is lost too.
  */
 export function handleChunkResponse(

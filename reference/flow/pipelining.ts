@@ -1,8 +1,9 @@
 /**
  * Chapter 16.1: how a leader sends each entry once (dissertation §10.2.2).
  *
- * `a` sends entry 1 to `c`, and gets another command before `c` responds. Chapter 4 now sends entries 1 and 2. To wait
- * for the response would cost a round trip. With pipelining, `a` assumes that entry 1 will arrive, and sends only entry 2.
+ * `s1` sends entry 1 to `s3`, and gets another command before `s3` responds. Chapter 4 now sends entries 1 and 2. To
+ * wait for the response would cost a round trip. With pipelining, `s1` assumes that entry 1 will arrive, and sends only
+ * entry 2.
  *
  * `sendEntries` remembers the requests in flight, `nextEntries` limits them, and `retry` repairs a loss.
  *
@@ -27,7 +28,7 @@ import { estimateLength } from './json-text.ts';
  *         than waiting for the previous entry's acknowledgment"
  * Spec    Replications(i, s)
  *
- * Why a heartbeat follows the last entry that was sent: `c` rejects it if any entry was lost, and acknowledges all of
+ * Why a heartbeat follows the last entry that was sent: `s3` rejects it if any entry was lost, and acknowledges all of
  * them if only a response was lost. So the leader needs no timeout for its requests.
  *
  * Why sending does not raise `matchIndex`: the entries may never arrive. A leader that counted them would commit an
@@ -78,11 +79,11 @@ export interface PipelineState extends ServerState {
 /**
  * A leader fills one request, unless too much is in flight. That limit is the window.
  *
- * Why a window: `c` reads slowly. Without a limit, the queue to `c` would grow with each command until the leader has
- * no memory left. With it, the entries wait in the log, and leave in one batch when `c` responds.
+ * Why a window: `s3` reads slowly. Without a limit, the queue to `s3` would grow with each command until the leader has
+ * no memory left. With it, the entries wait in the log, and leave in one batch when `s3` responds.
  *
- * Why it counts characters too: `c` has missed 64 entries of 100 KB. As one request, they take half a second at
- * 100 Mbit/s, and `c` starts an election. As 32 requests they take as long, but each resets its election timer.
+ * Why it counts characters too: `s3` has missed 64 entries of 100 KB. As one request, they take half a second at 100
+ * Mbit/s, and `s3` starts an election. As 32 requests they take as long, but each resets its election timer.
  *
  * Why the first entry always fits: an entry that is longer than the limit would otherwise block the log forever.
  */
@@ -123,7 +124,7 @@ const requestLength = 250_000;
  *         even further to retry sending the prior entry"
  * Spec    HandleAppendEntriesResponse(i, m)
  *
- * Why only once for each index and heartbeat: the first of 64 requests is lost, and `c` rejects the other 63. A leader
+ * Why only once for each index and heartbeat: the first of 64 requests is lost, and `s3` rejects the other 63. A leader
  * that reacted to each rejection would send the whole window 63 times. On a slow link, the rejections span several
  * heartbeats, so one loss can still cost several windows.
  */

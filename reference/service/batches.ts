@@ -32,8 +32,8 @@ export function proposeBatch(s: State, env: ServiceEnvironment): ServerStep {
  * Paper   Figure 2 "If command received from client: append entry to local log, respond after entry applied to state
  *         machine"
  *
- * Why the entry says who gets a reply, and not its index: `a` accepts a request at index 5 and is deposed. The next
- * leader commits another client's request there. If `a` replied to "the client that waits for index 5", that client
+ * Why the entry says who gets a reply, and not its index: `s1` accepts a request at index 5 and is deposed. The next
+ * leader commits another client's request there. If `s1` replied to "the client that waits for index 5", that client
  * would get the other one's output.
  *
  * Why only the entries of its own term: a reply from any server would be true, because the entry is committed. But a

@@ -113,8 +113,8 @@ function register(r: Replicated, { client, number }: Register, sessionsMax: numb
 /**
  * Removes the least recently used session. Clients crash without a goodbye, so their sessions would pile up.
  *
- * Why the log decides, and not a timer: `a` has evicted a session, and `b` has not yet. The client's next write is
- * refused on `a` and executed on `b`, and their stores differ from then on.
+ * Why the log decides, and not a timer: `s1` has evicted a session, and `s2` has not yet. The client's next write is
+ * refused on `s1` and executed on `s2`, and their stores differ from then on.
  */
 function evictOldest(sessions: JsonMap<Session>): JsonMap<Session> {
   const [client] = pairsOf(sessions).reduce((oldest, pair) =>

@@ -16,10 +16,6 @@ it.each([
   expect(htmlOf(before, after)).toEqual(expected);
 });
 
-it('signs begin each line, and are never marked', () => {
-  expect(htmlOf('a\nb', 'c\nd', ['- ', '+ '])[1]).toBe('+ <mark>c</mark>\n+ <mark>d</mark>');
-});
-
 it('a replacement gets the name of its rule, and keeps its alignment', () => {
   const rule = 'Fits(m) == /\\ m.term = 1\n           /\\ m.ok';
   const replacement = 'FitsNothing(m) == /\\ m.term = 2\n                  /\\ m.ok';

@@ -5,15 +5,10 @@ import type { ComponentChildren } from 'preact';
 /** A word, white space, a bracket or comma, or an operator such as `>=` or `\/`. */
 const TOKEN = /\\?\w+|\s+|[()[\]{},;.]|[^\w\s()[\]{},;.]+/g;
 
-/**
- * Returns both texts. The first marks what is removed, the second what is added.
- *
- * @param signs - The start of each line in the two texts.
- */
+/** Returns both texts. The first marks what is removed, the second what is added. */
 export function changedWords(
   before: string,
   after: string,
-  signs: readonly [before: string, after: string] = ['', ''],
 ): readonly [before: ComponentChildren, after: ComponentChildren] {
   const [old, now] = [tokensOf(before), tokensOf(after)];
   const removed: boolean[] = [];
@@ -22,7 +17,7 @@ export function changedWords(
     if (!change.added) removed.push(...change.value.map(() => change.removed));
     if (!change.removed) added.push(...change.value.map(() => change.added));
   }
-  return [marked(old, removed, signs[0]), marked(now, added, signs[1])];
+  return [marked(old, removed), marked(now, added)];
 }
 
 function tokensOf(text: string): string[] {
@@ -38,23 +33,16 @@ function isVisible(token: string): boolean {
  *
  * @param changes - For each visible token, whether it is changed.
  */
-function marked(
-  tokens: readonly string[],
-  changes: readonly boolean[],
-  sign: string,
-): ComponentChildren {
-  const pieces: { text: string; readonly isChanged: boolean }[] = [
-    { text: sign, isChanged: false },
-  ];
+function marked(tokens: readonly string[], changes: readonly boolean[]): ComponentChildren {
+  const pieces: { text: string; readonly isChanged: boolean }[] = [];
   let next = 0;
   for (const token of tokens) {
     const last = pieces.at(-1);
     const continues = isVisible(token) || (last?.isChanged === true && !token.includes('\n'));
     const isChanged = continues && changes[next] === true;
     if (isVisible(token)) next += 1;
-    const text = token.replaceAll('\n', `\n${sign}`);
-    if (last?.isChanged === isChanged) last.text += text;
-    else pieces.push({ text, isChanged });
+    if (last?.isChanged === isChanged) last.text += token;
+    else pieces.push({ text: token, isChanged });
   }
   return pieces.map(({ text, isChanged }, at) => (isChanged ? <mark key={at}>{text}</mark> : text));
 }

@@ -1,6 +1,8 @@
 /** Lists the parts of the site, and writes their pages. */
 import { writeFiles } from '../handout/files.ts';
 import { reference } from './chapters/chapters.ts';
+import { diagramFiles } from './chapters/diagrams.tsx';
+import { embeddedStoryPages } from './chapters/embedded-stories.tsx';
 import { scenarioPages } from './chapters/scenario-pages.tsx';
 import { referenceService } from './chapters/service-chapters.tsx';
 import { guidesFor } from './guides.ts';
@@ -21,6 +23,9 @@ export async function writePages(out: string, plan: SitePlan, extent: PagesExten
     ...(isForStudents ? [] : [await specification(await weakeningsIn(plan))]),
     ...guides.toSpliced(1, 0, scenarioPages(extent, plan.course)),
   ];
+  if (!isForStudents) {
+    await writeFiles(out, new Map([...diagramFiles(), ...(await embeddedStoryPages())]));
+  }
   const home = await homeFor(audience);
   await buildSite(out, { home, parts, hasApi, extent, url });
   await writeFiles(out, redirectsTo(parts.flatMap(({ pages }) => pages)));

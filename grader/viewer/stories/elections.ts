@@ -20,6 +20,7 @@ export const leaderElection: Story = {
       text: 'The timer of s1 runs out first. s1 enters term 1 as a *candidate*: it wants to lead. It asks the others for their support, or *vote*, and gives itself its own.',
       about: VOTE_REQUESTS,
       steps: [timesOut('s1')],
+      isDecisive: true,
     },
     {
       text: 's2 has not voted in term 1, so s1 gets its vote. Each server has one vote per term.',
@@ -64,6 +65,7 @@ export const splitVote: Story = {
       result: 'Both candidates have two of four votes. A majority needs three, so nobody wins.',
       about: VOTE_REPLIES,
       steps: [...votes('s1', 's2'), ...votes('s3', 's4')],
+      isDecisive: true,
     },
     {
       text: 'The candidates cannot vote for each other, because each has voted for itself.',
@@ -106,6 +108,7 @@ export const crashBeforeReply: Story = {
       result: 's2 has denied its vote, because it already voted for s1 in this term.',
       about: VOTE_REPLIES,
       steps: [timesOut('s3'), ...votes('s3', 's2')],
+      isDecisive: true,
     },
     {
       text: 'The network duplicates the request from s1, and s2 repeats its vote.',

@@ -76,6 +76,7 @@ export const brokenLink: Story = {
       about: APPEND_REPLIES,
       steps: misses('s1', 's3'),
       result: 's2 has rejected it, and s1 steps down, although it was working well.',
+      isDecisive: true,
     },
     {
       text: 'Now s1 is the server that gets no heartbeats.',
@@ -113,6 +114,7 @@ export const brokenLinkWithPreVote: Story = {
       about: { type: 'Custom', to: 's3' },
       steps: [arrives('Custom', 's3', 's2'), arrives('Custom', 's2', 's3')],
       result: 'So it has denied the pre-vote. Without a majority, s3 starts no election.',
+      isDecisive: true,
     },
     {
       text: 's3 can ask as often as it likes.',
@@ -148,6 +150,7 @@ export const plannedRestart: Story = {
       about: { type: 'Custom', to: 's2' },
       steps: replicates('s1', 's2'),
       result: 'Now s1 tells s2 to time out at once.',
+      isDecisive: true,
     },
     {
       text: 's2 starts an ordinary election, without a pre-vote.',
@@ -210,6 +213,7 @@ export const newDataCentre: Story = {
       about: APPEND_REPLIES,
       steps: replicates('s1', 's4'),
       result: 'Two of the new voters have it, but only one of the old ones. It is not committed.',
+      isDecisive: true,
     },
     {
       text: 's3 gets it, too.',

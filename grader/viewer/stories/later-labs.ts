@@ -53,6 +53,7 @@ export const snapshotOvertakes: Story = {
       text: 'Now an older message with the entries a and b arrives. s3 has them in its snapshot already. It keeps the snapshot and loses nothing.',
       about: APPENDS,
       steps: [arrives('AppendEntriesRequest', 's1', 's3')],
+      isDecisive: true,
     },
   ],
 };
@@ -80,6 +81,7 @@ export const oneServerAtATime: Story = {
       text: 's4 gets the log. Two servers have the new configuration, which is not a majority of four.',
       about: APPENDS,
       steps: replicates('s1', 's4', 's4'),
+      isDecisive: true,
     },
     {
       text: 's2 gets it, too.',
@@ -157,6 +159,7 @@ export const bugOf2015: Story = {
       about: VOTE_REPLIES,
       steps: [crashes('s2'), ...s1Returns],
       result: 's1, s4 and s5 are three of five, so s1 leads. None of them has b.',
+      isDecisive: true,
     },
     {
       text: 's2 restarts. s1 gets the command c, and makes all logs match its own.',
@@ -192,6 +195,7 @@ export const fixOf2015: Story = {
       result: 's5 has voted for it, but s4 has denied its vote, because its own log is newer.',
       about: VOTE_REPLIES,
       steps: s1Returns,
+      isDecisive: true,
     },
   ],
 };

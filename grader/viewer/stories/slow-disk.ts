@@ -68,6 +68,7 @@ export const earlyAcknowledgement: Story = {
       text: 'The write of s1 is done. s1 counts two copies of x: its own and that of s2.',
       steps: [stores('s1')],
       result: 's1 has committed x, and tells the client. But only one disk has x.',
+      isDecisive: true,
     },
     {
       text: 'The power fails, and all three servers crash.',

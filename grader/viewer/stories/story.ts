@@ -40,6 +40,8 @@ export interface Scene {
   readonly about?: Spotlight;
   /** True if the steps only prepare the next scene, and need no picture of their own. */
   readonly isQuick?: boolean;
+  /** True if the scene shows the point of the story. In a chapter, the story opens at its last such scene. */
+  readonly isDecisive?: boolean;
 }
 
 /** A step, or something that happens to the newest message of a kind. */

@@ -20,7 +20,8 @@ interface TourProps {
   readonly tour: Tour;
   /** Replays the steps so far on the page's Raft, for the user to continue; `null` if the page has no Raft. */
   readonly onTakeOver: ((schedule: Schedule) => void) | null;
-  onEnd(): void;
+  /** Opens the list of all stories; `null` if the page has no other story. */
+  readonly onEnd: (() => void) | null;
 }
 
 export function TourView({ tour, onTakeOver, onEnd }: TourProps) {
@@ -56,9 +57,11 @@ export function TourView({ tour, onTakeOver, onEnd }: TourProps) {
               Continue by hand
             </button>
           )}
-          <button type="button" onClick={onEnd}>
-            All stories
-          </button>
+          {onEnd !== null && (
+            <button type="button" onClick={onEnd}>
+              All stories
+            </button>
+          )}
         </Place>
         <Paragraph tour={tour} />
         <Pace tour={tour} onEnd={onEnd} />
@@ -129,14 +132,19 @@ function Place({
 }
 
 function Pace({ tour, onEnd }: Omit<TourProps, 'onTakeOver'>) {
-  const isOver = tour.isOver.value;
+  const next = { name: 'Next', run: () => tour.next() };
+  const last =
+    onEnd === null
+      ? { name: 'Start over', run: () => tour.pauseAt(0) }
+      : { name: 'End', run: onEnd };
+  const { name, run } = tour.isOver.value ? last : next;
   return (
     <div class="story-buttons">
       <button type="button" disabled={tour.place.value === 0} onClick={() => tour.back()}>
         Back
       </button>
-      <button type="button" class="main" onClick={() => (isOver ? onEnd() : tour.next())}>
-        {isOver ? 'End' : 'Next'}
+      <button type="button" class="main" onClick={run}>
+        {name}
       </button>
     </div>
   );

@@ -118,6 +118,12 @@ export class Tour {
     return { journeys, isStill: false };
   }
 
+  /** Pauses at the end of a scene, counted from 0. */
+  pauseAt(place: number): void {
+    this.isPlaying.value = false;
+    this.#begin(place, true);
+  }
+
   /** Goes back to the end of the previous scene. */
   back(): void {
     this.#begin(this.place.value - 1, true);

@@ -8,7 +8,7 @@ import { type Condition, guardsIn } from './guards.test-helper.ts';
 import { lemmaUsesIn } from './lemmas.ts';
 import { readChapter } from './source.ts';
 import { definitionsFor } from './specification.ts';
-import { STORY_RULES } from './story-rules.ts';
+import { rulesByStory } from './story-rules.ts';
 import { changesOf, type MutantChange, type Stretch } from './without.ts';
 
 const texts = await readReference();
@@ -33,6 +33,10 @@ import { x } from './x.ts';
  * Spec    CountVotes(i, s), IsQuorum(a, b)
  *
  * Why: it is a vote.
+ *
+ * Story   split-vote
+ *
+ * It counts once.
  */
 export function count(votes: number): boolean {
   const isNew = votes > 0;
@@ -52,7 +56,10 @@ it('a chapter has its title, and each rule with its sources', () => {
   expect(rules).toEqual([
     {
       name: 'count',
-      text: 'Counts a vote.\n\nWhy: it is a vote.',
+      passages: [
+        { text: 'Counts a vote.\n\nWhy: it is a vote.', story: 'split-vote' },
+        { text: 'It counts once.', story: undefined },
+      ],
       paper: 'Figure 2 "If votes received from majority of servers: become leader"',
       spec: 'CountVotes(i, s), IsQuorum(a, b)',
       code: FILE.slice(FILE.indexOf('export'), -1),
@@ -216,10 +223,29 @@ it('every guard of the plain reference has a mutant, except these', () => {
   `);
 });
 
-it('has a rule for each story', () => {
-  const addresses = chaptersOf(texts).flatMap(({ file, rules }) =>
-    rules.map(({ name }) => `${file.replace(/^.*\/|\.ts$/g, '')}.html#${name}`),
-  );
-  expect(Object.keys(STORY_RULES)).toEqual(stories.map(({ id }) => id));
-  expect(addresses).toEqual(expect.arrayContaining(Object.values(STORY_RULES)));
+describe('the stories in the chapters', () => {
+  const chapters = chaptersOf(texts);
+  const passages = chapters.flatMap(({ rules }) => rules.flatMap((rule) => rule.passages));
+
+  it('are all stories, each once', () => {
+    const told = passages.flatMap(({ story }) => story ?? []);
+    expect(told.toSorted()).toEqual(stories.map(({ id }) => id).toSorted());
+    expect(rulesByStory(chapters).get('broken-link')).toBe('pre-vote.html#handlePreVoteRequest');
+  });
+
+  it.each(stories)('$id has a decisive scene, and the servers of its paragraph', (story) => {
+    expect(story.scenes.some(({ isDecisive }) => isDecisive)).toBe(true);
+    const paragraph = passages
+      .find((one) => one.story === story.id)
+      ?.text.split('\n\n')
+      .at(-1);
+    const named = paragraph?.match(/\bs\d\b/g) ?? [];
+    expect(named).not.toEqual([]);
+    expect(story.servers).toEqual(expect.arrayContaining(named));
+  });
+
+  it('name no server by a letter, which is a command in a story', () => {
+    const withLetters = [...texts].filter(([, text]) => /`\{?[a-e][`,}]/.test(text));
+    expect(withLetters.map(([file]) => file)).toEqual([]);
+  });
 });

@@ -1,4 +1,5 @@
 /** Reads a chapter of the reference from its file: the introduction, and each declaration with its comment. */
+import { basename } from 'node:path';
 import ts from 'typescript';
 import { capitalized } from '../../../run/report/words.ts';
 
@@ -20,8 +21,7 @@ export interface Chapter {
 /** A rule of the reference: a declaration, such as a handler, and its comment. */
 export interface ChapterRule {
   readonly name: string;
-  /** Markdown. */
-  readonly text: string;
+  readonly passages: readonly RulePassage[];
   /** The quotation from the paper, usually from Figure 2; empty if the comment has none. */
   readonly paper: string;
   /** The operators of the specification; empty if the comment names none. */
@@ -30,6 +30,17 @@ export interface ChapterRule {
   /** The character offset of the code in the file. */
   readonly start: number;
 }
+
+/** The paragraphs of a comment up to its next story, or up to its end. */
+export interface RulePassage {
+  /** Markdown. */
+  readonly text: string;
+  /** The id of the story that follows the text. */
+  readonly story: string | undefined;
+}
+
+/** A paragraph such as `Story   figure-8`. */
+const STORY = /^Story {2,}(\S+)$/m;
 
 /** A paragraph of a comment that begins with `Paper` or `Spec`, and the lines that continue it. */
 const REFERENCE = /^(Paper|Spec) {2,}(.*(?:\n {2,}.*)*)\n?/gm;
@@ -54,6 +65,11 @@ export function readChapter(name: string, text: string): Chapter {
   };
 }
 
+/** The name of a chapter's page, without `.html`. */
+export function pageName(file: string): string {
+  return basename(file.replace('/index.ts', ''), '.ts');
+}
+
 function ruleOf(statement: ts.Statement, file: ts.SourceFile): ChapterRule {
   const comment = ts.getJSDocCommentsAndTags(statement)[0]?.getText(file) ?? '';
   const all = paragraphsOf(comment).join('\n\n');
@@ -64,12 +80,22 @@ function ruleOf(statement: ts.Statement, file: ts.SourceFile): ChapterRule {
   });
   return {
     name: nameOf(statement, file),
-    text: text.replaceAll(/\n{3,}/g, '\n\n').trim(),
+    passages: splitAtStories(text.replaceAll(/\n{3,}/g, '\n\n')),
     paper: references.get('Paper') ?? '',
     spec: references.get('Spec') ?? '',
     code: statement.getText(file),
     start: statement.getStart(file),
   };
+}
+
+function splitAtStories(comment: string): readonly RulePassage[] {
+  const textsAndStories = comment.split(STORY);
+  const passages: RulePassage[] = [];
+  while (textsAndStories.length > 0) {
+    const [text = '', story] = textsAndStories.splice(0, 2);
+    passages.push({ text: text.trim(), story });
+  }
+  return passages;
 }
 
 function nameOf(statement: ts.Statement, file: ts.SourceFile): string {

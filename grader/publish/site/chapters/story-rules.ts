@@ -1,20 +1,15 @@
-/** The rule that each story shows, as its address in `reference/`. The two pages link to each other. */
-export const STORY_RULES: Readonly<Record<string, string>> = {
-  'leader-election': 'election.html#electionTimeout',
-  'split-vote': 'timing.html#armElectionTimer',
-  'log-replication': 'replication.html#clientRequest',
-  'partition-heals': 'term.html#updateTerm',
-  'figure-7': 'replication.html#handleAppendEntriesRequest',
-  'figure-8': 'commit.html#commitIndexOfLeader',
-  'figure-8-e': 'commit.html#commitIndexOfLeader',
-  'crash-before-reply': 'election.html#handleRequestVoteRequest',
-  'snapshot-overtakes': 'log.html#agreesAt',
-  'one-server-at-a-time': 'membership.html#changeServers',
-  'bug-of-2015': 'membership.html#hasCommitted',
-  'fix-of-2015': 'membership.html#hasCommitted',
-  'broken-link': 'pre-vote.html#requestPreVotes',
-  'broken-link-pre-vote': 'pre-vote.html#handlePreVoteRequest',
-  'planned-restart': 'transfer.html#transferLeadership',
-  'new-data-centre': 'joint.html#reconfigure',
-  'early-acknowledgement': 'writes.html#mustWait',
-};
+/** Finds the rule of each story, so that the story's own page can link to it. */
+import { type Chapter, pageName } from './source.ts';
+
+/** Returns the addresses in `reference/`, by the id of the story. */
+export function rulesByStory(chapters: readonly Chapter[]): ReadonlyMap<string, string> {
+  const addresses = new Map<string, string>();
+  for (const { file, rules } of chapters) {
+    for (const { name, passages } of rules) {
+      for (const { story } of passages) {
+        if (story !== undefined) addresses.set(story, `${pageName(file)}.html#${name}`);
+      }
+    }
+  }
+  return addresses;
+}

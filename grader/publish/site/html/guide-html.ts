@@ -33,7 +33,7 @@ function withColumnCounts(html: string): string {
 }
 
 /** Turns each picture into a button that shows it over the page. A popover needs no script. */
-function withLargePictures(html: string): string {
+export function withLargePictures(html: string): string {
   return html.replace(/<p>(<img src="([^"]+)"[^>]*>)<\/p>/g, (_, image: string, source: string) => {
     const id = `large-${posix.basename(source)}`;
     const button = `button type="button" popovertarget="${id}"`;
