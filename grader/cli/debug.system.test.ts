@@ -137,6 +137,13 @@ it('debug says so if the scenario passes', async () => {
   ]);
 });
 
+it('lab --coverage runs a whole lab, with its search', async () => {
+  const { code, text } = await raftLab('lab', '2A', '--coverage', '--folder', 'skeleton');
+  expect(text).toContain('all of electionTimeout');
+  expect(text).toMatch(/^0 of \d+ scenarios passed/m);
+  expect(code).toBe(1);
+});
+
 it('lab --coverage lists lines, parts of lines and functions that did not run', async () => {
   const folder = await studentRaft();
   const { code, text } = await raftLab(
