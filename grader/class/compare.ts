@@ -108,7 +108,7 @@ function changeOf(
   const either = other ?? one;
   // A dropped scenario can be played both times. It is in a grade only if it fails.
   if ((one === undefined || other === undefined) && either?.points !== 0) {
-    return [`${id} was played only ${one === undefined ? 'now' : 'before'}`];
+    return [`${id} was run only ${one === undefined ? 'now' : 'before'}`];
   }
   if (one?.earned === other?.earned && one?.points === other?.points) return [];
   return [`${id} ${either?.name}: ${summary(one)} → ${summary(other)}`];

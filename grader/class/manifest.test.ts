@@ -30,7 +30,7 @@ it.each(['course', 'privateHash'])('has version 2 with the field %s, and opens',
   expect(readManifest(manifestText(manifest), 'manifest.json')).toEqual(manifest);
 });
 
-it('leaves out a dropped scenario that is still played, as the results do', () => {
+it('leaves out a dropped scenario that is still run, as the results do', () => {
   const text = '{ version: 1, labs: { 2A: { drop: [2A.1] } } }';
   const played = new AppliedCourse(parseCourse(text, 'course.yaml', labs), labs).labs;
   expect(played[0]?.scenarios[0]).toMatchObject({ id: '2A.1', isDropped: true });

@@ -49,7 +49,7 @@ export function addBench(program: CommandUnknownOpts): void {
     )
     .option(
       '--service',
-      'instead, measure a grading of labs 3A to 3D, and play the reference service on all correct Rafts; needs Linux',
+      'instead, measure a grading of labs 3A to 3D, and run the reference service on all correct Rafts; needs Linux',
     )
     .option(
       '--go [scenario...]',

@@ -38,7 +38,7 @@ gradebook: [{ column: Project 1, points: 20 }]
       /^Lab 2A Elections: 200 points in \d+ scenarios, due 2026-11-30T23:59:00Z$/m,
     );
     expect(text).toMatch(/^ {2}2A\.3 [\w-]+: weight 2, [\d.]+ points\n {2}Dropped: 2A\.1, 2A\.5$/m);
-    expect(text.match(/\S+ is still played/g)).toEqual(['2A.1 is still played']);
+    expect(text.match(/\S+ is still run/g)).toEqual(['2A.1 is still run']);
     expect(text).toContain('Late: 10% per day, no points after 5 days');
     expect(text).toContain('Gradebook column "Project 1": 2A, scaled to 20 points');
     expect(code).toBe(0);

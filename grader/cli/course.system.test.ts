@@ -55,7 +55,7 @@ it("a class is not graded with the students' copy", async () => {
   expect(code).toBe(2);
 });
 
-it('a dropped scenario that is still played is marked, and not counted', async () => {
+it('a dropped scenario that is still run is marked, and not counted', async () => {
   const { text: graded } = await raftLab(
     'grade',
     'skeleton',

@@ -7,12 +7,12 @@ const SUFFIX = '.exam.test.ts';
 export function addExam(program: CommandUnknownOpts): void {
   program
     .command('exam', { hidden: true }) // npm run exam
-    .description('Play whole catalogues: mutants, variants, weakenings and the site.')
+    .description('Run whole catalogues: mutants, variants, weakenings and the site.')
     .argument('[word...]', 'only the catalogues with one of these words in their path')
     .option('--shard <k/n>', 'only one of n shards of each catalogue', parseShard)
     .addOption(new Option('--share <k/n>').argParser(parseShard).hideHelp()) // The released name of --shard.
     .addOption(
-      new Option('--sample', 'only the cases that CI plays on every commit').conflicts([
+      new Option('--sample', 'only the cases that CI runs on every commit').conflicts([
         'shard',
         'share',
       ]),

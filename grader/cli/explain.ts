@@ -23,7 +23,7 @@ export function addExplain(program: CommandUnknownOpts): void {
     .addHelpText(
       'after',
       `
-Without --lab or --scenario, a Raft plays the labs that you have begun.
+Without --lab or --scenario, a Raft runs the labs that you have begun.
 
 Examples:
   npx raft-lab explain trace.jsonl

@@ -16,9 +16,9 @@ export type OpenLabs = typeof import('./lab/vitest-ui.ts').openLabs;
 export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
   program
     .command('lab')
-    .description('Play the scenarios of a lab on your code.')
+    .description('Run the scenarios of a lab on your code.')
     .argument('[lab]', 'such as 2A (default: 2A to 2E)')
-    .option('--watch', 'play again after each save, on a screen with keys')
+    .option('--watch', 'run again after each save, on a screen with keys')
     .option('--test <text>', 'only scenarios with this text in id, name or title, such as 2A.3')
     .option('--past <rule...>', 'do not judge these rules, to see what else fails')
     .option(
@@ -49,7 +49,7 @@ export function addLab(program: CommandUnknownOpts, openLabs?: OpenLabs): void {
     .addHelpText(
       'after',
       `
-In labs 2A to 2H, saved runs in <folder>/schedules are played first.
+In labs 2A to 2H, saved runs in <folder>/schedules run first.
 
 Examples:
   npx raft-lab lab 2A --watch

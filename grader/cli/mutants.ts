@@ -197,7 +197,7 @@ async function selectGenerated({ mutant: ids, lab, sample, sampleSeed }: Mutants
   const chosen = all.filter(
     (one) => drawn.has(one) || ids?.includes(one.id) || (hasFields && one.field),
   );
-  print([`Playing ${chosen.length} of ${all.length} generated mutants.`]);
+  print([`Running ${chosen.length} of ${all.length} generated mutants.`]);
   return chosen;
 }
 

@@ -91,7 +91,7 @@ describe('with the judge', () => {
     const folder = onDisk({ ...BROKEN, ...fileOf('Specify.tla', wrong) });
     const played = await raftLab('lab', '--course', shortCourse(), '--folder', folder);
     expect(played.text).toMatch(/^ +IsQuorum .*Verdict: wrong/ms);
-    expect(played.text).not.toMatch(/Seed|Play it again/);
+    expect(played.text).not.toMatch(/Seed|Run it again/);
     expect(played.text).toContain('The input:');
     expect(played.text).toMatch(/The run:\n +#1/);
     expect(played.code).toBe(1);

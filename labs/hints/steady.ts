@@ -19,7 +19,7 @@ export const steadyHints: readonly Hint[] = [
   },
   {
     about: ['2F.30', '2F.31', '2F.32', '2G.31'],
-    read: 'the story of the earlier scenario that the failed seed plays',
+    read: 'the story of the earlier scenario that the failed seed runs',
     lookAt: ['requestPreVotes', 'handlePreVoteRequest'],
     mistakes: [
       'New code drops an effect of the old code, or sets a timer that the old code leaves alone.',

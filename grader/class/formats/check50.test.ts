@@ -50,7 +50,7 @@ it('has separate fields for the error and for help', () => {
   const { results } = JSON.parse(check50(sample(), context));
   expect(results[2].cause).toEqual({
     rationale: 'wrong: one-vote (§5.2): what was seen',
-    help: `A server votes once in a term. (§5.2) Play it again: ${REPLAY}`,
+    help: `A server votes once in a term. (§5.2) Run it again: ${REPLAY}`,
   });
   expect(results[4].cause).toBe(null);
 });

@@ -53,7 +53,7 @@ function causeOf({ reason, run, replay }: TestResult): object {
   const rule = run?.rule ?? null;
   const help = [
     ...(rule === null ? [] : [`${rule.sentence} (${rule.paper})`]),
-    ...(replay === null ? [] : [`Play it again: ${replay}`]),
+    ...(replay === null ? [] : [`Run it again: ${replay}`]),
   ];
   return { rationale: reason, help: help.length === 0 ? null : help.join(' ') };
 }

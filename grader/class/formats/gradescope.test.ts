@@ -104,7 +104,7 @@ it('has a score for each scenario, and their sum', () => {
 
 it('has rule, paper, seed and replay command', () => {
   const [, , test] = JSON.parse(gradescope(sample(), context)).tests;
-  expect(test.output).toContain(`Play it again:\n  ${REPLAY}`);
+  expect(test.output).toContain(`Run it again:\n  ${REPLAY}`);
   expect(test.extra_data).toMatchObject({ rule: 'one-vote', paper: '§5.2', seed: 2 });
 });
 

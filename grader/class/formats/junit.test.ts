@@ -66,7 +66,7 @@ describe('junit', () => {
       undefined,
     ]);
     expect(ending(all[1])?.name).toBe('skipped');
-    expect(ending(all[2])?.text).toContain(`Play it again:\n  ${REPLAY}`);
+    expect(ending(all[2])?.text).toContain(`Run it again:\n  ${REPLAY}`);
     expect(ending(all[5])).toBe(undefined);
   });
 

@@ -47,7 +47,7 @@ describe('a test result', () => {
       'Rule: A server votes once in a term. (§5.2)',
       'Verdict: wrong (one-vote).',
       'Seed 2 failed after 0.000 s of virtual time, in restart on s1.',
-      'Passed with 1 of 2 seeds; failed with 2. Play it again:',
+      'Passed with 1 of 2 seeds; failed with 2. Run it again:',
       `  ${REPLAY}`,
     ]);
   });

@@ -50,7 +50,7 @@ export function Mistakes({ all }: ClassProps) {
     .filter((one) => one.groups.length > 0);
   const withoutMistakes = all.every(({ results }) => results.earned === results.points)
     ? 'Nobody failed a scenario.'
-    : 'No run shows a mistake, but some scenarios were not played or are not written yet.';
+    : 'No run shows a mistake, but some scenarios were not run or are not written yet.';
   return (
     <>
       <h2 id="mistakes">Mistakes</h2>

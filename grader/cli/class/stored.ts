@@ -24,7 +24,9 @@ export async function openEarlier(
 export function addRescore(group: CommandUnknownOpts): void {
   group
     .command('rescore')
-    .description('Apply a changed course file to grades and feedback, without playing again.')
+    .description(
+      'Apply a changed course file to grades and feedback, without running anything again.',
+    )
     .argument('<results>', 'folder of the earlier results, which stays as it is')
     .requiredOption('--out <folder>', 'new folder for the results')
     .addOption(courseOption())

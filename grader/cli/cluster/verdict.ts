@@ -76,7 +76,7 @@ export async function reportRealRun(
   } else {
     const trace = inProject(`out/${command}.jsonl`);
     await writeFile(trace, `${whole}\n`);
-    print([`Play it again: npx raft-lab replay ${trace} ${shellWord(folder)}`]);
+    print([`Run it again: npx raft-lab replay ${trace} ${shellWord(folder)}`]);
   }
   return result.verdict === 'passed' ? 0 : 1;
 }

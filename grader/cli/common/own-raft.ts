@@ -26,5 +26,5 @@ export function onOwnRaft(labs: readonly Lab[], words: readonly string[]): reado
     .filter(({ scenarios }) => scenarios.length > 0);
   if (playable.length > 0) return playable;
   const ids = services.flatMap(({ scenarios }) => scenarios.map(({ id }) => id)).join(', ');
-  throw new UsageError(`Only the ideal log can play ${ids}. Leave out --raft own.`);
+  throw new UsageError(`Only the ideal log can run ${ids}. Leave out --raft own.`);
 }

@@ -6,7 +6,7 @@ import { courseOption, upTo } from '../common/options.ts';
 export function addCourseCheck(group: CommandUnknownOpts): void {
   group
     .command('check')
-    .description('Show what the course gives, and play its private scenarios on correct Rafts.')
+    .description('Show what the course gives, and run its private scenarios on correct Rafts.')
     .addOption(courseOption())
     .option('--seeds <count>', 'minimum number of seeds per scenario and Raft', upTo(10_000), 10)
     .optionsGroup('Correct Rafts (default in a clone: the reference and all variants):')
@@ -20,7 +20,7 @@ Examples:
   npx raft-lab course check --raft my-solution --seeds 100
 
 Exit code: 0 if all is well, 1 if a correct Raft fails a private scenario, 2 for
-a mistake in a file, 3 if there is no Raft to play the private scenarios on.`,
+a mistake in a file, 3 if there is no Raft to run the private scenarios on.`,
     )
     .action(async ({ course: named, ...options }) => {
       const { openCourse } = await import('../common/course.ts');

@@ -14,7 +14,7 @@ import { courseWarnings } from './warnings.ts';
 
 const NO_RAFTS = [
   'The private scenarios compile, but they were NOT PLAYED. The package has no correct Raft, because students may have it.',
-  'To play them, do one of these:',
+  'To run them, do one of these:',
   '  on the reference and all variants:  node <clone of the kit>/grader/cli/raft-lab.mjs course check',
   '  on the correct Rafts of lab 2T:       add --subjects <file>, which `kit subjects` writes in a clone',
   '  on your own solution:               add --raft <folder>',
@@ -41,7 +41,7 @@ export async function checkCourse(
     print(NO_RAFTS);
     return 3;
   }
-  print([`Playing the private scenarios on ${origin}.`]);
+  print([`Running the private scenarios on ${origin}.`]);
   const progress = new ProgressLine();
   const onProgress = (text: string): void => progress.show(text);
   const all = await playOnCorrectRafts(labs, rafts, { seeds, onProgress }).finally(() =>

@@ -68,7 +68,7 @@ export function fairnessLines({ scenario, seeds, played, failed }: Fairness): re
   const rafts = counted(played.length, 'Raft');
   if (played.length === 0)
     return [
-      `${paint('yellow', 'open  ')} ${id} ${name}: none of these Rafts plays its lab. Name one with --raft.`,
+      `${paint('yellow', 'open  ')} ${id} ${name}: none of these Rafts runs its lab. Name one with --raft.`,
     ];
   if (failed.length === 0) {
     return [

@@ -47,7 +47,7 @@ function labLines({ id, title, scenarios }: Lab, rules: CourseLab): readonly str
     `Lab ${id} ${title}: ${pointsOf(scenarios)} in ${counted(length, 'scenario')}${due}`,
     ...changed,
     ...(rules.drop.length === 0 ? [] : [`  Dropped: ${rules.drop.join(', ')}`]),
-    ...deciding.map((one) => `  ${one} is still played. If it fails, others can be "not judged".`),
+    ...deciding.map((one) => `  ${one} is still run. If it fails, others can be "not judged".`),
   ];
 }
 

@@ -12,7 +12,7 @@ async function keep({ finding, details }: TracedFailure, folder: string): Promis
   if (finding === undefined) return null;
   try {
     const file = await saveSchedule(folder, nameFor(details.run), finding);
-    return plainly(`The run is in ${file}. From now on, it is played first.`);
+    return plainly(`The run is in ${file}. From now on, it runs first.`);
   } catch (error) {
     // Errors of the file system have a code. The folder may be read-only.
     if (!(error instanceof Error && 'code' in error)) throw error;

@@ -109,9 +109,7 @@ it('a finding of the search becomes a test, but only once, and only if nothing e
   await played('2A.35', '2A.41');
   expect(readdirSync(folder)).toEqual([]);
   const file = join(folder, 'schedules/leader-has-quorum.json');
-  expect(await played('2A.41')).toContain(
-    `The run is in ${file}. From now on, it is played first.`,
-  );
+  expect(await played('2A.41')).toContain(`The run is in ${file}. From now on, it runs first.`);
   expect(await played('2A.41')).toContain('0 of 1 saved schedule passed.');
   expect(readdirSync(join(folder, 'schedules'))).toHaveLength(1);
   rmSync(folder, { recursive: true });
@@ -258,7 +256,7 @@ describe('saved schedules', () => {
   it('that cannot be read are named, and the lab goes on', async () => {
     writeFileSync(join(schedules, 'broken.json'), '{');
     expect(await playedBy('reference')).toMatch(
-      /^schedules\/broken\.json cannot be played: not valid JSON.*\n\n1 of 1 scenario passed\.\n$/m,
+      /^schedules\/broken\.json cannot be run: not valid JSON.*\n\n1 of 1 scenario passed\.\n$/m,
     );
   });
 });

@@ -85,7 +85,7 @@ async function begunLabs(session: Session): Promise<readonly Lab[]> {
   const next = labs[count];
   if (count === 0 || next === undefined) return labs;
   print([
-    `Playing the labs up to ${newest}. If you have begun lab ${next.id}, add --lab ${next.id}.`,
+    `Running the labs up to ${newest}. If you have begun lab ${next.id}, add --lab ${next.id}.`,
   ]);
   return labs.slice(0, count);
 }

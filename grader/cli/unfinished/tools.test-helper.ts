@@ -72,7 +72,7 @@ export function testTools(lab: string, solve: () => Promise<string>): void {
     const { code, text } = await printed(() =>
       explainFolder(folder, { from, seed: 1, seeds: 1, jobs: 1 }),
     );
-    expect(text).toContain(`Playing the labs up to ${lab}.`);
+    expect(text).toContain(`Running the labs up to ${lab}.`);
     expect(text.match(/^2\w(?=\.)/gm), text).toEqual(EARLY_LABS.filter((one) => one <= lab));
     expect(code).toBe(0);
   });

@@ -123,7 +123,7 @@ describe('the screen', () => {
     }
     expect(after([...keys, 'h'])).toEqual(after(['h']));
     expect(wordsOf(after(['l']))).toContain('✗ 2A.11 one-vote-per-term: wrong');
-    expect(wordsOf(after(['f', 'end']))).toContain('Play it again: npx raft-lab grade');
+    expect(wordsOf(after(['f', 'end']))).toContain('Run it again: npx raft-lab grade');
     expect(after(['f', 'end', 'down', 'up'])).toEqual(after(['f', 'end', 'up']));
     expect(after(['f', 'escape'])).toEqual(after([]));
   });

@@ -82,7 +82,7 @@ export class AppliedCourse {
     if (missing.length === 0 || (!isWholeLab(stored) && missing.length < counting.length)) return;
     const named = missing.length > 5 ? [...missing.slice(0, 5), 'and others'] : missing;
     throw new CourseError(
-      `${where} has no result for ${named.join(', ')}, which ${this.course.file} counts. Grade again with this course, or drop what was not played.`,
+      `${where} has no result for ${named.join(', ')}, which ${this.course.file} counts. Grade again with this course, or drop what was not run.`,
     );
   }
 }

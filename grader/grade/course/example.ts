@@ -42,7 +42,7 @@ labs:
     # due: 2026-11-30 23:59 Europe/Berlin
 
     ## Multiplies the points of scenarios. The others shrink, so the lab keeps its points.
-    ## With 0, a scenario is still played, and a broken safety rule still caps the lab.
+    ## With 0, a scenario is still run, and a broken safety rule still caps the lab.
     # weights:
     #   ${first}.3: 2
 

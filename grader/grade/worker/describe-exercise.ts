@@ -6,7 +6,7 @@ import { traceText } from '../../trace/file.ts';
 import { descriptionOf, type RunDescription, shortLines, TRACE_MAX } from '../jobs.ts';
 
 export function describeExercise({ lines, recording, ...verdict }: ExerciseResult): RunDescription {
-  // Nothing was played. The recording only illustrates the verdict.
+  // Nothing was run. The recording only illustrates the verdict.
   const result = {
     ...verdict,
     virtualMs: 0,

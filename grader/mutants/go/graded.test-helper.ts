@@ -43,7 +43,7 @@ export async function graded(
   const [report = ''] = first
     .replaceAll(`${folder}/`, '')
     .replace(/\s+/g, ' ')
-    .split('Play it again');
+    .split('Run it again');
   return { points: grade.labs[0]?.earned, report, changed };
 }
 

@@ -31,7 +31,7 @@ it('shows the run that broke a rule, and names the seeds of the others', () => {
   const { scenario, result: run } = failure;
   expect(failureReport({ scenario, run, replay: 'x' }, (_, text) => text).slice(4, 6)).toEqual([
     '  Seed 2 failed after 0.000 s of virtual time, in restart on s1.',
-    '  Passed with 1 of 4 seeds; failed with 1, 2, 3. Play it again:',
+    '  Passed with 1 of 4 seeds; failed with 1, 2, 3. Run it again:',
   ]);
 });
 

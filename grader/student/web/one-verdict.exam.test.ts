@@ -23,7 +23,7 @@ describeSlow('the lab page and a grading', () => {
         await typeFile(page, 'raft.ts', raftFor(one));
         await status.getByText('Your code has changed').waitFor();
         await page.keyboard.press('Control+Enter');
-        await status.getByText(/scenarios passed|Nothing was played/).waitFor();
+        await status.getByText(/scenarios passed|Nothing was run/).waitFor();
         const verdict = (await scenario.getAttribute('data-verdict')) ?? 'refused';
         expect.soft(verdict, one[0]).toBe(one[1]);
       }

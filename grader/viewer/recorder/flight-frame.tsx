@@ -120,7 +120,7 @@ function About({ about: { story, specification, replay }, isOfShortest }: EventC
       )}
       {replay !== null && (
         <p>
-          Play it again: <code>{replay}</code>
+          Run it again: <code>{replay}</code>
         </p>
       )}
     </footer>

@@ -131,7 +131,7 @@ describe('with the edited settings of an older folder', () => {
   it('after a finished lab, the others look skipped, and the next one is named', async () => {
     await useCode(await solutionAfter('2A'));
     const { text, code } = await npm('test');
-    expect(text.match(/To play it: .*/g)).toEqual(['To play it: npm test 2B']);
+    expect(text.match(/To run it: .*/g)).toEqual(['To run it: npm test 2B']);
     expect(text).toContain(`1 passed | ${allLabs.length - 1} skipped`);
     expect(code).toBe(0);
   });

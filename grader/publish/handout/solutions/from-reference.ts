@@ -45,7 +45,7 @@ export async function referenceChapters(solved: readonly LabId[]): Promise<Map<s
     edit(
       'raft.ts',
       /$/,
-      '\n/** Lab 2H plays this. */\nexport const onSlowDisk = withSlowDisk(raft);\n',
+      '\n/** Lab 2H runs this. */\nexport const onSlowDisk = withSlowDisk(raft);\n',
     );
   } else {
     edit('commit.ts', /\n.*\ntype Counting .*\n/, '');
@@ -62,7 +62,7 @@ export async function referenceChapters(solved: readonly LabId[]): Promise<Map<s
     edit(
       'raft.ts',
       /$/,
-      '\n/** Labs 2F and 2G play this. */\nexport const extended = extend(raft);\n',
+      '\n/** Labs 2F and 2G run this. */\nexport const extended = extend(raft);\n',
     );
   }
   if (solved.includes('2G')) return files;

@@ -174,7 +174,7 @@ export class WebGrader {
   #fail(error: unknown): void {
     this.stop();
     const text = error instanceof Error ? error.message : `${error}`;
-    this.#fault.value = `The page cannot play the scenarios, and your code is not to blame: ${text}. Reload the page.`;
+    this.#fault.value = `The page cannot run the scenarios, and your code is not to blame: ${text}. Reload the page.`;
   }
 }
 

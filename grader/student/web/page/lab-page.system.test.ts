@@ -73,7 +73,7 @@ withBrowser('the editor and the reports of the lab page', () => {
     const run = async (): Promise<void> => {
       await page.keyboard.press('Control+s');
       await result()
-        .getByText(/scenarios passed|Nothing was played/)
+        .getByText(/scenarios passed|Nothing was run/)
         .waitFor();
     };
     const closeFrame = async (): Promise<void> => {

@@ -72,10 +72,10 @@ function statusOf({
   lab,
   grader,
 }: BenchProps['bench']): string {
-  if (grader.fault.value !== null) return 'Nothing was played.';
+  if (grader.fault.value !== null) return 'Nothing was run.';
   if (isOutdated.value) return 'Your code has changed. Run it to see the new result.';
-  if (results === null || results.isPlaying) return 'Playing the scenarios…';
-  if (results.problem !== null) return 'Nothing was played.';
+  if (results === null || results.isPlaying) return 'Running the scenarios…';
+  if (results.problem !== null) return 'Nothing was run.';
   const { scenarios } = lab.value;
   const passed = scenarios.filter(({ id }) => results.grades.get(id)?.verdict === 'passed');
   return `${passed.length} of ${counted(scenarios.length, 'scenario')} passed.`;

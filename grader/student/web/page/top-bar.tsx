@@ -51,7 +51,7 @@ function Points({ bench }: BenchProps) {
     const { length } = [...results.earlier, lab].flatMap(({ scenarios }) => scenarios);
     return (
       <p class="points playing">
-        <progress aria-label="Scenarios played" value={results.grades.size} max={length} />
+        <progress aria-label="Scenarios run" value={results.grades.size} max={length} />
         {results.grades.size} of {length} played
       </p>
     );
