@@ -1,8 +1,8 @@
 /** A run with an administrator counts majorities among its voters. */
 import { expect, test } from 'vitest';
-import { loadSubmission } from '../grader/grade/local/load-submission.ts';
 import { ADMINISTRATOR, type Setup, type World } from '../grader/index.ts';
 import { play } from '../grader/run/play.ts';
+import { loadSubmission } from '../grader/worker/local/load-submission.ts';
 import { administered, settled } from './admin.ts';
 import { amongPuppets } from './stage.ts';
 

@@ -4,10 +4,10 @@ import { runnerOn } from '../grader/cli/lab/runner.test-helper.ts';
 import { type ScenarioTest, scenarioTest } from '../grader/cli/lab/suite/scenario-test.ts';
 import { SuitePlayer } from '../grader/cli/lab/suite/suite-player.ts';
 import { inThisProcess } from '../grader/cli/lab/workers.ts';
-import { loadSubmission } from '../grader/grade/local/load-submission.ts';
+import type { Workers } from '../grader/practice/round/runner.ts';
 import { suiteSteps } from '../grader/publish/handout/suite-steps.ts';
 import { isRaftLab, type Lab, moduleOf } from '../grader/run/lab.ts';
-import type { Workers } from '../grader/student/round/runner.ts';
+import { loadSubmission } from '../grader/worker/local/load-submission.ts';
 
 /** The student's folder, under `npx raft-lab lab --ui`. */
 const folder = process.env['RAFT_LAB_SUBMISSION'] ?? 'reference';

@@ -4,13 +4,13 @@ import type { Programs } from '../grade/build.ts';
 import { PlayedCode } from '../grade/played-code.ts';
 import { Pool } from '../grade/pool.ts';
 import { WorkQueue } from '../grade/process/work-queue.ts';
-import { atLeast, CLASS_LEVEL, type SandboxLevel } from '../grade/sandbox/level.ts';
 import { fileOf, isRaftLab, type Lab, otherFilesOf, RAFT_FILE } from '../run/lab.ts';
 import { kindOfFile, MAIN_CODE, type MainFile } from '../run/lab-kinds.ts';
 import { formAmong } from '../run/languages.ts';
 import { isUnloaded } from '../run/report/failure-text.ts';
 import { plainly } from '../run/report/terminal.ts';
 import { isKilled } from '../run/verdict.ts';
+import { atLeast, CLASS_LEVEL, type SandboxLevel } from '../sandbox/launch/level.ts';
 import { type ClassSource, findCohort } from './intake/cohort.ts';
 import { skeletonFiles } from './intake/find-raft.ts';
 import {

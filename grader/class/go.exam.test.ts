@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
-import { ROOT } from '../grade/root.ts';
+import { ROOT } from '../sandbox/root.ts';
 import { describeSlow } from '../testing/exam.test-helper.ts';
 import { GO_SOLUTION } from '../testing/go.test-helper.ts';
 import { raftLab } from '../testing/run.test-helper.ts';

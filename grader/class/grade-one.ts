@@ -2,15 +2,15 @@
 import type { Programs } from '../grade/build.ts';
 import { bundleTestRaft } from '../grade/machine/trial.ts';
 import type { Reader } from '../grade/reader-process.ts';
-import type { SandboxLevel } from '../grade/sandbox/level.ts';
-import { blameMachine } from '../grade/sandbox/limits/machine-fault.ts';
-import { contractFolder } from '../grade/sandbox/resolve.ts';
 import { Session } from '../grade/session.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Grade } from '../run/points.ts';
 import { resultsText } from '../run/report/results.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { SubmissionError } from '../run/submission-error.ts';
+import { contractFolder } from '../sandbox/compile/resolve.ts';
+import type { SandboxLevel } from '../sandbox/launch/level.ts';
+import { blameMachine } from '../sandbox/launch/machine-fault.ts';
 import { CUT_SHORT, isCutShort } from './cut-short.ts';
 import {
   attemptFolder,

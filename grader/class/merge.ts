@@ -5,7 +5,7 @@
 import { readdir, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { AppliedCourse } from '../grade/course/applied-course.ts';
-import { isSystemFile } from '../grade/sandbox/system-files.ts';
+import { isSystemFile } from '../sandbox/files/system-files.ts';
 import { ClassError } from './class-error.ts';
 import { namesIn, ResultsDirectory } from './directory.ts';
 import { CLAIM, owning } from './folder-lock.ts';

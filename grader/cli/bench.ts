@@ -111,7 +111,7 @@ export function addBench(program: CommandUnknownOpts): void {
 async function measureEngine(): Promise<void> {
   const { execa } = await import('execa');
   const { buildProgram } = await import('../grade/build.ts');
-  const { bundle } = await import('../grade/sandbox/bundle.ts');
+  const { bundle } = await import('../sandbox/compile/bundle.ts');
   const { measureLevels } = await import('./bench/levels.ts');
   const script = await buildProgram('grader/cli/bench/measure.ts');
   const submission = join(dirname(script), 'reference.json');

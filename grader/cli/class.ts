@@ -5,9 +5,9 @@ import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { ClassCheck } from '../class/check-class.ts';
 import type { ClassGrading } from '../class/grade-class.ts';
 import { defaultJobs } from '../grade/process/capacity.ts';
-import { CLASS_LEVEL } from '../grade/sandbox/level.ts';
 import { shellWord } from '../run/report/replay-hint.ts';
 import { plainly } from '../run/report/terminal.ts';
+import { CLASS_LEVEL } from '../sandbox/launch/level.ts';
 import { addGradebook } from './class/gradebook.ts';
 import {
   addCompare,

@@ -9,9 +9,9 @@ import {
 import kit from '../../package.json' with { type: 'json' };
 import { ClassError } from '../class/class-error.ts';
 import { CourseError } from '../grade/course/course.ts';
-import { isDenial, machineError } from '../grade/sandbox/limits/machine-fault.ts';
 import { InstallationError, REINSTALL } from '../run/installation-error.ts';
 import { PrivateScenarioError } from '../run/private-script.ts';
+import { isDenial, machineError } from '../sandbox/launch/machine-fault.ts';
 import { inCurrentSpelling } from './aliases.ts';
 
 /** A command line that cannot be carried out. The message says what is wrong and what to do. */

@@ -1,7 +1,7 @@
 /** `raft-lab dist`: builds `dist/`, the content of the package. npm runs it, see `prepare.mjs`. */
 import { rm } from 'node:fs/promises';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { ROOT } from '../grade/root.ts';
+import { ROOT } from '../sandbox/root.ts';
 import { inKit } from './places.ts';
 
 export function addDist(program: CommandUnknownOpts): void {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { whyNot } from '../grade/sandbox/launch.ts';
+import { whyNot } from '../sandbox/launch/launch.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
 import { diagnose } from './doctor.ts';
 

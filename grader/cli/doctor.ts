@@ -1,17 +1,17 @@
 /** `raft-lab doctor`: checks the versions of Node.js and Go, and grades a small Raft at each sandbox level. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { SKELETON_LANGUAGES } from '../grade/course/course.ts';
-import { whyNot } from '../grade/sandbox/launch.ts';
+import { InstallationError } from '../run/installation-error.ts';
+import type { RaftLanguage } from '../run/languages.ts';
+import { whyNot } from '../sandbox/launch/launch.ts';
 import {
   BUYS,
   CLASS_LEVEL,
   DEFAULT_LEVEL,
   SANDBOX_LEVELS,
   type SandboxLevel,
-} from '../grade/sandbox/level.ts';
-import { lowLimits, OF_A_BUILD } from '../grade/sandbox/limits/user-limits.ts';
-import { InstallationError } from '../run/installation-error.ts';
-import type { RaftLanguage } from '../run/languages.ts';
+} from '../sandbox/launch/level.ts';
+import { lowLimits, OF_A_BUILD } from '../sandbox/launch/user-limits.ts';
 import { print } from './common/terminal.ts';
 import { usualRaft } from './places.ts';
 

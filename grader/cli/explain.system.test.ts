@@ -6,10 +6,10 @@ import { labs } from '../../labs/index.ts';
 import { EXPLAINED_EVENTS, explained } from '../formal/conformance/explained.ts';
 import type { Specification } from '../formal/conformance/spec-query.ts';
 import { loadSpecification } from '../formal/conformance/spec-source.ts';
-import { loadSubmission } from '../grade/local/load-submission.ts';
 import { playOn, scenarioOf } from '../run/scenarios.test-helper.ts';
 import { type Printed, raftLab } from '../testing/run.test-helper.ts';
 import { readTrace, toLines } from '../trace/file.ts';
+import { loadSubmission } from '../worker/local/load-submission.ts';
 
 /** A short run of the reference, and the same run with another vote of the candidate. */
 const traces = { right: '', wrong: '' };

@@ -1,7 +1,7 @@
 /** `raft-lab grade`: the points of one submission. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { DEFAULT_LEVEL } from '../grade/sandbox/level.ts';
 import type { Grade } from '../run/points.ts';
+import { DEFAULT_LEVEL } from '../sandbox/launch/level.ts';
 import { UsageError } from './command-line.ts';
 import {
   audienceOption,

@@ -28,7 +28,7 @@ Examples:
   npx raft-lab hint monotonic --stage 2`,
     )
     .action(async (name, { stage, course, folder }) => {
-      const { hintsFor } = await import('../student/round/hints.ts');
+      const { hintsFor } = await import('../practice/round/hints.ts');
       const { wrapText } = await import('../run/report/terminal.ts');
       const { shellWord } = await import('../run/report/replay-hint.ts');
       const { labsOnOffer, openCourse } = await import('./common/course.ts');
@@ -54,7 +54,7 @@ Examples:
 /** Returns the id of an optional scenario or lab for the name of a scenario or a rule, so that the name selects its lab. */
 async function idOf(name: string): Promise<string> {
   const { optionalLabs } = await import('../../labs/optional.ts');
-  const { hintsFor } = await import('../student/round/hints.ts');
+  const { hintsFor } = await import('../practice/round/hints.ts');
   if (hintsFor(name).length > 0) return name;
   const scenarios = optionalLabs.flatMap((lab) => lab.scenarios);
   const key = name.replaceAll('-', '').toLowerCase();
@@ -67,7 +67,7 @@ async function idOf(name: string): Promise<string> {
 /** Throws the error for an unknown name. */
 async function refuse(name: string): Promise<never> {
   const { selectLabs } = await import('./common/selection.ts');
-  const { hintsFor, similarNames } = await import('../student/round/hints.ts');
+  const { hintsFor, similarNames } = await import('../practice/round/hints.ts');
   if (hintsFor(name).length > 0) throw new UsageError(`${name} does not count in this course.`);
   const { VERDICTS } = await import('../run/verdict.ts');
   if (VERDICTS.some((verdict) => verdict === name)) {

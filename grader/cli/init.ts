@@ -2,9 +2,9 @@
 import { join } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { SKELETON_LANGUAGES, type SkeletonLanguage } from '../grade/course/course.ts';
-import { ROOT } from '../grade/root.ts';
+import { TESTING_LAB } from '../practice/own-scenarios/scenarios.ts';
 import { IS_PACKAGE } from '../publish/handout/prebuilt.ts';
-import { TESTING_LAB } from '../student/own-scenarios/scenarios.ts';
+import { ROOT } from '../sandbox/root.ts';
 import { UsageError } from './command-line.ts';
 import { needsClone } from './common/clone-only.ts';
 import { courseOption, languageOption } from './common/options.ts';

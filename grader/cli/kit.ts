@@ -117,7 +117,7 @@ function addSubjects(group: CommandUnknownOpts): void {
     .action(async (file) => {
       if (IS_PACKAGE) throw needsClone('raft-lab kit subjects');
       const { makeSubjects } = await import('../mutants/test-subjects.ts');
-      const { subjectsText } = await import('../student/own-scenarios/test-subjects.ts');
+      const { subjectsText } = await import('../practice/own-scenarios/test-subjects.ts');
       const subjects = await makeSubjects();
       await mkdir(dirname(file), { recursive: true });
       await writeFile(file, subjectsText(subjects));

@@ -1,6 +1,6 @@
 /** `raft-lab lab`: plays the scenarios of a lab on a student's work. */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { TESTING_LAB } from '../student/own-scenarios/scenarios.ts';
+import { TESTING_LAB } from '../practice/own-scenarios/scenarios.ts';
 import { UsageError } from './command-line.ts';
 import { needsClone } from './common/clone-only.ts';
 import { courseOption, jobsOption, RAFT_PLACE } from './common/options.ts';

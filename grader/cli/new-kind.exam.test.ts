@@ -53,8 +53,8 @@ describeSlow('a contributor', () => {
     beforeAll(() => {
       addTo('grader/run/lab-kinds.ts', /const ROWS = \[/, ROW);
       const jobs = "import { loadQuorum, quorumJobs } from './quorum-jobs.ts';";
-      addTo('grader/grade/worker/loaders.ts', /const LOADERS.*\{/, LOADER, jobs);
-      write('grader/grade/worker/quorum-jobs.ts', JOBS);
+      addTo('grader/worker/loaders.ts', /const LOADERS.*\{/, LOADER, jobs);
+      write('grader/worker/quorum-jobs.ts', JOBS);
       const lab = "import { lab as lab9Q } from './9Q/lab.ts';";
       addTo('labs/optional.ts', /const optionalLabs.*= \[/, 'lab9Q, ', lab);
       write('labs/9Q/lab.ts', LAB);

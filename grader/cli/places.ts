@@ -7,8 +7,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { languageIn } from '../grade/code.ts';
-import { ROOT } from '../grade/root.ts';
 import { IS_PACKAGE } from '../publish/handout/prebuilt.ts';
+import { ROOT } from '../sandbox/root.ts';
 
 /** The program of the command in a clone. */
 export const RAFT_LAB: string = join(ROOT, 'grader/cli/raft-lab.mjs');

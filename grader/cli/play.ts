@@ -27,7 +27,7 @@ Examples:
       const { checkSubmission } = await import('./common/files.ts');
       const { addressOf } = await import('./servers/page-server.ts');
       const { startPlayServer } = await import('./servers/play-server.ts');
-      const { checkCompiler } = await import('../grade/sandbox/compiler.ts');
+      const { checkCompiler } = await import('../sandbox/compile/compiler.ts');
       const { codeIn } = await import('../grade/code.ts');
       const { stories, beside } = options;
       for (const raft of [

@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadSubmission } from '../grade/local/load-submission.ts';
-import { ROOT } from '../grade/root.ts';
-import { writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
 import { playOn, scenarioOf } from '../run/scenarios.test-helper.ts';
+import { ROOT } from '../sandbox/root.ts';
+import { writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import { type Printed, printed } from '../testing/run.test-helper.ts';
 import { freshState } from '../trace/events.test-helper.ts';
 import { toLines } from '../trace/file.ts';
+import { loadSubmission } from '../worker/local/load-submission.ts';
 import { replayOn } from './replay.ts';
 
 const HANDLERS = [

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
+import { writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import { describeSlow } from '../testing/exam.test-helper.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
 import { USURPER } from './search/usurper.test-helper.ts';

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
 import { readSchedule } from '../run/search/file.ts';
+import { writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
 import { USURPER } from './search/usurper.test-helper.ts';
 

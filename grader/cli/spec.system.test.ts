@@ -10,7 +10,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ROOT } from '../grade/root.ts';
+import { ROOT } from '../sandbox/root.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
 import { recordedIn } from '../trace/lines.ts';
 import { pictureOf } from '../viewer/drawing/picture.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../skeleton/contract/index.ts';
 import type { Operation } from '../../skeleton/contract/service.ts';
-import { RealCluster } from '../student/cluster/real-cluster.ts';
-import type { RealCall } from '../student/cluster/torture.ts';
+import { RealCluster } from '../real-cluster/real-cluster.ts';
+import type { RealCall } from '../real-cluster/torture.ts';
 import { printed } from '../testing/run.test-helper.ts';
 import { prepareSubmission, withDisks } from './cluster/prepare-submission.ts';
 import { describeHistory, runTorture } from './cluster/torture-session.ts';

@@ -15,10 +15,10 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import type { Grade } from '../run/points.ts';
+import { whyNot } from '../sandbox/launch/launch.ts';
+import type { SandboxLevel } from '../sandbox/launch/level.ts';
 import type { Attack } from './attack.test-helper.ts';
 import { buildPrograms } from './build.ts';
-import { whyNot } from './sandbox/launch.ts';
-import type { SandboxLevel } from './sandbox/level.ts';
 import { Session } from './session.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));

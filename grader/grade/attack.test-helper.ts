@@ -1,7 +1,7 @@
 /** Hostile submissions, and short ways to write them. */
 
+import { raftText } from '../sandbox/submissions.test-helper.ts';
 import { freshState } from '../trace/events.test-helper.ts';
-import { raftText } from './sandbox/submissions.test-helper.ts';
 
 export interface Attack {
   readonly id: string;

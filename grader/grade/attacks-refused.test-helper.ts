@@ -1,7 +1,7 @@
 /** Hostile submissions that are refused before they run. */
 
+import { raftText } from '../sandbox/submissions.test-helper.ts';
 import { type Attack, boots } from './attack.test-helper.ts';
-import { raftText } from './sandbox/submissions.test-helper.ts';
 
 const top = (text: string): Attack['files'] => ({ 'raft.ts': raftText({ top: text }) });
 

@@ -1,7 +1,7 @@
 /** Hostile submissions that run without success. */
 
+import { raftText } from '../sandbox/submissions.test-helper.ts';
 import { type Attack, boots, returns } from './attack.test-helper.ts';
-import { raftText } from './sandbox/submissions.test-helper.ts';
 
 export const hostile: readonly Attack[] = [
   {

@@ -12,9 +12,9 @@ import type { BuildOptions } from 'esbuild';
 import type { SpecSource } from '../formal/conformance/spec-query.ts';
 import { readableSpec } from '../formal/conformance/spec-source.ts';
 import { damaged, InstallationError, REINSTALL } from '../run/installation-error.ts';
+import { checkCompiler } from '../sandbox/compile/compiler.ts';
+import { ROOT } from '../sandbox/root.ts';
 import { temporaryFolder } from './process/cleanup.ts';
-import { ROOT } from './root.ts';
-import { checkCompiler } from './sandbox/compiler.ts';
 
 /** The paths of the built programs that process submissions, and the specification that they need. */
 export interface Programs {

@@ -2,8 +2,8 @@ import { cpSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
+import { ROOT } from '../sandbox/root.ts';
 import { codeIn } from './code.ts';
-import { ROOT } from './root.ts';
 
 function folderWith(files: Record<string, string>, hasStubs = false): string {
   const folder = mkdtempSync(join(tmpdir(), 'code-'));

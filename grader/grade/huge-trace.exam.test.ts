@@ -2,12 +2,12 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { variants } from '../mutants/variants.ts';
+import { bundle, type Edit } from '../sandbox/compile/bundle.ts';
 import { describeSlow } from '../testing/exam.test-helper.ts';
 import { buildPrograms, type Programs } from './build.ts';
 import { readerOf } from './bundle-task.ts';
 import { Pool } from './pool.ts';
 import type { Reader } from './reader-process.ts';
-import { bundle, type Edit } from './sandbox/bundle.ts';
 import { verifyPass } from './verify-pass.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));

@@ -3,11 +3,11 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Lab, scenarioIn } from '../run/lab.ts';
 import type { RunResult } from '../run/verdict.ts';
+import type { SandboxLevel } from '../sandbox/launch/level.ts';
 import type { JobReport, RunDescription, RunJob } from './jobs.ts';
 import { readModule, type StudentModule } from './module-file.ts';
 import { ModuleJudge } from './module-judge.ts';
 import type { GradedWork, WorkSource } from './played-code.ts';
-import type { SandboxLevel } from './sandbox/level.ts';
 
 export class JudgedModule implements GradedWork {
   readonly pool = null;

@@ -10,9 +10,9 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import type { Plugin } from 'esbuild';
-import { listFolderSync } from './list-folder.ts';
-import { checkCompiler } from './sandbox/compiler.ts';
-import { checksumOf } from './sandbox/contract.ts';
+import { checkCompiler } from '../sandbox/compile/compiler.ts';
+import { checksumOf } from '../sandbox/files/contract.ts';
+import { listFolderSync } from '../sandbox/files/list-folder.ts';
 
 /** The code that finds, compiles, plays and scores a submission. */
 const ENTRY_POINTS = [
@@ -38,9 +38,7 @@ export const UNHASHED = [
   'grader/formal/conformance/explained.ts',
   'grader/formal/conformance/explanation.ts',
   'grader/formal/conformance/unspecified.ts',
-  'grader/grade/worker/describe-run.ts',
-  'grader/grade/worker/describe-service.ts',
-  'grader/grade/worker/explain-run.ts',
+  'grader/worker/describe/',
   // They serve other commands.
   'grader/run/search/exhaustive.ts',
   'grader/run/search/file.ts',
@@ -54,10 +52,8 @@ export const UNHASHED = [
   'grader/run/search/simplify.ts',
   'grader/run/search/state-space.ts',
   'grader/run/search/worlds.ts',
-  'grader/grade/worker/play-schedule.ts',
-  'grader/grade/worker/replay-run.ts',
-  'grader/grade/worker/searching.ts',
-  'grader/grade/reader/trace-files.ts',
+  'grader/worker/reproduce/',
+  'grader/worker/reader/trace-files.ts',
   // They find similar code.
   'grader/class/similar/fingerprints.ts',
   'grader/class/similar/similar.ts',
@@ -70,9 +66,9 @@ export const UNHASHED = [
   'grader/grade/process/capacity.ts',
   'grader/grade/process/startup.ts',
   'grader/run/installation-error.ts',
-  'grader/grade/sandbox/compiler.ts',
-  'grader/grade/sandbox/limits/machine-fault.ts',
-  'grader/grade/sandbox/limits/user-limits.ts',
+  'grader/sandbox/compile/compiler.ts',
+  'grader/sandbox/launch/machine-fault.ts',
+  'grader/sandbox/launch/user-limits.ts',
 ];
 
 export interface GradingCode {

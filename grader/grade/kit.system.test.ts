@@ -20,8 +20,8 @@ beforeAll(async () => {
 it('the hash covers the code that finds, compiles, plays, judges and scores a Raft', () => {
   const deciding =
     `class/intake/archives class/intake/attempts class/intake/find-raft class/intake/open-submission
-    grade/sandbox/instrument
-    grade/sandbox/forbidden sim/network checkers/properties/election-safety formal/conformance/trace-check run/points run/seeds
+    sandbox/compile/instrument
+    sandbox/compile/forbidden sim/network checkers/properties/election-safety formal/conformance/trace-check run/points run/seeds
     grade/kill-limit grade/verify-pass formal/exercises/judge class/intake/find-module class/intake/go-files
     grade/go/build grade/go/rules ../labs/index ../skeleton/contract/raft`.split(/\s+/);
   const files = code.files.map((file) => join(file));
@@ -31,7 +31,7 @@ it('the hash covers the code that finds, compiles, plays, judges and scores a Ra
 it('the hash covers no pages, reports, commands or tests', () => {
   // Labs 2D and 2E play the reference service, so it decides grades.
   const other =
-    /^grader\/(publish|viewer|run\/report|class\/formats|mutants|student|cli\/(?!entries\/(worker|module-worker|reader)))|\.test|page|^reference\/(?!kv|service\/|assert)/;
+    /^grader\/(publish|viewer|run\/report|class\/formats|mutants|practice|lab-page|real-cluster|cli\/(?!entries\/(worker|module-worker|reader)))|\.test|page|^reference\/(?!kv|service\/|assert)/;
   expect(code.files.filter((file) => other.test(file))).toEqual([]);
 });
 
@@ -110,6 +110,8 @@ describe('in a copy of the kit', () => {
     const files = [
       ...UNHASHED.filter((path) => path.endsWith('.ts')),
       'grader/run/report/visible.ts',
+      'grader/worker/describe/describe-run.ts',
+      'grader/worker/reproduce/searching.ts',
     ];
     const hash = await hashAfter(files, (text) => `${text}\nconsole.log();`);
     expect(hash).toBe(kitHash(code, specification));
@@ -119,7 +121,7 @@ describe('in a copy of the kit', () => {
     ['grader/class/intake/find-raft.ts', 'skeleton|final|solution', 'skeleton|final'],
     ['grader/class/grade-one.ts', 'earned >= first', 'earned > first'],
     ['grader/grade/kill-limit.ts', 'KILLS_MAX = 3', 'KILLS_MAX = 4'],
-    ['grader/grade/sandbox/source-limits.ts', '128 * 1024', '64 * 1024'],
+    ['grader/sandbox/files/source-limits.ts', '128 * 1024', '64 * 1024'],
   ] as const)('a changed rule in %s changes the hash', async (file, find, replace) => {
     const hash = await hashAfter([file], (text) => text.replace(find, replace));
     expect(hash).not.toBe(kitHash(code, specification));

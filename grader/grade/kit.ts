@@ -4,9 +4,9 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readableSpec } from '../formal/conformance/spec-source.ts';
 import { damaged } from '../run/installation-error.ts';
+import { ROOT } from '../sandbox/root.ts';
 import { readableJudgeSource } from './judge-source.ts';
 import { gradingCode, kitHash } from './kit-hash.ts';
-import { ROOT } from './root.ts';
 
 /** The kit that graded a submission. */
 export interface Kit {

@@ -2,13 +2,13 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { mutants } from '../mutants/mutants.ts';
+import { bundle, type Edit } from '../sandbox/compile/bundle.ts';
+import { whyNot } from '../sandbox/launch/launch.ts';
+import { SANDBOX_LEVELS, type SandboxLevel } from '../sandbox/launch/level.ts';
 import { shard } from '../testing/exam.test-helper.ts';
 import { buildProgram } from './build.ts';
 import type { JobReport, RunJob } from './jobs.ts';
 import { Pool } from './pool.ts';
-import { bundle, type Edit } from './sandbox/bundle.ts';
-import { whyNot } from './sandbox/launch.ts';
-import { SANDBOX_LEVELS, type SandboxLevel } from './sandbox/level.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
 

@@ -2,9 +2,9 @@
 import { realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { SubmissionError } from '../run/submission-error.ts';
-import { isInside, realFolder } from './sandbox/paths.ts';
-import { decodedText } from './sandbox/saved-files.ts';
-import { readLimited } from './sandbox/source.ts';
+import { isInside, realFolder } from '../sandbox/files/paths.ts';
+import { decodedText } from '../sandbox/files/saved-files.ts';
+import { readLimited } from '../sandbox/files/source.ts';
 
 /** The text of a module, or the error that is the verdict of all its exercises. */
 export type StudentModule = string | SubmissionError;

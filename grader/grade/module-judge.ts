@@ -11,6 +11,10 @@ import { damaged } from '../run/installation-error.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { SubmissionError } from '../run/submission-error.ts';
 import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
+import { launch } from '../sandbox/launch/launch.ts';
+import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from '../sandbox/launch/level.ts';
+import { machineError } from '../sandbox/launch/machine-fault.ts';
+import { checkUserLimits, OF_A_PROCESS } from '../sandbox/launch/user-limits.ts';
 import { buildProgram } from './build.ts';
 import { descriptionOf, type RunDescription } from './jobs.ts';
 import { readableJudgeSource } from './judge-source.ts';
@@ -26,10 +30,6 @@ import {
   WatchedProcess,
 } from './process/watched-process.ts';
 import { WorkQueue } from './process/work-queue.ts';
-import { launch } from './sandbox/launch.ts';
-import { atLeast, DEFAULT_LEVEL, type SandboxLevel } from './sandbox/level.ts';
-import { machineError } from './sandbox/limits/machine-fault.ts';
-import { checkUserLimits, OF_A_PROCESS } from './sandbox/limits/user-limits.ts';
 import { parseWorkerMessage } from './worker-message.ts';
 
 export const MODULE_WORKER = 'grader/cli/entries/module-worker.ts';

@@ -2,14 +2,14 @@ import { mkdtemp, realpath, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { whyNot } from '../sandbox/launch/launch.ts';
+import type { SandboxLevel } from '../sandbox/launch/level.ts';
+import { raftText, writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import { buildPrograms, type Programs } from './build.ts';
 import { bundleIn, readerOf } from './bundle-task.ts';
 import { READY } from './process/frames.ts';
 import { isText, type Task } from './reader-messages.ts';
 import { Reader } from './reader-process.ts';
-import { whyNot } from './sandbox/launch.ts';
-import type { SandboxLevel } from './sandbox/level.ts';
-import { raftText, writeSubmission } from './sandbox/submissions.test-helper.ts';
 
 let programs: Programs;
 beforeAll(async () => {

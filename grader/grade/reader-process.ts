@@ -1,6 +1,11 @@
 /** Starts a reader and gives it tasks. See `reader-messages.ts`. */
 
 import { SubmissionError } from '../run/submission-error.ts';
+import { COMPILER_VARIABLE, checkCompiler, installedPath } from '../sandbox/compile/compiler.ts';
+import { launch } from '../sandbox/launch/launch.ts';
+import { atLeast, type SandboxLevel } from '../sandbox/launch/level.ts';
+import { denialIn, machineError } from '../sandbox/launch/machine-fault.ts';
+import { checkUserLimits, OF_A_PROCESS } from '../sandbox/launch/user-limits.ts';
 import { ProcessorTime } from './process/limits.ts';
 import { cannotStart } from './process/startup.ts';
 import {
@@ -16,11 +21,6 @@ import {
   type ReaderMessage,
   type Task,
 } from './reader-messages.ts';
-import { COMPILER_VARIABLE, checkCompiler, installedPath } from './sandbox/compiler.ts';
-import { launch } from './sandbox/launch.ts';
-import { atLeast, type SandboxLevel } from './sandbox/level.ts';
-import { denialIn, machineError } from './sandbox/limits/machine-fault.ts';
-import { checkUserLimits, OF_A_PROCESS } from './sandbox/limits/user-limits.ts';
 
 /** The heap limit of the process, in megabytes. */
 const HEAP_MB = 512;

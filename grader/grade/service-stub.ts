@@ -1,5 +1,5 @@
 /** Recognizes the service in TypeScript as it was handed out. Release 0.6.0 also gave it to students in Go. */
-import { checksumOf } from './sandbox/contract.ts';
+import { checksumOf } from '../sandbox/files/contract.ts';
 
 const CHAPTERS = ['client', 'packets', 'reads', 'server', 'sessions', 'state', 'store'];
 

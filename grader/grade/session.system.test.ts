@@ -2,9 +2,9 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Grade } from '../run/points.ts';
+import { raftText, writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import { freshState } from '../trace/events.test-helper.ts';
 import { buildPrograms, type Programs } from './build.ts';
-import { raftText, writeSubmission } from './sandbox/submissions.test-helper.ts';
 import { Session, type SessionOptions } from './session.ts';
 
 /** Two scenarios of lab 2A that do not depend on each other. */

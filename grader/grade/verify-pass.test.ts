@@ -16,7 +16,7 @@ import type { ServiceRecording } from '../service/event.ts';
 import { staleRead } from '../service/report/failures.test-helper.ts';
 import { serviceTraceText } from '../service/trace/lines.ts';
 import { toLines } from '../trace/file.ts';
-import { traceChecking } from './reader/trace-judge.ts';
+import { traceChecking } from '../worker/reader/trace-judge.ts';
 import { CHECK_TRACE } from './trace-check.ts';
 import { compared } from './verify-pass.ts';
 

@@ -1,10 +1,10 @@
 import { mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { SandboxLevel } from '../sandbox/launch/level.ts';
 import type { RunJob } from './jobs.ts';
 import { Pool, type PoolOptions } from './pool.ts';
 import { READY } from './process/frames.ts';
-import type { SandboxLevel } from './sandbox/level.ts';
 
 export const job: RunJob = { kind: 'play', scenario: '2A.1', seed: 1, checkDeterminism: false };
 

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
+import { hintsFor } from '../practice/round/hints.ts';
+import { rules } from '../practice/round/rules.ts';
 import { labWith, scenarioIn } from '../run/lab.ts';
 import { gradeLab, skipIfBasisFailed } from '../run/points.ts';
 import { failureText } from '../run/report/failure-text.ts';
 import { distinct, failuresOf } from '../run/report/failures.ts';
 import { searchOf } from '../run/search/graded-search.ts';
-import { hintsFor } from '../student/round/hints.ts';
-import { rules } from '../student/round/rules.ts';
 import { graderOf, safeHabits } from './cap.test-helper.ts';
 import { change, type Mutant, type TestedRaft } from './mutant.ts';
 import { mutants } from './mutants.ts';

@@ -2,11 +2,11 @@
 import { judged } from '../formal/conformance/judged-scenario.ts';
 import { compiledOnce } from '../formal/conformance/spec-query.ts';
 import { readableSpec } from '../formal/conformance/spec-source.ts';
-import { load } from '../grade/sandbox/load.ts';
 import type { Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
 import { gradeLab, gradeScenario, type ScenarioGrade } from '../run/points.ts';
 import type { Scenario } from '../run/scenario.ts';
+import { load } from '../sandbox/load/load.ts';
 import { change, type TestedRaft, variantsOf, withoutAssertions } from './mutant.ts';
 import { codeOf } from './mutation-test.ts';
 

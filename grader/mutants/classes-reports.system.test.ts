@@ -1,9 +1,9 @@
 /** The lines that reports name in code that unpacks and packs its state in every event. */
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { bundle, type Edit } from '../grade/sandbox/bundle.ts';
-import { load } from '../grade/sandbox/load.ts';
 import { labWith, scenarioIn } from '../run/lab.ts';
+import { bundle, type Edit } from '../sandbox/compile/bundle.ts';
+import { load } from '../sandbox/load/load.ts';
 import { CLASSES_MISTAKES, classesRaft } from './classes.test-helper.ts';
 import { editsOf } from './mutant.ts';
 import { firstReportIn } from './reports/census.test-helper.ts';

@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
-import { bundle } from '../grade/sandbox/bundle.ts';
-import { load } from '../grade/sandbox/load.ts';
 import type { Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
 import type { Subject } from '../run/subject.ts';
+import { bundle } from '../sandbox/compile/bundle.ts';
+import { load } from '../sandbox/load/load.ts';
 import { subjectWith } from './rafts.test-helper.ts';
 
 const TIMES_MAX = 3;

@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import type { AnyNode, Program } from 'acorn';
-import { applyEdit, type Edit } from '../grade/sandbox/bundle.ts';
-import { parseModule } from '../student/web/compiler/parse-module.ts';
+import { parseModule } from '../lab-page/compiler/parse-module.ts';
+import { applyEdit, type Edit } from '../sandbox/compile/bundle.ts';
 import type { Habit, TestedRaft } from './mutant.ts';
 import { allEditsOf, folderOf } from './mutation-test.ts';
 

@@ -1,12 +1,12 @@
 /** Finds a run in which a mutant breaks a property, to test and measure the code that explains failures. */
 
 import { wholeRuleOf } from '../checkers/index.ts';
-import { load } from '../grade/sandbox/load.ts';
 import type { Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { Subject } from '../run/subject.ts';
 import type { Recording, RunResult } from '../run/verdict.ts';
+import { load } from '../sandbox/load/load.ts';
 import { killersFirst, recordedKills } from './killers.ts';
 import { labOf } from './labs.ts';
 import type { Mutant } from './mutant.ts';

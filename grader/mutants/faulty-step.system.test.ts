@@ -1,14 +1,14 @@
 /** The report, the explanation, the picture and `debug` choose the same step. */
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
+import { suspectOf } from '../diagnosis/suspect.ts';
 import { compiledOnce } from '../formal/conformance/spec-query.ts';
 import { readableSpec } from '../formal/conformance/spec-source.ts';
-import { suspectOf } from '../grade/debug/suspect.ts';
 import type { RunDescription } from '../grade/jobs.ts';
-import { load } from '../grade/sandbox/load.ts';
-import { raftRuns } from '../grade/worker/raft-runs.ts';
+import { load } from '../sandbox/load/load.ts';
 import { filmOf } from '../viewer/recorder/film.tsx';
 import { namedStepIn } from '../viewer/recorder/flight.ts';
+import { raftRuns } from '../worker/raft-runs.ts';
 import { change, type Mutant, mutantsOf } from './mutant.ts';
 import { codeOf } from './mutation-test.ts';
 

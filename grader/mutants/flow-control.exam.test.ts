@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import { withChunks } from '../checkers/extensions/chunks.ts';
-import { bundle, type Edit } from '../grade/sandbox/bundle.ts';
 import { isRaftLab, type Lab } from '../run/lab.ts';
+import { bundle, type Edit } from '../sandbox/compile/bundle.ts';
 import { shard } from '../testing/exam.test-helper.ts';
 import { editsOf, PLAIN } from './mutant.ts';
 import { gradeWholeLab } from './whole-labs.test-helper.ts';

@@ -1,9 +1,9 @@
 /** The lines that reports name in code that builds its changes first, and applies only some of them. */
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { bundle, type Edit } from '../grade/sandbox/bundle.ts';
-import { load } from '../grade/sandbox/load.ts';
 import { labWith, scenarioIn } from '../run/lab.ts';
+import { bundle, type Edit } from '../sandbox/compile/bundle.ts';
+import { load } from '../sandbox/load/load.ts';
 import { FUNCTIONAL_MISTAKES, functionalRaft } from './functional.test-helper.ts';
 import { change } from './mutant.ts';
 import { firstReportIn } from './reports/census.test-helper.ts';

@@ -1,12 +1,12 @@
 /** Grades one mutant or variant. */
 import type { LabId } from '../../skeleton/contract/index.ts';
 import type { OpenSpecification } from '../formal/conformance/spec-query.ts';
-import type { Bundle } from '../grade/sandbox/bundle.ts';
-import type { JobWatch } from '../grade/worker/job-handler.ts';
-import { LOADERS } from '../grade/worker/loaders.ts';
 import { type Lab, mainFilesOf, RAFT_FILE } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { RunResult, Verdict } from '../run/verdict.ts';
+import type { Bundle } from '../sandbox/compile/bundle.ts';
+import type { JobWatch } from '../worker/job-handler.ts';
+import { LOADERS } from '../worker/loaders.ts';
 
 /** The gradings of one Raft or service. */
 export interface GradingPlan {

@@ -2,9 +2,9 @@
 import { beforeAll, expect, it } from 'vitest';
 import { allLabs } from '../../labs/optional.ts';
 import { buildPrograms, type Programs } from '../grade/build.ts';
-import type { Edit } from '../grade/sandbox/bundle.ts';
 import { Session } from '../grade/session.ts';
 import { fileOf, type Lab, withScenarios } from '../run/lab.ts';
+import type { Edit } from '../sandbox/compile/bundle.ts';
 import { shard } from '../testing/exam.test-helper.ts';
 import { mutants } from './mutants.ts';
 import { STEPS_WITH_CODE, solutionAfter } from './steps.test-helper.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { lab } from '../../labs/3A/lab.ts';
-import { loadService } from '../grade/sandbox/load-service.ts';
+import { loadService } from '../sandbox/load/load-service.ts';
 import { playService } from '../service/play.ts';
 import { isServiceScenario } from '../service/scenario.ts';
 import { describeSlow } from '../testing/exam.test-helper.ts';

@@ -8,8 +8,8 @@
  * Lab 3 has mutants and variants of the reference service, see `services.ts`.
  */
 import type { LabId } from '../../skeleton/contract/index.ts';
-import type { Edit } from '../grade/sandbox/bundle.ts';
 import type { Feature } from '../run/lab.ts';
+import type { Edit } from '../sandbox/compile/bundle.ts';
 
 interface EditedRaft {
   /** In kebab case. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Bundle } from '../grade/sandbox/bundle.ts';
+import type { Bundle } from '../sandbox/compile/bundle.ts';
 import { LONG_MS, shard } from '../testing/exam.test-helper.ts';
 import { recordedKills } from './killers.ts';
 import { allRaftLabs as labs } from './labs.ts';

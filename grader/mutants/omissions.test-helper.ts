@@ -3,11 +3,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { allLabs } from '../../labs/optional.ts';
-import { bundle, type Edit } from '../grade/sandbox/bundle.ts';
-import { load } from '../grade/sandbox/load.ts';
+import { pathOf } from '../practice/round/path.ts';
 import type { Lab } from '../run/lab.ts';
 import type { Scenario } from '../run/scenario.ts';
-import { pathOf } from '../student/round/path.ts';
+import { bundle, type Edit } from '../sandbox/compile/bundle.ts';
+import { load } from '../sandbox/load/load.ts';
 import { type CensusRow, censusRow, firstReportIn } from './reports/census.test-helper.ts';
 import { STEPS_WITH_CODE, solutionAfter } from './steps.test-helper.ts';
 

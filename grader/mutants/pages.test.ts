@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { describeFailure } from '../grade/local/in-process.ts';
 import { play } from '../run/play.ts';
 import { gradeScenario } from '../run/points.ts';
 import { failuresOf } from '../run/report/failures.ts';
 import { failureReport } from '../run/report/terminal.ts';
 import { expectQuote, INDENTED_BLOCK, withoutPlaces } from '../testing/quotes.test-helper.ts';
+import { describeFailure } from '../worker/local/in-process.ts';
 import { allRaftLabs as labs } from './labs.ts';
 import { subjectWith } from './rafts.test-helper.ts';
 

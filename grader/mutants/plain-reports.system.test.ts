@@ -2,11 +2,11 @@
 
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { bundle } from '../grade/sandbox/bundle.ts';
-import { load } from '../grade/sandbox/load.ts';
 import { labWith, scenarioIn } from '../run/lab.ts';
 import { functionsIn } from '../run/report/listing.ts';
 import { isQuotedRow } from '../run/report/quoted-lines.ts';
+import { bundle } from '../sandbox/compile/bundle.ts';
+import { load } from '../sandbox/load/load.ts';
 import { change } from './mutant.ts';
 import { aimOf, firstReportIn } from './reports/census.test-helper.ts';
 import { solutionAfter } from './steps.test-helper.ts';

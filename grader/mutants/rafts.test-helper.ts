@@ -1,7 +1,7 @@
 /** For tests: mutants and variants by id, and the pages of the kit. */
 import { readFileSync } from 'node:fs';
-import { load } from '../grade/sandbox/load.ts';
 import type { Subject } from '../run/subject.ts';
+import { load } from '../sandbox/load/load.ts';
 import type { Mutant } from './mutant.ts';
 import { codeOf } from './mutation-test.ts';
 import { testedRaft } from './tested-rafts.ts';

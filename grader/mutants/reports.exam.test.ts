@@ -1,9 +1,9 @@
 /** Where the reports of all mutants point. `go/reports.exam.test.ts` has their twins in Go. */
 import { expect, it } from 'vitest';
-import { earlyElectionIn } from '../grade/debug/early-election.ts';
-import { load } from '../grade/sandbox/load.ts';
+import { earlyElectionIn } from '../diagnosis/early-election.ts';
 import { play } from '../run/play.ts';
 import { firstNeglectedDuty } from '../run/report/stall/neglected-duties.ts';
+import { load } from '../sandbox/load/load.ts';
 import { describeSlow, LONG_MS, shard } from '../testing/exam.test-helper.ts';
 import { labsOf } from './labs.ts';
 import type { Mutant } from './mutant.ts';

@@ -1,6 +1,6 @@
 /** Whole reports, as a student reads them. */
 import { expect, it } from 'vitest';
-import { load } from '../grade/sandbox/load.ts';
+import { load } from '../sandbox/load/load.ts';
 import { codeOf } from './mutation-test.ts';
 import { mutantWith } from './rafts.test-helper.ts';
 import { firstReport } from './reports/census.test-helper.ts';

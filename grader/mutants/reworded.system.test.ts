@@ -1,10 +1,10 @@
 /** A report names the same step and the same lines, whatever the text of its verdict is. */
 import { expect, it } from 'vitest';
-import { suspectOf } from '../grade/debug/suspect.ts';
-import { load } from '../grade/sandbox/load.ts';
-import { describeMistake } from '../grade/worker/describe-run.ts';
+import { suspectOf } from '../diagnosis/suspect.ts';
 import { play } from '../run/play.ts';
+import { load } from '../sandbox/load/load.ts';
 import { readTrace, traceText } from '../trace/file.ts';
+import { describeMistake } from '../worker/describe/describe-run.ts';
 import { labOf } from './labs.ts';
 import { change, type Mutant, mutantsOf } from './mutant.ts';
 import { codeOf } from './mutation-test.ts';

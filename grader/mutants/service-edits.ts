@@ -1,5 +1,5 @@
 /** Edits of the reference service that several wrong and correct services share. */
-import type { Edit } from '../grade/sandbox/bundle.ts';
+import type { Edit } from '../sandbox/compile/bundle.ts';
 import { editsOf } from './mutant.ts';
 
 /** `inService.store('old', 'new')` replaces a text that appears exactly once in `service/store.ts`. */

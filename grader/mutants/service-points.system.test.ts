@@ -1,8 +1,8 @@
 /** A basic scenario of lab 3 costs other points only if the feature of the lab does not work. */
 import { expect, it } from 'vitest';
 import { allLabs } from '../../labs/optional.ts';
-import { type Bundle, bundle } from '../grade/sandbox/bundle.ts';
 import { SERVICE_FILE as main } from '../run/lab.ts';
+import { type Bundle, bundle } from '../sandbox/compile/bundle.ts';
 import { asInLab3C, inService } from './service-edits.ts';
 import { wrongServices } from './services.ts';
 import { SHORTCUTS } from './shortcuts.test-helper.ts';

@@ -2,11 +2,11 @@
 import { expect, it } from 'vitest';
 import { allLabs } from '../../labs/optional.ts';
 import { asDescribed } from '../grade/jobs.ts';
-import { loadService } from '../grade/sandbox/load-service.ts';
-import { describeService } from '../grade/worker/describe-service.ts';
-import { playServiceRun, serviceScenarioIn } from '../grade/worker/play-service.ts';
 import { gradeScenario } from '../run/points.ts';
 import { failureText } from '../run/report/failure-text.ts';
+import { loadService } from '../sandbox/load/load-service.ts';
+import { describeService } from '../worker/describe/describe-service.ts';
+import { playServiceRun, serviceScenarioIn } from '../worker/play-service.ts';
 import { type Mutant, mutantsOf } from './mutant.ts';
 import { codeOf } from './mutation-test.ts';
 import { inService } from './service-edits.ts';

@@ -1,6 +1,6 @@
 /** The services with which labs 3A to 3D are tested: mutants and variants of the reference service. */
 import type { LabId } from '../../skeleton/contract/index.ts';
-import type { Edit } from '../grade/sandbox/bundle.ts';
+import type { Edit } from '../sandbox/compile/bundle.ts';
 import { services } from './correct/services.ts';
 import type { Habit, Mutant, TestedRaft, Variant } from './mutant.ts';
 import { asInLab3B, asInLab3C } from './service-edits.ts';

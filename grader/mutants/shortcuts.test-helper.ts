@@ -1,5 +1,5 @@
 /** Services that leave out most of the work of lab 3C or 3D. Each is an edit of the plain solution. */
-import type { Edit } from '../grade/sandbox/bundle.ts';
+import type { Edit } from '../sandbox/compile/bundle.ts';
 
 interface Shortcut {
   /** The step of the solution to which the edits apply. */

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { lab } from '../../labs/2H/lab.ts';
-import { load } from '../grade/sandbox/load.ts';
 import { scenarioIn } from '../run/lab.ts';
 import { play } from '../run/play.ts';
 import { gradeScenario } from '../run/points.ts';
@@ -10,6 +9,7 @@ import { playSchedule } from '../run/search/player.ts';
 import { scheduleOf } from '../run/search/recorded.ts';
 import { shrink } from '../run/search/shrink.ts';
 import type { Subject } from '../run/subject.ts';
+import { load } from '../sandbox/load/load.ts';
 import { readTrace, traceText } from '../trace/file.ts';
 import { queuesIf } from './correct/slow-disk.ts';
 import { codeOf } from './mutation-test.ts';

@@ -6,9 +6,9 @@ import { wholeRuleOf } from '../checkers/index.ts';
 import type { Specification } from '../formal/conformance/spec-query.ts';
 import { checkTrace, type TraceFindings } from '../formal/conformance/trace-check.ts';
 import { unspecified } from '../formal/conformance/unspecified.ts';
-import { load } from '../grade/sandbox/load.ts';
 import type { Lab } from '../run/lab.ts';
 import { play } from '../run/play.ts';
+import { load } from '../sandbox/load/load.ts';
 import { cheapestFirst, type ScenarioFailure } from './gradings.ts';
 import { codeOf, type MutationResult } from './mutation-test.ts';
 

@@ -1,5 +1,5 @@
 /** Mistakes in the subject of a step, as edits of the step-by-step solution after that step. */
-import type { Edit } from '../grade/sandbox/bundle.ts';
+import type { Edit } from '../sandbox/compile/bundle.ts';
 
 export interface SubjectMistake {
   readonly step: string;

@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { applyPatch, parsePatch } from 'diff';
-import { applyEdit, type Edit } from '../grade/sandbox/bundle.ts';
+import { applyEdit, type Edit } from '../sandbox/compile/bundle.ts';
 
 const DIFFS = fileURLToPath(new URL('steps', import.meta.url));
 const SKELETON = fileURLToPath(new URL('../../skeleton', import.meta.url));

@@ -1,7 +1,7 @@
 /** Where the reports point in three students' styles of code. */
 import { expect, it } from 'vitest';
-import { bundle, type Edit } from '../grade/sandbox/bundle.ts';
-import { load } from '../grade/sandbox/load.ts';
+import { bundle, type Edit } from '../sandbox/compile/bundle.ts';
+import { load } from '../sandbox/load/load.ts';
 import { describeSlow, LONG_MS } from '../testing/exam.test-helper.ts';
 import { CLASSES_MISTAKES, classesRaft } from './classes.test-helper.ts';
 import { FUNCTIONAL_MISTAKES, functionalRaft } from './functional.test-helper.ts';

@@ -1,10 +1,10 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { labs } from '../../labs/index.ts';
 import type { Excuse, Property } from '../checkers/property.ts';
-import { load } from '../grade/sandbox/load.ts';
 import { playOn, propertyOf, scenarioOf } from '../run/scenarios.test-helper.ts';
 import { searchOf } from '../run/search/graded-search.ts';
 import { DecisionTable } from '../run/table/table.ts';
+import { load } from '../sandbox/load/load.ts';
 import { habits } from './habits.ts';
 import { codeOf } from './mutation-test.ts';
 import { testedRaft } from './tested-rafts.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { lab as lab2A } from '../../labs/2A/lab.ts';
 import { lab as lab2B } from '../../labs/2B/lab.ts';
-import { load } from '../grade/sandbox/load.ts';
+import type { TestSubjects } from '../practice/own-scenarios/test-subjects.ts';
 import { play } from '../run/play.ts';
-import type { TestSubjects } from '../student/own-scenarios/test-subjects.ts';
+import { load } from '../sandbox/load/load.ts';
 import { describeSlow } from '../testing/exam.test-helper.ts';
 import { buildSubjects, ofKind } from './test-subjects.test-helper.ts';
 

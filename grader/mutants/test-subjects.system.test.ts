@@ -3,11 +3,11 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { buildFile, buildProgram } from '../grade/build.ts';
-import { load } from '../grade/sandbox/load.ts';
-import { writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
-import { runStudentTests, type TestRun } from '../student/own-scenarios/run-tests.ts';
-import { scoreLines, scoreOf, testRunLines } from '../student/own-scenarios/score.ts';
-import { readSubjects, subjectsText } from '../student/own-scenarios/test-subjects.ts';
+import { runStudentTests, type TestRun } from '../practice/own-scenarios/run-tests.ts';
+import { scoreLines, scoreOf, testRunLines } from '../practice/own-scenarios/score.ts';
+import { readSubjects, subjectsText } from '../practice/own-scenarios/test-subjects.ts';
+import { load } from '../sandbox/load/load.ts';
+import { writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import { expectQuote, INDENTED_BLOCK } from '../testing/quotes.test-helper.ts';
 import { buildSubjects, ofKind, subjects } from './test-subjects.test-helper.ts';
 
@@ -88,7 +88,7 @@ async function withWorkedScenario(): Promise<string> {
 
 describe('the example, with the scenario of the handout,', () => {
   it('exposes some wrong Rafts and rejects no correct one', { tags: 'renew' }, async () => {
-    const program = await buildProgram('grader/student/own-scenarios/worker.ts');
+    const program = await buildProgram('grader/practice/own-scenarios/worker.ts');
     const source = await withWorkedScenario();
     const { path: tests } = await buildFile(source);
     const options = { subjects, program, tests, source };

@@ -1,5 +1,5 @@
 import { beforeAll } from 'vitest';
-import type { TestSubjects } from '../student/own-scenarios/test-subjects.ts';
+import type { TestSubjects } from '../practice/own-scenarios/test-subjects.ts';
 import { makeSubjects } from './test-subjects.ts';
 
 export let subjects: TestSubjects = { version: 1, rafts: [] };

@@ -8,7 +8,7 @@ import type {
   CorrectRaft,
   TestSubject,
   TestSubjects,
-} from '../student/own-scenarios/test-subjects.ts';
+} from '../practice/own-scenarios/test-subjects.ts';
 import { codeOf } from './mutation-test.ts';
 import { testedRaft } from './tested-rafts.ts';
 import { variants } from './variants.ts';

@@ -7,8 +7,8 @@
 import { cp, mkdtemp, readdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { ROOT } from '../grade/root.ts';
-import type { Edit } from '../grade/sandbox/bundle.ts';
+import type { Edit } from '../sandbox/compile/bundle.ts';
+import { ROOT } from '../sandbox/root.ts';
 import { change, editsOf } from './mutant.ts';
 
 /** The edits of each mistake, by the first lab that shows it. */

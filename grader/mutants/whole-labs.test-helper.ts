@@ -1,12 +1,12 @@
 /** Grades whole labs in this process, with the points that `grade` gives. */
 import { compiledOnce } from '../formal/conformance/spec-query.ts';
 import { readableSpec } from '../formal/conformance/spec-source.ts';
-import type { Bundle } from '../grade/sandbox/bundle.ts';
 import { gradeOf, playJobs } from '../grade/scenario-jobs.ts';
-import { LOADERS } from '../grade/worker/loaders.ts';
 import { applyBasis } from '../run/basis.ts';
 import { type Lab, mainFilesOf, RAFT_FILE } from '../run/lab.ts';
 import { gradeLab, type LabGrade } from '../run/points.ts';
+import type { Bundle } from '../sandbox/compile/bundle.ts';
+import { LOADERS } from '../worker/loaders.ts';
 import { UNWATCHED } from './gradings.ts';
 
 const specification = compiledOnce(await readableSpec());

@@ -7,7 +7,7 @@ import { Clients, type KvCall } from '../../labs/clients.ts';
 import { isRequest, kv } from '../../labs/kv.ts';
 import { linearizable } from '../../labs/linearizable.ts';
 import type { Json, Raft } from '../../skeleton/contract/index.ts';
-import { loadSubmission } from '../grade/local/load-submission.ts';
+import { loadSubmission } from '../worker/local/load-submission.ts';
 import { play } from './play.ts';
 import type { Scenario, ServicePlan, World } from './scenario.ts';
 import type { Subject } from './subject.ts';

@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { loadSubmission } from '../grade/local/load-submission.ts';
 import { RunHash } from '../trace/hash.ts';
+import { loadSubmission } from '../worker/local/load-submission.ts';
 import { play } from './play.ts';
 import type { Subject } from './subject.ts';
 

@@ -2,7 +2,7 @@
  * The kinds of lab. A row says which file a lab judges, how the kit finds and reads it, and what the kit offers for it.
  *
  * Trusted code imports this table, so it runs no submission. A row of the form `code` therefore has a second half in
- * `grade/worker/loaders.ts`, which loads the file and does jobs on it. The compiler insists on that half.
+ * `worker/loaders.ts`, which loads the file and does jobs on it. The compiler insists on that half.
  */
 
 /** A command or an option that not every kind of lab has. `schedules` and `private` are saved and private scenarios. */

@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { loadSubmission } from '../grade/local/load-submission.ts';
-import { raftText } from '../grade/sandbox/submissions.test-helper.ts';
+import { raftText } from '../sandbox/submissions.test-helper.ts';
 import { freshState } from '../trace/events.test-helper.ts';
+import { loadSubmission } from '../worker/local/load-submission.ts';
 import type { Milestone } from './scenario.ts';
 import {
   chatter,

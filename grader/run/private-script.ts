@@ -10,7 +10,7 @@ export interface PrivateScript {
   readonly code: string;
   /** The source map of the code before the loop guard was put in. */
   readonly sourceMap: string;
-  /** The texts that the loop guard inserted, see `grade/sandbox/insertions.ts`. */
+  /** The texts that the loop guard inserted, see `sandbox/compile/insertions.ts`. */
   readonly insertions: readonly (readonly [number, number, number, string?])[];
 }
 

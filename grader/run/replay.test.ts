@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Raft } from '../../skeleton/contract/index.ts';
-import { bundle, type Edit } from '../grade/sandbox/bundle.ts';
-import { load } from '../grade/sandbox/load.ts';
+import { bundle, type Edit } from '../sandbox/compile/bundle.ts';
+import { load } from '../sandbox/load/load.ts';
 import type { StepEvent } from '../trace/event.ts';
 import { freshState } from '../trace/events.test-helper.ts';
 import { readTrace, toLines } from '../trace/file.ts';

@@ -1,9 +1,9 @@
 /** Small Rafts, scenarios and runs for tests. */
 import type { Raft, ServerId, ServerState } from '../../skeleton/contract/index.ts';
 import type { Property } from '../checkers/property.ts';
-import { bundle } from '../grade/sandbox/bundle.ts';
-import { load } from '../grade/sandbox/load.ts';
-import { writeSubmission } from '../grade/sandbox/submissions.test-helper.ts';
+import { bundle } from '../sandbox/compile/bundle.ts';
+import { load } from '../sandbox/load/load.ts';
+import { writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import { serverThat as idle } from '../sim/servers.test-helper.ts';
 import { freshState } from '../trace/events.test-helper.ts';
 import { type PlayOptions, play } from './play.ts';

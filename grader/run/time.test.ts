@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loadSubmission } from '../grade/local/load-submission.ts';
+import { loadSubmission } from '../worker/local/load-submission.ts';
 import { playOn, scenarioOf } from './scenarios.test-helper.ts';
 
 it('time does not go back if a condition runs past its own deadline', async () => {

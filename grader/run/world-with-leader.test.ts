@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadSubmission } from '../grade/local/load-submission.ts';
+import { loadSubmission } from '../worker/local/load-submission.ts';
 import type { Scenario } from './scenario.ts';
 import { playOn, scenarioOf } from './scenarios.test-helper.ts';
 import type { Subject } from './subject.ts';

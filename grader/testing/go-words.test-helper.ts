@@ -1,7 +1,7 @@
 /** Finds TypeScript in a text for a student in Go. The names come from the two contracts. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from '../grade/root.ts';
+import { ROOT } from '../sandbox/root.ts';
 
 function codeOf(folder: string, ending: string): string {
   const place = join(ROOT, 'skeleton', folder);

@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ROOT } from '../grade/root.ts';
-import type { Edit } from '../grade/sandbox/bundle.ts';
+import type { Edit } from '../sandbox/compile/bundle.ts';
+import { ROOT } from '../sandbox/root.ts';
 
 export const HAS_GO = spawnSync('go', ['version']).status === 0;
 export const GO_SKELETON = join(ROOT, 'skeleton/go');

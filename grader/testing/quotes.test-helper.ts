@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { ROOT } from '../grade/root.ts';
+import { ROOT } from '../sandbox/root.ts';
 
 /** The lines of a block of text, without its fences. */
 const TEXT_BLOCK = /(?<=^```text\n).*?(?=\n```)/ms;

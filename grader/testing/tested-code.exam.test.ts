@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ROOT } from '../grade/root.ts';
+import { ROOT } from '../sandbox/root.ts';
 import { describeSlow } from './exam.test-helper.ts';
 
 describeSlow('npm test in a clone', () => {

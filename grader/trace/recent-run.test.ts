@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import { labs } from '../../labs/index.ts';
-import { bundle } from '../grade/sandbox/bundle.ts';
-import { load } from '../grade/sandbox/load.ts';
 import { play } from '../run/play.ts';
+import { bundle } from '../sandbox/compile/bundle.ts';
+import { load } from '../sandbox/load/load.ts';
 import { pictureOf, serverAt } from '../viewer/drawing/picture.ts';
 import type { RunInfo, TraceEvent, WorldChange } from './event.ts';
 import { entry, servers, step } from './events.test-helper.ts';

@@ -1,6 +1,5 @@
 /** Pictures for tests. */
 import { gunzipSync } from 'node:zlib';
-import { load } from '../grade/sandbox/load.ts';
 import { labOf } from '../mutants/labs.ts';
 import { mutants } from '../mutants/mutants.ts';
 import { codeOf } from '../mutants/mutation-test.ts';
@@ -8,6 +7,7 @@ import { play } from '../run/play.ts';
 import { judgedReference } from '../run/search/schedules.test-helper.ts';
 import { type FailedSchedule, recordingOf } from '../run/search/shrink.ts';
 import type { Recording, RunResult } from '../run/verdict.ts';
+import { load } from '../sandbox/load/load.ts';
 import { traceText } from '../trace/file.ts';
 import { readRecording } from '../trace/lines.ts';
 import { type Picture, pictureOf } from './drawing/picture.ts';

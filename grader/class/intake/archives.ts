@@ -12,8 +12,8 @@ import {
   openPromise,
   type ZipFile,
 } from 'yauzl';
-import { isIgnored } from '../../grade/sandbox/import-rules.ts';
-import { originalName } from '../../grade/sandbox/saved-files.ts';
+import { isIgnored } from '../../sandbox/compile/import-rules.ts';
+import { originalName } from '../../sandbox/files/saved-files.ts';
 import { isCode, isGo, isMachineFault, isModule } from './code-files.ts';
 import { isExportName } from './export-names.ts';
 import { checkedFiles, FILES_MAX, type HandedInFile, refused } from './handed-in.ts';

@@ -2,10 +2,10 @@
 
 import { isUtf8 } from 'node:buffer';
 import { extname, posix } from 'node:path';
-import { isDenial } from '../../grade/sandbox/limits/machine-fault.ts';
-import { decodedText } from '../../grade/sandbox/saved-files.ts';
 import { LAB_KINDS } from '../../run/lab-kinds.ts';
 import { formsOf } from '../../run/languages.ts';
+import { decodedText } from '../../sandbox/files/saved-files.ts';
+import { isDenial } from '../../sandbox/launch/machine-fault.ts';
 
 const TEXTS = new Set(['.ts', '.mts', '.js', '.mjs']);
 

@@ -1,9 +1,9 @@
 /** Finds the level of an export that has a file or folder for each student. It can lie several folders deep. */
 import { basename, posix } from 'node:path';
-import { checksumOf } from '../../grade/sandbox/contract.ts';
-import { isIgnored } from '../../grade/sandbox/import-rules.ts';
-import { FILE_MAX } from '../../grade/sandbox/source-limits.ts';
 import { LANGUAGES } from '../../run/languages.ts';
+import { isIgnored } from '../../sandbox/compile/import-rules.ts';
+import { checksumOf } from '../../sandbox/files/contract.ts';
+import { FILE_MAX } from '../../sandbox/files/source-limits.ts';
 import { ClassError } from '../class-error.ts';
 import { filesInArchive, isArchive, withoutEnding } from './archives.ts';
 import { type ClassEntries, type ClassEntry, entryAt } from './class-entries.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checksumOf } from '../../grade/sandbox/contract.ts';
+import { checksumOf } from '../../sandbox/files/contract.ts';
 import { findCohort } from './cohort.ts';
 import { fileOf, zipped } from './exports.test-helper.ts';
 import { UNTOUCHED, usualRaft } from './find-raft.ts';

@@ -1,7 +1,7 @@
 /** Finds a student's TLA+ module in the files that somebody handed in. */
 import { posix } from 'node:path';
-import { checksumOf } from '../../grade/sandbox/contract.ts';
-import { FILE_MAX, tooLarge } from '../../grade/sandbox/source-limits.ts';
+import { checksumOf } from '../../sandbox/files/contract.ts';
+import { FILE_MAX, tooLarge } from '../../sandbox/files/source-limits.ts';
 import { asUtf8, isModule } from './code-files.ts';
 import type { FoundPart, KnownWork } from './find-code.ts';
 import { folderOf, missing } from './find-raft.ts';

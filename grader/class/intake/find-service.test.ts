@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checksumOf } from '../../grade/sandbox/contract.ts';
+import { checksumOf } from '../../sandbox/files/contract.ts';
 import { fileOf } from './exports.test-helper.ts';
 import { UNTOUCHED } from './find-raft.ts';
 import type { WantedWork } from './find-work.ts';

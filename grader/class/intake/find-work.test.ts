@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
-import { checksumOf } from '../../grade/sandbox/contract.ts';
 import { fileOf as labFile } from '../../run/lab.ts';
+import { checksumOf } from '../../sandbox/files/contract.ts';
 import { MAIN_FILES } from './code-files.ts';
 import { fileOf, zipped } from './exports.test-helper.ts';
 import { UNTOUCHED } from './find-raft.ts';

@@ -1,8 +1,8 @@
 /** Reads the files of a program in Go: the `.go` files beside the main file, and those in the folders that they import. */
 import { posix } from 'node:path';
 import { GO_SOURCE } from '../../grade/go/sources.ts';
-import { originalName } from '../../grade/sandbox/saved-files.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
+import { originalName } from '../../sandbox/files/saved-files.ts';
 import { GO_FILE, isGo, versionOf } from './code-files.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { checkCodeSize, utf8Of } from './imported-files.ts';

@@ -3,8 +3,8 @@
  */
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
-import { isIgnored } from '../../grade/sandbox/import-rules.ts';
-import { isInside } from '../../grade/sandbox/paths.ts';
+import { isIgnored } from '../../sandbox/compile/import-rules.ts';
+import { isInside } from '../../sandbox/files/paths.ts';
 import { printable, UnreadableError } from './unreadable.ts';
 
 export interface HandedInFile {

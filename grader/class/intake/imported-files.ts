@@ -1,8 +1,8 @@
 /** Reads the files of a Raft or a service: the main file, and all files that it imports from its folder. */
 import { posix } from 'node:path';
-import { originalName } from '../../grade/sandbox/saved-files.ts';
 import { RAFT_FILE } from '../../run/lab.ts';
 import { kindOfFile } from '../../run/lab-kinds.ts';
+import { originalName } from '../../sandbox/files/saved-files.ts';
 import { asUtf8, isText } from './code-files.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { UnreadableError } from './unreadable.ts';

@@ -1,10 +1,10 @@
 /** Finds files that a student may have wanted graded, such as `log (1).ts` beside `log.ts`. */
 import { posix } from 'node:path';
-import { checksumOf } from '../../grade/sandbox/contract.ts';
-import { originalName } from '../../grade/sandbox/saved-files.ts';
-import { FILE_MAX } from '../../grade/sandbox/source-limits.ts';
 import { MAIN_CODE } from '../../run/lab-kinds.ts';
 import { formsOf, supportsIn } from '../../run/languages.ts';
+import { checksumOf } from '../../sandbox/files/contract.ts';
+import { originalName } from '../../sandbox/files/saved-files.ts';
+import { FILE_MAX } from '../../sandbox/files/source-limits.ts';
 import { asUtf8, isGo } from './code-files.ts';
 import { plainGoName } from './go-files.ts';
 import type { HandedInFile } from './handed-in.ts';

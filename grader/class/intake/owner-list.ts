@@ -1,6 +1,6 @@
 /** Reads a list inside an export that names the owner of each file, such as `archive_filelist.csv` of Stud.IP. */
 import { posix } from 'node:path';
-import { isIgnored } from '../../grade/sandbox/import-rules.ts';
+import { isIgnored } from '../../sandbox/compile/import-rules.ts';
 import { ClassError } from '../class-error.ts';
 import type { Person } from '../formats/person.ts';
 import { mostMatch } from '../lists/cells.ts';

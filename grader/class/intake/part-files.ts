@@ -1,7 +1,7 @@
 /** Recognizes and reads a Raft or a service, in each language that a class can hand in. */
 import { posix } from 'node:path';
-import { originalName } from '../../grade/sandbox/saved-files.ts';
 import { RAFT_FILE } from '../../run/lab.ts';
+import { originalName } from '../../sandbox/files/saved-files.ts';
 import { GO_FILE, isGo } from './code-files.ts';
 import { goFiles } from './go-files.ts';
 import type { HandedInFile } from './handed-in.ts';

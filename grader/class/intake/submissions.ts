@@ -1,7 +1,7 @@
 /** The submissions of a class, in the layouts that course platforms export. */
 import { createHash } from 'node:crypto';
-import { isIgnored } from '../../grade/sandbox/import-rules.ts';
 import { visible } from '../../run/report/visible.ts';
+import { isIgnored } from '../../sandbox/compile/import-rules.ts';
 import type { Person } from '../formats/person.ts';
 import { isArchive, withoutEnding } from './archives.ts';
 import { attemptsOf, canvasFileOf, filesOf, isLateAttempt, type Part } from './attempts.ts';

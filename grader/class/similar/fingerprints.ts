@@ -6,10 +6,10 @@
  * enough to store, and two submissions that share 35 nodes in a row always share a fingerprint.
  */
 
-import { type BundleOptions, bundle, scriptOf } from '../../grade/sandbox/bundle.ts';
-import { type SyntaxRun, syntaxRuns } from '../../grade/sandbox/code-fingerprint.ts';
 import { MAIN_CODE, type MainFile } from '../../run/lab-kinds.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { type BundleOptions, bundle, scriptOf } from '../../sandbox/compile/bundle.ts';
+import { type SyntaxRun, syntaxRuns } from '../../sandbox/files/code-fingerprint.ts';
 import { isGo, isTest } from '../intake/code-files.ts';
 import { goRuns } from './go-runs.ts';
 import type { CodeFingerprint } from './syntax-file.ts';

@@ -1,6 +1,6 @@
 /** Recognizes copied Go after it was renamed or reformatted, by runs of its tokens. */
 import { type GoToken, goTokens } from '../../grade/go/tokens.ts';
-import { hashedRuns, type SyntaxRun } from '../../grade/sandbox/code-fingerprint.ts';
+import { hashedRuns, type SyntaxRun } from '../../sandbox/files/code-fingerprint.ts';
 
 /** The number of tokens in a run: about four lines. */
 const TOKENS = 36;

@@ -1,8 +1,8 @@
 /** Reads the code of a submission as texts. */
 import { readdir } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
-import { readSource } from '../../grade/sandbox/source.ts';
-import { isSystemFile } from '../../grade/sandbox/system-files.ts';
+import { readSource } from '../../sandbox/files/source.ts';
+import { isSystemFile } from '../../sandbox/files/system-files.ts';
 import { isGo, isText } from '../intake/code-files.ts';
 
 export interface CodeText {

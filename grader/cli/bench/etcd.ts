@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { execa } from 'execa';
 import { request } from 'undici';
-import { RealCluster } from '../../student/cluster/real-cluster.ts';
+import { RealCluster } from '../../real-cluster/real-cluster.ts';
 import type { RealSubmission } from '../cluster/prepare-submission.ts';
 import { UsageError } from '../command-line.ts';
 import { ProgressLine } from '../common/progress-line.ts';

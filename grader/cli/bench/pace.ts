@@ -3,10 +3,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { labs } from '../../../labs/index.ts';
-import type { Bundle } from '../../grade/sandbox/bundle.ts';
-import { lockDown } from '../../grade/sandbox/compartment.ts';
-import { load } from '../../grade/sandbox/load.ts';
 import { play } from '../../run/play.ts';
+import type { Bundle } from '../../sandbox/compile/bundle.ts';
+import { lockDown } from '../../sandbox/load/compartment.ts';
+import { load } from '../../sandbox/load/load.ts';
 
 /** The standard input of the process. */
 export interface Order {

@@ -1,7 +1,6 @@
 /** Measures `raft-lab search`: the wrong Rafts that it finds in a few seconds, its false alarms, and its speed. */
 
 import { labs } from '../../../labs/index.ts';
-import { load } from '../../grade/sandbox/load.ts';
 import { failedRun } from '../../mutants/failed-run.ts';
 import { labsOf } from '../../mutants/labs.ts';
 import type { TestedRaft } from '../../mutants/mutant.ts';
@@ -14,6 +13,7 @@ import { ExhaustiveSearch, type SmallWorld } from '../../run/search/exhaustive.t
 import { CRASHES, STALLS } from '../../run/search/past.ts';
 import { type BugSearchOptions, harm, RandomSearch } from '../../run/search/search.ts';
 import type { FailedSchedule } from '../../run/search/shrink.ts';
+import { load } from '../../sandbox/load/load.ts';
 import { longestLine, type Measured, SPREAD_HEADING, spreadLine, timed } from './spread.ts';
 
 /** The processor time for each wrong Raft, in seconds. */

@@ -1,12 +1,12 @@
 /** Measures labs 3A to 3D: the cost of a grading, and the reference service on all correct Rafts. */
 import { allLabs } from '../../../labs/optional.ts';
-import { bundle } from '../../grade/sandbox/bundle.ts';
-import { load } from '../../grade/sandbox/load.ts';
-import { loadService } from '../../grade/sandbox/load-service.ts';
 import { labsOf } from '../../mutants/labs.ts';
 import { codeOf } from '../../mutants/mutation-test.ts';
 import { variants } from '../../mutants/variants.ts';
 import { hasFeature, SERVICE_FILE, serviceLabs } from '../../run/lab.ts';
+import { bundle } from '../../sandbox/compile/bundle.ts';
+import { load } from '../../sandbox/load/load.ts';
+import { loadService } from '../../sandbox/load/load-service.ts';
 import { playService } from '../../service/play.ts';
 import { isServiceScenario } from '../../service/scenario.ts';
 import { onOwnRaft } from '../common/own-raft.ts';

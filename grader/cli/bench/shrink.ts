@@ -1,6 +1,5 @@
 /** Measures the shortest runs that reports show, on all mutants that break a property. */
 
-import { load } from '../../grade/sandbox/load.ts';
 import { failedRun } from '../../mutants/failed-run.ts';
 import { labOf, labsOf } from '../../mutants/labs.ts';
 import type { Mutant } from '../../mutants/mutant.ts';
@@ -11,6 +10,7 @@ import type { Lab } from '../../run/lab.ts';
 import { playSchedule } from '../../run/search/player.ts';
 import { shortestRun } from '../../run/search/shortest-run.ts';
 import type { FailedSchedule } from '../../run/search/shrink.ts';
+import { load } from '../../sandbox/load/load.ts';
 import { longestLine, type Measured, SPREAD_HEADING, spreadLine, timed } from './spread.ts';
 
 interface ShortRunOf {

@@ -12,9 +12,9 @@ import {
   type LabChoice,
   type LabResults,
   labsBefore,
-} from '../../student/round/results.ts';
-import { LabRound } from '../../student/round/round.ts';
-import type { Workers } from '../../student/round/runner.ts';
+} from '../../practice/round/results.ts';
+import { LabRound } from '../../practice/round/round.ts';
+import type { Workers } from '../../practice/round/runner.ts';
 import { selectByName } from '../common/selection.ts';
 import { inFiles } from '../lab/in-files.ts';
 import { inThisProcess, inWorkers } from '../lab/workers.ts';

@@ -2,11 +2,11 @@
 import { join } from 'node:path';
 import type { ServiceEnvironment } from '../../../skeleton/contract/service.ts';
 import { codeIn, folderAround } from '../../grade/code.ts';
-import { compile } from '../../grade/local/compile.ts';
-import { quietly } from '../../grade/worker/console.ts';
+import type { ChosenService, ReadMode } from '../../real-cluster/service-choice.ts';
 import { SERVICE_FILE } from '../../run/lab.ts';
 import type { ServiceSubject } from '../../service/subject.ts';
-import type { ChosenService, ReadMode } from '../../student/cluster/service-choice.ts';
+import { quietly } from '../../worker/console.ts';
+import { compile } from '../../worker/local/compile.ts';
 import { whileBuilding } from '../common/building.ts';
 import { loadChoice } from './load-choice.ts';
 

@@ -1,9 +1,9 @@
 /** The server for the page that shows a running cluster. */
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Operation } from '../../../skeleton/contract/service.ts';
-import { HttpError } from '../../student/cluster/http-error.ts';
-import type { RealClient } from '../../student/cluster/real-clients.ts';
-import type { RealCluster } from '../../student/cluster/real-cluster.ts';
+import { HttpError } from '../../real-cluster/http-error.ts';
+import type { RealClient } from '../../real-cluster/real-clients.ts';
+import type { RealCluster } from '../../real-cluster/real-cluster.ts';
 import { viewerFile } from '../../viewer/bundles/viewer-files.ts';
 import { answer, bodyOf, openStream, startPageServer, unescaped } from '../servers/page-server.ts';
 

@@ -7,9 +7,9 @@ import {
   DataFolderError,
   openDataFolder,
   serversIn,
-} from '../../student/cluster/data-folder.ts';
-import { canPause, RealCluster } from '../../student/cluster/real-cluster.ts';
-import type { ReadMode } from '../../student/cluster/service-choice.ts';
+} from '../../real-cluster/data-folder.ts';
+import { canPause, RealCluster } from '../../real-cluster/real-cluster.ts';
+import type { ReadMode } from '../../real-cluster/service-choice.ts';
 import { UsageError } from '../command-line.ts';
 import { openInBrowser } from '../common/picture.ts';
 import { counted, print } from '../common/terminal.ts';

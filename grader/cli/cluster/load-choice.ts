@@ -1,13 +1,9 @@
 /** Loads the service of a real cluster, in its parent process and in each server. */
 import { keyCount, kvClient, kvService, kvServiceWithLogReads } from '../../../labs/kv.ts';
 import type { Service, ServiceEnvironment } from '../../../skeleton/contract/service.ts';
-import { loadAnyService } from '../../grade/worker/load-any-service.ts';
+import type { ChosenService, ReadMode, ServiceChoice } from '../../real-cluster/service-choice.ts';
 import type { ServiceSubject } from '../../service/subject.ts';
-import type {
-  ChosenService,
-  ReadMode,
-  ServiceChoice,
-} from '../../student/cluster/service-choice.ts';
+import { loadAnyService } from '../../worker/load-any-service.ts';
 
 /** @throws SubmissionError if the submission's service cannot be loaded. */
 export function loadChoice(choice: ServiceChoice): ChosenService {

@@ -3,11 +3,11 @@
 import { describeMisfit, linearizability } from '../../../labs/linearizable.ts';
 import type { Operation } from '../../../skeleton/contract/service.ts';
 import { checkLinearizable, type Linearizability } from '../../checkers/linearizability.ts';
+import { RealCluster } from '../../real-cluster/real-cluster.ts';
+import type { ReadMode } from '../../real-cluster/service-choice.ts';
+import { longestSilence, type RealCall, torture } from '../../real-cluster/torture.ts';
 import { wrapText } from '../../run/report/terminal.ts';
 import { storeModel } from '../../service/model.ts';
-import { RealCluster } from '../../student/cluster/real-cluster.ts';
-import type { ReadMode } from '../../student/cluster/service-choice.ts';
-import { longestSilence, type RealCall, torture } from '../../student/cluster/torture.ts';
 import { counted, print } from '../common/terminal.ts';
 import { prepareSubmission, withDisks } from './prepare-submission.ts';
 import { reportRealRun, reportService } from './verdict.ts';

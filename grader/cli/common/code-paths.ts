@@ -4,8 +4,8 @@
  */
 import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
+import type { LabResults } from '../../practice/round/results.ts';
 import { type FailureDetails, isUnloaded } from '../../run/report/failure-text.ts';
-import type { LabResults } from '../../student/round/results.ts';
 
 /** A quoted value or piece of code, which stays as it is; or words that end in a file's name before a line number. */
 const QUOTE_OR_PLACE = /"(?:\\.|[^"\\])*"?|`[^`]*`?|([^"`:(]+\.\w+)(?=:\d)/g;

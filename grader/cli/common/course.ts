@@ -12,10 +12,10 @@ import {
   SKELETON_LANGUAGES,
   type SkeletonLanguage,
 } from '../../grade/course/course.ts';
-import { ROOT } from '../../grade/root.ts';
 import type { Lab } from '../../run/lab.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
 import { plainly } from '../../run/report/terminal.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { UsageError } from '../command-line.ts';
 import { inProject } from '../places.ts';
 import { isNamed, type Selection, usualLabs } from './selection.ts';

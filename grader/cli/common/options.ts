@@ -4,9 +4,9 @@ import { InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import { AUDIENCES } from '../../class/formats/audience.ts';
 import { formatsOfMany, formatsOfOne } from '../../class/formats/index.ts';
 import { SKELETON_LANGUAGES } from '../../grade/course/course.ts';
-import { SANDBOX_LEVELS, type SandboxLevel } from '../../grade/sandbox/level.ts';
 import { SAFETY_CAP } from '../../run/points.ts';
 import type { SeedChoice } from '../../run/seeds.ts';
+import { SANDBOX_LEVELS, type SandboxLevel } from '../../sandbox/launch/level.ts';
 
 /** The help text of an argument that names a Raft in any language. */
 export const RAFT_PLACE = 'folder with raft.ts, raft.go or raft.wasm, or a .wasm file';

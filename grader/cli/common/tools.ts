@@ -27,7 +27,7 @@ export const tools: readonly Tool[] = [
   { name: 'types of the viewer (tsc)', run: () => finding($`tsc --noEmit -p grader/viewer`) },
   {
     name: 'types of the lab page (tsc)',
-    run: () => finding($`tsc --noEmit -p grader/student/web`),
+    run: () => finding($`tsc --noEmit -p grader/lab-page`),
   },
   {
     name: 'format and lint (biome)',

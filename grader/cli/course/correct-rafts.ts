@@ -1,9 +1,9 @@
 /** The correct Rafts on which `raft-lab course check` plays private scenarios. */
 import { existsSync } from 'node:fs';
-import { compile } from '../../grade/local/compile.ts';
+import { type CorrectRaft, readSubjects } from '../../practice/own-scenarios/test-subjects.ts';
 import { IS_PACKAGE } from '../../publish/handout/prebuilt.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { type CorrectRaft, readSubjects } from '../../student/own-scenarios/test-subjects.ts';
+import { compile } from '../../worker/local/compile.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { whileBuilding } from '../common/building.ts';
 import { checkSubmission, read } from '../common/files.ts';

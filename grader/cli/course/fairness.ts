@@ -1,14 +1,14 @@
 /** Plays private scenarios on correct Rafts. A scenario is unfair if a correct Raft loses points in it. */
 import { compiledOnce } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
-import { playScenario } from '../../grade/local/in-process.ts';
-import { loadBundle } from '../../grade/local/load-submission.ts';
 import { blameScenario, placeOfText } from '../../grade/private/places.ts';
+import type { CorrectRaft } from '../../practice/own-scenarios/test-subjects.ts';
 import { hasFeature, type Lab } from '../../run/lab.ts';
 import { plainly } from '../../run/report/terminal.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
-import type { CorrectRaft } from '../../student/own-scenarios/test-subjects.ts';
+import { playScenario } from '../../worker/local/in-process.ts';
+import { loadBundle } from '../../worker/local/load-submission.ts';
 import { counted, paint } from '../common/terminal.ts';
 
 /** The number of failing Rafts that are described for one scenario. */

@@ -1,11 +1,10 @@
 /** `raft-lab lab --coverage`: lists the lines of a Raft or a service that no scenario has run. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type CodeCoverage, coverageOf, type UnrunCode } from '../../grade/debug/coverage.ts';
-import { goCoverage } from '../../grade/debug/go/go-coverage.ts';
-import { isGo } from '../../grade/debug/go/go-lines.ts';
-import { ProbedCode } from '../../grade/debug/probed-code.ts';
-import { playScenario } from '../../grade/local/in-process.ts';
+import { type CodeCoverage, coverageOf, type UnrunCode } from '../../diagnosis/coverage.ts';
+import { goCoverage } from '../../diagnosis/go/go-coverage.ts';
+import { isGo } from '../../diagnosis/go/go-lines.ts';
+import { ProbedCode } from '../../diagnosis/probed-code.ts';
 import { type Lab, raftLabs, serviceLabs } from '../../run/lab.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
 import { plainly } from '../../run/report/terminal.ts';
@@ -13,6 +12,7 @@ import { counted } from '../../run/report/words.ts';
 import type { Subject } from '../../run/subject.ts';
 import { isServiceScenario } from '../../service/scenario.ts';
 import type { ServiceSubject } from '../../service/subject.ts';
+import { playScenario } from '../../worker/local/in-process.ts';
 import { withoutRules } from '../common/selection.ts';
 import { print } from '../common/terminal.ts';
 import { raftForDebugging, serviceForDebugging } from './load-code.ts';

@@ -1,5 +1,5 @@
 /** A run of a Raft or of a service, as `raft-lab debug` plays it. */
-import type { RepeatableCall } from '../../grade/debug/repeat-step.ts';
+import type { RepeatableCall } from '../../diagnosis/repeat-step.ts';
 import type { Divergence } from '../../run/replay.ts';
 import type { RunEnding } from '../../trace/event.ts';
 

@@ -1,12 +1,10 @@
 /** Finds the run of a service that `raft-lab debug` plays. */
-import { nodeCalls } from '../../grade/debug/service/service-lines.ts';
-import { suspectCallOf } from '../../grade/debug/service/service-suspect.ts';
-import type { ServiceHandlers } from '../../grade/sandbox/load-service.ts';
-import { quietly } from '../../grade/worker/console.ts';
-import { playServiceRun, type ServiceRunChoice } from '../../grade/worker/play-service.ts';
+import { nodeCalls } from '../../diagnosis/service/service-lines.ts';
+import { suspectCallOf } from '../../diagnosis/service/service-suspect.ts';
 import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
 import { shortestRun } from '../../run/search/shortest-run.ts';
 import { recordingOf } from '../../run/search/shrink.ts';
+import type { ServiceHandlers } from '../../sandbox/load/load-service.ts';
 import type { ServiceRecording } from '../../service/event.ts';
 import { RAFT_RULES } from '../../service/log/raft-layer.ts';
 import { playService } from '../../service/play.ts';
@@ -15,6 +13,8 @@ import { describeNodeCall } from '../../service/report/node-call.ts';
 import type { ServiceScenario } from '../../service/scenario.ts';
 import { shortestServiceRun } from '../../service/search/shrink.ts';
 import type { Recorded } from '../../trace/lines.ts';
+import { quietly } from '../../worker/console.ts';
+import { playServiceRun, type ServiceRunChoice } from '../../worker/play-service.ts';
 import type { DebuggedRun } from './debugged-run.ts';
 
 interface FoundServiceRun {

@@ -1,4 +1,4 @@
 /** The entry point of the process that judges a student's TLA+ module. */
-import { serveExercises } from '../../grade/worker/serve-exercises.ts';
+import { serveExercises } from '../../worker/serve-exercises.ts';
 
 await serveExercises();

@@ -2,11 +2,11 @@
 
 import { allLabs } from '../../../labs/optional.ts';
 import * as library from '../../../labs/scenario-api.ts';
-import { classHandlers } from '../../class/intake/reader-handlers.ts';
-import type { TaskHandler } from '../../grade/reader/serve.ts';
-import { traceFileHandlers } from '../../grade/reader/trace-files.ts';
-import { traceChecking } from '../../grade/reader/trace-judge.ts';
 import { raftLabs } from '../../run/lab.ts';
+import type { TaskHandler } from '../../worker/reader/serve.ts';
+import { traceFileHandlers } from '../../worker/reader/trace-files.ts';
+import { traceChecking } from '../../worker/reader/trace-judge.ts';
+import { classHandlers } from './intake-handlers.ts';
 
 export const handlers: readonly TaskHandler[] = [
   traceChecking(allLabs, library),

@@ -1,5 +1,5 @@
 /** The entry point of a real server. */
-import { serve } from '../../student/cluster/server.ts';
+import { serve } from '../../real-cluster/server.ts';
 import { loadChoice } from '../cluster/load-choice.ts';
 
 await serve(loadChoice);

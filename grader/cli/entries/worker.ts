@@ -2,6 +2,6 @@
 
 import { allLabs } from '../../../labs/optional.ts';
 import * as library from '../../../labs/scenario-api.ts';
-import { serve } from '../../grade/worker/serve.ts';
+import { serve } from '../../worker/serve.ts';
 
 serve(allLabs, library);

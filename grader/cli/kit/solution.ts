@@ -90,7 +90,7 @@ async function writeSolution(name: string, options: SolutionOptions): Promise<vo
 }
 
 async function noSolution(name: string, solved: readonly string[]): Promise<UsageError> {
-  const { TESTING_LAB } = await import('../../student/own-scenarios/scenarios.ts');
+  const { TESTING_LAB } = await import('../../practice/own-scenarios/scenarios.ts');
   const lab = name.toUpperCase();
   const choices = `Name one of ${solved.join(', ')}.`;
   if (lab !== TESTING_LAB) {

@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { findGo } from '../../grade/go/toolchain.ts';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { chooseService } from '../cluster/choose-service.ts';

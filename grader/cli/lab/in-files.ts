@@ -1,8 +1,9 @@
 /** The files that a round of `raft-lab lab` writes and reads: the picture of its failure, and the run that a search has found. */
-import { nameFor, readSavedSchedules, saveSchedule } from '../../grade/local/saved-schedules.ts';
+
 import type { TracedFailure } from '../../grade/scenario-jobs.ts';
+import type { FailureKeeper } from '../../practice/round/round-options.ts';
 import { plainly } from '../../run/report/terminal.ts';
-import type { FailureKeeper } from '../../student/round/round-options.ts';
+import { nameFor, readSavedSchedules, saveSchedule } from '../../worker/local/saved-schedules.ts';
 import { withPicture } from '../common/picture.ts';
 
 export const inFiles: FailureKeeper = { withPicture, keep, saved: readSavedSchedules };

@@ -3,17 +3,17 @@ import { allLabs } from '../../../labs/optional.ts';
 import * as library from '../../../labs/scenario-api.ts';
 import { compiledOnce, type SpecSource } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
-import { type CompiledCode, isWasm } from '../../grade/code.ts';
-import { compile } from '../../grade/local/compile.ts';
 import { withScripts } from '../../grade/private/load.ts';
-import type { LoadOptions } from '../../grade/sandbox/load.ts';
-import { loadRaft } from '../../grade/wasm/load-raft.ts';
-import { quietly } from '../../grade/worker/console.ts';
-import { LOADERS } from '../../grade/worker/loaders.ts';
+import { type BatchHandler, batchHandler, labOf } from '../../practice/round/batch.ts';
 import { fileOf, RAFT_FILE } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
 import type { Subject } from '../../run/subject.ts';
-import { type BatchHandler, batchHandler, labOf } from '../../student/round/batch.ts';
+import { type CompiledCode, isWasm } from '../../sandbox/compiled-code.ts';
+import type { LoadOptions } from '../../sandbox/load/load.ts';
+import { quietly } from '../../worker/console.ts';
+import { loadRaft } from '../../worker/load-raft.ts';
+import { LOADERS } from '../../worker/loaders.ts';
+import { compile } from '../../worker/local/compile.ts';
 
 export type LabBundles = readonly (readonly [MainFile, CompiledCode])[];
 

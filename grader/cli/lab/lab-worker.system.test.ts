@@ -5,9 +5,9 @@ import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import { buildProgram } from '../../grade/build.ts';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { ProcessorTime } from '../../grade/process/limits.ts';
-import { ROOT } from '../../grade/root.ts';
+import { BatchTime } from '../../practice/round/runner.ts';
 import { RAFT_FILE } from '../../run/lab.ts';
-import { BatchTime } from '../../student/round/runner.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { bundlesOf } from './lab-code.ts';
 import { LabWorker } from './lab-worker.ts';
 

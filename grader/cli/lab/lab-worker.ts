@@ -5,9 +5,9 @@ import { type JobReport, restoreError } from '../../grade/jobs.ts';
 import { BESIDE_HEAP_MB, MEMORY_MB, SILENT_MS } from '../../grade/process/limits.ts';
 import { cannotStart } from '../../grade/process/startup.ts';
 import { ABORTED, type ProcessEnd, WatchedProcess } from '../../grade/process/watched-process.ts';
-import { launch } from '../../grade/sandbox/launch.ts';
+import { type BatchTime, KilledJob } from '../../practice/round/runner.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { type BatchTime, KilledJob } from '../../student/round/runner.ts';
+import { launch } from '../../sandbox/launch/launch.ts';
 import type { LabAnswer, LabRequest } from './serve-jobs.ts';
 
 /** The time in which a worker must drop an outdated job, in milliseconds. Otherwise it hangs, and is replaced. */

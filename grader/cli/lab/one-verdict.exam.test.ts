@@ -1,5 +1,5 @@
 import { afterAll, expect, it, vi } from 'vitest';
-import { RULE_CASES, raftFor } from '../../grade/sandbox/rule-cases.test-helper.ts';
+import { RULE_CASES, raftFor } from '../../sandbox/compile/rule-cases.test-helper.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
 import { inGrading, inLab, withRaft } from './one-verdict.test-helper.ts';
 import { inWorkers } from './workers.ts';

@@ -2,14 +2,14 @@
 import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { buildPrograms } from '../../grade/build.ts';
-import { ROOT } from '../../grade/root.ts';
-import type { SandboxLevel } from '../../grade/sandbox/level.ts';
-import { writeSubmission } from '../../grade/sandbox/submissions.test-helper.ts';
 import { Session } from '../../grade/session.ts';
+import type { LabResults } from '../../practice/round/results.ts';
+import { LabRound } from '../../practice/round/round.ts';
+import type { Workers } from '../../practice/round/runner.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
-import type { LabResults } from '../../student/round/results.ts';
-import { LabRound } from '../../student/round/round.ts';
-import type { Workers } from '../../student/round/runner.ts';
+import type { SandboxLevel } from '../../sandbox/launch/level.ts';
+import { ROOT } from '../../sandbox/root.ts';
+import { writeSubmission } from '../../sandbox/submissions.test-helper.ts';
 import { selectLabs } from '../common/selection.ts';
 
 /** A copy of a folder of the kit with another `raft.ts`. The old one becomes `stubs.ts`. */

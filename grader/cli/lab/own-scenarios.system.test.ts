@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ROOT } from '../../grade/root.ts';
 import { makeSubjects } from '../../mutants/test-subjects.ts';
-import { subjectsText } from '../../student/own-scenarios/test-subjects.ts';
+import { subjectsText } from '../../practice/own-scenarios/test-subjects.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { type Printed, raftLab } from '../../testing/run.test-helper.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-lab-2t-'));

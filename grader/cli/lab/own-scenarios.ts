@@ -2,12 +2,12 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { buildFile, buildProgram } from '../../grade/build.ts';
-import { ROOT } from '../../grade/root.ts';
+import { runStudentTests } from '../../practice/own-scenarios/run-tests.ts';
+import { UnusableFile } from '../../practice/own-scenarios/scenarios.ts';
+import { scoreLines, scoreOf, testRunLines } from '../../practice/own-scenarios/score.ts';
+import { readSubjects, type TestSubjects } from '../../practice/own-scenarios/test-subjects.ts';
 import { InstallationError } from '../../run/installation-error.ts';
-import { runStudentTests } from '../../student/own-scenarios/run-tests.ts';
-import { UnusableFile } from '../../student/own-scenarios/scenarios.ts';
-import { scoreLines, scoreOf, testRunLines } from '../../student/own-scenarios/score.ts';
-import { readSubjects, type TestSubjects } from '../../student/own-scenarios/test-subjects.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { read } from '../common/files.ts';
 import { paint, print } from '../common/terminal.ts';
@@ -38,7 +38,7 @@ export async function runOwnScenarios(file: string, options: OwnScenariosOptions
   if (copied !== undefined) {
     throw new UsageError(`${file} imports ${copied}. Import only files directly in labs/.`);
   }
-  const program = await buildProgram('grader/student/own-scenarios/worker.ts');
+  const program = await buildProgram('grader/practice/own-scenarios/worker.ts');
   const isDetailed = raft !== undefined;
   const selected = { subjects, program, tests, source: file, isDetailed, ...others };
   const run = await runStudentTests(selected).catch(refuseOn(UnusableFile, file));

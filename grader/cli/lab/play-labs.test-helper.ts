@@ -1,10 +1,10 @@
 import { compiledOnce } from '../../formal/conformance/spec-query.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
-import type { LoadedSubmission } from '../../grade/local/in-process.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
-import type { LabChoice, LabResults } from '../../student/round/results.ts';
-import { LabRound } from '../../student/round/round.ts';
+import type { LabChoice, LabResults } from '../../practice/round/results.ts';
+import { LabRound } from '../../practice/round/round.ts';
 import { printed } from '../../testing/run.test-helper.ts';
+import type { LoadedSubmission } from '../../worker/local/in-process.ts';
 import { selectByName } from '../common/selection.ts';
 import { inFiles } from './in-files.ts';
 import { PlainPrinter } from './play-labs.ts';

@@ -2,19 +2,19 @@
 import { expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
 import type { RunJob } from '../../grade/jobs.ts';
-import { bundle } from '../../grade/sandbox/bundle.ts';
-import { loadService } from '../../grade/sandbox/load-service.ts';
 import { describeJob, gradeOf, playJobs } from '../../grade/scenario-jobs.ts';
-import { playWithFallback } from '../../grade/worker/conversions.ts';
-import { serviceScenarioIn } from '../../grade/worker/play-service.ts';
 import { mutantWith } from '../../mutants/rafts.test-helper.ts';
 import { SHORTCUTS } from '../../mutants/shortcuts.test-helper.ts';
 import { solutionAfter } from '../../mutants/steps.test-helper.ts';
+import { LabRound } from '../../practice/round/round.ts';
+import type { JobRunner } from '../../practice/round/runner.ts';
 import { labWith, mainFilesOf, scenarioIn } from '../../run/lab.ts';
 import { failuresOf } from '../../run/report/failures.ts';
+import { bundle } from '../../sandbox/compile/bundle.ts';
+import { loadService } from '../../sandbox/load/load-service.ts';
 import { playOnce, playService } from '../../service/play.ts';
-import { LabRound } from '../../student/round/round.ts';
-import type { JobRunner } from '../../student/round/runner.ts';
+import { playWithFallback } from '../../worker/conversions.ts';
+import { serviceScenarioIn } from '../../worker/play-service.ts';
 import { writeRaft } from '../bench/watch.ts';
 import { loadCode } from './lab-code.ts';
 

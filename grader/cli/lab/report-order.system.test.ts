@@ -1,14 +1,14 @@
 /** The order of the reports in a round, on a lab whose runs end as each test says. */
 import { expect, it, vi } from 'vitest';
 import { type RunJob, reportOf } from '../../grade/jobs.ts';
+import type { LabResults } from '../../practice/round/results.ts';
+import { LabRound } from '../../practice/round/round.ts';
+import type { FailureKeeper } from '../../practice/round/round-options.ts';
+import { runnerOf } from '../../practice/round/runner.ts';
+import { RUNS } from '../../practice/round/runs.test-helper.ts';
 import { scenarioOf } from '../../run/scenarios.test-helper.ts';
 import { scheduleWith } from '../../run/search/schedules.test-helper.ts';
 import { resultWithoutRun } from '../../run/verdict.ts';
-import type { LabResults } from '../../student/round/results.ts';
-import { LabRound } from '../../student/round/round.ts';
-import type { FailureKeeper } from '../../student/round/round-options.ts';
-import { runnerOf } from '../../student/round/runner.ts';
-import { RUNS } from '../../student/round/runs.test-helper.ts';
 import { LONG_MS } from '../../testing/exam.test-helper.ts';
 import { printed } from '../../testing/run.test-helper.ts';
 import { screenRows } from '../watch/screen.ts';

@@ -3,11 +3,11 @@
 import { url } from 'node:inspector';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import { defaultJobs } from '../../grade/process/capacity.ts';
-import { checkCompiler } from '../../grade/sandbox/compiler.ts';
+import { labsBefore } from '../../practice/round/results.ts';
+import { LabRound } from '../../practice/round/round.ts';
+import type { Workers } from '../../practice/round/runner.ts';
 import type { Lab } from '../../run/lab.ts';
-import { labsBefore } from '../../student/round/results.ts';
-import { LabRound } from '../../student/round/round.ts';
-import type { Workers } from '../../student/round/runner.ts';
+import { checkCompiler } from '../../sandbox/compile/compiler.ts';
 import { announced, printBuildNotes } from '../common/building.ts';
 import { withoutRules } from '../common/selection.ts';
 import { watchLabs } from '../watch/watch-labs.ts';

@@ -1,10 +1,10 @@
 /** Does the jobs of a round on a Raft that is already in this process. */
 
-import type { LoadedSubmission } from '../../grade/local/in-process.ts';
-import { raftJobs } from '../../grade/worker/raft-jobs.ts';
 import { allRaftLabs as labs } from '../../mutants/labs.ts';
-import { type BatchHandler, batchHandler } from '../../student/round/batch.ts';
-import type { JobRunner } from '../../student/round/runner.ts';
+import { type BatchHandler, batchHandler } from '../../practice/round/batch.ts';
+import type { JobRunner } from '../../practice/round/runner.ts';
+import type { LoadedSubmission } from '../../worker/local/in-process.ts';
+import { raftJobs } from '../../worker/raft-jobs.ts';
 import { localRunner } from './workers.ts';
 
 export function batchHandlerOn({ subject, specification }: LoadedSubmission): BatchHandler {

@@ -2,7 +2,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import { aLeader, cluster } from '../../../labs/clusters.ts';
 import { allLabs } from '../../../labs/optional.ts';
-import { loadSubmission } from '../../grade/local/load-submission.ts';
 import { playedIn } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
 import type { Scenario } from '../../run/scenario.ts';
@@ -12,6 +11,7 @@ import { scheduleOf } from '../../run/search/recorded.ts';
 import type { Subject } from '../../run/subject.ts';
 import { isExtended } from '../../trace/administrator.ts';
 import { readTrace, traceText } from '../../trace/file.ts';
+import { loadSubmission } from '../../worker/local/load-submission.ts';
 
 let subject: Subject;
 beforeAll(async () => {

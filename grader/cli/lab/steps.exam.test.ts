@@ -1,19 +1,19 @@
 /** A student's way through the handouts: the step-by-step solution, with and without mistakes. */
 import { expect, it } from 'vitest';
 import { allLabs as labs } from '../../../labs/optional.ts';
-import { bundle, type Edit } from '../../grade/sandbox/bundle.ts';
-import { load } from '../../grade/sandbox/load.ts';
 import { stepMistakes } from '../../mutants/step-mistakes.test-helper.ts';
 import {
   nextStepWithWork,
   STEPS_WITH_CODE,
   solutionAfter,
 } from '../../mutants/steps.test-helper.ts';
+import { pathOf } from '../../practice/round/path.ts';
+import { isPassed, labsBefore } from '../../practice/round/results.ts';
+import { LabRound } from '../../practice/round/round.ts';
 import { scenarioIn } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
-import { pathOf } from '../../student/round/path.ts';
-import { isPassed, labsBefore } from '../../student/round/results.ts';
-import { LabRound } from '../../student/round/round.ts';
+import { bundle, type Edit } from '../../sandbox/compile/bundle.ts';
+import { load } from '../../sandbox/load/load.ts';
 import { describeSlow, shard } from '../../testing/exam.test-helper.ts';
 import { closingLines } from './plain-output.ts';
 import { outputOf, specification } from './play-labs.test-helper.ts';

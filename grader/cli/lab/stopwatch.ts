@@ -1,7 +1,7 @@
 /** Measures where a worker of `raft-lab lab` spends the time of a batch. */
 import { performance } from 'node:perf_hooks';
-import { clone } from '../../grade/sandbox/clone.ts';
-import type { TimeSpent } from '../../student/round/time-spent.ts';
+import type { TimeSpent } from '../../practice/round/time-spent.ts';
+import { clone } from '../../sandbox/load/clone.ts';
 
 /** One call in this many is measured: the clock is slow beside a handler. A prime avoids the rhythm of a cluster. */
 const SAMPLE = 17;

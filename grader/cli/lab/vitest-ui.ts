@@ -2,10 +2,10 @@
 import { spawnSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
-import { ROOT } from '../../grade/root.ts';
-import { SYSTEM_FILES_GLOB } from '../../grade/sandbox/system-files.ts';
 import { InstallationError } from '../../run/installation-error.ts';
 import type { Lab } from '../../run/lab.ts';
+import { SYSTEM_FILES_GLOB } from '../../sandbox/files/system-files.ts';
+import { ROOT } from '../../sandbox/root.ts';
 
 /** Plays the labs in a browser until the user stops it. Returns whether all scenarios passed. */
 export async function openLabs(labs: readonly Lab[], folder: string): Promise<boolean> {

@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import { buildProgram } from '../../grade/build.ts';
-import { isWasm } from '../../grade/code.ts';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
+import type { BatchHandler, RoundBatch } from '../../practice/round/batch.ts';
+import { type JobRunner, pooledRunner, type Workers } from '../../practice/round/runner.ts';
 import { RAFT_FILE } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
-import type { BatchHandler, RoundBatch } from '../../student/round/batch.ts';
-import { type JobRunner, pooledRunner, type Workers } from '../../student/round/runner.ts';
+import { isWasm } from '../../sandbox/compiled-code.ts';
 import { bundlesOf, loadCode } from './lab-code.ts';
 import { LabWorker } from './lab-worker.ts';
 

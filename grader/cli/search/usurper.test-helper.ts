@@ -1,4 +1,4 @@
-import { raftText } from '../../grade/sandbox/submissions.test-helper.ts';
+import { raftText } from '../../sandbox/submissions.test-helper.ts';
 import { freshState } from '../../trace/events.test-helper.ts';
 
 /** A server that becomes leader without votes. */

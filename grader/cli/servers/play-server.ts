@@ -2,15 +2,15 @@
 
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { allLabs } from '../../../labs/optional.ts';
-import { compile } from '../../grade/local/compile.ts';
-import { saveSchedule } from '../../grade/local/saved-schedules.ts';
+import { HttpError } from '../../real-cluster/http-error.ts';
 import { readSchedule, ScheduleError } from '../../run/search/file.ts';
 import { labsOfSchedule } from '../../run/search/newest-lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
-import { HttpError } from '../../student/cluster/http-error.ts';
 import { isExtended } from '../../trace/administrator.ts';
 import { recordedStories } from '../../viewer/bundles/recorded-stories.ts';
 import { viewerFile } from '../../viewer/bundles/viewer-files.ts';
+import { compile } from '../../worker/local/compile.ts';
+import { saveSchedule } from '../../worker/local/saved-schedules.ts';
 import { watchSaves } from '../watch/saves.ts';
 import { answer, bodyOf, openStream, startPageServer } from './page-server.ts';
 

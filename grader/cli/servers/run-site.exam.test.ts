@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { execa } from 'execa';
 import { expect, it, onTestFinished } from 'vitest';
-import { downloadWork, typeFirstStep } from '../../student/web/lab-page.test-helper.ts';
+import { downloadWork, typeFirstStep } from '../../lab-page/lab-page.test-helper.ts';
 import { withBrowser } from '../../testing/browser.test-helper.ts';
 import { describeSlow, LONG_MS } from '../../testing/exam.test-helper.ts';
 import { copyOfKit } from '../../testing/kit-copy.test-helper.ts';

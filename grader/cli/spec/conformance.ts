@@ -66,8 +66,8 @@ function refusalOf(error: unknown): string {
 async function compareOn({ folder, model, stateLimit }: ModelTask): Promise<Compared> {
   const { handlersOf, walk } = await import('../../formal/conformance/walk.ts');
   const { SubmissionError } = await import('../../run/submission-error.ts');
-  const { bundle } = await import('../../grade/sandbox/bundle.ts');
-  const { load } = await import('../../grade/sandbox/load.ts');
+  const { bundle } = await import('../../sandbox/compile/bundle.ts');
+  const { load } = await import('../../sandbox/load/load.ts');
   const { checkSubmission, requireLanguage } = await import('../common/files.ts');
   checkSubmission(folder);
   requireLanguage(folder, 'spec conformance');

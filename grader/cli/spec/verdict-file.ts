@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { keyOf, type SpecMistake } from '../../formal/tla/mistakes/mistakes.ts';
 import type { VerdictStore } from '../../formal/tla/mistakes/outcomes.ts';
 import type { ModelVerdict, TrialModel } from '../../formal/tla/mistakes/trial.ts';
-import { listFolderSync } from '../../grade/list-folder.ts';
+import { listFolderSync } from '../../sandbox/files/list-folder.ts';
 import { inKit } from '../places.ts';
 
 /** The folders of `grader/formal/tla` with the code on which a verdict depends. */

@@ -9,9 +9,9 @@ import { context } from '../../class/formats/samples.test-helper.ts';
 import { buildPrograms } from '../../grade/build.ts';
 import { applyCourse } from '../../grade/course/apply.ts';
 import { parseCourse } from '../../grade/course/read.ts';
-import { raftText, writeSubmission } from '../../grade/sandbox/submissions.test-helper.ts';
 import { Session } from '../../grade/session.ts';
 import { fileOf } from '../../run/lab.ts';
+import { raftText, writeSubmission } from '../../sandbox/submissions.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 
 // The result of Classroom 50 has no texts. Its students read the summary of the step.

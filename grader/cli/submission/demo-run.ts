@@ -1,13 +1,13 @@
 /** The demo, which fits on one screen. */
 import { mkdir, writeFile } from 'node:fs/promises';
 import { labs } from '../../../labs/index.ts';
-import { describeFailure, playScenario } from '../../grade/local/in-process.ts';
-import { load } from '../../grade/sandbox/load.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { codeOf } from '../../mutants/mutation-test.ts';
 import { failuresOf } from '../../run/report/failures.ts';
 import { resultsText } from '../../run/report/results.ts';
 import { failureReport, totals, wrapText } from '../../run/report/terminal.ts';
+import { load } from '../../sandbox/load/load.ts';
+import { describeFailure, playScenario } from '../../worker/local/in-process.ts';
 import { withPicture } from '../common/picture.ts';
 import { selectLabs } from '../common/selection.ts';
 import { paint, print } from '../common/terminal.ts';

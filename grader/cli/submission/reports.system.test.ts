@@ -3,10 +3,10 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { formatsOfOne } from '../../class/formats/index.ts';
-import { ROOT } from '../../grade/root.ts';
-import { writeSubmission } from '../../grade/sandbox/submissions.test-helper.ts';
 import { Session } from '../../grade/session.ts';
 import { InstallationError } from '../../run/installation-error.ts';
+import { ROOT } from '../../sandbox/root.ts';
+import { writeSubmission } from '../../sandbox/submissions.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 
 const root = await writeSubmission({

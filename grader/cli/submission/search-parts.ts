@@ -6,10 +6,10 @@
  */
 import type { SpecSource } from '../../formal/conformance/spec-query.ts';
 import { buildProgram } from '../../grade/build.ts';
-import type { CompiledCode } from '../../grade/code.ts';
 import type { SearchJob, SearchReport, SearchState } from '../../grade/jobs.ts';
 import { ProcessorTime } from '../../grade/process/limits.ts';
 import { WorkerProcess } from '../../grade/worker-process.ts';
+import type { CompiledCode } from '../../sandbox/compiled-code.ts';
 
 /** The heap limit for a worker, in megabytes. An exhaustive search needs most of it for its states. */
 const MEMORY_MB = 3_000;

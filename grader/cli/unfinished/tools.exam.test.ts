@@ -1,11 +1,11 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { loadSubmission } from '../../grade/local/load-submission.ts';
+import { loadRaft, visitLab } from '../../lab-page/lab-page.test-helper.ts';
+import { filesIn } from '../../lab-page/site.test-helper.ts';
 import { solutionAfter } from '../../mutants/steps.test-helper.ts';
 import { reachedFeatures } from '../../run/search/newest-lab.ts';
-import { loadRaft, visitLab } from '../../student/web/lab-page.test-helper.ts';
-import { filesIn } from '../../student/web/site.test-helper.ts';
 import { withBrowser } from '../../testing/browser.test-helper.ts';
 import { describeSlow, shard } from '../../testing/exam.test-helper.ts';
+import { loadSubmission } from '../../worker/local/load-submission.ts';
 import { openBrowser } from '../common/browser.ts';
 import { breakIt, choose, EARLY_LABS, openPlay, testTools } from './tools.test-helper.ts';
 

@@ -1,9 +1,9 @@
 /** The keys that change the view of `lab --watch`. `watch-labs.ts` has those that start something. */
 import { optionalHints } from '../../../labs/hints/optional.ts';
 import { allLabs } from '../../../labs/optional.ts';
+import { hintsFor } from '../../practice/round/hints.ts';
 import { isRaftLab } from '../../run/lab.ts';
 import type { TerminalSize } from '../../run/report/columns.ts';
-import { hintsFor } from '../../student/round/hints.ts';
 import { handoutOf, scriptOf } from '../places.ts';
 import { bodyOf } from './screen.ts';
 import { hasReport, type ScreenState } from './views.ts';

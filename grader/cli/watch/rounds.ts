@@ -1,8 +1,8 @@
 /** Plays a round now and after each save. A new round ends the one before it, and plays the last failure first. */
 
-import { type LabChoice, type LabResults, labsBefore } from '../../student/round/results.ts';
-import { LabRound } from '../../student/round/round.ts';
-import type { Workers } from '../../student/round/runner.ts';
+import { type LabChoice, type LabResults, labsBefore } from '../../practice/round/results.ts';
+import { LabRound } from '../../practice/round/round.ts';
+import type { Workers } from '../../practice/round/runner.ts';
 import { LOCAL_OPTIONS } from '../lab/round-options.ts';
 import { watchSaves } from './saves.ts';
 

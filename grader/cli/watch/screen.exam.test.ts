@@ -5,14 +5,14 @@ import {
   type MistakeName,
   studentRaft,
 } from '../../mutants/student.test-helper.ts';
+import { hintsFor } from '../../practice/round/hints.ts';
+import { type LabChoice, type LabResults, noResults } from '../../practice/round/results.ts';
+import { LabRound } from '../../practice/round/round.ts';
+import type { Workers } from '../../practice/round/runner.ts';
 import { type TerminalSize, widthOf } from '../../run/report/columns.ts';
 import { headlineOf } from '../../run/report/failure-text.ts';
 import { quotedRows } from '../../run/report/quoted-lines.ts';
 import type { Painter } from '../../run/report/terminal.ts';
-import { hintsFor } from '../../student/round/hints.ts';
-import { type LabChoice, type LabResults, noResults } from '../../student/round/results.ts';
-import { LabRound } from '../../student/round/round.ts';
-import type { Workers } from '../../student/round/runner.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
 import { resultsWithPaths } from '../common/code-paths.ts';
 import { selectByName, selectLabs } from '../common/selection.ts';

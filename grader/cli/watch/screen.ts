@@ -1,11 +1,7 @@
 /** The screen of `lab --watch`, as a pure function of a state and a size. No row is wider than the terminal. */
 import { labs as allLabs } from '../../../labs/index.ts';
-import type { Lab } from '../../run/lab.ts';
-import { gradeAll } from '../../run/points.ts';
-import { clipped, type TerminalSize, widthOf } from '../../run/report/columns.ts';
-import { type Painter, plainly } from '../../run/report/terminal.ts';
-import { moreSeedsText } from '../../student/round/more-seeds.ts';
-import { pathOf } from '../../student/round/path.ts';
+import { moreSeedsText } from '../../practice/round/more-seeds.ts';
+import { pathOf } from '../../practice/round/path.ts';
 import {
   brokenLabLines,
   failedOf,
@@ -16,7 +12,11 @@ import {
   labGradeOf,
   otherFailureLines,
   progressText,
-} from '../../student/round/results.ts';
+} from '../../practice/round/results.ts';
+import type { Lab } from '../../run/lab.ts';
+import { gradeAll } from '../../run/points.ts';
+import { clipped, type TerminalSize, widthOf } from '../../run/report/columns.ts';
+import { type Painter, plainly } from '../../run/report/terminal.ts';
 import { resultsWithPaths } from '../common/code-paths.ts';
 import {
   canDebug,

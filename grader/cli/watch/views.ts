@@ -1,15 +1,7 @@
 /** The views of `lab --watch`: the verdict, and the pages with the full report, a hint and the list of scenarios. */
 
 import { ignoredLayerNotes } from '../../grade/go/layers.ts';
-import { isRaftLab, type Lab, supports } from '../../run/lab.ts';
-import { type RaftLanguage, supportsIn } from '../../run/languages.ts';
-import { clipped, firstRows, folded, type TerminalSize } from '../../run/report/columns.ts';
-import { inFull } from '../../run/report/failure-text.ts';
-import { fittedReport } from '../../run/report/fitted-report.ts';
-import { passedText, stubLines } from '../../run/report/lab-screen.ts';
-import { briefly, measurementsOf, type Painter, plainly } from '../../run/report/terminal.ts';
-import { visible } from '../../run/report/visible.ts';
-import { pathOf } from '../../student/round/path.ts';
+import { pathOf } from '../../practice/round/path.ts';
 import {
   brokenLabLines,
   doneLines,
@@ -22,8 +14,16 @@ import {
   savedLines,
   stubGradesOf,
   warningLines,
-} from '../../student/round/results.ts';
-import { readingLines } from '../../student/round/steps-to-read.ts';
+} from '../../practice/round/results.ts';
+import { readingLines } from '../../practice/round/steps-to-read.ts';
+import { isRaftLab, type Lab, supports } from '../../run/lab.ts';
+import { type RaftLanguage, supportsIn } from '../../run/languages.ts';
+import { clipped, firstRows, folded, type TerminalSize } from '../../run/report/columns.ts';
+import { inFull } from '../../run/report/failure-text.ts';
+import { fittedReport } from '../../run/report/fitted-report.ts';
+import { passedText, stubLines } from '../../run/report/lab-screen.ts';
+import { briefly, measurementsOf, type Painter, plainly } from '../../run/report/terminal.ts';
+import { visible } from '../../run/report/visible.ts';
 
 /** A text with its colour. */
 export type Span = readonly [style: Parameters<Painter>[0] | null, text: string];

@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { ROOT } from '../../grade/root.ts';
 import { studentRaft } from '../../mutants/student.test-helper.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { WAYS_TO_SAVE } from './saves.test-helper.ts';
 
 const COMMAND = join(ROOT, 'grader/cli/raft-lab.mjs');

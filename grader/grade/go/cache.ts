@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { access, constants, mkdir, readFile } from 'node:fs/promises';
 import { InstallationError } from '../../run/installation-error.ts';
-import { MachineError } from '../sandbox/limits/machine-fault.ts';
+import { MachineError } from '../../sandbox/launch/machine-fault.ts';
 
 /** @throws {@link InstallationError} if the cache cannot be written. bubblewrap needs it to exist. */
 export async function makeCache(cache: string): Promise<void> {

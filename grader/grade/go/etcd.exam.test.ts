@@ -5,9 +5,9 @@ import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { type Grade, type GradeFolderOptions, gradeFolder } from '../../cli/library.ts';
 import { harmlessRulesOf } from '../../run/points.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { GO_SKELETON } from '../../testing/go.test-helper.ts';
-import { ROOT } from '../root.ts';
 import { findGo } from './toolchain.ts';
 
 type Variables = Readonly<Record<string, string>>;

@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
-import { ROOT } from '../root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 
 const HEAD = '// Code generated from the TypeScript contract. DO NOT EDIT.\n\npackage contract\n';
 const SIMPLE: Readonly<Record<string, string>> = {

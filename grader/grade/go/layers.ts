@@ -2,7 +2,7 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasFeature, type Lab } from '../../run/lab.ts';
-import { OUTPUT_MAX } from '../sandbox/source-limits.ts';
+import { OUTPUT_MAX } from '../../sandbox/files/source-limits.ts';
 
 /** All of lab 2F in Go. */
 export const GO_STEADY_FILE = 'steady_leader.go';

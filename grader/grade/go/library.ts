@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { InstallationError, REINSTALL } from '../../run/installation-error.ts';
-import { listFolderSync } from '../list-folder.ts';
-import { ROOT } from '../root.ts';
+import { listFolderSync } from '../../sandbox/files/list-folder.ts';
+import { ROOT } from '../../sandbox/root.ts';
 
 /** The name of the file, beside the built commands. */
 export const GO_LIBRARY_FILE = 'go-contract.json.gz';

@@ -4,28 +4,10 @@
  * `go tool cover` finds the blocks, and marks each with an assignment. A probe takes its place. No line moves.
  * The files of a service also get a line for each global variable, so that the grader can measure it.
  */
+import type { GoBlock } from '../../sandbox/compiled-code.ts';
 import { globalsIn, goTokens, lineAt, withoutTexts } from './tokens.ts';
 
 export type GoFiles = ReadonlyMap<string, string>;
-
-/** Statements that run together. */
-export interface GoBlock {
-  readonly file: string;
-  readonly line: number;
-  /** Without comments and strings. */
-  readonly code: string;
-  readonly statements: number;
-}
-
-/** The source of a module, for reports. */
-export interface GoSource {
-  /** Without comments and strings. */
-  readonly files: Readonly<Record<string, string>>;
-  /** The same files as the student wrote them. */
-  readonly texts: GoSource['files'];
-  /** By the numbers of their probes. */
-  readonly blocks: readonly GoBlock[];
-}
 
 export class GoProbes {
   /** All inserted names begin with it. The submission does not have it, so it can neither use nor shadow them. */

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { goName } from '../../run/in-language.ts';
-import { ROOT } from '../root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { globalsIn } from './tokens.ts';
 
 const read = (file: string): string =>

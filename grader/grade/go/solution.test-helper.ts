@@ -4,11 +4,11 @@ import type { Lab } from '../../run/lab.ts';
 import { play } from '../../run/play.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { Subject } from '../../run/subject.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { GO_SOLUTION } from '../../testing/go.test-helper.ts';
 import { RunHash } from '../../trace/hash.ts';
-import { compile } from '../local/compile.ts';
-import { ROOT } from '../root.ts';
-import { loadRaft } from '../wasm/load-raft.ts';
+import { loadRaft } from '../../worker/load-raft.ts';
+import { compile } from '../../worker/local/compile.ts';
 
 let loaded: Promise<readonly Subject[]> | undefined;
 

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
 import { failureOf, InstallationError } from '../../run/installation-error.ts';
-import { startDenied } from '../sandbox/limits/user-limits.ts';
+import { startDenied } from '../../sandbox/launch/user-limits.ts';
 
 /** The first version that can export functions from WebAssembly. */
 export const MINOR_MIN = 24;

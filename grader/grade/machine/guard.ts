@@ -4,9 +4,9 @@
  */
 
 import { isKilled } from '../../run/verdict.ts';
+import { checkUserLimits, OF_A_PROCESS } from '../../sandbox/launch/user-limits.ts';
 import { codeIn, type FolderCode } from '../code.ts';
 import type { JobReport } from '../jobs.ts';
-import { checkUserLimits, OF_A_PROCESS } from '../sandbox/limits/user-limits.ts';
 import { bundleTestRaft, playTrial, type TrialOptions } from './trial.ts';
 
 /** The texts of a handler that was denied memory. Its process lives on. */

@@ -5,15 +5,15 @@ import { checkSpecification } from '../../formal/conformance/spec-source.ts';
 import { RAFT_FILE } from '../../run/lab.ts';
 import type { RaftLanguage } from '../../run/languages.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import type { CompiledCode } from '../../sandbox/compiled-code.ts';
+import type { SandboxLevel } from '../../sandbox/launch/level.ts';
+import { blameMachine, machineError } from '../../sandbox/launch/machine-fault.ts';
 import type { Programs } from '../build.ts';
 import { bundleIn, readerOf } from '../bundle-task.ts';
-import type { CompiledCode } from '../code.ts';
 import { buildTestRaft } from '../go/build.ts';
 import type { RunJob } from '../jobs.ts';
 import { Pool } from '../pool.ts';
 import { temporaryFolder } from '../process/cleanup.ts';
-import type { SandboxLevel } from '../sandbox/level.ts';
-import { blameMachine, machineError } from '../sandbox/limits/machine-fault.ts';
 import { IN_TYPESCRIPT, inWasm } from './test-rafts.ts';
 
 export interface TrialOptions {

@@ -4,10 +4,10 @@ import { readFile } from 'node:fs/promises';
 import { relative } from 'node:path';
 import { type BuildFailure, type BuildOptions, build, type Plugin } from 'esbuild';
 import { PrivateScenarioError, type PrivateScript } from '../../run/private-script.ts';
-import { checkCompiler } from '../sandbox/compiler.ts';
-import { forbiddenUses } from '../sandbox/forbidden.ts';
-import { instrument } from '../sandbox/instrument.ts';
-import { decodedText } from '../sandbox/saved-files.ts';
+import { checkCompiler } from '../../sandbox/compile/compiler.ts';
+import { forbiddenUses } from '../../sandbox/compile/forbidden.ts';
+import { instrument } from '../../sandbox/compile/instrument.ts';
+import { decodedText } from '../../sandbox/files/saved-files.ts';
 import { LIBRARY_NAME, type ScenarioLibrary } from './load.ts';
 import { placeAt } from './places.ts';
 

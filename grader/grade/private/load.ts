@@ -9,8 +9,8 @@ import { type Lab, playedIn, privateScriptsOf } from '../../run/lab.ts';
 import { PrivateScenarioError, type PrivateScript } from '../../run/private-script.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { RunEnded } from '../../run/verdict.ts';
+import type { Guarded } from '../../sandbox/compile/instrument.ts';
 import { isRecord } from '../../trace/json.ts';
-import type { Guarded } from '../sandbox/instrument.ts';
 import { PRIVATE_SCRIPT_NAME, placeOfText, thrownIn } from './places.ts';
 import { isWholeRule, mistakeIn } from './shape.ts';
 

@@ -4,8 +4,8 @@ import { InstallationError, KitFault } from '../../run/installation-error.ts';
 import { PrivateScenarioError, type PrivateScript } from '../../run/private-script.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { columnBefore } from '../../sandbox/compile/insertions.ts';
 import { isEndlessLoop } from '../jobs.ts';
-import { columnBefore } from '../sandbox/insertions.ts';
 
 /** The name of a private script in stack traces. */
 export const PRIVATE_SCRIPT_NAME = 'private-scenarios.js';

@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Writable } from 'node:stream';
 import { InstallationError } from '../../run/installation-error.ts';
-import type { Launch } from '../sandbox/launch.ts';
+import type { Launch } from '../../sandbox/launch/launch.ts';
 
 /** Reads `+ 12` and `- 12` for the start and the end of a process group, until the pipe is closed. */
 const SHELL = `

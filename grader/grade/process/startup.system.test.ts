@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { loadChoice } from '../../cli/cluster/load-choice.ts';
 import { readableSpec } from '../../formal/conformance/spec-source.ts';
+import { runStudentTests } from '../../practice/own-scenarios/run-tests.ts';
+import { RealCluster } from '../../real-cluster/real-cluster.ts';
 import { InstallationError } from '../../run/installation-error.ts';
-import { RealCluster } from '../../student/cluster/real-cluster.ts';
-import { runStudentTests } from '../../student/own-scenarios/run-tests.ts';
+import { raftText, writeSubmission } from '../../sandbox/submissions.test-helper.ts';
 import { buildPrograms, type Programs } from '../build.ts';
 import { bundleIn, readerOf } from '../bundle-task.ts';
 import { playTrial } from '../machine/trial.ts';
-import { raftText, writeSubmission } from '../sandbox/submissions.test-helper.ts';
 import { temporaryFolder } from './cleanup.ts';
 
 let programs: Programs;
@@ -100,7 +100,7 @@ it.runIf(process.platform !== 'win32').each(COMPILERS)(
     chmodSync(compiler, mode);
     vi.stubEnv('ESBUILD_BINARY_PATH', compiler);
     vi.resetModules();
-    const fresh = await import('../sandbox/bundle.ts');
+    const fresh = await import('../../sandbox/compile/bundle.ts');
     expect(await refusalOf(fresh.bundle('skeleton'))).toContain(reason);
   },
 );

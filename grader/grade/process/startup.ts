@@ -7,7 +7,7 @@ import {
   REINSTALL,
 } from '../../run/installation-error.ts';
 import { visible } from '../../run/report/visible.ts';
-import { startDenied } from '../sandbox/limits/user-limits.ts';
+import { startDenied } from '../../sandbox/launch/user-limits.ts';
 
 /** The number of characters that are kept. Node quotes the line of an error, which is long in a minified file. */
 const HELD_MAX = 100_000;

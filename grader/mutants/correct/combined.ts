@@ -2,7 +2,7 @@
  * Variants that differ from the reference in several ways at once. Differences that are correct alone may not be
  * correct together.
  */
-import type { Edit } from '../../grade/sandbox/bundle.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { change, newerTermRestartsTheTimer, variantsOf } from '../mutant.ts';
 import { deniesSilently, elections } from './elections.ts';
 import { membership } from './membership.ts';

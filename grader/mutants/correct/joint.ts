@@ -1,5 +1,5 @@
 /** Correct Rafts that use the choices of lab 2G. */
-import type { Edit } from '../../grade/sandbox/bundle.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { change, editsOf, importing, variantsOf } from '../mutant.ts';
 
 const joint = editsOf('extensions/joint.ts');

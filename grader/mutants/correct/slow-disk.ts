@@ -1,5 +1,5 @@
 /** Variants of lab 2H: other ways to wait for a slow disk. */
-import type { Edit } from '../../grade/sandbox/bundle.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { editsOf, variantsOf } from '../mutant.ts';
 
 export const writes = editsOf('disk/writes.ts');

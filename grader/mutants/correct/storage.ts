@@ -1,5 +1,5 @@
 /** Variants that write to disk or handle snapshots differently. */
-import type { Edit } from '../../grade/sandbox/bundle.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { change, variantsOf } from '../mutant.ts';
 import { wrapped } from './replication.ts';
 

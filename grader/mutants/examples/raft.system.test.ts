@@ -1,8 +1,8 @@
 /** The examples of the handouts 2E to 2G, on the reference with and without their rules. "The bug of 2015" is a story. */
 import { describe, expect, it } from 'vitest';
 import { Cluster } from '../../../reference/tests/cluster.test-helper.ts';
-import { bundle, type Edit } from '../../grade/sandbox/bundle.ts';
-import { load } from '../../grade/sandbox/load.ts';
+import { bundle, type Edit } from '../../sandbox/compile/bundle.ts';
+import { load } from '../../sandbox/load/load.ts';
 import { believesItsMatchIndex, change, editsOf, withoutAssertions } from '../mutant.ts';
 
 const joint = editsOf('extensions/joint.ts');

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../skeleton/contract/index.ts';
 import type { ServiceEffect, ServiceStep } from '../../../skeleton/contract/service.ts';
-import { bundle, type Edit } from '../../grade/sandbox/bundle.ts';
-import { loadService } from '../../grade/sandbox/load-service.ts';
+import { bundle, type Edit } from '../../sandbox/compile/bundle.ts';
+import { loadService } from '../../sandbox/load/load-service.ts';
 import { editsOf } from '../mutant.ts';
 
 const reads = editsOf('service/reads.ts');

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { transformSync } from 'esbuild';
 import { afterAll, expect, it } from 'vitest';
-import type { Edit } from '../../grade/sandbox/bundle.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { fieldMutator } from './field-mutations.ts';
 import { named } from './generate.ts';
 import { installProbes, probeEdits } from './probes.ts';

@@ -1,7 +1,7 @@
 /** Generated mutants: all small changes to the reference and to the correct code that is written from scratch. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { listFolder } from '../../grade/list-folder.ts';
+import { listFolder } from '../../sandbox/files/list-folder.ts';
 import { Stream } from '../../sim/random.ts';
 import { type Variant, withoutAssertions } from '../mutant.ts';
 import { folderOf } from '../mutation-test.ts';

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
-import type { Edit } from '../../grade/sandbox/bundle.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 import { labsOf } from '../labs.ts';
 import { change, type Variant, withoutAssertions } from '../mutant.ts';

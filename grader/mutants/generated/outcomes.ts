@@ -1,8 +1,8 @@
 /** Decides for each generated mutant whether the grade catches it, and whether a survivor is wrong. */
 
-import { type Bundle, bundle, type Edit, UnusedEdit } from '../../grade/sandbox/bundle.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
+import { type Bundle, bundle, type Edit, UnusedEdit } from '../../sandbox/compile/bundle.ts';
 import type { Variant } from '../mutant.ts';
 import { folderOf } from '../mutation-test.ts';
 import { isService } from '../services.ts';

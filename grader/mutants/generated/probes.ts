@@ -3,8 +3,8 @@
  * need not play them. The host plays each run once, with a probe for each mutant.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { fixBuiltIns } from '../../grade/sandbox/built-ins.ts';
-import type { Edit } from '../../grade/sandbox/bundle.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
+import { fixBuiltIns } from '../../sandbox/load/built-ins.ts';
 import type { GeneratedMutant } from './generate.ts';
 
 /** The edits that put the probes of these mutants into their host. A probe's number is its mutant's place. */

@@ -2,8 +2,8 @@
 import { defaultJobs } from '../../grade/process/capacity.ts';
 import { TaskEnd, TaskProcess } from '../../grade/process/task-process.ts';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
-import type { Bundle } from '../../grade/sandbox/bundle.ts';
-import { FOR_SHORT_LIVED_DATA } from '../../grade/sandbox/launch.ts';
+import type { Bundle } from '../../sandbox/compile/bundle.ts';
+import { FOR_SHORT_LIVED_DATA } from '../../sandbox/launch/launch.ts';
 import type { MutantTrial } from './trials.ts';
 
 export interface TrialRequest {

@@ -1,9 +1,9 @@
 /** Grades an edited copy of a solution, and finds the changed lines in its first report. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from '../../grade/root.ts';
-import type { Edit } from '../../grade/sandbox/bundle.ts';
 import type { Grade } from '../../run/points.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { goCopy } from '../../testing/go.test-helper.ts';
 import { raftLab } from '../../testing/run.test-helper.ts';
 

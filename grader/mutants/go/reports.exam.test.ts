@@ -1,12 +1,12 @@
 /** The points and the first reports of wrong Rafts in Go, beside those of their twins in TypeScript. */
 import { expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
-import { compile } from '../../grade/local/compile.ts';
-import { loadRaft } from '../../grade/wasm/load-raft.ts';
 import { labWith, scenarioIn } from '../../run/lab.ts';
 import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { typeScriptIn } from '../../testing/go-words.test-helper.ts';
+import { loadRaft } from '../../worker/load-raft.ts';
+import { compile } from '../../worker/local/compile.ts';
 import { editsOf } from '../mutant.ts';
 import { mutants } from '../mutants.ts';
 import {

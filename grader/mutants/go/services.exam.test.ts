@@ -1,10 +1,10 @@
 /** The points and the first reports of wrong services in Go, beside those of their twins in TypeScript. */
 import { expect, it } from 'vitest';
-import { compile } from '../../grade/local/compile.ts';
-import { loadAnyService } from '../../grade/worker/load-any-service.ts';
 import { describeSlow, LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION, goCopy } from '../../testing/go.test-helper.ts';
 import { typeScriptIn } from '../../testing/go-words.test-helper.ts';
+import { loadAnyService } from '../../worker/load-any-service.ts';
+import { compile } from '../../worker/local/compile.ts';
 import { type CensusRow, censusRow, checkCensus } from '../reports/census.test-helper.ts';
 import {
   firstServiceReport,

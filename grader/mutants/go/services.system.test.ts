@@ -1,6 +1,6 @@
 /** The traps of a service in Go: global variables, and the order of maps. */
 import { expect, it } from 'vitest';
-import type { Edit } from '../../grade/sandbox/bundle.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { goCopy } from '../../testing/go.test-helper.ts';
 import { graded } from './graded.test-helper.ts';
 import { goHosts, goServices, inGo, withGlobals } from './services.test-helper.ts';

@@ -1,5 +1,5 @@
 /** Wrong services in Go. Each is the Go solution with the bug of a wrong service, and has its id. */
-import type { Edit } from '../../grade/sandbox/bundle.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { editsOf } from '../mutant.ts';
 
 export const inGo = {

@@ -1,5 +1,5 @@
 /** Wrong Rafts in Go. Each is the Go solution with the bug of a mutant, and has that mutant's id. */
-import type { Edit } from '../../grade/sandbox/bundle.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { editsOf } from '../mutant.ts';
 import { inGo } from './services.test-helper.ts';
 

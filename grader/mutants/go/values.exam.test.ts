@@ -1,6 +1,6 @@
 /** Services in Go with unusual data. Each keeps its points, or is told which field cannot travel. */
 import { expect, it } from 'vitest';
-import type { Edit } from '../../grade/sandbox/bundle.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
 import { goCopy } from '../../testing/go.test-helper.ts';
 import { editsOf } from '../mutant.ts';

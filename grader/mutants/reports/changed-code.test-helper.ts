@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { diffLines } from 'diff';
-import { applyEdit, type Edit } from '../../grade/sandbox/bundle.ts';
+import { applyEdit, type Edit } from '../../sandbox/compile/bundle.ts';
 
 /** A mistake in the code of a folder. */
 export interface CodeChange {

@@ -1,12 +1,12 @@
 /** The mistakes of the census of lab 3, and their first reports. */
 import { join } from 'node:path';
-import { ROOT } from '../../grade/root.ts';
-import { bundle } from '../../grade/sandbox/bundle.ts';
-import { loadService } from '../../grade/sandbox/load-service.ts';
-import { type AnyService, describeService } from '../../grade/worker/describe-service.ts';
-import { playServiceRun } from '../../grade/worker/play-service.ts';
+import { bundle } from '../../sandbox/compile/bundle.ts';
+import { loadService } from '../../sandbox/load/load-service.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { isServiceScenario } from '../../service/scenario.ts';
 import { PICTURED_EVENTS } from '../../viewer/recorder/flight.ts';
+import { type AnyService, describeService } from '../../worker/describe/describe-service.ts';
+import { playServiceRun } from '../../worker/play-service.ts';
 import { allEditsOf, folderOf } from '../mutation-test.ts';
 import { allOmissions, scenariosUpTo } from '../omissions.test-helper.ts';
 import { asInLab3C, inService } from '../service-edits.ts';

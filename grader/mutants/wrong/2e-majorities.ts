@@ -1,5 +1,5 @@
 /** Mutants of lab 2E: which configuration counts, where it is stored, and which servers are heard. */
-import type { Edit } from '../../grade/sandbox/bundle.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { change, importing, mutantsOf } from '../mutant.ts';
 
 const NEWEST = 'return configurationAt(s, lastIndex(s), env);';

@@ -1,5 +1,5 @@
 /** Mutants of labs 2F and 2G that stall a connected majority: with one-way links, or after a member has missed a change. */
-import type { Edit } from '../../grade/sandbox/bundle.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { editsOf, mutantsOf } from '../mutant.ts';
 
 const preVote = editsOf('extensions/pre-vote.ts');

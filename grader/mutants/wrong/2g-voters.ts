@@ -1,5 +1,5 @@
 /** Mutants of lab 2G: who counts, what a learner does, and how the voters change. */
-import type { Edit } from '../../grade/sandbox/bundle.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { change, editsOf, importing, mutantsOf } from '../mutant.ts';
 
 const joint = editsOf('extensions/joint.ts');

@@ -1,5 +1,5 @@
 /** Wrong services of lab 3C: snapshots, and the eviction of sessions. */
-import type { Edit } from '../../grade/sandbox/bundle.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { editsOf, mutantsOf } from '../mutant.ts';
 import { inService, LINES, serverImports } from '../service-edits.ts';
 

@@ -1,7 +1,7 @@
 import { cpSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { describeSlow } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION, HAS_GO } from '../../testing/go.test-helper.ts';
 import {

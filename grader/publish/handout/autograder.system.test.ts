@@ -7,8 +7,8 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { interrupted } from '../../class/formats/samples.test-helper.ts';
 import { SPEC_FILE, specSource } from '../../formal/conformance/spec-source.ts';
-import { ROOT } from '../../grade/root.ts';
 import { resultsText } from '../../run/report/results.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import {
   graded,
   handIn,

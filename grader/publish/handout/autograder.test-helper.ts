@@ -13,7 +13,7 @@ import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { unzipSync } from 'fflate';
 import { afterAll, afterEach, beforeAll, beforeEach, expect } from 'vitest';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { type AutograderOptions, autograderZip } from './autograder.ts';
 
 /** The folders as the platform has them. */

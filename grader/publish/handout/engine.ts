@@ -10,7 +10,7 @@ import { GO_LIBRARY_FILE, goLibrary } from '../../grade/go/library.ts';
 import { JUDGE_FILE, readableJudgeSource } from '../../grade/judge-source.ts';
 import { KIT_FILE, thisKit } from '../../grade/kit.ts';
 import { MODULE_WORKER } from '../../grade/module-judge.ts';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { recordedStories, STORIES_FILE } from '../../viewer/bundles/recorded-stories.ts';
 import {
   buildViewerFile,
@@ -42,7 +42,7 @@ export const GRADING_PROGRAMS = ['grader/cli/entries/worker.ts', READER, MODULE_
 const OTHER_PROGRAMS: readonly string[] = [
   'grader/cli/entries/lab-worker.ts',
   'grader/cli/entries/server.ts',
-  'grader/student/own-scenarios/worker.ts',
+  'grader/practice/own-scenarios/worker.ts',
 ];
 /** The programs ship compressed, and `buildProgram` unpacks them. */
 export const ALL_PROGRAMS: readonly string[] = [...GRADING_PROGRAMS, ...OTHER_PROGRAMS];

@@ -2,7 +2,7 @@
 import { chmod, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, relative, sep } from 'node:path';
 import { unzipSync, type Zippable, zipSync } from 'fflate';
-import { isSystemFile } from '../../grade/sandbox/system-files.ts';
+import { isSystemFile } from '../../sandbox/files/system-files.ts';
 
 /** The contents by their paths, which have `/` on every system. */
 export type FileMap = ReadonlyMap<string, string | Uint8Array>;

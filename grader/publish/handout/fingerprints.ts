@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { fingerprintsOfKnown, skeletonRuns } from '../../class/similar/fingerprints.ts';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { IS_PACKAGE, readPrebuilt } from './prebuilt.ts';
 
 export async function referenceFingerprints(): Promise<readonly string[]> {

@@ -5,11 +5,11 @@ import { expect, it } from 'vitest';
 import { optionalHints } from '../../../labs/hints/optional.ts';
 import { allLabs } from '../../../labs/optional.ts';
 import { STANDARD_PACKAGES } from '../../grade/go/rules.ts';
-import { ROOT } from '../../grade/root.ts';
+import { hintsFor } from '../../practice/round/hints.ts';
+import { rules } from '../../practice/round/rules.ts';
 import { inLanguage, labInLanguage, withGoNames } from '../../run/in-language.ts';
 import { hasFeature, isRaftLab, isServiceLab } from '../../run/lab.ts';
-import { hintsFor } from '../../student/round/hints.ts';
-import { rules } from '../../student/round/rules.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { typeScriptIn } from '../../testing/go-words.test-helper.ts';
 import { withScenarioLinks } from './scenario-page.ts';
 

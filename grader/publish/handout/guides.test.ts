@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { expectQuote } from '../../testing/quotes.test-helper.ts';
 import { filesOf } from './files.ts';
 
@@ -64,14 +64,19 @@ describe('docs/look-up/limits.md', () => {
 
   // The start of a row, the file and name of its constant, and the row's unit in that of the constant.
   it.each([
-    ['loop iterations and function calls in', 'grade/sandbox/instrument', 'TICKS_PER_CALL_MAX', 1],
+    [
+      'loop iterations and function calls in',
+      'sandbox/compile/instrument',
+      'TICKS_PER_CALL_MAX',
+      1,
+    ],
     ['loop iterations and function calls by', 'sim/machine', 'TURNS_PER_RUN', 1],
-    ['cost of the copies', 'grade/sandbox/limits/copy-costs', 'COPY_COST_MAX', 1],
+    ['cost of the copies', 'sandbox/compile/copy-costs', 'COPY_COST_MAX', 1],
     ['events in one run', 'run/play', 'EVENTS_PER_RUN', 1],
     ['messages of one server', 'sim/storms', 'MESSAGES_PER_SECOND', 1],
-    ['levels of nesting', 'grade/sandbox/copy/refused', 'DEEPEST', 1],
-    ['values in', 'grade/sandbox/copy/refused', 'VALUES_MAX', 1],
-    ["characters in a handler's", 'grade/sandbox/copy/refused', 'TEXT_MAX', 1],
+    ['levels of nesting', 'sandbox/load/copy/refused', 'DEEPEST', 1],
+    ['values in', 'sandbox/load/copy/refused', 'VALUES_MAX', 1],
+    ["characters in a handler's", 'sandbox/load/copy/refused', 'TEXT_MAX', 1],
     ['trace of a run', 'grade/verify-pass', 'TRACE_MAX', 1e6],
     ['processor time for one handler', 'grade/process/limits', 'SILENT_MS', 1e3],
     ['processor time for one run', 'grade/process/limits', 'RUN_MS', 1e3],
@@ -79,9 +84,9 @@ describe('docs/look-up/limits.md', () => {
     ['heap of a worker', 'grade/process/limits', 'MEMORY_MB', 1],
     ['memory of a worker', 'grade/process/limits', 'BESIDE_HEAP_MB', 1],
     ['killed runs', 'grade/kill-limit', 'KILLS_MAX', 1],
-    ['one source file', 'grade/sandbox/source-limits', 'FILE_MAX', 1024],
-    ['levels of nested brackets', 'grade/sandbox/source-limits', 'NESTING_MAX', 1],
-    ['the bundled code', 'grade/sandbox/source-limits', 'OUTPUT_MAX', 1e6],
+    ['one source file', 'sandbox/files/source-limits', 'FILE_MAX', 1024],
+    ['levels of nested brackets', 'sandbox/files/source-limits', 'NESTING_MAX', 1],
+    ['the bundled code', 'sandbox/files/source-limits', 'OUTPUT_MAX', 1e6],
     ['processor time for reading', 'grade/reader-process', 'PROCESSOR_MS', 1e3],
     ['memory for reading', 'grade/reader-process', 'MEMORY_MB', 1],
     ['one archive', 'class/intake/archives', 'BYTES_MAX', 1e6],
@@ -96,7 +101,7 @@ describe('docs/look-up/limits.md', () => {
     ['members of a group', 'class/intake/list-match', 'GROUP_MAX', 1],
     ['events of one liveness check', 'run/search/liveness-check', 'EVENTS_MAX', 1],
     ['states of one cluster', 'run/search/worlds', 'STATES_MAX', 1],
-    ['one value in the store', 'student/cluster/api', 'VALUE_MAX', 1e6],
+    ['one value in the store', 'real-cluster/api', 'VALUE_MAX', 1e6],
   ])('has the value of the source for: %s', (row, file, name, unit) => {
     const source = readFileSync(join(ROOT, `grader/${file}.ts`), 'utf8');
     const [, product = ''] = new RegExp(`const ${name} = ([\\d_ *]+);`).exec(source) ?? [];

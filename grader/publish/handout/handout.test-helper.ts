@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll } from 'vitest';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { copyStudentsFolder } from '../../testing/fixtures.test-helper.ts';
 
 export const out = join(mkdtempSync(join(tmpdir(), 'raft-handout-')), 'handout');

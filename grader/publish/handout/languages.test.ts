@@ -5,9 +5,9 @@ import { hints } from '../../../labs/hints/index.ts';
 import { jointHints } from '../../../labs/hints/joint.ts';
 import { serviceHints } from '../../../labs/hints/service.ts';
 import { labs } from '../../../labs/index.ts';
-import { ROOT } from '../../grade/root.ts';
+import { mistakesOf, placesOf } from '../../practice/round/hints.ts';
 import { inLanguage } from '../../run/in-language.ts';
-import { mistakesOf, placesOf } from '../../student/round/hints.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { withScenarioLinks } from './scenario-page.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');

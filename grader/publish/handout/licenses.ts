@@ -1,8 +1,8 @@
 /** The licenses of bundled packages, which must ship with their code. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { listFolder } from '../../grade/list-folder.ts';
-import { ROOT } from '../../grade/root.ts';
+import { listFolder } from '../../sandbox/files/list-folder.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { kitText } from './kit-files.ts';
 
 /** The folder of the innermost package in a path, and the name of that package. */

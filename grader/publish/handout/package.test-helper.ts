@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect } from 'vitest';
 import kit from '../../../package.json' with { type: 'json' };
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { readFiles } from './files.ts';
 import { kitText } from './kit-files.ts';
 

@@ -6,7 +6,7 @@ import { join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { allLabs } from '../../../labs/optional.ts';
 import { OPTIONS } from '../../grade/build.ts';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { autograderFiles } from './autograder.ts';
 import { ALL_PROGRAMS, type Bundles, ENGINE, engineFiles, minified } from './engine.ts';
 import { below, type FileMap, filesOf, zipped } from './files.ts';

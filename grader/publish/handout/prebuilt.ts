@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 
 /** The paths in the package's `dist/`. */
 export const PREBUILT = {

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
 import {
   bin,

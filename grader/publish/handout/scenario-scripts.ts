@@ -7,7 +7,7 @@
 import { join, relative, sep } from 'node:path';
 import ts from 'typescript';
 import { allLabs } from '../../../labs/optional.ts';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { anchorOf, type LabScripts } from './scenario-page.ts';
 
 /** The files whose declarations a page explains. */

@@ -5,15 +5,15 @@ import { describe, expect, it } from 'vitest';
 import { serviceHints } from '../../../labs/hints/service.ts';
 import { allLabs } from '../../../labs/optional.ts';
 import { isNamed } from '../../../labs/steps.ts';
-import { ROOT } from '../../grade/root.ts';
+import { goalOf } from '../../practice/round/path.ts';
 import { serviceLabs } from '../../run/lab.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import {
   BOUNDED,
   MESSAGE_BUDGET,
   READS_SKIP_THE_LOG,
   serviceProperties,
 } from '../../service/properties/index.ts';
-import { goalOf } from '../../student/round/path.ts';
 import { STUDENT_PAGES } from './students.ts';
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');

@@ -1,7 +1,8 @@
 /** The `describe` blocks of a lab's suite, in the kit and in the students' folder. */
+
+import { pathOf } from '../../practice/round/path.ts';
 import type { Lab } from '../../run/lab.ts';
 import type { Scenario } from '../../run/scenario.ts';
-import { pathOf } from '../../student/round/path.ts';
 import { kitText } from './kit-files.ts';
 
 interface SuiteStep {

@@ -5,7 +5,7 @@
 
 import { posix } from 'node:path';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { ADMINISTRATOR } from '../../trace/administrator.ts';
 import { type FileMap, readFiles } from './files.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { LONG_MS, shard } from '../../testing/exam.test-helper.ts';
 import { readFiles } from './files.ts';
 import { kitText } from './kit-files.ts';

@@ -1,8 +1,8 @@
 /** The parts of the site that are Markdown files of the kit. */
 import { basename, join } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
-import { listFolder } from '../../grade/list-folder.ts';
-import { ROOT } from '../../grade/root.ts';
+import { listFolder } from '../../sandbox/files/list-folder.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { kitText } from '../handout/kit-files.ts';
 import type { MarkdownPage, SitePart } from './page.ts';
 

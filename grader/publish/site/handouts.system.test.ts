@@ -8,7 +8,7 @@ import { allLabs } from '../../../labs/optional.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { startSiteServer } from '../../cli/servers/site-server.ts';
-import { scenariosPathOf } from '../../student/web/lab-site.ts';
+import { scenariosPathOf } from '../../lab-page/lab-site.ts';
 import { brokenRules, openPage, withBrowser } from '../../testing/browser.test-helper.ts';
 import { copySmallSite } from '../../testing/fixtures.test-helper.ts';
 import { kitText } from '../handout/kit-files.ts';

@@ -1,12 +1,12 @@
 /** The runs on the home page. Their recordings contain no code, so students get them, too. */
 import { join } from 'node:path';
 import { durability, safetyProperties } from '../../checkers/index.ts';
-import { ROOT } from '../../grade/root.ts';
-import { bundle } from '../../grade/sandbox/bundle.ts';
-import { load } from '../../grade/sandbox/load.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { codeOf } from '../../mutants/mutation-test.ts';
 import type { Schedule } from '../../run/schedule.ts';
+import { bundle } from '../../sandbox/compile/bundle.ts';
+import { load } from '../../sandbox/load/load.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import {
   begin,
   crashByClick,

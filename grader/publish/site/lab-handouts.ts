@@ -3,14 +3,14 @@ import { readFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import MarkdownIt from 'markdown-it';
 import { allLabs } from '../../../labs/optional.ts';
-import { ROOT } from '../../grade/root.ts';
-import { inLanguage } from '../../run/in-language.ts';
 import {
   type HandoutRest,
   type HandoutSection,
   scenariosPathOf,
   type WebHandout,
-} from '../../student/web/lab-site.ts';
+} from '../../lab-page/lab-site.ts';
+import { inLanguage } from '../../run/in-language.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import type { FileMap } from '../handout/files.ts';
 import { kitText } from '../handout/kit-files.ts';
 import { relinked } from '../handout/links.ts';

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ROOT } from '../../grade/root.ts';
-import { parseModule } from '../../student/web/compiler/parse-module.ts';
+import { parseModule } from '../../lab-page/compiler/parse-module.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { browserBundle } from '../../viewer/bundles/browser-bundle.ts';
 import { filesOf } from '../handout/files.ts';
 import { typeScriptOnly } from './lab-plugins.ts';
 
 it('Sucrase with stubs reads code and its mistakes as the whole package does', async () => {
   const { files } = await browserBundle({
-    entryPoints: ['grader/student/web/compiler/parse-module.ts'],
+    entryPoints: ['grader/lab-page/compiler/parse-module.ts'],
     format: 'iife',
     globalName: 'built',
     plugins: [typeScriptOnly],

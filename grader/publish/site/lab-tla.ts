@@ -1,15 +1,15 @@
-/** The files of the lab page that only the labs with a TLA+ module need, see `student/web/tla/`. */
+/** The files of the lab page that only the labs with a TLA+ module need, see `lab-page/tla/`. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { allLabs } from '../../../labs/optional.ts';
 import { findParser, PARSER_FILES } from '../../formal/tla/parser-files.ts';
 import { readableJudgeSource } from '../../grade/judge-source.ts';
-import { listFolder } from '../../grade/list-folder.ts';
-import { ROOT } from '../../grade/root.ts';
+import { isTla } from '../../lab-page/files/file-names.ts';
+import { LAB_FILES, type SourceFiles } from '../../lab-page/lab-site.ts';
 import { modulesOf } from '../../run/lab.ts';
-import { isTla } from '../../student/web/files/file-names.ts';
-import { LAB_FILES, type SourceFiles } from '../../student/web/lab-site.ts';
+import { listFolder } from '../../sandbox/files/list-folder.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import type { FileMap } from '../handout/files.ts';
 import { kitText } from '../handout/kit-files.ts';
 

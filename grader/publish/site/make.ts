@@ -6,7 +6,7 @@ import { defaultJobs } from '../../grade/process/capacity.ts';
 import { TaskProcess } from '../../grade/process/task-process.ts';
 import { writeWhole } from '../../grade/process/whole-file.ts';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { filesOf } from '../handout/files.ts';
 import { type Leak, leaksIn } from '../handout/leaks.ts';
 import type { SiteAudience } from './guides.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { tlaParser } from '../../formal/tla/load.ts';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import { definitionsIn } from '../../viewer/spec/definitions.ts';
 import { narrowTla } from './narrow-tla.ts';
 

@@ -54,6 +54,6 @@ export function serve(labs: readonly Lab[]): void {
 
 function inNode(): Promise<{ load: typeof loadSubmission; serve: typeof serve }> {
   // Bundlers do not follow a computed path. A minifier would put a plain constant back into the import.
-  const path = ['../../grade/local/engine-in-node', 'ts'].join('.');
+  const path = ['../../worker/local/engine-in-node', 'ts'].join('.');
   return import(/* @vite-ignore */ path);
 }

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { loadSubmission } from '../../grade/local/load-submission.ts';
+import { loadSubmission } from '../../worker/local/load-submission.ts';
 import { play } from '../play.ts';
 import type { Scenario, World } from '../scenario.ts';
 import { worldText } from './world-text.ts';

@@ -2,8 +2,8 @@
 import { fileURLToPath } from 'node:url';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { durability, safetyProperties } from '../../checkers/index.ts';
-import { bundle, type Edit } from '../../grade/sandbox/bundle.ts';
-import { load } from '../../grade/sandbox/load.ts';
+import { bundle, type Edit } from '../../sandbox/compile/bundle.ts';
+import { load } from '../../sandbox/load/load.ts';
 import type { Schedule, ScheduleStep } from '../schedule.ts';
 import type { Judged } from './player.ts';
 

@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { labs } from '../../../labs/index.ts';
-import type { Edit } from '../../grade/sandbox/bundle.ts';
 import { allRaftLabs, labsOf } from '../../mutants/labs.ts';
 import { mutants } from '../../mutants/mutants.ts';
 import { subjectWith } from '../../mutants/rafts.test-helper.ts';
 import { variants } from '../../mutants/variants.ts';
+import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { shard } from '../../testing/exam.test-helper.ts';
 import { FEATURES } from '../lab.ts';
 import { newestLab } from './newest-lab.ts';

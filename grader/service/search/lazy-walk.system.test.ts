@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
-import { loadService } from '../../grade/sandbox/load-service.ts';
 import { codeOf } from '../../mutants/mutation-test.ts';
 import { wrongServices } from '../../mutants/services.ts';
+import { loadService } from '../../sandbox/load/load-service.ts';
 import { playService } from '../play.ts';
 import { causeLines, describeServiceRun } from '../report/describe.ts';
 import { isServiceScenario } from '../scenario.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { lab } from '../../../labs/3A/lab.ts';
-import { loadService } from '../../grade/sandbox/load-service.ts';
 import { codeOf } from '../../mutants/mutation-test.ts';
 import { wrongServices } from '../../mutants/services.ts';
+import { loadService } from '../../sandbox/load/load-service.ts';
 import { playService } from '../play.ts';
 import { isServiceScenario } from '../scenario.ts';
 import { shortestServiceRun } from './shrink.ts';

@@ -1,7 +1,7 @@
 /** Bundles scripts and styles of the kit for a browser. */
 import { basename } from 'node:path';
 import { type BuildOptions, build } from 'esbuild';
-import { ROOT } from '../../grade/root.ts';
+import { ROOT } from '../../sandbox/root.ts';
 
 export interface BrowserBundle {
   /** The texts by their file names, without folders. */

@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { SPEC } from '../../formal/spec-folder.ts';
 import { tlaParser } from '../../formal/tla/load.ts';
 import { type ModelChange, modelJob, readWeakenings, weaken } from '../../formal/tla/tlc/models.ts';
-import { listFolder } from '../../grade/list-folder.ts';
+import { listFolder } from '../../sandbox/files/list-folder.ts';
 import { definitionsIn, replacements } from '../spec/definitions.ts';
 import type { PreparedChange, SmallModel, SpecExamples } from '../spec/protocol.ts';
 import { type BrowserBundle, browserBundle } from './browser-bundle.ts';

@@ -21,7 +21,7 @@ const END = 200;
 /** The servers do not report idle heartbeats, so the page does not know how much time a timer has left. */
 const SHOWN = RING_DETAILS.filter((detail) => detail !== 'timers');
 
-/** See `student/cluster/reporter.ts`. */
+/** See `real-cluster/reporter.ts`. */
 const LEFT_OUT =
   'Long values end with “…”, a message shows at most 64 entries, and a busy server skips steps.';
 

@@ -10,8 +10,8 @@ import { loadChoice } from '../../cli/cluster/load-choice.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { buildProgram } from '../../grade/build.ts';
-import { bundle } from '../../grade/sandbox/bundle.ts';
-import { RealCluster } from '../../student/cluster/real-cluster.ts';
+import { RealCluster } from '../../real-cluster/real-cluster.ts';
+import { bundle } from '../../sandbox/compile/bundle.ts';
 import {
   brokenRulesInLightAndDark,
   openPage,

@@ -1,5 +1,5 @@
 /** Evaluates a submission's script in a browser, so that every engine gives its errors a place. */
-import { addScriptAddress, SCRIPT_NAME } from '../../grade/sandbox/explain.ts';
+import { addScriptAddress, SCRIPT_NAME } from '../../sandbox/load/explain.ts';
 
 /** Only a classic worker has it. */
 declare function importScripts(address: string): void;

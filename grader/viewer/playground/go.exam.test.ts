@@ -7,7 +7,7 @@ import { openBrowser } from '../../cli/common/browser.ts';
 import { inElection } from '../../cli/lab/go.test-helper.ts';
 import { addressOf } from '../../cli/servers/page-server.ts';
 import { startPlayServer } from '../../cli/servers/play-server.ts';
-import { forever, tinyModule } from '../../grade/wasm/modules.test-helper.ts';
+import { forever, tinyModule } from '../../sandbox/wasm/modules.test-helper.ts';
 import { openPage, withBrowser } from '../../testing/browser.test-helper.ts';
 import { describeSlow } from '../../testing/exam.test-helper.ts';
 import { goCopy } from '../../testing/go.test-helper.ts';

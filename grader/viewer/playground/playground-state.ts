@@ -7,10 +7,10 @@
 
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
-import type { CompiledCode } from '../../grade/code.ts';
 import type { SentMessage } from '../../run/in-flight.ts';
 import { FEATURES, type Feature } from '../../run/lab.ts';
 import type { Schedule } from '../../run/schedule.ts';
+import type { CompiledCode } from '../../sandbox/compiled-code.ts';
 import { withAdministrator } from '../../trace/administrator.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { canonical } from '../../trace/json.ts';

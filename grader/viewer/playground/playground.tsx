@@ -1,7 +1,7 @@
 /** The page of `raft-lab play`: the playground with the user's own Raft. */
 import { signal } from '@preact/signals';
 import { render } from 'preact';
-import type { CompiledCode } from '../../grade/code.ts';
+import type { CompiledCode } from '../../sandbox/compiled-code.ts';
 import type { AnyStory } from '../stories/record.ts';
 import { Playground } from './playground-app.tsx';
 import type { PlaygroundState } from './playground-state.ts';

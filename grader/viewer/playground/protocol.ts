@@ -1,11 +1,11 @@
 /** The messages between the playground and the worker that runs the servers. */
 
 import type { Rule } from '../../checkers/property.ts';
-import type { CompiledCode } from '../../grade/code.ts';
 import type { SentMessage } from '../../run/in-flight.ts';
 import type { Feature } from '../../run/lab.ts';
 import type { Schedule, ScheduleStep } from '../../run/schedule.ts';
 import type { Verdict } from '../../run/verdict.ts';
+import type { CompiledCode } from '../../sandbox/compiled-code.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
 /** A step without its id. */

@@ -1,8 +1,8 @@
 /** The playground of the site. Its address can name a story, as in `play.html#figure-8`, or the cluster of the home page. */
 import { effect, signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
-import type { Bundle } from '../../grade/sandbox/bundle.ts';
 import type { Schedule } from '../../run/schedule.ts';
+import type { Bundle } from '../../sandbox/compile/bundle.ts';
 import { prefersStill } from '../drawing/frames.ts';
 import type { RecordedPrimer } from '../primer/primer.ts';
 import { PrimerView } from '../primer/primer-view.tsx';

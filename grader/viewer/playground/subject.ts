@@ -1,12 +1,12 @@
 /** Runs a script or a module in a browser. */
 
-import type { CompiledCode } from '../../grade/code.ts';
-import { unconfined } from '../../grade/sandbox/built-ins.ts';
-import { explainError } from '../../grade/sandbox/explain.ts';
-import { checkedRaft } from '../../grade/sandbox/exports/handlers.ts';
-import type { Guarded } from '../../grade/sandbox/instrument.ts';
-import { moduleSubject } from '../../grade/wasm/module-subject.ts';
 import type { Subject } from '../../run/subject.ts';
+import type { Guarded } from '../../sandbox/compile/instrument.ts';
+import type { CompiledCode } from '../../sandbox/compiled-code.ts';
+import { unconfined } from '../../sandbox/load/built-ins.ts';
+import { explainError } from '../../sandbox/load/explain.ts';
+import { checkedRaft } from '../../sandbox/load/handlers.ts';
+import { moduleSubject } from '../../sandbox/wasm/module-subject.ts';
 import { evaluateScript } from './evaluate.ts';
 
 /**

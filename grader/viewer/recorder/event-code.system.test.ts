@@ -6,19 +6,19 @@ import type { Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
 import { labs } from '../../../labs/index.ts';
 import { openBrowser } from '../../cli/common/browser.ts';
-import { describeFailure, playScenario } from '../../grade/local/in-process.ts';
-import { ROOT } from '../../grade/root.ts';
-import { bundle } from '../../grade/sandbox/bundle.ts';
-import { load } from '../../grade/sandbox/load.ts';
 import { editsOf } from '../../mutants/mutant.ts';
 import { labWith, scenarioIn } from '../../run/lab.ts';
 import { failuresOf } from '../../run/report/failures.ts';
+import { bundle } from '../../sandbox/compile/bundle.ts';
+import { load } from '../../sandbox/load/load.ts';
+import { ROOT } from '../../sandbox/root.ts';
 import {
   brokenRulesInLightAndDark,
   isInView,
   openPage,
   withBrowser,
 } from '../../testing/browser.test-helper.ts';
+import { describeFailure, playScenario } from '../../worker/local/in-process.ts';
 import { recorderPage } from '../bundles/viewer-files.ts';
 import { flightOf } from './flight.ts';
 

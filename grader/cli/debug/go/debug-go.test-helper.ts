@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { findGo } from '../../../grade/go/toolchain.ts';
-import { ROOT } from '../../../grade/root.ts';
+import { ROOT } from '../../../sandbox/root.ts';
 
 export function withoutDelve(folder: string, ...args: readonly string[]) {
   const env = { PATH: dirname(findGo().command), GOBIN: folder };

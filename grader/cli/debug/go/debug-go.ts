@@ -7,7 +7,6 @@ import { delimiter, dirname, join } from 'node:path';
 import { goLibrary } from '../../../grade/go/library.ts';
 import { findGo } from '../../../grade/go/toolchain.ts';
 import { temporaryFolder } from '../../../grade/process/cleanup.ts';
-import { quietly } from '../../../grade/worker/console.ts';
 import { writeFiles } from '../../../publish/handout/files.ts';
 import {
   GO_LAUNCH,
@@ -20,6 +19,7 @@ import { shellWord } from '../../../run/report/replay-hint.ts';
 import { plainly } from '../../../run/report/terminal.ts';
 import type { ServiceRecording } from '../../../service/event.ts';
 import type { ServiceSubject } from '../../../service/subject.ts';
+import { quietly } from '../../../worker/console.ts';
 import { UsageError } from '../../command-line.ts';
 import { printBuildNotes } from '../../common/building.ts';
 import { print } from '../../common/terminal.ts';

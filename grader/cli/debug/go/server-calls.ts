@@ -1,9 +1,9 @@
 /** Collects the calls that one server or client got in a run. A trace has neither the disk of a restart nor the random numbers. */
 import type { Environment } from '../../../../skeleton/contract/index.ts';
 import type { ServiceEnvironment } from '../../../../skeleton/contract/service.ts';
-import { raftCalls } from '../../../grade/debug/code-lines.ts';
-import { isHandlerEvent } from '../../../grade/debug/repeat-step.ts';
-import { nodeCalls } from '../../../grade/debug/service/service-lines.ts';
+import { raftCalls } from '../../../diagnosis/code-lines.ts';
+import { isHandlerEvent } from '../../../diagnosis/repeat-step.ts';
+import { nodeCalls } from '../../../diagnosis/service/service-lines.ts';
 import type { Subject } from '../../../run/subject.ts';
 import type { Recording } from '../../../run/verdict.ts';
 import type { ServiceRecording } from '../../../service/event.ts';

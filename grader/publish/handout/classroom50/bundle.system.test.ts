@@ -13,8 +13,8 @@ import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { context, interrupted, sample } from '../../../class/formats/samples.test-helper.ts';
-import { ROOT } from '../../../grade/root.ts';
-import { raftText } from '../../../grade/sandbox/submissions.test-helper.ts';
+import { ROOT } from '../../../sandbox/root.ts';
+import { raftText } from '../../../sandbox/submissions.test-helper.ts';
 import { raftLab } from '../../../testing/run.test-helper.ts';
 import { jsonText, readFiles, writeFiles, zipped } from '../files.ts';
 

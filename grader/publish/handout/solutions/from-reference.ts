@@ -1,7 +1,7 @@
 /** The model solutions of labs 2E to 2H in TypeScript: the chapters of the reference, without the later labs. */
 import { join } from 'node:path';
 import type { LabId } from '../../../../skeleton/contract/index.ts';
-import { ROOT } from '../../../grade/root.ts';
+import { ROOT } from '../../../sandbox/root.ts';
 import { filesOf } from '../files.ts';
 import { kitText } from '../kit-files.ts';
 

@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
-import { ROOT } from '../../../grade/root.ts';
+import { ROOT } from '../../../sandbox/root.ts';
 import { raftLab } from '../../../testing/run.test-helper.ts';
 import { filesOf, jsonText, writeFiles } from '../files.ts';
 import { kitText } from '../kit-files.ts';

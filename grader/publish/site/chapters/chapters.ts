@@ -1,9 +1,9 @@
 /** The chapters of the reference: its code, the specification, and what goes wrong without each rule. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { listFolder } from '../../../grade/list-folder.ts';
-import { ROOT } from '../../../grade/root.ts';
 import type { Mutant } from '../../../mutants/mutant.ts';
+import { listFolder } from '../../../sandbox/files/list-folder.ts';
+import { ROOT } from '../../../sandbox/root.ts';
 import { type Definitions, definitionsIn } from '../../../viewer/spec/definitions.ts';
 import { kitText } from '../../handout/kit-files.ts';
 import { markdownPage } from '../guides.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { renderToString } from 'preact-render-to-string';
-import { ROOT } from '../../../grade/root.ts';
+import { ROOT } from '../../../sandbox/root.ts';
 import { withLargePictures } from '../html/guide-html.ts';
 
 const HANDOUTS = 'docs/images';

@@ -1,9 +1,9 @@
 /** The chapters of the reference service, with the wrong services beside the lines that they change. */
 import { basename, join } from 'node:path';
-import { listFolder } from '../../../grade/list-folder.ts';
-import { ROOT } from '../../../grade/root.ts';
 import type { Mutant } from '../../../mutants/mutant.ts';
 import { wrongServices } from '../../../mutants/services.ts';
+import { listFolder } from '../../../sandbox/files/list-folder.ts';
+import { ROOT } from '../../../sandbox/root.ts';
 import { definitionsIn } from '../../../viewer/spec/definitions.ts';
 import { kitText } from '../../handout/kit-files.ts';
 import type { SitePart } from '../page.ts';

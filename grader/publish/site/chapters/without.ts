@@ -1,7 +1,7 @@
 /** Finds where mutants change the reference. */
 
-import type { Edit } from '../../../grade/sandbox/bundle.ts';
 import type { Mutant } from '../../../mutants/mutant.ts';
+import type { Edit } from '../../../sandbox/compile/bundle.ts';
 
 /** A range of character offsets in a file. The end is exclusive. */
 export interface Stretch {

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openBrowser } from '../../../cli/common/browser.ts';
-import { ROOT } from '../../../grade/root.ts';
+import { ROOT } from '../../../sandbox/root.ts';
 import {
   brokenRulesInLightAndDark,
   isInView,

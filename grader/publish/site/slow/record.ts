@@ -20,7 +20,7 @@ const ENGINE = [
   ...['reference', 'labs', 'grader/mutants', 'grader/run', 'grader/sim', 'grader/checkers'],
   ...[
     'grader/trace',
-    'grader/grade/sandbox',
+    'grader/sandbox',
     'skeleton/contract',
     'grader/mutants/catalogues/mutants.json',
   ],

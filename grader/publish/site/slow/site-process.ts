@@ -6,7 +6,7 @@ import { build, type Plugin } from 'esbuild';
 import { OPTIONS } from '../../../grade/build.ts';
 import { temporaryFolder } from '../../../grade/process/cleanup.ts';
 import type { TaskProcess } from '../../../grade/process/task-process.ts';
-import { ROOT } from '../../../grade/root.ts';
+import { ROOT } from '../../../sandbox/root.ts';
 import type { SitePlan } from '../plan.ts';
 import type { Findings } from './awaited.tsx';
 import type { SiteWork } from './tasks.ts';

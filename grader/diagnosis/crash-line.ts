@@ -1,0 +1,77 @@
+/** Finds and quotes the line at which a handler has thrown, in every language and lab. */
+import { QUOTED_MAX, type QuotedLine } from '../run/report/quoted-lines.ts';
+import { RunEnded } from '../run/verdict.ts';
+import type { CodeSubject, LoadedCode } from '../sandbox/load/load.ts';
+import { isGivenFile } from './given-files.ts';
+import type { GoCode } from './go/go-code.ts';
+import { probedCodeOf } from './probed-code.ts';
+import { type FileLine, placeText } from './program.ts';
+import { StepQuotes } from './quotes/quotes.ts';
+import type { RepeatableCall } from './repeat-step.ts';
+import type { CodeFindings } from './sentences.ts';
+
+interface ModuleCode<Handlers> extends CodeSubject<Handlers> {
+  forRun?(): CodeSubject<Handlers>;
+  readonly probed?: { readonly code: GoCode } | null;
+}
+
+interface CrashedRun<Handlers> {
+  readonly subject: LoadedCode<Handlers> | ModuleCode<Handlers>;
+  /** Returns the calls of the run, on servers that have not started. */
+  calls(): readonly RepeatableCall<Handlers>[];
+}
+
+/** If the last call of a run has failed, repeats the calls, quotes its line, and makes it the one for an editor. */
+export function withCrashLine<Handlers extends object>(
+  report: CodeFindings,
+  run: CrashedRun<Handlers>,
+  alive = (): void => {},
+): CodeFindings {
+  const calls = run.calls();
+  if (calls.at(-1)?.step !== null) return report;
+  const subject = ('forRun' in run.subject && run.subject.forRun?.()) || run.subject;
+  for (const { n, again } of calls) {
+    alive();
+    const ended = again(subject);
+    if (!(ended instanceof RunEnded && ended.blame.where)) continue;
+    const go = 'bundle' in run.subject ? undefined : run.subject.probed?.code;
+    const lines = ownLinesIn(ended.blame.where).filter((one) => !go?.at(placeText(one))?.isGiven);
+    // An endless loop has too many values.
+    const watched = ended.verdict === 'endless loop' ? { ...run, calls: () => [] } : run;
+    const crash = ended.verdict === 'not written yet' ? [] : quoteCrash(watched, lines, alive);
+    const quote = (report.focus?.quote ?? [])
+      .filter(({ line, code }) => !crash.some((one) => one.line === line && one.code === code))
+      .slice(0, QUOTED_MAX - crash.length);
+    const where = lines[0] ? placeText(lines[0]) : report.focus?.where;
+    const focus = { n, cause: '', place: '', ...report.focus, where, crash, quote };
+    return { ...report, focus, named: [...lines, ...(report.named ?? [])] };
+  }
+  return report;
+}
+
+/** @param where - Such as `assert.ts:4, called in log.ts:57`. */
+function ownLinesIn(where: string): readonly FileLine[] {
+  return where.split(', called in ', 2).flatMap((place) => {
+    const [, file, line] = /^(.+):(\d+)$/.exec(place) ?? [];
+    return file === undefined || isGivenFile(file) ? [] : { file, line: Number(line) };
+  });
+}
+
+function quoteCrash<Handlers extends object>(
+  { subject, calls }: CrashedRun<Handlers>,
+  lines: readonly FileLine[],
+  alive: () => void,
+): readonly QuotedLine[] {
+  if (!('bundle' in subject)) return subject.probed?.code.quote(lines) ?? [];
+  try {
+    const code = probedCodeOf(subject);
+    for (const { again } of code.watchingLast(calls())) {
+      alive();
+      again(code);
+    }
+    return new StepQuotes(code).ofCrash(lines);
+  } catch {
+    // Code that notices the probes can throw anything.
+    return [];
+  }
+}

@@ -1,0 +1,80 @@
+/** Traces an election that began too early to the step that had to restart or cancel its timer, or to a late heartbeat. */
+import type { Effect, SetTimer } from '../../skeleton/contract/index.ts';
+import { sentIn } from '../run/report/stall/duty.ts';
+import type { StepEvent } from '../trace/event.ts';
+import { nameOf } from '../trace/server-name.ts';
+import type { SuspectStep } from './suspect-step.ts';
+
+/** The shortest election timeout that the handouts allow, less a rounding error. */
+const TIMEOUT_MIN_MS = 149;
+
+/** The steps of a server that its next election depends on. */
+interface TimerHistory {
+  armed?: StepEvent;
+  /** The last step with a {@link reasonToWait}. */
+  calmed?: StepEvent;
+}
+
+/** Returns the cause of the last early election; `null` if all came in time. */
+export function earlyElectionIn(steps: readonly StepEvent[]): SuspectStep | null {
+  const servers = new Map<string, TimerHistory>();
+  let cause: SuspectStep | null = null;
+  for (const step of steps) {
+    const history = servers.get(step.server) ?? {};
+    servers.set(step.server, history);
+    if (beginsElection(step)) cause = causeOf(step, history) ?? cause;
+    if (step.effects.some(arms)) history.armed = step;
+    if (reasonToWait(step) !== null) history.calmed = step;
+  }
+  return cause;
+}
+
+/** The last step in which a leader plans a heartbeat for which no follower has to wait. */
+export function lateHeartbeatIn(steps: readonly StepEvent[]): SuspectStep | null {
+  const isLate = (one: Effect): one is SetTimer =>
+    one.type === 'setTimer' && one.timer === 'heartbeat' && one.ms > TIMEOUT_MIN_MS;
+  const event = steps.findLast(
+    ({ state, effects }) => state.role === 'leader' && effects.some(isLate),
+  );
+  const timer = event?.effects.find(isLate);
+  if (!event || !timer) return null;
+  const remark = `${nameOf(event.server)} set its heartbeat timer to ${Math.round(timer.ms)} ms, but heartbeats must come well before any election timeout`;
+  return { event, path: ['effects', `${event.effects.indexOf(timer)}`, 'ms'], remark };
+}
+
+function beginsElection({ input, before, state }: StepEvent): boolean {
+  return input.type === 'electionTimeout' && state.currentTerm !== before?.currentTerm;
+}
+
+function arms(effect: Effect): effect is SetTimer {
+  return effect.type === 'setTimer' && effect.timer === 'election';
+}
+
+function causeOf(fired: StepEvent, { armed, calmed }: TimerHistory): SuspectStep | null {
+  const timer = armed?.effects.findLast(arms);
+  // A schedule fires timers at any time.
+  if (!armed || !timer || !calmed || Math.abs(armed.at + timer.ms - fired.at) > 0.01) return null;
+  const isLeader = fired.before?.role === 'leader';
+  if (!isLeader && fired.at - calmed.at >= TIMEOUT_MIN_MS) return null;
+  const [name, end] = [nameOf(fired.server), `which fired in #${fired.n}`];
+  if (armed.n < calmed.n || (isLeader && armed === calmed)) {
+    const [deed, beside] = reasonToWait(calmed) ?? [];
+    const remark = `${name} ${deed}, but did not ${isLeader ? 'cancel' : 'restart'} its election timer, ${end}`;
+    return { event: calmed, path: null, remark, beside, skipped: 'setTimer' };
+  }
+  const how = isLeader ? 'as leader' : `of only ${Math.floor(timer.ms)} ms`;
+  const path = ['effects', `${armed.effects.indexOf(timer)}`, 'ms'];
+  return { event: armed, path, remark: `${name} set an election timer ${how}, ${end}` };
+}
+
+/** The deed after which a server must not start an election at once, and the field that records it. */
+function reasonToWait(step: StepEvent): readonly [deed: string, field: string] | null {
+  const { input, before, state } = step;
+  if (before === null) return ['started', 'role'];
+  if (state.role === 'leader') return before.role === 'leader' ? null : ['became leader', 'role'];
+  if (beginsElection(step)) return ['started an election', 'role'];
+  if (sentIn(step, 'RequestVoteResponse')?.voteGranted) return ['granted its vote', 'votedFor'];
+  if (input.type !== 'deliver' || input.message.term !== state.currentTerm) return null;
+  const isOfLeader = /^(AppendEntries|InstallSnapshot)Request$/.test(input.message.type);
+  return isOfLeader ? ['heard its leader', 'leaderId'] : null;
+}

@@ -1,0 +1,169 @@
+/**
+ * The lines of a Raft in Go, and the blocks that they belong to.
+ *
+ * There is no syntax tree. Patterns find what a line does, in code that is laid out as gofmt does it. In other code,
+ * they find less.
+ */
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { goTokens } from '../../grade/go/tokens.ts';
+import { codeAt, QUOTED_MAX, type QuotedLine, quotedLine } from '../../run/report/quoted-lines.ts';
+import type { GoBlock, GoSource } from '../../sandbox/compiled-code.ts';
+import { isGivenFile } from '../given-files.ts';
+import type { FileLine } from '../program.ts';
+import { describePasses, type RanFunction } from '../tracer.ts';
+
+export interface GoLine {
+  readonly file: string;
+  readonly line: number;
+  /** Without comments and strings. */
+  readonly code: string;
+  /** The first line of the declaration that it is in, such as `func (s *Server) peers() []ServerID {`. */
+  readonly within: string;
+  /** True for code that the skeleton has complete. A report names no such line. */
+  readonly isGiven: boolean;
+}
+
+/** The lines that ran in a call, and how often. */
+export type GoPasses = ReadonlyMap<GoLine, number>;
+
+/** The complete functions beside the stubs of lab 2F, and their {@link codeHash}. With another, they are the student's. */
+const GIVEN_FUNCTIONS = new Map([
+  ['func (s *Steady) tell(to contract.ServerID, name string, body any) {', '3e6768cda2dc6467'],
+  ['func bodyOf[Body any](m contract.Custom) (body Body) {', 'f227912ea598b162'],
+  ['func (s *Steady) HandleCustom(m contract.Custom) {', '12170eca2832fc39'],
+]);
+
+export class GoCode {
+  readonly lines: readonly GoLine[];
+  /** Each block with its parts of lines. */
+  readonly blocks: readonly (GoBlock & { readonly lines: readonly GoLine[] })[];
+  readonly #byPlace: ReadonlyMap<string, GoLine>;
+  readonly #texts: GoSource['texts'];
+
+  constructor({ files, texts, blocks }: GoSource) {
+    this.#texts = texts;
+    this.lines = Object.entries(files).flatMap(([file, text]) => {
+      const written = texts[file]?.split('\n') ?? [];
+      let [within, isGiven] = ['', isGivenFile(file)];
+      return linesOf(text).map((code, at, all) => {
+        if (/^(func|type|var|const|import)\b/.test(code)) {
+          within = code;
+          const given = GIVEN_FUNCTIONS.get(code);
+          isGiven =
+            isGivenFile(file) ||
+            (given !== undefined &&
+              given === codeHash(written.slice(at, all.indexOf('}', at) + 1)));
+        }
+        return { file, line: at + 1, code, within, isGiven };
+      });
+    });
+    this.#byPlace = new Map(this.lines.map((line) => [placeOf(line), line]));
+    this.blocks = blocks.map((block) => ({
+      ...block,
+      lines: linesOf(block.code).flatMap((code, at) => {
+        const line = this.at(`${block.file}:${block.line + at}`);
+        return line !== undefined && /\w/.test(code) ? [{ ...line, code }] : [];
+      }),
+    }));
+  }
+
+  /** @param place - Such as `log.go:17`. */
+  at(place: string): GoLine | undefined {
+    return this.#byPlace.get(place);
+  }
+
+  /** The declarations that have these lines, in the order of the lines. */
+  functionsWith(passes: GoPasses): readonly RanFunction[] {
+    const ran = [...passes.keys()];
+    const isSame = (one: GoLine, other: GoLine): boolean =>
+      one.file === other.file && one.within === other.within;
+    const firsts = ran.filter((line) => line === ran.find((one) => isSame(one, line)));
+    return firsts
+      .filter(({ isGiven }) => !isGiven)
+      .map((first) => {
+        const isOwn = (line: GoLine): boolean => isSame(line, first) && line.code !== '';
+        const [all, own] = [this.lines.filter(isOwn), ran.filter(isOwn).map(({ line }) => line)];
+        const inBlocks = this.blocks.flatMap(({ lines }) => lines.filter(isOwn));
+        const skipped = inBlocks.filter(({ line }) => !own.includes(line));
+        const notes = ran.filter(isOwn).map((one) => {
+          const isRepeatable = passes.get(first) !== 1 || isInLoop(this.at(placeOf(one)), all);
+          return [one.line, describePasses(passes.get(one) ?? 0, isRepeatable)];
+        });
+        return {
+          name: functionOf(first) ?? first.within,
+          file: first.file,
+          line: (all[0] ?? first).line,
+          lastLine: (all.at(-1) ?? first).line,
+          // If several blocks share a line, the first one counts.
+          ran: Object.fromEntries(notes.reverse()),
+          skipped: Object.fromEntries(skipped.map(({ line }) => [line, 0])),
+        };
+      });
+  }
+
+  /** The line at which a function without a result has returned. */
+  endOf(ran: readonly GoLine[]): GoLine | undefined {
+    return (
+      ran.find(({ code }) => /^\s+return$/.test(code)) ??
+      this.lines.find(({ within, code }) => within === ran[0]?.within && code === '}')
+    );
+  }
+
+  quote(lines: readonly FileLine[]): readonly QuotedLine[] {
+    const deciding = new Set(lines.flatMap((line) => this.#deciding(line) ?? []));
+    return [...deciding]
+      .slice(0, QUOTED_MAX)
+      .map(({ file, line }) => quotedLine(line, codeAt(this.#texts[file] ?? '', line)));
+  }
+
+  /** A line itself, or the condition around a bare `return`. The end of a function has none. */
+  #deciding(place: FileLine): GoLine | undefined {
+    const line = this.at(placeOf(place));
+    if (!line || !/^\s*(}|return( \w+)?)$/.test(line.code)) return line;
+    const outer = outerLine(line, this.lines);
+    return outer && /\b(if|case)\b/.test(outer.code) ? outer : undefined;
+  }
+}
+
+/** The line that opens the block around a line. */
+function outerLine(line: GoLine, all: readonly GoLine[]): GoLine | undefined {
+  const indent = ({ code }: GoLine): number => code.search(/\S/);
+  return all
+    .slice(0, all.indexOf(line))
+    .findLast((one) => one.code !== '' && indent(one) < indent(line));
+}
+
+function isInLoop(line: GoLine | undefined, all: readonly GoLine[]): boolean {
+  const outer = line && outerLine(line, all);
+  return outer !== undefined && (/^\s*for\b/.test(outer.code) || isInLoop(outer, all));
+}
+
+/** The first digits of the SHA-256 of code, without its comments and the white space between its tokens. */
+function codeHash(lines: readonly string[]): string {
+  const tokens = goTokens(lines.join('\n')).filter(({ kind }) => kind !== 'comment');
+  return bytesToHex(sha256(utf8ToBytes(tokens.map(({ text }) => text).join('')))).slice(0, 16);
+}
+
+/** Patterns could take long on longer lines. */
+const LINE_MAX = 300;
+
+function linesOf(text: string): readonly string[] {
+  return text.split('\n').map((line) => line.slice(0, LINE_MAX).trimEnd());
+}
+
+export function placeOf({ file, line }: FileLine): string {
+  return `${file}:${line}`;
+}
+
+export function functionOf({ within }: GoLine): string | null {
+  return /^func\s*(?:\([^)]*\))?\s*([\p{L}\d_]+)/u.exec(within)?.[1] ?? null;
+}
+
+/** The targets of a line's assignment, such as `s.Role` and `s.NextIndex[]`. */
+export function assignedIn({ code }: GoLine): readonly string[] {
+  const plain = code.replace(/\[[^=]*?\]+/g, '[]');
+  const [, left] =
+    /(?:^|[{;])\s*([\w.[\]]+(?:, ?[\w.[\]]+)*) ?(?:[-+*/|]?=(?!=)|\+\+|--)/.exec(plain) ?? [];
+  return left?.split(/, ?/) ?? [];
+}

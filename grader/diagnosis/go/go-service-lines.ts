@@ -1,0 +1,111 @@
+/** Loads a service in Go, and names its lines behind a failure. */
+import { goName, withGoNames } from '../../run/in-language.ts';
+import type { WasmBundle } from '../../sandbox/compiled-code.ts';
+import { moduleService, type PlayedModule } from '../../sandbox/wasm/module-service.ts';
+import type { ModuleSubjectOptions } from '../../sandbox/wasm/module-subject.ts';
+import type { ServiceRecording } from '../../service/event.ts';
+import { firstNodeDivergence, isNodeCall, ReplayedNodes } from '../../service/replay.ts';
+import type { ServiceSubject } from '../../service/subject.ts';
+import { runsInEvery } from '../every-event.ts';
+import {
+  type CodeFindings,
+  type CodePointer,
+  namedLines,
+  RETURNED,
+  sentencesAbout,
+} from '../sentences.ts';
+import { relatedLine, type SuspectCall } from '../service/service-history.ts';
+import { suspectCallOf } from '../service/service-suspect.ts';
+import { assignedIn, functionOf, type GoCode, type GoLine, placeOf } from './go-code.ts';
+import { type ProbedCall, ProbedModule } from './probed-go.ts';
+import { lostChanges, lostTypes } from './traps.ts';
+
+export interface GoService extends ServiceSubject {
+  /** `null` if the kit has not built the module. */
+  readonly probed: ProbedModule<ServiceSubject> | null;
+  readonly as070?: () => GoService;
+}
+
+/** @throws SubmissionError if the code cannot be loaded. */
+export function loadGoService(code: WasmBundle, options: ModuleSubjectOptions = {}): GoService {
+  const module = moduleService(code, options);
+  const probed = code.source === undefined ? null : new ProbedModule(module, code.source);
+  const withProbes = ({ as070, ...plain }: PlayedModule): GoService => ({
+    ...plain,
+    probed,
+    apart: () => probed?.withLines(plain.apart()) ?? plain.apart(),
+    ...(as070 && { as070: () => withProbes(as070()) }),
+  });
+  return withProbes(module);
+}
+
+/** Returns sentences about a failed run; none if nothing is known. */
+export function goServiceLines(
+  subject: GoService,
+  recording: ServiceRecording,
+  alive: () => void,
+): CodeFindings {
+  const { probed } = subject;
+  if (probed === null) return { code: [] };
+  const traps = [...lostChanges(probed.code), ...lostTypes(probed.code)];
+  const apart = subject.apart?.();
+  const divergence = apart && firstNodeDivergence(recording, apart, alive);
+  if (divergence) {
+    const head = `Event #${divergence.event.n} ends differently when it is repeated.`;
+    const cause = apart.cause();
+    // Without a line, the cause is only a guess.
+    return { code: /\.go:\d/.test(cause) ? [...traps, `${head} ${cause}`] : traps };
+  }
+  const suspect = suspectCallOf(recording);
+  if (suspect === null) return { code: traps };
+  const { node, n } = suspect.event;
+  const [nodes, fresh] = [new ReplayedNodes(recording.run), subject.forRun?.() ?? subject];
+  const events = recording.events
+    .filter(isNodeCall)
+    .filter((one) => one.node === node && one.n <= n);
+  for (const event of events) {
+    alive();
+    nodes.call(event, fresh);
+  }
+  const call = probed.repeatLast();
+  if (call === null) return { code: traps };
+  const remark = suspect.remark && withGoNames(suspect.remark, true);
+  const further = (suspect.related ?? []).map((one) => withGoNames(relatedLine(one, n), true));
+  const step = { n, remark, handler: goName(suspect.event.input.type) };
+  const calls = events.map((one) => ({
+    handler: one.input.type,
+    step: one.kind === 'fault' ? null : one,
+  }));
+  const runsInEveryEvent = runsInEvery(probed.covered(calls, call.ran), suspect.path);
+  const [ran = [], ...stacks] = [call.ran, ...call.stacks].map((lines) =>
+    lines.filter((line) => !runsInEveryEvent(line)),
+  );
+  const found = {
+    traps,
+    pointers: pointersTo(suspect, { ...call, ran, stacks }, probed.code),
+    further,
+  };
+  return sentencesAbout(step, { ...found, quote: probed.code.quote(namedLines(found)) });
+}
+
+function pointersTo(
+  { path, effect, event }: SuspectCall,
+  { stacks, ran }: ProbedCall,
+  code: GoCode,
+): readonly CodePointer[] {
+  const pointer = (lines: readonly GoLine[], deed: string): readonly CodePointer[] => [
+    { places: lines.map((line) => `${placeOf(line)} (${functionOf(line)})`), lines, deed },
+  ];
+  const [part, at] = path ?? [];
+  const made = ((part === 'effects' && stacks[Number(at)]) || []).slice(0, 2);
+  const name = effect?.replace(/\w+(?= effect$)/, goName) ?? 'that effect';
+  if (made.length > 0) return pointer(made, `made ${withGoNames(name, true)}`);
+  const setters = ran.filter((line) => assignedIn(line).some((to) => /^\w+\./.test(to)));
+  // The probes record no values, so nothing shows that one of these lines has changed the state.
+  if (part === 'state' && setters.length > 0)
+    return pointer(setters.slice(-3), 'made its last assignments');
+  // An omission has no line, so this names the end of the handler. A handler that panics has none.
+  const own = ran.filter((line) => functionOf(line) === goName(event.input.type));
+  const end = event.kind === 'fault' ? undefined : (code.endOf(own) ?? own.at(-1));
+  return end ? [{ places: [placeOf(end)], lines: [end], deed: RETURNED }] : [];
+}

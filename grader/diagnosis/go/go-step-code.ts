@@ -1,0 +1,225 @@
+/** Answers the questions of `../step-code.ts` for Go. */
+import type { Step } from '../../../skeleton/contract/index.ts';
+import { goName } from '../../run/in-language.ts';
+import type { StepEvent } from '../../trace/event.ts';
+import { handlerOf } from '../../trace/handler.ts';
+import { runsInEvery } from '../every-event.ts';
+import type { StepPath } from '../origin.ts';
+import { kindOfEffect } from '../rule-parts.ts';
+import type { PartOrigin, SourceLine, SourceLines, StepCode } from '../step-code.ts';
+import type { StepToExplain, SuspectStep } from '../suspect-step.ts';
+import { assignedIn, functionOf, type GoCode, type GoLine } from './go-code.ts';
+import type { ProbedCall, ProbedGo } from './probed-go.ts';
+import { ownFields } from './traps.ts';
+import { calls, callsOf, computersOf, isPassedOn, setsField } from './value-source.ts';
+
+interface GoCall extends ProbedCall, Pick<Step, 'effects'> {
+  /** The server's earlier steps. */
+  readonly past: readonly StepEvent[];
+}
+
+export function goStepCode(
+  probed: ProbedGo,
+  call: GoCall,
+  { n, handler, path: wrong, event }: StepToExplain & Pick<SuspectStep, 'event'>,
+): StepCode {
+  const { code } = probed;
+  const ran = call.ran.filter(({ isGiven }) => !isGiven);
+  const own = linesOfHandler(handler, call.ran);
+  const end = code.endOf(own);
+  const setters = (field: string, lines: readonly GoLine[] = ran): GoLine[] =>
+    lines.filter((line) => setsField(line, goName(field)));
+  const hasRun = ({ file, line }: GoLine): boolean =>
+    ran.some((one) => one.file === file && one.line === line);
+  const skipping = (lines: readonly GoLine[], among = ran): SourceLines =>
+    linesOf(lines.flatMap((line) => (hasRun(line) ? [] : conditionBefore(line, among))).slice(-2));
+  const steps = [...call.past, event].map((one) => ({
+    handler: handlerOf(one.input),
+    step: one.kind === 'step' ? one : null,
+  }));
+  return {
+    spell: goName,
+    runsInEveryEvent: runsInEvery(probed.covered(steps, ran), wrong),
+    originOf: (path) =>
+      path[0] === 'effects'
+        ? effectOrigin(path, call)
+        : fieldOrigin(goName(path[1] ?? ''), ran, code),
+    callBehind(path) {
+      const made = path[0] === 'state' ? setters(path[1] ?? '').slice(-1) : stackOf(path, call);
+      return linesOf([lastCallOf(made, own, ran)]);
+    },
+    assignmentsOf: (field) => linesOf(setters(field)),
+    choiceOf(path) {
+      const { makers, sources } = effectOrigin(path, call);
+      const made = call.stacks[Number(path[1])]?.find(({ isGiven }) => !isGiven);
+      const reasons = sources.length > 0 ? sources : linesOf(conditionBefore(made, ran));
+      return [...reasons, ...makers].slice(0, 4);
+    },
+    conditionLike: (pattern) =>
+      linesOf(
+        withResult(
+          ran.findLast((line) => pattern.test(line.code)),
+          ran,
+        ),
+      ),
+    conditionFor(field) {
+      const setter = setters(field).at(-1);
+      const start = own.find((line) => setter && (line === setter || calls(line, setter)));
+      return linesOf(conditionBefore(start, ran));
+    },
+    conditionAgainst(field) {
+      const forNewerTerms = field === 'currentTerm' ? [] : setters('currentTerm', code.lines);
+      const all = setters(field, code.lines).filter(
+        ({ within }) => !forNewerTerms.some((one) => one.within === within),
+      );
+      if (all.some(hasRun)) return [];
+      const kept = skipping([...all, ...all.flatMap((line) => callsOf(line, code.lines))]);
+      // A function that only stores its parameter was given the old value.
+      const passing = all.filter((line) => isPassedOn(line, goName(field)));
+      const computed = computersOf(goName(field), [...ran, ...passing], code).slice(-1);
+      const isNew = (line: SourceLine): boolean => kept.every((one) => one.within !== line.within);
+      return kept.length > 0 ? [...linesOf(computed).filter(isNew), ...kept] : [];
+    },
+    conditionAgainstPersist(field) {
+      const later = ran.slice(ran.findLastIndex((line) => setsField(line, goName(field))));
+      return skipping(
+        code.lines.filter(
+          (line, at, all) => line.code.includes('.persist(') && all[at - 1]?.code.endsWith('{'),
+        ),
+        later,
+      ).slice(0, 1);
+    },
+    guardsOf: (path) => linesOf(stackOf(path, call).flatMap((line) => conditionBefore(line, ran))),
+    // The probes of Go record no values.
+    serversOtherThan: () => [],
+    returnOf: (isEarly) =>
+      linesOf([
+        ...(isEarly && end?.code.trim() === 'return' ? conditionBefore(end, ran) : []),
+        end,
+      ]),
+    endOfHandler: () => linesOf([end]),
+    ...ownFieldUses(probed, ran, [...call.past, { n }]),
+  };
+}
+
+/** A given handler only passes its message on, so the function that it calls takes its place. */
+function linesOfHandler(handler: string, ran: readonly GoLine[]): readonly GoLine[] {
+  // `restart` is no method, and keeps its name.
+  const own = ran.filter((line) => [handler, goName(handler)].includes(functionOf(line) ?? ''));
+  const given = own.filter(({ isGiven }) => isGiven);
+  if (given.length === 0) return own;
+  const written = ran.filter(({ isGiven }) => !isGiven);
+  const callee = written.find((line) => given.some((one) => calls(one, line)));
+  return written.filter(({ within }) => within === callee?.within);
+}
+
+/** The last of the handler's lines that calls the function of some lines, directly or through one more. */
+function lastCallOf(
+  lines: readonly GoLine[],
+  own: readonly GoLine[],
+  ran: readonly GoLine[],
+): GoLine | undefined {
+  const callees = [...lines, ...lines.flatMap((line) => callsOf(line, ran))];
+  return own.findLast((line) => callees.some((one) => calls(line, one)));
+}
+
+/** Only effects have a stack. A change of the state is usually beside the first one. */
+function stackOf(path: StepPath | null, { stacks }: GoCall): readonly GoLine[] {
+  return (path && stacks[path[0] === 'effects' ? Number(path[1]) : 0]) ?? [];
+}
+
+function ownFieldUses(
+  probed: ProbedGo,
+  ran: readonly GoLine[],
+  steps: readonly { readonly n: number }[],
+): Pick<StepCode, 'ownFieldRead' | 'lastWriteOf'> {
+  return {
+    ownFieldRead(near) {
+      const fields = ownFields(probed.code);
+      for (const line of ran.filter((one) => functionOf(one) === near?.within).reverse()) {
+        const field = fields.find((one) => hasField(line.code, line, one) && !writes(line, one));
+        if (field !== undefined) return { field, read: lineOf(line) };
+      }
+      return null;
+    },
+    lastWriteOf(field) {
+      for (const [back, lines] of [...probed.repeatEarlier(), ran].reverse().entries()) {
+        const write = lines.findLast((line) => writes(line, field));
+        const step = steps.at(-1 - back);
+        if (write && step) return { n: step.n, write: lineOf(write) };
+      }
+      return null;
+    },
+  };
+}
+
+function lineOf(line: GoLine): SourceLine {
+  return { ...line, within: functionOf(line) };
+}
+
+function linesOf(lines: readonly (GoLine | undefined)[]): SourceLines {
+  return lines.flatMap((line) => (line ? lineOf(line) : []));
+}
+
+/** The nearest condition that ran above a line of the same function, with the result of its call. */
+function conditionBefore(line: GoLine | undefined, ran: readonly GoLine[]): readonly GoLine[] {
+  const above = ran.filter((one) => one.within === line?.within && one.line < line.line);
+  return withResult(
+    above.findLast(({ code }) => /\b(if|for|case)\b/.test(code)),
+    ran,
+  );
+}
+
+/** A line, and the last line that ran in a function which it calls. */
+function withResult(line: GoLine | undefined, ran: readonly GoLine[]): readonly GoLine[] {
+  if (line === undefined) return [];
+  return [line, ...ran.filter((one) => !one.isGiven && calls(line, one)).slice(-1)];
+}
+
+function effectOrigin(path: StepPath, { ran, stacks, effects }: GoCall): PartOrigin {
+  const [at, field] = [Number(path[1]), goName(path.at(-1) ?? '')];
+  const effect = effects[at];
+  const [made, caller] = stacks[at]?.filter(({ isGiven }) => !isGiven) ?? [];
+  if (effect === undefined || made === undefined) return { makers: [], sources: [] };
+  const own = ran.filter(({ within }) => within === made.within);
+  // A deferred call has the line at which its function ends.
+  const deferred = own.findLast(({ code }) => /^\s*defer (?!func\b)/.test(code));
+  if (deferred && /^\s*(}|return)$/.test(made.code)) {
+    const manner = ' with `defer`, which copies its arguments there and runs last';
+    return { makers: linesOf([deferred]), sources: [], manner };
+  }
+  const fills = ({ code }: GoLine): boolean =>
+    code.split(/[\s{,]/).includes(`${field}:`) &&
+    (code.includes(`${goName(kindOfEffect(effect))}{`) || /^\s*\w+:/.test(code));
+  const written = own.findLast(
+    (line) => fills(line) || (line.line < made.line && setsField(line, field)),
+  );
+  const value = written && { ...written, code: written.code.split(field)[1]?.split(',')[0] ?? '' };
+  const computing = withResult(value, ran);
+  return {
+    makers: linesOf([written ?? made, caller]),
+    sources: linesOf(computing.length > 1 ? computing : []),
+  };
+}
+
+function fieldOrigin(field: string, ran: readonly GoLine[], code: GoCode): PartOrigin {
+  const setter = ran.findLast((line) => setsField(line, field));
+  const caller = setter && isPassedOn(setter, field) ? callsOf(setter, ran).at(-1) : undefined;
+  // The last line that ran in each function that computes the value.
+  const results = new Map(computersOf(field, ran, code).map((line) => [line.within, line]));
+  return {
+    makers: linesOf([setter]),
+    sources: linesOf([...[...results.values()].slice(-2).reverse(), caller]),
+  };
+}
+
+function writes(line: GoLine, field: string): boolean {
+  const [, emptied = ''] = /\b(?:clear|copy|delete)\(([\w.]+)/.exec(line.code) ?? [];
+  return [emptied, ...assignedIn(line)].some((target) => hasField(target, line, field));
+}
+
+/** True if a part of a line has a field of the server. A message can have a field with the same name. */
+function hasField(code: string, { within }: GoLine, field: string): boolean {
+  const [, server] = /(\w+) \*\w+[,)]/.exec(within) ?? [];
+  return code.match(/\w+\.\w+/g)?.includes(`${server}.${field}`) ?? false;
+}

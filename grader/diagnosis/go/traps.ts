@@ -1,0 +1,250 @@
+/** Finds the traps of Go whose symptoms are far from their lines. */
+import type { Step } from '../../../skeleton/contract/index.ts';
+import { goName } from '../../run/in-language.ts';
+import { HANDLERS } from '../../sandbox/load/handlers.ts';
+import { STATE_FIELDS } from '../../sim/shape.ts';
+import { assignedIn, functionOf, type GoCode, type GoLine, placeOf } from './go-code.ts';
+import { calls, parametersOf, setsField } from './value-source.ts';
+
+const NAMED_MAX = 3;
+/** A call that reorders a slice in place, and that slice. */
+const SORT =
+  /\b(?:slices\.(?:Sort|SortFunc|SortStableFunc|Reverse)|sort\.(?:Ints|Slice|SliceStable|Sort|Stable))\((?:sort\.\w+\()*([\w.]+)[,)]/;
+
+/** Names a field that hides one of the state, a method that changes a copy, and a handler that replaces none. */
+export function lostChanges({ lines }: GoCode): readonly string[] {
+  const found = [hiddenFields(lines), changedCopies(lines), misnamedHandlers(lines)];
+  return found.flatMap((sentences) => sentences.slice(0, 1));
+}
+
+function hiddenFields(lines: readonly GoLine[]): readonly string[] {
+  // The contract itself refuses a service with such a field.
+  if (!lines.some(({ code }) => code.endsWith('contract.ServerState'))) return [];
+  const [types, fields] = [serverTypes(lines), STATE_FIELDS.map(goName)];
+  return lines.flatMap((line) => {
+    const field = fieldsAt(line, types).find((name) => fields.includes(name));
+    if (field === undefined) return [];
+    return `Your field \`${field}\` (${placeOf(line)}) hides the one in contract.ServerState, which the grader reads. Remove it.`;
+  });
+}
+
+function changedCopies(lines: readonly GoLine[]): readonly string[] {
+  const [server, ...layers] = serverTypes(lines);
+  const clients = structsWith(/ \*contract\.ClientEnvironment$/, lines);
+  const replicated = lines.flatMap(({ code }) => /ServiceState\[(\w+)\]$/.exec(code)?.[1] ?? []);
+  const owners = new Map([
+    ...[server, ...layers].map((type) => [type, 'the server'] as const),
+    ...clients.map((type) => [type, 'the client'] as const),
+    ...replicated.map((type) => [type, 'the replicated state'] as const),
+  ]);
+  return lines.flatMap((line) => {
+    const [, name, type = '', rest = ''] = /^func \((\w+) (\w+)\)(.*)/.exec(line.within) ?? [];
+    // A method can return its changed copy.
+    if (!owners.has(type) || rest.split(/\W/).includes(type)) return [];
+    const target = assignedIn(line).find((one) => {
+      const [, receiver, field = ''] = /^(\w+)\.(\w+)$/.exec(one) ?? [];
+      if (receiver !== name) return false;
+      // A layer reaches the fields of the server through a pointer.
+      return !layers.includes(type) || lines.some((one) => fieldsAt(one, [type]).includes(field));
+    });
+    if (target === undefined || usesWholeReceiver(line, lines)) return [];
+    return `${functionOf(line)} sets \`${target}\` (${placeOf(line)}) only in a copy of ${owners.get(type)}. Make its receiver \`(${name} *${type})\`.`;
+  });
+}
+
+/** True if the method with this line passes on its receiver, as in `save(r)`. Then it changes a copy on purpose. */
+function usesWholeReceiver({ within }: GoLine, lines: readonly GoLine[]): boolean {
+  const [head = '', name] = /^func \((\w+) /.exec(within) ?? [];
+  const body = lines.filter((line) => line.within === within);
+  const bare = new RegExp(`(?<![.\\w])${name}(?![.\\w])`);
+  return body.some(({ code }) => bare.test(code.replace(head, '')));
+}
+
+/** A layer inherits every handler, so the compiler accepts a replacement with a wrong name. */
+function misnamedHandlers(lines: readonly GoLine[]): readonly string[] {
+  const [server, ...layers] = serverTypes(lines);
+  const methodsOf = (type: string | undefined): readonly GoLine[] =>
+    lines.filter(({ code }) => type && /^func \(\w+ \*?(\w+)\)/.exec(code)?.[1] === type);
+  const handlers = HANDLERS.map(({ name }) => goName(name));
+  return layers.flatMap((layer) => {
+    const methods = methodsOf(layer);
+    const replaced = methods.map(functionOf);
+    const inherited = handlers.filter((one) => !replaced.includes(one));
+    return methods.flatMap((method) => {
+      const name = functionOf(method) ?? '';
+      const body = lines.filter(({ within }) => within === method.within);
+      const isUsed = lines.some(
+        (line) => !body.includes(line) && line.code.split(/\W/).includes(name),
+      );
+      const meant = inherited.find((handler) => isLike(handler, name, body));
+      if (isUsed || handlers.includes(name) || meant === undefined) return [];
+      return `Nothing calls ${name} (${placeOf(method)}). To replace the handler of ${server}, name it ${meant}.`;
+    });
+  });
+}
+
+/** True if a method has the letters of a handler, or is named like one and has its message, or calls it as a replacement does. */
+function isLike(handler: string, name: string, body: readonly GoLine[]): boolean {
+  const message = ` contract.${handler.replace(/^Handle/, '')}) {`;
+  const call = new RegExp(`\\w\\.\\w+\\.${handler}\\(`);
+  const isNamedLikeOne = /^([Hh]andle|[Oo]n[A-Z])/.test(name);
+  return (
+    name.toLowerCase() === handler.toLowerCase() ||
+    body.some(({ code }) => (isNamedLikeOne && code.endsWith(message)) || call.test(code))
+  );
+}
+
+/** Names a `Decode[any]` in code that expects one of its own structs in an interface. */
+export function lostTypes({ lines }: GoCode): readonly string[] {
+  const all = (pattern: RegExp): readonly string[] =>
+    lines.flatMap(({ code }) => pattern.exec(code)?.[1] ?? []);
+  const empty = ['any', 'interface{}', ...all(/^type (\w+)[ =]+(?:any|interface{})$/)];
+  const structs = all(/^(?:type |\t)(\w+) +struct/);
+  const found = lines.find(({ code }) => empty.some((type) => code.includes(`Decode[${type}](`)));
+  const isExpected = all(/(?:case |\.\()\*?(\w+)/).some((type) => structs.includes(type));
+  if (found === undefined || !isExpected) return [];
+  return [
+    `The Decode at ${placeOf(found)} returns a struct as a map[string]any. Only an interface inside a value keeps its type, so send and decode a struct{ value any }.`,
+  ];
+}
+
+/** The type of the server, and then those of the layers around it. */
+function serverTypes(lines: readonly GoLine[]): readonly string[] {
+  const types = new Set(
+    structsWith(/^\s+contract\.Serv(erState|iceState\[.*\])$/, lines).slice(0, 1),
+  );
+  const started = lines.map(({ code }) => /PersistentState,.*\) \*(\w+) {/.exec(code)?.[1]);
+  for (const inner of types) {
+    const wrappers = structsWith(new RegExp(`^\\s+\\*${inner}$`), lines);
+    for (const layer of wrappers.filter((one) => started.includes(one))) types.add(layer);
+  }
+  return [...types];
+}
+
+function structsWith(field: RegExp, lines: readonly GoLine[]): readonly string[] {
+  return lines.flatMap((line) => (field.test(line.code) && structOf(line)) || []);
+}
+
+function structOf({ within }: GoLine): string | undefined {
+  return /^type (\w+) struct/.exec(within)?.[1];
+}
+
+function fieldsAt(line: GoLine, types: readonly string[]): readonly string[] {
+  if (!types.includes(structOf(line) ?? '')) return [];
+  return /^(?:\t| {1,4})(\w+(?:, \w+)*)\s/.exec(line.code)?.[1]?.split(', ') ?? [];
+}
+
+/** The fields that a submission has added to its server and its layers. Those with pointers or methods can change without a trace. */
+export function ownFields({ lines }: GoCode): readonly string[] {
+  const types = serverTypes(lines);
+  const withMethods = lines.flatMap(({ code }) => code.match(/(?<=\.)\w+(?=\.\w+\()/g) ?? []);
+  return lines
+    .flatMap((line) => (line.code.includes('*') ? [] : fieldsAt(line, types)))
+    .filter((field) => !withMethods.includes(field));
+}
+
+/** Names a change that reaches a slice through another one with the same array. */
+export function sharedArrays(code: GoCode, ran: readonly GoLine[]): readonly string[] {
+  const advice =
+    'Make a copy with slices.Clone. See "Your Raft in Go" in the notes on your language.';
+  const sorted = ownFields(code).flatMap((field) => {
+    // A list that only grows by `append` may be sorted on purpose. Positions mean nothing in it.
+    const isIndexed = code.lines.some((line) =>
+      assignedIn(line).some((one) => one.endsWith(`.${field}[]`)),
+    );
+    return (isIndexed ? sortsOf(field, ran) : []).map(
+      (line) => `The call at ${placeOf(line)} reorders your field \`${field}\` in place. ${advice}`,
+    );
+  });
+  const overwritten = ran.flatMap((line) => {
+    const [, name = '', log] = /(\w+) :?= (\w+\.Log)(?:\[[^\]]*:[^\]]*\])?$/.exec(line.code) ?? [];
+    if (log === undefined) return [];
+    const after = (first: GoLine): readonly GoLine[] =>
+      ran.filter((one) => one.within === first.within && one.line > first.line);
+    const isCut = after(line).some((one) => setsField(one, 'Log') && one.code.includes(`${log}[:`));
+    const write = after(line).find((one) => isCut && one.code.includes(`${log} = append(${log}`));
+    if (!write || !after(write).some((one) => one.code.split(/\W/).includes(name))) return [];
+    return `\`${name}\` (${placeOf(line)}) shares its array with \`${log}\`, so the \`append\` at ${placeOf(write)} can overwrite it. ${advice}`;
+  });
+  return [...sorted, ...overwritten].slice(0, 1);
+}
+
+/** The lines that reorder a field in place, also through a variable or a parameter. */
+function sortsOf(field: string, ran: readonly GoLine[]): readonly GoLine[] {
+  const isField = (value: string, line: GoLine, depth = 0): boolean => {
+    if (value.includes('.') || depth > 3) return value.endsWith(`.${field}`);
+    const source = ran.findLast(
+      (one) =>
+        one.within === line.within &&
+        one.line < line.line &&
+        /(\w+) :?= /.exec(one.code)?.[1] === value,
+    );
+    if (source)
+      return isField(/= ([\w.]+)(?:\[:\])?$/.exec(source.code)?.[1] ?? '.', source, depth + 1);
+    const position = parametersOf(line).indexOf(value);
+    return ran.some((call) => {
+      if (position < 0 || !calls(call, line)) return false;
+      const [, list = ''] = call.code.split(`${functionOf(line)}(`);
+      const argument = /^((?:[\w.]+, )*[\w.]+)\)/.exec(list)?.[1]?.split(', ')[position];
+      return isField(argument ?? '.', call, depth + 1);
+    });
+  };
+  return ran.filter((line) => {
+    const [, slice] = SORT.exec(line.code) ?? [];
+    return slice !== undefined && isField(slice, line);
+  });
+}
+
+/** Names the source of a zero value in a step, which the compiler accepts in place of a missing one. */
+export function zeroValues({ state, effects }: Step, ran: readonly GoLine[]): readonly string[] {
+  const snapshot = ran.find(({ code }) => code.includes('contract.Snapshot{'));
+  if (snapshot !== undefined && state.snapshot?.servers.length === 0) {
+    return [
+      `${functionOf(snapshot)} makes a Snapshot without \`Servers\` at ${placeOf(snapshot)}.`,
+    ];
+  }
+  const deletion = ran.find(({ code }) =>
+    /slices\.(Delete|Compact)\w*\((?!slices\.Clone|\w+\.Log)/.test(code),
+  );
+  if (deletion === undefined || effects.every((one) => one.type !== 'send' || one.message.to))
+    return [];
+  return [
+    `The call at ${placeOf(deletion)} deletes in place, and leaves "" in the slice that it gets. Give it a copy, with slices.Clone.`,
+  ];
+}
+
+/** Names the loops over maps among the lines that ran. */
+export function mapLoops({ lines }: GoCode, ran: readonly GoLine[]): readonly string[] {
+  const maps = new Set(['NextIndex', 'MatchIndex']);
+  const types = lines.flatMap(({ code }) => /^type (\w+)[ =]+map\[/.exec(code)?.[1] ?? []);
+  const isMap = ['map\\[', ...types.map((type) => `${type}\\b`)].join('|');
+  const declared = new RegExp(`(\\w+)(?:\\([^()]*\\))?[\\s:=]+(?:make\\()?(?:${isMap})`, 'g');
+  for (const { code } of lines) for (const [, name = ''] of code.matchAll(declared)) maps.add(name);
+  const loops = ran.filter(({ code }) => {
+    const [, over = ''] = /\brange [\w.]*?(\w+)(?:\(.*\))?$/.exec(code) ?? [];
+    return maps.has(over) || /(?<!Sorted\w*\()maps\.(Keys|Values|All)\(/.test(code);
+  });
+  const places = loops.slice(0, NAMED_MAX).map(placeOf);
+  return places.length === 0 ? [] : [`The step loops over a map at ${places.join(' and ')}.`];
+}
+
+/** Names the global variables that a function changes, and that the lines which ran use. */
+export function globalUses({ lines }: GoCode, ran: readonly GoLine[]): readonly string[] {
+  const changing = lines.filter((line) => (functionOf(line) ?? 'init') !== 'init');
+  const changed = new Set(changing.flatMap(assignedIn).map((target) => target.split(/\W/)[0]));
+  const uses = new Map(
+    ran
+      .toReversed()
+      .flatMap((line) =>
+        (line.code.match(/(?<![.\w])\w+/g) ?? []).map((word) => [word, line] as const),
+      ),
+  );
+  const found = lines.flatMap((line) => {
+    const declared = line.within === 'var (' ? /^\t(\w+(?:, \w+)*)/ : /^var (\w+(?:, \w+)*)/;
+    return (declared.exec(line.code)?.[1]?.split(', ') ?? []).flatMap((name) => {
+      const use = name !== '_' && changed.has(name) && uses.get(name);
+      return use ? [`The step uses \`${name}\` (${placeOf(line)}) at ${placeOf(use)}.`] : [];
+    });
+  });
+  return found.slice(0, NAMED_MAX);
+}

@@ -1,0 +1,235 @@
+/**
+ * Follows a value back through the probes of one handler call: from the field that holds it, through variables and
+ * arguments, to the functions that returned it. It stops where the code computes something.
+ */
+import type { AnyNode } from 'acorn';
+import { isRecord } from '../trace/json.ts';
+import { changesInPlace } from './field-uses.ts';
+import { isGivenFile } from './given-files.ts';
+import type { ProbeHit } from './probed-code.ts';
+import type { ProbeSite } from './probes.ts';
+import { contains, lastNameIn } from './program.ts';
+import type { ProbedStep } from './repeat-step.ts';
+
+/** The keys that lead from a step to one of its parts, such as `effects`, `2`, `message`, `term`. */
+export type StepPath = readonly string[];
+
+export interface ValueOrigin {
+  /** The place that set the field of the state, or made the effect. */
+  readonly made: ProbeSite;
+  /** The place that wrote the field of the effect, or its message. */
+  readonly written?: ProbeSite | undefined;
+  /** The call of the function that made the effect. */
+  readonly caller?: ProbeSite | undefined;
+  /** The other places through which the value came, the nearest first. */
+  readonly sources: readonly ProbeSite[];
+}
+
+/** Returns `null` if the call did not set that part of its step, but kept it. */
+export function originOf(probed: ProbedStep, path: StepPath): ValueOrigin | null {
+  const { hits } = probed;
+  const step = resultOf(hits);
+  const valueAt = (length: number): unknown => path.slice(0, length).reduce(fieldOf, step);
+  if (path[0] === 'state') {
+    const at = settingOf(probed, path[1] ?? '', valueAt(2));
+    const made = hits[at]?.site;
+    return made === undefined ? null : { made, sources: sourcesOf(hits, at, [made]) };
+  }
+  const effect = valueAt(2);
+  if (!isRecord(effect)) return null;
+  const makerOf = (wanted: unknown): number =>
+    hits.findIndex(({ site, value }) => value === wanted && isOwn(site) && !isConstructor(site));
+  // With `requests.map(send)`, no line of the student holds the effect.
+  const maker = makerOf(makerOf(effect) < 0 ? (fieldOf(effect, 'message') ?? effect) : effect);
+  const made = hits[maker]?.site;
+  if (made === undefined) return null;
+  const at = settingIn(hits, valueAt(path.length - 1), path.at(-1) ?? '');
+  // A missing field belongs in the literal of its message.
+  const chain = chainFrom(hits, at >= 0 ? at : settingIn(hits, fieldOf(effect, 'message'), 'type'));
+  const written = chain.findLast(({ use }) => use.kind === 'field');
+  // Many handlers share a helper that sends, persists or arms a timer, so its line alone says little.
+  const isShared = ['send', 'persist', 'setTimer'].some((type) => type === effect['type']);
+  const caller = isShared ? hits[callerOf(hits, maker)]?.site : undefined;
+  const sources = sourcesOf(hits, at, [made, caller ?? made]);
+  return { made, written, caller, sources };
+}
+
+/** The value that the handler has returned. */
+export function resultOf(hits: readonly ProbeHit[]): unknown {
+  return hits.findLast(({ site }) => site.use.kind === 'return')?.value;
+}
+
+/** True for a site that the student has written. */
+export function isOwn({ place }: ProbeSite): boolean {
+  return !isGivenFile(place.file);
+}
+
+/** Reads a field without calling a getter. */
+export function fieldOf(owner: unknown, key: string): unknown {
+  if (typeof owner !== 'object' || owner === null) return undefined;
+  return Object.getOwnPropertyDescriptor(owner, key)?.value;
+}
+
+/** The hit that gave a field of the state its value. For a list or a record, that is its last change. */
+function settingOf({ hits, affectsState }: ProbedStep, name: string, wanted: unknown): number {
+  const first = hits.findIndex((hit) => givesValue(hit, name, wanted) && affectsState(hit.site));
+  const isCollection = typeof wanted === 'object' && wanted !== null;
+  if (first >= 0 && !isCollection) return first;
+  const isAssigned = ({ use }: ProbeSite): boolean => use.kind === 'field' && use.owner === null;
+  const last = hits.findLastIndex(
+    ({ site }) =>
+      changesInPlace(site, name) ||
+      (first < 0 && isCollection && sets(site, name) && isAssigned(site)),
+  );
+  return last >= 0 ? last : first;
+}
+
+/** The hit that called the function of a hit; -1 if there is none. */
+export function callerOf(hits: readonly ProbeHit[], at: number): number {
+  const within = hits[at]?.site.within;
+  if (!within) return -1;
+  const isCall = (node: AnyNode): boolean =>
+    node.type === 'CallExpression' && lastNameIn(node.callee) === within.id.name;
+  return lastBefore(hits, at, ({ site }) => {
+    if (site.within?.node === within.node) return false;
+    if (site.use.kind === 'argument') return site.use.callee === within.id.name;
+    return site.use.kind === 'statement' && contains(site.node, isCall);
+  });
+}
+
+/** True if a hit gave this value to a field of this name. */
+function givesValue({ site, value }: ProbeHit, name: string, wanted: unknown): boolean {
+  return isOwn(site) && sets(site, name) && Object.is(value, wanted);
+}
+
+/** True for a site that gives a field a value of its own. */
+export function sets({ use, node }: ProbeSite, field: string): boolean {
+  return use.kind === 'field' && use.name === field && !isCopy(node, field);
+}
+
+/** True for the value in `log: state.log`, `log: [...state.log]` and `log: state.log.slice()`. */
+function isCopy(node: AnyNode, name: string): boolean {
+  const isObject = node.type === 'ObjectExpression';
+  const [only, ...others] = isObject ? node.properties : 'elements' in node ? node.elements : [];
+  if (only?.type === 'SpreadElement') return others.length === 0 && isCopy(only.argument, name);
+  if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression') {
+    const { object, property } = node.callee;
+    return node.arguments.length === 0 && isNamed(property, 'slice') && isCopy(object, name);
+  }
+  return node.type === 'MemberExpression' && isNamed(node.property, name);
+}
+
+/** The hit that set a field of this object: a later assignment, or else the literal that made the object. */
+export function settingIn(hits: readonly ProbeHit[], owner: unknown, name: string): number {
+  const made = hits.findIndex(({ value }) => value === owner);
+  const assigned = hits.findLastIndex(({ site: { use }, value }) => {
+    const isField = use.kind === 'field' && use.owner === null && use.name === name;
+    return isField && Object.is(value, fieldOf(owner, name));
+  });
+  if (made >= 0 && assigned > made) return assigned;
+  const literal = hits[made]?.site.node;
+  const parts = literal?.type === 'ObjectExpression' ? literal.properties : [];
+  // In `{ from, to, ...body }`, the field comes from an earlier literal.
+  const isSpread =
+    parts.length > 0 && !parts.some((one) => one.type === 'Property' && isNamed(one.key, name));
+  return lastBefore(hits, made, ({ site: { use }, value }) => {
+    const isField =
+      use.kind === 'field' && (isSpread || use.owner === literal) && use.name === name;
+    return isField && Object.is(value, fieldOf(owner, name));
+  });
+}
+
+/** True inside a function such as `send`, which only wraps its arguments. Its caller is the place to look at. */
+function isConstructor({ within }: ProbeSite): boolean {
+  const body = within?.node.body;
+  const [only, ...others] = body?.type === 'BlockStatement' ? body.body : [];
+  const result = only?.type === 'ReturnStatement' && others.length === 0 ? only.argument : body;
+  if (result?.type !== 'ObjectExpression') return false;
+  return result.properties.some((one) => one.type === 'Property' && isNamed(one.key, 'type'));
+}
+
+/** The student's places through which the value of a hit came, the nearest first. */
+function chainFrom(hits: readonly ProbeHit[], start: number): readonly ProbeSite[] {
+  const chain: ProbeSite[] = [];
+  for (let at = start; at >= 0; at = previous(hits, at)) chain.push((hits[at] as ProbeHit).site);
+  return chain.filter(isOwn);
+}
+
+/** The `return`s through which the value of a hit came. Without any, the place that computed it. */
+function sourcesOf(
+  hits: readonly ProbeHit[],
+  start: number,
+  named: readonly ProbeSite[],
+): readonly ProbeSite[] {
+  const own = chainFrom(hits, start);
+  const returns = own.filter(({ use }) => use.kind === 'return');
+  const shown = returns.length > 0 ? returns : own.slice(-1);
+  const lineOf = ({ place }: ProbeSite): string => `${place.file}:${place.line}`;
+  return shown.filter(
+    (site, at) => ![...named, ...shown.slice(0, at)].map(lineOf).includes(lineOf(site)),
+  );
+}
+
+/** The hit from which this one got its value; -1 if it computed the value. */
+function previous(hits: readonly ProbeHit[], at: number): number {
+  const { site, value } = hits[at] as ProbeHit;
+  const { node } = site;
+  if (node.type === 'Identifier') {
+    const last = lastBefore(hits, at, (hit) => binds(hit.site, node.name, site));
+    // A parameter such as `{ matchIndex }` has its value from a field.
+    if (last < 0 && site.within?.node.params.some(({ type }) => type === 'ObjectPattern'))
+      return hits.slice(0, at).findIndex((hit) => givesValue(hit, node.name, value));
+    // `index++` has no probe.
+    return Object.is(hits[last]?.value, value) ? last : -1;
+  }
+  if (node.type === 'CallExpression' && isMath(node.callee)) {
+    // `Math.min(...lists.map(callback))` chooses one result of a callback in its function.
+    const isChosen = ({ site: { use, within }, value: one }: ProbeHit): boolean =>
+      use.kind === 'return' && within?.node === site.within?.node && one === value;
+    if (node.arguments[0]?.type === 'SpreadElement') return lastBefore(hits, at, isChosen);
+    if (site.use.kind !== 'field') return -1;
+    // `commitIndex: Math.max(s.commitIndex, index)` only passes `index` on.
+    const { name } = site.use;
+    const [only, ...others] = node.arguments.filter((one) => !isCopy(one, name));
+    return others.length > 0 ? -1 : lastBefore(hits, at, (hit) => hit.site.node === only);
+  }
+  const before = hits[at - 1]?.site;
+  if (node.type === 'ConditionalExpression') return before?.use.kind === 'branch' ? at - 1 : -1;
+  if (before?.use.kind !== 'return') return -1;
+  const isNamedCall = before.within?.id.name === calleeOf(node);
+  // In `merge(a, b)(s)`, the called function has no name, so only the value shows where it came from.
+  const isSameValue = node.type === 'CallExpression' && Object.is(hits[at - 1]?.value, value);
+  return isNamedCall || isSameValue ? at - 1 : -1;
+}
+
+/** True if a site gives a value to the variable or parameter that `reader` reads. */
+export function binds({ use, within }: ProbeSite, name: string, reader: ProbeSite): boolean {
+  if (use.kind === 'variable') return use.name === name && within?.node === reader.within?.node;
+  if (use.kind !== 'argument' || use.callee !== reader.within?.id.name) return false;
+  return isNamed(reader.within.node.params[use.position], name);
+}
+
+/** The function in `f(x)`, in `this.f(x)` and in `f(x)?.field`. */
+function calleeOf(node: AnyNode): string | null {
+  if (node.type === 'ChainExpression') return calleeOf(node.expression);
+  if (node.type === 'MemberExpression') return node.computed ? null : calleeOf(node.object);
+  return node.type === 'CallExpression' ? lastNameIn(node.callee) : null;
+}
+
+export function isMath(callee: AnyNode): boolean {
+  return callee.type === 'MemberExpression' && isNamed(callee.object, 'Math');
+}
+
+function isNamed(node: AnyNode | undefined, name: string): boolean {
+  return node?.type === 'Identifier' && node.name === name;
+}
+
+export function lastBefore(
+  hits: readonly ProbeHit[],
+  end: number,
+  test: (hit: ProbeHit) => boolean,
+): number {
+  let at = end - 1;
+  while (at >= 0 && !test(hits[at] as ProbeHit)) at--;
+  return Math.max(at, -1);
+}

@@ -1,0 +1,197 @@
+/** Chooses the lines of TypeScript that a report quotes, and the pass through each whose values it shows. */
+
+import type { AnyNode } from 'acorn';
+import {
+  CODE_WIDTH,
+  codeAt,
+  QUOTED_MAX,
+  type QuotedLine,
+  quotedLine,
+} from '../../run/report/quoted-lines.ts';
+import { mentions } from '../decision.ts';
+import { binds, fieldOf, lastBefore, resultOf, type StepPath } from '../origin.ts';
+import type { ProbedCode, ProbeReading } from '../probed-code.ts';
+import { type CodePlace, contains, type FileLine, lastNameIn, placeText } from '../program.ts';
+import type { StepToExplain } from '../suspect-step.ts';
+import { describeValues, isInside } from './line-values.ts';
+import { madeAt, passesIn, passNote } from './passes.ts';
+
+/** One pass through a line. */
+interface LinePass {
+  readonly place: FileLine;
+  /** See `codeAt`. */
+  readonly code: readonly string[];
+  readonly readings: readonly ProbeReading[];
+  /** Such as `(pass 2 of 3)`; empty if the line ran once. */
+  readonly note: string;
+}
+
+/** The quotes of the call that `code` has watched. */
+export class StepQuotes {
+  readonly #code: ProbedCode;
+  readonly #all: readonly ProbeReading[];
+  readonly #path: StepPath;
+  readonly #wrong: unknown;
+  /** The reading at which the wrong effect was complete. */
+  readonly #end: number;
+
+  /** @param path - The wrong part of the result. */
+  constructor(code: ProbedCode, path: StepPath = []) {
+    this.#code = code;
+    this.#all = code.readings();
+    this.#path = path;
+    this.#wrong = path.reduce(fieldOf, resultOf(this.#all));
+    this.#end = madeAt(this.#all, path);
+  }
+
+  /** Quotes exactly these lines, each in its last pass. */
+  ofCrash(lines: readonly FileLine[]): readonly QuotedLine[] {
+    return lines.flatMap((line) => this.#quote(this.#passAt(line, Infinity)));
+  }
+
+  /** Quotes the named lines with their conditions. If there is room, it adds the source of the first one's value. */
+  of(lines: readonly FileLine[], step?: StepToExplain): readonly QuotedLine[] {
+    // If only the order of two effects is wrong, no value matters.
+    if (step?.latePersist)
+      return lines.flatMap((line) => this.#quote({ ...this.#passAt(line, 0), readings: [] }));
+    const isWrong = ({ site: { use }, value }: ProbeReading): boolean =>
+      this.#path.length > 0 &&
+      /^(return|field|variable)$/.test(use.kind) &&
+      Object.is(value, this.#wrong);
+    const named: LinePass[] = [];
+    for (const line of lines) {
+      // A helper counts in the call that the line before has made.
+      const [from = -1, to = -1] = [0, -1].map((at) => this.#indexIn(named.at(-1), at));
+      const called = this.#passAt(line, Math.min(to, this.#end), isWrong);
+      const start = this.#indexIn(called, 0);
+      named.push(
+        ...this.#deciding(
+          from < start && start < to ? called : this.#passAt(line, this.#end, isWrong),
+        ),
+      );
+    }
+    const [first, ...others] = distinct(named);
+    if (first === undefined) return [];
+    const source = others.length + 1 < QUOTED_MAX ? this.#sourceOf(first) : [];
+    const passes = distinct([...source, first, ...others]).slice(0, QUOTED_MAX);
+    return passes.flatMap((pass) => this.#quote(pass));
+  }
+
+  /** The last pass that began up to a reading, if possible one with a wanted value. */
+  #passAt(place: FileLine, end: number, isWanted = (_: ProbeReading): boolean => true): LinePass {
+    const code = codeAt(this.#code.parsed.sources?.[place.file] ?? '', place.line);
+    const isOnLine = ({ site: { place: at } }: ProbeReading): boolean =>
+      at.file === place.file && code[at.line - place.line] !== undefined;
+    const passes = passesIn(this.#all.filter(isOnLine));
+    const begun = passesIn(this.#all.slice(0, end + 1).filter(isOnLine)).length;
+    const wanted = passes.slice(0, begun).findLastIndex((pass) => pass.some(isWanted));
+    const number = wanted + 1 || begun || 1;
+    const note = passNote(number, passes.length);
+    return { place, code, readings: passes[number - 1] ?? [], note };
+  }
+
+  /** The position of one reading of a pass among all readings. */
+  #indexIn(pass: LinePass | undefined, at: number): number {
+    const reading = pass?.readings.at(at);
+    return reading ? this.#all.indexOf(reading) : -1;
+  }
+
+  #passOf(at: number): readonly LinePass[] {
+    const place = this.#all[at]?.site.place;
+    return place ? [this.#passAt(place, at)] : [];
+  }
+
+  /** Adds the condition of a bare statement, and the line that ended a condition of several lines. */
+  #deciding(pass: LinePass): readonly LinePass[] {
+    const [first] = pass.readings;
+    if (first === undefined) return [pass];
+    const { node, within } = first.site;
+    if (!isBare(node, pass.readings.at(-1)?.value, this.#path)) {
+      const last = pass.readings.findLast(({ site }) => site.node.type === 'LogicalExpression');
+      return last ? [pass, ...this.#endOf(this.#all.indexOf(last))] : [pass];
+    }
+    const at = this.#all.indexOf(first);
+    const test = lastBefore(this.#all, at, (hit) => {
+      const { use, within: own } = hit.site;
+      if (use.kind !== 'test' || own?.node !== within?.node) return false;
+      return isInside(node, use.owner) || hit === this.#all[at - 1];
+    });
+    return [...this.#endOf(test), pass];
+  }
+
+  /** The pass of the last operand that a condition has evaluated. */
+  #endOf(condition: number): readonly LinePass[] {
+    const isCompound = this.#all[condition]?.site.node.type === 'LogicalExpression';
+    return isCompound ? this.#endOf(condition - 1) : this.#passOf(condition);
+  }
+
+  /** The line that computed the last variable of a pass: `const next = …` for `nextIndex: next`, or a loop with that bound. */
+  #sourceOf(pass: LinePass): readonly LinePass[] {
+    const read = this.#decisive(pass).findLast(
+      ({ site, value }) => site.node.type === 'Identifier' && /number|boolean/.test(typeof value),
+    );
+    // If `a && b` holds, neither decides alone. If an effect must not be made at all, none of its fields is to blame.
+    const isShared = pass.readings.some(
+      ({ site: { node }, value }) => 'operator' in node && node.operator === '&&' && value === true,
+    );
+    const isMade =
+      this.#path.length === 2 && pass.readings.some(({ value }) => value === this.#wrong);
+    if (read === undefined || isShared || (isMade && this.#path[0] === 'effects')) return [];
+    const name = lastNameIn(read.site.node) ?? '';
+    const at = lastBefore(this.#all, this.#all.indexOf(read), ({ site }) => {
+      const { node, within } = site;
+      const bound = (node.type === 'ForStatement' || node.type === 'WhileStatement') && node.test;
+      if (!bound) return binds(site, name, read.site);
+      return within?.node === read.site.within?.node && mentions(bound, [name]);
+    });
+    return this.#all[at]?.site.use.kind === 'argument' ? [] : this.#endOf(at);
+  }
+
+  /** If a line sets the wrong field, only that value and the conditions count. */
+  #decisive({ readings }: LinePass): readonly ProbeReading[] {
+    const sites = [...new Set(readings.map(({ site }) => site))];
+    const name = this.#path.at(this.#path[0] === 'state' ? 1 : -1);
+    const fields = sites.filter(({ use }) => use.kind === 'field' && use.name === name);
+    if (fields.length === 0) return readings;
+    const parts = [...fields, ...sites.filter(({ use }) => use.kind === 'test')];
+    return readings.filter(({ site }) => parts.some(({ node }) => isInside(site.node, node)));
+  }
+
+  /** False for a place in the part that a long quote loses. */
+  #isVisible({ file, line, column }: CodePlace, { place, code }: LinePass): boolean {
+    const text = this.#code.parsed.sources?.[file]?.split(/\r\n?|\n/)[line - 1] ?? '';
+    const before = [...code.slice(0, line - place.line), text.slice(0, column + 1).trim()];
+    return before.filter(Boolean).join(' ').length < CODE_WIDTH;
+  }
+
+  #quote(pass: LinePass): readonly QuotedLine[] {
+    // In `peers.map(send)`, the calls after the one that made the wrong effect do not count.
+    const later = new Set(this.#all.slice(this.#end + 1));
+    const early = new Set(pass.readings.filter((one) => !later.has(one)).map(({ site }) => site));
+    const shown = this.#decisive(pass).filter(
+      (one) => !(later.has(one) && early.has(one.site)) && this.#isVisible(one.site.place, pass),
+    );
+    const values = describeValues(this.#code.parsed, shown, pass.note);
+    return pass.code[0] ? [quotedLine(pass.place.line, pass.code, values)] : [];
+  }
+}
+
+/** True for a statement that computes nothing: it passes on a variable, a constant, a step, or the field that stays wrong. */
+function isBare(node: AnyNode, result: unknown, path: StepPath): boolean {
+  const change = node.type === 'ExpressionStatement' ? node.expression : node;
+  if (change.type === 'AssignmentExpression') return change.right.type === 'Identifier';
+  if (node.type !== 'ReturnStatement') return false;
+  const { argument } = node;
+  if (!argument || /^(Identifier|Literal)$/.test(argument.type)) return true;
+  if (fieldOf(result, 'effects') === undefined) return lastNameIn(argument) === path[1];
+  return !contains(argument, (one) => {
+    if (one.type === 'ArrayExpression') return one.elements.length > 0;
+    if (/^(Call|Object)/.test(one.type)) return one !== argument;
+    return /^(Binary|Logical|Conditional|Spread)/.test(one.type);
+  });
+}
+
+function distinct(passes: readonly LinePass[]): readonly LinePass[] {
+  const places = passes.map(({ place }) => placeText(place));
+  return passes.filter(({ place }, at) => places.indexOf(placeText(place)) === at);
+}

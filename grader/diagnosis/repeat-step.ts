@@ -1,0 +1,220 @@
+/**
+ * Repeats the steps of one server or client with probes, up to a chosen step.
+ *
+ * A handler is a function of its arguments. If freshly loaded code gives another result for the same arguments, the
+ * submission keeps state outside the state. If another value in one expression gives the same state, that expression has
+ * no effect on the state.
+ */
+import type { Environment } from '../../skeleton/contract/index.ts';
+import type { CodeSubject } from '../sandbox/load/load.ts';
+import type { FaultEvent, StepEvent, TraceEvent } from '../trace/event.ts';
+import { sameJson } from '../trace/json.ts';
+import type { ProbedCode, ProbedServer, ProbeHit } from './probed-code.ts';
+import type { ModuleVariable, ProbeSite } from './probes.ts';
+
+/** An event in which a handler of a Raft was called. */
+export type HandlerEvent = StepEvent | FaultEvent;
+
+export function isHandlerEvent(event: TraceEvent): event is HandlerEvent {
+  return event.kind === 'step' || event.kind === 'fault';
+}
+
+interface AnyStep {
+  readonly state: unknown;
+  readonly effects: readonly { readonly type: string }[];
+}
+
+export interface HandlerOutcome {
+  readonly handler: string;
+  /** `null` if the handler failed. */
+  readonly step: AnyStep | null;
+}
+
+/** A recorded call of a handler. */
+export interface RepeatableCall<Handlers> {
+  /** The number of its event. */
+  readonly n: number;
+  /** Its server or client. */
+  readonly node: string;
+  /** `null` if the handler failed. */
+  readonly step: AnyStep | null;
+  /** True if a crash has cut its effects short. */
+  readonly isCut?: boolean | undefined;
+  /** Gives the recorded input to the code. The calls before it must have been repeated. */
+  again(subject: CodeSubject<Handlers>): AnyStep | Error;
+}
+
+export interface ProbedStep {
+  readonly hits: readonly ProbeHit[];
+  /**
+   * True if the value of a site matters to the resulting state. That a line ran does not show this:
+   * `when(isNewer, set({ role: 'follower' }))` builds its object in every call, and applies it only in some.
+   */
+  affectsState(site: ProbeSite): boolean;
+}
+
+/** A step before the chosen one. Only the last {@link FRESH_STEPS} have their probes. */
+export interface PastStep extends ProbedStep {
+  readonly n: number;
+  readonly state: unknown;
+}
+
+export interface RepeatedStep extends ProbedStep {
+  readonly past: readonly PastStep[];
+  /** The first call of each handler, and the last calls. */
+  readonly covered: readonly (HandlerOutcome & Pick<PastStep, 'hits'>)[];
+  /** The last step that depends on state outside the state. */
+  readonly outside: OutsideState | null;
+}
+
+export interface OutsideState {
+  readonly n: number;
+  readonly hits: readonly ProbeHit[];
+  /** The module variables that had lost their first value before the step. */
+  readonly changed: readonly ModuleVariable[];
+}
+
+/** The number of steps, counted from the last one, that are also given to fresh code. */
+const FRESH_STEPS = 100;
+
+/** A handler call with everything that is needed to repeat it. */
+interface HeardCall {
+  readonly name: string;
+  /** Without `env`. */
+  readonly args: readonly unknown[];
+  readonly env: Environment;
+  readonly randoms: number[];
+  /** The handler's own result. In the recorded step, a slow disk has changed the effects. */
+  result?: AnyStep;
+}
+
+/**
+ * Returns `null` if a step does not repeat as it was recorded.
+ *
+ * @param exported - The export whose handlers are called, such as `raft`.
+ */
+export function repeatStep<Handlers extends object>(
+  code: ProbedCode<Handlers>,
+  { exported, calls }: { exported: keyof Handlers; calls: readonly RepeatableCall<Handlers>[] },
+  alive: () => void,
+): RepeatedStep | null {
+  const heard: { booted?: ProbedServer<Handlers>; call?: HeardCall } = {};
+  let bootAgain = (): ProbedServer<Handlers> => code.boot();
+  const subject: CodeSubject<Handlers> = {
+    explain: code.explain,
+    boot(...start) {
+      bootAgain = () => code.boot(...start);
+      const booted = bootAgain();
+      heard.booted = booted;
+      const handlers = listening(booted[exported] as object, (call) => {
+        heard.call = call;
+      });
+      return { ...booted, [exported]: handlers };
+    },
+  };
+  const steps: PastStep[] = [];
+  const covered: RepeatedStep['covered'][number][] = [];
+  let outside: OutsideState | null = null;
+  for (const [at, { n, step, isCut, again }] of calls.entries()) {
+    alive();
+    const isLate = at >= calls.length - FRESH_STEPS;
+    const variables = isLate ? (heard.booted?.variables() ?? []) : [];
+    if (!repeats({ step }, again(subject))) return null;
+    const hits = (isLate && code.hits()) || [];
+    const [call, boot] = [heard.call, bootAgain];
+    const affectsState = (site: ProbeSite): boolean => {
+      if (call === undefined) return false;
+      alive();
+      const fresh = boot();
+      fresh.beginCall();
+      const other = code.withOtherValueAt(site, () => callAgain(fresh[exported] as object, call));
+      return !sameJson(other?.state, call.result?.state);
+    };
+    steps.push({ n, state: step?.state, hits, affectsState });
+    const handler = call?.name ?? '';
+    if (isLate || covered.every((one) => one.handler !== handler))
+      covered.push({
+        handler,
+        step: step && (call?.result ?? step),
+        hits: isLate ? hits : (code.hits() ?? []),
+      });
+    if (!isLate || step === null || isCut || call === undefined) continue;
+    const fresh = bootAgain();
+    const first = fresh.variables();
+    fresh.beginCall();
+    if (givesSameStep(fresh[exported] as object, call)) continue;
+    const changed = code.variables.filter((_, one) => variables[one] !== first[one]);
+    outside = { n, hits, changed };
+  }
+  const last = steps.pop();
+  return last === undefined ? null : { ...last, past: steps, covered, outside };
+}
+
+/** True if a call has ended as it was recorded. */
+export function repeats(
+  { step }: { readonly step: AnyStep | null },
+  now: AnyStep | Error,
+): boolean {
+  return now instanceof Error ? step === null : isSameStep(step, now);
+}
+
+type AnyHandler = (...args: unknown[]) => AnyStep;
+
+/** Tells a listener about each call, and collects the random numbers that it draws. */
+function listening(handlers: object, hear: (call: HeardCall) => void): object {
+  const entries = Object.entries(handlers).map(([name, handler]: [string, AnyHandler]) => {
+    const heard: AnyHandler = (...all) => {
+      const call: HeardCall = {
+        name,
+        args: all.slice(0, -1),
+        env: all.at(-1) as Environment,
+        randoms: [],
+      };
+      hear(call);
+      const random = (): number => {
+        const number = call.env.random();
+        call.randoms.push(number);
+        return number;
+      };
+      call.result = handler(...call.args, withRandom(call.env, random));
+      return call.result;
+    };
+    return [name, heard];
+  });
+  return Object.fromEntries(entries);
+}
+
+function withRandom(env: Environment, random: () => number): Environment {
+  return Object.freeze({ ...env, random: Object.freeze(random) });
+}
+
+function givesSameStep(fresh: object, call: HeardCall): boolean {
+  try {
+    const step = callAgain(fresh, call);
+    return step !== null && isSameStep(call.result ?? null, step);
+  } catch {
+    // The result is no step.
+    return false;
+  }
+}
+
+/** Gives the arguments and the random numbers of a call to other handlers. Returns `null` if the handler throws. */
+function callAgain(fresh: object, call: HeardCall): AnyStep | null {
+  const handler: AnyHandler = Reflect.get(fresh, call.name);
+  const randoms = [...call.randoms];
+  const env = withRandom(call.env, () => randoms.shift() ?? 0);
+  try {
+    return handler(...call.args, env);
+  } catch {
+    return null;
+  }
+}
+
+/** Notes do not count, because a counter for debugging harms nobody. */
+function isSameStep(recorded: AnyStep | null, step: AnyStep): boolean {
+  if (recorded === null) return false;
+  const [was, is] = [recorded, step].map(({ effects }) =>
+    effects.filter(({ type }) => type !== 'note'),
+  );
+  return sameJson(recorded.state, step.state) && sameJson(was, is);
+}

@@ -1,0 +1,62 @@
+/** Finds the step in which a failure shows, without the specification. */
+
+import { firstNeglectedDuty, type NeglectedDuty } from '../run/report/stall/neglected-duties.ts';
+import type { Recording } from '../run/verdict.ts';
+import { endsInEchoes, endsInFlood } from '../sim/storms.ts';
+import type { RunEnding, TraceEvent } from '../trace/event.ts';
+import { nameOf } from '../trace/server-name.ts';
+import { earlyElectionIn, lateHeartbeatIn } from './early-election.ts';
+import { floodIn, heldRequestIn, judgedIn, mayBeAccused } from './judged-step.ts';
+import type { StepPath } from './origin.ts';
+import { BESIDE } from './rule-parts.ts';
+import type { SuspectStep } from './suspect-step.ts';
+import { violationIn } from './violation.ts';
+
+/** Two servers that answer each other endlessly make no progress either. */
+export function isStall({ verdict }: RunEnding, events: readonly TraceEvent[]): boolean {
+  return verdict === 'no progress' || (verdict === 'out of budget' && endsInEchoes(events));
+}
+
+/** True if the verdict is about the number or the size of the messages. */
+export function sendsTooMuch({ verdict, rule }: RunEnding, events: readonly TraceEvent[]): boolean {
+  if (verdict === 'out of budget') return endsInFlood(events) || endsInEchoes(events);
+  return rule?.id === 'message-budget' || rule?.id === 'byte-budget';
+}
+
+/** Returns `null` if no step stands out. */
+export function symptomIn(recording: Recording, ended: RunEnding): SuspectStep | null {
+  const steps = recording.events.filter((event) => event.kind === 'step');
+  const own = steps.filter((step) => mayBeAccused(step, ended));
+  const stalls = isStall(ended, recording.events);
+  return (
+    (stalls ? neglectedDutyIn(recording, ended) : violationIn(recording, ended)) ??
+    (sendsTooMuch(ended, recording.events) ? floodIn(steps) : earlyElectionIn(own)) ??
+    judgedIn(own, ended) ??
+    (stalls && recording.run.slowDisks ? heldRequestIn(recording.events) : null) ??
+    (stalls || ended.rule?.id === 'leader-stays' ? lateHeartbeatIn(steps) : null)
+  );
+}
+
+function neglectedDutyIn(recording: Recording, { verdict }: RunEnding): SuspectStep | null {
+  const neglected = firstNeglectedDuty(recording, verdict !== 'no progress');
+  if (neglected === null) return null;
+  const { step: event, text, isPartial, hasNoDecision, skipped, other } = neglected;
+  const remark = `${nameOf(event.server)} ${text}`;
+  return {
+    event,
+    path: pathOfNeglectedDuty(neglected),
+    remark,
+    isOmission: !isPartial,
+    hasNoDecision,
+    beside: neglected.beside ?? (neglected.effect ? undefined : BESIDE[neglected.field ?? '']),
+    skipped,
+    other,
+  };
+}
+
+function pathOfNeglectedDuty({ step, effect, field }: NeglectedDuty): StepPath | null {
+  if (effect === undefined) return field === undefined ? null : ['state', field];
+  const path = ['effects', `${step.effects.indexOf(effect)}`];
+  if (field === undefined) return path;
+  return [...path, ...(effect.type === 'send' ? ['message'] : []), field];
+}

@@ -1,0 +1,161 @@
+/** Answers the questions of `step-code.ts` for TypeScript. */
+
+import type { AnyNode } from 'acorn';
+import { STATE_FIELDS } from '../sim/shape.ts';
+import {
+  type CodeDecision,
+  choiceOf,
+  conditionOf,
+  isOneLiner,
+  keeperOf,
+  mentions,
+  returnOf,
+} from './decision.ts';
+import { type CoveredCall, runsInEvery } from './every-event.ts';
+import { changesInPlace, fieldsReadBy } from './field-uses.ts';
+import { guardsOf } from './guards.ts';
+import { fieldOf, isOwn, originOf, type StepPath, sets } from './origin.ts';
+import type { ProbedCode, ProbeHit } from './probed-code.ts';
+import type { ProbeSite } from './probes.ts';
+import { contains } from './program.ts';
+import type { ProbedStep, RepeatedStep } from './repeat-step.ts';
+import type { SourceLine, SourceLines, StepCode } from './step-code.ts';
+import type { StepToExplain } from './suspect-step.ts';
+
+type SomeSites = readonly (ProbeSite | undefined)[];
+
+export function typeScriptStepCode(
+  code: ProbedCode,
+  repeated: RepeatedStep,
+  { n, handler, path: wrong, other }: StepToExplain,
+): StepCode {
+  const { hits, past, covered } = repeated;
+  const ran = hits.map(({ site }) => site);
+  const linesOf = (sites: SomeSites): SourceLines =>
+    sites.flatMap((site) => (site && isOwn(site) ? lineOf(code, site) : []));
+  const reasoned = (decision: CodeDecision | null): SourceLines =>
+    linesOf([...(decision?.reasons ?? []), decision?.site]);
+  const isInHandler = (site: ProbeSite): boolean => lineOf(code, site).within === handler;
+  const setAt = (field: string): number => {
+    const origin = originOf(repeated, ['state', field]);
+    return origin ? ran.indexOf(origin.made) : ran.length;
+  };
+  return {
+    spell: (name) => name,
+    // The code that holds and releases messages decides in every event.
+    runsInEveryEvent: runsInEvery(withLines(other ? [] : covered, ran), wrong),
+    originOf(path) {
+      const [makers, sources] = sitesBehind(repeated, path);
+      return { makers: linesOf(makers), sources: linesOf(sources) };
+    },
+    callBehind(path) {
+      const made = originOf(repeated, path)?.made;
+      return linesOf([made && ran.slice(0, ran.indexOf(made) + 1).findLast(isInHandler)]);
+    },
+    assignmentsOf: (field) => linesOf(ran.filter((site) => writes(site, field, repeated))),
+    choiceOf: (path) => reasoned(choiceOf(hits, path)),
+    conditionLike(pattern) {
+      const test = conditionOf(hits, ({ node }) =>
+        pattern.test(code.parsed.script.slice(node.start, node.end)),
+      );
+      return linesOf([
+        (test?.site.node.type === 'CallExpression' && test.reasons[0]) || test?.site,
+      ]);
+    },
+    conditionFor(field) {
+      const test = conditionOf(
+        hits.slice(0, setAt(field)),
+        (site) => site.use.kind === 'test' && isInHandler(site),
+      );
+      return linesOf([test?.site, test?.reasons.findLast((site) => !isInHandler(site))]);
+    },
+    conditionAgainst: (field) => reasoned(keeperOf(hits, code.sites, field)),
+    conditionAgainstPersist(field) {
+      const guards = ({ use }: ProbeSite): boolean =>
+        use.kind === 'test' &&
+        mentions(use.owner, ['persist']) &&
+        !contains(use.owner as AnyNode, ({ type }) => type === 'AssignmentExpression');
+      const later = ran.slice(setAt(field));
+      const persists = ({ use }: ProbeSite): boolean =>
+        use.kind === 'argument' && use.callee === 'persist';
+      return linesOf([later.slice(later.findLastIndex(persists) + 1).find(guards)]);
+    },
+    guardsOf: (path) => linesOf(guardsOf(hits, (path && originOf(repeated, path))?.made)),
+    serversOtherThan: (servers) => linesOf(listsOtherThan(servers, hits)),
+    returnOf: (isEarly) => reasoned(returnOf(hits, isEarly)),
+    endOfHandler: () =>
+      linesOf([hits.find((hit) => returnsStep(hit) && isInHandler(hit.site))?.site]),
+    ownFieldRead(end) {
+      const own = Object.keys(past.at(-1)?.state ?? {}).filter(
+        (name) => !STATE_FIELDS.some((one) => one === name),
+      );
+      const last = ran.findLastIndex(
+        ({ place }) => !end || (place.file === end.file && place.line === end.line),
+      );
+      for (const site of own.length === 0 ? [] : ran.slice(0, last + 1).reverse()) {
+        const field = fieldsReadBy(site).find((name) => own.includes(name));
+        if (field !== undefined && isOwn(site)) return { field, read: lineOf(code, site) };
+      }
+      return null;
+    },
+    lastWriteOf(field) {
+      for (const step of [...past, { ...repeated, n }].reverse()) {
+        const hit = step.hits.findLast(({ site }) => writes(site, field, step));
+        if (hit !== undefined) return { n: step.n, write: lineOf(code, hit.site) };
+      }
+      return null;
+    },
+  };
+}
+
+/** A line such as `if (late) return` counts only if it ran as far as in the faulty step. */
+function withLines(calls: RepeatedStep['covered'], ran: readonly ProbeSite[]): CoveredCall[] {
+  const sites = [...new Set(ran)];
+  return calls.map((call) => ({
+    ...call,
+    hasRun({ file, line }) {
+      const own = sites.filter(({ place }) => place.file === file && place.line === line);
+      return own.length > 0 && own.every((one) => call.hits.some(({ site }) => site === one));
+    },
+  }));
+}
+
+export function lineOf({ parsed }: ProbedCode, { place, within }: ProbeSite): SourceLine {
+  return { ...place, within: within && parsed.nameOf(within.id) };
+}
+
+/** False for a layer that only passes the step on. */
+function returnsStep({ site, value }: ProbeHit): boolean {
+  if (!isOwn(site)) return false;
+  return site.use.kind === 'return' && fieldOf(value, 'effects') !== undefined && !isOneLiner(site);
+}
+
+function listsOtherThan(servers: readonly string[], hits: readonly ProbeHit[]): SomeSites {
+  const lists = hits.filter(
+    ({ value }) => Array.isArray(value) && typeof fieldOf(value, '0') === 'string',
+  );
+  const isSame = ({ value }: ProbeHit): boolean =>
+    fieldOf(value, 'length') === servers.length &&
+    servers.every((id) => servers.some((_, at) => fieldOf(value, `${at}`) === id));
+  if (lists.some(isSame)) return [];
+  return lists.flatMap(({ site }) => (site.use.kind === 'return' ? site : [])).slice(0, 2);
+}
+
+function writes(site: ProbeSite, field: string, { affectsState }: ProbedStep): boolean {
+  if (!isOwn(site)) return false;
+  return changesInPlace(site, field) || (sets(site, field) && affectsState(site));
+}
+
+function sitesBehind(
+  probed: ProbedStep,
+  path: StepPath,
+): readonly [makers: SomeSites, sources: SomeSites] {
+  const origin = originOf(probed, path);
+  if (origin === null) return [[], []];
+  const { made, written, caller } = origin;
+  const sources = [origin.sources[0], origin.sources.at(-1)];
+  if (path[0] === 'state') return [[made], sources];
+  // A helper of one line only passes its arguments on, unless it chooses the time of a timer.
+  const maker = caller && isOneLiner(made) && path[2] !== 'ms' ? undefined : made;
+  return path.length > 2 ? [[written, maker, caller], sources] : [[caller, maker, written], []];
+}

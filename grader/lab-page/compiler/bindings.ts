@@ -1,0 +1,191 @@
+/** Finds the declaration that each name in a submission refers to, across its files. */
+import type { AnyNode, Identifier, Literal, Node } from 'acorn';
+import { full } from 'acorn-walk';
+import type { Variable } from 'eslint-scope';
+import type { CompileProblem } from '../../sandbox/compile/checked.ts';
+import { type GraphModule, refuseAll } from './module-graph.ts';
+import { problemIn } from './parse-module.ts';
+
+/** A value at the top level of a module: a variable, the expression after `export default`, or all exports. */
+export type TopLevel = Variable | AnyNode | GraphModule;
+
+/** An identifier, or `log.entryAt` after `import * as log`. */
+export interface NameUse {
+  readonly node: Node;
+  readonly target: TopLevel;
+}
+
+/** Returns the exports of a module by their names. A type that a module passes on is missing. */
+export function exportsOf(module: GraphModule): ReadonlyMap<string, TopLevel> {
+  const entries = [...new Set(exportNames(module, new Set()))].sort().flatMap((name) => {
+    const target = exported(module, name, new Set());
+    return target === undefined ? [] : [[name, target] as const];
+  });
+  return new Map(entries);
+}
+
+function exportNames(module: GraphModule, seen: Set<GraphModule>): readonly string[] {
+  if (seen.has(module)) return [];
+  seen.add(module);
+  const passedOn = starsOf(module).flatMap((other) => exportNames(other, seen));
+  return [...namedExports(module).keys(), ...passedOn.filter((name) => name !== 'default')];
+}
+
+/** @param seen - The exports that the search has passed. Modules can export each other's names in a circle. */
+function exported(module: GraphModule, name: string, seen: Set<string>): TopLevel | undefined {
+  const key = `${module.path} ${name}`;
+  if (seen.has(key)) return undefined;
+  seen.add(key);
+  const own = namedExports(module).get(name);
+  if (own !== undefined || name === 'default') return own?.(seen);
+  return starsOf(module)
+    .map((other) => exported(other, name, seen))
+    .find(Boolean);
+}
+
+/** The modules after `export * from`. */
+function starsOf(module: GraphModule): readonly GraphModule[] {
+  return module.program.body.flatMap((node) =>
+    node.type === 'ExportAllDeclaration' && !node.exported ? importedBy(module, node.source) : [],
+  );
+}
+
+type ExportSearch = (seen: Set<string>) => TopLevel | undefined;
+
+function namedExports(module: GraphModule): ReadonlyMap<string, ExportSearch> {
+  const found = new Map<string, ExportSearch>();
+  const local = (name: string): ExportSearch => {
+    const variable = module.scopes[0]?.set.get(name);
+    return (seen) => variable && targetOf(variable, module, seen);
+  };
+  for (const node of module.program.body) {
+    if (node.type === 'ExportAllDeclaration' && node.exported) {
+      found.set(getName(node.exported), () => importedBy(module, node.source));
+    } else if (node.type === 'ExportDefaultDeclaration') {
+      const name = declaredName(node.declaration);
+      found.set('default', name === null ? () => node : local(name));
+    } else if (node.type === 'ExportNamedDeclaration') {
+      const { source, specifiers } = node;
+      for (const { name } of variablesIn(node, module)) found.set(name, local(name));
+      for (const one of specifiers) {
+        const name = getName(one.local);
+        const passedOn: ExportSearch = (seen) => exported(importedBy(module, source), name, seen);
+        found.set(getName(one.exported), source ? passedOn : local(name));
+      }
+    }
+  }
+  return found;
+}
+
+/** The name of a function or class after `export default`. */
+export function declaredName(node: AnyNode): string | null {
+  const isDeclaration = node.type === 'FunctionDeclaration' || node.type === 'ClassDeclaration';
+  return isDeclaration ? (node.id?.name ?? null) : null;
+}
+
+/** The top-level variables that a statement declares. */
+export function variablesIn(statement: Node, module: GraphModule): readonly Variable[] {
+  return (module.scopes[0]?.variables ?? []).filter(({ identifiers }) =>
+    identifiers.some((one) => isWithin(one as Identifier, statement)),
+  );
+}
+
+export function isWithin(
+  inner: Pick<Node, 'start' | 'end'>,
+  outer: Pick<Node, 'start' | 'end'>,
+): boolean {
+  return outer.start <= inner.start && inner.end <= outer.end;
+}
+
+/** The variable itself, or the value that it imports. */
+function targetOf(
+  variable: Variable,
+  module: GraphModule,
+  seen: Set<string>,
+): TopLevel | undefined {
+  const imported = importOf(variable, module);
+  if (imported === null) return variable;
+  return imported.name === null ? imported.from : exported(imported.from, imported.name, seen);
+}
+
+/** The origin of an imported variable. `name` is `null` for `import * as`. */
+function importOf(
+  { defs: [definition] }: Variable,
+  module: GraphModule,
+): { readonly from: GraphModule; readonly name: string | null; readonly node: Node } | null {
+  if (definition?.type !== 'ImportBinding') return null;
+  const from = importedBy(module, definition.parent.source as Literal);
+  const node = definition.node as AnyNode;
+  if (node.type === 'ImportSpecifier') return { from, name: getName(node.imported), node };
+  return { from, name: node.type === 'ImportDefaultSpecifier' ? 'default' : null, node };
+}
+
+function importedBy(module: GraphModule, source: Literal | null | undefined): GraphModule {
+  const found = module.imported.get(`${source?.value}`);
+  if (found === undefined) throw new Error(`${module.path} does not import ${source?.value}`);
+  return found;
+}
+
+function getName(name: Identifier | Literal): string {
+  return name.type === 'Identifier' ? name.name : `${name.value}`;
+}
+
+/**
+ * Returns the uses of top-level values in each module.
+ *
+ * @throws SubmissionError if a module imports a name that is not exported, or assigns to a constant.
+ */
+export function usesIn(
+  modules: readonly GraphModule[],
+): ReadonlyMap<GraphModule, readonly NameUse[]> {
+  refuseAll(modules.flatMap(constantAssignments));
+  const problems: CompileProblem[] = [];
+  const uses = new Map(modules.map((module) => [module, usesOf(module, problems)]));
+  refuseAll(problems);
+  return uses;
+}
+
+function usesOf(module: GraphModule, problems: CompileProblem[]): readonly NameUse[] {
+  const inExports = new Set<unknown>();
+  const members = new Map<unknown, { readonly node: Node; readonly name: string }>();
+  full(module.program, (node) => {
+    if (node.type === 'ExportNamedDeclaration') {
+      for (const { local } of node.specifiers) inExports.add(local);
+    } else if (node.type === 'MemberExpression' && !node.computed) {
+      members.set(node.object, { node, name: (node.property as Identifier).name });
+    }
+  });
+  return (module.scopes[0]?.variables ?? []).flatMap((variable): readonly NameUse[] => {
+    const nodes = variable.references
+      .filter(({ identifier, init }) => !init && !inExports.has(identifier))
+      .map(({ identifier }) => identifier as Identifier);
+    const imported = importOf(variable, module);
+    const target = targetOf(variable, module, new Set());
+    if (target === undefined && imported !== null && nodes.length > 0) {
+      const text = `No matching export in "${imported.from.path}" for import "${imported.name}"`;
+      problems.push(problemIn(module, imported.node.start, text));
+    }
+    if (target === undefined) return [];
+    return nodes.map((node) => {
+      const member = members.get(node);
+      const field = member && 'program' in target && exported(target, member.name, new Set());
+      return member && field ? { node: member.node, target: field } : { node, target };
+    });
+  });
+}
+
+/** esbuild refuses these even in code that never runs. */
+function constantAssignments(module: GraphModule): readonly CompileProblem[] {
+  const references = module.scopes.flatMap((scope) => scope.references);
+  return references.flatMap((reference) => {
+    const [definition] = reference.resolved?.defs ?? [];
+    if (!reference.isWrite() || reference.init || definition === undefined) return [];
+    const { name, start } = reference.identifier as Identifier;
+    if (definition.type === 'ImportBinding') {
+      return [problemIn(module, start, `Cannot assign to import "${name}"`)];
+    }
+    const isConstant = definition.type === 'Variable' && definition.parent.kind === 'const';
+    const text = `Cannot assign to "${name}" because it is a constant`;
+    return isConstant ? [problemIn(module, start, text)] : [];
+  });
+}

@@ -1,0 +1,185 @@
+/**
+ * Joins modules into a script of the shape that esbuild writes: one function, with all top-level statements in it.
+ *
+ * The loop guard and the probes of `debug/` expect this shape. As in esbuild's script, top-level constants become `var`.
+ * So a value that an import cycle reads too early is `undefined` in both.
+ */
+import { encodedMap, presortedDecodedMap, type SourceMapSegment } from '@jridgewell/trace-mapping';
+import type { AnyNode, Identifier } from 'acorn';
+import { full } from 'acorn-walk';
+import { EXPORTS_NAME } from '../../sandbox/compile/instrument.ts';
+import { declaredName, exportsOf, isWithin, type NameUse, usesIn } from './bindings.ts';
+import { liveCode } from './live-code.ts';
+import type { GraphModule } from './module-graph.ts';
+import { BundleNames } from './names.ts';
+import { blank } from './parse-module.ts';
+
+/** A new text for a part of a module. */
+interface Replacement {
+  readonly start: number;
+  readonly end: number;
+  readonly text: string;
+  /** The name that the student wrote, if this renames a variable. */
+  readonly name?: string;
+}
+
+/** @param modules - In the order in which they run. The script returns the exports of the last one. */
+export function link(modules: readonly GraphModule[]): { script: string; sourceMap: string } {
+  const main = modules.at(-1);
+  if (main === undefined) throw new Error('there is no module');
+  const uses = usesIn(modules);
+  const live = liveCode(main, uses);
+  const names = new BundleNames(modules);
+  const script = new MappedScript();
+  script.addLine(`var ${EXPORTS_NAME} = (() => {`);
+  for (const module of modules.filter((one) => live.has(one))) {
+    const getters = [...exportsOf(module)].map(
+      ([name, target]) => `get ${JSON.stringify(name)}() { return ${names.of(target)}; }`,
+    );
+    script.addLine(`var ${names.of(module)} = { ${getters.join(', ')} };`);
+  }
+  for (const module of modules) {
+    const statements = module.program.body.flatMap((statement) =>
+      live.has(statement) ? withoutExport(statement, module.code, names) : [removal(statement)],
+    );
+    const inner = renamings(module, uses.get(module) ?? [], names).filter(
+      (one) => !statements.some((outer) => isWithin(one, outer)),
+    );
+    script.addModule(module, [...statements, ...inner]);
+    script.addLine(';');
+  }
+  script.addLine(`return ${names.of(main)}; })();`);
+  return script.result();
+}
+
+function removal({ start, end }: AnyNode): Replacement {
+  return { start, end, text: ';' };
+}
+
+function withoutExport(
+  statement: AnyNode,
+  code: string,
+  names: BundleNames,
+): readonly Replacement[] {
+  const { start, end } = statement;
+  switch (statement.type) {
+    case 'ImportDeclaration':
+    case 'ExportAllDeclaration':
+      return [removal(statement)];
+    case 'VariableDeclaration': {
+      const { kind } = statement;
+      return kind.endsWith('using') ? [] : [{ start, end: start + kind.length, text: 'var' }];
+    }
+    case 'ExportNamedDeclaration': {
+      const { declaration } = statement;
+      if (!declaration) return [removal(statement)];
+      return [
+        { start, end: declaration.start, text: ';' },
+        ...withoutExport(declaration, code, names),
+      ];
+    }
+    case 'ExportDefaultDeclaration': {
+      const { declaration } = statement;
+      if (declaredName(declaration) !== null) return [{ start, end: declaration.start, text: ';' }];
+      return [
+        // The expression may be in brackets, which are not a part of its node.
+        {
+          start,
+          end: code.indexOf('default', start) + 'default'.length,
+          text: `var ${names.of(statement)} = `,
+        },
+        { start: end, end, text: ';' },
+      ];
+    }
+    default:
+      return [];
+  }
+}
+
+/** Gives each identifier the name of its variable in the script. */
+function renamings(
+  module: GraphModule,
+  uses: readonly NameUse[],
+  names: BundleNames,
+): readonly Replacement[] {
+  const all = new Map<number, Replacement>();
+  const shorthands = new Set<number>();
+  full(module.program, (node) => {
+    const { start, end } = node;
+    // A script has no `import.meta`. esbuild leaves it empty, too.
+    if (node.type === 'MetaProperty' && node.meta.name === 'import') {
+      all.set(start, { start, end, text: '({})' });
+    } else if (node.type === 'ObjectExpression' || node.type === 'ObjectPattern') {
+      for (const one of node.properties)
+        if ('key' in one && one.shorthand) shorthands.add(one.start);
+    }
+  });
+  const declared = module.scopes.flatMap(({ variables }) =>
+    variables.flatMap((target) =>
+      [...target.identifiers, ...target.references.map(({ identifier }) => identifier)].map(
+        (node) => ({ node: node as Identifier, target }),
+      ),
+    ),
+  );
+  for (const { node, target } of [...declared, ...uses]) {
+    const { start, end } = node;
+    const [name, text] = [module.code.slice(start, end), names.of(target)];
+    if (text === name) continue;
+    all.set(start, { start, end, name, text: shorthands.has(start) ? `${name}: ${text}` : text });
+  }
+  return [...all.values()];
+}
+
+/** A script, and its source map. */
+class MappedScript {
+  readonly #lines: string[] = [];
+  readonly #mappings: SourceMapSegment[][] = [];
+  readonly #sources: string[] = [];
+  readonly #names: string[] = [];
+
+  /** Adds a line that belongs to no file. */
+  addLine(text: string): void {
+    this.#lines.push(text);
+    this.#mappings.push([]);
+  }
+
+  addModule({ path, code, columns }: GraphModule, replacements: readonly Replacement[]): void {
+    const source = this.#sources.push(path) - 1;
+    const first = this.#lines.length;
+    const write = (text: string, start: number, name?: string): void => {
+      for (const [at, part] of text.split('\n').entries()) {
+        if (at > 0) this.addLine('');
+        const before = this.#lines.pop() ?? '';
+        const column = (at === 0 && columns.get(start)) || 0;
+        const place = [before.length, source, this.#lines.length - first, column] as const;
+        this.#lines.push(before + part);
+        if (part === '') continue;
+        this.#mappings
+          .at(-1)
+          ?.push(name === undefined ? [...place] : [...place, this.#names.push(name) - 1]);
+      }
+    };
+    const copy = (from: number, to: number): void => {
+      for (let start = from, end = from + 1; end <= to; end++) {
+        if (end < to && !columns.has(end)) continue;
+        write(code.slice(start, end), start);
+        start = end;
+      }
+    };
+    this.addLine('');
+    let done = 0;
+    const sorted = replacements.toSorted((a, b) => a.start - b.start || a.end - b.end);
+    for (const { start, end, text, name } of sorted) {
+      copy(done, start);
+      write(text + blank(code.slice(start, end)).replaceAll(' ', ''), start, name);
+      done = end;
+    }
+    copy(done, code.length);
+  }
+
+  result(): { script: string; sourceMap: string } {
+    const [names, sources, mappings] = [this.#names, this.#sources, this.#mappings];
+    const map = encodedMap(presortedDecodedMap({ version: 3, names, sources, mappings }));
+    return { script: `${this.#lines.join('\n')}\n`, sourceMap: JSON.stringify(map) };
+  }
+}

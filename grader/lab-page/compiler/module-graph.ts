@@ -1,0 +1,106 @@
+/** Follows the imports of a submission whose files are in memory. The rules are those of `sandbox/resolve.ts`. */
+import type { AnyNode } from 'acorn';
+import { fullAncestor } from 'acorn-walk';
+import {
+  COMPUTED_IMPORT,
+  type CompileProblem,
+  compileError,
+} from '../../sandbox/compile/checked.ts';
+import {
+  candidatesFor,
+  dynamicImport,
+  isRelative,
+  noSuchFile,
+  notRelative,
+  outside,
+} from '../../sandbox/compile/import-rules.ts';
+import type { SourceFiles } from '../lab-site.ts';
+import { type ParsedModule, parseModule, problemIn } from './parse-module.ts';
+
+export interface GraphModule extends ParsedModule {
+  /** The modules that it imports, by the text in the quotes. */
+  readonly imported: Map<string, GraphModule>;
+}
+
+/** The modules of Node.js that students try. All others are reported as packages. */
+const OF_NODE =
+  /^(node:.*|assert|buffer|child_process|crypto|events|fs|https?|net|os|path|perf_hooks|process|stream|timers|url|util|worker_threads)(\/|$)/;
+const TOP_LEVEL_AWAIT = 'Top-level await is currently not supported with the "iife" output format';
+
+/**
+ * Returns the modules in the order in which they run, so the main one is the last.
+ *
+ * @param files - The files of the submission and of the contract.
+ * @throws SubmissionError for syntax errors, and for imports that are forbidden or not found.
+ */
+export function modulesFrom(main: string, files: SourceFiles): readonly GraphModule[] {
+  const known = new Map<string, GraphModule | null>();
+  const ordered: GraphModule[] = [];
+  const problems: CompileProblem[] = [];
+  function visit(path: string): void {
+    const parsed = parseModule(path, files[path] ?? '');
+    const module = 'code' in parsed ? { ...parsed, imported: new Map() } : null;
+    known.set(path, module);
+    if ('where' in parsed) problems.push(parsed);
+    if (module === null) return;
+    fullAncestor(module.program, (node, _, ancestors) => {
+      const refuse = (text: string): unknown => problems.push(problemIn(module, node.start, text));
+      const refusal = refusalOf(node, ancestors as AnyNode[]);
+      if (refusal !== null) return refuse(refusal);
+      const source = sourceOf(node);
+      if (source?.type !== 'Literal' || typeof source.value !== 'string') return;
+      const found = resolved(source.value, path, files);
+      if ('problem' in found) return problems.push(problemIn(module, source.start, found.problem));
+      if (!known.has(found.path)) visit(found.path);
+      return module.imported.set(source.value, known.get(found.path));
+    });
+    ordered.push(module);
+  }
+  visit(main);
+  refuseAll(problems);
+  return ordered;
+}
+
+/** @throws SubmissionError with the problems in the order of files and lines, if there are any. */
+export function refuseAll(problems: readonly CompileProblem[]): void {
+  const { compare } = new Intl.Collator('en', { numeric: true });
+  if (problems.length === 0) return;
+  throw compileError(problems.toSorted((a, b) => compare(a.where ?? '', b.where ?? '')));
+}
+
+function refusalOf(node: AnyNode, ancestors: readonly AnyNode[]): string | null {
+  if (node.type === 'ImportExpression') {
+    return node.source.type === 'Literal' ? dynamicImport(`${node.source.value}`) : COMPUTED_IMPORT;
+  }
+  const waits = node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await);
+  return waits && !ancestors.some(({ type }) => type.includes('Function')) ? TOP_LEVEL_AWAIT : null;
+}
+
+/** The path in an import, in an export from another file, or in `require`. */
+function sourceOf(node: AnyNode): AnyNode | null | undefined {
+  if (node.type !== 'CallExpression') return 'source' in node ? node.source : null;
+  const isRequire = node.callee.type === 'Identifier' && node.callee.name === 'require';
+  return isRequire ? node.arguments[0] : null;
+}
+
+function resolved(
+  specifier: string,
+  importer: string,
+  files: SourceFiles,
+): { readonly path: string } | { readonly problem: string } {
+  if (!isRelative(specifier)) return { problem: notRelative(specifier, OF_NODE.test(specifier)) };
+  const parts = importer.split('/').slice(0, -1);
+  for (const part of specifier.split('/')) {
+    if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop();
+    else if (part !== '.' && part !== '') parts.push(part);
+  }
+  const wanted = parts.join('/');
+  // Any folder named `contract` means the contract, as `../skeleton/contract` does in the reference.
+  const [, inContract] = /(?:^|\/)(contract(?:\/[^/]+)?)$/.exec(wanted) ?? [];
+  const path = [wanted, ...(inContract === undefined ? [] : [inContract])]
+    .flatMap(candidatesFor)
+    .map((one) => one.replace(/^\//, ''))
+    .find((one) => Object.hasOwn(files, one));
+  if (path !== undefined) return { path };
+  return { problem: parts[0] === '..' ? outside(specifier) : noSuchFile(specifier) };
+}

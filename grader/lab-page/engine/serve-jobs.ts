@@ -1,0 +1,74 @@
+/** The part that the workers for a Raft and for a service share. They compile the student's code, and do jobs on it. */
+
+import { compiledOnce, type SpecSource } from '../../formal/conformance/spec-query.ts';
+import { type BatchHandler, batchHandler } from '../../practice/round/batch.ts';
+import type { Lab } from '../../run/lab.ts';
+import type { MainFile } from '../../run/lab-kinds.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import type { Bundle } from '../../sandbox/compile/bundle.ts';
+import { lockDown } from '../../sandbox/load/compartment.ts';
+import { consoleWith, printCall } from '../../sandbox/load/console.ts';
+import { hasCopiedMuch } from '../../sandbox/load/copy/deep-copies.ts';
+import { placesEvalCode } from '../../viewer/playground/evaluate.ts';
+import { quietly } from '../../worker/console.ts';
+import type { Loader } from '../../worker/job-handler.ts';
+import { compile } from '../compiler/compile.ts';
+import { loadInspector } from './node-parts.ts';
+import type { WebAnswer, WebRequest } from './protocol.ts';
+
+/** The time between two signs of life, in milliseconds. */
+const SIGN_MS = 500;
+
+let signed = 0;
+/** The seed of the last sign of life in this batch. */
+let signedSeed: number | null = null;
+
+/** Answers the page's requests for the code that begins at `main`. */
+export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly Lab[]): void {
+  let source: SpecSource | null = null;
+  let doBatch: BatchHandler | null = null;
+  async function outputOf(request: WebRequest): Promise<unknown> {
+    switch (request.kind) {
+      case 'start':
+        source = request.specification;
+        if (request.inspector !== undefined) loadInspector(request.inspector);
+        await lockDown({ console: consoleWith(printCall) });
+        return null;
+      case 'compile':
+        doBatch = null;
+        return compile(request.files, main);
+      case 'jobs': {
+        const { batch, bundle } = request;
+        if (bundle !== undefined) {
+          // In WebKit, errors in a compartment would have no lines. Its built-ins are frozen all the same.
+          const work = quietly(() => load(bundle, { confined: placesEvalCode(), copied: true }));
+          // A specification keeps every value that it has computed, so each bundle gets a new one.
+          doBatch = batchHandler(work, { labs, specification: compiledOnce(source) });
+        }
+        if (doBatch === null) throw new Error('there is no code yet');
+        signedSeed = null;
+        return doBatch(batch, alive);
+      }
+    }
+  }
+  addEventListener('message', async ({ data }: MessageEvent<WebRequest>) => {
+    try {
+      send({ kind: 'done', output: await outputOf(data) });
+    } catch (error) {
+      if (error instanceof SubmissionError) send({ kind: 'unloadable', text: error.message });
+      else send({ kind: 'fault', text: `${error}` });
+    }
+  });
+}
+
+function alive(seed: number): void {
+  const now = performance.now();
+  if (seed === signedSeed && now - signed < SIGN_MS) return;
+  signed = now;
+  signedSeed = seed;
+  send({ kind: 'alive', seed, isCopying: hasCopiedMuch() });
+}
+
+function send(answer: WebAnswer): void {
+  postMessage(answer);
+}

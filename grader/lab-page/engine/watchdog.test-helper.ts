@@ -1,0 +1,29 @@
+import { type Browser, chromium } from 'playwright-core';
+import { afterAll, beforeAll, onTestFinished } from 'vitest';
+import { findBrowser } from '../../cli/common/browser.ts';
+import { type LabVisit, visitLab } from '../lab-page.test-helper.ts';
+import type { SourceFiles } from '../lab-site.ts';
+import { SITE } from '../site.test-helper.ts';
+
+/** The skeleton, with code at the start of `restart`, or after the function. */
+export function raftWith({ inside = '', after = '' }): SourceFiles {
+  const text = SITE.skeleton['restart.ts']?.replace('return notWrittenYet', `${inside}\n$&`);
+  return { ...SITE.skeleton, 'restart.ts': `${text}${after}` };
+}
+
+let browser: Browser;
+
+export async function visit(): Promise<LabVisit> {
+  const visited = await visitLab(browser, 1);
+  onTestFinished(() => visited.close());
+  return visited;
+}
+
+export function useBrowser(): void {
+  beforeAll(async () => {
+    // A small heap is full within a moment.
+    const args = ['--no-sandbox', '--js-flags=--max-old-space-size=256'];
+    browser = await chromium.launch({ executablePath: findBrowser() ?? '', args, timeout: 0 });
+  });
+  afterAll(() => browser.close());
+}

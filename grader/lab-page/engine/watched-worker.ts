@@ -1,0 +1,238 @@
+/** One worker of the lab page, as the page sees it. It is replaced if it hangs, dies, or works on outdated code. */
+import type { JobReport } from '../../grade/jobs.ts';
+import type { JobBatch } from '../../practice/round/batch.ts';
+import { type BatchTime, KilledJob } from '../../practice/round/runner.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import type { Bundle } from '../../sandbox/compile/bundle.ts';
+import { LAB_FILES, type SourceFiles } from '../lab-site.ts';
+import { IsolatedWorker, scriptsOf, textAt } from './isolated-worker.ts';
+import type { WebAnswer, WebRequest } from './protocol.ts';
+
+/** The watchdog counts its own ticks, and reads no clock. So a laptop can sleep during a job. */
+const TICK_MS = 250;
+/** The limits of a job, in ticks. A browser does not tell processor time, so they are wider than those of `lab`. */
+const TICKS_MAX = { outdated: 1, unanswered: 20, silent: 40, job: 2_400 } as const;
+/** The time for each attempt to start a worker, in ticks. */
+const START_TICKS = [40, 120, 480];
+/** A worker starts within this number of ticks. A machine that needs N times as long gets N times the limits of a job. */
+const USUAL_START_TICKS = 4;
+const SLOWNESS_MAX = 12;
+
+/** The reason why the watchdog has ended a worker. */
+type WorkerEnd = keyof typeof TICKS_MAX;
+
+type FinalWebAnswer = Exclude<WebAnswer, { kind: 'alive' }>;
+
+let noteStart = (): void => {};
+/** Resolves when the page has all the files that it needs to play. */
+export const firstWorkerStart = new Promise<void>((resolve) => {
+  noteStart = resolve;
+});
+
+/** The program of a worker. It answers each message with a `WebAnswer`. */
+export interface WorkerProgram {
+  readonly address: string;
+  /** True if it gives signs of life, so that silence means an endless loop. */
+  readonly givesSigns: boolean;
+  /** Loads the first message. */
+  start(inspector?: string): Promise<unknown>;
+}
+
+function jobProgram(address: string, specification: string): WorkerProgram {
+  const start = async (inspector?: string): Promise<WebRequest> => ({
+    kind: 'start',
+    specification: JSON.parse(await textAt(specification)),
+    ...(inspector !== undefined && { inspector }),
+  });
+  return { address, givesSigns: true, start };
+}
+
+const JOB_PROGRAM = jobProgram(LAB_FILES.jobWorker, LAB_FILES.specification);
+/** The worker of lab 3 answers the same requests, for `kv.ts`. */
+export const KV_PROGRAM = jobProgram(LAB_FILES.kvWorker, LAB_FILES.specification);
+export const EXTENDED_PROGRAM = jobProgram(
+  LAB_FILES.extendedWorker,
+  LAB_FILES.extendedSpecification,
+);
+
+interface RequestOptions extends Partial<Pick<WorkerProgram, 'givesSigns'>> {
+  /** Elapsed time stands in for processor time. */
+  readonly time?: BatchTime;
+}
+
+export class WatchedWorker {
+  readonly #program: WorkerProgram;
+  #worker: IsolatedWorker | null = null;
+  /** The bundle that the worker has loaded. */
+  #bundle: Bundle | null = null;
+  /** The inspector's script, once a bundle has needed it. A worker gets it only at its start. */
+  #inspector: string | undefined;
+  /** The factor for the limits, measured at the last start. */
+  #slowness = 1;
+
+  constructor(program = JOB_PROGRAM) {
+    this.#program = program;
+  }
+
+  /** @throws SubmissionError if the code does not compile. */
+  async compile(files: SourceFiles, signal: AbortSignal): Promise<Bundle> {
+    this.#bundle = null;
+    try {
+      // The compiler runs none of the student's code, so its silence is no endless loop.
+      const request = (): WebRequest => ({ kind: 'compile', files });
+      return (await this.request(request, signal, { givesSigns: false })) as Bundle;
+    } catch (error) {
+      if (!(error instanceof KilledJob)) throw error;
+      throw new Error(
+        'the compiler does not answer, because the machine is too busy or has too little memory',
+      );
+    }
+  }
+
+  /** Returns the reports on a batch. See `JobRunner` for the errors. */
+  async do(
+    batch: JobBatch,
+    bundle: Bundle,
+    signal: AbortSignal,
+    time: BatchTime,
+  ): Promise<readonly JobReport[]> {
+    if (this.#inspector === undefined) {
+      this.#inspector = await inspectorFor(bundle);
+      if (this.#inspector !== undefined) this.close();
+    }
+    const request = (): WebRequest => {
+      const isLoaded = bundle === this.#bundle;
+      this.#bundle = null;
+      return isLoaded ? { kind: 'jobs', batch } : { kind: 'jobs', batch, bundle };
+    };
+    const output = await this.request(request, signal, { time });
+    this.#bundle = bundle;
+    return output as readonly JobReport[];
+  }
+
+  close(): void {
+    this.#worker?.terminate();
+    this.#worker = null;
+    this.#bundle = null;
+  }
+
+  /** Returns the output of any request. The message is made again for each attempt. */
+  async request(
+    request: () => unknown,
+    signal: AbortSignal,
+    { givesSigns = this.#program.givesSigns, time }: RequestOptions = {},
+  ): Promise<unknown> {
+    const ask = async (): Promise<FinalWebAnswer | WorkerEnd> => {
+      const worker = await this.#started();
+      signal.throwIfAborted();
+      time?.reset();
+      const endAt = endsFor(givesSigns, this.#slowness, signal, time);
+      const answer = await answerOf(worker, request(), endAt, time);
+      if (typeof answer === 'string' || answer.kind === 'fault') this.close();
+      return answer;
+    };
+    let answer = await ask();
+    // Another job may have filled the memory, or the system may have ended the process.
+    const isDoubtful =
+      answer === 'unanswered' || (answer === 'silent' && (await this.#hasSlowedDown()));
+    if (isDoubtful && !signal.aborted) answer = await ask();
+    signal.throwIfAborted();
+    if (answer === 'job' && time?.isSpent) throw time.exceeded();
+    if (typeof answer === 'string') throw killedFor(answer);
+    if (answer.kind === 'done') return answer.output;
+    throw answer.kind === 'unloadable' ? new SubmissionError(answer.text) : new Error(answer.text);
+  }
+
+  /** Starts the next worker. True if that takes much longer than the last start. */
+  async #hasSlowedDown(): Promise<boolean> {
+    const before = this.#slowness;
+    await this.#started();
+    return this.#slowness >= 2 * before;
+  }
+
+  /** Starts a worker if there is none. No code of the student runs in it yet, so a failure is not a verdict. */
+  async #started(): Promise<IsolatedWorker> {
+    if (this.#worker !== null) return this.#worker;
+    const { address, start } = this.#program;
+    const [request] = await Promise.all([start(this.#inspector), scriptsOf(address)]);
+    // Workers share a process, so another one can end this one while it starts.
+    for (const limit of START_TICKS) {
+      const worker = new IsolatedWorker(address);
+      let ticks = 0;
+      const answer = await answerOf(worker, request, () => (++ticks > limit ? 'job' : undefined));
+      if (typeof answer !== 'string' && answer.kind === 'done') {
+        this.#slowness = Math.min(Math.max(1, ticks / USUAL_START_TICKS), SLOWNESS_MAX);
+        this.#worker = worker;
+        noteStart();
+        return worker;
+      }
+      worker.terminate();
+      if (typeof answer !== 'string') throw new Error(`a worker cannot start: ${answer.text}`);
+    }
+    throw new Error('a worker cannot start: it does not answer');
+  }
+}
+
+/** Loads the inspector's script if the code uses `console`. Without a network, the code is played without it. */
+async function inspectorFor({ code }: Bundle): Promise<string | undefined> {
+  return /\bconsole\b/.test(code) ? textAt(LAB_FILES.inspector).catch(() => undefined) : undefined;
+}
+
+/** The ticks since the last answer to a ping, the last sign of life, and the start of the job. */
+type TickCounts = Record<Exclude<WorkerEnd, 'outdated'>, number>;
+
+/** A worker reads no message while it plays. So an outdated job gets one tick to end, and then its worker is replaced. */
+function endsFor(
+  givesSigns: boolean,
+  slowness: number,
+  signal: AbortSignal,
+  time?: BatchTime,
+): (ticks: TickCounts) => WorkerEnd | undefined {
+  let outdated = 0;
+  const limitOf = (end: WorkerEnd): number => TICKS_MAX[end] * (end === 'outdated' ? 1 : slowness);
+  return (ticks) => {
+    time?.spend(TICK_MS / slowness);
+    if (time?.isSpent) return 'job';
+    if (signal.aborted) outdated += 1;
+    const counts = { ...ticks, outdated, silent: givesSigns ? ticks.silent : 0 };
+    return (Object.keys(TICKS_MAX) as WorkerEnd[]).find((end) => counts[end] > limitOf(end));
+  };
+}
+
+function answerOf(
+  worker: IsolatedWorker,
+  request: unknown,
+  endAt: (ticks: TickCounts) => WorkerEnd | undefined,
+  time?: BatchTime,
+): Promise<FinalWebAnswer | WorkerEnd> {
+  return new Promise((resolve) => {
+    const ticks = { silent: 0, job: 0 };
+    const watchdog = setInterval(() => {
+      worker.ping();
+      ticks.silent += 1;
+      ticks.job += 1;
+      const end = endAt({ ...ticks, unanswered: Math.min(worker.unansweredPings, ticks.silent) });
+      if (end !== undefined) finish(end);
+    }, TICK_MS);
+    function finish(answer: FinalWebAnswer | WorkerEnd): void {
+      clearInterval(watchdog);
+      resolve(answer);
+    }
+    worker.onerror = ({ message }) => finish({ kind: 'fault', text: message });
+    worker.onmessage = ({ data }: { readonly data: WebAnswer }) => {
+      if (data.kind !== 'alive') return finish(data);
+      ticks.silent = 0;
+      time?.alive(data.seed, data.isCopying);
+    };
+    worker.postMessage(request);
+  });
+}
+
+function killedFor(end: WorkerEnd): KilledJob {
+  if (end === 'silent') return KilledJob.silent();
+  const text =
+    end === 'job'
+      ? `the scenario takes more than ${(TICKS_MAX.job * TICK_MS) / 60_000} minutes`
+      : 'the submission needs more memory than the browser has, so its process ended twice';
+  return new KilledJob('out of budget', text);
+}

@@ -1,0 +1,184 @@
+/** Plays a lab in the browser, with the rounds of `raft-lab lab --watch`. */
+import { type ReadonlySignal, signal } from '@preact/signals';
+import { WorkQueue } from '../../grade/process/work-queue.ts';
+import { type LabResults, labsBefore } from '../../practice/round/results.ts';
+import { LabRound } from '../../practice/round/round.ts';
+import type { FailureKeeper } from '../../practice/round/round-options.ts';
+import { type JobRunner, pooledRunner } from '../../practice/round/runner.ts';
+import { hasFeature, isRaftLab, isServiceLab, type Lab } from '../../run/lab.ts';
+import type { FailureDetails } from '../../run/report/failure-text.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import type { Bundle } from '../../sandbox/compile/bundle.ts';
+import {
+  type Flight,
+  type FlightTraces,
+  flightOf,
+  hasPicture,
+} from '../../viewer/recorder/flight.ts';
+import type { LabSiteData, SourceFiles } from '../lab-site.ts';
+import type { TlaLab } from '../tla/tla-lab.ts';
+import { markPlaying, watchForCrash } from './crash-mark.ts';
+import { EXTENDED_PROGRAM, KV_PROGRAM, WatchedWorker } from './watched-worker.ts';
+
+/** The maximum number of workers. They share the memory of one process. */
+const WORKERS_MAX = 4;
+
+const CRASHED =
+  'the tab crashed while this code ran, probably because the code filled the memory. It runs again when you change it.';
+
+interface LabInCourse {
+  readonly lab: Lab;
+  /** See `LabChoice`. */
+  readonly course: readonly Lab[];
+}
+
+export interface WebReport {
+  readonly failure: FailureDetails;
+  /** `null` if there is no run to look at. */
+  readonly flight: Flight | null;
+}
+
+export class WebGrader {
+  readonly #results = signal<LabResults | null>(null);
+  readonly #bundle = signal<Bundle | null>(null);
+  readonly #flight = signal<Flight | null>(null);
+  readonly #fault = signal<string | null>(null);
+  readonly results: ReadonlySignal<LabResults | null> = this.#results;
+  /** The last Raft that compiled. */
+  readonly bundle: ReadonlySignal<Bundle | null> = this.#bundle;
+  /** The picture of the next thing. It comes after its steps. */
+  readonly flight: ReadonlySignal<Flight | null> = this.#flight;
+  /** A failure of the page or the browser. It is no verdict. */
+  readonly fault: ReadonlySignal<string | null> = this.#fault;
+
+  readonly #contract: SourceFiles;
+  readonly #size = Math.min(navigator.hardwareConcurrency || 1, WORKERS_MAX);
+  readonly #queue = new WorkQueue({ size: this.#size, open: () => new WatchedWorker() });
+  /** Its workers start when lab 3 is played. */
+  readonly #kvQueue = new WorkQueue({
+    size: this.#size,
+    open: () => new WatchedWorker(KV_PROGRAM),
+  });
+  readonly #extendedQueue = new WorkQueue({
+    size: this.#size,
+    open: () => new WatchedWorker(EXTENDED_PROGRAM),
+  });
+  #hasCrashed = watchForCrash();
+  #running = new AbortController();
+  #round: LabRound | null = null;
+  /** The scenario that failed last. */
+  #first: string | undefined;
+
+  constructor({ contract }: Pick<LabSiteData, 'contract'>) {
+    this.#contract = contract;
+  }
+
+  /**
+   * Plays a lab, the earlier labs briefly, and more seeds if the lab has passed. It drops the round before.
+   *
+   * @param tla - The judge of a lab with a module.
+   */
+  async play(files: SourceFiles, { lab, course }: LabInCourse, tla: TlaLab | null): Promise<void> {
+    this.stop();
+    const running = new AbortController();
+    this.#running = running;
+    const before = this.#round?.results;
+    this.#first = before?.next?.grade.id ?? this.#first;
+    const choice = {
+      labs: [lab],
+      earlier: labsBefore([lab], course),
+      course,
+      folder: 'skeleton',
+      isWhole: true,
+      past: [],
+    };
+    const round = new LabRound(choice, {
+      workers: {
+        open: async () => {
+          this.#refuseAfterCrash();
+          return tla?.runner(lab, files, running.signal) ?? this.#open(lab, files, running.signal);
+        },
+      },
+      keeper: this.#keeper,
+      before,
+      signal: running.signal,
+      onResults: (results) => {
+        if (results.next?.grade !== this.#results.peek()?.next?.grade) this.#flight.value = null;
+        this.#results.value = results;
+      },
+    });
+    this.#round = round;
+    this.#flight.value = null;
+    this.#fault.value = null;
+    // A browser may discard a hidden tab.
+    markPlaying(!document.hidden);
+    try {
+      await round.play(this.#first);
+      await round.playMoreSeeds();
+      if (!running.signal.aborted) markPlaying(false);
+    } catch (error) {
+      if (!running.signal.aborted) this.#fail(error);
+    }
+  }
+
+  /** The report of any scenario of this round; `null` if it has no failed run, or if the round is dropped meanwhile. */
+  async report(scenario: string): Promise<WebReport | null> {
+    const { signal: dropped } = this.#running;
+    try {
+      const traced = await this.#round?.report(scenario);
+      if (!traced || dropped.aborted) return null;
+      return { failure: traced.details, flight: flightFor(traced.details, traced.traces) };
+    } catch (error) {
+      if (!dropped.aborted) this.#fail(error);
+      return null;
+    }
+  }
+
+  /** Drops the round. Its results so far stay. */
+  stop(): void {
+    this.#running.abort();
+    markPlaying(false);
+    const results = this.#results.peek();
+    if (results?.isPlaying) this.#results.value = { ...results, isPlaying: false };
+  }
+
+  readonly #keeper: FailureKeeper = {
+    withPicture: async (failure, traces) => {
+      this.#flight.value = flightFor(failure, traces);
+      return failure;
+    },
+    keep: async () => null,
+  };
+
+  #refuseAfterCrash(): void {
+    if (!this.#hasCrashed) return;
+    this.#hasCrashed = false;
+    throw new SubmissionError(CRASHED);
+  }
+
+  async #open(lab: Lab, files: SourceFiles, dropped: AbortSignal): Promise<JobRunner> {
+    const all = { ...files, ...this.#contract };
+    const ofRaft =
+      hasFeature(lab, 'steady') || hasFeature(lab, 'disks') ? this.#extendedQueue : this.#queue;
+    const queue = isServiceLab(lab) ? this.#kvQueue : ofRaft;
+    const bundle = await queue.run((worker) => worker.compile(all, dropped), {
+      urgent: true,
+    });
+    dropped.throwIfAborted();
+    if (isRaftLab(lab)) this.#bundle.value = bundle;
+    return pooledRunner({ queue, size: this.#size }, dropped, (batch, worker, time) =>
+      worker.do(batch, bundle, dropped, time),
+    );
+  }
+
+  #fail(error: unknown): void {
+    this.stop();
+    const text = error instanceof Error ? error.message : `${error}`;
+    this.#fault.value = `The page cannot run the scenarios, and your code is not to blame: ${text}. Reload the page.`;
+  }
+}
+
+function flightFor(failure: FailureDetails, traces: FlightTraces): Flight | null {
+  // The command that replays the run needs a terminal.
+  return hasPicture(failure, traces) ? { ...flightOf(failure, traces), replay: null } : null;
+}

@@ -1,0 +1,209 @@
+/** Reads the Raft, the service and the TLA+ module in the files that a user picks: one zip file, or single source files. */
+import { unzipSync } from 'fflate';
+import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
+import { isIgnored } from '../../sandbox/compile/import-rules.ts';
+import { decodedText, originalName } from '../../sandbox/files/saved-files.ts';
+import { FILE_MAX, tooLarge } from '../../sandbox/files/source-limits.ts';
+import type { SourceFiles } from '../lab-site.ts';
+import { isOfService, isSource, listOf, moduleIn, nameProblem } from './file-names.ts';
+import { WorkError } from './work-error.ts';
+
+/** The limits of a zip file. It may contain `node_modules`. The code must fit into the browser's storage. */
+const ZIP_MAX = { megabytes: 300, codeBytes: 1_000_000, rafts: 10 } as const;
+
+export interface PickedRaft {
+  readonly files: SourceFiles;
+  /** The files beside the Raft that the page has no use for, such as tests. */
+  readonly leftOut: readonly string[];
+}
+
+/** A file in a zip. Its path has `/` between folders, even if Windows wrote `\`. */
+interface ZipEntry {
+  readonly name: string;
+  readonly path: string;
+  readonly size: number;
+}
+
+/**
+ * A browser does not tell the folder of a picked file. So it replaces the only file of the work with that name.
+ *
+ * @param shown - The files of the open lab. They win if the Raft and the service each have a file of that name.
+ * @throws WorkError
+ */
+export async function looseFiles(
+  picked: readonly File[],
+  work: SourceFiles,
+  shown: SourceFiles,
+): Promise<SourceFiles> {
+  const files = new Map<string, string>();
+  for (const file of picked) {
+    const name = moduleIn(file.name) ?? originalName(file.name);
+    const namesakes = Object.keys(work).filter((one) => one.split('/').at(-1) === name);
+    const fitting = namesakes.length > 1 ? namesakes.filter((one) => one in shown) : namesakes;
+    const [path = name] = fitting.length === 1 ? fitting : [];
+    if (!isSource(path) && moduleIn(path) === undefined)
+      refuse(
+        `${file.name} is not a .ts file. Pick one zip file, or only .ts files and Specify.tla.`,
+      );
+    if (files.has(path)) refuse(`two files are versions of ${path}. Pick one of them.`);
+    check(path, file.size);
+    files.set(path, decodeFile(path, await bytesOf(file)));
+  }
+  return Object.fromEntries(files);
+}
+
+/**
+ * Finds the folder with `raft.ts` or else `kv.ts`, and the module. One of them is enough. An untouched skeleton beside a
+ * Raft does not count.
+ *
+ * @throws WorkError
+ */
+export async function raftInZip(zip: File, skeleton: SourceFiles): Promise<PickedRaft> {
+  if (zip.size > ZIP_MAX.megabytes * 1e6) {
+    refuse(
+      `${zip.name} has more than ${ZIP_MAX.megabytes} MB. Zip only the folder with ${RAFT_FILE}.`,
+    );
+  }
+  const archive = new ZipArchive(zip.name, await bytesOf(zip));
+  // `contract/raft.ts` belongs to the kit.
+  const named = (name: string): readonly ZipEntry[] =>
+    archive.entries.filter(({ path }) => {
+      const [file, folder] = path.toLowerCase().split('/').reverse();
+      return file === name && folder !== 'contract';
+    });
+  const hasRaft = named(RAFT_FILE).length > 0;
+  const mains = named(hasRaft ? RAFT_FILE : SERVICE_FILE);
+  const several = (some: readonly ZipEntry[]): never =>
+    refuse(
+      `${zip.name} has several ${hasRaft ? 'Rafts' : 'services'}: ${listOf(some.map(({ path }) => path))}. Zip only one folder.`,
+    );
+  if (mains.length > ZIP_MAX.rafts) several(mains);
+  const rafts = mains.map((main) => ({ main, ...raftAround(main, archive, mains) }));
+  // The skeleton of lab 3 is unknown until that lab is opened.
+  const isComparable = (path: string): boolean =>
+    !isOfService(path) || SERVICE_FILE in skeleton || !hasRaft;
+  const own = rafts.filter(({ files }) =>
+    Object.entries(files).some(([path, text]) => isComparable(path) && text !== skeleton[path]),
+  );
+  if (new Set(own.map(({ files }) => JSON.stringify(Object.entries(files).sort()))).size > 1) {
+    several(own.map(({ main }) => main));
+  }
+  const raft = own[0] ?? rafts[0];
+  const module = moduleOf(archive, raft?.main);
+  if (raft === undefined && Object.keys(module).length === 0) {
+    const found = archive.entries.map(({ path }) => path);
+    const instead = found.length === 0 ? '' : ` Found instead: ${listOf(found)}.`;
+    refuse(`there is no ${RAFT_FILE} in ${zip.name}.${instead}`);
+  }
+  const leftOut = raft?.leftOut.filter((path) => moduleIn(path) === undefined) ?? [];
+  return { files: { ...raft?.files, ...module }, leftOut };
+}
+
+/** Reads the module beside the Raft, or else the only one in the zip. */
+function moduleOf(archive: ZipArchive, main: ZipEntry | undefined): SourceFiles {
+  const all = archive.entries.filter(({ path }) => moduleIn(path) !== undefined);
+  const beside = all.filter((entry) => main !== undefined && folderOf(entry) === folderOf(main));
+  const found = beside.length > 0 ? beside : all;
+  if (found.length > 1) {
+    const paths = listOf(found.map(({ path }) => path));
+    refuse(`${archive.name} has several TLA+ modules: ${paths}. Zip only one of them.`);
+  }
+  return archive.read(found.map((entry) => ({ ...entry, path: moduleIn(entry.path) ?? '' })));
+}
+
+function folderOf({ path }: ZipEntry): string {
+  return path.replace(/[^/]*$/, '');
+}
+
+function raftAround(main: ZipEntry, archive: ZipArchive, mains: readonly ZipEntry[]): PickedRaft {
+  const folder = folderOf(main);
+  const others = [
+    ...mains.map(folderOf).filter((one) => one.length > folder.length),
+    `${folder}contract/`,
+  ];
+  const beside = archive.entries
+    .filter(({ path }) => path.startsWith(folder) && !others.some((one) => path.startsWith(one)))
+    .map((entry) => ({
+      ...entry,
+      path: (entry === main ? entry.path.toLowerCase() : entry.path).slice(folder.length),
+    }));
+  const isOfTools = (path: string): boolean =>
+    /\.(test|test-helper|spec|config|d)\.\w+$|\.json$/.test(path);
+  const code = archive.read(beside.filter(({ path }) => isSource(path) && !isOfTools(path)));
+  const isImported = ({ path }: ZipEntry): boolean =>
+    Object.values(code).some((text) => text.includes(`/${path.split('/').at(-1)}`));
+  const data = beside.filter((entry) => entry.path.endsWith('.json') && isImported(entry));
+  const files = { ...code, ...archive.read(data) };
+  return {
+    files,
+    leftOut: beside.map(({ path }) => path).filter((path) => !Object.hasOwn(files, path)),
+  };
+}
+
+class ZipArchive {
+  /** The files, without those that systems and tools add. */
+  readonly entries: ZipEntry[] = [];
+  readonly name: string;
+  readonly #bytes: Uint8Array;
+
+  constructor(name: string, bytes: Uint8Array) {
+    this.name = name;
+    this.#bytes = bytes;
+    this.#unzip((entry, size) => {
+      const path = entry.replaceAll('\\', '/').replace(/^(\.?\/)+/, '');
+      const isOwn = path.split('/').every((part) => part !== '' && !isIgnored(part));
+      if (isOwn) this.entries.push({ name: entry, path, size });
+      return false;
+    });
+  }
+
+  /** Unpacks these files only. */
+  read(entries: readonly ZipEntry[]): SourceFiles {
+    for (const { path, size } of entries) check(path, size);
+    if (entries.reduce((sum, { size }) => sum + size, 0) > ZIP_MAX.codeBytes) {
+      refuse(
+        `${this.name} has more than ${ZIP_MAX.codeBytes / 1e6} MB of code. Zip only your Raft.`,
+      );
+    }
+    const names = new Set(entries.map(({ name }) => name));
+    const unpacked = this.#unzip((name) => names.has(name));
+    return Object.fromEntries(
+      entries.map(({ name, path }) => [path, decodeFile(path, unpacked[name] ?? new Uint8Array())]),
+    );
+  }
+
+  #unzip(isWanted: (name: string, size: number) => boolean): Readonly<Record<string, Uint8Array>> {
+    try {
+      return unzipSync(this.#bytes, {
+        filter: ({ name, originalSize }) => isWanted(name, originalSize),
+      });
+    } catch {
+      return refuse(
+        `${this.name} is damaged, has a password, or is not a zip file. Zip your folder again.`,
+      );
+    }
+  }
+}
+
+function check(path: string, size: number): void {
+  const ofName = moduleIn(path) === undefined ? nameProblem(path) : null;
+  const problem = ofName ?? (size > FILE_MAX ? tooLarge(size) : null);
+  if (problem !== null) refuse(`${path}: ${problem}`);
+}
+
+async function bytesOf(file: File): Promise<Uint8Array> {
+  const content = await file
+    .arrayBuffer()
+    .catch(() => refuse(`${file.name} cannot be read. Pick it again.`));
+  return new Uint8Array(content);
+}
+
+function decodeFile(path: string, bytes: Uint8Array): string {
+  const text = decodedText(bytes);
+  if (text === null || text.includes('\0')) refuse(`${path} is not text. Save the file as UTF-8.`);
+  return text.replace(/\r\n?/g, '\n');
+}
+
+function refuse(reason: string): never {
+  throw new WorkError(`Nothing was loaded: ${reason}`);
+}

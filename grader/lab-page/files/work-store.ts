@@ -1,0 +1,168 @@
+/** The work in the browser's storage, and its format. */
+import { isRecord } from '../../trace/json.ts';
+import type { SourceFiles } from '../lab-site.ts';
+
+/** The version of the stored format. A page never overwrites a later one. */
+const VERSION = 1;
+
+export interface StoredWork {
+  readonly files: SourceFiles;
+  /** The skeleton that the work is based on. It tells which files the student has not touched. */
+  readonly skeleton: SourceFiles;
+}
+
+/** An earlier version of the work. */
+export interface EarlierWork {
+  /** In milliseconds since 1970. */
+  readonly time: number;
+  /** `Before loading raft.zip` */
+  readonly reason: string;
+  readonly files: SourceFiles;
+}
+
+/** The work at its last download. */
+export type DownloadedWork = Omit<EarlierWork, 'reason'>;
+
+/** The window of the page. Tests have their own. */
+export interface StorageWindow {
+  readonly localStorage: Pick<Storage, 'getItem' | 'setItem'>;
+  readonly location: Pick<Location, 'pathname'>;
+}
+
+/** Thrown for data that a newer page has stored. */
+export class NewerFormat extends Error {}
+
+/** The methods throw the browser's error if the storage is denied or full. */
+export class WorkStore {
+  /** True if data could not be read, and was moved to a key that ends in `:damaged`. */
+  wasDamaged = false;
+  readonly #storage: () => StorageWindow['localStorage'];
+  readonly #prefix: string;
+
+  constructor(page: StorageWindow) {
+    this.#storage = () => page.localStorage;
+    // Several sites can share an origin, and with it the storage.
+    this.#prefix = `raft-lab:${page.location.pathname.replace(/[^/]*$/, '')}`;
+  }
+
+  work(): StoredWork | null {
+    return this.#read('work', ({ files, skeleton }) =>
+      isFiles(files) && isFiles(skeleton) ? { files, skeleton } : null,
+    );
+  }
+
+  /** The files, or the stored text if they cannot be read. Unlike {@link work}, it changes nothing. */
+  peekWork(): SourceFiles | string {
+    const text = this.#storage().getItem(`${this.#prefix}:work`) ?? '';
+    const { files } = recordIn(text);
+    return isFiles(files) ? files : text;
+  }
+
+  earlier(): readonly EarlierWork[] {
+    const list = this.#read('earlier', ({ versions }) =>
+      Array.isArray(versions) && versions.every(isVersion) ? versions : null,
+    );
+    return list ?? [];
+  }
+
+  /** It is only a reminder, so one that cannot be read counts as none. */
+  downloaded(): DownloadedWork | null {
+    const { time, files } = recordIn(this.#storage().getItem(`${this.#prefix}:downloaded`) ?? '');
+    return isTime(time) && isFiles(files) ? { time, files } : null;
+  }
+
+  saveDownloaded(downloaded: DownloadedWork): void {
+    this.#write('downloaded', downloaded);
+  }
+
+  /** The id of the lab that was open last. */
+  lab(): string | null {
+    return this.#storage().getItem(`${this.#prefix}:lab`);
+  }
+
+  saveLab(id: string): void {
+    this.#storage().setItem(`${this.#prefix}:lab`, id);
+  }
+
+  /** Notes that a step has passed. Returns whether that is new. */
+  notePassed(step: string): boolean {
+    const key = `${this.#prefix}:passed`;
+    const steps = this.#storage().getItem(key)?.split(',') ?? [];
+    if (steps.includes(step)) return false;
+    this.#storage().setItem(key, [...steps, step].join());
+    return true;
+  }
+
+  /** Returns false if the work does not fit beside the stored versions. */
+  trySaveWork(work: StoredWork): boolean {
+    return this.#tryWrite('work', work);
+  }
+
+  /**
+   * Stores the work, and as many versions as fit beside it. Work that does not fit at all displaces none.
+   *
+   * @param lists - Shorter and shorter lists of versions. Unless the last one fits, the stored work stays.
+   */
+  save(work: StoredWork, lists: readonly (readonly EarlierWork[])[]): void {
+    if (this.#tryWrite('earlier', { versions: lists[0] }) && this.trySaveWork(work)) return;
+    this.#write('earlier', { versions: lists.at(-1) });
+    try {
+      if (this.trySaveWork(work)) return;
+      this.#write('downloaded', {});
+      this.#write('work', work);
+    } finally {
+      lists.some((versions) => this.#tryWrite('earlier', { versions }));
+    }
+  }
+
+  #tryWrite(name: string, data: object): boolean {
+    try {
+      this.#write(name, data);
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  #write(name: string, data: object): void {
+    this.#storage().setItem(
+      `${this.#prefix}:${name}`,
+      JSON.stringify({ version: VERSION, ...data }),
+    );
+  }
+
+  #read<Data>(name: string, dataIn: (stored: Record<string, unknown>) => Data | null): Data | null {
+    const key = `${this.#prefix}:${name}`;
+    const text = this.#storage().getItem(key);
+    if (!text) return null;
+    const stored = recordIn(text);
+    if (Number(stored['version']) > VERSION) throw new NewerFormat();
+    const data = dataIn(stored);
+    if (data !== null) return data;
+    this.#storage().setItem(`${key}:damaged`, text);
+    this.#storage().setItem(key, '');
+    this.wasDamaged = true;
+    return null;
+  }
+}
+
+function recordIn(text: string): Record<string, unknown> {
+  try {
+    return { ...JSON.parse(text) };
+  } catch {
+    return {};
+  }
+}
+
+function isVersion(value: unknown): value is EarlierWork {
+  if (!isRecord(value)) return false;
+  return isTime(value['time']) && typeof value['reason'] === 'string' && isFiles(value['files']);
+}
+
+function isTime(value: unknown): value is number {
+  return typeof value === 'number' && !Number.isNaN(new Date(value).getTime());
+}
+
+function isFiles(value: unknown): value is SourceFiles {
+  return isRecord(value) && Object.values(value).every((text) => typeof text === 'string');
+}

@@ -1,0 +1,338 @@
+/** The student's files. Each change is stored at once, and a change that could lose work leaves an earlier version. */
+
+import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
+import type { Feature } from '../../run/lab.ts';
+import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
+import { counted } from '../../run/report/words.ts';
+import type { LabSiteData, SourceFiles } from '../lab-site.ts';
+import { zipWork } from './download.ts';
+import {
+  featureOfLayer,
+  filesWhere,
+  isOfService,
+  isTla,
+  listOf,
+  moduleIn,
+  nameProblem,
+} from './file-names.ts';
+import { AUTOMATIC, fewerAndFewer, isLargeDeletion, newestOf } from './history.ts';
+import { changedPaths, merged } from './merge.ts';
+import { WorkError } from './work-error.ts';
+import {
+  type DownloadedWork,
+  type EarlierWork,
+  NewerFormat,
+  type StorageWindow,
+  type StoredWork,
+  WorkStore,
+} from './work-store.ts';
+
+const NOTICES = {
+  unsaved:
+    "Your changes are not saved, because this browser's storage is full or turned off. Download your work before you leave.",
+  newer:
+    'Your changes are not saved, because a newer version of this page has stored your work. Download your changes, and reload.',
+  damaged:
+    'The work in this browser was damaged. Restore an earlier version, or load your last download.',
+  full: "Your work is saved, but this browser's storage has no room for earlier versions. Download a copy.",
+  conflict: 'Another tab has changed the same file. Its version is among the earlier versions.',
+} as const;
+
+export type WorkWindow = StorageWindow & Pick<Window, 'addEventListener'>;
+
+export class Work {
+  readonly #files = signal<SourceFiles>({});
+  readonly #notice = signal<string | null>(null);
+  readonly #earlier = signal<readonly EarlierWork[]>([]);
+  readonly #downloaded = signal<DownloadedWork | null>(null);
+  /** It also changes when another tab changes the work. */
+  readonly files: ReadonlySignal<SourceFiles> = this.#files;
+  /** A warning that stays as long as it applies. */
+  readonly notice: ReadonlySignal<string | null> = this.#notice;
+  /** The newest one is the first. */
+  readonly earlier: ReadonlySignal<readonly EarlierWork[]> = this.#earlier;
+  readonly downloaded: ReadonlySignal<DownloadedWork | null> = this.#downloaded;
+  /** True if a file has a text that neither the last download nor the skeleton has. */
+  readonly needsDownload = computed(() => {
+    const copies = [this.#downloaded.value?.files ?? {}, this.#skeleton];
+    return Object.entries(this.#files.value).some(([path, text]) =>
+      copies.every((copy) => copy[path] !== text),
+    );
+  });
+
+  readonly #site: Pick<LabSiteData, 'skeleton' | 'contract'>;
+  readonly #store: WorkStore;
+  /** The skeleton of lab 3, once that lab has been opened in this visit. */
+  #service: SourceFiles | null = null;
+  /** The files to start from. Those of lab 3 may be known only from an earlier visit. */
+  #skeleton: SourceFiles;
+  /** The files as this tab last saw them in the storage. */
+  #stored: SourceFiles;
+  /** The earlier versions that are not stored yet. */
+  #unstored: readonly EarlierWork[] = [];
+  /** The files before the last edits, if all of those have shortened one file. */
+  #deleting: { readonly path: string; readonly files: SourceFiles } | null = null;
+  /** The notice for the rest of this visit. */
+  #remark: string | null = null;
+  /** False until the stored work has been compared with this site's skeleton. */
+  #isUpToDate = false;
+
+  constructor(site: Pick<LabSiteData, 'skeleton' | 'contract'>, page: WorkWindow = window) {
+    this.#site = site;
+    this.#store = new WorkStore(page);
+    this.#stored = site.skeleton;
+    this.#skeleton = site.skeleton;
+    this.#change(site.skeleton);
+    this.#keepOwn(this.#files.peek(), AUTOMATIC.visit);
+    this.#change(this.#files.peek());
+    // A page that comes back from the browser's history has missed the events of other tabs.
+    for (const event of ['storage', 'pageshow']) {
+      page.addEventListener(event, () => this.#change(this.#files.peek(), true));
+    }
+    page.addEventListener('beforeunload', (event) => {
+      if (changedPaths(this.#stored, this.#files.peek()).length > 0) event.preventDefault();
+    });
+  }
+
+  /** The id of the lab that was open last, also at an earlier visit. */
+  get lab(): string | null {
+    try {
+      return this.#store.lab();
+    } catch {
+      return null;
+    }
+  }
+
+  set lab(id: string) {
+    try {
+      this.#store.saveLab(id);
+    } catch {
+      // The notice is for the files, which matter more.
+    }
+  }
+
+  /** Adds the skeleton of lab 3, or brings it up to date. It loads only when that lab is opened. */
+  addService(skeleton: SourceFiles): void {
+    this.#change(this.#files.peek(), true);
+    const mine = this.#files.peek();
+    const isBegun = SERVICE_FILE in mine && SERVICE_FILE in this.#skeleton;
+    this.#isUpToDate &&= this.#service !== null;
+    this.#service = skeleton;
+    this.#skeleton = { ...this.#site.skeleton, ...skeleton };
+    this.#change(isBegun ? mine : { ...mine, ...skeleton, ...mine });
+  }
+
+  /** Adds the stubs of a feature to work that has none of its layers, such as a Raft from a zip file. */
+  addLayers(feature: Feature): void {
+    const isOfLayers = (path: string): boolean => featureOfLayer(path) === feature;
+    const mine = this.#files.peek();
+    if (Object.keys(mine).some(isOfLayers)) return;
+    this.#change({ ...mine, ...filesWhere(this.#skeleton, isOfLayers) });
+  }
+
+  write(path: string, text: string): void {
+    const files = this.#files.peek();
+    if (files[path] === text) return;
+    // A key that is held down deletes as much as one slip, so deletions in a row add up.
+    const before = this.#deleting?.path === path ? this.#deleting.files : files;
+    const isLarge = (after = ''): boolean => isLargeDeletion(before[path] ?? '', after);
+    const reason = `${AUTOMATIC.deletion} in ${path}`;
+    if (isLargeDeletion(files[path] ?? '', text)) this.#keepOwn(files, reason);
+    else if (isLarge(text) && !isLarge(files[path])) this.#keepOwn(before, reason);
+    this.#change({ ...files, [path]: text });
+    if (text.length < (files[path]?.length ?? 0)) this.#deleting = { path, files: before };
+  }
+
+  /** Keeps the files with which a step has passed, if it has never passed before. */
+  notePassed(files: SourceFiles, lab: string, step: number): void {
+    try {
+      if (!this.#store.notePassed(`${lab} ${step}`)) return;
+    } catch {
+      // A storage without room for this note has none for a version.
+      return;
+    }
+    this.#keepOwn(files, `${AUTOMATIC.step} ${step} of lab ${lab}`);
+    this.#change(this.#files.peek());
+  }
+
+  /** @throws WorkError if the name is taken, or cannot be that of a file. */
+  add(path: string): void {
+    const taken = Object.keys(this.#files.peek()).find(
+      (one) => one.toLowerCase() === path.toLowerCase(),
+    );
+    const problem = taken === undefined ? nameProblem(path) : `There is already a file ${taken}.`;
+    if (problem !== null) throw new WorkError(problem);
+    this.write(path, '');
+  }
+
+  /** Removes a file. A TLA+ file then has its first text again. */
+  remove(path: string): void {
+    const { [path]: _, ...others } = this.#files.peek();
+    this.#replace(others, `Before ${isTla(path) ? 'resetting' : 'removing'} ${path}`);
+  }
+
+  reset(): void {
+    this.#replace(this.#skeleton, 'Before starting again');
+  }
+
+  restore({ files }: EarlierWork): void {
+    this.#replace(files, 'Before restoring an earlier version');
+  }
+
+  /**
+   * Replaces the whole Raft with the one in a zip file, or some files with single ones. The Raft, the service and the
+   * TLA+ module each stay, unless there is a new one. Returns sentences for the user.
+   *
+   * @param shown - The files of the open lab.
+   * @throws WorkError
+   */
+  async load(picked: readonly File[], shown: SourceFiles = {}): Promise<string> {
+    const [first] = picked;
+    if (first === undefined) throw new WorkError('Nothing was loaded: no file was picked.');
+    const { looseFiles, raftInZip } = await loadReaders();
+    const isZip = picked.length === 1 && /\.zip$/i.test(first.name);
+    const { files, leftOut } = isZip
+      ? await raftInZip(first, this.#skeleton)
+      : { files: await looseFiles(picked, this.#files.peek(), shown), leftOut: [] };
+    const others = isZip ? this.#beside(files) : this.#files.peek();
+    const name = picked.length === 1 ? first.name : counted(picked.length, 'file');
+    const isKept = this.#replace({ ...others, ...files }, `Before loading ${name}`);
+    return [
+      isZip
+        ? `Loaded ${counted(Object.keys(files).length, 'file')} from ${name}.`
+        : `Loaded ${name}.`,
+      ...(leftOut.length === 0 ? [] : [`Left out: ${listOf(leftOut)}.`]),
+      ...(isKept ? ['Your work so far is among the earlier versions.'] : []),
+    ].join(' ');
+  }
+
+  /** The zip file to hand in. It has the contract, so that an editor finds the types, and no examples of a handout. */
+  download(): File {
+    const downloaded = { time: Date.now(), files: this.#files.peek() };
+    this.#downloaded.value = downloaded;
+    try {
+      this.#store.saveDownloaded(downloaded);
+    } catch {
+      // A full storage must not prevent the download.
+    }
+    const mine = filesWhere(this.#files.peek(), (path) => !isTla(path) || moduleIn(path) === path);
+    return zipWork({ ...mine, ...this.#site.contract });
+  }
+
+  /** The files that the work has besides those of a zip file. */
+  #beside(loaded: SourceFiles): SourceFiles {
+    const mine = this.#files.peek();
+    const partOf = (path: string): string =>
+      isTla(path) ? path : isOfService(path) ? SERVICE_FILE : RAFT_FILE;
+    const isLoaded = (path: string): boolean => partOf(path) in loaded;
+    // `raft-lab pack` leaves out the files of the skeleton that nothing imports yet.
+    const ownLayouts = Object.keys(loaded).filter((path) => !(path in this.#skeleton));
+    const isLeftOut = (path: string): boolean =>
+      isLoaded(path) && !ownLayouts.map(partOf).includes(partOf(path));
+    return {
+      ...filesWhere(this.#skeleton, isLeftOut),
+      ...filesWhere(mine, (path) => !isLoaded(path)),
+    };
+  }
+
+  /** Returns whether there was work to keep. */
+  #replace(files: SourceFiles, reason: string): boolean {
+    this.#change(this.#files.peek(), true);
+    const before = this.#files.peek();
+    const isWork = [files, this.#skeleton].every((one) => changedPaths(before, one).length > 0);
+    if (isWork) this.#keep(before, reason);
+    this.#change(files);
+    return isWork;
+  }
+
+  /** Keeps a version, unless it is only the skeleton. */
+  #keepOwn(files: SourceFiles, reason: string): void {
+    if (changedPaths(files, this.#skeleton).length > 0) this.#keep(files, reason);
+  }
+
+  #keep(files: SourceFiles, reason: string): void {
+    this.#unstored = newestOf([{ time: Date.now(), reason, files }, ...this.#unstored]);
+    this.#earlier.value = newestOf([...this.#unstored, ...this.#earlier.peek()]);
+  }
+
+  /** @param readsEarlier - False for a keystroke, which must be fast. */
+  #change(files: SourceFiles, readsEarlier = !this.#isUpToDate): void {
+    batch(() => {
+      this.#show(files);
+      try {
+        this.#exchange(readsEarlier);
+        this.#notice.value = this.#store.wasDamaged ? NOTICES.damaged : this.#remark;
+      } catch (error) {
+        this.#notice.value = error instanceof NewerFormat ? NOTICES.newer : NOTICES.unsaved;
+      }
+    });
+  }
+
+  #show(files: SourceFiles): void {
+    if (changedPaths(this.#files.peek(), files).length === 0) return;
+    this.#files.value = files;
+    this.#deleting = null;
+  }
+
+  /** Takes the changes of other tabs from the storage, and stores those of this tab. */
+  #exchange(readsEarlier: boolean): void {
+    const stored = this.#store.work();
+    const theirs = stored?.files ?? this.#stored;
+    const { files, conflicts } = merged(this.#stored, this.#files.peek(), theirs);
+    if (conflicts.length > 0) {
+      this.#keep(theirs, 'From another tab');
+      this.#remark = NOTICES.conflict;
+    }
+    this.#stored = theirs;
+    this.#show(files);
+    const skeleton = this.#skeletonAfterUpdate(stored?.skeleton ?? this.#site.skeleton);
+    if (readsEarlier) this.#earlier.value = newestOf([...this.#unstored, ...this.#store.earlier()]);
+    if (readsEarlier) this.#downloaded.value = this.#store.downloaded() ?? this.#downloaded.peek();
+    const work = { files: this.#files.peek(), skeleton };
+    const isNew = stored === null || changedPaths(stored.skeleton, skeleton).length > 0;
+    const isChanged = isNew || changedPaths(theirs, work.files).length > 0;
+    if (this.#unstored.length > 0 || (isChanged && !this.#store.trySaveWork(work)))
+      this.#saveWithVersions(work);
+    this.#stored = work.files;
+    this.#isUpToDate = true;
+  }
+
+  #saveWithVersions(work: StoredWork): void {
+    const versions = newestOf([...this.#unstored, ...this.#store.earlier()]);
+    this.#store.save(work, fewerAndFewer(versions, this.#unstored));
+    this.#unstored = [];
+    this.#earlier.value = this.#store.earlier();
+    if (this.#earlier.peek().length === 0 && versions.length > 0) this.#remark = NOTICES.full;
+  }
+
+  /** Gives the files that the student has not touched their text in a changed skeleton, once in a visit. */
+  #skeletonAfterUpdate(stored: SourceFiles): SourceFiles {
+    if (this.#isUpToDate) return stored;
+    const service = this.#service ?? filesWhere(stored, isOfService);
+    // The first skeleton of lab 3 is no change.
+    const base = SERVICE_FILE in stored ? stored : { ...stored, ...service };
+    const [mine, skeleton] = [this.#files.peek(), { ...this.#site.skeleton, ...service }];
+    this.#skeleton = skeleton;
+    const { files, conflicts } = merged(base, mine, skeleton);
+    const updated = changedPaths(mine, files);
+    this.#show(files);
+    if (changedPaths(base, mine).length === 0 || updated.length + conflicts.length === 0)
+      return skeleton;
+    if (updated.length > 0) this.#keep(mine, 'Before the skeleton changed');
+    this.#remark = [
+      'The skeleton has changed since your last visit.',
+      ...(updated.length === 0 ? [] : [`Updated: ${listOf(updated)}.`]),
+      ...(conflicts.length === 0 ? [] : [`Kept as you wrote it: ${listOf(conflicts)}.`]),
+    ].join(' ');
+    return skeleton;
+  }
+}
+
+/** @throws WorkError */
+function loadReaders(): Promise<typeof import('./picked-files.ts')> {
+  return import('./picked-files.ts').catch(() => {
+    throw new WorkError(
+      'The part of the page for zip files cannot be loaded. Check your connection, and reload the page.',
+    );
+  });
+}

@@ -1,0 +1,172 @@
+/** The column beside the editor: the current step, all scenarios, and the rest of the handout. */
+import { useSignal } from '@preact/signals';
+import { useLayoutEffect } from 'preact/hooks';
+import { labGradeOf, progressText } from '../../practice/round/results.ts';
+import { isServiceLab } from '../../run/lab.ts';
+import { pointsText } from '../../run/report/lab-screen.ts';
+import { type HandoutRest, loadHandoutRest } from '../lab-site.ts';
+import { ActionLink, HandoutText } from './linked-text.tsx';
+import { ScenarioList, standingOf } from './scenario-list.tsx';
+import { Tabs } from './tabs.tsx';
+import type { BenchProps } from './workbench.ts';
+
+const PAGES = { Step: StepPage, Scenarios: ScenariosPage, Handout: HandoutPage };
+const NAMES = ['Step', 'Scenarios', 'Handout'] as const;
+
+export function Guide({ bench }: BenchProps) {
+  const chosen = useSignal<keyof typeof PAGES>('Step');
+  const choose = (name: keyof typeof PAGES): void => {
+    chosen.value = name;
+  };
+  useLayoutEffect(() => bench.step.subscribe(() => choose('Step')), [bench]);
+  const Page = PAGES[chosen.value];
+  return (
+    <section class="guide" aria-label="Guide">
+      <Tabs label="Guide" panel="guide" names={NAMES} chosen={chosen.value} onChoose={choose} />
+      {chosen.value === 'Step' && <StepPath bench={bench} />}
+      {/* The key makes each page begin at its top. */}
+      <div
+        id="guide"
+        role="tabpanel"
+        aria-label={chosen.value}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard
+        tabIndex={0}
+        key={`${bench.lab.value.id} ${bench.step.value} ${chosen.value}`}
+      >
+        <Page bench={bench} onHandout={() => choose('Handout')} />
+      </div>
+    </section>
+  );
+}
+
+function StepPath({ bench }: BenchProps) {
+  const titles = bench.handout.value?.steps ?? [];
+  return (
+    <ol class="path" aria-label="Steps">
+      {titles.map(({ title }, at) => {
+        const part = bench.steps.value.find(({ step }) => step?.number === at + 1);
+        const isPassed = part !== undefined && standingOf(part, bench.results.value) === 'passed';
+        const name = `Step ${at + 1}: ${title}${isPassed ? ' (passed)' : ''}`;
+        return (
+          <li key={title}>
+            <button
+              type="button"
+              class={isPassed ? 'passed' : ''}
+              title={name}
+              aria-label={name}
+              aria-current={bench.step.value === at + 1 ? 'step' : undefined}
+              onClick={() => bench.showStep(at + 1)}
+            >
+              {isPassed ? '✓' : at + 1}
+            </button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+function StepPage({ bench, onHandout }: BenchProps & { onHandout(): void }) {
+  const number = bench.step.value;
+  const { title = '', html = '' } = bench.handout.value?.steps[number - 1] ?? {};
+  const part = bench.steps.value.find(({ step }) => step?.number === number);
+  return (
+    <>
+      <h2>
+        Step {number}: {title}
+      </h2>
+      {number === 1 && (
+        <p class="welcome">
+          New to this lab? <ActionLink text="Read how to start" onClick={onHandout} />. A blue name
+          opens its code.
+        </p>
+      )}
+      {number > 1 && bench.tla.value !== null && (
+        <p class="welcome">
+          <ActionLink text="Look up the language" onClick={onHandout} /> in the handout.
+        </p>
+      )}
+      <HandoutText bench={bench} html={html} />
+      <h3>Scenarios of this step</h3>
+      <ScenarioList bench={bench} scenarios={part?.scenarios ?? []} />
+    </>
+  );
+}
+
+function ScenariosPage({ bench }: BenchProps) {
+  const results = bench.results.value;
+  return (
+    <>
+      <h2>All scenarios</h2>
+      {results?.problem === null && (
+        <p class="quiet">
+          {results.isPlaying
+            ? progressText(results)
+            : pointsText(labGradeOf(bench.lab.value, results))}
+        </p>
+      )}
+      {bench.steps.value.map(({ step, scenarios }) => (
+        <div key={step?.number}>
+          {step !== null && (
+            <h3>
+              Step {step.number}: {bench.handout.value?.steps[step.number - 1]?.title}
+            </h3>
+          )}
+          <ScenarioList bench={bench} scenarios={scenarios} />
+        </div>
+      ))}
+    </>
+  );
+}
+
+function HandoutPage({ bench }: BenchProps) {
+  const handout = bench.handout.value;
+  const { id } = bench.lab.value;
+  const rest = useSignal<HandoutRest | undefined>(undefined);
+  useLayoutEffect(() => {
+    loadHandoutRest(id).then(
+      (loaded) => {
+        rest.value = loaded;
+      },
+      () => bench.reportOffline('The handout'),
+    );
+  }, [id]);
+  if (handout === undefined) return null;
+  return (
+    <>
+      <h2>{bench.lab.value.title}</h2>
+      <HandoutText bench={bench} html={rest.value?.introduction ?? ''} />
+      <p class="translation">
+        You need no terminal for the commands below. “Run” replaces <code>lab</code> and{' '}
+        <code>grade</code>,{' '}
+        {isServiceLab(bench.lab.value) ? (
+          <>
+            and “Hint” replaces <code>hint</code>. Skip the other commands: running your service on
+            your own Raft, or on real servers, needs a terminal.
+          </>
+        ) : bench.tla.value === null ? (
+          <>
+            “Hint” replaces <code>hint</code>, and “Playground” replaces <code>play</code>. Skip the
+            unit tests and the other commands.
+          </>
+        ) : (
+          <>
+            and “Hint” replaces <code>hint</code>. While the toy or the calculator is open in the
+            editor, “Run” replaces <code>spec</code>.
+          </>
+        )}
+      </p>
+      {rest.value?.sections.map(({ title, html }) => (
+        <details key={title} class="section">
+          <summary>{title}</summary>
+          <HandoutText bench={bench} html={html} />
+        </details>
+      ))}
+      <p>
+        <a href={handout.address} target="_blank" rel="noopener">
+          Open the handout as a page
+        </a>
+      </p>
+    </>
+  );
+}

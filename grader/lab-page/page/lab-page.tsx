@@ -1,0 +1,135 @@
+/** The labs in a browser. The address can name a lab: `lab.html#2B`. */
+import { computed, effect } from '@preact/signals';
+import { render } from 'preact';
+import { visible } from '../../run/report/visible.ts';
+import { loadLabSite } from '../lab-site.ts';
+import { keepOffline } from '../offline/keep-offline.ts';
+import { TypesClient } from '../types/types-client.ts';
+import { CodePane } from './code-pane.tsx';
+import { Guide } from './guide.tsx';
+import { ResultPane } from './result-pane.tsx';
+import { TopBar } from './top-bar.tsx';
+import { PlaygroundDialog, StoryDialog } from './viewer-dialog.tsx';
+import { Workbench } from './workbench.ts';
+
+const PANES = [
+  ['guide', 'Guide'],
+  ['code', 'Code'],
+  ['result', 'Result'],
+] as const;
+
+const app = document.getElementById('app') as HTMLElement;
+// `start-guard.ts` reports any error before the page is drawn.
+const site = await loadLabSite();
+const bench = new Workbench(site);
+await bench.begin(bench.labWith(labInAddress()));
+const types = new TypesClient();
+const offline = keepOffline();
+
+function labInAddress(): string {
+  return location.hash.slice(1).toUpperCase();
+}
+
+/** Firefox asks the user, so the page asks only once, and only when there is work to keep. */
+let hasAskedToKeep = false;
+
+function run(): void {
+  if (!hasAskedToKeep && bench.work.needsDownload.value) {
+    hasAskedToKeep = true;
+    // A page without HTTPS has no `storage`.
+    navigator.storage?.persist().catch(() => {});
+  }
+  bench.run();
+  bench.pane.value = 'result';
+}
+
+function LabPage() {
+  return (
+    <div
+      class="lab"
+      data-pane={bench.pane}
+      data-offline={offline.isReady.value ? 'ready' : undefined}
+    >
+      <TopBar bench={bench} onRun={run} />
+      <main>
+        <Notices />
+        <Guide bench={bench} />
+        <CodePane bench={bench} types={types} />
+        <ResultPane bench={bench} />
+      </main>
+      <nav class="panes" aria-label="Parts of the page">
+        {PANES.map(([pane, name]) => (
+          <button
+            key={pane}
+            type="button"
+            aria-current={bench.pane.value === pane}
+            onClick={() => {
+              bench.pane.value = pane;
+            }}
+          >
+            {name}
+          </button>
+        ))}
+      </nav>
+      <PlaygroundDialog bench={bench} />
+      <StoryDialog bench={bench} />
+    </div>
+  );
+}
+
+function Notices() {
+  const { message, work } = bench;
+  return (
+    <div class="notices" role="status">
+      {work.notice.value !== null && <p>{visible(work.notice.value)}</p>}
+      {offline.hasNewer.value && <p>There is a newer version of this page. Reload to get it.</p>}
+      {message.value !== '' && (
+        <p>
+          {message}
+          <button
+            type="button"
+            onClick={() => {
+              message.value = '';
+            }}
+          >
+            Dismiss
+          </button>
+        </p>
+      )}
+    </div>
+  );
+}
+
+addEventListener('hashchange', () => {
+  const lab = bench.labWith(labInAddress());
+  bench.begin(lab).catch(() => {
+    bench.reportOffline(`Lab ${lab.id}`);
+    history.replaceState(null, '', `#${bench.lab.value.id}`);
+  });
+});
+addEventListener(
+  'keydown',
+  (event) => {
+    const isCommand = (event.ctrlKey || event.metaKey) && !event.altKey && !event.shiftKey;
+    if (!isCommand || !['s', 'enter'].includes(event.key.toLowerCase())) return;
+    event.preventDefault();
+    event.stopPropagation();
+    run();
+  },
+  // The editor has its own meaning for Ctrl+Enter.
+  { capture: true },
+);
+effect(() => {
+  document.title = `Lab ${bench.lab.value.id}: ${bench.lab.value.title}`;
+  // Each tab keeps its own lab, also after a reload.
+  history.replaceState(null, '', `#${bench.lab.value.id}`);
+});
+render(<LabPage />, app);
+
+// TypeScript is several times as large as the page, so it waits for the first verdict on a Raft.
+const hasVerdict = computed(() => {
+  const results = bench.tla.value === null ? bench.results.value : null;
+  return results !== null && (results.grades.size > 0 || !results.isPlaying);
+});
+await new Promise((resolve) => hasVerdict.subscribe((has) => has && resolve(null)));
+await types.load(site.compilerOptions);

@@ -1,0 +1,147 @@
+/** A scenario that has not passed: its verdict, the report of a failure, its picture and its hints. */
+import { useSignal } from '@preact/signals';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { isSafetyRule } from '../../checkers/harmless.ts';
+import type { ScenarioGrade } from '../../run/points.ts';
+import { type FailureDetails, headlineOf, reportParts } from '../../run/report/failure-text.ts';
+import type { Flight } from '../../viewer/recorder/flight.ts';
+import { scenariosPathOf } from '../lab-site.ts';
+import { LinkedText } from './linked-text.tsx';
+import { ReportDetails } from './report-details.tsx';
+import { ViewerDialog } from './viewer-dialog.tsx';
+import type { BenchProps } from './workbench.ts';
+
+interface ReportProps extends BenchProps {
+  readonly grade: ScenarioGrade;
+  /** `null` if there is no failed run, or until it is described. */
+  readonly failure: FailureDetails | null;
+  readonly flight: Flight | null;
+}
+
+export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
+  const { id, name, title, verdict } = grade;
+  const [lab = '', number] = id.toLowerCase().split('.');
+  const hints = useSignal<readonly (readonly string[])[]>([]);
+  const hasMoreHints = useSignal(true);
+  const addHint = async (): Promise<void> => {
+    const [{ hintsFor }, { optionalHints }] = await Promise.all([
+      import('../../practice/round/hints.ts'),
+      import('../../../labs/hints/optional.ts'),
+    ]);
+    const stages = hintsFor(id, { handoutOf: () => 'the handout' }, bench.course, optionalHints);
+    hints.value = stages.slice(0, hints.value.length + 1);
+    hasMoreHints.value = hints.value.length < stages.length;
+  };
+  return (
+    <>
+      <div class="headline">
+        <div>
+          <Verdict bench={bench} grade={grade} failure={failure} />
+          <p class="quiet">
+            <a
+              href={`${scenariosPathOf(lab)}.html#${lab}${number}-${name}`}
+              target="_blank"
+              rel="noopener"
+            >
+              Scenario {id}
+            </a>
+            : {title}
+          </p>
+        </div>
+        <div class="buttons">
+          {flight !== null && <PictureButton flight={flight} />}
+
+          <button
+            type="button"
+            disabled={!hasMoreHints.value}
+            onClick={() => addHint().catch(() => bench.reportOffline('The hint'))}
+          >
+            {hints.value.length === 0 ? 'Hint' : 'Next hint'}
+          </button>
+        </div>
+      </div>
+      {hints.value
+        .map((stage) => <HintStage key={stage[0]} bench={bench} stage={stage} />)
+        .reverse()}
+      {verdict === 'not written yet' && (
+        <p>
+          {bench.tla.value === null ? (
+            <>
+              Replace its call of <code>notWrittenYet</code> with your code, and run it. The comment
+              above the function says what it must do.
+            </>
+          ) : (
+            <>
+              Replace its <code>NotWrittenYet</code> with a formula, and run it. The comment above
+              it says what it must compute.
+            </>
+          )}
+        </p>
+      )}
+      {failure !== null && <ReportDetails bench={bench} failure={failure} />}
+    </>
+  );
+}
+
+/** The report of a scenario that the student has chosen. The grader describes it only now. */
+export function PickedReport({ bench, grade }: Pick<ReportProps, 'bench' | 'grade'>) {
+  const described = useSignal<Pick<ReportProps, 'failure' | 'flight'> | null>(null);
+  useLayoutEffect(() => {
+    let isWanted = true;
+    described.value = null;
+    void bench.grader.report(grade.id).then((report) => {
+      if (isWanted) described.value = report;
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, [bench, grade, described]);
+  const { failure = null, flight = null } = described.value ?? {};
+  return <ScenarioReport bench={bench} grade={grade} failure={failure} flight={flight} />;
+}
+
+function Verdict({ bench, grade, failure }: Omit<ReportProps, 'flight'>) {
+  const run = failure?.run ?? grade.violation ?? grade.failure;
+  if (run === null) return null;
+  const text = <LinkedText bench={bench} text={run.text} />;
+  if (run.verdict === 'not written yet') return <h2>Next, write {text}</h2>;
+  const mark = isSafetyRule(run.rule) ? '✗ Unsafe:' : '✗';
+  const [headline = headlineOf(run)] = failure === null ? [] : reportParts(failure).lead;
+  return (
+    <h2 class={run.isExcused ? 'habit' : 'failed'}>
+      {run.isExcused ? '! Habit:' : mark} <LinkedText bench={bench} text={headline} />
+    </h2>
+  );
+}
+
+function HintStage({ bench, stage }: BenchProps & { readonly stage: readonly string[] }) {
+  const [heading, ...paragraphs] = stage.filter((text) => !text.includes('npx raft-lab'));
+  return (
+    <div class="hint">
+      <h3>{heading}</h3>
+      {paragraphs.map((text) => (
+        <p key={text}>
+          <LinkedText bench={bench} text={text} />
+        </p>
+      ))}
+    </div>
+  );
+}
+
+function PictureButton({ flight }: { readonly flight: Flight }) {
+  const isOpen = useSignal(false);
+  const content = useMemo(() => ({ flight }), [flight]);
+  const toggle = (): void => {
+    isOpen.value = !isOpen.value;
+  };
+  return (
+    <>
+      <button type="button" class="primary" onClick={toggle}>
+        See the run
+      </button>
+      {isOpen.value && (
+        <ViewerDialog title="The failed run" content={content} isOpen onClose={toggle} />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,207 @@
+/** The one thing to do next, as in `lab --watch`. */
+import { useSignal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import { moreSeedsText } from '../../practice/round/more-seeds.ts';
+import {
+  brokenLabLines,
+  isPassed,
+  type LabResults,
+  labGradeOf,
+  otherFailureLines,
+  pendingText,
+  progressText,
+  warningLines,
+} from '../../practice/round/results.ts';
+import { readingLines } from '../../practice/round/steps-to-read.ts';
+import { counted } from '../../run/report/words.ts';
+import { ExampleResult, exampleStatus } from './example-result.tsx';
+import { LinkedText } from './linked-text.tsx';
+import { PickedReport, ScenarioReport } from './report.tsx';
+import type { BenchProps } from './workbench.ts';
+
+export function ResultPane({ bench }: BenchProps) {
+  const isLarge = useSignal(false);
+  const results = bench.results.value;
+  const fault = bench.grader.fault.value;
+  const isExample = bench.example.value !== null;
+  return (
+    <section class={isLarge.value ? 'result large' : 'result'} aria-label="Result">
+      <div class="result-bar">
+        <p role="status">{isExample ? exampleStatus(bench) : statusOf(bench)}</p>
+        {bench.picked.value !== null && !isExample && (
+          <button
+            type="button"
+            onClick={() => {
+              bench.picked.value = null;
+            }}
+          >
+            Show what is next
+          </button>
+        )}
+        <button
+          type="button"
+          class="resize"
+          onClick={() => {
+            isLarge.value = !isLarge.value;
+          }}
+        >
+          {isLarge.value ? 'Smaller' : 'Larger'}
+        </button>
+      </div>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard */}
+      <div class="result-text" tabIndex={0} key={bench.picked.value ?? results?.next?.grade.id}>
+        {fault !== null && (
+          <p role="alert" class="failed">
+            {fault}
+          </p>
+        )}
+        {isExample ? (
+          <ExampleResult bench={bench} />
+        ) : (
+          results !== null && <NextToDo bench={bench} results={results} />
+        )}
+      </div>
+    </section>
+  );
+}
+
+/** It does not count the scenarios while they play, because a screen reader says every change. */
+function statusOf({
+  results: { value: results },
+  isOutdated,
+  lab,
+  grader,
+}: BenchProps['bench']): string {
+  if (grader.fault.value !== null) return 'Nothing was run.';
+  if (isOutdated.value) return 'Your code has changed. Run it to see the new result.';
+  if (results === null || results.isPlaying) return 'Running the scenarios…';
+  if (results.problem !== null) return 'Nothing was run.';
+  const { scenarios } = lab.value;
+  const passed = scenarios.filter(({ id }) => results.grades.get(id)?.verdict === 'passed');
+  return `${passed.length} of ${counted(scenarios.length, 'scenario')} passed.`;
+}
+
+interface ResultsProps extends BenchProps {
+  readonly results: LabResults;
+}
+
+function NextToDo({ bench, results }: ResultsProps) {
+  const { problem } = results;
+  if (problem !== null) {
+    return (
+      <>
+        <h2 class="failed">✗ Your code cannot be loaded</h2>
+        <p class="fixed">
+          <LinkedText bench={bench} text={problem} />
+        </p>
+      </>
+    );
+  }
+  const picked = results.grades.get(bench.picked.value ?? '');
+  if (picked !== undefined && picked.verdict !== 'passed')
+    return <PickedReport bench={bench} grade={picked} />;
+  const notes = [...brokenLabLines(results), ...warningLines(results), ...readingLines(results)];
+  const moreSeeds = moreSeedsText(results);
+  return (
+    <>
+      {picked !== undefined && (
+        <p class="passed">
+          ✓ Scenario {picked.id} passes{bench.tla.value === null && ' with every seed'}:{' '}
+          {picked.title}
+        </p>
+      )}
+      <Outcome bench={bench} results={results} />
+      {moreSeeds !== null && <p class="quiet">{moreSeeds}</p>}
+      {notes.map((note) => (
+        <p key={note} class="quiet">
+          {note}
+        </p>
+      ))}
+    </>
+  );
+}
+
+/** The page stays at a step that has just passed, and leads to the following one, even if that passes too. */
+function Outcome({ bench, results }: ResultsProps) {
+  const { next } = results;
+  const [lab, number] = [bench.lab.value, bench.step.value];
+  const shown = bench.steps.value.find(({ step }) => step?.number === number);
+  const reached = next?.step?.number ?? (isPassed(lab, results) ? bench.steps.value.length : 0);
+  if (shown !== undefined && isPassed(shown, results) && reached > number) {
+    const goOn = (): void => {
+      bench.showStep(number + 1);
+      bench.pane.value = 'guide';
+      // This button can disappear, and would take the focus with it.
+      requestAnimationFrame(() => document.getElementById('guide')?.focus());
+    };
+    const goal = shown.step?.text.replace(/(?<=[.]) .*/, '') ?? '';
+    return (
+      <>
+        <GoodNews title={`Step ${number} passes`} text={goal}>
+          <button type="button" class="primary" onClick={goOn}>
+            Go on to step {number + 1}: {bench.handout.value?.steps[number]?.title}
+          </button>
+        </GoodNews>
+        {next === null && <NoFailure bench={bench} results={results} />}
+      </>
+    );
+  }
+  if (next === null) return <NoFailure bench={bench} results={results} />;
+  return (
+    <>
+      {next.whyFirst !== undefined && <p role="note">{next.whyFirst}</p>}
+      <ScenarioReport
+        bench={bench}
+        grade={next.grade}
+        failure={next.failure}
+        flight={bench.grader.flight.value}
+      />
+      {otherFailureLines(results).map((line) => (
+        <p key={line} class="quiet">
+          {line}
+        </p>
+      ))}
+    </>
+  );
+}
+
+function NoFailure({ bench, results }: ResultsProps) {
+  const lab = bench.lab.value;
+  if (!isPassed(lab, results))
+    return (
+      <p class="quiet">
+        {pendingText(results)} {progressText(results)}
+      </p>
+    );
+  const { earned, points } = labGradeOf(lab, results);
+  const { labs } = bench.site;
+  const after = labs[labs.findIndex(({ id }) => id === lab.id) + 1];
+  return (
+    <GoodNews
+      title={`Lab ${lab.id} is done: ${earned} of ${points} points`}
+      text="To hand in your work, download it under “My work”."
+    >
+      {after !== undefined && (
+        <a class="primary" href={`#${after.id}`}>
+          Go on to lab {after.id}: {after.title}
+        </a>
+      )}
+    </GoodNews>
+  );
+}
+
+interface GoodNewsProps {
+  readonly title: string;
+  readonly text: string;
+  readonly children: ComponentChildren;
+}
+
+function GoodNews({ title, text, children }: GoodNewsProps) {
+  return (
+    <div class="good-news">
+      <h2 class="passed">✓ {title}</h2>
+      <p>{text}</p>
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,81 @@
+/** Shows a picture, a story or the playground over the page. They are in an iframe, because the viewer has its own styles and keys. */
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { Bundle } from '../../sandbox/compile/bundle.ts';
+import type { Flight } from '../../viewer/recorder/flight.ts';
+import { LAB_FILES } from '../lab-site.ts';
+import type { BenchProps } from './workbench.ts';
+
+/** A message to `viewer-frame.tsx`. */
+export type FrameContent =
+  | { readonly flight: Flight }
+  | { readonly bundle: Bundle }
+  | { readonly story: string };
+
+interface ViewerDialogProps {
+  readonly title: string;
+  readonly content: FrameContent;
+  /** A closed dialog keeps its iframe, so that the playground keeps its steps. */
+  readonly isOpen: boolean;
+  onClose(): void;
+}
+
+export function ViewerDialog({ title, content, isOpen, onClose }: ViewerDialogProps) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const frame = useRef<HTMLIFrameElement>(null);
+  const send = (): void => {
+    if (!isOpen) return;
+    frame.current?.contentWindow?.postMessage(content, location.origin);
+    frame.current?.focus();
+  };
+  useLayoutEffect(() => {
+    if (isOpen) dialog.current?.showModal();
+    else dialog.current?.close();
+  }, [isOpen]);
+  useLayoutEffect(send, [isOpen, content]);
+  return (
+    <dialog ref={dialog} class="viewer" aria-label={title} onClose={onClose}>
+      <form method="dialog">
+        <h2>{title}</h2>
+        <button type="submit">
+          Close <kbd>Esc</kbd>
+        </button>
+      </form>
+      <iframe ref={frame} title={title} src={LAB_FILES.viewer} onLoad={send} />
+    </dialog>
+  );
+}
+
+export function PlaygroundDialog({ bench }: BenchProps) {
+  const state = bench.playground;
+  const bundle = bench.grader.bundle.value;
+  const content = useMemo(() => bundle && { bundle }, [bundle]);
+  const isBroken = bench.results.value?.problem != null;
+  const close = (): void => {
+    state.value = 'closed';
+  };
+  useLayoutEffect(() => {
+    // The last code that compiled would pass for the current one.
+    if (!isBroken || state.value !== 'open') return;
+    close();
+    bench.message.value = 'The playground needs code that can be loaded.';
+    bench.pane.value = 'result';
+  });
+  if (state.value === 'unused' || content === null) return null;
+  return (
+    <ViewerDialog
+      title="Playground"
+      content={content}
+      isOpen={state.value === 'open'}
+      onClose={close}
+    />
+  );
+}
+
+export function StoryDialog({ bench }: BenchProps) {
+  const story = bench.story.value;
+  const content = useMemo(() => (story === null ? null : { story }), [story]);
+  const close = (): void => {
+    bench.story.value = null;
+  };
+  return content && <ViewerDialog title="A story" content={content} isOpen onClose={close} />;
+}

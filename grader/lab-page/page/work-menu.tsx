@@ -1,0 +1,95 @@
+/** The commands for the work as a whole: download, load, reset, and earlier versions. */
+import { useSignal } from '@preact/signals';
+import { useRef } from 'preact/hooks';
+import { visible } from '../../run/report/visible.ts';
+import { changedPaths } from '../files/merge.ts';
+import { complaintOf, MenuChoice, PopoverMenu, QuestionDialog } from './dialogs.tsx';
+import { download, lastDownloadText, TIME } from './work-status.tsx';
+import type { BenchProps } from './workbench.ts';
+
+export function WorkMenu({ bench }: BenchProps) {
+  const { work } = bench;
+  const picker = useRef<HTMLInputElement>(null);
+  const isAsking = useSignal(false);
+  const ask = (value: boolean) => (): void => {
+    isAsking.value = value;
+  };
+  /** Plays the files that a change has brought, and shows the sentence that it returns. */
+  const replace = async (change: () => string | Promise<string>): Promise<void> => {
+    try {
+      const sentence = await change();
+      await bench.begin(bench.lab.value);
+      bench.message.value = visible(sentence);
+    } catch (error) {
+      bench.message.value = complaintOf(error);
+    }
+  };
+  const load = (input: HTMLInputElement): void => {
+    const picked = [...(input.files ?? [])];
+    // Otherwise the same file cannot be chosen twice.
+    input.value = '';
+    if (picked.length > 0) void replace(() => work.load(picked, bench.files.value));
+  };
+  const reset = (): string => {
+    work.reset();
+    return 'You have the skeleton again.';
+  };
+  const restore = (version: (typeof work.earlier.value)[number]): string => {
+    work.restore(version);
+    return `You have the version of ${TIME.format(version.time)} again.`;
+  };
+  return (
+    <>
+      <PopoverMenu label="My work">
+        <p>
+          Your work is only in this browser, under the address <b>{location.host}</b>. A browser can
+          delete it: Safari does after seven days without a visit. Download it to have a copy, and
+          to hand it in.
+        </p>
+        <p>{lastDownloadText(bench)}</p>
+        <MenuChoice onChoose={() => download(bench)}>Download as a zip</MenuChoice>
+        <MenuChoice onChoose={() => picker.current?.click()}>Load a zip or files…</MenuChoice>
+        <MenuChoice onChoose={ask(true)}>Reset to the skeleton…</MenuChoice>
+        {work.earlier.value.length > 0 && [
+          <hr key="line" />,
+          <p key="title">
+            Go back to an earlier version. Your present work is kept as another one.
+          </p>,
+        ]}
+        {work.earlier.value.map((version) => (
+          <MenuChoice
+            key={`${version.time} ${version.reason}`}
+            onChoose={() => replace(() => restore(version))}
+          >
+            {visible(version.reason)} <small>{TIME.format(version.time)}</small>
+            <small>
+              Changes{' '}
+              {visible(changedPaths(work.files.value, version.files).join(', ')) || 'no file'}
+            </small>
+          </MenuChoice>
+        ))}
+      </PopoverMenu>
+      <input
+        ref={picker}
+        type="file"
+        accept=".zip,.ts,.tla"
+        multiple
+        hidden
+        onChange={({ currentTarget }) => load(currentTarget)}
+      />
+      {isAsking.value && (
+        <QuestionDialog
+          title="Reset to the skeleton?"
+          verb="Reset"
+          onConfirm={() => replace(reset)}
+          onClose={ask(false)}
+        >
+          <p>
+            This replaces your files for all labs. You can get them back from the earlier versions
+            under “My work”.
+          </p>
+        </QuestionDialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,283 @@
+/** The state of the lab page: the lab, the step, the open file and the scenario that the student looks at. */
+import type { Extension } from '@codemirror/state';
+import { batch, computed, effect, signal, untracked } from '@preact/signals';
+import { labs as usualLabs } from '../../../labs/index.ts';
+import { pathOf } from '../../practice/round/path.ts';
+import { isPassed, type LabResults, type NextThing } from '../../practice/round/results.ts';
+import { fileOf, hasFeature, isServiceLab, type Lab, moduleOf, RAFT_FILE } from '../../run/lab.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { WebGrader } from '../engine/web-grader.ts';
+import { featureOfLayer, filesWhere, isOfService, isTla } from '../files/file-names.ts';
+import { changedPaths } from '../files/merge.ts';
+import { Work } from '../files/work.ts';
+import type { LabSiteData, OfferedLab, SourceFiles, WebLabData } from '../lab-site.ts';
+import type { ExampleReport } from '../tla/protocol.ts';
+import type { TlaLab } from '../tla/tla-lab.ts';
+import { type LoadedLab, loadLab } from './load-lab.ts';
+import { type EditorPlace, firstPlaceIn, namesInTask, placeOf } from './places.ts';
+
+const SERVICE_CONTRACT = 'contract/service.ts';
+
+/** A check of an example, on these files. It has no report while it runs. */
+interface ExampleCheck {
+  readonly name: string;
+  readonly files: SourceFiles;
+  readonly report: ExampleReport | null;
+}
+
+export class Workbench {
+  readonly site: LabSiteData;
+  readonly work: Work;
+  readonly grader: WebGrader;
+  /** It is meaningless until the first {@link begin} has ended. */
+  readonly lab = signal(usualLabs[0] as Lab);
+  /** See {@link LoadedLab.course}. */
+  course: readonly Lab[] = [];
+  /** The lab that the student has chosen, while its parts load. */
+  readonly loading = signal<OfferedLab | null>(null);
+  /** The parts for TLA+, while a lab with a module is open. */
+  readonly tla = signal<TlaLab | null>(null);
+  readonly checked = signal<ExampleCheck | null>(null);
+  /** The number of the handout's step that is shown. */
+  readonly step = signal(1);
+  /** The files that the step's task names, in its order. They stay while the student types, so that no tab jumps. */
+  readonly stepPaths = signal<readonly string[]>([]);
+  /** The id of the scenario that the student has chosen in place of the next thing. */
+  readonly picked = signal<string | null>(null);
+  /** The part of the page that a narrow screen shows. */
+  readonly pane = signal<'guide' | 'code' | 'result'>('guide');
+  readonly playground = signal<'unused' | 'open' | 'closed'>('unused');
+  /** The title of the story that is open. */
+  readonly story = signal<string | null>(null);
+  /** The answer to the student's last command. */
+  readonly message = signal('');
+  /** The last request to show a place in the editor. */
+  readonly wanted = signal<EditorPlace & { readonly takesFocus: boolean }>({
+    path: RAFT_FILE,
+    line: null,
+    takesFocus: false,
+  });
+  /** The files of this lab that the student can change. The work has a TLA+ file only once it is changed. */
+  readonly #own = computed((): SourceFiles => {
+    const [work, first] = [this.work.files.value, this.#data.value?.tlaFiles ?? {}];
+    return this.tla.value === null
+      ? filesWhere(work, (path) => !isTla(path))
+      : { ...first, ...filesWhere(work, (path) => path in first) };
+  });
+  /** The student's files, and then those of the contract. A service may import a file of the Raft. */
+  readonly importable = computed(
+    (): SourceFiles => ({ ...this.#own.value, ...(this.tla.value ? {} : this.site.contract) }),
+  );
+  /** The files with a tab. Lab 3 hides the skeleton of the Raft, and the other labs hide that of the service. */
+  readonly files = computed((): SourceFiles => {
+    const isService = isServiceLab(this.lab.value);
+    const given = { ...this.site.skeleton, ...this.site.contract };
+    // Outside its labs, a layer has a tab only if the student has changed it.
+    const shown = filesWhere(this.importable.value, (path) => {
+      const feature = featureOfLayer(path);
+      const isNeeded = feature === null || hasFeature(this.lab.value, feature);
+      return isNeeded || this.importable.value[path] !== given[path];
+    });
+    return filesWhere(shown, (path) =>
+      isService ? !(path in this.site.skeleton) : !isOfService(path) && path !== SERVICE_CONTRACT,
+    );
+  });
+  /** The open file. Another tab of the browser may have removed the wanted one. */
+  readonly path = computed(() => {
+    const paths = Object.keys(this.files.value);
+    return (
+      [this.wanted.value.path, fileOf(this.lab.value), ...paths].find((one) =>
+        paths.includes(one),
+      ) ?? ''
+    );
+  });
+  /** The name of the handout's example that the open file belongs to, such as `Toy`. */
+  readonly example = computed(() => {
+    const path = this.path.value;
+    return isTla(path) && path !== this.lab.value.file ? path.replace(/\.\w+$/, '') : null;
+  });
+  readonly results = computed(() => {
+    const results = this.grader.results.value;
+    return results?.labs.at(-1)?.id === this.lab.value.id ? results : null;
+  });
+  readonly steps = computed(() => pathOf(this.lab.value, true));
+  readonly handout = computed(() => this.#data.value?.handout);
+  /** True if the code has changed since the scenarios were played. */
+  readonly isOutdated = computed(() => {
+    const module = moduleOf(this.lab.value);
+    const changed = changedPaths(this.#played.value, this.#own.value);
+    return changed.some((path) => module === null || path === module);
+  });
+  readonly #played = signal<SourceFiles>({});
+  /** The whole work at that time, with the files of other labs. */
+  #playedWork: SourceFiles = {};
+  readonly #data = signal<WebLabData | null>(null);
+  /** It keeps its workers while another lab is open. */
+  #tla: TlaLab | null = null;
+  #checking = new AbortController();
+  /** True until the first result has said where the student is, or the student has gone somewhere. */
+  #isFollowing = true;
+  #followed: NextThing['grade'] | undefined;
+
+  constructor(site: LabSiteData) {
+    this.site = site;
+    this.work = new Work(site);
+    this.grader = new WebGrader(site);
+    effect(() => {
+      const results = this.results.value;
+      if (results !== null) untracked(() => this.#notePassed(results));
+      if (results !== null && this.#isFollowing) untracked(() => this.#follow(results));
+    });
+  }
+
+  /** The lab with an id. If the site has no such lab, the student continues with the last one. */
+  labWith(id: string): OfferedLab {
+    const { labs } = this.site;
+    const last = this.#data.peek() === null ? this.work.lab : this.lab.peek().id;
+    const lab = labs.find((one) => one.id === id) ?? labs.find((one) => one.id === last) ?? labs[0];
+    if (lab === undefined) throw new Error('the site has no labs');
+    return lab;
+  }
+
+  /** Plays a lab, and goes to its first step that fails. Rejects if the parts of the lab cannot be loaded. */
+  async begin(lab: OfferedLab): Promise<void> {
+    this.loading.value = lab;
+    try {
+      const loaded = await loadLab(this.site, lab.id);
+      const tla = moduleOf(loaded.lab) === null ? null : await this.#loadTla();
+      if (this.loading.value === lab) this.#show(loaded, tla);
+    } finally {
+      if (this.loading.value === lab) this.loading.value = null;
+    }
+  }
+
+  /** Checks the open example, or else plays the lab. */
+  run(): void {
+    const [name, tla] = [this.example.value, this.tla.value];
+    if (name !== null && tla !== null) void this.#check(name, tla);
+    else this.#play();
+  }
+
+  /** Shows the result of a scenario, and the definition that it judges. */
+  pick({ id, definition }: Scenario): void {
+    const place = definition === undefined ? null : placeOf(definition, this.#own.value);
+    batch(() => {
+      if (place !== null) this.wanted.value = { ...place, takesFocus: false };
+      this.picked.value = id;
+      this.pane.value = 'result';
+    });
+  }
+
+  /** Shows a step of the handout, and the first function or file that its task names. */
+  showStep(number: number): void {
+    this.#isFollowing = false;
+    this.step.value = number;
+    this.picked.value = null;
+    const html = this.handout.value?.steps[number - 1]?.html ?? '';
+    const mine = filesWhere(this.files.value, (path) => !this.isReadOnly(path));
+    const places = namesInTask(html).flatMap((name) => placeOf(name, mine) ?? []);
+    this.stepPaths.value = places.map(({ path }) => path);
+    const [place] = places;
+    if (place !== undefined) this.wanted.value = { ...place, takesFocus: false };
+  }
+
+  open(place: EditorPlace, takesFocus = true): void {
+    this.#isFollowing = false;
+    batch(() => {
+      this.wanted.value = { ...place, takesFocus };
+      this.pane.value = 'code';
+    });
+  }
+
+  openPlayground(): void {
+    if (this.isOutdated.value) this.run();
+    this.playground.value = 'open';
+  }
+
+  openStory(title: string): void {
+    this.story.value = title;
+  }
+
+  write(path: string, text: string): void {
+    if (text === this.files.value[path]) return;
+    this.#isFollowing = false;
+    this.work.write(path, text);
+  }
+
+  /** @param part - The name of a part of the page that loads late. */
+  reportOffline(part: string): void {
+    this.message.value = `${part} cannot be loaded. Check your connection, and reload the page.`;
+  }
+
+  isReadOnly(path: string): boolean {
+    return Object.hasOwn(this.site.contract, path);
+  }
+
+  /** The editor's support for a file; `undefined` for TypeScript. */
+  languageOf(path: string): Extension | undefined {
+    return this.tla.peek()?.language(path);
+  }
+
+  async #loadTla(): Promise<TlaLab> {
+    const { TlaLab } = await import('../tla/tla-lab.ts');
+    this.#tla ??= new TlaLab();
+    return this.#tla;
+  }
+
+  #show({ lab, course, data, service }: LoadedLab, tla: TlaLab | null): void {
+    this.work.lab = lab.id;
+    this.course = course;
+    batch(() => {
+      if (service !== null) this.work.addService(service);
+      for (const feature of ['steady', 'disks'] as const)
+        if (hasFeature(lab, feature)) this.work.addLayers(feature);
+      this.lab.value = lab;
+      this.#data.value = data;
+      this.tla.value = tla;
+      this.showStep(1);
+      this.#play();
+      this.#isFollowing = true;
+    });
+  }
+
+  #play(): void {
+    const files = this.#own.value;
+    this.#checking.abort();
+    this.#played.value = files;
+    this.#playedWork = this.work.files.value;
+    this.message.value = '';
+    if (this.checked.value?.report === null) this.checked.value = null;
+    void this.grader.play(files, { lab: this.lab.value, course: this.course }, this.tla.value);
+  }
+
+  async #check(name: string, tla: TlaLab): Promise<void> {
+    this.#checking.abort();
+    this.#checking = new AbortController();
+    const [{ signal: dropped }, files] = [this.#checking, this.work.files.value];
+    this.checked.value = { name, files, report: null };
+    const report = await tla.check({ name, files: this.#own.value }, dropped);
+    if (!dropped.aborted) this.checked.value = { name, files, report };
+  }
+
+  #notePassed(results: LabResults): void {
+    for (const part of this.steps.value) {
+      if (part.step !== null && isPassed(part, results))
+        this.work.notePassed(this.#playedWork, part.lab.id, part.step.number);
+    }
+  }
+
+  #follow({ next, problem, isPlaying }: LabResults): void {
+    if (isPlaying && (next === null || next.grade === this.#followed)) return;
+    this.#followed = next?.grade;
+    if (problem === null) this.showStep(next?.step?.number ?? this.steps.value.length);
+    // A habit does not say where the student is, because any other failure replaces it.
+    this.#isFollowing = isPlaying && next?.grade.failure?.isExcused === true;
+    const place = firstPlaceIn(problem ?? next?.grade.failure?.text ?? '', this.#own.value);
+    if (place !== null) this.wanted.value = { ...place, takesFocus: false };
+  }
+}
+
+/** The properties of most parts of the page. */
+export interface BenchProps {
+  readonly bench: Workbench;
+}

@@ -1,0 +1,61 @@
+/** Checks an example of the handout, such as the toy. */
+
+import { located } from '../../formal/exercises/answers.ts';
+import { compileModel } from '../../formal/tla/check/model.ts';
+import { search } from '../../formal/tla/check/search.ts';
+import { SpecError, ValueError } from '../../formal/tla/error.ts';
+import { reportLines } from '../../formal/tla/report.ts';
+import type { Module } from '../../formal/tla/syntax/ast.ts';
+import { parseConfig } from '../../formal/tla/syntax/config.ts';
+import type { Parse } from '../../formal/tla/syntax/parse.ts';
+import type { ExampleReport, TlaJobs } from './protocol.ts';
+
+/** The limits of a check. A toy that is made larger must not fill the memory, or the page. */
+const EXAMPLE_MAX = { states: 100_000, printedLines: 200, lineLength: 2_000 } as const;
+
+const TOO_DEEP = 'A recursion does not end, or a value is too large.';
+
+export function checkExample(example: TlaJobs['check'][0], parse: Parse): ExampleReport {
+  const printed: string[] = [];
+  const { log } = console;
+  // `Print` writes to the console.
+  console.log = (line: string): void => {
+    if (printed.length < EXAMPLE_MAX.printedLines) printed.push(line);
+  };
+  try {
+    const { lines, ...result } = checked(example, parse);
+    return { ...result, lines: [...printed, ...lines].map(shortened) };
+  } finally {
+    console.log = log;
+  }
+}
+
+function checked({ name, files }: TlaJobs['check'][0], parse: Parse): ExampleReport {
+  const [module, config] = [`${name}.tla`, `${name}.cfg`];
+  try {
+    const root = parsed(files[module] ?? '', module, parse);
+    const model = compileModel(root, parseConfig(files[config] ?? '', config), () => null);
+    const report = search(model, { stateLimit: EXAMPLE_MAX.states });
+    const [headline = '', ...lines] = reportLines(report);
+    // Without variables, there are no states to count.
+    const isCalculator = report.variables.length === 0;
+    return { holds: report.outcome.kind === 'holds', headline, lines: isCalculator ? [] : lines };
+  } catch (error) {
+    if (error instanceof RangeError) return { holds: false, headline: TOO_DEEP, lines: [] };
+    if (!(error instanceof SpecError || error instanceof ValueError)) throw error;
+    const [headline = '', ...lines] = error.message.split('\n');
+    return { holds: false, headline, lines };
+  }
+}
+
+function parsed(text: string, file: string, parse: Parse): Module {
+  try {
+    return parse(text, file);
+  } catch (error) {
+    throw error instanceof SpecError ? located(error, text, parse) : error;
+  }
+}
+
+function shortened(line: string): string {
+  return line.length > EXAMPLE_MAX.lineLength ? `${line.slice(0, EXAMPLE_MAX.lineLength)}…` : line;
+}

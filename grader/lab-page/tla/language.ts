@@ -1,0 +1,44 @@
+/** TLA+ in the editor: colours, comments, brackets, the completion of names, and syntax errors. */
+import { autocompletion, type CompletionContext } from '@codemirror/autocomplete';
+import { indentUnit } from '@codemirror/language';
+import { linter } from '@codemirror/lint';
+import { EditorState, type Extension } from '@codemirror/state';
+import type { Complaint } from '../../formal/tla/error.ts';
+import { diagnosticsOf, tlaHighlighting, tlaTabs } from '../../viewer/spec/tla-marks.ts';
+
+/** A prime and `<<` have no partner to add. */
+const SYNTAX = {
+  commentTokens: { line: '\\*', block: { open: '(*', close: '*)' } },
+  closeBrackets: { brackets: ['(', '[', '{', '"'] },
+};
+
+/** The heads of the standard operators that the handout teaches. */
+const STANDARD = ['Append(seq, item)', 'Cardinality(set)', 'Len(seq)', 'SubSeq(seq, from, to)'];
+
+/** The head of a definition at the start of a line: `TermAt(s, index)`. */
+const HEAD = /^\w+(?:\([^)\n]*\))?(?= *==)/gm;
+
+export function tlaLanguage(lint: (text: string) => Promise<readonly Complaint[]>): Extension {
+  return [
+    tlaHighlighting,
+    tlaTabs,
+    indentUnit.of('    '),
+    EditorState.languageData.of(() => [SYNTAX]),
+    autocompletion({ override: [completeName], icons: false }),
+    linter(async ({ state: { doc } }) => diagnosticsOf(await lint(doc.toString()), doc)),
+  ];
+}
+
+/** Offers the names that are defined above the cursor. Enter must end a line after a complete name, so that gets none. */
+function completeName({ state, pos, explicit }: CompletionContext) {
+  const line = state.doc.lineAt(pos);
+  const before = state.sliceDoc(line.from, pos);
+  const typed = /\w*$/.exec(before)?.[0] ?? '';
+  const heads = [...(state.sliceDoc(0, line.from).match(HEAD) ?? []), ...STANDARD];
+  const options = heads
+    .filter((head) => head.startsWith(typed))
+    .map((head) => ({ label: head.replace(/\(.*/, ''), detail: head.replace(/^\w+/, '') }));
+  const isBegun = /^[A-Z]\w/.test(typed) && !/\\\*|\(\*/.test(before);
+  const isWanted = explicit || (isBegun && options.every(({ label }) => label !== typed));
+  return isWanted ? { from: pos - typed.length, options, filter: false } : null;
+}

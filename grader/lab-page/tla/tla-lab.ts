@@ -1,0 +1,84 @@
+/** The parts of the page that only a lab with a TLA+ module needs. They load when such a lab is opened. */
+import type { Extension } from '@codemirror/state';
+import { WorkQueue } from '../../grade/process/work-queue.ts';
+import { type JobRunner, KilledJob, runnerOf } from '../../practice/round/runner.ts';
+import { type Lab, scenarioIn } from '../../run/lab.ts';
+import { textAt } from '../engine/isolated-worker.ts';
+import { WatchedWorker, type WorkerProgram } from '../engine/watched-worker.ts';
+import { LAB_FILES, type SourceFiles } from '../lab-site.ts';
+import { tlaLanguage } from './language.ts';
+import type { ExampleReport, TlaJobs, TlaRequest } from './protocol.ts';
+
+/** The judge counts its steps, so a slow machine needs no limit of silence. */
+const PROGRAM: WorkerProgram = {
+  address: LAB_FILES.tlaWorker,
+  givesSigns: false,
+  async start(): Promise<TlaRequest<'start'>> {
+    const [source, grammar, runtime] = await Promise.all([
+      textAt(LAB_FILES.judgeSource),
+      unpacked(LAB_FILES.grammar),
+      unpacked(LAB_FILES.parserRuntime),
+    ]);
+    return { kind: 'start', input: { source: JSON.parse(source), grammar, runtime } };
+  },
+};
+
+/** The worker keeps the judge's preparations, so an outdated job is not worth a new worker. */
+const NEVER = new AbortController().signal;
+
+export class TlaLab {
+  readonly #judge = new WorkQueue({ size: 1, open: () => new WatchedWorker(PROGRAM) });
+  /** An example can take any time, and must not delay the judge. */
+  readonly #checker = new WorkQueue({ size: 1, open: () => new WatchedWorker(PROGRAM) });
+
+  /** Judges the exercises on the student's module. */
+  runner(lab: Lab, files: SourceFiles, dropped: AbortSignal): JobRunner {
+    const text = files[lab.file ?? ''] ?? '';
+    return runnerOf(({ kind, scenario }) => {
+      const { id, title, definition = '' } = scenarioIn([lab], scenario);
+      const record = kind !== 'play';
+      const input = { text, scenario: { id, title, definition }, seed: 1, record };
+      const judge = (worker: WatchedWorker) => {
+        dropped.throwIfAborted();
+        return ask(worker, { kind: 'judge', input }, NEVER);
+      };
+      return this.#judge.run(judge, { urgent: record });
+    });
+  }
+
+  /** Checks an example of the handout. The signal ends the check. */
+  async check(input: TlaJobs['check'][0], signal: AbortSignal): Promise<ExampleReport> {
+    try {
+      return await this.#checker.run((worker) => ask(worker, { kind: 'check', input }, signal));
+    } catch (error) {
+      const cause =
+        error instanceof KilledJob ? 'it needs too much time or memory' : (error as Error).message;
+      return { holds: false, headline: `The check has no result: ${cause}.`, lines: [] };
+    }
+  }
+
+  /** The editor's support for a module or a configuration. */
+  language(path: string): Extension {
+    return tlaLanguage(async (text) => {
+      if (!path.endsWith('.tla')) return [];
+      const lint = (worker: WatchedWorker) => ask(worker, { kind: 'lint', input: text }, NEVER);
+      // A round reports a worker that fails.
+      return await this.#judge.run(lint, { urgent: true }).catch(() => []);
+    });
+  }
+}
+
+async function ask<Kind extends keyof TlaJobs>(
+  worker: WatchedWorker,
+  request: TlaRequest<Kind>,
+  signal: AbortSignal,
+): Promise<TlaJobs[Kind][1]> {
+  return (await worker.request(() => request, signal)) as TlaJobs[Kind][1];
+}
+
+async function unpacked(address: string): Promise<Uint8Array> {
+  const { ok, status, body } = await fetch(address);
+  if (!ok) throw new Error(`${address} answers with status ${status}`);
+  const response = new Response(body?.pipeThrough(new DecompressionStream('gzip')));
+  return new Uint8Array(await response.arrayBuffer());
+}

@@ -1,0 +1,55 @@
+/** The message from a round to the place where the student's code runs. It is JSON, so any process can do it. */
+
+import { pastRules } from '../../checkers/property.ts';
+import type { JobReport, RunJob } from '../../grade/jobs.ts';
+import type { TimedRun } from '../../grade/process/limits.ts';
+import type { Lab } from '../../run/lab.ts';
+import type { PrivateScript } from '../../run/private-script.ts';
+import type { JobSetting, LoadedWork } from '../../worker/job-handler.ts';
+import { type CallListener, doJobs } from '../../worker/local/in-process.ts';
+
+/** The grader's jobs for one lab, such as all seeds of a scenario. */
+export interface JobBatch {
+  readonly lab: string;
+  readonly jobs: readonly RunJob[];
+  /** The rules that are not judged. */
+  readonly past?: readonly string[];
+  /** See `LabChoice`. */
+  readonly onOwnRaft?: boolean;
+  /** The files of the lab's private scenarios. */
+  readonly privateScripts?: readonly PrivateScript[];
+}
+
+/** A batch of a round. */
+export interface RoundBatch extends JobBatch {
+  /** All batches with the same object share one total of processor time, and one limit of killed runs. */
+  readonly workload: Workload;
+}
+
+/** The runs that a round plays in one lab. */
+export interface Workload {
+  /** The file that the lab judges. */
+  readonly file: string;
+  readonly runs: readonly TimedRun[];
+}
+
+/** See `doJobs` for the callbacks. */
+export type BatchHandler = (
+  batch: JobBatch,
+  alive?: (seed: number) => void,
+  announce?: CallListener,
+) => readonly JobReport[];
+
+export function labOf({ lab: id }: JobBatch, labs: readonly Lab[]): Lab {
+  const lab = labs.find((one) => one.id === id);
+  if (lab === undefined) throw new Error(`there is no lab ${id}`);
+  return lab;
+}
+
+export function batchHandler(work: LoadedWork, setting: JobSetting): BatchHandler {
+  return (batch, ...callbacks) => {
+    const lab = labOf(batch, setting.labs);
+    const properties = pastRules(lab.properties, batch.past ?? []);
+    return doJobs(work({ ...setting, labs: [{ ...lab, properties }] }), batch.jobs, ...callbacks);
+  };
+}

@@ -1,0 +1,350 @@
+/**
+ * Plays the labs on one version of the student's code: the last failure first, then the steps of the handout in their
+ * order, then the earlier labs. It reports each result as soon as it is known.
+ */
+
+import type { JobReport, RunJob } from '../../grade/jobs.ts';
+import { blameScenario } from '../../grade/private/places.ts';
+import { timedRunOf } from '../../grade/process/limits.ts';
+import {
+  gradeOf,
+  type PlayChoice,
+  playJobs,
+  savedFailure,
+  type TracedFailure,
+} from '../../grade/scenario-jobs.ts';
+import {
+  fileOf,
+  kindOf,
+  type Lab,
+  labsFor,
+  mainFilesOf,
+  privateScriptsOf,
+  RAFT_FILE,
+} from '../../run/lab.ts';
+import type { MainFile } from '../../run/lab-kinds.ts';
+import type { ScenarioGrade } from '../../run/points.ts';
+import type { Scenario } from '../../run/scenario.ts';
+import { labsOfSchedule } from '../../run/search/newest-lab.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import type { SavedSchedules } from '../../worker/local/saved-schedules.ts';
+import type { Workload } from './batch.ts';
+import { findUnlucky, moreSeedsOf, seedJobs } from './more-seeds.ts';
+import { type FailedStep, isWorse, nextFailure } from './next-failure.ts';
+import { type PathStep, pathOf } from './path.ts';
+import { type ReportListener, RoundReporter } from './reporter.ts';
+import { type LabChoice, type LabResults, noResults, stopText } from './results.ts';
+import type { RoundOptions } from './round-options.ts';
+import { ifKilled, type JobRunner, killedGrade } from './runner.ts';
+import { slowCodeLines, type TimeSpent } from './time-spent.ts';
+
+export class LabRound {
+  readonly #options: RoundOptions;
+  readonly #path: readonly PathStep[];
+  readonly #plays = new Map<string, Promise<ScenarioGrade>>();
+  readonly #reporter: RoundReporter;
+  /** By the id of their lab. */
+  readonly #workloads = new Map<string, Workload>();
+  readonly #spent: TimeSpent[] = [];
+  #results: LabResults;
+  #runner: JobRunner | null = null;
+  #typeCheck: Promise<void> | null = null;
+  #onUpdate = (): void => {};
+
+  constructor(choice: LabChoice, options: RoundOptions) {
+    const { before, changed = null } = options;
+    this.#options = options;
+    this.#path = choice.labs.flatMap((lab) => pathOf(lab, choice.isWhole));
+    const known = [...(before?.passedBefore ?? []), ...(before?.grades.keys() ?? [])];
+    const passed = known.filter((id) => (before?.grades.get(id)?.verdict ?? 'passed') === 'passed');
+    const { unlucky } = before ?? noResults(choice);
+    this.#results = { ...noResults(choice), changed, passedBefore: new Set(passed), unlucky };
+    this.#reporter = new RoundReporter({
+      options,
+      results: () => this.#results,
+      update: (change) => this.#update(change),
+      grade: (lab, scenario) => this.#grade(lab, scenario),
+      do: (lab, jobs) => this.#do(lab, jobs),
+    });
+  }
+
+  get results(): LabResults {
+    return this.#results;
+  }
+
+  /** @param first - The id of the scenario to play first. */
+  async play(first?: string, onReport?: ReportListener): Promise<void> {
+    const { signal } = this.#options;
+    this.#update({});
+    try {
+      const { size } = await this.#open();
+      await this.#playFirst(first);
+      await this.#playRest(size, onReport);
+    } catch (error) {
+      if (!(error instanceof SubmissionError)) throw error;
+      this.#update({ problem: error.message });
+    }
+    signal.throwIfAborted();
+    this.#update({ isPlaying: false, slowCode: slowCodeLines(this.#spent) });
+  }
+
+  /**
+   * Takes the place of {@link play} for a test runner, which asks for one scenario at a time.
+   *
+   * @throws SubmissionError if the code cannot be loaded.
+   */
+  async playScenario(lab: Lab, scenario: Scenario, choice?: PlayChoice): Promise<ScenarioGrade> {
+    await this.#open();
+    return await this.#grade(lab, scenario, choice);
+  }
+
+  /** The same for a saved schedule. Returns `null` if it passes. */
+  async playSchedule(name: string): Promise<TracedFailure | null> {
+    await this.#open();
+    const files = await this.#options.keeper?.saved?.(this.#results.folder);
+    const schedules = new Map([...(files?.schedules ?? [])].filter(([one]) => one === name));
+    await this.#playSaved({ schedules, problems: [] });
+    const { failed, problems } = this.#results.saved;
+    if (problems.length > 0) throw new Error(problems.join('\n'));
+    return failed[0] ?? null;
+  }
+
+  async #open(): Promise<JobRunner> {
+    const { workers, signal } = this.#options;
+    this.#runner ??= await workers.open(this.#results.folder, signal, this.#mains());
+    return this.#runner;
+  }
+
+  /**
+   * Follows {@link play}, and plays more seeds of the labs that have passed. A scenario keeps a seed that fails, also in
+   * later rounds, and becomes the next thing.
+   *
+   * @returns Whether a seed has failed.
+   */
+  async playMoreSeeds(): Promise<boolean> {
+    const [runner, results] = [this.#runner, this.#results];
+    if (runner === null) return false;
+    const batches = moreSeedsOf(results);
+    for (const lab of results.labs) {
+      const runs = batches
+        .filter((batch) => batch.lab === lab)
+        .flatMap(({ scenario, seeds }) => seeds.map(() => timedRunOf(scenario)));
+      this.#workloads.set(lab.id, { file: fileOf(lab), runs });
+    }
+    const found = await findUnlucky(results, {
+      size: runner.size,
+      do: (lab, jobs) => this.#do(lab, jobs),
+      onProgress: (moreSeeds) => this.#update({ moreSeeds }),
+    });
+    const step = this.#path.find(({ scenarios }) =>
+      scenarios.some((one) => one === found?.scenario),
+    );
+    if (found === undefined || step === undefined) return false;
+    const { id } = found.scenario;
+    const seeds = new Set([...(results.unlucky.get(id) ?? []), ...found.seeds]);
+    const unlucky = new Map(results.unlucky).set(id, [...seeds]);
+    this.#update({ unlucky, moreSeeds: null, isPlaying: true });
+    this.#plays.delete(id);
+    const grade = await this.#grade(step.lab, found.scenario);
+    if (grade.verdict !== 'passed') {
+      await this.#reporter.show({ ...step, grade });
+      await this.#reporter.complete();
+      await this.#reporter.keepFinding();
+    }
+    this.#update({ isPlaying: false });
+    return grade.verdict !== 'passed';
+  }
+
+  /** Waits for the type errors. {@link play} does not, so they delay no verdict. */
+  async typesChecked(): Promise<void> {
+    await this.#typeCheck;
+    this.#options.signal.throwIfAborted();
+  }
+
+  /** The report of any scenario that has been played; `null` if it has no failed run. */
+  async report(id: string, { isBrief = false } = {}): Promise<TracedFailure | null> {
+    const { labs, earlier, grades } = this.#results;
+    const lab = [...labs, ...earlier].find(({ scenarios }) =>
+      scenarios.some((one) => one.id === id),
+    );
+    const grade = grades.get(id);
+    return lab && grade ? await this.#reporter.report(lab, grade, isBrief) : null;
+  }
+
+  /** Nothing else runs yet, so this verdict comes as early as it can. */
+  async #playFirst(first?: string): Promise<void> {
+    const step = this.#path.find(({ scenarios }) => scenarios.some(({ id }) => id === first));
+    const scenario = step?.scenarios.find(({ id }) => id === first);
+    if (step === undefined || scenario === undefined) return;
+    const grade = await this.#grade(step.lab, scenario);
+    if (grade.verdict !== 'passed') await this.#reporter.show({ ...step, grade });
+  }
+
+  async #playRest(workers: number, onReport?: ReportListener): Promise<void> {
+    this.#checkTypes();
+    const files = await this.#options.keeper?.saved?.(this.#results.folder);
+    const reported = this.#playSaved(files).then((saved) => this.#reportFailures(saved, onReport));
+    const playAll = (): Promise<unknown> => Promise.all(this.#startAll(workers));
+    // A single worker must not begin a long scenario while a report may need it.
+    const all = workers > 1 ? playAll() : reported.then(playAll);
+    const stopped = await Promise.race([
+      Promise.all([all, reported]).then(() => null),
+      reported.then(() => this.#stopped()),
+    ]);
+    if (stopped !== null) return this.#update({ stopped });
+    await this.#reporter.keepFinding();
+    if (this.#results.showsOutput && this.#results.next === null) await this.#listen();
+  }
+
+  /** Resolves with the reason to stop, as soon as there is one. */
+  #stopped(): Promise<string> {
+    return new Promise((resolve) => {
+      if (!this.#options.mayStop) return;
+      this.#onUpdate = () => {
+        const text = stopText(this.#results);
+        if (text !== null) resolve(text);
+      };
+      this.#onUpdate();
+    });
+  }
+
+  /** Plays the first run again, for its output. */
+  async #listen(): Promise<void> {
+    const [lab] = this.#results.labs;
+    const scenario = lab?.scenarios[0]?.id;
+    if (lab === undefined || scenario === undefined || kindOf(lab).form !== 'code') return;
+    const job: RunJob = { kind: 'describe', scenario, seed: 1, traceUpTo: 0, isLocal: true };
+    // The output comes from the script alone, so a search that has passed need not run again.
+    const [report] = await this.#do(lab, [{ ...job, skipsSearch: true }]).catch(ifKilled(() => []));
+    if (report?.kind !== 'described' || report.steps.length === 0) return;
+    this.#update({
+      printed: ['', `Your code printed this in ${scenario}, with seed 1:`, ...report.steps],
+    });
+  }
+
+  #mains(): readonly MainFile[] {
+    const { labs, onOwnRaft } = this.#results;
+    return onOwnRaft ? [RAFT_FILE, ...mainFilesOf(labs)] : mainFilesOf(labs);
+  }
+
+  #checkTypes(): void {
+    const { typeErrors, signal } = this.#options;
+    const mains = this.#mains();
+    if (typeErrors === undefined || mains.length === 0) return;
+    this.#typeCheck = typeErrors(this.#results.folder, signal, mains).then((errors) =>
+      this.#update({ typeErrors: errors }),
+    );
+    this.#typeCheck.catch(() => {}); // `typesChecked` throws it.
+  }
+
+  #startAll(workers: number): readonly Promise<ScenarioGrade>[] {
+    const all = this.#path.flatMap(({ lab, scenarios }) => scenarios.map((one) => ({ lab, one })));
+    // A search takes as long as dozens of scenarios. If it started last, the other cores would wait for it.
+    const searches = all.filter(({ one }) => one.search !== undefined).slice(1 - workers);
+    return [
+      ...[...(workers > 1 ? searches : []), ...all].map(({ lab, one }) => this.#grade(lab, one)),
+      ...this.#results.earlier.flatMap((lab) =>
+        lab.scenarios.map((one) => this.#grade(lab, one, { isBrief: true })),
+      ),
+    ];
+  }
+
+  /** Plays a scenario, at most once in a round. */
+  #grade(lab: Lab, scenario: Scenario, choice: PlayChoice = {}): Promise<ScenarioGrade> {
+    const { id } = scenario;
+    const own = playJobs(scenario, { checksDeterminism: true, ...choice });
+    // The report shows the first run that fails.
+    const jobs = [...seedJobs(scenario, this.#results.unlucky.get(id) ?? []), ...own];
+    const played =
+      this.#plays.get(id) ??
+      this.#do(lab, jobs)
+        .then((reports) => gradeOf(scenario, reports))
+        .catch(ifKilled((killed) => killedGrade(scenario, killed)))
+        .catch((error: unknown) => {
+          if (this.#options.signal.aborted) throw error;
+          return blameScenario(scenario, `on ${this.#results.folder}`)(error);
+        })
+        .then((grade) => {
+          this.#update({ grades: new Map(this.#results.grades).set(id, grade) });
+          return grade;
+        });
+    this.#plays.set(id, played);
+    return played;
+  }
+
+  /** Returns the first schedule that fails. */
+  async #playSaved(files?: SavedSchedules): Promise<FailedStep | undefined> {
+    const labs = labsFor('schedules', this.#results.labs);
+    const lab = labs.at(-1);
+    if (lab === undefined || files === undefined) return undefined;
+    const jobs = [...files.schedules].flatMap(([scenario, schedule]): RunJob[] => {
+      // The properties of the last lab include those of the others.
+      const last = labsOfSchedule(labs, schedule).at(-1);
+      return last ? [{ kind: 'schedule', scenario, seed: 1, lab: last.id, schedule }] : [];
+    });
+    const saved = await this.#do(lab, jobs).then(
+      (reports) => {
+        const failed = reports.flatMap((report) => savedFailure(report) ?? []);
+        return { passed: jobs.length - failed.length, failed, problems: files.problems };
+      },
+      ifKilled(({ message }) => ({
+        ...this.#results.saved,
+        problems: [`The saved schedules cannot be run: ${message}.`],
+      })),
+    );
+    this.#update({ saved });
+    const [failed] = saved.failed;
+    return failed && { lab, step: null, grade: failed.details.scenario };
+  }
+
+  /** Reports the first failure at once, then each worse one, and at last the one to fix next. */
+  async #reportFailures(saved: FailedStep | undefined, onReport?: ReportListener): Promise<void> {
+    const preview = async (failed: FailedStep | undefined): Promise<void> => {
+      if (failed !== undefined) await this.#reporter.showIfWorse(failed);
+      await this.#reporter.complete(onReport);
+    };
+    await preview(saved);
+    const found = await nextFailure(this.#path, {
+      grade: (lab, scenario) => this.#grade(lab, scenario),
+      preview,
+    });
+    if (found && (!saved || isWorse(found.grade, saved.grade))) await this.#reporter.show(found);
+    else if (saved) await this.#reporter.show({ ...saved, lab: found?.lab ?? saved.lab });
+    await this.#reporter.complete(onReport);
+    // A stub has no report to complete.
+    if (this.#results.next?.failure === null) onReport?.(this.#results);
+  }
+
+  /** Sends jobs in one message. The student waits for all but the plays, so those go last. */
+  async #do(lab: Lab, jobs: readonly RunJob[]): Promise<readonly JobReport[]> {
+    const [first] = jobs;
+    if (first === undefined || this.#runner === null) return [];
+    const { past, onOwnRaft = false } = this.#results;
+    const batch = { lab: lab.id, jobs, past, onOwnRaft, privateScripts: privateScriptsOf([lab]) };
+    const isPlay = first.kind === 'play';
+    const reports = await this.#runner.do({ ...batch, workload: this.#workload(lab) }, !isPlay);
+    const spent = reports[0]?.spent;
+    if (spent && isPlay && this.#results.isPlaying) this.#spent.push(spent);
+    return reports;
+  }
+
+  /** Returns the same object for all batches of a lab, so that they share its limits. */
+  #workload(lab: Lab): Workload {
+    const known = this.#workloads.get(lab.id);
+    if (known !== undefined) return known;
+    const isBrief = this.#results.earlier.includes(lab);
+    const runs = lab.scenarios.flatMap((scenario) =>
+      playJobs(scenario, { isBrief }).map(() => timedRunOf(scenario)),
+    );
+    const workload = { file: fileOf(lab), runs };
+    this.#workloads.set(lab.id, workload);
+    return workload;
+  }
+
+  #update(change: Partial<LabResults>): void {
+    if (this.#options.signal.aborted) return;
+    this.#results = { ...this.#results, ...change };
+    this.#options.onResults?.(this.#results);
+    this.#onUpdate();
+  }
+}

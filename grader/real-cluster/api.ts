@@ -1,0 +1,152 @@
+/** The HTTP interface of a real server: a key-value store, for `curl` and for programs. */
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { Json, ServerId } from '../../skeleton/contract/index.ts';
+import type { Operation } from '../../skeleton/contract/service.ts';
+import { isFromHere } from './from-here.ts';
+import { HttpError } from './http-error.ts';
+
+/** The headers `x-client` and `x-request`. */
+export interface RequestName {
+  readonly client: string;
+  readonly request: number;
+}
+
+export interface KeyRequest {
+  readonly operation: Operation;
+  /** `null` if the caller does not repeat its requests. */
+  readonly name: RequestName | null;
+}
+
+/** The answer to a request, with its HTTP status. */
+export type Reply =
+  | { readonly status: 200; readonly body: Json }
+  /** Another server leads. */
+  | { readonly status: 307; readonly leader: ServerId }
+  /** The outcome of a named request is lost, and repeating the request does not help. */
+  | { readonly status: 410; readonly body: string }
+  /** The request was not executed, and never will be. */
+  | { readonly status: 503; readonly body: string }
+  /** The request may be executed now, later or never. */
+  | { readonly status: 504; readonly body: string };
+
+/** The server behind the interface. */
+export interface ApiTarget {
+  ask(request: KeyRequest): Promise<Reply>;
+  status(): Json;
+  /** The address of another server, such as `http://127.0.0.1:8001`. */
+  addressOf(server: ServerId): string | undefined;
+}
+
+/** The longest value, in bytes. */
+const VALUE_MAX = 1_000_000;
+
+const USAGE = 'Use GET, PUT, POST or DELETE /kv/<key>, or GET /status.';
+
+export function createApi(target: ApiTarget): Server {
+  return createServer((request, response) => {
+    respond(target, request, response).catch((error: unknown) => {
+      if (error instanceof HttpError) send(response, error.status, error.message);
+      else if (request.errored === null) throw error; // Otherwise the client has hung up.
+    });
+  });
+}
+
+async function respond(
+  target: ApiTarget,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  if (!isFromHere(request)) throw new HttpError(403, 'This server is only for this machine.');
+  const path = request.url ?? '';
+  if (path === '/status') {
+    send(response, 200, target.status());
+    return;
+  }
+  const asked = await readRequest(request);
+  const reply = await target.ask(asked);
+  if (reply.status !== 307) {
+    // A plain write has no result, but `null` would look like a failure.
+    const isWritten = reply.status === 200 && asked.operation.type === 'put';
+    send(response, reply.status, isWritten ? 'OK' : reply.body);
+    return;
+  }
+  const address = target.addressOf(reply.leader);
+  if (address === undefined) {
+    send(response, 503, 'Not done: the leader has no address yet. Ask again.');
+    return;
+  }
+  response.setHeader('location', `${address}${path}`);
+  send(response, 307, `${reply.leader} leads: ${address}. To go there, use curl -L.`);
+}
+
+function send(response: ServerResponse, status: number, body: Json): void {
+  const text = `${JSON.stringify(body)}\n`;
+  const length = Buffer.byteLength(text);
+  response.writeHead(status, { 'content-type': 'application/json', 'content-length': length });
+  response.end(text);
+}
+
+async function readRequest(request: IncomingMessage): Promise<KeyRequest> {
+  const [, name, query = ''] = /^\/kv\/([^/?]+)(?:\?(.*))?$/.exec(request.url ?? '') ?? [];
+  if (name === undefined) throw new HttpError(404, USAGE);
+  const key = decoded(name);
+  const value = await readValue(request);
+  return { operation: operationOf(request.method, key, value, query), name: nameOf(request) };
+}
+
+function operationOf(
+  method: string | undefined,
+  key: string,
+  value: string,
+  query: string,
+): Operation {
+  switch (method) {
+    case 'GET':
+      return { type: 'get', key };
+    case 'DELETE':
+      return { type: 'delete', key };
+    case 'POST':
+      return { type: 'append', key, value };
+    case 'PUT': {
+      const conditions = new URLSearchParams(query);
+      const was = conditions.get('was');
+      if (was === null && !conditions.has('new')) return { type: 'put', key, value };
+      return { type: 'cas', key, expected: was, value };
+    }
+    default:
+      throw new HttpError(405, USAGE);
+  }
+}
+
+/** A client that repeats a request sends the same two headers again. */
+function nameOf({ headers }: IncomingMessage): RequestName | null {
+  const { 'x-client': client, 'x-request': number } = headers;
+  if (client === undefined && number === undefined) return null;
+  const request = Number(number);
+  if (typeof client !== 'string' || !Number.isSafeInteger(request) || request < 1) {
+    throw new HttpError(400, 'x-client must be a name, and x-request a positive integer.');
+  }
+  return { client, request };
+}
+
+function readValue(request: IncomingMessage): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const parts: Buffer[] = [];
+    let size = 0;
+    request.on('data', (part: Buffer) => {
+      size += part.length;
+      if (size <= VALUE_MAX) parts.push(part);
+      else reject(new HttpError(413, `The value exceeds ${VALUE_MAX} bytes.`));
+    });
+    request.on('end', () => resolve(Buffer.concat(parts).toString('utf8')));
+    request.on('error', reject);
+  });
+}
+
+function decoded(name: string): string {
+  try {
+    return decodeURIComponent(name);
+  } catch {
+    throw new HttpError(400, 'The key has an invalid escape sequence.');
+  }
+}

@@ -1,0 +1,148 @@
+/**
+ * The Raft of a real server: connects the submission's handlers to timers, a disk and a network.
+ *
+ * It calls the handlers and validates their results with the same code as the simulator.
+ */
+import type {
+  Effect,
+  Environment,
+  Message,
+  ServerState,
+  TimerName,
+} from '../../skeleton/contract/index.ts';
+import type { Subject } from '../run/subject.ts';
+import { freezeJson } from '../sim/json.ts';
+import { type Booted, environmentOf, Machine, type StepResult } from '../sim/machine.ts';
+import { purposeOf, Stream, seedOf } from '../sim/random.ts';
+import { exportOf } from '../trace/disks.ts';
+import type { Input, RunInfo, StepEvent } from '../trace/event.ts';
+import type { Journal } from './journal.ts';
+import { RealTimer } from './real-timer.ts';
+import type { Recorder } from './recorder.ts';
+
+export interface HostOptions {
+  readonly run: RunInfo;
+  /** The index of the server in `run.servers`. */
+  readonly place: number;
+  readonly subject: Subject;
+  readonly journal: Journal;
+  readonly recorder: Recorder;
+}
+
+export interface HostServices {
+  /** Must not give the server an input. For `sentAt`, see `LinkParcel`. */
+  send(message: Message, sentAt: number): void;
+  /** Called after each step but the first. The event's `n` and `sentAt` hold recording timestamps, not event numbers. */
+  stepped(event: StepEvent): void;
+}
+
+export class Host {
+  readonly #options: HostOptions;
+  readonly #around: HostServices;
+  readonly #machine: Machine;
+  readonly #environment: Environment;
+  readonly #timers: Readonly<Record<TimerName, RealTimer>> = {
+    election: new RealTimer(() => this.step({ type: 'electionTimeout' })),
+    heartbeat: new RealTimer(() => this.step({ type: 'heartbeatTimeout' })),
+  };
+
+  constructor(options: HostOptions, around: HostServices) {
+    const { run, place, subject, journal, recorder } = options;
+    const id = run.servers[place] ?? '';
+    this.#options = options;
+    this.#around = around;
+    this.#machine = new Machine(id, place);
+    this.#machine.booted = withoutRunBudget(subject.boot(place, exportOf(run)));
+    this.#machine.disk = journal.state;
+    freezeJson(journal.state);
+    // A replay of the recording gives the server the same random numbers.
+    const stream = new Stream(seedOf(run), purposeOf(id, recorder.restarts + 1));
+    this.#environment = environmentOf(run, id, stream);
+  }
+
+  /** Starts the server from the state in its journal, and returns that first step. */
+  start(): StepEvent {
+    return this.#take({ type: 'restart' });
+  }
+
+  /** The state after the last step. */
+  get state(): ServerState {
+    return this.#machine.state as ServerState;
+  }
+
+  deliver(message: Message, sentAt: number): void {
+    const isUnknown =
+      message.type === 'Custom' && this.#machine.booted?.raft.handleCustom === undefined;
+    if (!isUnknown) this.step({ type: 'deliver', message }, sentAt);
+  }
+
+  /** Handles an input, and carries out all effects before it returns. */
+  step(input: Input, sentAt?: number): void {
+    this.#around.stepped(this.#take(input, sentAt));
+  }
+
+  #take(input: Input, sentAt?: number): StepEvent {
+    freezeJson(input);
+    const { journal, recorder } = this.#options;
+    const at = recorder.add(input, {
+      ...(sentAt === undefined ? {} : { sentAt }),
+      ...(input.type === 'restart' ? { persists: journal.persists } : {}),
+    });
+    const result = this.#machine.call(input, this.#environment);
+    for (const effect of result.effects) {
+      if (!mayPrecedeSync(effect, input, result)) journal.sync();
+      this.#carryOut(effect, at);
+    }
+    journal.sync();
+    const server = this.#machine.id;
+    return { kind: 'step', n: at, at, server, input, sentAt, ...result, crashed: false };
+  }
+
+  #carryOut(effect: Effect, at: number): void {
+    switch (effect.type) {
+      case 'persist':
+        this.#options.journal.write(effect.state);
+        this.#machine.disk = effect.state;
+        break;
+      case 'send':
+        this.#around.send(effect.message, at);
+        break;
+      case 'setTimer':
+        this.#timers[effect.timer].set(effect.ms);
+        break;
+      case 'cancelTimer':
+        this.#timers[effect.timer].cancel();
+        break;
+      default:
+        break;
+    }
+  }
+}
+
+/**
+ * Lets a leader send a new entry while its own disk is still writing it (dissertation §10.2.1). This is safe because
+ * the step ends only when the write is complete, so the leader handles no reply before that.
+ */
+function mayPrecedeSync(effect: Effect, input: Input, { before, state }: StepResult): boolean {
+  const onlyAppends =
+    input.type === 'clientRequest' &&
+    before?.currentTerm === state.currentTerm &&
+    before.commitIndex === state.commitIndex;
+  if (!onlyAppends) return false;
+  if (effect.type === 'send') return effect.message.type === 'AppendEntriesRequest';
+  return effect.type === 'accepted' || effect.type === 'setTimer';
+}
+
+/**
+ * Each handler call keeps its budget of loop turns. Their sum and the copies have no limit, because a real server may
+ * run for days, and its log can have any length.
+ */
+export function withoutRunBudget<B extends Pick<Booted, 'beginCall'>>(booted: B): B {
+  return {
+    ...booted,
+    beginCall() {
+      booted.beginCall('only-ticks');
+      return 0;
+    },
+  };
+}

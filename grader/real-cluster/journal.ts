@@ -1,0 +1,60 @@
+/**
+ * The disk of a real server: a file with a record for each `persist`.
+ *
+ * As in a trace file, a record contains only what changed. A new snapshot starts a new file, so that the file does not
+ * grow forever.
+ */
+import { join } from 'node:path';
+import type { PersistentState } from '../../skeleton/contract/index.ts';
+import { emptyDisk, snapshotIndex } from '../trace/log.ts';
+import { type StateText, stateOfText, textOfState } from '../trace/state-changes.ts';
+import { RecordFile } from './record-file.ts';
+
+/** The name of the file in a server's folder. */
+export const JOURNAL = 'journal';
+
+/** The file grows in steps of this size, see `RecordFile.append`. */
+const SPARE_BYTES = 65_536;
+
+interface JournalRecord extends StateText<PersistentState> {
+  /** The sequence number of the `persist`, starting at 1. */
+  readonly n: number;
+}
+
+export class Journal {
+  /** The state on the disk, `null` before the first `persist`. */
+  state: PersistentState | null = null;
+  /** The number of states that were written since the server's first start. */
+  persists = 0;
+  readonly #file: RecordFile<JournalRecord>;
+  /** The bytes of the snapshot that this process wrote last, minus the bytes of the records after it. */
+  #snapshotSurplus = 0;
+
+  constructor(folder: string) {
+    this.#file = new RecordFile(join(folder, JOURNAL), ({ n, ...changes }) => {
+      this.state = stateOfText(this.state, changes);
+      this.persists = n;
+    });
+  }
+
+  /** True if the log takes more space than the snapshot before it. */
+  get hasOutgrownSnapshot(): boolean {
+    return this.#snapshotSurplus <= 0;
+  }
+
+  /** Writes a state. It survives a power failure only after {@link sync}. */
+  write(state: PersistentState): void {
+    const isNewFile = snapshotIndex(state) !== snapshotIndex(this.state ?? emptyDisk);
+    const record = { n: this.persists + 1, ...textOfState(isNewFile ? null : this.state, state) };
+    this.sync();
+    if (isNewFile) this.#snapshotSurplus = this.#file.replace([record]);
+    else this.#snapshotSurplus -= this.#file.append(record, SPARE_BYTES);
+    this.state = state;
+    this.persists += 1;
+  }
+
+  /** Blocks until the last state is on the disk. */
+  sync(): void {
+    this.#file.sync();
+  }
+}

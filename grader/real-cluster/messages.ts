@@ -1,0 +1,70 @@
+/** The messages between the process of a real server and its parent, which has started it. */
+import type { ServerId } from '../../skeleton/contract/index.ts';
+import type { Operation, Packet, ServiceLimits } from '../../skeleton/contract/service.ts';
+import type { CompiledCode } from '../sandbox/compiled-code.ts';
+import type { RunInfo } from '../trace/event.ts';
+import type { EventLine } from '../trace/lines.ts';
+import type { Reply, RequestName } from './api.ts';
+import type { ServiceChoice } from './service-choice.ts';
+
+/** The home of the parent's clients, see `homeOf`. */
+export const PARENT = 'c';
+
+/** The ports of a server on this machine. */
+export interface Ports {
+  readonly raft: number;
+  readonly http: number;
+}
+
+/** The argument of the server's program, as JSON. */
+export interface ServerOptions {
+  readonly run: RunInfo;
+  /** The index of the server in `run.servers`. */
+  readonly place: number;
+  /** The file with the {@link ServerCode}. */
+  readonly codeFile: string;
+  /** The folders of the journal and of the recording. */
+  readonly disk: string;
+  readonly recording: string;
+  /** See `Links`. */
+  readonly token: string;
+  readonly limits: ServiceLimits;
+  readonly hasSnapshots: boolean;
+  /** Reports each step, see `Reporter`. */
+  readonly reports: boolean;
+  /** The ports to use if they are free. 0 means any. */
+  readonly ports: Ports;
+}
+
+export interface ServerCode {
+  readonly raft: CompiledCode;
+  readonly service: ServiceChoice;
+}
+
+/** Tells a server where the others are, and which of them it cannot reach. */
+export interface Neighbours {
+  readonly ports: Readonly<Record<ServerId, Ports>>;
+  readonly cut: readonly ServerId[];
+}
+
+export type ServerMessage =
+  /** The server is up. */
+  | { readonly ports: Ports }
+  /** A step, see `Reporter`. */
+  | { readonly line: EventLine }
+  /** A packet for a client of the parent. */
+  | { readonly packet: Packet }
+  /** A request for `NamedClients`. Its reply has the same ticket. */
+  | { readonly ticket: number; readonly name: RequestName; readonly operation: Operation }
+  /** A handler of the Raft or of `kv.ts` failed, and the server is exiting. The text describes the error. */
+  | { readonly problem: string; readonly inService: boolean };
+
+export type ParentMessage =
+  | Neighbours
+  | { readonly packet: Packet }
+  | { readonly ticket: number; readonly reply: Reply };
+
+/** The address of a server's HTTP interface. */
+export function addressOf(ports: Ports | undefined): string | undefined {
+  return ports === undefined ? undefined : `http://127.0.0.1:${ports.http}`;
+}

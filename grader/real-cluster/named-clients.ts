@@ -1,0 +1,118 @@
+/**
+ * The clients of HTTP requests that have the headers `x-client` and `x-request`.
+ *
+ * Only a `Client` reducer knows how to repeat a request for its service. So each name gets one, in the process that
+ * started the servers. It outlives every server, and a repeated request waits for the same call, whichever server it
+ * came to.
+ *
+ * The number of each name's last request is never forgotten. Otherwise request 1 of an evicted client would look like
+ * request 1 of a new one.
+ */
+import type { Json, ServerId } from '../../skeleton/contract/index.ts';
+import type { Operation } from '../../skeleton/contract/service.ts';
+import type { Reply, RequestName } from './api.ts';
+import type { RealClient } from './real-clients.ts';
+import { RecordFile } from './record-file.ts';
+
+/** The last request of a name. */
+interface LastRequest extends RequestName {
+  /** Missing while the call is open, and if its outcome is unknown or forgotten. */
+  readonly output?: Json;
+}
+
+interface ClientsRecord extends LastRequest {
+  /** The sequence number of the record, starting at 1. */
+  readonly n: number;
+}
+
+/** A name that has a client. */
+interface NamedClient {
+  readonly caller: RealClient;
+  readonly request: number;
+  readonly reply: Promise<Reply>;
+}
+
+export interface NamedClientsOptions {
+  /** Starts a client. It should ask the given server first. */
+  open(leader: ServerId): RealClient;
+  /** The maximum number of clients. Beyond it, the least recently used one is evicted. */
+  readonly clientsMax: number;
+  /** The file that keeps the last requests for the next start of the cluster, if any. */
+  readonly file: string | null;
+}
+
+const GONE: Reply = {
+  status: 410,
+  body: 'The reply to this request is no longer known. The request may have been executed, and is not executed again. Continue with a higher x-request.',
+};
+
+export class NamedClients {
+  readonly #options: NamedClientsOptions;
+  readonly #last = new Map<string, LastRequest>();
+  /** The least recently used client comes first. */
+  readonly #clients = new Map<string, NamedClient>();
+  #file: RecordFile<ClientsRecord> | null = null;
+  #records = 0;
+
+  constructor(options: NamedClientsOptions) {
+    this.#options = options;
+    if (options.file === null) return;
+    this.#file = new RecordFile<ClientsRecord>(options.file, ({ n, ...last }) => {
+      this.#last.set(last.client, last);
+      this.#records = n;
+    });
+    this.#file.replace([...this.#last.values()].map((last) => ({ n: this.#records, ...last })));
+  }
+
+  /** Executes a request, unless its number has been used. `leader` is the server that got it. */
+  async ask(name: RequestName, operation: Operation, leader: ServerId): Promise<Reply> {
+    const last = this.#last.get(name.client);
+    if (last === undefined || name.request > last.request)
+      return this.#begin(name, operation, leader);
+    if (name.request < last.request) return GONE;
+    if (last.output !== undefined) return { status: 200, body: last.output };
+    return this.#clients.get(name.client)?.reply ?? GONE;
+  }
+
+  close(): void {
+    this.#file?.sync();
+    this.#file?.close();
+    this.#file = null;
+  }
+
+  #begin({ client, request }: RequestName, operation: Operation, leader: ServerId): Promise<Reply> {
+    this.#note({ client, request });
+    // The number must be on the disk before the request can be executed.
+    this.#file?.sync();
+    const earlier = this.#clients.get(client);
+    const caller = earlier?.caller ?? this.#options.open(leader);
+    const call = async (): Promise<Reply> => {
+      // A client has only one open operation.
+      await earlier?.reply;
+      const output = await caller.call(operation);
+      if (output === undefined) return GONE;
+      if (this.#clients.get(client)?.request === request) this.#note({ client, request, output });
+      return { status: 200, body: output };
+    };
+    const reply = call();
+    this.#clients.delete(client);
+    this.#clients.set(client, { caller, request, reply });
+    if (this.#clients.size > this.#options.clientsMax) this.#evictOldest();
+    return reply;
+  }
+
+  #evictOldest(): void {
+    const [oldest] = this.#clients;
+    if (oldest === undefined) return;
+    const [client, { caller, request }] = oldest;
+    this.#clients.delete(client);
+    this.#note({ client, request });
+    caller.close();
+  }
+
+  #note(last: LastRequest): void {
+    this.#last.set(last.client, last);
+    this.#records += 1;
+    this.#file?.append({ n: this.#records, ...last });
+  }
+}

@@ -1,0 +1,123 @@
+/** The clients in one process: `Client` reducers with real timers, and a promise for each call. */
+import { randomBytes } from 'node:crypto';
+import type { Json, ServerId } from '../../skeleton/contract/index.ts';
+import type { Operation, Packet } from '../../skeleton/contract/service.ts';
+import type { ClientInput } from '../service/event.ts';
+import { ClientHost } from '../service/host/client-host.ts';
+import type { BootedService, ServiceSubject } from '../service/subject.ts';
+import { freezeJson } from '../sim/json.ts';
+import { RealTimer } from './real-timer.ts';
+
+export interface RealClient {
+  /**
+   * Resolves to the output, or to `undefined` if the outcome is unknown: the client gave up, or was closed. The previous
+   * call must have ended.
+   */
+  call(operation: Operation): Promise<Json | undefined>;
+  /** Ends the client, as a crash does. */
+  close(): void;
+}
+
+export interface RealClientsOptions {
+  /** The name of this process, see {@link homeOf}. */
+  readonly home: string;
+  readonly servers: readonly ServerId[];
+  readonly subject: ServiceSubject;
+  /** Must not give a client a packet before it returns. */
+  send(packet: Packet): void;
+  /** Called if a handler fails. That client is closed. */
+  fail(error: unknown): void;
+}
+
+/** The process that gets the packets for an address: a server's id, or the part of a client's id before the slash. */
+export function homeOf(address: string): string {
+  const slash = address.indexOf('/');
+  return slash < 0 ? address : address.slice(0, slash);
+}
+
+export class RealClients {
+  readonly #options: RealClientsOptions;
+  /** The random part keeps the ids apart from those of all earlier processes. */
+  readonly #prefix: string;
+  readonly #running = new Map<string, RunningClient>();
+  #opened = 0;
+
+  constructor(options: RealClientsOptions) {
+    this.#options = options;
+    this.#prefix = `${options.home}/${randomBytes(6).toString('base64url')}.`;
+  }
+
+  /** @param first - The server that comes first in the client's list, because it probably leads. */
+  open(first?: ServerId): RealClient {
+    this.#opened += 1;
+    const id = `${this.#prefix}${this.#opened}`;
+    const all = this.#options.servers;
+    const servers = [...all.filter((one) => one === first), ...all.filter((one) => one !== first)];
+    const client = new RunningClient(id, { ...this.#options, servers }, () =>
+      this.#running.delete(id),
+    );
+    this.#running.set(id, client);
+    client.take({ type: 'start' });
+    return client;
+  }
+
+  deliver(packet: Packet): void {
+    this.#running.get(packet.to)?.take({ type: 'receive', packet });
+  }
+
+  close(): void {
+    for (const client of this.#running.values()) client.close();
+  }
+}
+
+class RunningClient implements RealClient {
+  readonly #fail: RealClientsOptions['fail'];
+  readonly #onClose: () => void;
+  readonly #booted: BootedService;
+  readonly #timer = new RealTimer(() => this.take({ type: 'timeout' }));
+  /** `null` once the client is closed. */
+  #host: ClientHost | null;
+  #end: (output: Json | undefined) => void = () => {};
+
+  constructor(id: string, options: RealClientsOptions, onClose: () => void) {
+    const { servers, subject, send, fail } = options;
+    this.#fail = fail;
+    this.#onClose = onClose;
+    this.#booted = subject.boot(id);
+    this.#host = new ClientHost({
+      booted: this.#booted,
+      env: Object.freeze({ id, servers: Object.freeze(servers), random: () => Math.random() }),
+      outlet: {
+        send,
+        setTimer: (ms) => this.#timer.set(ms),
+        end: (ending) => this.#end(ending.type === 'return' ? ending.output : undefined),
+      },
+    });
+  }
+
+  call(operation: Operation): Promise<Json | undefined> {
+    return new Promise((resolve) => {
+      this.#end = resolve;
+      if (this.#host === null) resolve(undefined);
+      else this.take({ type: 'call', operation });
+    });
+  }
+
+  take(input: ClientInput): void {
+    freezeJson(input);
+    try {
+      this.#host?.take(input);
+    } catch (error) {
+      this.close();
+      this.#fail(error);
+    }
+  }
+
+  close(): void {
+    if (this.#host !== null) this.#booted.close?.();
+    this.#host = null;
+    this.#timer.cancel();
+    this.#end(undefined);
+    this.#onClose();
+  }
+}

@@ -1,0 +1,129 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it, vi } from 'vitest';
+import { durability, safetyProperties } from '../checkers/index.ts';
+import { loadChoice } from '../cli/cluster/load-choice.ts';
+import { buildProgram } from '../grade/build.ts';
+import { codeOf } from '../mutants/mutation-test.ts';
+import { testedRaft } from '../mutants/tested-rafts.ts';
+import { replay } from '../run/replay.ts';
+import { type Bundle, bundle } from '../sandbox/compile/bundle.ts';
+import { load } from '../sandbox/load/load.ts';
+import { readTrace, traceText } from '../trace/file.ts';
+import type { RealClient } from './real-clients.ts';
+import { RealCluster, type RealClusterOptions } from './real-cluster.ts';
+import { judgeRealRun } from './recorded-run.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'raft-real-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+const properties = [...safetyProperties, durability];
+const program = await buildProgram('grader/cli/entries/server.ts');
+
+function open(code: Bundle, more: Partial<RealClusterOptions> = {}): Promise<RealCluster> {
+  const folder = mkdtempSync(join(root, 'cluster-'));
+  const service = loadChoice({ kind: 'kit', reads: 'log' });
+  return RealCluster.open({ code, service, size: 3, folder, program, hasSnapshots: true, ...more });
+}
+
+/** Appends text over HTTP, and repeats the request on one server after the other until its answer is final. */
+async function append(cluster: RealCluster, name: string, request: number): Promise<unknown> {
+  const headers = { 'x-client': name, 'x-request': `${request}` };
+  const { servers } = cluster.run;
+  for (let attempt = 0; ; attempt++) {
+    const address = cluster.addressOf(servers[attempt % servers.length] ?? '');
+    try {
+      const answer = await fetch(`${address}/kv/log`, { method: 'POST', body: 'a', headers });
+      if (answer.status === 200) return await answer.json();
+      if (answer.status === 410) return 'gone';
+    } catch {
+      // The server or its leader is down.
+    }
+  }
+}
+
+describe('a cluster of real servers', () => {
+  it('executes each write once, although its leaders are killed', async () => {
+    const code = await bundle('reference');
+    const cluster = await open(code);
+    for (let write = 1; write <= 30; write++) {
+      const answer = append(cluster, 'me', write);
+      const killed = write % 10 === 0 ? ((await cluster.leader()) ?? 's1') : null;
+      if (killed) await cluster.kill(killed);
+      expect([await answer, await append(cluster, 'me', write)]).toEqual([write, write]);
+      if (killed) await cluster.start(killed);
+    }
+    expect(await cluster.openClient().call({ type: 'get', key: 'log' })).toBe('a'.repeat(30));
+
+    const subject = load(code);
+    const result = judgeRealRun(await cluster.stop(), { subject, properties });
+    expect(result).toMatchObject({ verdict: 'passed', text: '' });
+    const events = [...result.replay()];
+    const trace = readTrace(traceText({ run: cluster.run, events, ended: null }));
+    expect(trace.events.filter(({ kind }) => kind === 'crash')).toHaveLength(3);
+    expect(replay(trace, subject)).toEqual({ hash: trace.hash, divergence: null });
+  });
+
+  it.runIf(process.platform === 'linux')(
+    'loses a message to a server that has just died',
+    async () => {
+      const cluster = await open(await bundle('reference'), { size: 1 });
+      const pid = cluster.pidOf('s1') ?? expect.fail();
+      process.kill(pid, 'SIGKILL');
+      // A synchronous wait keeps the death from the cluster. The pipe closes with the last thread.
+      const status = () => readFileSync(`/proc/${pid}/status`, 'utf8');
+      for (let reads = 0; !/^State:\sZ.*^Threads:\s1$/ms.test(status()); reads++)
+        expect(reads).toBeLessThan(1_000_000);
+      cluster.heal();
+      await expect(cluster.kill('s1')).resolves.toBeUndefined();
+      await cluster.stop();
+    },
+  );
+
+  it('shows that a Raft forgets its log', async () => {
+    const code = await codeOf(testedRaft('log-not-persisted'));
+    const cluster = await open(code);
+    await cluster.openClient().call({ type: 'put', key: 'a', value: 'b' });
+    const result = judgeRealRun(await cluster.stop(), { subject: load(code), properties });
+    expect(result).toMatchObject({ verdict: 'wrong', rule: { id: 'durability' } });
+    expect(result.recording?.events).toHaveLength(result.events);
+  });
+
+  it('reports the error of a handler', async () => {
+    const find = 'export function clientRequest(';
+    const replace = `export function clientRequest() { throw new Error('oops'); }\nfunction unused(`;
+    const edits = [{ file: 'replication.ts', find, replace }];
+    const code = await bundle('reference', { edits });
+    const ended = vi.fn(() => client.close());
+    const cluster = await open(code, { size: 1, onEnd: ended });
+    const client: RealClient = cluster.openClient();
+    await client.call({ type: 'get', key: 'a' });
+    const problem = expect.stringMatching(/^clientRequest on s1 throws Error \(.*\): oops$/);
+    expect(ended).toHaveBeenCalledWith('s1', problem);
+    const result = judgeRealRun(await cluster.stop(), { subject: load(code), properties });
+    expect(result).toMatchObject({ verdict: 'crashed', text: problem });
+  });
+
+  it('keeps its data and its evictions from one start to the next', async () => {
+    const code = await bundle('reference');
+    const service = loadChoice({ kind: 'own', code: await bundle('reference', { main: 'kv.ts' }) });
+    const disks = mkdtempSync(join(root, 'disks-'));
+    const options = { service, disks, size: 1, limits: { sessions: 2, logEntries: 2 } };
+    const first = await open(code, options);
+    for (const name of ['evicted', 'b', 'c']) await append(first, name, 1);
+    expect(await append(first, 'evicted', 1)).toBe('gone');
+    await first.stop();
+
+    const second = await open(code, options);
+    expect(await append(second, 'evicted', 1)).toBe('gone');
+    expect(await append(second, 'c', 1)).toBe(3);
+    expect(await append(second, 'evicted', 2)).toBe(4);
+    const status = await fetch(`${second.addressOf('s1')}/status`);
+    expect(await status.json()).toMatchObject({
+      keys: 1,
+      firstIndex: expect.toSatisfy((index) => index > 1),
+    });
+    await second.stop();
+  });
+});

@@ -1,0 +1,327 @@
+/** A cluster of real servers: one process per server, all on this machine. */
+import { type ChildProcess, fork } from 'node:child_process';
+import { randomInt } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ServerId } from '../../skeleton/contract/index.ts';
+import type { Packet, ServiceLimits } from '../../skeleton/contract/service.ts';
+import { newToken } from '../grade/process/frames.ts';
+import { cannotStart, Startup } from '../grade/process/startup.ts';
+import type { CompiledCode } from '../sandbox/compiled-code.ts';
+import { PIPELINED_CLUSTER } from '../trace/disks.ts';
+import type { Link, RunInfo, WorldChange } from '../trace/event.ts';
+import { CLIENTS_FILE } from './data-folder.ts';
+import { LiveRun } from './live-run.ts';
+import {
+  addressOf,
+  PARENT,
+  type ParentMessage,
+  type Ports,
+  type ServerCode,
+  type ServerMessage,
+  type ServerOptions,
+} from './messages.ts';
+import { NamedClients } from './named-clients.ts';
+import { homeOf, type RealClient, RealClients } from './real-clients.ts';
+import { SLOWNESS } from './real-timer.ts';
+import type { RealRun, RecordedChange } from './recorded-run.ts';
+import { clock } from './recorder.ts';
+import { type ChosenService, failureOf } from './service-choice.ts';
+
+export interface RealClusterOptions {
+  /** The Raft. */
+  readonly code: CompiledCode;
+  /** The servers run the export `pipelined`. */
+  readonly isPipelined?: boolean;
+  readonly service: ChosenService;
+  /** The number of servers. */
+  readonly size: number;
+  /** An empty folder for their recordings. */
+  readonly folder: string;
+  /** The folder of their disks, see `data-folder.ts`. By default, the disks are new, and lie in `folder`. */
+  readonly disks?: string | undefined;
+  /** The path of the bundled server program. */
+  readonly program: string;
+  /** False for a Raft without snapshots. */
+  readonly hasSnapshots: boolean;
+  readonly limits?: Partial<ServiceLimits>;
+  /** The HTTP port of the first server. The others use the following ports. By default, any free ports are used. */
+  readonly port?: number | undefined;
+  /** The servers report their steps, see {@link RealCluster.live}. */
+  readonly isWatched?: boolean;
+  /** Shows the output of the submission. */
+  readonly showsOutput?: boolean;
+  /** Called when a server exits unexpectedly. */
+  onEnd?(server: ServerId, problem: string): void;
+  /** Called when a client in this process fails. */
+  onClientEnd?(problem: string): void;
+}
+
+/** The timeout for a status request, in milliseconds. A paused server does not answer. */
+const STATUS_MS = 500;
+
+/** A server that has not read this many packets loses further ones. Clients repeat their requests to a paused server. */
+const UNREAD_MAX = 100;
+
+const SESSIONS_MAX = 10_000;
+const SNAPSHOT_EVERY = 2000;
+const CODE_FILE = 'code.json';
+
+/** False on Windows, which has no signal that suspends a process. */
+export function canPause(): boolean {
+  return process.platform !== 'win32';
+}
+
+export class RealCluster {
+  readonly run: RunInfo;
+  /** The cluster's events. They include the servers' steps only if `isWatched` is set. */
+  readonly live: LiveRun;
+  /** The first failure of a handler of the service or of a client, in words. */
+  serviceFailure: string | null = null;
+  readonly #options: RealClusterOptions;
+  readonly #limits: ServiceLimits;
+  /** The clients in this process. No partition affects them. */
+  readonly #clients: RealClients;
+  readonly #named: NamedClients;
+  readonly #token = newToken();
+  /** The running servers. */
+  readonly #processes = new Map<ServerId, ChildProcess>();
+  /** The number of packets that wait in this process for each server. */
+  readonly #unread = new WeakMap<ChildProcess, number>();
+  readonly #ports = new Map<ServerId, Ports>();
+  readonly #isolated = new Set<ServerId>();
+  readonly #changes: RecordedChange[] = [];
+
+  private constructor(options: RealClusterOptions) {
+    this.#options = options;
+    const servers = Array.from({ length: options.size }, (_, place) => `s${place + 1}`);
+    const seed = randomInt(1, 1_000_000_000);
+    const scenario = options.isPipelined ? PIPELINED_CLUSTER : 'cluster';
+    this.run = { scenario, seed, attempt: 1, servers, puppets: [], initial: servers };
+    this.live = new LiveRun(this.run, SLOWNESS);
+    this.#limits = { sessions: SESSIONS_MAX, logEntries: SNAPSHOT_EVERY, ...options.limits };
+    this.#clients = new RealClients({
+      home: PARENT,
+      servers,
+      subject: options.service.subject,
+      send: (packet) => this.#route(packet),
+      fail: (error) => {
+        const { message } = failureOf(options.service, error);
+        this.serviceFailure ??= message;
+        options.onClientEnd?.(message);
+      },
+    });
+    this.#named = new NamedClients({
+      open: (leader) => this.#clients.open(leader),
+      clientsMax: this.#limits.sessions,
+      file: options.disks === undefined ? null : join(options.disks, CLIENTS_FILE),
+    });
+  }
+
+  /**
+   * Starts all servers.
+   *
+   * @throws InstallationError if the program of a server cannot start.
+   */
+  static async open(options: RealClusterOptions): Promise<RealCluster> {
+    const code: ServerCode = { raft: options.code, service: options.service.choice };
+    writeFileSync(join(options.folder, CODE_FILE), JSON.stringify(code));
+    const cluster = new RealCluster(options);
+    const failures = await Promise.all(cluster.run.servers.map((server) => cluster.#start(server)));
+    const failure = failures.find((one) => one !== null);
+    if (failure === undefined) return cluster;
+    await cluster.stop();
+    throw cannotStart('a server', options.program, failure);
+  }
+
+  /** The address of a server's HTTP interface. It stays the same after a restart, unless another program takes the port. */
+  addressOf(server: ServerId): string {
+    return addressOf(this.#ports.get(server)) ?? '';
+  }
+
+  /** Starts a client of the service. It ends with the cluster. */
+  openClient(): RealClient {
+    return this.#clients.open();
+  }
+
+  /** Returns a server that claims to be the leader, or `undefined` if there is none. */
+  async leader(): Promise<ServerId | undefined> {
+    const roles = await Promise.all(
+      this.run.servers.map(async (server) => {
+        try {
+          const answer = await fetch(`${this.addressOf(server)}/status`, {
+            signal: AbortSignal.timeout(STATUS_MS),
+          });
+          return ((await answer.json()) as { readonly role: string }).role;
+        } catch {
+          return 'down';
+        }
+      }),
+    );
+    return this.run.servers[roles.indexOf('leader')];
+  }
+
+  /** The server's process ID; `undefined` while the server is down. */
+  pidOf(server: ServerId): number | undefined {
+    return this.#processes.get(server)?.pid;
+  }
+
+  /** Starts a server, unless it is up. Resolves when it accepts requests. */
+  async start(server: ServerId): Promise<void> {
+    if (this.#processes.has(server)) return;
+    const failure = await this.#start(server);
+    if (failure !== null) this.#options.onEnd?.(server, `its program cannot start: ${failure}`);
+  }
+
+  /** Returns `null`, or the reason why the program did not start. A server reports the errors of its Raft itself. */
+  async #start(server: ServerId): Promise<string | null> {
+    const { program, showsOutput = false } = this.#options;
+    const child = fork(program, [JSON.stringify(this.#serverOptions(server))], {
+      execArgv: [],
+      stdio: ['ignore', showsOutput ? 'inherit' : 'ignore', 'pipe', 'ipc'],
+    });
+    this.#processes.set(server, child);
+    let problem = 'its process was killed';
+    const startup = new Startup(child.stderr, (text) => process.stderr.write(text));
+    const failure = await new Promise<string | null>((resolve) => {
+      child.on('message', (message: ServerMessage) => {
+        startup.ready();
+        if ('problem' in message) problem = message.problem;
+        this.#hear(server, child, message);
+        if ('problem' in message || 'ports' in message) resolve(null);
+      });
+      // Records the crash on `disconnect`, because all of the server's reports have arrived by then.
+      child.on('disconnect', () => this.live.add({ kind: 'crash', n: 0, at: clock(), server }));
+      child.on('error', () => {}); // `close` follows
+      child.on('close', (status, signal) => {
+        const isKilled = this.#processes.get(server) !== child;
+        const hasFailed = !isKilled && !startup.isReady && signal === null;
+        if (!isKilled) this.#processes.delete(server);
+        if (!isKilled && !hasFailed) this.#options.onEnd?.(server, problem);
+        resolve(hasFailed ? startup.failure({ status }) : null);
+      });
+    });
+    this.#introduce();
+    return failure;
+  }
+
+  #hear(server: ServerId, child: ChildProcess, message: ServerMessage): void {
+    if ('line' in message) {
+      this.live.add(message.line);
+    } else if ('packet' in message) {
+      this.#clients.deliver(message.packet);
+    } else if ('ticket' in message) {
+      const { ticket, name, operation } = message;
+      void this.#named.ask(name, operation, server).then((reply) => tell(child, { ticket, reply }));
+    } else if ('problem' in message) {
+      if (message.inService) this.serviceFailure ??= message.problem;
+      this.live.add({ kind: 'world', n: 0, at: clock(), text: message.problem });
+    } else {
+      this.#ports.set(server, message.ports);
+    }
+  }
+
+  #route(packet: Packet): void {
+    const child = this.#processes.get(homeOf(packet.to));
+    if (!child?.connected) return;
+    const unread = (): number => this.#unread.get(child) ?? 0;
+    if (unread() >= UNREAD_MAX) return;
+    this.#unread.set(child, unread() + 1);
+    child.send({ packet } satisfies ParentMessage, () => this.#unread.set(child, unread() - 1));
+  }
+
+  /** Kills a server: `kill -9`. Resolves when its process is gone. */
+  async kill(server: ServerId): Promise<void> {
+    const child = this.#processes.get(server);
+    if (child === undefined) return;
+    this.#processes.delete(server);
+    const ended = once(child, 'close');
+    child.kill('SIGKILL');
+    await ended;
+  }
+
+  /** Suspends a server's process, as if its machine were busy with something else. See {@link canPause}. */
+  pause(server: ServerId): void {
+    if (this.#processes.get(server)?.kill('SIGSTOP')) {
+      this.#record(`${server} is paused`, { type: 'pause', server });
+    }
+  }
+
+  resume(server: ServerId): void {
+    if (this.#processes.get(server)?.kill('SIGCONT')) {
+      this.#record(`${server} resumes`, { type: 'resume', server });
+    }
+  }
+
+  /** Partitions a server from all others. */
+  isolate(server: ServerId): void {
+    this.#isolated.add(server);
+    this.#introduce();
+    this.#recordLinks(`${server} is partitioned`);
+  }
+
+  /** Ends all partitions. */
+  heal(): void {
+    this.#isolated.clear();
+    this.#introduce();
+    this.#recordLinks('all servers are connected');
+  }
+
+  /** Kills all servers, and returns their recordings. */
+  async stop(): Promise<RealRun> {
+    const { folder } = this.#options;
+    const down = this.run.servers.filter((server) => !this.#processes.has(server));
+    await Promise.all(this.run.servers.map((server) => this.kill(server)));
+    this.#named.close();
+    this.#clients.close();
+    return { run: this.run, folder, slowness: SLOWNESS, down, changes: this.#changes };
+  }
+
+  #record(text: string, change: WorldChange): void {
+    const recorded = { at: clock(), text, change };
+    this.#changes.push(recorded);
+    this.live.add({ kind: 'world', n: 0, ...recorded });
+  }
+
+  #recordLinks(text: string): void {
+    const { servers } = this.run;
+    const links = servers.flatMap((from) => servers.map((to): Link => [from, to]));
+    const isCut = ([from, to]: Link): boolean =>
+      from !== to && (this.#isolated.has(from) || this.#isolated.has(to));
+    this.#record(text, { type: 'links', cut: links.filter(isCut) });
+  }
+
+  /** Tells all servers where the others are, and which of them they can reach. */
+  #introduce(): void {
+    const ports = Object.fromEntries(this.#ports);
+    for (const [server, child] of this.#processes) {
+      const cut = this.#isolated.has(server) ? this.run.servers : [...this.#isolated];
+      tell(child, { ports, cut });
+    }
+  }
+
+  #serverOptions(server: ServerId): ServerOptions {
+    const { folder, disks = folder, hasSnapshots, isWatched = false, port } = this.#options;
+    const place = this.run.servers.indexOf(server);
+    const [disk, recording] = [join(disks, server), join(folder, server)];
+    for (const own of [disk, recording]) mkdirSync(own, { recursive: true });
+    return {
+      run: this.run,
+      place,
+      codeFile: join(folder, CODE_FILE),
+      disk,
+      recording,
+      token: this.#token,
+      limits: this.#limits,
+      hasSnapshots,
+      reports: isWatched,
+      ports: this.#ports.get(server) ?? { raft: 0, http: port === undefined ? 0 : port + place },
+    };
+  }
+}
+
+/** A message to a server that is down is lost. Without a callback, its `error` event would make `kill` fail. */
+function tell(child: ChildProcess, message: ParentMessage): void {
+  if (child.connected) child.send(message, () => {});
+}

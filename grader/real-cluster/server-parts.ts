@@ -1,0 +1,155 @@
+/**
+ * Connects the parts of a real server.
+ *
+ *     HTTP -> api -> gateway -> clients <-> service <-> Raft -> journal
+ *                                             |          |
+ *                                   links to the other servers
+ */
+import type { Server } from 'node:http';
+import type { Json, ServerId } from '../../skeleton/contract/index.ts';
+import type { Operation, Packet } from '../../skeleton/contract/service.ts';
+import type { Subject } from '../run/subject.ts';
+import { exportOf } from '../trace/disks.ts';
+import type { StepEvent } from '../trace/event.ts';
+import { firstIndex, lastIndex } from '../trace/log.ts';
+import { createApi, type Reply, type RequestName } from './api.ts';
+import { Gateway } from './gateway.ts';
+import { Host } from './host.ts';
+import { Journal } from './journal.ts';
+import { Links } from './links.ts';
+import {
+  addressOf,
+  type Neighbours,
+  PARENT,
+  type ParentMessage,
+  type ServerMessage,
+  type ServerOptions,
+} from './messages.ts';
+import { homeOf, RealClients } from './real-clients.ts';
+import { RealService } from './real-service.ts';
+import { Recorder } from './recorder.ts';
+import { Reporter } from './reporter.ts';
+import type { ChosenService } from './service-choice.ts';
+
+/** The loaded code of a server, and the channel to its parent. */
+interface ServerProcess {
+  readonly subject: Subject;
+  readonly service: ChosenService;
+  sendToParent(message: ServerMessage, done?: () => void): boolean;
+}
+
+export class ServerParts {
+  readonly links: Links;
+  readonly api: Server;
+  readonly #id: ServerId;
+  readonly #process: ServerProcess;
+  readonly #raft: Host;
+  readonly #service: RealService;
+  readonly #clients: RealClients;
+  readonly #gateway: Gateway;
+  readonly #reporter: Reporter | null;
+  /** The named requests that wait for the parent, by their tickets. */
+  readonly #named = new Map<number, (reply: Reply) => void>();
+  #tickets = 0;
+  #ports: Neighbours['ports'] = {};
+
+  /** Starts the Raft from its journal, and then the service. */
+  constructor(options: ServerOptions, process: ServerProcess) {
+    const { run, place, token, limits, hasSnapshots, reports } = options;
+    const { servers } = run;
+    const id = servers[place] ?? '';
+    const { subject, choice } = process.service;
+    const send = (packet: Packet): void => this.#send(packet);
+    this.#id = id;
+    this.#process = process;
+    this.#reporter = reports
+      ? new Reporter((line, done) => process.sendToParent({ line }, done))
+      : null;
+    this.links = new Links(token, (parcel) => {
+      if ('packet' in parcel) this.#deliver(parcel.packet);
+      else this.#raft.deliver(parcel.message, parcel.sentAt);
+    });
+    this.links.isPipelined = exportOf(run) === 'pipelined';
+    const journal = new Journal(options.disk);
+    const recorder = new Recorder(options.recording, id);
+    const raft = new Host(
+      { run, place, subject: process.subject, journal, recorder },
+      {
+        send: (message, sentAt) => this.links.send(message.to, { message, sentAt }),
+        stepped: (step) => this.#follow(step),
+      },
+    );
+    this.#raft = raft;
+    const restart = raft.start();
+    const parts = { servers, subject, send };
+    this.#service = new RealService({ ...parts, id, limits, raft, journal, hasSnapshots });
+    this.#clients = new RealClients({ ...parts, home: id, fail: throwLater });
+    this.#gateway = new Gateway({
+      readsSkipLog: choice.kind === 'kit' && choice.reads !== 'log',
+      status: () => this.#service.status(),
+      open: () => this.#clients.open(id),
+      askNamed: (name, operation) => this.#askNamed(name, operation),
+    });
+    this.api = createApi({
+      ask: (request) => this.#gateway.ask(request),
+      status: () => this.#status(),
+      addressOf: (server) => addressOf(this.#ports[server]),
+    });
+    this.#service.start();
+    this.#follow(restart);
+  }
+
+  hear(message: ParentMessage): void {
+    if ('packet' in message) {
+      this.#deliver(message.packet);
+    } else if ('ticket' in message) {
+      this.#named.get(message.ticket)?.(message.reply);
+      this.#named.delete(message.ticket);
+    } else {
+      this.#ports = message.ports;
+      this.links.ports = new Map(Object.entries(message.ports).map(([id, { raft }]) => [id, raft]));
+      this.links.cut = message.cut;
+    }
+  }
+
+  #follow(step: StepEvent): void {
+    this.#reporter?.add(step);
+    this.#service.follow(step);
+    this.#gateway.wake();
+  }
+
+  #send(packet: Packet): void {
+    const home = homeOf(packet.to);
+    if (home === this.#id) this.#deliver(packet);
+    else if (home === PARENT) this.#process.sendToParent({ packet });
+    else this.links.send(home, { packet });
+  }
+
+  #deliver(packet: Packet): void {
+    if (packet.to === this.#id) this.#service.receive(packet);
+    else this.#clients.deliver(packet);
+  }
+
+  #askNamed(name: RequestName, operation: Operation): Promise<Reply> {
+    this.#tickets += 1;
+    const ticket = this.#tickets;
+    this.#process.sendToParent({ ticket, name, operation });
+    return new Promise((resolve) => this.#named.set(ticket, resolve));
+  }
+
+  #status(): Json {
+    const keys = this.#process.service.keyCount(this.#service.caughtUp());
+    const { state } = this.#raft;
+    const { role, currentTerm, votedFor, leaderId, commitIndex, lastApplied } = state;
+    const raft = { role, currentTerm, votedFor, leaderId, commitIndex, lastApplied };
+    const log = { firstIndex: firstIndex(state), lastIndex: lastIndex(state) };
+    return { id: this.#id, ...raft, ...log, keys };
+  }
+}
+
+/** Throws outside of any promise, so that the error ends the server. */
+function throwLater(error: unknown): void {
+  process.nextTick(() => {
+    throw error;
+  });
+}

@@ -1,0 +1,41 @@
+/** Shows the commands of a service in a few characters, such as `x=1, get y`. */
+import type { Operation } from '../../skeleton/contract/service.ts';
+
+/** For `JSON.stringify`: replaces each command by the requests in it. A command without any stays as it is. */
+export function withShortCommands(name: string, value: unknown): unknown {
+  if (name !== 'command') return value;
+  const requests = requestsIn(value);
+  return requests.length === 0 ? value : requests.join(', ');
+}
+
+/** A service chooses the shape of its commands. This finds operations, and else objects with a `type`, at any depth. */
+export function requestsIn(value: unknown): readonly string[] {
+  if (typeof value !== 'object' || value === null) return [];
+  if (isOperation(value)) return [operationText(value)];
+  const inner = Object.values(value).flatMap(requestsIn);
+  const { type, key } = value as Readonly<Record<string, unknown>>;
+  if (inner.length > 0 || typeof type !== 'string') return inner;
+  return [typeof key === 'string' ? `${type} ${key}` : type];
+}
+
+function isOperation(value: object): value is Operation {
+  const { type, key, value: written } = value as Readonly<Record<string, unknown>>;
+  if (typeof key !== 'string') return false;
+  if (type === 'get' || type === 'delete') return true;
+  return (type === 'put' || type === 'append' || type === 'cas') && typeof written === 'string';
+}
+
+function operationText(operation: Operation): string {
+  const { type, key } = operation;
+  switch (type) {
+    case 'get':
+    case 'delete':
+      return `${type} ${key}`;
+    case 'put':
+      return `${key}=${operation.value}`;
+    case 'append':
+      return `${key}+=${operation.value}`;
+    case 'cas':
+      return `${key}: ${operation.expected ?? 'none'} → ${operation.value}`;
+  }
+}

@@ -1,0 +1,73 @@
+/**
+ * Shortens the steps of a real server for the page, so that their size does not depend on the values in the store.
+ * A leader may repeat its whole log or snapshot in every step.
+ */
+import type { ServerState } from '../../skeleton/contract/index.ts';
+import { STATE_FIELDS } from '../sim/shape.ts';
+import { isRecord } from '../trace/json.ts';
+import type { EventLine } from '../trace/lines.ts';
+import { requestsIn } from './short-commands.ts';
+
+/** The approximate number of characters that remain of a value. */
+const VALUE_MAX = 100;
+/** The number of entries that remain of a message. `cluster-view.tsx` tells the user. */
+const ENTRIES_MAX = 64;
+
+/** The short forms of payloads and snapshots, because a leader sends each of them many times. */
+const known = new WeakMap<object, unknown>();
+
+/** Shortens the fields that a Raft has added. A removed field becomes `null`, or its line would need the whole log. */
+export function shortState<State extends object>(state: State, before: ServerState | null): State {
+  const own = Object.keys({ ...before, ...state }).filter((name) => !STATE_FIELDS.includes(name));
+  const short = own.map((name) => [name, shortValue(Reflect.get(state, name) ?? null)]);
+  return own.length === 0 ? state : { ...state, ...Object.fromEntries(short) };
+}
+
+/** Shortens the commands, snapshots and messages in a line. */
+export function shortLine(line: EventLine): EventLine {
+  return shortPart(line, '') as EventLine;
+}
+
+/** @param name - The name of the field that holds the part. */
+function shortPart(part: unknown, name: string): unknown {
+  if (name === 'data' || name === 'body') return shortValue(part);
+  if (name === 'command') {
+    const requests = requestsIn(part).slice(0, VALUE_MAX).map(shortValue);
+    return shortValue(requests.length === 0 ? part : requests.join(', '));
+  }
+  if (Array.isArray(part)) return part.map((item) => shortPart(item, ''));
+  if (!isRecord(part)) return part;
+  if (name === 'payload' || name === 'snapshot') {
+    if (!known.has(part)) known.set(part, shortPart(part, ''));
+    return known.get(part);
+  }
+  const short: Record<string, unknown> = { ...part };
+  const { entries } = part;
+  if (name === 'message' && Array.isArray(entries))
+    short['entries'] = entries.slice(0, ENTRIES_MAX);
+  for (const field in short) short[field] = shortPart(short[field], field);
+  return short;
+}
+
+/** The beginning of a JSON value. An ellipsis stands for the rest. */
+function shortValue(value: unknown): unknown {
+  let room = VALUE_MAX;
+  const shorten = (part: unknown): unknown => {
+    room -= 1;
+    if (typeof part === 'string') {
+      const kept = part.slice(0, Math.max(room, 0));
+      room -= kept.length;
+      return kept.length < part.length ? `${kept}…` : part;
+    }
+    if (typeof part !== 'object' || part === null) return part;
+    const isList = Array.isArray(part);
+    const fields: (readonly [unknown, unknown])[] = [];
+    for (const key of isList ? part.keys() : Object.keys(part)) {
+      const isFull = room <= 0;
+      fields.push(isFull ? ['…', '…'] : [shorten(key), shorten(Reflect.get(part, key))]);
+      if (isFull) break;
+    }
+    return isList ? fields.map(([, item]) => item) : Object.fromEntries(fields);
+  };
+  return shorten(value);
+}

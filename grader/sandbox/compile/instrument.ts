@@ -1,0 +1,237 @@
+/**
+ * Ends endless loops, at the same place on every machine.
+ *
+ * A time limit would depend on the speed of the machine. So the bundled code counts a tick for each loop iteration and
+ * each function call. After `TICKS_PER_CALL_MAX` ticks in one handler call, it throws an error named `EndlessLoop`. If
+ * the code catches it, the next tick throws it again, because only `beginCall` resets the counter. Copies have
+ * a limit of their own (`limits/copy-costs.ts`). Beyond it, the next tick throws the same error.
+ *
+ * The code cannot suppress a stack overflow either. The maximum call depth depends on what V8 has compiled, so code
+ * that caught that error could behave differently each time. `endCall` throws it again.
+ *
+ * The inserted text has no line breaks, so line numbers stay the same. {@link Insertion}s record the changed columns,
+ * so that the source map still works.
+ */
+
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import {
+  type Function as AnyFunction,
+  type Node,
+  type Program,
+  parse,
+  type Statement,
+} from 'acorn';
+import { simple } from 'acorn-walk';
+import type { CallLimits } from '../../run/subject.ts';
+import { withCommas } from '../../run/with-commas.ts';
+import { COPY_COST_MAX, COSTS, copiesIn, FREE_COPIES } from './copy-costs.ts';
+import type { Insertion, Patch } from './insertions.ts';
+import { escapePatches } from './rejected-text.ts';
+import { declaredVariables, topStatements } from './top-level.ts';
+
+/**
+ * The maximum number of ticks in one call of a handler. Long logs take thousands. Ten million take well under a second.
+ */
+const TICKS_PER_CALL_MAX = 10_000_000;
+/** The short limits are the usual ones, divided by this number. */
+const SHORT_DIVISOR = 100;
+
+/** The variable to which a bundled script assigns its exports. */
+export const EXPORTS_NAME = '$submission';
+
+export interface Instrumented {
+  /**
+   * An expression for a function that runs the script afresh, with its own variables, and returns a {@link Guarded}.
+   */
+  readonly code: string;
+  /** In source order. */
+  readonly insertions: readonly Insertion[];
+}
+
+export interface Guarded {
+  /** The value of the variable `exportsName`. */
+  readonly exports: unknown;
+  /** Resets the counter, and returns its old value. Must be called before each call of a handler. */
+  beginCall(limits?: CallLimits): number;
+  /** Rethrows an endless-loop or stack-overflow error if the handler caught it and returned. */
+  endCall(): void;
+  /** The counter. It grows with every function call and loop iteration in the script. */
+  ticks(): number;
+  /** The values of the variables at the top level of all files, by their names. */
+  readonly moduleVariables?: (() => object) | undefined;
+}
+
+/**
+ * Inserts the guard into a script, and wraps the script in a function.
+ *
+ * @param script - A script that assigns all its exports to one `var`.
+ * @param exportsName - The name of that variable.
+ * @param program - The syntax tree of the script.
+ */
+export function instrument(
+  script: string,
+  exportsName: string,
+  program: Program = parse(script, { ecmaVersion: 'latest' }),
+): Instrumented {
+  const own = unusedStart(script);
+  const [ticks, stop, thrown] = [`${own}ticks`, `${own}stop`, `${own}thrown`];
+  /** The stack-overflow error, and a function that recognizes it. */
+  const [full, isFull] = [`${own}full`, `${own}isFull`];
+  const variables = `${own}variables`;
+  const [limit, costs, copied] = [`${own}limit`, `${own}costs`, `${own}copied`];
+  /** The free copies, and the cost, that are left in this call. */
+  const [free, left] = [`${own}free`, `${own}left`];
+  const tick = `++${ticks}>${limit}&&${stop}()`;
+  // The call to `isFull` can itself overflow the stack. The original error then counts as a stack overflow.
+  const note = `const before=${full};${full}=${thrown};if(!${isFull}(${thrown}))${full}=before`;
+  // Each start has a console of its own. So `console.log = …` works, and servers share nothing through it.
+  const [shared, copy] = /\bconsole\b/.test(script)
+    ? [`const ${own}console=console;`, `let console={...${own}console};`]
+    : ['', ''];
+  const head: Patch = {
+    at: 0,
+    // The functions are outside of the script, whose own `Error` could replace the built-in one.
+    text:
+      `(()=>{const ${stop}=()=>{const error=new Error(${JSON.stringify(endlessLoopText())});` +
+      `error.name="EndlessLoop";throw error},${isFull}=(error)=>error instanceof RangeError&&` +
+      `error.message===${JSON.stringify(FULL_STACK_TEXT)};const ${costs}=${COSTS};${shared}` +
+      `return function(){"use strict";${copy}let ${ticks}=0,${full}=null,${variables},` +
+      `${limit}=${TICKS_PER_CALL_MAX},${left}=${COPY_COST_MAX},${free}=${FREE_COPIES};` +
+      `const ${copied}=(cost,value)=>{if(--${free}<0&&(${left}-=cost(value))<0)${limit}=0;return value};`,
+  };
+  const copies = copiesIn(program).map(({ node, kind, rest }) => {
+    const open = ` ${copied}(${costs}.${kind},(`;
+    return rest ? [{ at: node.end, text: `,{}=${open}${rest}))` }] : around(node, open, '))');
+  });
+  const patches = [
+    head,
+    ...copies.flatMap((copy) => copy.slice(-1)),
+    ...tickPatches(program, tick),
+    ...copies.flatMap((copy) => copy.slice(0, -1)).reverse(),
+    ...catchPatches(program, `catch(${thrown}){${note};throw ${thrown}}`),
+    ...readerPatches(program, variables),
+    ...escapePatches(script, program),
+  ];
+  // The sort is stable. At equal offsets, inner nodes come first, so closing brackets nest correctly.
+  patches.sort((a, b) => a.at - b.at);
+  const foot =
+    `\nreturn{exports:${exportsName},moduleVariables:${variables},` +
+    `beginCall(limits){const before=${ticks},divisor=limits==="short"?${SHORT_DIVISOR}:1;` +
+    `${limit}=${TICKS_PER_CALL_MAX}/divisor;${left}=${COPY_COST_MAX}/divisor;` +
+    `${free}=limits==="only-ticks"?1/0:${FREE_COPIES};${ticks}=0;${full}=null;return before},` +
+    `endCall(){if(${ticks}>${limit})${stop}();if(${full}!==null)throw ${full}},` +
+    `ticks(){return ${ticks}}}}})()`;
+  return { code: applyPatches(script, patches) + foot, insertions: locate(script, patches) };
+}
+
+function endlessLoopText(): string {
+  const ticks = withCommas(TICKS_PER_CALL_MAX);
+  return `a handler took more than ${ticks} loop turns and function calls, or copied too much`;
+}
+
+/** V8's message for a stack overflow. */
+const FULL_STACK_TEXT = 'Maximum call stack size exceeded';
+
+/**
+ * Inspects every exception before the script can catch it.
+ *
+ * @param look - A `catch` clause that throws the exception again.
+ */
+function catchPatches(program: Program, look: string): Patch[] {
+  const patches: Patch[] = [];
+  simple(program, {
+    TryStatement: ({ block, handler, finalizer }) => {
+      patches.push(...around(block, '{try', `${look}}`));
+      // A `finally` with a `return` drops the exceptions of the `catch` before it.
+      if (handler && finalizer) patches.push(...around(handler.body, '{try', `${look}}`));
+    },
+  });
+  return patches;
+}
+
+/** Assigns a function that reads the module variables, just before the script returns its exports. */
+function readerPatches(program: Program, reader: string): Patch[] {
+  const statements = topStatements(program) ?? [];
+  const last = statements.at(-1);
+  if (last?.type !== 'ReturnStatement') return [];
+  const names = statements.flatMap(declaredVariables).map(({ name }) => name);
+  return [{ at: last.start, text: `;${reader}=()=>({${names.join()}});` }];
+}
+
+/** Counts a tick in every loop body and every function. */
+function tickPatches(program: Program, tick: string): Patch[] {
+  const patches: Patch[] = [];
+  const loop = (node: { readonly body: Statement }): void => {
+    patches.push(...loopPatches(node.body, tick));
+  };
+  simple(program, {
+    ForStatement: loop,
+    ForInStatement: loop,
+    ForOfStatement: loop,
+    WhileStatement: loop,
+    DoWhileStatement: loop,
+    Function: (node) => {
+      patches.push(...functionPatches(node, tick));
+    },
+  });
+  return patches;
+}
+
+function loopPatches(body: Statement, tick: string): Patch[] {
+  if (body.type === 'BlockStatement') return [{ at: body.start + 1, text: `${tick};` }];
+  return around(body, `{${tick};`, '}');
+}
+
+function functionPatches(node: AnyFunction, tick: string): Patch[] {
+  const { body } = node;
+  if (body.type !== 'BlockStatement') return around(body, `(${tick},`, ')');
+  // A directive such as "use strict" counts only at the very start of a function.
+  let at = body.start + 1;
+  for (const statement of body.body) {
+    if (statement.type !== 'ExpressionStatement' || statement.directive === undefined) break;
+    at = statement.end;
+  }
+  return [{ at, text: `;${tick};` }];
+}
+
+function around(node: Node, open: string, close: string): Patch[] {
+  return [
+    { at: node.start, text: open },
+    { at: node.end, text: close },
+  ];
+}
+
+function applyPatches(script: string, patches: readonly Patch[]): string {
+  const parts: string[] = [];
+  let done = 0;
+  for (const { at, text, replaced = '' } of patches) {
+    parts.push(script.slice(done, at), text);
+    done = at + replaced.length;
+  }
+  parts.push(script.slice(done));
+  return parts.join('');
+}
+
+/** Converts offsets to lines and columns, in one pass over the script. */
+function locate(script: string, patches: readonly Patch[]): Insertion[] {
+  let line = 1;
+  let lineStart = 0;
+  return patches.map(({ at, text, replaced }) => {
+    for (;;) {
+      const lineEnd = script.indexOf('\n', lineStart);
+      if (lineEnd === -1 || lineEnd >= at) break;
+      line += 1;
+      lineStart = lineEnd + 1;
+    }
+    if (replaced) return [line, at - lineStart, text.length - replaced.length, replaced];
+    return [line, at - lineStart, text.length];
+  });
+}
+
+/** Returns a prefix that no name in the script uses, so that the script cannot access the counter. */
+export function unusedStart(script: string): string {
+  if (!script.includes('$$')) return '$$';
+  // No text can contain its own hash.
+  return `$$${bytesToHex(sha256(utf8ToBytes(script))).slice(0, 32)}`;
+}

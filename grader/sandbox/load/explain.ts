@@ -1,0 +1,120 @@
+/**
+ * Explains an exception that a submission throws, with its source location.
+ *
+ * A submission can throw any value, even one with getters that throw again. So only `name`, `message` and `stack` are
+ * read, each inside a `try`.
+ */
+import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
+import type { ErrorText, Explanation } from '../../run/subject.ts';
+import type { Bundle } from '../compile/bundle.ts';
+import { columnBefore } from '../compile/insertions.ts';
+import { Refused } from './copy/refused-error.ts';
+
+/** The name of the bundled code in stack traces. */
+export const SCRIPT_NAME = 'submission.bundle.js';
+
+/** Its other names: the addresses from which a browser has loaded it. */
+const scriptAddresses: string[] = [];
+
+export function addScriptAddress(address: string): void {
+  scriptAddresses.push(address);
+}
+
+/** The messages for changes to a frozen object or array: in V8, in Firefox, and in WebKit. */
+const MUTATION_TEXTS = [
+  /^Cannot (assign to read only property|add property|define property|delete property|redefine property)|object is not extensible/,
+  / is read-only$|^can't (re)?define .*property| is non-configurable and can't be deleted$/,
+  /^Attempt.* (readonly property|not extensible)|^Unable to delete property|^Array length is not writable/,
+];
+
+const NOT_WRITTEN_TEXT = /`([^`]*)` \(lab ([^)]*)\)/;
+
+export function explainError(error: unknown, bundle: Bundle): Explanation {
+  if (Refused.is(error)) {
+    return { kind: 'bad-return', name: 'Refused', message: error.message, where: null };
+  }
+  const text: ErrorText = {
+    name: readStringField(error, 'name') ?? 'a value',
+    message: commonText(readStringField(error, 'message') ?? display(error)),
+    where: placeOf(readStringField(error, 'stack') ?? '', bundle),
+  };
+  switch (text.name) {
+    case 'NotWrittenYet': {
+      const [, handler = null, lab = null] = NOT_WRITTEN_TEXT.exec(text.message) ?? [];
+      return { kind: 'not-written', ...text, handler, lab };
+    }
+    case 'EndlessLoop':
+      return { kind: 'endless-loop', ...text };
+    case 'TypeError': {
+      const isMutation = MUTATION_TEXTS.some((pattern) => pattern.test(text.message));
+      return { kind: isMutation ? 'mutation' : 'exception', ...text };
+    }
+    default:
+      return { kind: 'exception', ...text };
+  }
+}
+
+/** The parts of V8's messages that differ between versions of Node.js or name the loop guard, each with a common text. */
+const VARYING: readonly (readonly [RegExp, string])[] = [
+  [/\$\$\w*copied\(\.\.\.\)/g, '(intermediate value)'],
+  [/^(?:number|boolean|bigint|object) (\S+ is not a function)$/, '$1'],
+  [/^string "(.*)"( is not a function)$/s, '$1$2'],
+  [/^(?:#<\w+>|\[object \w+\])( is not a function)$/, 'object$1'],
+  [/^(The comparison function must be either a function or undefined): .*/s, '$1'],
+  [/( JSON at position \d+) \(line \d+ column \d+\)$/, '$1'],
+];
+
+function commonText(message: string): string {
+  return VARYING.reduce((text, [varying, common]) => text.replace(varying, common), message);
+}
+
+/** The maximum lengths of the texts, in characters. Longer texts are cut. */
+const LENGTH_MAX = { name: 100, message: 2_000, stack: 20_000 } as const;
+
+/** A field of a thrown value if it is a string. */
+function readStringField(error: unknown, field: 'name' | 'message' | 'stack'): string | null {
+  if (typeof error !== 'object' || error === null) return null;
+  try {
+    const value: unknown = Reflect.get(error, field);
+    return typeof value === 'string' ? value.slice(0, LENGTH_MAX[field]) : null;
+  } catch {
+    return null;
+  }
+}
+
+function display(value: unknown): string {
+  try {
+    return (JSON.stringify(value) ?? String(value)).slice(0, LENGTH_MAX.message);
+  } catch {
+    return 'a value that cannot be shown';
+  }
+}
+
+/** A search explains thousands of errors. */
+const maps = new WeakMap<Bundle, TraceMap>();
+
+/**
+ * The innermost stack location in the submission's own files, excluding the contract. The nearest caller in a different
+ * file follows, if there is one: `assert.ts:4, called in log.ts:57`.
+ */
+function placeOf(stack: string, bundle: Bundle): string | null {
+  const named = scriptAddresses.reduce((text, one) => text.replaceAll(one, SCRIPT_NAME), stack);
+  const positions = named.matchAll(/submission\.bundle\.js:(\d+):(\d+)/g);
+  let first: { readonly file: string; readonly line: number | null } | null = null;
+  for (const [, line, column] of positions) {
+    const map = maps.get(bundle) ?? new TraceMap(bundle.sourceMap);
+    maps.set(bundle, map);
+    const position = { line: Number(line), column: Number(column) - 1 };
+    const { source: file, line: found } = originalPositionFor(map, {
+      line: position.line,
+      column: columnBefore(position, bundle.insertions),
+    });
+    // The kit's files are outside the folder, and the submission may have a copy of the contract.
+    if (file === null || /^(\.\.|contract)\//.test(file)) continue;
+    if (first === null) first = { file, line: found };
+    else if (file !== first.file) {
+      return `${first.file}:${first.line}, called in ${file}:${found}`;
+    }
+  }
+  return first === null ? null : `${first.file}:${first.line}`;
+}

@@ -1,0 +1,176 @@
+/** Turns a module into a subject, also in a browser. Each handler is one call of `docs/look-up/wasm-protocol.md`. */
+
+import type {
+  Environment,
+  PersistentState,
+  Raft,
+  ServerState,
+  Step,
+} from '../../../skeleton/contract/index.ts';
+import type { ApartSubject, Explanation, Subject } from '../../run/subject.ts';
+import { SubmissionError } from '../../run/submission-error.ts';
+import { RunEnded } from '../../run/verdict.ts';
+import type { Booted } from '../../sim/machine.ts';
+import type { WasmBundle } from '../compiled-code.ts';
+import { HANDLERS } from '../load/handlers.ts';
+import { Abort } from './abort.ts';
+import { fromBase64 } from './memory.ts';
+import { compileModule, type Instantiate } from './module.ts';
+import { parseReply, stepOf } from './reply.ts';
+import { type PastCall, Slots } from './slots.ts';
+import { StateWithPast } from './state-with-past.ts';
+
+const PROTOCOL = 1;
+/** The starts of one server take turns in this many slots. A search plays several clusters at once. */
+const SLOTS_PER_SERVER = 4;
+/** The number of seeds that must give the same reply, before a difference is blamed on a global variable. */
+const SEEDS = 32;
+
+/** The error of the counter in Go's contract. */
+const ENDLESS_LOOP = 'a loop does not end';
+const MAP_LOOP =
+  'The cause is a loop over a map, whose order is random. Loop over a slice, such as `s.peers()`, or sort the keys.';
+export const GLOBAL =
+  'The cause is a global variable, which all servers share and which survives a crash. Make it a field of your server.';
+
+const NO_SLOW_DISK = 'Lab 2H needs a Raft in TypeScript. It does not support Go or WebAssembly.';
+
+export interface ModuleSubjectOptions {
+  /** Drops the module's output. */
+  readonly confined?: boolean;
+  /** Keeps no history of a module's calls. A real server never goes back to an earlier state, and runs for days. */
+  readonly forgets?: boolean;
+}
+
+export interface ModuleSubject extends Subject, WatchedModule<Subject> {
+  apart(): ApartSubject;
+}
+
+/** The access to the instances behind a Raft or a service. */
+export interface WatchedModule<S> {
+  /** Returns a subject that shows its instance to a listener at the start, and after each call. */
+  watched(afterCall: (slots: Slots) => void): S;
+  /** The last call of any server, in any run. */
+  lastCall(): PastCall | null;
+  /** Returns a new instance. */
+  slotsOf(seed: number): Slots;
+}
+
+/** @throws {@link SubmissionError} if the code cannot be loaded. */
+export function moduleSubject(code: WasmBundle, options: ModuleSubjectOptions = {}): ModuleSubject {
+  const instantiate = compileModule(fromBase64(code.wasm));
+  const slotsOf = (seed: number, isHeard = false): Slots =>
+    new Slots({ instantiate, seed }, isHeard);
+  const hasCustom = optionalHandlers(instantiate).includes('handleCustom');
+  let last: PastCall | null = null;
+  /** The servers, and the starts of each, take turns in the instances. */
+  const bootIn = (
+    instances: readonly Slots[],
+    afterCall?: (slots: Slots) => void,
+  ): Subject['boot'] => {
+    const starts: number[] = [];
+    return (server, name) => {
+      if (name === 'onSlowDisk') throw new RunEnded('not judged', NO_SLOW_DISK);
+      const start = (starts[server] ?? -1) + 1;
+      starts[server] = start;
+      const slots = instances[(server + start) % instances.length] as Slots;
+      const slot = server * SLOTS_PER_SERVER + (start % SLOTS_PER_SERVER);
+      return booted(hasCustom, (call, random) => {
+        last = call;
+        if (options.forgets && call.before !== null) call.before.before = null;
+        const reply = slots.ask(slot, call, random);
+        afterCall?.(slots);
+        return reply;
+      });
+    };
+  };
+  const cause = (): string => (last !== null && varies(last, slotsOf) ? MAP_LOOP : GLOBAL);
+  const apart = (): ApartSubject => ({ boot: bootIn([slotsOf(1), slotsOf(2)]), explain, cause });
+  const watched = (afterCall?: (slots: Slots) => void): Subject => {
+    const slots = slotsOf(0, !options.confined);
+    afterCall?.(slots);
+    const boot = bootIn([slots], afterCall);
+    return { boot, explain, forRun: () => watched(afterCall), apart };
+  };
+  return { ...watched(), apart, watched, slotsOf, lastCall: () => last };
+}
+
+export function optionalHandlers(instantiate: Instantiate): readonly unknown[] {
+  const hello = { line: JSON.stringify(['hello', PROTOCOL]), drawn: [], before: null };
+  try {
+    const { protocol, optional } = parseReply(
+      new Slots({ instantiate, seed: 0 }, false).ask(0, hello),
+    );
+    if (protocol === PROTOCOL) return Array.isArray(optional) ? optional : [];
+  } catch (error) {
+    if (!(error instanceof Abort)) throw error;
+    throw new SubmissionError(
+      `the module ${error.name} at its start: ${error.message}`,
+      error.where,
+    );
+  }
+  throw new SubmissionError(
+    `the module must answer "hello" with {"protocol":${PROTOCOL}}, the version of this kit. See docs/look-up/wasm-protocol.md.`,
+  );
+}
+
+/** True if the reply to a call depends on the random bytes of the instance. */
+export function varies(call: PastCall, slotsOf: (seed: number) => Slots): boolean {
+  const replyWith = (seed: number): string => {
+    try {
+      return slotsOf(seed).ask(0, call);
+    } catch (error) {
+      return `${error}`;
+    }
+  };
+  const first = replyWith(1);
+  for (let seed = 2; seed <= SEEDS; seed++) if (replyWith(seed) !== first) return true;
+  return false;
+}
+
+/** Go's counter gives a call the short limit if its line ends with a space, which means nothing in JSON. */
+export function callLines(): Pick<Booted, 'beginCall'> & { lineOf(call: unknown[]): string } {
+  let end = '';
+  return {
+    beginCall(limits) {
+      end = limits === 'short' ? ' ' : '';
+      return 0;
+    },
+    lineOf: (call) => JSON.stringify(call) + end,
+  };
+}
+
+function booted(hasCustom: boolean, ask: (call: PastCall, random: () => number) => string): Booted {
+  const { beginCall, lineOf } = callLines();
+  const step = (call: PastCall, known: PersistentState | null, env: Environment): Step => {
+    const result = stepOf(parseReply(ask(call, env.random)), known);
+    Object.freeze(new StateWithPast(result.state, call));
+    return result;
+  };
+  const raft: Record<string, unknown> = {};
+  for (const { name } of HANDLERS) {
+    raft[name] = (state: ServerState, ...rest: unknown[]): Step => {
+      const env = rest.pop() as Environment;
+      const before = StateWithPast.lastCall(state);
+      if (before === undefined)
+        throw new Error('a module cannot start from a state that it did not reach');
+      return step({ line: lineOf([name, ...rest]), drawn: [], before }, state, env);
+    };
+  }
+  raft['restart'] = (disk: PersistentState | null, env: Environment): Step => {
+    const line = lineOf(['restart', disk, env.id, env.servers]);
+    return step({ line, drawn: [], before: null }, disk, env);
+  };
+  if (!hasCustom) raft['handleCustom'] = undefined;
+  return { raft: raft as unknown as Raft, beginCall, endCall() {} };
+}
+
+export function explain(thrown: unknown): Explanation {
+  if (!(thrown instanceof Abort))
+    return { kind: 'exception', name: 'Error', message: `${thrown}`, where: null };
+  const { name, message, where } = thrown;
+  if (message === ENDLESS_LOOP) return { kind: 'endless-loop', name, message, where };
+  const [, handler, lab = null] = /^not written yet: `([^`]*)` \(lab ([^)]*)\)/.exec(message) ?? [];
+  if (handler === undefined) return { kind: 'abort', name, message, where };
+  return { kind: 'not-written', name, message, where, handler, lab };
+}

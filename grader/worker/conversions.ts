@@ -1,0 +1,70 @@
+/**
+ * Lets a service in Go keep the points that it had with the conversions of version 0.7.0.
+ *
+ * Its code does not show which conversions it expects. So each failed run is played again with the older ones. The
+ * choice depends only on the run, so all commands and all workers agree on it.
+ */
+import { isSafetyRule } from '../checkers/harmless.ts';
+import { excusing } from '../checkers/property.ts';
+import { isOfFirstPlay } from '../run/past-failures.ts';
+import { earnsPoints } from '../run/verdict.ts';
+import { playOnce, playService, type ServicePlayOptions } from '../service/play.ts';
+import type { ServiceResult } from '../service/scenario.ts';
+import type { BootedService, ServiceSubject } from '../service/subject.ts';
+
+/** The result that counts, and the subject that has played it. */
+export interface PlayedService<S = ServiceSubject> {
+  readonly played: ServiceResult;
+  readonly subject: S;
+}
+
+export function playWithFallback<S extends { readonly as070?: () => S } & ServiceSubject>(
+  options: Omit<ServicePlayOptions, 'subject'> & { readonly subject: S },
+): PlayedService<S> {
+  const now = { played: playService(options), subject: options.subject };
+  const subject = now.played.verdict === 'passed' ? undefined : now.subject.as070?.();
+  if (subject === undefined || failsAlike(now.played, { ...options, subject })) return now;
+  const old = { played: playService({ ...options, subject }), subject };
+  const { verdict, text, rule } = now.played;
+  const isDifferent = old.played.verdict !== verdict || old.played.text !== text;
+  const isBetter = [old, now].some(({ played }) => earnsPoints(played))
+    ? rank(old.played) > rank(now.played)
+    : isDifferent && returns(options, old) > returns(options, now);
+  const as070 = { seed: options.seed, text, isUnsafe: isSafetyRule(rule) };
+  return isBetter ? { played: { ...old.played, as070 }, subject } : now;
+}
+
+/**
+ * True if the run has the same first failure with the older conversions, at the same moment. Then the conversions are
+ * not its cause. Most failures are like that, and this one play saves the several plays of a whole comparison.
+ */
+function failsAlike(now: ServiceResult, older: ServicePlayOptions): boolean {
+  if (!isOfFirstPlay(now)) return false;
+  const old = playOnce({ ...older, record: false });
+  const fields = ['verdict', 'text', 'tries', 'events', 'messages', 'virtualMs'] as const;
+  return fields.every((field) => old[field] === now[field]);
+}
+
+function rank(played: ServiceResult): number {
+  return earnsPoints(played) ? -(played.harmless?.length ?? 0) : -Infinity;
+}
+
+/** Counts the operations that return before the first failure. The wrong conversions make a service fail earlier. */
+function returns(options: ServicePlayOptions, { played, subject }: PlayedService): number {
+  let count = 0;
+  const watched = ({ client, ...booted }: BootedService): BootedService => {
+    const receive: typeof client.receive = (...inputs) => {
+      const step = client.receive(...inputs);
+      if (step.effects.some(({ type }) => type === 'return')) count++;
+      return step;
+    };
+    return { ...booted, client: { ...client, receive } };
+  };
+  const counting = (plain: ServiceSubject): ServiceSubject => ({
+    ...plain,
+    boot: (node) => watched(plain.boot(node)),
+    forRun: () => counting(plain.forRun?.() ?? plain),
+  });
+  playService({ ...options, subject: counting(subject), excuse: excusing(played.harmless) });
+  return count;
+}

@@ -1,0 +1,150 @@
+/** Describes a failed run of lab 3, using the shortest run that fails in the same way. */
+
+import { url } from 'node:inspector';
+import { withCrashLine } from '../../diagnosis/crash-line.ts';
+import { type GoService, goServiceLines } from '../../diagnosis/go/go-service-lines.ts';
+import { listingOf } from '../../diagnosis/listing.ts';
+import { nodeCalls, serviceLines } from '../../diagnosis/service/service-lines.ts';
+import { suspectCallOf } from '../../diagnosis/service/service-suspect.ts';
+import {
+  descriptionOf,
+  type RunDescription,
+  shortCode,
+  shortLines,
+  TRACE_MAX,
+} from '../../grade/jobs.ts';
+import { withGoNames } from '../../run/in-language.ts';
+import { type ConsoleLines, linesOfRun } from '../../run/report/console-lines.ts';
+import type { Subject } from '../../run/subject.ts';
+import type { LoadedService } from '../../sandbox/load/load-service.ts';
+import type { ServiceRecording } from '../../service/event.ts';
+import { inTheRaft, RAFT_RULES } from '../../service/log/raft-layer.ts';
+import { playOnce } from '../../service/play.ts';
+import { isNodeCall, ReplayedNodes } from '../../service/replay.ts';
+import {
+  causeLines,
+  describeServiceKeySteps,
+  describeServiceRun,
+} from '../../service/report/describe.ts';
+import type { ServiceResult } from '../../service/scenario.ts';
+import { shortestServiceRun } from '../../service/search/shrink.ts';
+import type { ServiceSubject } from '../../service/subject.ts';
+import { serviceTraceText } from '../../service/trace/lines.ts';
+import { traceText } from '../../trace/file.ts';
+import { captureConsole, quietly } from '../console.ts';
+import { type PlayedService, playWithFallback } from '../conversions.ts';
+import { plainResult, type ServiceRunChoice } from '../play-service.ts';
+import { describeFailedRun } from './describe-run.ts';
+
+export type AnyService = LoadedService | GoService;
+
+interface DescribedChoice extends ServiceRunChoice {
+  readonly subject: AnyService;
+}
+
+interface ServiceDescribing {
+  /** The description has the trace of the whole run if it has at most this number of events. */
+  readonly traceUpTo: number;
+  /** See the job `describe`. */
+  readonly isLocal?: boolean;
+  /** See the job `describe`. */
+  readonly isFirstPlay?: boolean;
+  /** The run, if it need not be played again. */
+  readonly kept?: PlayedService<AnyService> | undefined;
+  /** Called often, for a watchdog. */
+  alive(): void;
+}
+
+/** Plays a run again, and describes it. */
+export function describeService(
+  choice: DescribedChoice,
+  { traceUpTo, isLocal, isFirstPlay, kept, alive }: ServiceDescribing,
+): RunDescription {
+  const { raft } = choice;
+  const run = { ...choice, record: true };
+  const play = (): PlayedService<AnyService> =>
+    isFirstPlay ? { played: playOnce(run), subject: run.subject } : playWithFallback(run);
+  const { played, subject } = kept ?? quietly(play);
+  if (played.layer === 'raft' && raft !== undefined) {
+    return describeRaftLayer(played, raft, { traceUpTo, alive });
+  }
+  const { trace: whole } = played;
+  if (whole === null) return descriptionOf(plainResult(played));
+  if (isLocal && played.verdict === 'passed') {
+    const steps = shortLines(linesOfRun(whole.events, outputIn(whole, subject, alive)));
+    return { ...descriptionOf(plainResult(played)), steps };
+  }
+  // The search for the shortest run plays hundreds of runs, and would stop at each breakpoint of a debugger.
+  const isDebugged = url() !== undefined;
+  const shortest = isDebugged
+    ? null
+    : quietly(() => shortestServiceRun(played, { ...choice, subject }, alive)?.trace ?? null);
+  const shown = shortest ?? whole;
+  const output = isDebugged ? new Map() : outputIn(shown, subject, alive);
+  const lines = () =>
+    'bundle' in subject
+      ? serviceLines(subject, shown, alive)
+      : goServiceLines(subject, shown, alive);
+  const suspect = suspectCallOf(shown);
+  const cause = suspect?.remark === undefined ? causeLines(shown) : [];
+  const spell = (line: string): string =>
+    'probed' in subject && subject.probed ? withGoNames(line, true) : line;
+  const repeated = { subject, calls: () => nodeCalls(shown) };
+  const found = isDebugged ? { code: [] } : quietly(() => withCrashLine(lines(), repeated, alive));
+  const { code, focus } = shortCode({ ...found, code: [...cause.map(spell), ...found.code] });
+  const faulty = suspect?.event.n;
+  const keySteps = shortLines(describeServiceKeySteps(shown, { faulty, code, output }));
+  const list = () => listingOf(repeated, { ...found, keySteps }, alive);
+  const name = shortest === null ? {} : { name: 'The shortest run' };
+  return {
+    // The report shows one run, so the verdict text must come from that run.
+    ...descriptionOf({ ...plainResult(played), text: shown.ended.text }),
+    steps: shortLines(describeServiceRun(shown, { ...name, output })),
+    keySteps,
+    code,
+    focus,
+    listing: isDebugged ? undefined : quietly(list),
+    shortTrace: shortest && fitting(serviceTraceText(shortest)),
+    trace: whole.events.length <= traceUpTo ? fitting(serviceTraceText(whole)) : null,
+  };
+}
+
+/** A fault of the student's Raft is described as in lab 2. */
+function describeRaftLayer(
+  played: ServiceResult,
+  subject: Subject,
+  { traceUpTo, alive }: ServiceDescribing,
+): RunDescription {
+  const { recording } = played;
+  const judged = { subject, properties: RAFT_RULES };
+  const { shorter, schedule: _, ...described } = describeFailedRun(played, judged, { alive });
+  const text = shorter?.ended ? inTheRaft(shorter.ended.text) : played.text;
+  const isPictured = recording !== null && recording.events.length <= traceUpTo;
+  return {
+    ...descriptionOf({ ...plainResult(played), text }),
+    ...described,
+    shortTrace: shorter && fitting(traceText(shorter)),
+    trace: isPictured ? fitting(traceText({ ...recording, ended: played })) : null,
+  };
+}
+
+function fitting(trace: string): string | null {
+  return trace.length <= TRACE_MAX ? trace : null;
+}
+
+/** Repeats the steps of a run, and collects what they write with `console`. */
+function outputIn(
+  { run, events }: ServiceRecording,
+  subject: ServiceSubject,
+  alive: () => void,
+): ConsoleLines {
+  const [nodes, fresh] = [new ReplayedNodes(run), subject.forRun?.() ?? subject];
+  const printedBy = captureConsole();
+  const output = new Map<number, readonly string[]>();
+  for (const event of events.filter(isNodeCall)) {
+    alive();
+    const lines = printedBy(() => nodes.call(event, fresh));
+    if (lines.length > 0) output.set(event.n, lines);
+  }
+  return output;
+}

@@ -1,0 +1,26 @@
+/** The failed run of a search stays in its worker, so that its report need not search again. */
+
+import type { JobOf } from '../grade/jobs.ts';
+import type { RunResult } from '../run/verdict.ts';
+
+/** A longer run is played again, because it would take memory from the next runs. */
+export const KEPT_EVENTS_MAX = 60_000;
+
+/** Holds at most one run for each version of the code, until it is described. */
+export class KeptRuns<Run> {
+  readonly #runs = new WeakMap<object, { readonly result: RunResult; readonly run: Run }>();
+
+  /** @param result - The verdict of the run, after the check of its determinism. */
+  keep(code: object, result: RunResult, run: Run): void {
+    const isFinding = result.verdict !== 'passed' && result.verdict !== 'nondeterministic';
+    if (isFinding && result.events <= KEPT_EVENTS_MAX) this.#runs.set(code, { result, run });
+    else this.#runs.delete(code);
+  }
+
+  take(code: object, job: Pick<JobOf<'describe'>, 'scenario' | 'seed'>): Run | undefined {
+    const kept = this.#runs.get(code);
+    if (kept?.result.scenario !== job.scenario || kept.result.seed !== job.seed) return undefined;
+    this.#runs.delete(code);
+    return kept.run;
+  }
+}

@@ -1,0 +1,17 @@
+/** Turns a Raft in any language into a subject, in Node.js. `module-subject.ts` has all the code for a module. */
+
+import { ProbedGo } from '../diagnosis/go/probed-go.ts';
+import type { Subject } from '../run/subject.ts';
+import type { CompiledCode } from '../sandbox/compiled-code.ts';
+import { type LoadOptions, load } from '../sandbox/load/load.ts';
+import { type ModuleSubjectOptions, moduleSubject } from '../sandbox/wasm/module-subject.ts';
+
+/** @throws SubmissionError if the code cannot be loaded. */
+export function loadRaft(
+  code: CompiledCode,
+  options: LoadOptions & ModuleSubjectOptions = {},
+): Subject {
+  if (!('wasm' in code)) return load(code, options);
+  const module = moduleSubject(code, options);
+  return code.source === undefined ? module : new ProbedGo(module, code.source).subject();
+}

@@ -1,0 +1,14 @@
+/** Compiles a submission in any language, without a sandbox. */
+import { codeIn } from '../../grade/code.ts';
+import { type BundleOptions, bundle } from '../../sandbox/compile/bundle.ts';
+import type { CompiledCode } from '../../sandbox/compiled-code.ts';
+
+/** @throws SubmissionError if the code is refused or does not compile. */
+export async function compile(
+  folder: string,
+  options: Pick<BundleOptions, 'main' | 'isQuoted'> = {},
+): Promise<CompiledCode> {
+  return (
+    (await codeIn(folder, options.main).module()) ?? bundle(folder, { isQuoted: true, ...options })
+  );
+}

@@ -1,0 +1,57 @@
+/** Plays one run of lab 3. */
+import { nondeterministic } from '../run/determinism.ts';
+import { type Lab, scenarioIn } from '../run/lab.ts';
+import type { RunResult } from '../run/verdict.ts';
+import { firstNodeDivergence, handlerOfCall } from '../service/replay.ts';
+import {
+  isServiceScenario,
+  type ServiceOptions,
+  type ServiceResult,
+  type ServiceScenario,
+} from '../service/scenario.ts';
+import { type PlayedService, playWithFallback } from './conversions.ts';
+
+/** A scenario, a seed, and the code that plays them. */
+export interface ServiceRunChoice extends Pick<ServiceOptions, 'subject' | 'raft' | 'calling'> {
+  readonly scenario: ServiceScenario;
+  readonly seed: number;
+  readonly isBasic?: boolean;
+}
+
+/** @param checksDeterminism - Gives the nodes all their inputs a second time, see `run/determinism.ts`. */
+export function playServiceRun(choice: ServiceRunChoice, checksDeterminism: boolean): RunResult {
+  const run = playWithFallback({ ...choice, record: checksDeterminism });
+  return checksDeterminism ? checkedResult(run, choice.calling) : plainResult(run.played);
+}
+
+/** The result of a recorded run, after the check of its determinism. */
+export function checkedResult(
+  { played, subject }: PlayedService,
+  calling: ServiceRunChoice['calling'],
+): RunResult {
+  const result = plainResult(played);
+  const apart = subject.apart?.();
+  const again = apart ?? subject;
+  const divergence = played.trace && firstNodeDivergence(played.trace, again, calling);
+  if (divergence === null) return result;
+  const { event, seen } = divergence;
+  const failed = nondeterministic(result, {
+    n: event.n,
+    server: event.node,
+    handler: handlerOfCall(event),
+    seen,
+  });
+  return apart === undefined ? failed : { ...failed, text: `${failed.text}. ${apart.cause()}` };
+}
+
+/** A result without its events and its schedule. */
+export function plainResult(played: ServiceResult): RunResult {
+  const { layer: _, schedule: _schedule, trace: _trace, handlerCalls: _calls, ...result } = played;
+  return { ...result, recording: null };
+}
+
+export function serviceScenarioIn(labs: readonly Lab[], id: string): ServiceScenario {
+  const scenario = scenarioIn(labs, id);
+  if (!isServiceScenario(scenario)) throw new Error(`lab 3 has no scenario ${id}`);
+  return scenario;
+}

@@ -1,0 +1,140 @@
+/** The jobs that play and describe the runs of a Raft. The lab page loads only these; `raft-jobs.ts` adds the others. */
+
+import type { Property } from '../checkers/property.ts';
+import { explained } from '../formal/conformance/explained.ts';
+import { type JudgedScenario, judged } from '../formal/conformance/judged-scenario.ts';
+import { brokenRule } from '../formal/conformance/unspecified.ts';
+import {
+  descriptionOf,
+  type JobOf,
+  type RunDescription,
+  shortLines,
+  TRACE_MAX,
+} from '../grade/jobs.ts';
+import { checkDeterminism, upToDifference } from '../run/determinism.ts';
+import { labWith, scenarioIn } from '../run/lab.ts';
+import { play, playOnce } from '../run/play.ts';
+import { firstDivergence } from '../run/replay.ts';
+import { linesOfRun } from '../run/report/console-lines.ts';
+import type { Subject } from '../run/subject.ts';
+import { type RunResult, resultWithoutRun } from '../run/verdict.ts';
+import type { TraceEvent } from '../trace/event.ts';
+import { toLines } from '../trace/file.ts';
+import { RunHash } from '../trace/hash.ts';
+import { type Recorded, readRecording } from '../trace/lines.ts';
+import { overheard } from './console.ts';
+import { describeFailedRun } from './describe/describe-run.ts';
+import { inOwnLanguage } from './in-go.ts';
+import type { JobHandler, JobSetting, JobSignals } from './job-handler.ts';
+import { KeptRuns } from './kept-runs.ts';
+
+export interface RaftContext extends Omit<JobSetting, 'raft'> {
+  readonly subject: Subject;
+}
+
+const keptRuns = new KeptRuns<RunResult>();
+
+export function raftRuns(subject: Subject, { labs, specification }: JobSetting): JobHandler {
+  const context = { subject, labs, specification };
+  return inOwnLanguage({ raft: subject }, (job, { calling, alive }) => {
+    switch (job.kind) {
+      case 'play': {
+        const { seed, checkDeterminism: record } = job;
+        const played = play({ ...judgedIn(context, job), seed, subject, record, calling });
+        const result = checkDeterminism(played, subject, { calling });
+        if (job.keepsRun) keptRuns.keep(subject, result, played);
+        return { kind: 'played', result };
+      }
+      case 'describe':
+        return describeJob(context, job, { calling, alive });
+      case 'diagnose': {
+        const options = { broken: job.broken, labs, alive };
+        const explanation = explained(specification(), readRecording(job.trace), options);
+        return { ...descriptionOf(resultWithoutRun(job, 'passed', '')), explanation };
+      }
+      default:
+        throw new Error(`this worker has no job of the kind ${job.kind}`);
+    }
+  });
+}
+
+/** The scenario of a job, with its judges. */
+export function judgedIn(
+  { labs, specification }: RaftContext,
+  job: { readonly scenario: string; readonly skipsSearch?: boolean },
+): JudgedScenario {
+  const scenario = scenarioIn(labs, job.scenario);
+  const { search: _, ...brief } = scenario;
+  return judged(labWith(labs, job.scenario), job.skipsSearch ? brief : scenario, specification);
+}
+
+function describeJob(
+  context: RaftContext,
+  job: JobOf<'describe'>,
+  { calling, alive }: JobSignals,
+): RunDescription {
+  const { subject, specification, labs } = context;
+  const { seed, traceUpTo, isLocal = false } = job;
+  const { scenario, ...rules } = judgedIn(context, job);
+  const run = { ...rules, scenario, seed, subject, record: true, calling };
+  const repeat = job.isFirstPlay ? playOnce : play;
+  const playAloud = (listener: Property): RunResult => {
+    const kept = keptRuns.take(subject, job);
+    if (!kept?.recording) return repeat({ ...run, properties: [listener, ...run.properties] });
+    // The search has discarded the code's output, so the servers repeat the steps of this run.
+    const event = listener.watch(kept.recording.run);
+    firstDivergence(kept.recording, subject.forRun?.() ?? subject, { calling, event });
+    return kept;
+  };
+  const [played, outputs] = isLocal ? overheard(playAloud) : [repeat(run), null];
+  const output = (played.recording && outputs?.get(played.recording.run)) ?? new Map();
+  const result = upToDifference(played, subject, { calling });
+  if (isLocal && result.verdict === 'passed') {
+    const steps = shortLines(linesOfRun(result.recording?.events ?? [], output));
+    return { ...descriptionOf({ ...result, recording: null }), steps };
+  }
+  const whole = result.recording && { ...result.recording, ended: result };
+  const { shorter, schedule, ...described } = describeFailedRun(
+    result,
+    { ...rules, subject, calling: alive },
+    { output, alive, specification, labs },
+  );
+  const broken = brokenRule(scenario, result);
+  const explanation =
+    isLocal || traceUpTo === 0
+      ? []
+      : explained(specification(), shorter ?? whole, { broken, labs, alive });
+  return {
+    kind: 'described',
+    // The report shows one run, so the verdict text must come from that run.
+    result: { ...result, text: shorter?.ended?.text ?? result.text, recording: null },
+    ...described,
+    explanation: shortLines(explanation),
+    shortTrace: shorter && shortTraceOf(shorter, alive),
+    trace: whole !== null && whole.events.length <= traceUpTo ? shortTraceOf(whole, alive) : null,
+    hash: isLocal ? '' : hashOf(whole?.events ?? [], alive),
+    ...(isLocal && whole?.schedule && schedule && { finding: schedule }),
+  };
+}
+
+function hashOf(events: readonly TraceEvent[], alive: () => void): string {
+  const hash = new RunHash();
+  for (const event of events) {
+    hash.add(event);
+    alive();
+  }
+  return hash.digest();
+}
+
+/** Returns the trace of a run, or `null` if it has more than `TRACE_MAX` characters. */
+export function shortTraceOf({ run, events, ended }: Recorded, alive: () => void): string | null {
+  const lines: string[] = [];
+  let length = -1;
+  for (const line of toLines(run, events, ended)) {
+    alive();
+    length += line.length + 1;
+    if (length > TRACE_MAX) return null;
+    lines.push(line);
+  }
+  return lines.join('\n');
+}
