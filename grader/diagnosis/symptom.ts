@@ -1,4 +1,9 @@
-/** Finds the step in which a failure shows, without the specification. */
+/**
+ * Finds the step in which a failure shows, without the specification.
+ *
+ * That step breaks a rule, leaves out a timer, sends a flood of messages, or neglects a duty (`run/report/stall`), such as
+ * to commit an entry that a majority has.
+ */
 
 import { firstNeglectedDuty, type NeglectedDuty } from '../run/report/stall/neglected-duties.ts';
 import type { Recording } from '../run/verdict.ts';

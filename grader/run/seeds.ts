@@ -1,4 +1,4 @@
-/** The seeds of each scenario. */
+/** The seeds of each scenario. They are 1, 2, 3 and so on, or come from the salt and the scenario's id. */
 import { Stream } from '../sim/random.ts';
 
 export interface SeedChoice {

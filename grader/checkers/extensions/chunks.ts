@@ -4,6 +4,9 @@
  * The rules know only whole snapshots. So the first chunk counts as the sending of an InstallSnapshotRequest, and a chunk
  * that gets an InstallSnapshotResponse counts as its delivery. That request has the snapshot of the leader's state, not
  * the text of the chunks, so the rules notice a follower that has put together anything else.
+ *
+ * Real servers run the reference in this way, as its export `pipelined`. So does `npm run exam -- flow-control`, on labs
+ * 2A to 2E.
  */
 import type { Effect, InstallSnapshotRequest, Message } from '../../../skeleton/contract/index.ts';
 import type { StepEvent } from '../../trace/event.ts';

@@ -1,4 +1,7 @@
-/** The start of a child process. Until the process is ready, it has not touched a submission. */
+/**
+ * The start of a child process. Until the process is ready, it has not touched a submission. So a process that keeps
+ * ending before that is a fault of the installation, and never a verdict.
+ */
 import type { Readable } from 'node:stream';
 import {
   failureOf,
