@@ -9,7 +9,7 @@ import {
   type ServiceResult,
   type ServiceScenario,
 } from '../service/scenario.ts';
-import { type PlayedService, playWithFallback } from './conversions.ts';
+import { type PlayedService, playWithFallback } from './compat.ts';
 
 /** A scenario, a seed, and the code that plays them. */
 export interface ServiceRunChoice extends Pick<ServiceOptions, 'subject' | 'raft' | 'calling'> {

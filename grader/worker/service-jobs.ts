@@ -7,7 +7,7 @@ import { describeNodeCall } from '../service/report/node-call.ts';
 import type { ServiceScenario } from '../service/scenario.ts';
 import type { ServiceSubject } from '../service/subject.ts';
 import { readServiceRecording, serviceRunHash, serviceTraceLines } from '../service/trace/lines.ts';
-import { type PlayedService, playWithFallback } from './conversions.ts';
+import { type PlayedService, playWithFallback } from './compat.ts';
 import { type AnyService, describeService } from './describe/describe-service.ts';
 import { inOwnLanguage } from './in-go.ts';
 import type { JobHandler, JobSetting, JobSignals } from './job-handler.ts';
@@ -64,7 +64,10 @@ function replayed(
   const recording = readServiceRecording(trace);
   const { events } = recording;
   const now = firstNodeDivergence(recording, subject, calling);
-  const old = now && subject.as070 ? firstNodeDivergence(recording, subject.as070(), calling) : now;
+  const old =
+    now && subject.withOlderConversions
+      ? firstNodeDivergence(recording, subject.withOlderConversions(), calling)
+      : now;
   const isOld = (old?.event.n ?? Infinity) > (now?.event.n ?? Infinity);
   const divergence = isOld ? old : now;
   const notes = isOld

@@ -13,7 +13,7 @@ import { failuresOf } from '../../run/report/failures.ts';
 import { bundle } from '../../sandbox/compile/bundle.ts';
 import { loadService } from '../../sandbox/load/load-service.ts';
 import { playOnce, playService } from '../../service/play.ts';
-import { playWithFallback } from '../../worker/conversions.ts';
+import { playWithFallback } from '../../worker/compat.ts';
 import { serviceScenarioIn } from '../../worker/play-service.ts';
 import { writeRaft } from '../bench/watch.ts';
 import { loadCode } from './lab-code.ts';
@@ -76,7 +76,7 @@ it('one play shows that the older conversions of Go do not change a failure', as
     play({
       scenario,
       seed: 1,
-      subject: { ...service, as070: () => service },
+      subject: { ...service, withOlderConversions: () => service },
       calling: () => calls++,
     });
     return calls;

@@ -23,18 +23,18 @@ import { lostChanges, lostTypes } from './traps.ts';
 export interface GoService extends ServiceSubject {
   /** `null` if the kit has not built the module. */
   readonly probed: ProbedModule<ServiceSubject> | null;
-  readonly as070?: () => GoService;
+  readonly withOlderConversions?: () => GoService;
 }
 
 /** @throws SubmissionError if the code cannot be loaded. */
 export function loadGoService(code: WasmBundle, options: ModuleSubjectOptions = {}): GoService {
   const module = moduleService(code, options);
   const probed = code.source === undefined ? null : new ProbedModule(module, code.source);
-  const withProbes = ({ as070, ...plain }: PlayedModule): GoService => ({
+  const withProbes = ({ withOlderConversions, ...plain }: PlayedModule): GoService => ({
     ...plain,
     probed,
     apart: () => probed?.withLines(plain.apart()) ?? plain.apart(),
-    ...(as070 && { as070: () => withProbes(as070()) }),
+    ...(withOlderConversions && { withOlderConversions: () => withProbes(withOlderConversions()) }),
   });
   return withProbes(module);
 }

@@ -22,13 +22,14 @@ import { NO_SLOT, type PastCall, Slots } from './slots.ts';
 
 const SERVICE = ['start', 'receive', 'proposed', 'apply', 'restore', 'statusChanged'];
 const CLIENT = ['start', 'call', 'receive', 'timeout'];
-const START_070 = 'start070';
+/** The call in place of `start` that selects the older conversions, see `worker/compat.ts`. */
+const START_WITH_OLDER_CONVERSIONS = 'start070';
 const MAP_LOOP =
   'The cause is a loop over a map, whose order is random. Sort the keys, or make the result independent of their order.';
 
 export interface PlayedModule extends ServiceSubject {
   apart(): ApartService;
-  readonly as070?: () => PlayedModule;
+  readonly withOlderConversions?: () => PlayedModule;
 }
 
 export type ModuleService = PlayedModule & WatchedModule<ServiceSubject>;
@@ -75,7 +76,8 @@ export function moduleService(code: WasmBundle, options: ModuleSubjectOptions = 
     }
     afterCall?.(slots);
     const globalSizes = () => (optional.includes('globals') ? globalSizesIn(slots) : []);
-    const has070 = start !== START_070 && optional.includes(START_070);
+    const offersOlderConversions =
+      start !== START_WITH_OLDER_CONVERSIONS && optional.includes(START_WITH_OLDER_CONVERSIONS);
     return {
       boot: bootIn([slots], start, afterCall),
       explain,
@@ -84,7 +86,9 @@ export function moduleService(code: WasmBundle, options: ModuleSubjectOptions = 
       omitsZeros: true,
       forRun: () => watched(afterCall, start),
       apart: () => ({ boot: bootIn([slotsOf(1), slotsOf(2)], start), explain, cause }),
-      ...(has070 && { as070: () => watched(afterCall, START_070) }),
+      ...(offersOlderConversions && {
+        withOlderConversions: () => watched(afterCall, START_WITH_OLDER_CONVERSIONS),
+      }),
     };
   };
   return { ...watched(), watched, slotsOf, lastCall: () => last };

@@ -31,8 +31,8 @@ import { shortestServiceRun } from '../../service/search/shrink.ts';
 import type { ServiceSubject } from '../../service/subject.ts';
 import { serviceTraceText } from '../../service/trace/lines.ts';
 import { traceText } from '../../trace/file.ts';
+import { type PlayedService, playWithFallback } from '../compat.ts';
 import { captureConsole, quietly } from '../console.ts';
-import { type PlayedService, playWithFallback } from '../conversions.ts';
 import { plainResult, type ServiceRunChoice } from '../play-service.ts';
 import { describeFailedRun } from './describe-run.ts';
 

@@ -1,6 +1,6 @@
 /** Searches for failing runs inside a worker process, for a short time in each job. */
 
-import { currentId } from '../../checkers/harmless.ts';
+import { currentId } from '../../checkers/compat.ts';
 import { watchAll } from '../../checkers/judge.ts';
 import { monotonic } from '../../checkers/properties/monotonic.ts';
 import {

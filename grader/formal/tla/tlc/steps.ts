@@ -32,24 +32,6 @@ export interface RelationStep {
   readonly depth: number;
 }
 
-/** The one relation that the models followed in a copy of `spec` from before 0.7.0, which has no `steps.json`. */
-export const OLD_RELATION: Relation = {
-  modules: ['Raft'],
-  through: ['Next'],
-  listedIn: 'MCRaft',
-  slot: { name: 'NewActions', model: 'MCWide' },
-  steps: [
-    '\\E i \\in Server : ElectionTimeout(i)',
-    '\\E i \\in Server : HeartbeatTimeout(i)',
-    '\\E i \\in Server, v \\in Value : ClientRequest(i, v)',
-    '\\E i \\in Server : Restart(i)',
-    '\\E i \\in Server : \\E index \\in 1..LastIndex(State(i)) : TakeSnapshot(i, index)',
-    '\\E i \\in Server, servers \\in SUBSET Server : ChangeServers(i, servers)',
-    '\\E m \\in messages : Handle(m)',
-    '\\E m \\in messages : Lose(m)',
-  ],
-};
-
 /** Returns the rows of `steps.json`; none if the folder lacks it. */
 export function readRelations(spec: string): readonly Relation[] {
   const path = specFile(spec, STEPS_FILE);

@@ -18,11 +18,12 @@ export interface PlayedService<S = ServiceSubject> {
   readonly subject: S;
 }
 
-export function playWithFallback<S extends { readonly as070?: () => S } & ServiceSubject>(
-  options: Omit<ServicePlayOptions, 'subject'> & { readonly subject: S },
-): PlayedService<S> {
+export function playWithFallback<
+  S extends { readonly withOlderConversions?: () => S } & ServiceSubject,
+>(options: Omit<ServicePlayOptions, 'subject'> & { readonly subject: S }): PlayedService<S> {
   const now = { played: playService(options), subject: options.subject };
-  const subject = now.played.verdict === 'passed' ? undefined : now.subject.as070?.();
+  const subject =
+    now.played.verdict === 'passed' ? undefined : now.subject.withOlderConversions?.();
   if (subject === undefined || failsAlike(now.played, { ...options, subject })) return now;
   const old = { played: playService({ ...options, subject }), subject };
   const { verdict, text, rule } = now.played;
