@@ -1,4 +1,9 @@
-/** Describes the fields and variables that a modeller has added to Raft. A trace has no place for them but its notes. */
+/**
+ * Describes what a user's own version of `Raft.tla` adds to a step of a counterexample.
+ *
+ * A user may add variables to the specification, or fields to its messages, entries and snapshots. The trace format has
+ * no place for them, so they become notes on the step, such as `lease[s1]: 0 → 2` or `sent with priority = 3`.
+ */
 import { messageText } from '../../run/report/words.ts';
 import { show } from '../tla/values/print.ts';
 import { Func, type Value } from '../tla/values/value.ts';
@@ -7,33 +12,49 @@ import { FIELDS } from './server.ts';
 import { type SpecState, sentIn, variable, variableOf } from './spec-state.ts';
 import { at, field, nameOf } from './values.ts';
 
-/** The other variables of `Raft.tla`, and those of the kit's models, of lab 2S and of the slow disk. */
-const OF_KIT =
+/** The variables that get no note: the global ones of `Raft.tla`, and those that the kit's own models add. */
+const KIT_VARIABLES =
   /^(messages|committed(In)?|budget|lastStep|move|connected|elected|leaderLog|stored|writing|covered|held)$/;
 
-/** Returns a note for each message of a step that has added fields, and for each change that the trace lacks. */
+/**
+ * Returns the notes for the step from `before` to `after`.
+ *
+ * @param received - The message that the step handles, if any.
+ */
 export function describeAdditions(before: SpecState, after: SpecState, received?: Value): string[] {
   const server = nameOf(field(variable(after, 'lastStep'), 'server'));
-  // The further variables of a linked model belong to Core.tla.
-  const names = 'coreRole' in after ? [] : Object.keys(after).filter((name) => !OF_KIT.test(name));
+  // A model of `Link.tla` also has the variables of the proof's `Core.tla`, which no user has added.
+  const hasProofVariables = 'coreRole' in after;
+  const names = hasProofVariables
+    ? []
+    : Object.keys(after).filter((name) => !KIT_VARIABLES.test(name));
   const notes = [
-    ...(received === undefined ? [] : messageNotes('received', received)),
-    ...names.sort().flatMap((name) => changes(name, [before, after], server)),
-    ...without(storedFields(after, server), storedFields(before, server)),
-    ...sentIn(before, after).flatMap((message) => messageNotes('sent', message)),
+    ...(received === undefined ? [] : describeAddedFields('received', received)),
+    ...names.sort().flatMap((name) => describeChanges(name, [before, after], server)),
+    ...without(addedStoredFields(after, server), addedStoredFields(before, server)),
+    ...sentIn(before, after).flatMap((message) => describeAddedFields('sent', message)),
   ];
   return [...new Set(notes)];
 }
 
-function messageNotes(verb: string, value: Value): string[] {
+/** Returns a note with the fields of a message that the trace does not show; no note if it shows all. */
+function describeAddedFields(verb: string, value: Value): string[] {
   const message = messageOf(value);
+  // A message of a new type becomes `Custom`. Its text in the trace may already show the whole body.
   const isNew = message.type === 'Custom';
   if (isNew && messageText(message).includes(JSON.stringify(message.body))) return [];
+  // The added fields are those that get lost on the way to the contract's form and back.
   const added = without(leaves('', value), isNew ? [] : leaves('', messageValue(message)));
   return added.length === 0 ? [] : [`${verb} with ${added.join(', ')}`];
 }
 
-function changes(name: string, states: readonly SpecState[], server: string): string[] {
+/**
+ * Returns a note for each part of a variable that the step has changed.
+ *
+ * @param states - The states before and after the step.
+ * @param server - The server that takes the step. The trace already shows its usual fields, so they get no note.
+ */
+function describeChanges(name: string, states: readonly SpecState[], server: string): string[] {
   const change = (path: string, old: Value, value: Value): string[] =>
     old === value ? [] : [`${path}: ${unquoted(old)} → ${unquoted(value)}`];
   const [old = 0, value = 0] = states.map((state) => variable(state, name));
@@ -45,7 +66,7 @@ function changes(name: string, states: readonly SpecState[], server: string): st
 }
 
 /** The added fields of a server's entries and of its snapshot. */
-function storedFields(state: SpecState, server: string): string[] {
+function addedStoredFields(state: SpecState, server: string): string[] {
   const [log, path] = [variableOf(state, 'log', server), `log[${server}]`];
   const snapshot = leaves(`snapshot[${server}]`, variableOf(state, 'snapshot', server));
   return [
@@ -54,14 +75,14 @@ function storedFields(state: SpecState, server: string): string[] {
   ];
 }
 
-/** The innermost parts of a value, such as `entries[1].term = 2`. */
+/** Flattens a nested value into one text for each innermost part, such as `entries[1].term = 2`. */
 function leaves(path: string, value: Value): string[] {
   if (!(value instanceof Func && value.values.length > 0)) return [`${path} = ${unquoted(value)}`];
   const part = (key: string) => (value.domain.form === 'record' ? (path && '.') + key : `[${key}]`);
   return value.domain.elements.flatMap((key) => leaves(path + part(unquoted(key)), at(value, key)));
 }
 
-/** A note is itself shown in quotes. */
+/** Prints a value without quotes, because a report puts the whole note in quotes. */
 const unquoted = (value: Value): string => show(value).replaceAll('"', '');
 
 const without = (all: string[], known: string[]): string[] =>

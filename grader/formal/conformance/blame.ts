@@ -1,4 +1,10 @@
-/** Chooses the forbidden step that explains a failure. A Raft can have several mistakes, and only one of them did the harm. */
+/**
+ * Chooses the step that has caused the failure of a run, among the steps that the specification forbids.
+ *
+ * A Raft can have several mistakes, and only one of them did the harm. For example, a server sends a wrong but harmless
+ * response in event 10, and votes twice in event 50. Event 90 then shows two leaders. Event 90 is the symptom, event 50
+ * is the cause, and event 10 is an aside, which the report mentions separately.
+ */
 import { isSafetyRule } from '../../checkers/harmless.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Recorded } from '../../trace/lines.ts';
@@ -6,7 +12,7 @@ import type { RecordedRun } from './run-reader.ts';
 import type { Specification } from './spec-query.ts';
 import { type ForbiddenStep, type TraceCheckOptions, watchSteps } from './trace-check.ts';
 
-/** The number of events at the start of a run that are checked. A report waits for them. */
+/** Only this many events at the start of a run are checked, and the symptom. More would delay the report. */
 const CHECKED_EVENTS = 300;
 
 export type EndedRun = RecordedRun & Partial<Pick<Recorded, 'ended'>>;
@@ -18,8 +24,8 @@ export interface SpecBlame {
 }
 
 /**
- * The specification judges each step against the state before it. So a forbidden symptom is a mistake of its own, and
- * an allowed one follows from an earlier step.
+ * Finds the cause of a failure. The specification judges each step only against the state before it. So if it forbids
+ * the symptom, that step is itself a mistake, and usually the cause. Otherwise the cause is an earlier forbidden step.
  *
  * @param symptom - The event in which the failure shows, if there is one.
  */
@@ -31,29 +37,40 @@ export function blameIn(
 ): SpecBlame {
   const all = forbiddenUpTo(specification, run, symptom, options);
   const [first] = all;
-  // A message that could do harm breaks a safety rule itself, which ends the run.
+  // A wrong message that could do harm breaks a safety rule at once, and ends the run. So an earlier step that only
+  // sent a wrong message cannot have caused a safety failure.
   const causes = isSafetyRule(run.ended?.rule) ? all.filter(spoilsState) : all;
-  const own = all.find(({ event }) => event === symptom);
-  const cause = own ? (all.find((one) => miscountsFor(one, own)) ?? own) : causes[0];
+  const forbiddenSymptom = all.find(({ event }) => event === symptom);
+  const cause = forbiddenSymptom
+    ? (all.find((one) => spoilsVotesFor(one, forbiddenSymptom)) ?? forbiddenSymptom)
+    : causes[0];
   return { cause, aside: first === cause ? undefined : first };
 }
 
 /**
- * True if a step has spoilt the votes that a later one relies on. The specification may forbid both, because it takes the
- * votes of a candidate from the messages.
+ * True if a step has left a wrong `votedFor` or `votesGranted`, and a later step of the same server reads that field.
+ * The later step may then be forbidden only as a consequence: the specification counts the votes that really arrived,
+ * while the code relies on its wrong field.
  */
-function miscountsFor({ event, differences }: ForbiddenStep, later: ForbiddenStep): boolean {
-  const votes = { HandleRequestVoteRequest: 'votedFor', HandleRequestVoteResponse: 'votesGranted' }[
-    later.action
-  ];
-  return event.server === later.event.server && differences.some(({ field }) => field === votes);
+function spoilsVotesFor({ event, differences }: ForbiddenStep, later: ForbiddenStep): boolean {
+  const fieldRead = {
+    HandleRequestVoteRequest: 'votedFor',
+    HandleRequestVoteResponse: 'votesGranted',
+  }[later.action];
+  return (
+    event.server === later.event.server && differences.some(({ field }) => field === fieldRead)
+  );
 }
 
-/** False if only a message is wrong. */
+/** True if a step leaves a wrong state or disk. False if only a message is wrong. */
 export function spoilsState({ differences, disk }: ForbiddenStep): boolean {
   return disk !== null || differences.some(({ message }) => !message);
 }
 
+/**
+ * Collects the forbidden steps up to the symptom. After the first step that leaves a wrong state, it checks only the
+ * symptom.
+ */
 function forbiddenUpTo(
   specification: Specification,
   run: RecordedRun,

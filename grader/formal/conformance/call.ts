@@ -1,4 +1,9 @@
-/** Calls a handler as the simulator does, and converts the result to specification values. */
+/**
+ * Calls one handler of a Raft for `compare.ts`, in a state and with an input that come from the specification.
+ *
+ * It converts both to the contract's types, calls the handler as the simulator does, and converts the result back to
+ * TLA+ values. It also checks the effects, which the specification does not have.
+ */
 import type {
   Effect,
   Environment,
@@ -42,7 +47,10 @@ export interface CallResult {
   readonly fault: string | null;
 }
 
-/** Returns the results for all equivalent forms of the state and of the message. */
+/**
+ * Gives an input to the Raft. The contract has more fields than the specification, such as `leaderId` and conflict
+ * hints. So the handler is called several times, with different values in these fields, and each call has a result.
+ */
 export function callResults(
   raft: Raft,
   { server, identity, input }: ServerInput,
@@ -80,7 +88,10 @@ function inputsOf(
     case 'ChangeServers':
       return [{ type: 'changeServers', servers: serversOf(value) }];
     default:
-      return withHints(messageOf(value), before).map((message) => ({ type: 'deliver', message }));
+      return withConflictHints(messageOf(value), before).map((message) => ({
+        type: 'deliver',
+        message,
+      }));
   }
 }
 
@@ -88,7 +99,7 @@ function inputsOf(
  * Expands a refused AppendEntries into one response per possible conflict hint, plus one without a hint. The
  * specification allows a retry after any of them.
  */
-function withHints(m: Message, s: ServerState): readonly Message[] {
+function withConflictHints(m: Message, s: ServerState): readonly Message[] {
   if (m.type !== 'AppendEntriesResponse' || m.success) return [m];
   const hints: Message[] = [m];
   for (let conflictIndex = 1; conflictIndex <= lastIndex(s) + 1; conflictIndex += 1) {
@@ -100,14 +111,16 @@ function withHints(m: Message, s: ServerState): readonly Message[] {
   return hints;
 }
 
+/** The situation in which a handler is called. */
 interface Before {
   readonly action: string;
+  /** The server's state in the contract's form. `server` is the same state as a TLA+ value. */
   readonly before: ServerState;
   readonly server: Func;
   readonly identity: ServerIdentity;
 }
 
-/** The first boot of a server. */
+/** Starts a server with an empty disk. `server` is its initial state in the specification. */
 export function firstBoot(raft: Raft, server: Func, identity: ServerIdentity): CallResult {
   const [before] = statesOf(server, identity);
   if (before === undefined) throw new Error('a server has no state');
@@ -124,6 +137,7 @@ function environmentOf({ id, firstServers }: ServerIdentity): Environment {
   return { id, servers: firstServers, random: () => 0.5 };
 }
 
+/** Runs a handler. An exception becomes the `fault` of the result. */
 function resultOf(run: () => Step, before: Before): CallResult {
   try {
     return carryOut(run(), before);
@@ -133,7 +147,10 @@ function resultOf(run: () => Step, before: Before): CallResult {
   }
 }
 
-/** Carries out the effects of a step. */
+/**
+ * Goes through the effects of a step in order, and tracks the disk, the state machine and the sent messages. The first
+ * error becomes the `fault` of the result.
+ */
 function carryOut(
   { state, effects }: Step,
   { action, before, server, identity }: Before,
@@ -151,7 +168,7 @@ function carryOut(
       if (effect.index !== applied.length + 1) {
         fault ??= `applies index ${effect.index} after index ${applied.length}`;
       }
-      applied = [...applied, ...items(entries([effect]))];
+      applied = [...applied, ...items(appliedEntries([effect]))];
     }
     if (effect.type === 'send') fault ??= sentTooEarly(effect.message, { disk, state });
   }
@@ -174,12 +191,15 @@ function carryOut(
   };
 }
 
-function entries(effects: readonly Effect[]): Value {
+function appliedEntries(effects: readonly Effect[]): Value {
   const applied = effects.flatMap((effect) => (effect.type === 'apply' ? [effect.entry] : []));
   return dataValue(JSON.parse(JSON.stringify(applied)));
 }
 
-/** An error if a message depends on something that is not on disk yet. */
+/**
+ * Returns an error if a message depends on something that is not on disk yet. A leader's request needs only the term
+ * and the entries up to its own last one. Any other message needs the whole persistent state.
+ */
 function sentTooEarly(
   m: Message,
   { disk, state }: { readonly disk: PersistentState; readonly state: ServerState },

@@ -46,14 +46,17 @@ export interface ConformanceResult {
   difference: StepDifference | null;
 }
 
-/** A step of the specification. */
+/** The result of a step of the specification. */
 interface ComparedTransition {
   readonly server: Func;
+  /** The new messages, without the requests that replicate a leader's log. */
   readonly messages: readonly Value[];
+  /** All requests with which a leader may replicate its log. The code may send any of them. */
   readonly maySend: readonly Value[];
 }
 
-type ComparedRow = readonly Value[];
+/** A state of the model: the values of its variables. The variable `lastStep` names the input that led to it. */
+type StateRow = readonly Value[];
 
 export class Conformance {
   readonly result: ConformanceResult = {
@@ -68,7 +71,7 @@ export class Conformance {
   };
   readonly #raft: Raft;
   readonly #columns: ReadonlyMap<string, number>;
-  readonly #memo = new Map<Func, Map<Value, readonly CallResult[]>>();
+  readonly #cachedCalls = new Map<Func, Map<Value, readonly CallResult[]>>();
   readonly #normalized = new Map<Func, Func>();
   readonly #keys = new Map<string, Map<Value, Value>>();
   #servers: ReadonlyMap<string, ServerIdentity> | null = null;
@@ -80,16 +83,16 @@ export class Conformance {
   }
 
   /** Compares all steps from one state, unless an earlier state had a difference. */
-  visit(state: ComparedRow, successors: readonly ComparedRow[]): void {
+  visit(state: StateRow, successors: readonly StateRow[]): void {
     if (this.result.difference !== null) return;
-    this.#servers ??= this.#boot(state);
+    this.#servers ??= this.#compareFirstBoots(state);
     this.result.states += 1;
-    const steps = this.#grouped(successors);
+    const steps = this.#groupByInput(successors);
     let compared = 0;
     for (const identity of this.#servers.values()) {
       const server = this.#server(state, identity);
       for (const input of this.#inputs(state, identity)) {
-        const key = this.#keyOf(input, identity);
+        const key = this.#lastStepFor(input, identity);
         const rows = steps.get(key) ?? [];
         compared += rows.length;
         this.#compare(rows, { state, server, identity, input, key });
@@ -103,7 +106,7 @@ export class Conformance {
   }
 
   /** Compares each server's first boot with the model's initial state, and returns the servers. */
-  #boot(first: ComparedRow): ReadonlyMap<string, ServerIdentity> {
+  #compareFirstBoots(first: StateRow): ReadonlyMap<string, ServerIdentity> {
     const servers = this.#serversOf(first);
     for (const identity of servers.values()) {
       const server = this.#server(first, identity);
@@ -111,12 +114,13 @@ export class Conformance {
       const input = { action: 'Restart', input: NIL };
       if (call.fault === null && isIdle(call, server)) continue;
       const step = { server, messages: [], maySend: [] };
-      this.#differs(call, step, { state: first, server, identity, input, key: NIL });
+      this.#reportDifference(call, step, { state: first, server, identity, input, key: NIL });
     }
     return servers;
   }
 
-  #compare(successors: readonly ComparedRow[], at: ComparedSituation): void {
+  /** Gives one input to the code. Each call must match one of the `successors`, or do nothing if there are none. */
+  #compare(successors: readonly StateRow[], at: ComparedSituation): void {
     const { state, server, identity, input } = at;
     const { result } = this;
     const calls = this.#callAll(at);
@@ -126,20 +130,21 @@ export class Conformance {
     if (successors.length === 0) {
       result.refused += 1;
       const busy = calls.find((each) => each.fault !== null || !isIdle(each, server));
-      if (busy !== undefined) this.#differs(busy, null, at);
+      if (busy !== undefined) this.#reportDifference(busy, null, at);
       return;
     }
-    const old = new Set(items(this.#of(state, 'messages')));
+    const old = new Set(items(this.#variable(state, 'messages')));
     const steps = successors.map((row) => this.#transition(row, { old, identity }));
     const taken = new Set<ComparedTransition>();
     for (const call of calls) {
       const equals = steps.filter((step) => agrees(call, step, { action: input.action, old }));
       for (const step of equals) taken.add(step);
       if (call.fault !== null || equals.length === 0) {
-        this.#differs(call, nearest(call, steps), at);
+        this.#reportDifference(call, nearest(call, steps), at);
         return;
       }
     }
+    // Count the allowed steps that the code did not take.
     for (const step of steps) {
       if (taken.has(step) || [...taken].some((other) => sameStep(step, other))) continue;
       const [call] = calls;
@@ -148,11 +153,12 @@ export class Conformance {
     }
   }
 
+  /** Calls the handler. The results are cached, because many states of the model share the state of one server. */
   #callAll({ server, identity, input, key }: ComparedSituation): readonly CallResult[] {
-    let known = this.#memo.get(server);
+    let known = this.#cachedCalls.get(server);
     if (known === undefined) {
       known = new Map();
-      this.#memo.set(server, known);
+      this.#cachedCalls.set(server, known);
     }
     let calls = known.get(key);
     if (calls === undefined) {
@@ -164,11 +170,11 @@ export class Conformance {
   }
 
   /** All inputs that a server may get in a state, even if it must refuse them. */
-  #inputs(state: ComparedRow, { id, all }: ServerIdentity): readonly ActionInput[] {
+  #inputs(state: StateRow, { id, all }: ServerIdentity): readonly ActionInput[] {
     const self = modelValueOf(id);
     const last =
-      numberOf(field(at(this.#of(state, 'snapshot'), self), 'lastIncludedIndex')) +
-      items(at(this.#of(state, 'log'), self)).length;
+      numberOf(field(at(this.#variable(state, 'snapshot'), self), 'lastIncludedIndex')) +
+      items(at(this.#variable(state, 'log'), self)).length;
     const indexes = Array.from({ length: last + 1 }, (_, index) => index + 1);
     return [
       { action: 'ElectionTimeout', input: NIL },
@@ -177,14 +183,14 @@ export class Conformance {
       { action: 'ClientRequest', input: modelValueOf('v1') },
       ...indexes.map((index) => ({ action: 'TakeSnapshot', input: index })),
       ...subsets(all).map((input) => ({ action: 'ChangeServers', input })),
-      ...items(this.#of(state, 'messages'))
+      ...items(this.#variable(state, 'messages'))
         .filter((message) => field(message, 'to') === self)
         .map((input) => ({ action: `Handle${nameOf(field(input, 'type'))}`, input })),
     ];
   }
 
-  /** The `lastStep` of a step for this input. */
-  #keyOf({ action, input }: ActionInput, { id }: ServerIdentity): Value {
+  /** The value that the variable `lastStep` has after a server has handled this input. */
+  #lastStepFor({ action, input }: ActionInput, { id }: ServerIdentity): Value {
     const name = `${action} ${id}`;
     const keys = this.#keys.get(name) ?? new Map<Value, Value>();
     this.#keys.set(name, keys);
@@ -196,10 +202,10 @@ export class Conformance {
   }
 
   /** The successors by the input that led to them. */
-  #grouped(successors: readonly ComparedRow[]): ReadonlyMap<Value, readonly ComparedRow[]> {
-    const groups = new Map<Value, ComparedRow[]>();
+  #groupByInput(successors: readonly StateRow[]): ReadonlyMap<Value, readonly StateRow[]> {
+    const groups = new Map<Value, StateRow[]>();
     for (const row of successors) {
-      const key = this.#of(row, 'lastStep');
+      const key = this.#variable(row, 'lastStep');
       const group = groups.get(key);
       if (group === undefined) groups.set(key, [row]);
       else group.push(row);
@@ -208,20 +214,21 @@ export class Conformance {
   }
 
   #transition(
-    row: ComparedRow,
+    row: StateRow,
     { old, identity }: { readonly old: ReadonlySet<Value>; readonly identity: ServerIdentity },
   ): ComparedTransition {
-    const fresh = items(this.#of(row, 'messages')).filter((message) => !old.has(message));
+    const fresh = items(this.#variable(row, 'messages')).filter((message) => !old.has(message));
     return {
       server: this.#server(row, identity),
       messages: fresh.filter((message) => !replicates(message)),
-      maySend: items(this.#of(row, 'maySend')),
+      maySend: items(this.#variable(row, 'maySend')),
     };
   }
 
-  #server(row: ComparedRow, identity: ServerIdentity): Func {
+  /** Extracts the variables of one server from a state, in the common form of `server.ts`. */
+  #server(row: StateRow, identity: ServerIdentity): Func {
     const self = modelValueOf(identity.id);
-    const values = FIELDS.map((name) => at(this.#of(row, name), self));
+    const values = FIELDS.map((name) => at(this.#variable(row, name), self));
     const raw = sequence([self, ...values]);
     let server = this.#normalized.get(raw);
     if (server === undefined) {
@@ -232,19 +239,19 @@ export class Conformance {
     return server;
   }
 
-  #actionOf(row: ComparedRow): string {
-    return nameOf(field(this.#of(row, 'lastStep'), 'action'));
+  #actionOf(row: StateRow): string {
+    return nameOf(field(this.#variable(row, 'lastStep'), 'action'));
   }
 
-  #of(row: ComparedRow, name: string): Value {
+  #variable(row: StateRow, name: string): Value {
     const value = row[this.#columns.get(name) ?? -1];
     if (value === undefined) throw new Error(`the model has no variable ${name}`);
     return value;
   }
 
   /** The servers of a model. In its first state, each server has the configuration that it boots with. */
-  #serversOf(first: ComparedRow): ReadonlyMap<string, ServerIdentity> {
-    const snapshots = this.#of(first, 'snapshot');
+  #serversOf(first: StateRow): ReadonlyMap<string, ServerIdentity> {
+    const snapshots = this.#variable(first, 'snapshot');
     if (!(snapshots instanceof Func)) throw new Error('snapshot is not a function');
     const all = serversOf(snapshots.domain);
     return new Map(
@@ -255,7 +262,7 @@ export class Conformance {
     );
   }
 
-  #differs(
+  #reportDifference(
     call: CallResult,
     step: ComparedTransition | null,
     { server, identity, input }: ComparedSituation,
@@ -281,7 +288,7 @@ export class Conformance {
 
 /** One input of one server in one state. */
 interface ComparedSituation extends ServerInput {
-  readonly state: ComparedRow;
+  readonly state: StateRow;
   /** The `lastStep` of the steps for this input. */
   readonly key: Value;
 }
@@ -298,8 +305,10 @@ function replicates(message: Value): boolean {
 }
 
 /**
- * True if a call did the same as a step of the specification. A message that is already in flight is not new. A server
- * need not respond (`Answers`). In the models it always responds, because a lost response is equivalent to none.
+ * True if a call did the same as a step of the specification. The code may leave out a response, because the network
+ * could lose it anyway.
+ *
+ * @param options - `old` has the messages that were already in flight. Sending one of them again changes nothing.
  */
 function agrees(
   call: CallResult,

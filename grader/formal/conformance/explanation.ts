@@ -1,4 +1,10 @@
-/** Explains a run in terms of the specification, for students. They read TypeScript, so it uses no syntax of TLA+. */
+/**
+ * Puts the findings of `trace-check.ts` into words for students. They read TypeScript, so the text has no TLA+ syntax.
+ *
+ * A step is "forbidden" if the specification does not allow it. It is "beyond" the specification if the specification
+ * lacks it, but it is safe by itself. The `overrides` of a step name the operators of `Raft.tla` that the code seems to
+ * get wrong, the most likely first.
+ */
 import type { StepEvent } from '../../trace/event.ts';
 import { Func, type Value } from '../tla/values/value.ts';
 import { codeText, handlerOfAction } from './code-text.ts';
@@ -37,8 +43,9 @@ export function explanation(
 }
 
 /**
- * Like {@link explanation}, for a run that has failed. A step that the specification does not have is called neither
- * harmless nor the cause, because correct Rafts have such steps too.
+ * Like {@link explanation}, for a run that has failed. If no step is forbidden, it says why the run could fail anyway.
+ * It lists the steps beyond the specification without judging them: one may be the cause, but correct Rafts take such
+ * steps too.
  */
 export function failureExplanation(
   findings: TraceFindings,
@@ -83,13 +90,14 @@ function allowedText(steps: number): string {
 export function forbiddenText(forbidden: ForbiddenStep): string {
   const { event, action, overrides, disk } = forbidden;
   const [name] = overrides.map((override) => override.name);
-  const deed = `${event.server} ${mistakeIn(forbidden)?.text ?? 'took a step that is not allowed'}`;
-  const lead = `in ${handlerOfAction(action)}, ${disk ?? deed}`;
+  const mistake = `${event.server} ${mistakeIn(forbidden)?.text ?? 'took a step that is not allowed'}`;
+  // For example: "in handleRequestVoteRequest, s1 set currentTerm to 3, but had to leave it at 2".
+  const lead = `in ${handlerOfAction(action)}, ${disk ?? mistake}`;
   if (disk !== null || name === undefined) return lead;
   return `${lead}. ${isTest(name) ? 'Check whether' : 'In Raft,'} ${ruleText(name)}`;
 }
 
-/** Explains the forbidden step behind a failure, and tells an earlier one apart. */
+/** Explains the forbidden step that has caused a failure, and adds an earlier one, `aside`, that has not. */
 export function blameExplanation(cause: ForbiddenStep | undefined, aside: ForbiddenStep): string[] {
   return [
     ...(cause === undefined ? [] : forbiddenLines(cause, [])),
@@ -98,6 +106,7 @@ export function blameExplanation(cause: ForbiddenStep | undefined, aside: Forbid
   ];
 }
 
+/** The full explanation of a forbidden step: the event, its differences from a correct step, and their cause. */
 function forbiddenLines(forbidden: ForbiddenStep, description: readonly string[]): string[] {
   const { event, action, step, differences, enabled, disk } = forbidden;
   const closest = differenceText(differences, step);
@@ -114,6 +123,7 @@ function forbiddenLines(forbidden: ForbiddenStep, description: readonly string[]
   ];
 }
 
+/** Lists each kind of step beyond the specification, with its count and its first event. */
 function beyondLines(heading: string, beyond: ReadonlyMap<string, BeyondCount>): string[] {
   if (beyond.size === 0) return [];
   const lines = [...beyond].map(([what, { count, first }]) => {
@@ -135,7 +145,8 @@ function causeLines({ event, step, overrides }: ForbiddenStep | LastBeyond): str
   const { server, message } = meaningOf(first.name);
   const values = [
     ...server.map(
-      (each) => `state.${each} = ${ownText(each, event) ?? valueText(field(before, each), before)}`,
+      (each) =>
+        `state.${each} = ${recordedFieldText(each, event) ?? valueText(field(before, each), before)}`,
     ),
     ...message.map((each) => `m.${each} = ${valueText(field(input, each), null)}`),
   ];
@@ -148,8 +159,11 @@ function causeLines({ event, step, overrides }: ForbiddenStep | LastBeyond): str
   ];
 }
 
-/** The server's own value of a field that the specification sees in another form, see `server.ts`. */
-function ownText(name: string, { before }: StepEvent): string | null {
+/**
+ * Prints `votesGranted` or `matchIndex` as the student's code had it before the step. The specification gets these two
+ * in a normalized form, which the student would not recognize. Returns `null` for any other field.
+ */
+function recordedFieldText(name: string, { before }: StepEvent): string | null {
   if (name === 'votesGranted') return `[${before?.votesGranted.join(', ') ?? ''}]`;
   if (name !== 'matchIndex') return null;
   const indexes = Object.entries(before?.matchIndex ?? {}).map(([id, index]) => `${id}: ${index}`);
@@ -183,7 +197,7 @@ function differenceLines(difference: SpecDifference, { query }: RecordedStep): s
   return [valueLine(name, spec, trace)];
 }
 
-/** Two values that differ. For two snapshots, only the first field that differs. */
+/** A line of the form "name: expected x, got y". For two snapshots, it shows only the first field that differs. */
 function valueLine(name: string, spec: Value | null, trace: Value | null): string {
   if (!isSnapshot(spec) || !isSnapshot(trace))
     return line(name, valueText(spec, null), valueText(trace, null));

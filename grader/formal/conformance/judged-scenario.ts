@@ -1,8 +1,9 @@
 /**
- * The specification as the judge of a scenario.
+ * Chooses the properties that judge the runs of a scenario.
  *
- * The specification judges each step in isolation, so it also catches mistakes that happened to break no property in
- * this run.
+ * Most scenarios use the properties of their lab. Some use the property `allowed-steps`, which this file defines:
+ * `Raft.tla` must allow every step of every server. It judges each step in isolation, so it also catches mistakes that
+ * happened to do no harm in this run. A search uses both.
  */
 
 import { wellFormedBodies } from '../../checkers/extensions/bodies.ts';
@@ -23,9 +24,9 @@ export interface JudgedScenario {
   readonly scenario: Scenario;
   /** The properties that judge its runs. */
   readonly properties: readonly Property[];
-  /** The specification, for the search of a scenario. */
+  /** Only for a search: `allowed-steps`, which is so slow that the search applies it to a sample of its steps. */
   readonly sampledRule?: SampledRule;
-  /** See `PlayOptions`. */
+  /** True if the scenario is one of those that the rest of its lab depends on. */
   readonly isBasic?: boolean;
 }
 
@@ -46,13 +47,15 @@ export function judged(
     try {
       scenario.play(world);
     } catch (error) {
-      if (!isMissedGoal(error)) throw error;
+      if (!isIgnoredEnding(error)) throw error;
     }
   };
-  const forms = FORMS.filter((form) => lab.properties.some(({ id }) => id === form.id));
+  const wellFormed = WELL_FORMED_DATA.filter((form) =>
+    lab.properties.some(({ id }) => id === form.id),
+  );
   return {
     scenario: { ...scenario, play },
-    properties: [...forms, allowedSteps(lab, specification)],
+    properties: [...wellFormed, allowedSteps(lab, specification)],
   };
 }
 
@@ -76,7 +79,7 @@ export function searchRules(
   };
 }
 
-const RULE = {
+const ALLOWED_STEPS = {
   id: 'allowed-steps',
   sentence: 'The specification allows every step of a server.',
   paper: 'Raft.tla',
@@ -84,16 +87,20 @@ const RULE = {
   caps: false,
 } as const;
 
-/** Neither the specification nor a scenario can read data that breaks these rules. */
-const FORMS: readonly Property[] = [wellFormedBodies, wellFormedVoters];
+/** The rules that message bodies and lists of voters are well formed. The specification cannot read other data. */
+const WELL_FORMED_DATA: readonly Property[] = [wellFormedBodies, wellFormedVoters];
 
 const MISSING =
   'not judged, because the specification of the kit is missing or damaged. Install the kit again.';
 
-function isMissedGoal(error: unknown): boolean {
+/**
+ * True for an end of a run that does not count if only the specification judges: a missed goal, or a violation of one
+ * of the scenario's own rules.
+ */
+function isIgnoredEnding(error: unknown): boolean {
   if (!(error instanceof RunEnded)) return false;
   const { verdict, blame } = error;
-  const counts = [RULE, ...FORMS].some(({ id }) => id === blame.rule?.id);
+  const counts = [ALLOWED_STEPS, ...WELL_FORMED_DATA].some(({ id }) => id === blame.rule?.id);
   return verdict === 'no progress' || (verdict === 'wrong' && !counts);
 }
 
@@ -109,10 +116,10 @@ function forbiddenBy(check: StepWatch, event: TraceEvent): ForbiddenStep | null 
   }
 }
 
-/** Steps beyond the specification, such as those of a pre-vote, do not break this property. */
+/** The property that the specification forbids no step. Safe steps that it merely lacks, such as a pre-vote, pass. */
 function allowedSteps(lab: Lab, open: OpenSpecification): Property {
   return {
-    ...RULE,
+    ...ALLOWED_STEPS,
     watch(run) {
       let check: StepWatch | null = null;
       return (event) => {
@@ -129,13 +136,16 @@ function allowedSteps(lab: Lab, open: OpenSpecification): Property {
   };
 }
 
-/** The specification as one more judge beside the properties. It has no opinion on a run that it cannot describe. */
+/**
+ * Like {@link allowedSteps}, for a search. `only` restricts it to chosen steps. If the specification is missing or
+ * cannot describe a state, this rule stops checking, and the other properties go on.
+ */
 function sampledRuleOf(lab: Lab, open: OpenSpecification): SampledRule {
   const only: SampledRule['only'] = (isChosen) => ({
-    ...RULE,
+    ...ALLOWED_STEPS,
     watch(info) {
       const specification = info.slowDisks ? null : open();
-      // The name tells the lab, and so whether the disks count.
+      // `watchSteps` finds the lab by the scenario's name, and checks the disks only in a lab with crashes.
       const recorded = { run: { ...info, scenario: `${lab.id}.0` }, events: [] };
       let check = specification && watchSteps(specification, recorded, { labs: [lab], isChosen });
       return (event) => {

@@ -1,4 +1,10 @@
-/** The named operators that the actions of `Raft.tla` use, and what each one means in a sentence. */
+/**
+ * Lists the operators of the specification that a student's code can get wrong, and says what each means.
+ *
+ * `diagnosis.ts` explains a forbidden step by overriding one operator at a time, until the specification allows the
+ * step. There are two kinds of operator. A test, such as `LogUpToDate`, is a condition, and is forced to true or false.
+ * A value, such as `FollowerCommit`, computes a part of the new state, and is replaced with the code's own result.
+ */
 import type { Override } from './spec-query.ts';
 
 /** The tests (Boolean operators) in each action, most informative first. */
@@ -25,7 +31,7 @@ const TESTS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** The tests that any action of labs 2F and 2G may use, because a leader may reconfigure in any step. */
+/** More tests for every action in labs 2F and 2G, because there a leader may change the configuration in any step. */
 const JOINT_TESTS = [
   'AllVote',
   'MayReconfigure',
@@ -84,11 +90,13 @@ export interface OperatorMeaning {
   readonly message: readonly string[];
 }
 
+/** `server` and `message` are lists of field names, separated by spaces. A report shows the values of these fields. */
 function meaning(text: string, server = '', message = ''): OperatorMeaning {
   const names = (list: string) => list.split(' ').filter((name) => name !== '');
   return { text, server: names(server), message: names(message) };
 }
 
+/** The operators of `Raft.tla`. */
 const MEANINGS: Readonly<Record<string, OperatorMeaning>> = {
   Leads: meaning('the server is the leader', 'role'),
   IsQuorum: meaning('a majority of the configuration agrees', 'votesGranted matchIndex'),
@@ -190,6 +198,7 @@ const MEANINGS: Readonly<Record<string, OperatorMeaning>> = {
   LogBehind: meaning('all entries after a snapshot stay in the log', 'log'),
 };
 
+/** The operators of `RaftSteady.tla`: pre-votes and leadership transfers (lab 2F). */
 const STEADY: Readonly<Record<string, OperatorMeaning>> = {
   StartElection: meaning(
     'an election follows pre-votes from a majority, or a TimeoutNow, of the current term',
@@ -217,6 +226,7 @@ const STEADY: Readonly<Record<string, OperatorMeaning>> = {
   ),
 };
 
+/** The operators of `RaftJoint.tla`: joint consensus and learners (lab 2G). */
 const JOINT: Readonly<Record<string, OperatorMeaning>> = {
   JointBelongs: meaning(
     'the server is a voter of the last committed configuration or of a later one',
@@ -241,8 +251,8 @@ export function testsOf(action: string, isExtended = false): readonly Override[]
 }
 
 /**
- * Overrides that take an action's values from the trace. `UpdateTerm` has two: keep the old term, or adopt the term in
- * the trace.
+ * The overrides that replace a value operator of an action with the code's result. `holds` matters only for
+ * `UpdateTerm`: true means that the code ignores the message's term, and false that it adopts another term.
  */
 export function valuesOf(action: string): readonly Override[] {
   return (VALUES[action] ?? []).flatMap((name) => {

@@ -1,8 +1,9 @@
 /**
- * Writes a recorded run as a TLA+ module, for `TraceRun.tla`.
+ * Writes a recorded run as the TLA+ module `RecordedSteps`. With `TraceRun.tla`, the model checker TLC can then check
+ * the run against the specification, independently of the kit's own checker.
  *
- * Each compound value has one definition, because the logs of a run share most of their entries. Servers and commands
- * are strings, so they need no declaration.
+ * Each set, record and sequence gets one definition, such as `v7 == <<v3, v5>>`, because the logs of a run share most
+ * of their entries. Servers and commands are strings, so they need no declaration.
  */
 import { isExtended } from '../../trace/administrator.ts';
 import { FiniteSet, Func, ModelValue, Text, type Value } from '../tla/values/value.ts';
@@ -29,6 +30,8 @@ export function recordedModule(recorded: RecordedRun): RecordedModule {
     const { action, query, applied, crashed } = read.step;
     servers = writer.write(query.servers);
     const fieldsOfQuery = record({ ...query, sent: set(query.sent), holds: false });
+    // The override "Acknowledged" names no mistake. It makes `Trace.tla` also accept two kinds of safe step: a leader
+    // commits late, or knows the matchIndex of a server that it adds.
     const fields = [
       `action |-> ${JSON.stringify(action ?? 'Custom')}`,
       `query |-> [override |-> "Acknowledged", ${writer.fields(fieldsOfQuery).join(', ')}]`,
@@ -50,7 +53,10 @@ export function recordedModule(recorded: RecordedRun): RecordedModule {
   return { text: lines.join('\n'), events };
 }
 
-/** Turns the configuration for single steps into one for a whole run. */
+/**
+ * Turns the text of `Trace.cfg`, which checks one step, into a configuration that checks a whole run. A step that is
+ * not allowed then shows as a deadlock.
+ */
 export function runConfig(traceConfig: string, run: 'Run' | 'ExtendedRun'): string {
   return traceConfig
     .replace('INIT TraceInit', `INIT ${run}Init`)

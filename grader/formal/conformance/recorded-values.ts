@@ -1,8 +1,9 @@
 /**
- * Converts a recorded run to values of the specification.
+ * Converts the states, disks and inputs of a recorded run to TLA+ values.
  *
- * In the specification, the data of a snapshot is the list of its entries. In a run, it is arbitrary service data. Each
- * distinct snapshot therefore gets its own placeholder entries, one per index that it covers.
+ * Snapshots need care. In the specification, the data of a snapshot is the list of the entries that it covers. In a
+ * run, it is arbitrary data of the service. So each distinct snapshot gets made-up placeholder entries, one for each
+ * index. Two snapshots are then equal in the specification exactly if they are equal in the run.
  */
 import type {
   Json,
@@ -29,45 +30,46 @@ import { field, record } from './values.ts';
 
 /** The values of one run. */
 export class RecordedValues {
-  readonly #known = new Map<string, readonly LogEntry[]>();
-  readonly #named = new WeakMap<Snapshot, Snapshot>();
+  readonly #placeholders = new Map<string, readonly LogEntry[]>();
+  readonly #convertedSnapshots = new WeakMap<Snapshot, Snapshot>();
   readonly #run: Origin;
 
   constructor(run: Origin) {
     this.#run = run;
   }
 
-  /** The placeholder entries for a snapshot's data. */
+  /** The placeholder entries for a snapshot that ends at this index and has this data. */
   entries(index: number, data: Json): readonly LogEntry[] {
     const key = `${index} ${JSON.stringify(data)}`;
-    let entries = this.#known.get(key);
+    let entries = this.#placeholders.get(key);
     if (entries === undefined) {
-      const name = `snapshot ${this.#known.size + 1}`;
+      const name = `snapshot ${this.#placeholders.size + 1}`;
       const all: LogEntry[] = Array.from({ length: index }, (_, place) => ({
         term: 0,
         payload: { kind: 'command', command: `${name}, ${place + 1}` },
       }));
       entries = Object.freeze(all);
-      this.#known.set(key, entries);
+      this.#placeholders.set(key, entries);
     }
     return entries;
   }
 
   /** Returns the snapshot with its data replaced by placeholder entries. */
-  named(snapshot: Snapshot): Snapshot {
-    let named = this.#named.get(snapshot);
-    if (named === undefined) {
+  withPlaceholders(snapshot: Snapshot): Snapshot {
+    let converted = this.#convertedSnapshots.get(snapshot);
+    if (converted === undefined) {
       const data = this.entries(snapshot.lastIncludedIndex, snapshot.data) as unknown as Json;
-      named = { ...snapshot, data };
-      this.#named.set(snapshot, named);
+      converted = { ...snapshot, data };
+      this.#convertedSnapshots.set(snapshot, converted);
     }
-    return named;
+    return converted;
   }
 
+  /** Converts a server's state. `applied` has the entries of its state machine. */
   state(state: ServerState, applied: Value, identity: ServerIdentity): Func {
     const { snapshot } = state;
-    const named = snapshot === null ? null : this.named(snapshot);
-    return serverValue({ ...state, snapshot: named }, applied, identity, this.#run);
+    const converted = snapshot === null ? null : this.withPlaceholders(snapshot);
+    return serverValue({ ...state, snapshot: converted }, applied, identity, this.#run);
   }
 
   disk({ currentTerm, votedFor, log, snapshot }: PersistentState, identity: ServerIdentity): Func {
@@ -76,7 +78,7 @@ export class RecordedValues {
       votedFor: votedFor === null ? NIL : modelValueOf(votedFor),
       log: entriesValue(log, this.#run),
       snapshot: snapshotValue(
-        snapshot === null ? null : this.named(snapshot),
+        snapshot === null ? null : this.withPlaceholders(snapshot),
         identity.firstServers,
         this.#run,
       ),
@@ -86,7 +88,10 @@ export class RecordedValues {
   /** Converts a message. A custom message keeps only its header, because the specification does not model its body. */
   message(message: Message): Value {
     if (message.type === 'InstallSnapshotRequest') {
-      return messageValue({ ...message, snapshot: this.named(message.snapshot) }, this.#run);
+      return messageValue(
+        { ...message, snapshot: this.withPlaceholders(message.snapshot) },
+        this.#run,
+      );
     }
     if (message.type !== 'Custom') return messageValue(message, this.#run);
     const [from, to] = [modelValueOf(message.from), modelValueOf(message.to)];
@@ -115,8 +120,10 @@ export class RecordedValues {
   /**
    * The entries that the state machine has received by the end of a step.
    *
-   * @param committed - The server's committed entries before the step. A snapshot that ends within them stands for
-   *   these entries, unless the state machine goes back.
+   * @param before - The entries that it had received before the step.
+   * @param committed - The server's committed entries before the step. If the step restores a snapshot that ends within
+   *   them, and the state machine does not go back, it counts as having received these real entries. Any other snapshot
+   *   gives it placeholders.
    */
   applied(
     before: readonly LogEntry[],

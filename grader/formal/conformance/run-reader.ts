@@ -1,4 +1,10 @@
-/** Reads a recorded run and turns each step into a query for the specification. */
+/**
+ * Turns each step of a recorded run into a query for the specification: "may this server, in this state and with this
+ * input, go to that state and send those messages?"
+ *
+ * A query needs more than the step's own event has: for example the server's disk, the entries that it has applied, and
+ * the votes that it has received. So the reader must see all events in order, and keeps track of these things.
+ */
 
 import type { LogEntry, Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
 import { noPastCommit, noteCommit, wasCommitted } from '../../checkers/properties/past-commits.ts';
@@ -27,16 +33,19 @@ export interface ReadStep {
   readonly disk: string | null;
 }
 
-/** A server between two of its steps. */
+/** Everything that the reader knows about a server between two of its steps. */
 interface KnownServer {
   readonly state: ServerState;
   /** The entries that the state machine has received. */
   readonly applied: readonly LogEntry[];
-  /** In the specification, every committed entry is applied. */
+  /**
+   * The entries up to its commitIndex. They become the specification's `applied`, because the specification applies
+   * each entry as soon as it is committed, while the code may do so later.
+   */
   readonly committed: readonly LogEntry[];
   /** True for a candidate that has begun a pre-vote. It may have given up the votes of its term. */
-  readonly isAsking: boolean;
-  /** The state as a value, if its step was read. */
+  readonly isInPreVote: boolean;
+  /** `state` as a TLA+ value, kept for the next step; `null` if the step was skipped. */
   value: Func | null;
 }
 
@@ -46,6 +55,7 @@ interface Votes {
   readonly from: Set<ServerId>;
 }
 
+/** The highest index that each follower has acknowledged to one leader in one term. */
 interface Acknowledged {
   readonly term: number;
   readonly indexes: Map<ServerId, number>;
@@ -61,17 +71,20 @@ export class RunReader {
   readonly #run: RunInfo;
   readonly #all: readonly ServerId[];
   readonly #values: RecordedValues;
-  /** `null` outside labs 2F and 2G. */
+  /** The pre-vote and TimeoutNow messages; `null` outside labs 2F and 2G. */
   readonly #signals: Signals | null;
   readonly #servers = new Map<ServerId, KnownServer>();
-  readonly #messages = new Set<Value>();
-  /** The messages of skipped steps that are not yet in `#messages`. */
+  /** All messages so far, as TLA+ values. A repeated message is not judged, because the network may duplicate any. */
+  readonly #sentBefore = new Set<Value>();
+  /**
+   * The messages of skipped steps. Converting is slow, so each enters `#sentBefore` only when a similar one is sent.
+   */
   #skipped: Message[] = [];
   /** The acknowledgements that were sent to each server. Only the latest term is kept. */
   readonly #acknowledged = new Map<ServerId, Acknowledged>();
   /** The votes that each server received. Only the latest term is kept. */
   readonly #votes = new Map<ServerId, Votes>();
-  readonly #pastOf = perServer(noPastCommit);
+  readonly #pastCommitsOf = perServer(noPastCommit);
   readonly #disks: Disks;
 
   /** @throws SubmissionError if the run has slow disks. */
@@ -84,7 +97,7 @@ export class RunReader {
     this.#disks = new Disks(run);
   }
 
-  /** Returns `null` if the event is not a step. */
+  /** Takes note of the next event, and returns its query; `null` if the event is not a step. */
   read(event: TraceEvent): ReadStep | null {
     if (event.kind !== 'step') {
       this.skip(event);
@@ -94,13 +107,13 @@ export class RunReader {
     const known = this.#knownAfter(event);
     const step = this.#stepOf(event, known);
     known.value = step.query.after;
-    for (const message of step.query.sent) this.#messages.add(message);
+    for (const message of step.query.sent) this.#sentBefore.add(message);
     return { step, disk: this.#remember(event, known) };
   }
 
-  /** Takes note of an event without a query for it. That is much faster. */
+  /** Takes note of the next event, but builds no query. That is much faster than `read`. */
   skip(event: TraceEvent): void {
-    if (event.kind === 'puppet') this.#note(event.message);
+    if (event.kind === 'puppet') this.#noteAcknowledgement(event.message);
     if (event.kind !== 'step') return;
     this.#signals?.see(event);
     this.#remember(event, this.#knownAfter(event));
@@ -108,6 +121,7 @@ export class RunReader {
       if (effect.type === 'send') this.#skipped.push(effect.message);
   }
 
+  /** Computes what is known about a server after its step. */
   #knownAfter(event: StepEvent): KnownServer {
     const { server, before, state, effects } = event;
     const known = before === null ? undefined : this.#servers.get(server);
@@ -117,25 +131,28 @@ export class RunReader {
       event,
     );
     const isRestored = known === undefined || effects.some(({ type }) => type === 'restore');
-    const isSameTerm = state.role === 'candidate' && state.currentTerm === before?.currentTerm;
-    const asks =
+    // A real election raises the term. A candidate that times out and keeps its term is in a pre-vote.
+    const isCandidateInOldTerm =
+      state.role === 'candidate' && state.currentTerm === before?.currentTerm;
+    const beginsPreVote =
       event.input.type === 'electionTimeout' || (this.#signals !== null && asksForPreVotes(event));
     return {
       state,
-      isAsking: isSameTerm && (asks || known?.isAsking === true),
+      isInPreVote: isCandidateInOldTerm && (beginsPreVote || known?.isInPreVote === true),
       applied,
-      committed: committed(isRestored ? applied : known.committed, state),
+      committed: committedAfter(isRestored ? applied : known.committed, state),
       value: null,
     };
   }
 
-  /** Returns the error in the step's writes, if there is one. */
+  /** Updates all records with a step. Returns the error in its writes to disk, if there is one. */
   #remember(event: StepEvent, known: KnownServer): string | null {
     const { server, input, effects, state } = event;
     this.#servers.set(server, known);
-    noteCommit(this.#pastOf(server), state);
+    noteCommit(this.#pastCommitsOf(server), state);
     if (input.type === 'deliver') this.#noteVote(input.message);
-    for (const effect of effects) if (effect.type === 'send') this.#note(effect.message);
+    for (const effect of effects)
+      if (effect.type === 'send') this.#noteAcknowledgement(effect.message);
     return this.#disks.write(event);
   }
 
@@ -149,10 +166,12 @@ export class RunReader {
   }
 
   /**
-   * A server in the form of the specification. A candidate's `votesGranted` comes from the responses, because the code
-   * may store votes in another field.
+   * The server before a step, as a TLA+ value. A candidate's `votesGranted` is computed from the responses that it has
+   * received, because the code may store its votes in another field.
+   *
+   * @param next - The server after the step.
    */
-  #valueOf(
+  #serverBefore(
     { state, committed, value }: KnownServer,
     next: KnownServer,
     identity: ServerIdentity,
@@ -163,7 +182,7 @@ export class RunReader {
       'applied',
       applied,
     );
-    if (state.role !== 'candidate' || next.isAsking) return server;
+    if (state.role !== 'candidate' || next.isInPreVote) return server;
     const { id } = identity;
     const votes = this.#votes.get(id);
     const others = votes?.term === state.currentTerm ? [...votes.from] : [];
@@ -182,15 +201,16 @@ export class RunReader {
       this.#skipped = this.#skipped.filter((other) => {
         const isAlike =
           other.term === term && other.type === type && other.from === from && other.to === to;
-        if (isAlike) this.#messages.add(this.#values.message(other));
+        if (isAlike) this.#sentBefore.add(this.#values.message(other));
         return !isAlike;
       });
       const value = this.#values.message(effect.message);
-      return this.#messages.has(value) ? [] : [value];
+      return this.#sentBefore.has(value) ? [] : [value];
     });
   }
 
-  #note(message: Message): void {
+  /** Records the matchIndex of a successful response to a leader. Ignores any other message. */
+  #noteAcknowledgement(message: Message): void {
     if (message.type !== 'AppendEntriesResponse' && message.type !== 'InstallSnapshotResponse')
       return;
     const { from, to, term, matchIndex } = message;
@@ -208,8 +228,12 @@ export class RunReader {
     return indexesValue(this.#all, (other) => indexes?.get(other) ?? 0);
   }
 
-  #reachedBy({ server, state }: StepEvent): number {
-    const past = this.#pastOf(server);
+  /**
+   * The commitIndex to which a server may return after a restart: the highest one that it ever had. If it has never
+   * committed the entry at its present commitIndex, the result stays below that index.
+   */
+  #highestCommitIndex({ server, state }: StepEvent): number {
+    const past = this.#pastCommitsOf(server);
     return wasCommitted(past, state) ? past.index : Math.min(past.index, state.commitIndex - 1);
   }
 
@@ -224,13 +248,13 @@ export class RunReader {
       query: {
         me: modelValueOf(event.server),
         servers: serversValue(this.#all),
-        before: known === undefined ? after : this.#valueOf(known, next, identity),
+        before: known === undefined ? after : this.#serverBefore(known, next, identity),
         disk: this.#values.disk(this.#disks.of(event.server), identity),
         ...this.#values.input(event),
         after,
         sent: this.#newMessages(event),
         acknowledged: this.#acknowledgedTo(event),
-        reached: this.#reachedBy(event),
+        reached: this.#highestCommitIndex(event),
         ...(this.#signals && { signals: this.#signals.of(event) }),
       },
       applied,
@@ -257,7 +281,7 @@ function serversOf({ servers }: RunInfo, events: readonly TraceEvent[]): readonl
  * The entries that the server knows to be committed: those from before the step, and the newly committed ones in its
  * log.
  */
-function committed(before: readonly LogEntry[], after: ServerState): readonly LogEntry[] {
+function committedAfter(before: readonly LogEntry[], after: ServerState): readonly LogEntry[] {
   const { commitIndex, log } = after;
   if (before.length === commitIndex) return before;
   const base = snapshotIndex(after);

@@ -1,4 +1,7 @@
-/** Turns a counterexample of the specification into a schedule, for any Raft. */
+/**
+ * Turns a counterexample of the specification into a schedule: the same timeouts, deliveries and crashes, as inputs
+ * that the grader can give to any Raft.
+ */
 
 import { type Feature, firstLabWith, type Lab } from '../../run/lab.ts';
 import type { Counterexample, ScheduleStep } from '../../run/schedule.ts';
@@ -22,8 +25,9 @@ export function counterexampleOf(
   const whole = scheduleOf(traceOf(name, states));
   // Crash steps are redundant: restarting a running server crashes it first.
   const steps = whole.steps.filter(({ does }) => does !== 'crash');
-  const named = JSON.stringify([whole.initial, steps]);
-  const servers = whole.servers.filter((server) => named.includes(JSON.stringify(server)));
+  const json = JSON.stringify([whole.initial, steps]);
+  const isMentioned = (server: string): boolean => json.includes(JSON.stringify(server));
+  const servers = whole.servers.filter(isMentioned);
   const schedule = renumbered({ ...whole, servers, steps });
   const features = steps.flatMap(({ does }) => FEATURE_OF[does] ?? []);
   // The contract has servers outside the first configuration only in labs with membership changes.

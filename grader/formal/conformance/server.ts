@@ -1,15 +1,16 @@
 /**
- * Converts one server between the specification and the contract.
+ * Converts the state of one server between the specification and the contract.
  *
- * Some differences are only a matter of representation, so both sides are normalized to a common form:
+ * Two states can differ in fields that no handler should read. So before they are compared, both are brought into a
+ * common form, a TLA+ record in which such fields have fixed values:
  *
- * - Only candidates read `votesGranted`. The specification clears it for the other roles, and the code may keep it.
+ * - Only candidates read `votesGranted`. It is empty in the other roles.
  * - Only leaders read `nextIndex` and `matchIndex`, and only for the other servers of their configuration. All other
- *   indexes count as 0. A missing index defaults to the contract's value for a new server.
- * - `leaderId` is a hint. A follower is tried with and without it, and the resulting `leaderId` is not compared.
- * - The specification has no timers. `setTimer` and `cancelTimer` are not compared.
- * - The code may keep old values, so a follower or candidate is tried a second time with votes and indexes left over
- *   from an earlier term as leader.
+ *   indexes are 0. A missing index defaults to the contract's value for a new server.
+ * - `leaderId` is only a hint, and is left out.
+ *
+ * In the other direction, `statesOf` fills these fields both with empty and with stale values. A handler that wrongly
+ * relies on them then shows a difference.
  */
 import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts';
 import { lastIndex } from '../../trace/log.ts';
@@ -29,7 +30,7 @@ import {
 } from './messages.ts';
 import { at, field, items, nameOf, numberOf, record, UnexpectedValue } from './values.ts';
 
-/** The variables of `State(i)`, which the code has, too. */
+/** The variables that the specification has for each server: the fields of `State(i)` in `Raft.tla`. */
 export const FIELDS = [
   'currentTerm',
   'votedFor',
@@ -51,7 +52,7 @@ export interface ServerIdentity {
   readonly firstServers: readonly ServerId[];
 }
 
-/** A server as a record of its variables, in the common form. */
+/** Builds the common form from the values of a server's variables. */
 export function normalized(
   fields: Readonly<Record<string, Value>>,
   { id, all }: ServerIdentity,
@@ -60,19 +61,19 @@ export function normalized(
   const roleName = nameOf(role as Value);
   const members = roleName === 'leader' ? configurationOf(log, snapshot) : [];
   const others = members.filter((member) => member !== id);
-  const only = (indexes: Value): Value =>
+  const zeroUnused = (indexes: Value): Value =>
     indexesValue(all, (server) => {
       return others.includes(server) ? numberOf(at(indexes, modelValueOf(server))) : 0;
     });
   return record({
     ...fields,
     votesGranted: roleName === 'candidate' ? (fields['votesGranted'] ?? NIL) : serversValue([]),
-    nextIndex: only(nextIndex),
-    matchIndex: only(matchIndex),
+    nextIndex: zeroUnused(nextIndex),
+    matchIndex: zeroUnused(matchIndex),
   });
 }
 
-/** A server of the specification, in the common form. */
+/** Like {@link normalized}, for a server that is already a TLA+ record. */
 export function inCommonForm(server: Func, identity: ServerIdentity): Func {
   const fields = FIELDS.map((name) => [name, field(server, name)] as const);
   return normalized(Object.fromEntries(fields), identity);
@@ -86,7 +87,7 @@ function configurationOf(log: Value, snapshot: Value): readonly ServerId[] {
     : serversOf(field(snapshot, 'servers'));
 }
 
-/** A number for each server. */
+/** Builds a TLA+ function from each server to an index, such as `matchIndex`. */
 export function indexesValue(all: readonly ServerId[], index: (server: ServerId) => number): Func {
   return functionOf(new Map(all.map((server) => [modelValueOf(server), index(server)])), NOWHERE);
 }
@@ -121,16 +122,16 @@ export function statesOf(server: Func, { id, all }: ServerIdentity): readonly Se
   };
   if (role === 'leader') return [state];
   const last = lastIndex(state);
-  const old = {
+  const stale = {
     votesGranted: role === 'follower' ? all : state.votesGranted,
     nextIndex: Object.fromEntries(others.map((other) => [other, last + 1])),
     matchIndex: Object.fromEntries(others.map((other) => [other, last])),
   };
   const leaderId = role === 'follower' ? (others[0] ?? null) : null;
-  return [state, { ...state, ...old, leaderId }];
+  return [state, { ...state, ...stale, leaderId }];
 }
 
-/** A state of the code and the entries of its state machine, in the common form. */
+/** Converts a state of the code to the common form. `applied` has the entries of its state machine. */
 export function serverValue(
   state: ServerState,
   applied: Value,

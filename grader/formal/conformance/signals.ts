@@ -1,4 +1,10 @@
-/** The messages of `RaftSteady.tla` in a run of lab 2F or 2G. They stand in for state that the contract does not show. */
+/**
+ * Tracks the "signals" of a run of lab 2F or 2G: the messages PreVoteRequest, PreVoteResponse and TimeoutNow.
+ *
+ * `RaftSteady.tla` has rules such as "an election needs pre-votes from a majority". But the contract has no field in
+ * which a server keeps its pre-votes. So the specification is told which signals have arrived at the server, and which
+ * ones the step sends, and judges the step by those.
+ */
 import type { Bodies } from '../../../skeleton/contract/extensions.ts';
 import type { Message } from '../../../skeleton/contract/index.ts';
 import { perServer } from '../../checkers/servers.ts';
@@ -8,7 +14,10 @@ import type { Value } from '../tla/values/value.ts';
 import { actionOf } from './recorded-values.ts';
 import { field, numberOf, record, set } from './values.ts';
 
-/** The fields of each message's body; `null` for a request of the administrator, which is the argument of an action. */
+/**
+ * The custom messages that labs 2F and 2G reserve. A signal has the names of its body's fields. The administrator's two
+ * requests have `null`, because they are inputs like a client's command, and not signals.
+ */
 const BODIES = new Map<string, readonly string[] | null>(
   Object.entries({
     PreVoteRequest: ['lastLogIndex', 'lastLogTerm'],
@@ -19,7 +28,7 @@ const BODIES = new Map<string, readonly string[] | null>(
   } satisfies Record<keyof Bodies, unknown>),
 );
 
-/** The action of a step's handler; `null` for a custom message whose name is not reserved. */
+/** The specification's action for a step of lab 2F or 2G; `null` for a custom message that is not in `BODIES`. */
 export function extendedActionOf(event: StepEvent): string | null {
   const message = event.input.type === 'deliver' ? event.input.message : null;
   return message?.type === 'Custom' && BODIES.has(message.name) ? 'HandleCustom' : actionOf(event);
@@ -31,10 +40,14 @@ export function asksForPreVotes(event: StepEvent): boolean {
 }
 
 export class Signals {
+  /** The signals that each server has received. */
   readonly #arrivedAt = perServer(() => new Set<Value>());
-  /** Each message that was sent, with the forms in which it counts on arrival. */
+  /**
+   * Maps each sent signal to the signals that count as arrived when it is delivered. These are the signal itself and,
+   * for the answer to a PreVoteRequest, a copy with the term of that request.
+   */
   readonly #sent = new Map<Value, Set<Value>>();
-  /** The messages of the last step that no earlier step has sent. The network could have duplicated the others. */
+  /** The signals that the last step has sent for the first time. The network could have duplicated the others. */
   #fresh: Value[] = [];
 
   /** Takes note of the next step. */
@@ -49,18 +62,23 @@ export class Signals {
       for (const value of signalValues(message)) {
         const known = this.#sent.get(value);
         if (known === undefined) this.#fresh.push(value);
-        // A server may grant a pre-vote without adopting its term. The grant then counts in the term of the request.
+        // A server may grant a pre-vote without adopting the request's term. The grant still counts in that term.
         const answer = request === null ? [] : signalValues({ ...message, term: request.term });
         this.#sent.set(value, new Set([...(known ?? [value]), ...answer]));
       }
     }
   }
 
-  /** `query.signals` for the step that was seen last. No message counts that is more than a term old. */
+  /**
+   * Builds `query.signals` for the step that was seen last: its action, the signals that have arrived at its server,
+   * and the new ones that it sends. Signals from before the previous term are left out.
+   */
   of(event: StepEvent): Value {
-    const oldest = (event.before ?? event.state).currentTerm - 1;
-    const matters = this.#fresh.length > 0 || event.state.currentTerm > oldest + 1;
-    const arrived = matters ? [...this.#arrivedAt(event.server)] : [];
+    const termBefore = (event.before ?? event.state).currentTerm;
+    const oldest = termBefore - 1;
+    // The rules look at arrived signals only if the step sends a signal or raises the term.
+    const needsArrived = this.#fresh.length > 0 || event.state.currentTerm > termBefore;
+    const arrived = needsArrived ? [...this.#arrivedAt(event.server)] : [];
     return record({
       action: internText(extendedActionOf(event) ?? ''),
       arrived: set(arrived.filter((m) => numberOf(field(m, 'term')) >= oldest)),
@@ -73,7 +91,7 @@ function sentIn({ effects }: StepEvent): readonly Message[] {
   return effects.flatMap((effect) => (effect.type === 'send' ? [effect.message] : []));
 }
 
-/** A message in the form of `RaftSteady.tla`; none for any other message, or a malformed one. */
+/** Converts a signal to a list of one TLA+ record. The list is empty for any other message, or a malformed one. */
 function signalValues(m: Message): readonly Value[] {
   const names = m.type === 'Custom' ? BODIES.get(m.name) : null;
   if (m.type !== 'Custom' || !names) return [];

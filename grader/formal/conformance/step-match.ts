@@ -1,4 +1,9 @@
-/** Compares a recorded step with one outcome of an action. The result has all harmless deviations and all errors. */
+/**
+ * Compares a recorded step of a server with one result that the specification allows.
+ *
+ * Each deviation is either a freedom or a difference. A freedom is always safe, such as a lower `matchIndex` than the
+ * specification's. A difference is a mistake, unless another allowed result fits the step.
+ */
 import type { Func, Value } from '../tla/values/value.ts';
 import { NIL } from './messages.ts';
 import { FIELDS, inCommonForm, type ServerIdentity } from './server.ts';
@@ -21,7 +26,9 @@ export interface RecordedStep {
   readonly crashed: boolean;
 }
 
-/** A wrong field, entry or message. A value is `null` if it is absent on that side. */
+/**
+ * A wrong field, entry or message, with its value in the specification and in the trace; `null` if it is absent there.
+ */
 export interface SpecDifference {
   readonly field: string;
   /** True if a message is wrong. */
@@ -68,7 +75,7 @@ interface FieldValues {
   readonly step: RecordedStep;
 }
 
-/** Returns the reason why a field may differ; `null` if it may not. */
+/** Describes a field's deviation from the specification if it is safe. Returns `null` if it is a mistake. */
 function freedomOf(name: string, { spec, code, step }: FieldValues): string | null {
   const { before } = step.query;
   switch (name) {
@@ -108,7 +115,10 @@ function leaderIn({ action, query }: RecordedStep): Value | null {
   return isCurrent ? field(query.input, 'from') : null;
 }
 
-/** Checks that the applied entries are a prefix of the committed entries. */
+/**
+ * Checks that the applied entries are a prefix of the committed entries, `spec`, and that `lastApplied` counts them.
+ * Returns the mistake, `'later'` if committed entries still wait to be applied, or `null` if all is well.
+ */
 function checkApplied(
   { applied, lastApplied, query, crashed }: RecordedStep,
   spec: Value,

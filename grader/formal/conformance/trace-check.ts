@@ -1,6 +1,9 @@
 /**
  * Checks a recorded run against `Raft.tla`, step by step. Some action of the specification must allow each step.
  *
+ * A step can also be "beyond" the specification: no action has it, but it is known to be safe. An example is a leader
+ * that steps down by itself. Such steps are counted, and all others are "forbidden" (see `diagnosis.ts`).
+ *
  * Each step is checked in isolation, against its server's previous state. So the first forbidden step is the one in
  * which a server made the mistake, and not the later one in which the mistake did harm.
  */
@@ -19,6 +22,7 @@ export interface ForbiddenStep {
   readonly step: RecordedStep;
   /** How the step differs from the most similar allowed step. If no action is enabled, that step changes nothing. */
   readonly differences: readonly SpecDifference[];
+  /** False if the handler's action has no step for this input, so that the server must change nothing. */
   readonly enabled: boolean;
   /** The operators of `Raft.tla` that the code may have got wrong. Overriding any one of them allows the step. */
   readonly overrides: readonly Override[];
@@ -44,6 +48,7 @@ export interface TraceFindings {
   readonly last: LastBeyond | null;
 }
 
+/** The last step of a run, if it is beyond the specification. `what` has a phrase for each way in which it is. */
 export interface LastBeyond {
   readonly event: StepEvent;
   readonly step: RecordedStep;
@@ -51,16 +56,15 @@ export interface LastBeyond {
   readonly overrides: readonly Override[];
 }
 
-/**
- * The maximum number of entries that a snapshot may cover, because the specification stores all of them in it.
- */
-const HISTORY_MAX = 100_000;
+/** The most entries that a snapshot may cover. In the specification, a snapshot holds a list of all of them. */
+const SNAPSHOT_ENTRIES_MAX = 100_000;
 
-function isInReach(event: TraceEvent): boolean {
+/** False if an event carries a snapshot that is too large for the specification. */
+function isSmallEnough(event: TraceEvent): boolean {
   const isDelivery = event.kind === 'step' && event.input.type === 'deliver';
   const message = event.kind === 'puppet' ? event.message : isDelivery ? event.input.message : null;
   if (message?.type !== 'InstallSnapshotRequest') return true;
-  return message.snapshot.lastIncludedIndex <= HISTORY_MAX;
+  return message.snapshot.lastIncludedIndex <= SNAPSHOT_ENTRIES_MAX;
 }
 
 /** The diagnosis of one step. */
@@ -73,7 +77,7 @@ interface CheckedStep {
 
 /**
  * Checks the next event of a run. Returns `null` if the event is not a step. Checking stops once a message carries a
- * snapshot of more than `HISTORY_MAX` entries.
+ * snapshot of more than `SNAPSHOT_ENTRIES_MAX` entries.
  */
 export type StepWatch = (event: TraceEvent) => CheckedStep | null;
 
@@ -93,7 +97,7 @@ export function watchSteps(
   const disksCount = lab === undefined || hasFeature(lab, 'crashes');
   let isOver = false;
   return (event) => {
-    isOver ||= !isInReach(event);
+    isOver ||= !isSmallEnough(event);
     if (isOver) return null;
     if (isChosen?.(event) === false) {
       reader.skip(event);
@@ -105,7 +109,7 @@ export function watchSteps(
     const diagnosis = diagnose(spec, step);
     let forbidden: ForbiddenStep | null = null;
     if (diagnosis.kind === 'forbidden') forbidden = { event, step, ...diagnosis, disk: null };
-    else if (disk !== null && disksCount) forbidden = tornDisk(event, step, disk);
+    else if (disk !== null && disksCount) forbidden = unsafeWrite(event, step, disk);
     return { event, step, diagnosis, forbidden };
   };
 }
@@ -157,7 +161,8 @@ export function checkTrace(
   };
 }
 
-function tornDisk(event: StepEvent, step: RecordedStep, disk: string): ForbiddenStep {
+/** Forbids a step whose result is correct, but whose writes to disk would not survive a crash in its middle. */
+function unsafeWrite(event: StepEvent, step: RecordedStep, disk: string): ForbiddenStep {
   const overrides = [{ name: 'Disk', holds: true }];
   const action = step.action ?? 'handleCustom';
   return { event, step, action, differences: [], enabled: true, overrides, disk };

@@ -1,4 +1,4 @@
-/** The logs, entries and snapshots of the specification, and their differences, for students. */
+/** Prints the logs, entries, snapshots and messages of the specification for a student's report. */
 import { internText } from '../tla/values/table.ts';
 import { Func, type Value } from '../tla/values/value.ts';
 import { codeText } from './code-text.ts';
@@ -6,17 +6,24 @@ import { isPlaceholder } from './recorded-values.ts';
 import type { SpecDifference } from './step-match.ts';
 import { field, items, keysOf, nameOf, numberOf, set } from './values.ts';
 
-/** Logs that start at different indexes differ everywhere, so only their snapshots are compared. */
+/**
+ * Chooses the differences that a report shows. If the snapshot ends at a wrong index, the log after it is shifted and
+ * differs everywhere, so the log is left out.
+ */
 export function shownDifferences(all: readonly SpecDifference[]): readonly SpecDifference[] {
-  return all.some(movesTheLog) ? all.filter((each) => each.field !== 'log') : all;
+  return all.some(hasWrongSnapshotIndex) ? all.filter((each) => each.field !== 'log') : all;
 }
 
-function movesTheLog({ field: name, specification, trace }: SpecDifference): boolean {
+function hasWrongSnapshotIndex({ field: name, specification, trace }: SpecDifference): boolean {
   if (name !== 'snapshot' || specification === null || trace === null) return false;
   return field(specification, 'lastIncludedIndex') !== field(trace, 'lastIncludedIndex');
 }
 
-/** The first index at which two logs of a server differ, and their entries there. */
+/**
+ * Finds the first index at which the specification's log and the code's log differ, and prints both entries there.
+ *
+ * @param server - The state whose snapshot tells at which index the logs start.
+ */
 export function logMismatch(
   spec: Value,
   trace: Value,
@@ -27,14 +34,19 @@ export function logMismatch(
   const at = Array.from({ length: longer }).findIndex((_, place) => right[place] !== wrong[place]);
   const text = (log: readonly Value[]): string | null =>
     at < log.length ? entryText(log[at]) : null;
-  return { index: baseOf(server) + at + 1, right: text(right), wrong: text(wrong) };
+  return { index: snapshotIndexOf(server) + at + 1, right: text(right), wrong: text(wrong) };
 }
 
-/** A short text for a value: a log with its indexes, and anything else as in TypeScript. */
+/**
+ * Prints a value briefly. Entries have their own form, and anything else looks as in TypeScript.
+ *
+ * @param server - If the value is this server's log, the text also names the index of the first entry shown.
+ */
 export function valueText(value: Value | null, server: Func | null): string {
   if (value === null) return 'none';
   if (isEntry(value)) return entryText(value);
-  if (isEntries(value)) return entriesText(items(value), server === null ? null : baseOf(server));
+  if (isEntries(value))
+    return entriesText(items(value), server === null ? null : snapshotIndexOf(server));
   return codeText(value);
 }
 
@@ -61,7 +73,7 @@ function entriesText(entries: readonly Value[], base: number | null): string {
   return `[${left > 0 ? '…, ' : ''}${shown.join(', ')}]${from}`;
 }
 
-/** `x in term 2` */
+/** Prints an entry, such as `x in term 2` for the command x. */
 export function entryText(entry: Value | undefined): string {
   if (entry === undefined || !isEntry(entry)) return 'none';
   const payload = field(entry, 'payload');
@@ -79,6 +91,7 @@ export function votersText(configuration: Value): string | null {
   return keysOf(configuration).includes('voters') ? codeText(field(configuration, 'voters')) : null;
 }
 
+/** The fields that describe a snapshot, as opposed to its data. */
 export const SNAPSHOT_HEAD = ['lastIncludedIndex', 'lastIncludedTerm', 'servers'];
 
 export function isSnapshot(value: Value | null): value is Func {
@@ -95,6 +108,6 @@ function isEntries(value: Value): boolean {
   return value instanceof Func && value.domain.form === 'tuple' && items(value).every(isEntry);
 }
 
-function baseOf(server: Value): number {
+function snapshotIndexOf(server: Value): number {
   return numberOf(field(field(server, 'snapshot'), 'lastIncludedIndex'));
 }
