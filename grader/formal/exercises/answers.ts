@@ -1,13 +1,16 @@
 /**
- * Reads a student's module. If it has a syntax error, each definition is parsed alone, so that the error costs only
- * the exercises that need this definition.
+ * Parses the TLA+ module that a student has written for lab 2S.
+ *
+ * A module is a list of units: definitions, and declarations such as `VARIABLES`. A syntax error in one of them should
+ * cost only the exercises that need it. So if the whole module does not parse, its text is cut into stretches of one
+ * unit each, and every stretch is parsed alone. Those that fail are kept as "unreadable", with their errors.
  */
 import { withCommas } from '../../run/with-commas.ts';
 import { type Complaint, SpecError, specError } from '../tla/error.ts';
 import type { Unit } from '../tla/syntax/ast.ts';
 import type { Parse } from '../tla/syntax/parse.ts';
 import { expandTabs } from '../tla/syntax/source.ts';
-import { codeOf, MODULE_FILE, placeAt, slipIn } from './slips.ts';
+import { blankComments, MODULE_FILE, placeAt, slipIn } from './slips.ts';
 
 /** A part of the module that cannot be parsed. */
 interface Unreadable extends Complaint {
@@ -15,7 +18,7 @@ interface Unreadable extends Complaint {
   readonly names: readonly string[];
 }
 
-/** A module as plain JSON. */
+/** A student's parsed module. It is plain JSON, so it can be sent to another process. */
 export interface Answers {
   readonly text: string;
   readonly units: readonly Unit[];
@@ -29,13 +32,14 @@ const MODULE_LIMITS = {
   definitions: 500,
   /** Characters of one definition, without comments and spaces. */
   definition: 4_000,
-  /** Junctions in one definition, and steps of proofs in the module. The parser has a small stack for them. */
+  /** The most `/\` and `\/` in one definition, and the most proof steps in the module. More overflow the parser. */
   marks: 80,
 } as const;
 
 /** A module with more characters is always parsed in parts, because the parser recovers slowly from many errors. */
 const PARSED_AT_ONCE = 15_000;
 
+/** The head of a definition: `Name ==`, `Name(a, b) ==` or `Name[x \in S] ==`. It captures the name. */
 const HEAD = String.raw`(\w+)\s*(?:(?:\([^()]*\)|\[[^[\]]*\])\s*)?(?:==|≜)`;
 const KEYWORD = 'EXTENDS|CONSTANTS?|VARIABLES?|RECURSIVE|INSTANCE|LOCAL|ASSUME|THEOREM';
 /** The start of a unit. A definition with `=` for `==` counts, too. */
@@ -50,7 +54,7 @@ export function readAnswers(saved: string, parse: Parse): Answers {
     .replace(/\r\n?/g, '\n')
     .replace(/\u00A0/g, ' ');
   if (text.length > MODULE_LIMITS.characters) return tooLarge('characters', 'characters');
-  const { code, unclosed } = codeOf(text);
+  const { code, unclosed } = blankComments(text);
   const header = /-{4}\s*MODULE\s+\w+\s*-{4,}/.exec(code);
   const from = header === null ? 0 : header.index + header[0].length;
   const footer = code.indexOf('====', from);
@@ -58,17 +62,18 @@ export function readAnswers(saved: string, parse: Parse): Answers {
   const stretches = stretchesOf(code, body);
   if (stretches.length > MODULE_LIMITS.definitions) return tooLarge('definitions', 'definitions');
   if (countOf(PROOF_STEP, code) > MODULE_LIMITS.marks) return tooLarge('marks', 'steps of proofs');
-  const refused = stretches.map((stretch) => oversized(code, stretch));
+  const refused = stretches.map((stretch) => refuseIfOversized(code, stretch));
   const isSmall = countOf(/\S/g, code) <= PARSED_AT_ONCE && refused.every((part) => part === null);
-  const whole = isSmall ? parsed(code, body, parse) : null;
+  const whole = isSmall ? parseStretch(code, body, parse) : null;
   const parts =
     whole?.unreadable.length === 0
       ? [whole]
-      : stretches.map((stretch, at) => refused[at] ?? parsed(code, stretch, parse));
-  // A comment that never ends cuts off one definition, and hides the later ones.
+      : stretches.map((stretch, at) => refused[at] ?? parseStretch(code, stretch, parse));
+  // A comment that never ends is the error of the definition that it cuts off. It also hides all later definitions.
+  // An error without names covers those, because it counts for any name that is missing.
   const cutOff = parts.at(-1)?.unreadable.map(({ names }) => names) ?? [];
-  const comment =
-    footer < 0 && unclosed !== null ? [...cutOff, []].map((names) => ({ ...unclosed, names })) : [];
+  const isCutOff = footer < 0 && unclosed !== null;
+  const comment = isCutOff ? [...cutOff, []].map((names) => ({ ...unclosed, names })) : [];
   return {
     text,
     units: parts.flatMap(({ units }) => units),
@@ -77,7 +82,10 @@ export function readAnswers(saved: string, parse: Parse): Answers {
   };
 }
 
-/** Improves a syntax error in any module: the parser often blames all of it for a beginner's slip. */
+/**
+ * Returns a more precise version of a syntax error in any module, or else the error itself. The parser often blames the
+ * whole module for a beginner's slip, while parsing each definition alone finds its place.
+ */
 export function located(error: SpecError, text: string, parse: Parse): SpecError {
   const [first] = error.complaints;
   if (first?.kind !== 'syntax') return error;
@@ -104,13 +112,14 @@ function moreThan(limit: keyof typeof MODULE_LIMITS, unit: string): string {
   return `has more than ${withCommas(MODULE_LIMITS[limit])} ${unit}`;
 }
 
-function oversized(code: string, stretch: TextStretch): AnswersPart | null {
+/** Returns a stretch as unreadable if it exceeds a limit; `null` if it can be parsed. */
+function refuseIfOversized(code: string, stretch: TextStretch): AnswersPart | null {
   const text = code.slice(stretch.from, stretch.to);
   const isLong = countOf(/\S/g, text) > MODULE_LIMITS.definition;
   if (!isLong && countOf(JUNCTION, text) <= MODULE_LIMITS.marks) return null;
   const size = isLong ? moreThan('definition', 'characters') : moreThan('marks', '/\\ and \\/');
   const message = `this definition ${size}; split it`;
-  return unread(code, stretch, { at: placeAt(code, stretch.from), message });
+  return unreadablePart(code, stretch, { at: placeAt(code, stretch.from), message });
 }
 
 function tooLarge(limit: keyof typeof MODULE_LIMITS, unit: string): Answers {
@@ -128,7 +137,7 @@ interface TextStretch {
 type AnswersPart = Omit<Answers, 'text'>;
 
 /** Parses a stretch as a module of its own, in which everything keeps its line. */
-function parsed(code: string, stretch: TextStretch, parse: Parse): AnswersPart {
+function parseStretch(code: string, stretch: TextStretch, parse: Parse): AnswersPart {
   const { from, to } = stretch;
   const start = placeAt(code, from);
   const text = code
@@ -146,11 +155,16 @@ function parsed(code: string, stretch: TextStretch, parse: Parse): AnswersPart {
     return { units, imports: [...extended.map(({ name }) => name), ...instances], unreadable: [] };
   } catch (error) {
     if (!(error instanceof SpecError)) throw error;
-    return unread(code, stretch, slipIn(code, stretch, error.complaints[0]));
+    return unreadablePart(code, stretch, slipIn(code, stretch, error.complaints[0]));
   }
 }
 
-function unread(code: string, { from, to }: TextStretch, complaint: Complaint): AnswersPart {
+/** Records a stretch that cannot be parsed, and guesses from its text which names it defines. */
+function unreadablePart(
+  code: string,
+  { from, to }: TextStretch,
+  complaint: Complaint,
+): AnswersPart {
   const text = code.slice(from, to);
   const first = new RegExp(`^[ \\t]*(?:LOCAL\\s+)?(?!(?:${KEYWORD})\\b)(\\w+)`).exec(text)?.[1];
   const heads = [...text.matchAll(new RegExp(`\\b${HEAD}`, 'g'))].map(([, name = '']) => name);

@@ -1,4 +1,4 @@
-/** An answer to an exercise, and its failure. */
+/** The types that the judges of lab 2S share: a student's attempt at one exercise, and the reason why it fails. */
 import type { Recording, Verdict } from '../../run/verdict.ts';
 import { placeText } from '../tla/error.ts';
 import type { Answers } from './answers.ts';
@@ -12,6 +12,7 @@ import { type TrialSize, USUAL } from './sizes.ts';
 export interface ExerciseAttempt {
   /** The id of the scenario. */
   readonly id: string;
+  /** The name of the definition, such as `IsQuorum`. */
   readonly name: string;
   readonly answers: Answers;
   readonly formula: StudentFormula;
@@ -21,7 +22,7 @@ export interface ExerciseAttempt {
 }
 
 export interface ExerciseFailure {
-  /** See `RunResult`. */
+  /** The student's file, if the failure has a place in it. */
   readonly file?: string;
   readonly verdict: Verdict;
   readonly text: string;
@@ -29,13 +30,14 @@ export interface ExerciseFailure {
   readonly recording?: Recording | null;
 }
 
-/** The attempt at another size, with a budget of its own. */
+/** Compiles the formula again for inputs of another size, such as more servers. It gets a new budget of steps. */
 export function atSize(attempt: ExerciseAttempt, size: TrialSize): ExerciseAttempt {
   if (size === USUAL) return attempt;
   const { name, answers, evidence } = attempt;
   return { ...attempt, formula: new StudentFormula(name, answers, evidence, size) };
 }
 
+/** Turns the reason why a formula has no value into a failure, which quotes the line at fault. */
 export function refused(
   { name, answers }: Pick<ExerciseAttempt, 'name' | 'answers'>,
   { verdict, at, message }: Refusal,

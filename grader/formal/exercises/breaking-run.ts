@@ -1,4 +1,7 @@
-/** Looks for a run in which Raft with a student's wrong rule breaks a property. */
+/**
+ * Shows a student the harm that a wrong rule does. It puts the rule into `Raft.tla`, and plays the prepared scripts
+ * until a run breaks a safety property. That run is shortened, and goes into the report.
+ */
 import { judge, safetyProperties, type Violation } from '../../checkers/index.ts';
 import type { Recording } from '../../run/verdict.ts';
 import { listingAtMost } from '../tla/values/sets.ts';
@@ -15,22 +18,25 @@ interface BrokenRun {
   readonly violation: Violation;
 }
 
-/** A run of the specification has no answers to clients, for example, so it breaks the other properties. */
+/**
+ * The safety properties that apply to a run of the specification. The others need more, such as responses to clients.
+ */
 export const specifiedProperties = safetyProperties.filter(({ unspecified }) => !unspecified);
 
 /** The search gives up after this many steps of runs in which the wrong rule makes a difference. */
 const STEPS_MAX = 2_500;
 
-const NONE =
+const NONE_FOUND =
   'None of the runs that were tried breaks a safety property with your rule. It may stop the cluster from making progress, or do harm only in other runs.';
 
+/** Searches for a run that breaks a property, and returns it with the lines for the report. */
 export function breakingRun(attempt: ExerciseAttempt): {
   lines: string[];
   recording: Recording | null;
 } {
   let steps = 0;
   for (const script of [...allStories, ...attempt.evidence.walks]) {
-    const run = deviantRun(attempt, script);
+    const run = playWithWrongRule(attempt, script);
     steps += run?.moves.length ?? 0;
     if (steps > STEPS_MAX) break;
     const found = run && violationIn(attempt, run);
@@ -45,16 +51,17 @@ export function breakingRun(attempt: ExerciseAttempt): {
     ];
     return { lines, recording };
   }
-  return { lines: [NONE], recording: null };
+  return { lines: [NONE_FOUND], recording: null };
 }
 
+/** Plays a script with the student's rule, and returns the run if it breaks a property. */
 function brokenRun(attempt: ExerciseAttempt, script: MoveScript): BrokenRun | null {
-  const run = deviantRun(attempt, script);
+  const run = playWithWrongRule(attempt, script);
   return run && violationIn(attempt, run);
 }
 
-/** Plays a script with the student's rule; `null` if the rule has only right values in it. */
-function deviantRun(
+/** Plays a script with the student's rule. Returns `null` if the rule always gave the correct value in this run. */
+function playWithWrongRule(
   { name, formula, evidence }: ExerciseAttempt,
   script: MoveScript,
 ): SpecRun | null {
@@ -66,12 +73,13 @@ function deviantRun(
     return value;
   };
   const run = new SpecRun(evidence.stage, script.initial, { [name]: rule });
-  unlessSenseless(() => listingAtMost(FORMULA_LIMITS.elements, () => run.play(script.moves)));
+  nullIfThrows(() => listingAtMost(FORMULA_LIMITS.elements, () => run.play(script.moves)));
   return differs ? run : null;
 }
 
+/** Checks the properties on a run, and cuts its recording off at the first violation. */
 function violationIn({ id }: ExerciseAttempt, script: SpecRun): BrokenRun | null {
-  return unlessSenseless(() => {
+  return nullIfThrows(() => {
     const { run, events } = script.recording(id);
     const violation = judge(run, events, specifiedProperties);
     if (violation === null) return null;
@@ -80,7 +88,7 @@ function violationIn({ id }: ExerciseAttempt, script: SpecRun): BrokenRun | null
 }
 
 /** A wrong rule can return any value, so the next step or the trace may make no sense. Such a run shows nothing. */
-function unlessSenseless<Returned>(work: () => Returned): Returned | null {
+function nullIfThrows<Returned>(work: () => Returned): Returned | null {
   try {
     return work();
   } catch {

@@ -1,4 +1,9 @@
-/** Explains why a student's definition does not compile. A name is often undefined for a reason elsewhere in the module. */
+/**
+ * Turns the compiler's complaints about a student's definition into an error with advice.
+ *
+ * The complaint is often only that a name is undefined, and the real mistake is elsewhere: the name's own definition
+ * has a syntax error, comes too late, or is in a module that the lab does not offer.
+ */
 import type { Complaint } from '../tla/error.ts';
 import { standardModules } from '../tla/standard/index.ts';
 import type { Unit } from '../tla/syntax/ast.ts';
@@ -14,9 +19,9 @@ const PRINTING = ['Print', 'PrintT'];
 const CALCULATOR = 'to see a value, use labs/2S/Calculator.tla';
 
 /**
- * Refuses a formula if there is a complaint about it.
+ * Throws a `Refusal` for the most telling complaint. Does nothing if there is none.
  *
- * @throws Refusal
+ * @param isRule - True for a rule, which has parameters, and false for an invariant, which reads variables.
  */
 export function refuseOnComplaint(
   complaints: readonly Complaint[],
@@ -30,6 +35,7 @@ export function refuseOnComplaint(
   if (kind === 'arity' && (name === 'Min' || name === 'Max'))
     throw new Refusal('crashed', at, `${message}; write ${name}({a, b})`);
   if (kind !== 'undefined' || name === undefined) throw new Refusal('crashed', at, message);
+  // The name may be defined in a part of the module that could not be parsed. Then that error is the cause.
   const broken = answers.unreadable.find(({ names }) => names.length === 0 || names.includes(name));
   if (broken !== undefined) throw new Refusal('crashed', broken.at, broken.message);
   const advice = adviceFor(name, answers, isRule);
@@ -41,6 +47,7 @@ export function refuseOnComplaint(
   throw new Refusal('forbidden', at, `${message}, and the lab has no operators ${why}${ending}`);
 }
 
+/** Guesses why a name is undefined, and says what to write instead. */
 function adviceFor(name: string, { units }: Answers, isRule: boolean): string | undefined {
   const isVariable = units.some((unit) => unit.type === 'variables' && unit.names.includes(name));
   if (isVariable && isRule) return `write s.${name} for the field of s`;
@@ -54,8 +61,9 @@ function adviceFor(name: string, { units }: Answers, isRule: boolean): string | 
 }
 
 /**
- * Returns the imported module that the lab refuses, if the name can be one of its operators. The operators of a module
- * that is not standard are unknown, so it counts only if the name has no other explanation.
+ * Finds the module that an undefined name probably comes from, among those that the student imports and the lab does
+ * not offer. We know the operators of the standard modules. Any other module is only a guess, which is made if the name
+ * has no other explanation.
  */
 function foreignModuleOf(
   name: string,

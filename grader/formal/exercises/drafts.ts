@@ -1,6 +1,10 @@
 /**
- * Drafts small clusters at random: an orderly one, and then a few edits that no Raft need make. The method knows no
- * invariant. Few edits mean that a draft often violates a sentence in only one place, which a weak formula can miss.
+ * Makes up random states of a small cluster, on which a student's invariant is tested. They are plain data, called
+ * drafts, and `made-up.ts` converts them to TLA+ values.
+ *
+ * A draft starts as a plausible cluster, and then gets a few random edits, such as another term for one entry. The
+ * edits know nothing about the invariants, and may or may not violate one. There are only a few, so a draft often
+ * violates an invariant in just one place. A formula that is too weak is likely to miss that place.
  */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Stream } from '../../sim/random.ts';
@@ -25,6 +29,7 @@ export interface DraftMessage {
   readonly from: ServerId;
   readonly to: ServerId;
   term: number;
+  /** True for a granted vote. Any other message gets a random type later. */
   readonly isVote: boolean;
 }
 
@@ -32,19 +37,21 @@ export interface ClusterDraft {
   readonly servers: readonly DraftServer[];
   readonly messages: readonly DraftMessage[];
   readonly committed: readonly DraftEntry[];
+  /** For each committed entry, the term in which it was committed. */
   readonly committedIn: readonly number[];
 }
 
+/** Draws a cluster of the servers in `cast`. */
 export function draftOf(random: Stream, cast: readonly ServerId[]): ClusterDraft {
-  const draft = orderly(random, cast);
+  const draft = plausibleCluster(random, cast);
   for (const edit of EDITS) {
     while (random.chance(0.35)) edit(random, random.pick(draft.servers), draft);
   }
   return draft;
 }
 
-/** A cluster in which all logs are parts of one history. */
-function orderly(random: Stream, cast: readonly ServerId[]): ClusterDraft {
+/** Draws a cluster in which every log, and the list of committed entries, is a prefix of one long log. */
+function plausibleCluster(random: Stream, cast: readonly ServerId[]): ClusterDraft {
   const upTo = (most: number): number => (random.chance(0.6) ? most : random.int(0, most));
   let [term, commitTerm] = [1, 1];
   const history = Array.from({ length: random.int(1, cast.length + 1) }, (_, at) => {
@@ -80,16 +87,19 @@ function orderly(random: Stream, cast: readonly ServerId[]): ClusterDraft {
 
 type DraftEdit = (random: Stream, server: DraftServer, draft: ClusterDraft) => void;
 
-/** One edit for each part of a server. */
+/**
+ * The edits. They change an entry's term, an entry's command, the end of a log, a server's term, its vote, one
+ * matchIndex, and a message's term.
+ */
 const EDITS: readonly DraftEdit[] = [
-  ofEntry((random, entry) => ({ ...entry, term: near(random, entry.term) })),
-  ofEntry((random, entry) => ({ ...entry, command: random.pick([null, 'w1', 'w2']) })),
+  editOneEntry((random, entry) => ({ ...entry, term: nearbyTerm(random, entry.term) })),
+  editOneEntry((random, entry) => ({ ...entry, command: random.pick([null, 'w1', 'w2']) })),
   (random, server) => {
     const kept = server.entries.slice(0, random.int(0, server.entries.length));
     server.entries = [...kept, { term: server.term, command: `w${kept.length + 1}` }];
   },
   (random, server) => {
-    server.term = near(random, server.term);
+    server.term = nearbyTerm(random, server.term);
   },
   (random, server, { servers }) => {
     server.votedFor = random.pick([null, ...servers.map(({ id }) => id)]);
@@ -99,17 +109,18 @@ const EDITS: readonly DraftEdit[] = [
   },
   (random, { id }, { messages }) => {
     const sent = messages.find(({ from }) => from === id);
-    if (sent !== undefined) sent.term = near(random, sent.term);
+    if (sent !== undefined) sent.term = nearbyTerm(random, sent.term);
   },
 ];
 
-function ofEntry(changed: (random: Stream, entry: DraftEntry) => DraftEntry): DraftEdit {
+/** Makes an edit that changes a random entry of a server's log. */
+function editOneEntry(changed: (random: Stream, entry: DraftEntry) => DraftEntry): DraftEdit {
   return (random, server) => {
     const place = random.int(0, server.entries.length - 1);
     server.entries = server.entries.map((one, at) => (at === place ? changed(random, one) : one));
   };
 }
 
-function near(random: Stream, term: number): number {
+function nearbyTerm(random: Stream, term: number): number {
   return Math.max(1, term + random.pick([-2, -1, -1, 1, 1, 2]));
 }

@@ -1,4 +1,11 @@
-/** The runs, inputs and states on which answers are judged. They depend on no answer, and are made on first use. */
+/**
+ * Provides the test data of lab 2S, with the correct results:
+ *
+ * - for a rule, its inputs and the value that `Raft.tla` gives for each;
+ * - for an invariant, runs of the correct Raft, weakenings, and made-up states.
+ *
+ * None of it depends on a student's answer, so each part is computed on first use, and then cached.
+ */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { compilerFor } from '../tla/semantics/compile.ts';
 import { Memory } from '../tla/semantics/memory.ts';
@@ -50,8 +57,9 @@ interface MadeUpCase extends ShownState {
   readonly values: StageState;
 }
 
+/** The runs of the correct Raft: the scripted stories of `invariants.ts`, and the random walks. */
 interface CorrectRuns {
-  readonly told: readonly SpecRun[];
+  readonly stories: readonly SpecRun[];
   readonly walked: readonly SpecRun[];
   /** The arguments that each rule gets in these runs. */
   readonly calls: ReadonlyMap<string, ReadonlySet<Func>>;
@@ -59,6 +67,7 @@ interface CorrectRuns {
 
 const made = new WeakMap<JudgeSource, Evidence>();
 
+/** The test data for a specification. The same `source` always gets the same object. */
 export function evidenceOf(source: JudgeSource): Evidence {
   const evidence = made.get(source) ?? new Evidence(source);
   made.set(source, evidence);
@@ -66,6 +75,7 @@ export function evidenceOf(source: JudgeSource): Evidence {
 }
 
 export class Evidence {
+  /** The compiled specification, on which scripts are played. */
   readonly stage: SpecStage;
   readonly #source: JudgeSource;
   readonly #inputs = new Map<string, readonly RuleCase[]>();
@@ -79,27 +89,30 @@ export class Evidence {
     this.stage = new SpecStage(source.modules, new Set([...Object.keys(rules), ...broken]));
   }
 
-  /** The names of `Raft.tla`. Compiled code is cached by scope, so each compiler needs its own. */
+  /**
+   * Returns a new scope with the operators of `Raft.tla`. Compiled code is cached by scope, so each compiler needs its
+   * own.
+   */
   freshScope(servers: readonly ServerId[]): Scope {
     return scopeOf(this.#source.modules, 'Raft', [], servers);
   }
 
   /** Runs of the correct Raft: the stories, and random walks. */
   get correctRuns(): readonly SpecRun[] {
-    return [...this.#played().told, ...this.walks];
+    return [...this.#playCorrectRuns().stories, ...this.walks];
   }
 
   get walks(): readonly SpecRun[] {
-    return this.#played().walked;
+    return this.#playCorrectRuns().walked;
   }
 
-  /** The inputs of a rule: listed ones, those of the correct runs, and random ones. */
+  /** The test cases of a rule: all small inputs, the inputs that it gets in the correct runs, and random ones. */
   casesOf(name: string, { recipe, isListed }: RuleExercise, size: TrialSize): readonly RuleCase[] {
     const key = JSON.stringify([name, size]);
     const known = this.#inputs.get(key);
     if (known !== undefined) return known;
     const listed = size === USUAL || isListed ? listedInputs(recipe, size) : [];
-    const calls = (size === USUAL && this.#played().calls.get(name)) || [];
+    const calls = (size === USUAL && this.#playCorrectRuns().calls.get(name)) || [];
     const all = [...listed.map(tupleOf), ...calls, ...randomInputs(recipe, size).map(tupleOf)];
     const rule = this.#rightRule(name, size);
     const inputs = [...new Set(all)].map(({ values }) => ({ args: values, right: rule(values) }));
@@ -107,6 +120,7 @@ export class Evidence {
     return inputs;
   }
 
+  /** The made-up state with this number in a family of states of one size. */
   madeUp(family: StateFamily, number: number): MadeUpCase {
     const key = `${family.name} ${number}`;
     const known = this.#madeUp.get(key);
@@ -117,6 +131,7 @@ export class Evidence {
     return made;
   }
 
+  /** A weakening, with its wrong operators compiled. */
   weakening(name: string): WeakeningRow & { readonly replaced: Replacements } {
     const row = this.#source.weakenings.find((one) => one.name === name);
     if (row === undefined) throw new Error(`there is no weakening ${name}`);
@@ -137,13 +152,15 @@ export class Evidence {
     return new SpecRun(this.stage, initial, replaced).play(moves);
   }
 
+  /** The rule as `Raft.tla` defines it. For another set of servers, it must be compiled again. */
   #rightRule(name: string, { servers }: TrialSize): Callable {
     if (servers === USUAL.servers) return this.stage.right(name);
     const compiler = compilerFor(new Memory(this.stage.variables), []);
     return callableOf(compiler, operatorNamed(this.freshScope(servers), name));
   }
 
-  #played(): CorrectRuns {
+  /** Plays the stories and the walks once, and records the arguments of each call of a rule. */
+  #playCorrectRuns(): CorrectRuns {
     if (this.#correct !== null) return this.#correct;
     const calls = new Map(Object.keys(rules).map((name) => [name, new Set<Func>()]));
     const recorded: Record<string, Callable> = {};
@@ -153,8 +170,8 @@ export class Evidence {
         return this.stage.right(name)(args);
       };
     }
-    const told = allStories.map((script) => this.play(script, recorded));
-    this.#correct = { told, walked: walks(this.stage, recorded), calls };
+    const stories = allStories.map((script) => this.play(script, recorded));
+    this.#correct = { stories, walked: walks(this.stage, recorded), calls };
     return this.#correct;
   }
 }

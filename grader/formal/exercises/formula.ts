@@ -32,7 +32,7 @@ import {
   type StageState,
 } from './stage.ts';
 
-/** The operators of the module TLC that have no effects. */
+/** The two operators of the standard module TLC that a formula may use. They only build functions. */
 const OF_TLC = [':>', '@@'];
 
 export class StudentFormula {
@@ -41,31 +41,39 @@ export class StudentFormula {
   /** The names, variables and fields that the formula mentions. */
   readonly words: ReadonlySet<string>;
   readonly #answers: Answers;
+  /** Counts the steps of the formula, and stops it if it takes too many. */
   readonly #meter: Meter;
   readonly #compiler: Compiler;
   readonly #operator: Operator;
   readonly #run: Callable;
 
-  /** @throws Refusal */
+  /**
+   * Compiles the definition with this name.
+   *
+   * @throws Refusal if it is missing or does not compile.
+   */
   constructor(name: string, answers: Answers, evidence: Evidence, size: TrialSize = USUAL) {
     const { servers } = size;
     const raft = evidence.freshScope(servers);
-    const all = Object.keys(rules);
-    const isRule = all.includes(name);
-    const given = isRule ? all.slice(0, all.indexOf(name)) : all;
-    const needs = needsOf(name, answers, given);
+    const ruleNames = Object.keys(rules);
+    const isRule = ruleNames.includes(name);
+    // A rule may use the earlier rules, and an invariant may use all. It gets their correct definitions and not the
+    // student's, so that one mistake costs only one exercise.
+    const givenRules = isRule ? ruleNames.slice(0, ruleNames.indexOf(name)) : ruleNames;
+    const needs = needsOf(name, answers, givenRules);
     const { variables } = evidence.stage;
     const complaints: Complaint[] = [];
     this.params = isRule ? operatorNamed(raft, name).params.map((param) => param.name) : [];
     this.words = needs.words;
     this.#answers = answers;
-    this.#meter = new Meter(
-      size === USUAL ? FORMULA_LIMITS : LARGE_LIMITS,
-      (call) => isOwnPlace(call.at, answers) && callsOneOf([...GIVEN.keys(), ...given], call),
-    );
-    checkHead(needs, this.params);
+    // The meter tracks the student's calls of the kit's operators, so that an error inside one points to its call.
+    const callsGivenOperator = (call: ExprOf<'apply'>): boolean =>
+      isOwnPlace(call.at, answers) && callsOneOf([...GIVEN.keys(), ...givenRules], call);
+    this.#meter = new Meter(size === USUAL ? FORMULA_LIMITS : LARGE_LIMITS, callsGivenOperator);
+    checkParameters(needs, this.params);
+    // First resolve the names, and then compile. Both steps add their errors to `complaints`.
     const base = standardScope();
-    for (const rule of given) base.bind(rule, operatorNamed(raft, rule));
+    for (const rule of givenRules) base.bind(rule, operatorNamed(raft, rule));
     const elaboration = new Elaboration(
       { library: () => null, complaints, base },
       {
@@ -73,18 +81,18 @@ export class StudentFormula {
         variable: (variable) => variableNamed(variable, isRule ? null : variables),
       },
     );
-    const scope = this.#guarded(() => elaboration.scopeOf(moduleOf(needs, '')));
+    const scope = this.#refusingErrors(() => elaboration.scopeOf(moduleOf(needs, '')));
     refuseOnComplaint(complaints, answers, isRule);
     this.#operator = operatorNamed(scope, name);
     this.#compiler = compilerFor(new Memory(variables), complaints, this.#meter);
-    this.#run = this.#guarded(() => callableOf(this.#compiler, this.#operator));
+    this.#run = this.#refusingErrors(() => callableOf(this.#compiler, this.#operator));
     refuseOnComplaint(complaints, answers, isRule);
   }
 
   /** The value of a rule. @throws Refusal */
   readonly call: Callable = (args) => {
     this.#meter.begin();
-    return this.#guarded(() => this.#run(args));
+    return this.#refusingErrors(() => this.#run(args));
   };
 
   /** The value of an invariant. @throws Refusal */
@@ -99,12 +107,12 @@ export class StudentFormula {
     this.valueIn(state);
     const env = { scope, primed: false, settled: true };
     const isOwn = (at: Place): boolean => isOwnPlace(at, this.#answers);
-    const reason = this.#guarded(() => reasonFor(this.#compiler, body, env, isOwn));
+    const reason = this.#refusingErrors(() => reasonFor(this.#compiler, body, env, isOwn));
     return reasonText(reason, [moduleOf({ units: [] }, this.#answers.text)]);
   }
 
   /** Turns every failure of the formula into a {@link Refusal}. */
-  #guarded<Returned>(work: () => Returned): Returned {
+  #refusingErrors<Returned>(work: () => Returned): Returned {
     try {
       return listingAtMost(FORMULA_LIMITS.elements, work);
     } catch (error) {
@@ -115,9 +123,13 @@ export class StudentFormula {
     }
   }
 
-  /** Places an error in the student's own lines. If it is inside another definition, they have the call that led there. */
+  /**
+   * Turns an evaluation error into a `Refusal` that points into the student's own lines. If the error is inside an
+   * operator that the kit gives, it points to the student's call of that operator.
+   */
   #refusalFor({ at, reason, limit }: ValueError): Refusal {
-    // The depth at which the stack overflows depends on the machine, so both ends of a recursion read the same.
+    // The depth at which the stack overflows depends on the machine. So a deep recursion and an endless one get the
+    // same text, without a place.
     if (limit === 'recursion') {
       return new Refusal(
         'out of budget',
@@ -156,7 +168,11 @@ function standardScope(): Scope {
   return scope;
 }
 
-/** @param variables - `null` for a rule. */
+/**
+ * Binds a variable that the student's module declares. `move` and `lastStep` belong to `Scripted.tla`, and are hidden.
+ *
+ * @param variables - The variables of the specification; `null` for a rule, which may use none.
+ */
 function variableNamed(name: string, variables: readonly string[] | null): Binding {
   if (variables === null) {
     return { kind: 'missing', why: `a rule may use its parameters, but not the variable ${name}` };
@@ -167,7 +183,8 @@ function variableNamed(name: string, variables: readonly string[] | null): Bindi
     : { kind: 'variable', index };
 }
 
-function checkHead({ definition }: Needs, params: readonly string[]): void {
+/** Refuses a definition unless it has as many parameters as in the specification, none of which is an operator. */
+function checkParameters({ definition }: Needs, params: readonly string[]): void {
   const { name, at } = definition;
   if (
     definition.params.length === params.length &&

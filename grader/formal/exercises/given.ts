@@ -6,7 +6,9 @@ import { MODULE_FILE } from './slips.ts';
 const A_SERVER = "a server's record";
 const NUMBERS = 'a finite set of numbers that is not empty';
 
-/** The given operators with parameters, and the arguments that each needs. */
+/**
+ * The given operators that have parameters. Each has a description of its arguments, for the error after a wrong call.
+ */
 export const GIVEN: ReadonlyMap<string, string> = new Map([
   ['Max', NUMBERS],
   ['Min', NUMBERS],
@@ -21,7 +23,7 @@ export const GIVEN: ReadonlyMap<string, string> = new Map([
   ['WholeLog', 'a member of Server'],
 ]);
 
-/** True for a place that the student has written. An earlier rule is not, because it comes from the specification. */
+/** True if a place is in the student's module, and outside the definitions of `GIVEN`. */
 export function isOwnPlace(place: Place, { units }: Answers): boolean {
   if (place.file !== MODULE_FILE) return false;
   const unit = units.findLast(({ at }) => at.line <= place.line);

@@ -1,6 +1,14 @@
 /**
- * Builds inputs for rules. A recipe asks for its choices one by one, so the same recipe lists all small inputs and
- * draws large ones. Every input is one that Raft can produce, as far as a rule can tell.
+ * Builds the inputs on which a student's rule is compared with the correct one.
+ *
+ * Each rule has a recipe (see `rules.ts`): a function that builds one input from numbers that it asks for. For example,
+ * a recipe calls `each(0, 2)` for the length of a log, and `any(1, 3)` for a term that the rule should ignore. The same
+ * recipe serves twice:
+ *
+ * - `listedInputs` calls it once for every combination of answers to `each`, which gives all small inputs.
+ * - `randomInputs` answers at random, and asks for larger inputs.
+ *
+ * The rest of the file has the parts from which recipes build logs, servers and messages.
  */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { Stream } from '../../sim/random.ts';
@@ -11,12 +19,13 @@ import { internText, modelValueOf } from '../tla/values/table.ts';
 import type { Value } from '../tla/values/value.ts';
 import { type TrialSize, USUAL } from './sizes.ts';
 
+/** The source of the numbers in a recipe. */
 export interface Chooser extends TrialSize {
-  /** 1 for small inputs, and more for large ones. */
+  /** A factor for the length of logs: 1 for small inputs, and up to 4 for random ones. */
   readonly scale: number;
-  /** A number that matters: small inputs have each one. Both bounds are included. */
+  /** Chooses a number that matters to the rule. `listedInputs` tries each one. Both bounds are included. */
   each(least: number, most: number): number;
-  /** A number that should not matter. It is always random. */
+  /** Chooses a number that should not matter to the rule. It is always random. */
   any(least: number, most: number): number;
 }
 
@@ -27,6 +36,7 @@ export type Recipe = (choose: Chooser) => readonly Value[] | null;
 export function listedInputs(recipe: Recipe, size: TrialSize): (readonly Value[])[] {
   const random = new Stream('small inputs', 'scenario');
   const inputs: (readonly Value[])[] = [];
+  // The answer to each call of `each`, in the order of the calls. The list counts up like an odometer.
   const path: { value: number; readonly most: number }[] = [];
   do {
     let depth = 0;
@@ -42,6 +52,7 @@ export function listedInputs(recipe: Recipe, size: TrialSize): (readonly Value[]
       any: (least, most) => random.int(least, most),
     });
     if (input !== null) inputs.push(input);
+    // Drop the answers at the end that have reached their maximum, and increase the one before them.
     path.length = path.findLastIndex(({ value, most }) => value < most) + 1;
     const last = path.at(-1);
     if (last !== undefined) last.value += 1;
@@ -49,7 +60,7 @@ export function listedInputs(recipe: Recipe, size: TrialSize): (readonly Value[]
   return inputs;
 }
 
-/** The number of random inputs of a rule. */
+/** The number of random inputs of a rule: at the usual size, at a large one, and with long logs. */
 const DRAWS = { usual: 400, large: 120, long: 50 } as const;
 
 /** Random inputs with longer logs and higher terms. */
@@ -69,12 +80,17 @@ export function randomInputs(recipe: Recipe, size: TrialSize): (readonly Value[]
   return inputs;
 }
 
-/** The largest difference between two terms that are drawn one after the other. */
+/** Chooses how far apart two terms may be: usually 2. At the size with high terms, it is huge half of the time. */
 export function gapOf({ leap, any }: Chooser): number {
   return leap > 0 && any(0, 1) === 0 ? leap : 2;
 }
 
-/** The terms of the entries that follow an entry of the term `after`. Small inputs have up to `most`. */
+/**
+ * Chooses the terms of a part of a log, such as `[1, 1, 3]`. They never decrease.
+ *
+ * @param most - The most entries in a small input.
+ * @param after - The term of the entry before this part.
+ */
 export function termsOf(choose: Chooser, most: number, after = 1): number[] {
   const { scale, padding, each, any } = choose;
   let term = after;
@@ -82,16 +98,20 @@ export function termsOf(choose: Chooser, most: number, after = 1): number[] {
     term = each(term, scale === 1 ? 3 : term + gapOf(choose));
     return term;
   });
+  // At the size with long logs, one of the entries is usually repeated `padding` more times.
   if (padding === 0 || any(0, 2) === 0) return terms;
   const repeated = any(0, terms.length - 1);
   return terms.flatMap((one, at) => Array<number>(at === repeated ? 1 + padding : 1).fill(one));
 }
 
-/** The entries with these terms, from index 1 on. As in Raft, index and term determine an entry. */
+/**
+ * Builds a log with these terms, from index 1 on. As in Raft, index and term determine an entry: index 3 in term 1 has
+ * the command `c1`. Term 2 starts with a no-op.
+ */
 export function entriesWith(terms: readonly number[]): Value[] {
   let entry: Value = NIL;
   return terms.map((term, place) => {
-    // The entries of a long term repeat, so that a report can abbreviate them.
+    // From the fifth entry of a term on, the command repeats, so that a report can abbreviate a long log.
     if (terms[place - 4] === term) return entry;
     const command = {
       kind: internText('command'),
@@ -110,6 +130,7 @@ const SELF: ServerId = 's1';
 export interface ServerSketch {
   /** The terms of all entries, including those in the snapshot. */
   readonly terms: readonly number[];
+  /** The last index that the snapshot covers, or 0. */
   readonly base: number;
   readonly currentTerm: number;
   readonly commitIndex?: number;
@@ -148,6 +169,7 @@ export function serverWith({ any, servers: all }: Chooser, sketch: ServerSketch)
   const leads = role === 'leader';
   const matches = all.map((server) => (leads && server !== id ? matchIndex(server) : 0));
   const matchOf = (server: ServerId): number => matches[all.indexOf(server)] ?? 0;
+  // A candidate has its own vote, and perhaps that of s3.
   const voters = [id, ...all.slice(2, any(2, 3))];
   return record({
     currentTerm,

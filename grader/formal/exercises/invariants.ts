@@ -1,26 +1,31 @@
 /**
- * The invariants of lab 2S, each with the weakenings that it must catch. With the weakening, a story ends in a state
- * that violates the invariant's sentence. The stories of one invariant violate it in different ways.
+ * The invariants that students write in lab 2S, each with the weakenings that it must catch.
+ *
+ * A weakening is `Raft.tla` with one wrong rule, such as `VotesTwice`. Each has a story: a short script of elections
+ * and messages, written with the functions of `moves.ts`. With the wrong rule, the story ends in a state that violates
+ * the invariant, so the student's formula must be FALSE there. The stories of one invariant violate it in different
+ * ways.
  */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import {
   arrives,
+  campaigns,
   changes,
   compacts,
-  copies,
+  getsCommand,
   isAnswered,
-  isAsked,
   type MoveScript,
+  replicates,
   restarts,
   type ScriptedMove,
   SERVERS,
   sends,
-  stands,
   timesOut,
 } from './moves.ts';
 
 const [s1, s2, s3, s4, s5] = ['s1', 's2', 's3', 's4', 's5'];
 
+/** Joins moves to a script. The cluster has three servers, or four if s4 takes a step. */
 function story(...phrases: readonly ScriptedMove[][]): MoveScript {
   const moves = phrases.flat();
   const size = moves.some(({ server }) => server === s4) ? 4 : 3;
@@ -28,19 +33,19 @@ function story(...phrases: readonly ScriptedMove[][]): MoveScript {
 }
 
 /** s1 has an entry of its own term that no other server has. Then s2 becomes leader. */
-const deposed = [stands(s1, s2), isAsked(s1), stands(s2, s3)];
+const deposed = [campaigns(s1, s2), getsCommand(s1), campaigns(s2, s3)];
 /** The same, and s2 has entries of two later terms. */
-const overtaken = [...deposed, isAsked(s2), restarts(s2), stands(s2, s3), isAsked(s2)];
+const overtaken = [...deposed, getsCommand(s2), restarts(s2), campaigns(s2, s3), getsCommand(s2)];
 /** s1 and s2 ask s3 for its vote in the same term. */
-const rivals = [stands(s1, s3), isAsked(s1), stands(s2, s3)];
+const rivals = [campaigns(s1, s3), getsCommand(s1), campaigns(s2, s3)];
 /** s1 and s2 have committed an entry that s3 lacks. */
-const committed = [stands(s1, s2), isAsked(s1), copies(s1, s2)];
+const committed = [campaigns(s1, s2), getsCommand(s1), replicates(s1, s2)];
 
 export interface InvariantExercise {
   readonly paper: string;
   /** The variables that a report shows, beside those that the student's formula names. */
   readonly shown: readonly string[];
-  /** By the names in `spec/weakenings`. */
+  /** The story of each weakening, by its name in `spec/weakenings`. */
   readonly stories: Readonly<Record<string, MoveScript>>;
 }
 
@@ -50,12 +55,12 @@ export const invariants: Readonly<Record<string, InvariantExercise>> = {
     shown: ['currentTerm', 'role'],
     paper: 'Figure 3',
     stories: {
-      HalfIsEnough: story(stands(s1, s2), stands(s3, s4)),
+      HalfIsEnough: story(campaigns(s1, s2), campaigns(s3, s4)),
       VotesTwice: story(...rivals),
-      CountsRefusedVotes: story(stands(s2, s1), stands(s3, s1)),
+      CountsRefusedVotes: story(campaigns(s2, s1), campaigns(s3, s1)),
       CountsOldVotes: story(
         timesOut(s1), arrives(s1, s3), timesOut(s1),
-        timesOut(s2), stands(s2, s3), arrives(s3, s1),
+        timesOut(s2), campaigns(s2, s3), arrives(s3, s1),
       ),
     },
   },
@@ -64,7 +69,7 @@ export const invariants: Readonly<Record<string, InvariantExercise>> = {
     paper: '§5.2',
     stories: {
       ForgetsItsVote: story(timesOut(s1), arrives(s1, s2), restarts(s2)),
-      ForgetsItsTerm: story(stands(s1, s3), arrives(s1, s2), restarts(s2)),
+      ForgetsItsTerm: story(campaigns(s1, s3), arrives(s1, s2), restarts(s2)),
       VotesTwice: story(timesOut(s1), timesOut(s2), arrives(s1, s3), arrives(s2, s3)),
     },
   },
@@ -73,15 +78,15 @@ export const invariants: Readonly<Record<string, InvariantExercise>> = {
     paper: '§5.3',
     stories: {
       GoesBackInTime: story(
-        stands(s1, s2), stands(s2, s3), isAsked(s2), copies(s2, s3), arrives(s1, s3),
+        campaigns(s1, s2), campaigns(s2, s3), getsCommand(s2), replicates(s2, s3), arrives(s1, s3),
       ),
       StoresInReverse: story(
-        stands(s1, s2), isAsked(s1), isAsked(s1),
-        restarts(s1), stands(s1, s2), isAsked(s1), copies(s1, s3, s3, s3),
+        campaigns(s1, s2), getsCommand(s1), getsCommand(s1),
+        restarts(s1), campaigns(s1, s2), getsCommand(s1), replicates(s1, s3, s3, s3),
       ),
       NeverTruncates: story(
-        ...deposed, isAsked(s2), isAsked(s2),
-        restarts(s1), timesOut(s1), stands(s1, s3), copies(s1, s2, s2),
+        ...deposed, getsCommand(s2), getsCommand(s2),
+        restarts(s1), timesOut(s1), campaigns(s1, s3), replicates(s1, s2, s2),
       ),
     },
   },
@@ -89,9 +94,9 @@ export const invariants: Readonly<Record<string, InvariantExercise>> = {
     shown: ['log'],
     paper: 'Figure 3',
     stories: {
-      ChecksLengthOnly: story(...overtaken, copies(s2, s1)),
-      NeverTruncates: story(...deposed, isAsked(s2), isAsked(s2), copies(s2, s1)),
-      VotesTwice: story(...rivals, isAsked(s2)),
+      ChecksLengthOnly: story(...overtaken, replicates(s2, s1)),
+      NeverTruncates: story(...deposed, getsCommand(s2), getsCommand(s2), replicates(s2, s1)),
+      VotesTwice: story(...rivals, getsCommand(s2)),
     },
   },
   MatchIndexIsTrue: {
@@ -100,26 +105,26 @@ export const invariants: Readonly<Record<string, InvariantExercise>> = {
     stories: {
       ForgetsItsLog: story(...committed, restarts(s2)),
       CountsTheLogOfNow: story(
-        stands(s1, s2), isAsked(s1), sends(s1, s2), isAsked(s1), isAnswered(s1, s2),
+        campaigns(s1, s2), getsCommand(s1), sends(s1, s2), getsCommand(s1), isAnswered(s1, s2),
       ),
-      KeepsConflicts: story(...deposed, isAsked(s2), copies(s2, s1)),
-      TrustsNextIndex: story(...committed, restarts(s1), stands(s1, s2)),
+      KeepsConflicts: story(...deposed, getsCommand(s2), replicates(s2, s1)),
+      TrustsNextIndex: story(...committed, restarts(s1), campaigns(s1, s2)),
     },
   },
   LeaderCompleteness: {
     shown: ['currentTerm', 'role', 'log', 'committed', 'committedIn'],
     paper: 'Figure 3',
     stories: {
-      VotesBlindly: story(...committed, timesOut(s3), stands(s3, s2)),
-      VotesByTerm: story(...committed, copies(s1, s3), isAsked(s1), copies(s1, s2), stands(s3, s2)),
+      VotesBlindly: story(...committed, timesOut(s3), campaigns(s3, s2)),
+      VotesByTerm: story(...committed, replicates(s1, s3), getsCommand(s1), replicates(s1, s2), campaigns(s3, s2)),
       VotesByLength: story(
-        ...deposed, isAsked(s1), isAsked(s2), copies(s2, s3),
-        restarts(s1), timesOut(s1), stands(s1, s3),
+        ...deposed, getsCommand(s1), getsCommand(s2), replicates(s2, s3),
+        restarts(s1), timesOut(s1), campaigns(s1, s3),
       ),
       CommitsOldTerms: story(
-        stands(s1, s2), isAsked(s1), timesOut(s3), stands(s3, s2), isAsked(s3),
-        restarts(s1), timesOut(s1), stands(s1, s2), copies(s1, s2, s2),
-        restarts(s3), timesOut(s3), stands(s3, s2),
+        campaigns(s1, s2), getsCommand(s1), timesOut(s3), campaigns(s3, s2), getsCommand(s3),
+        restarts(s1), timesOut(s1), campaigns(s1, s2), replicates(s1, s2, s2),
+        restarts(s3), timesOut(s3), campaigns(s3, s2),
       ),
     },
   },
@@ -128,30 +133,32 @@ export const invariants: Readonly<Record<string, InvariantExercise>> = {
     paper: 'Figure 3',
     stories: {
       CountsOneTooMany: story(
-        stands(s1, s2), copies(s1, s2), isAsked(s1), stands(s2, s3), copies(s2, s3), isAsked(s2),
+        campaigns(s1, s2), replicates(s1, s2), getsCommand(s1), campaigns(s2, s3), replicates(s2, s3), getsCommand(s2),
       ),
-      CommitsAfterARefusal: story(...overtaken, copies(s2, s3, s3, s1)),
-      ChecksLengthOnly: story(...overtaken, copies(s2, s3, s3, s1)),
-      VotesTwice: story(...rivals, copies(s1, s3), isAsked(s2), copies(s2, s3)),
+      CommitsAfterARefusal: story(...overtaken, replicates(s2, s3, s3, s1)),
+      ChecksLengthOnly: story(...overtaken, replicates(s2, s3, s3, s1)),
+      VotesTwice: story(...rivals, replicates(s1, s3), getsCommand(s2), replicates(s2, s3)),
     },
   },
 };
 
 /**
- * A story, and the same story later in the life of another cluster. So a formula that only recognizes one state, by its
- * terms, indexes or servers, catches nothing.
+ * Returns two versions of a story: the story itself, and one in which the cluster already has a history and the servers
+ * have other names. So a formula cannot pass by recognizing the terms, indexes or servers of one state.
  */
 export function tellingsOf(script: MoveScript): MoveScript[] {
   const others = script.initial.filter((id) => id !== s3);
+  // The history: s3 leads a term and commits two entries, s1 takes a snapshot, and s3 restarts.
   const earlier = story(
     timesOut(s3),
-    stands(s3, ...others),
-    isAsked(s3),
-    isAsked(s3),
-    copies(s3, ...others, ...others),
+    campaigns(s3, ...others),
+    getsCommand(s3),
+    getsCommand(s3),
+    replicates(s3, ...others, ...others),
     compacts(s1, 1),
     restarts(s3),
   );
+  // Swaps s1 with s5, and s2 with s4.
   const mirrored = (id: ServerId): ServerId => SERVERS.at(-1 - SERVERS.indexOf(id)) ?? id;
   const moves = [...earlier.moves, ...script.moves].map(({ server, peer = server, ...move }) => {
     const changed = move.changed?.map(mirrored) ?? [];
@@ -165,30 +172,30 @@ export function tellingsOf(script: MoveScript): MoveScript[] {
 const rareStories: readonly MoveScript[] = [
   // s3 leads in term 2 without an entry of term 1, which is committed in term 3.
   story(
-    stands(s1, s2), isAsked(s1), timesOut(s3), stands(s3, s2),
-    restarts(s1), timesOut(s1), stands(s1, s2), isAsked(s1), copies(s1, s2, s2),
+    campaigns(s1, s2), getsCommand(s1), timesOut(s3), campaigns(s3, s2),
+    restarts(s1), timesOut(s1), campaigns(s1, s2), getsCommand(s1), replicates(s1, s2, s2),
   ),
   // s2 acknowledges an entry of s1, and a later leader replaces it while s1 still leads.
   {
     initial: SERVERS,
     moves: [
-      stands(s1, s3, s4), isAsked(s1), copies(s1, s2),
-      stands(s3, s4, s5), isAsked(s3), copies(s3, s2),
+      campaigns(s1, s3, s4), getsCommand(s1), replicates(s1, s2),
+      campaigns(s3, s4, s5), getsCommand(s3), replicates(s3, s2),
     ].flat(),
   },
   // An old request arrives after a newer one.
-  story(stands(s1, s2), isAsked(s1), sends(s1, s2), isAsked(s1), copies(s1, s2), arrives(s1, s2)),
+  story(campaigns(s1, s2), getsCommand(s1), sends(s1, s2), getsCommand(s1), replicates(s1, s2), arrives(s1, s2)),
   // A heartbeat without entries brings a commitIndex to a follower with a conflict.
   story(
-    ...deposed, isAsked(s2), copies(s2, s3),
-    copies(s2, s1).map((move) => ({ ...move, batch: 0 })),
+    ...deposed, getsCommand(s2), replicates(s2, s3),
+    replicates(s2, s1).map((move) => ({ ...move, batch: 0 })),
   ),
   // A snapshot meets a longer log with a conflict.
-  story(...deposed, isAsked(s1), isAsked(s2), copies(s2, s3), compacts(s2), copies(s2, s1)),
+  story(...deposed, getsCommand(s1), getsCommand(s2), replicates(s2, s3), compacts(s2), replicates(s2, s1)),
   // A snapshot arrives after the follower has acknowledged later entries.
   story(
-    stands(s1, s2), isAsked(s1), isAsked(s1), sends(s1, s3),
-    copies(s1, s2).map((move) => ({ ...move, batch: 1 })), compacts(s1), sends(s1, s3),
+    campaigns(s1, s2), getsCommand(s1), getsCommand(s1), sends(s1, s3),
+    replicates(s1, s2).map((move) => ({ ...move, batch: 1 })), compacts(s1), sends(s1, s3),
     [{ action: 'Handle', server: s3, peer: s1, age: 1 }], arrives(s3, s1), arrives(s1, s3),
   ),
   // A leader tries to remove two servers, to add two, to exchange one, and to do both.
@@ -197,7 +204,7 @@ const rareStories: readonly MoveScript[] = [
   ),
 ];
 
-/** All tellings of all stories, the shortest first. */
+/** Both versions of all stories, the shortest first. */
 export const allStories: readonly MoveScript[] = Object.values(invariants)
   .flatMap(({ stories }) => Object.values(stories))
   .concat(rareStories)

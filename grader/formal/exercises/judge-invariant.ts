@@ -1,6 +1,10 @@
 /**
- * Judges a student's invariant: it must hold in all runs of the correct Raft, catch each of its weakenings, and
- * have the value of its sentence in made-up states.
+ * Judges a student's invariant. The exercise gives it as a sentence in English, such as "No two servers are leaders in
+ * the same term", and the student writes a formula. The formula must pass three tests:
+ *
+ * 1. It is TRUE in every state of the runs of the correct Raft. Otherwise it is too strong.
+ * 2. It is FALSE somewhere in the run of each weakening, a Raft with one wrong rule. Otherwise it is too weak.
+ * 3. In random made-up states, it is TRUE exactly if the sentence is.
  */
 import { brief } from '../tla/values/print.ts';
 import { idOf } from '../tla/values/table.ts';
@@ -21,7 +25,8 @@ export function judgeInvariant(
 ): ExerciseFailure | null {
   const watch = new InvariantWatch(attempt);
   let failure = tooStrong(attempt, watch) ?? tooWeak(attempt, watch, exercise);
-  for (const family of FAMILIES) failure ??= unlikeSentence(atSize(attempt, family.size), family);
+  for (const family of FAMILIES)
+    failure ??= differsFromSentence(atSize(attempt, family.size), family);
   return failure;
 }
 
@@ -30,14 +35,16 @@ interface InvariantAlarm {
   /** The run up to that state. */
   readonly script: MoveScript;
   readonly state: StageState;
-  /** `null` if the invariant is FALSE. */
+  /** The reason why the formula has no value there; `null` if it is simply FALSE. */
   readonly refusal: Refusal | null;
 }
 
+/** Evaluates the formula in the states of runs. */
 class InvariantWatch {
   readonly #attempt: ExerciseAttempt;
-  /** The places of the variables that the formula names. States that agree in them are evaluated once. */
+  /** The positions, in a state, of the variables that the formula names. */
   readonly #read: readonly number[];
+  /** The values of those variables for which the formula was TRUE. It is not evaluated for them again. */
   readonly #holding = new Set<string>();
 
   constructor(attempt: ExerciseAttempt) {
@@ -52,14 +59,17 @@ class InvariantWatch {
     for (const [steps, state] of states.entries()) {
       const key = this.#read.map((at) => idOf(state[at] ?? false)).join();
       const value = this.#holding.has(key) || truthIn(this.#attempt.formula, state);
-      if (value === true) this.#holding.add(key);
-      else
-        return { script: { initial, moves: moves.slice(0, steps) }, state, refusal: value || null };
+      if (value !== true) {
+        const script = { initial, moves: moves.slice(0, steps) };
+        return { script, state, refusal: value === false ? null : value };
+      }
+      this.#holding.add(key);
     }
     return null;
   }
 }
 
+/** Evaluates an invariant in a state. An error, or a value that is not a Boolean, gives a `Refusal`. */
 function truthIn(formula: StudentFormula, state: StageState): boolean | Refusal {
   try {
     const value = formula.valueIn(state);
@@ -75,6 +85,7 @@ function truthIn(formula: StudentFormula, state: StageState): boolean | Refusal 
   }
 }
 
+/** Test 1: returns a failure if the formula is not TRUE in some state of the correct Raft. */
 function tooStrong(attempt: ExerciseAttempt, watch: InvariantWatch): ExerciseFailure | null {
   const { name, evidence, record } = attempt;
   for (const run of evidence.correctRuns) {
@@ -82,8 +93,10 @@ function tooStrong(attempt: ExerciseAttempt, watch: InvariantWatch): ExerciseFai
     if (first === null) continue;
     const { refusal } = first;
     const alarmOf = (script: MoveScript) => watch.alarmIn(evidence.play(script));
-    const isAlike = (script: MoveScript) => alarmOf(script)?.refusal === null;
-    const alarm = (record && refusal === null && alarmOf(shrunk(first.script, isAlike))) || first;
+    const becomesFalse = (script: MoveScript) => alarmOf(script)?.refusal === null;
+    // For a report, shorten the run as far as the formula still becomes FALSE in it.
+    const shorter = record && refusal === null ? alarmOf(shrunk(first.script, becomesFalse)) : null;
+    const alarm = shorter ?? first;
     const shown = evidence.play(alarm.script);
     const failure: ExerciseFailure =
       refusal === null
@@ -107,6 +120,7 @@ function reasonLines({ formula }: ExerciseAttempt, state: StageState): string[] 
   }
 }
 
+/** Test 2: returns a failure if the formula stays TRUE in the story of a weakening, or cannot be evaluated there. */
 function tooWeak(
   attempt: ExerciseAttempt,
   watch: InvariantWatch,
@@ -121,7 +135,7 @@ function tooWeak(
       const alarm = watch.alarmIn(run);
       if (alarm?.refusal) {
         const failure = refused(attempt, alarm.refusal);
-        const lines = [...failure.lines, GUARD];
+        const lines = [...failure.lines, ERROR_ADVICE];
         const shown = {
           run: evidence.play(alarm.script, replaced),
           raft: `the weakening ${weakening}`,
@@ -149,18 +163,23 @@ function tooWeak(
   return withRun(attempt, failure, { run: first.run, raft: `the weakening ${first.weakening}` });
 }
 
-const GUARD =
+const ERROR_ADVICE =
   'An error is not FALSE. A weakened Raft keeps fewer promises, so check that an index exists before you use it.';
 
 /**
- * The value of each sentence in the states of each family: T, F, or a dot for a state that does not count. The values
- * are recorded, because students get this code and must not get the formulas. `made-up.exam.test.ts` writes them.
+ * The correct value of each invariant in the made-up states, by invariant and by family of states. Letter n of a string
+ * is for state n: T, F, or a dot if the state is not used. The values are stored, because students get this code and
+ * must not get the correct formulas. `made-up.exam.test.ts` writes them.
  */
-const VERDICTS: Readonly<Record<string, Readonly<Record<string, string>>>> = recorded;
+const EXPECTED: Readonly<Record<string, Readonly<Record<string, string>>>> = recorded;
 
-function unlikeSentence(attempt: ExerciseAttempt, family: StateFamily): ExerciseFailure | null {
+/** Test 3: returns a failure for the first made-up state of a family in which the formula has the wrong value. */
+function differsFromSentence(
+  attempt: ExerciseAttempt,
+  family: StateFamily,
+): ExerciseFailure | null {
   const { name, formula, evidence } = attempt;
-  for (const [number, verdict] of [...(VERDICTS[name]?.[family.name] ?? '')].entries()) {
+  for (const [number, verdict] of [...(EXPECTED[name]?.[family.name] ?? '')].entries()) {
     if (verdict === '.') continue;
     const state = evidence.madeUp(family, number);
     const value = truthIn(formula, state.values);
@@ -180,7 +199,7 @@ function unlikeSentence(attempt: ExerciseAttempt, family: StateFamily): Exercise
   return null;
 }
 
-/** @param value - The formula's value, which is not that of the sentence. */
+/** Describes a wrong value of the formula in a made-up state. */
 function differenceIn(
   attempt: ExerciseAttempt,
   state: StageState,
@@ -194,13 +213,14 @@ function differenceIn(
   return { verdict: 'wrong', text: `${attempt.name} says ${finding}`, lines };
 }
 
+/** Prints the variables of a state that the student's formula names, and those that the exercise always shows. */
 function linesOf({ name, formula, evidence }: ExerciseAttempt, state: ShownState): string[] {
   const words = new Set([...formula.words, ...(invariants[name]?.shown ?? [])]);
   if (words.has('log')) words.add('snapshot');
   return stateLines(state, evidence.stage.variables, words);
 }
 
-/** Adds the last state of a run, and the run itself. */
+/** Adds the last state of a run to a failure's report, and the recorded run if one is wanted. */
 function withRun(
   attempt: ExerciseAttempt,
   failure: ExerciseFailure,

@@ -1,4 +1,9 @@
-/** Compares a student's rule with the correct one, input by input. */
+/**
+ * Judges a student's rule, such as `LogUpToDate(s, m)`, by comparing its value with that of `Raft.tla` on many inputs.
+ *
+ * The report shows the first input on which they differ. A server's state is large, so the report has only the fields
+ * in `words`: those that the student's formula names, and those that the exercise always shows.
+ */
 import { field } from '../conformance/values.ts';
 import { show } from '../tla/values/print.ts';
 import type { Value } from '../tla/values/value.ts';
@@ -21,12 +26,14 @@ export function judgeRule(
   return null;
 }
 
+/** Tries all inputs of one size, and describes the first on which the rule is wrong. */
 function failureAt(
   size: TrialSize,
   attempt: ExerciseAttempt,
   exercise: RuleExercise,
 ): ExerciseFailure | null {
   const { name, formula, evidence } = atSize(attempt, size);
+  // `effect` normalizes a result, for a rule whose different results can mean the same.
   const { effect = (value) => value, shown = [] } = exercise;
   const words = new Set([...shown, ...formula.words]);
   for (const { args, right } of evidence.casesOf(name, exercise, size)) {
@@ -58,6 +65,7 @@ function failureAt(
   return null;
 }
 
+/** Says in a few words how a value differs from the correct one. */
 function differenceOf(value: Value, expected: Value): string {
   const fields = differingFields(value, expected);
   if (fields !== null) return `it has another value in ${fields.join(', ')}`;
@@ -66,12 +74,13 @@ function differenceOf(value: Value, expected: Value): string {
   return isShort ? `it is ${yours} where it must be ${right}` : 'it has another value';
 }
 
-/** `null` unless both are records with the same fields. */
+/** The names of the fields in which two records differ; `null` unless both are records with the same fields. */
 function differingFields(one: Value, other: Value): string[] | null {
   if (!isRecord(one) || !isRecord(other) || one.domain !== other.domain) return null;
   return fieldNames(one).filter((name) => field(one, name) !== field(other, name));
 }
 
+/** Prints the arguments, a line for each field of a record. Of the server `s`, it prints only the fields in `words`. */
 function inputLines(
   params: readonly string[],
   args: readonly Value[],
@@ -87,10 +96,11 @@ function inputLines(
   return table(rows);
 }
 
+/** Prints the student's result above the correct one. Of two records, it prints only the fields that differ. */
 function valueLines(value: Value, expected: Value, words: ReadonlySet<string>): string[] {
   const pair = (part: string, yours: Value, right: Value): [string, string][] => {
-    const isTold = sketched(yours, words) !== sketched(right, words);
-    const printed = (one: Value): string => (isTold ? sketched(one, words) : show(one));
+    const differsWhenShort = sketched(yours, words) !== sketched(right, words);
+    const printed = (one: Value): string => (differsWhenShort ? sketched(one, words) : show(one));
     return [
       [`your ${part}`, printed(yours)],
       [`right ${part}`, printed(right)],

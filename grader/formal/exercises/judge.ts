@@ -1,11 +1,11 @@
 /**
- * Judges one exercise of lab 2S: a rule by comparison with `Raft.tla`, an invariant by runs and by made-up
- * states. The same module always gets the same result.
+ * Judges one exercise of lab 2S, in which a student writes one definition in TLA+. There are two kinds:
  *
- * A rule must be correct on all small inputs of its recipe, on its inputs in runs of the correct Raft, and on random
- * ones of several sizes. An invariant must be TRUE in every state of these runs, and FALSE somewhere in the story of each of its
- * weakenings, both in a new cluster and in one with a history. In made-up states, it must have the value of its
- * sentence.
+ * - A rule, such as `LogUpToDate(s, m)`, must have the same value as in `Raft.tla` on many inputs (`judge-rule.ts`).
+ * - An invariant, such as `ElectionSafety`, must be TRUE in all runs of the correct Raft, become FALSE in runs of Rafts
+ *   with a bug, and have the correct value in random states (`judge-invariant.ts`).
+ *
+ * The same module always gets the same result.
  */
 import type { Scenario } from '../../run/scenario.ts';
 import { shortened } from '../../run/shortened.ts';

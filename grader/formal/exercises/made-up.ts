@@ -1,6 +1,9 @@
 /**
- * Turns drafts into states of the specification. Raft need not reach such a state, but each variable keeps its meaning:
- * the handout lists what a formula may rely on.
+ * Builds the made-up states on which a student's invariant is tested. `drafts.ts` draws a random cluster as plain data,
+ * and this file enlarges it if necessary, and converts it to the variables of `Raft.tla`.
+ *
+ * No run of Raft has to reach such a state. But each variable keeps its meaning: for example, `commitIndex` is never
+ * beyond the log. The handout of lab 2S lists the facts on which a formula may rely.
  */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { Stream } from '../../sim/random.ts';
@@ -19,6 +22,7 @@ import { messageWith } from './inputs.ts';
 import type { ShownState } from './shown.ts';
 import { LARGE, type TrialSize, USUAL } from './sizes.ts';
 
+/** A numbered series of made-up states of the same size. */
 export interface StateFamily {
   readonly name: string;
   readonly size: TrialSize;
@@ -39,6 +43,7 @@ export const FAMILIES: readonly StateFamily[] = [
 /** The state of a family with this number. It is the same in every grading. */
 export function madeUpState({ name, size, active }: StateFamily, number: number): ShownState {
   const random = new Stream(`${name} ${number}`, 'scenario');
+  // Only the servers in `cast` get a random state. All others are idle, in their initial state.
   const chosen = random.shuffle(size.servers).slice(0, active);
   const cast = size.servers.filter((id) => chosen.includes(id));
   const draft = enlarged(draftOf(random, cast), size, random);
@@ -59,7 +64,10 @@ export function madeUpState({ name, size, active }: StateFamily, number: number)
   return { cast, network: items(messages), variable };
 }
 
-/** Repeats the entries at one index, and raises all terms from one on. */
+/**
+ * Gives a draft long logs or high terms, if the size asks for them. It repeats the entry at one index `padding` more
+ * times in every log, and adds `leap` to all terms from a certain term on. The order of terms stays the same.
+ */
 function enlarged(draft: ClusterDraft, { padding, leap }: TrialSize, random: Stream): ClusterDraft {
   if (padding === 0 && leap === 0) return draft;
   const [repeated, lowest] = [random.int(1, 2), random.int(1, 2)];
@@ -95,36 +103,41 @@ const IDLE: DraftServer = {
 interface DraftSetting {
   readonly draft: ClusterDraft;
   readonly random: Stream;
+  /** Builds a TLA+ function from each server to a value. */
   readonly byServer: (value: (id: ServerId) => Value) => Value;
+  /** The server's configuration. */
   readonly members: Value;
 }
 
+/** Converts a drafted server to its variables, and draws those that a draft lacks, such as its commitIndex. */
 function fieldsOf(
   { id, role, term, votedFor, entries, matchIndex }: DraftServer,
   { draft, random, byServer, members }: DraftSetting,
 ): Readonly<Record<string, Value>> {
   const most = Math.min(entries.length, draft.committed.length);
   const commitIndex = random.chance(0.6) ? most : random.int(0, most);
-  const base = random.chance(0.2) ? random.int(0, undisputed(draft, commitIndex)) : 0;
-  const step = random.pick([1, 1, 0, 2]);
+  const snapshotIndex = random.chance(0.2) ? random.int(0, undisputed(draft, commitIndex)) : 0;
+  const nextIndexOffset = random.pick([1, 1, 0, 2]);
   const matchOf = (other: ServerId): number =>
     role === 'leader' && other !== id ? Math.min(matchIndex.get(other) ?? 0, entries.length) : 0;
   return {
     currentTerm: term,
     role: internText(role),
     votedFor: votedFor === null ? NIL : modelValueOf(votedFor),
-    log: entriesValue(entries.slice(base)),
+    log: entriesValue(entries.slice(snapshotIndex)),
     snapshot: record({
-      lastIncludedIndex: base,
-      lastIncludedTerm: entries[base - 1]?.term ?? 0,
+      lastIncludedIndex: snapshotIndex,
+      lastIncludedTerm: entries[snapshotIndex - 1]?.term ?? 0,
       servers: members,
-      data: entriesValue(entries.slice(0, base)),
+      data: entriesValue(entries.slice(0, snapshotIndex)),
     }),
     commitIndex,
     applied: entriesValue(entries.slice(0, commitIndex)),
     votesGranted: serversValue(role === 'candidate' ? [id] : []),
     matchIndex: byServer(matchOf),
-    nextIndex: byServer((other) => (role === 'leader' ? Math.max(1, matchOf(other) + step) : 0)),
+    nextIndex: byServer((other) =>
+      role === 'leader' ? Math.max(1, matchOf(other) + nextIndexOffset) : 0,
+    ),
   };
 }
 
@@ -155,6 +168,7 @@ function entriesValue(entries: readonly DraftEntry[]): Value {
   return sequence(entries.map(entryValue));
 }
 
+/** Converts a drafted message. Unless it is a granted vote, it gets a random type. */
 function messageValue({ from, to, term, isVote }: DraftMessage, random: Stream): Value {
   const head = { from: modelValueOf(from), to: modelValueOf(to), term };
   const index = random.int(0, 2);

@@ -1,6 +1,9 @@
 /**
- * Limits the work of a student's formula. The compiler passes every expression through the meter. It counts steps and
- * sizes instead of seconds and bytes, so a verdict is the same on every machine.
+ * Limits the work of a student's formula. It counts steps and sizes instead of seconds and bytes, so a verdict is the
+ * same on every machine.
+ *
+ * The TLA+ compiler translates each expression to JavaScript text, and lets a `Reach` wrap that text, normally to
+ * measure coverage. The `Meter` is a `Reach` that wraps it in a call which counts the work, and throws at a limit.
  */
 import { withCommas } from '../../run/with-commas.ts';
 import type { Program } from '../tla/semantics/program.ts';
@@ -25,14 +28,17 @@ export const FORMULA_LIMITS = {
 
 type StepLimits = Readonly<Record<'stepsPerInput' | 'steps', number>>;
 
-/** The limits at each large size. Each use of a long log counts as many steps, but the whole must stay quick. */
+/**
+ * The limits for large inputs. One input may take more steps, because each use of a long log counts as many. All inputs
+ * together may take fewer, so that the grading stays quick.
+ */
 export const LARGE_LIMITS: StepLimits = { stepsPerInput: 4_000_000, steps: 10_000_000 };
 
 /** A stored value needs about as much memory as this many elements, even if it is empty. */
 const OVERHEAD = 16;
 
-/** The kinds of expressions that only pass a value on. */
-const PASSING: ReadonlySet<Expr['type']> = new Set([
+/** The kinds of expressions whose result is an existing value, so that it needs no new memory. */
+const BUILD_NO_VALUE: ReadonlySet<Expr['type']> = new Set([
   'field',
   'call',
   'if',
@@ -46,15 +52,19 @@ type Call = ExprOf<'apply'>;
 export class Meter extends Reach {
   #expressions = 0;
   #steps = 0;
+  /** The value of `#steps` at which the current input has used up its budget. */
   #stepsMax: number = FORMULA_LIMITS.stepsPerInput;
   #stored = 0;
+  /** The number of parts of each value that the formula has built. */
   readonly #parts = new Map<Value, number>();
   readonly #limits: StepLimits;
   readonly #isWatched: (call: Call) => boolean;
   /** The watched calls that are being evaluated, the outermost first. An error leaves them here. */
   readonly #calls: Call[] = [];
 
-  /** @param isWatched - Chooses the calls for {@link failedCall}. */
+  /**
+   * @param isWatched - Chooses the calls that are tracked, so that {@link failedCall} can name the one with an error.
+   */
   constructor(limits: StepLimits, isWatched: (call: Call) => boolean) {
     super();
     this.#limits = limits;
@@ -72,6 +82,10 @@ export class Meter extends Reach {
     this.#stepsMax = Math.min(this.#steps + this.#limits.stepsPerInput, this.#limits.steps);
   }
 
+  /**
+   * Wraps the JavaScript `text` of an expression, so that its result passes through the meter. `program.constant(x)` is
+   * the name under which the generated code can use x.
+   */
   override counted(program: Program, expr: Expr, text: string): string {
     this.#expressions += 1;
     if (this.#expressions > FORMULA_LIMITS.expressions) {
@@ -82,13 +96,15 @@ export class Meter extends Reach {
       );
     }
     const isName = expr.type === 'apply' && expr.args.length === 0;
-    const count = isName || PASSING.has(expr.type) ? this.#passed : this.#made;
+    const count = isName || BUILD_NO_VALUE.has(expr.type) ? this.#countSteps : this.#countNewValue;
     const counted = `${program.constant(count)}(${text})`;
     if (expr.type !== 'apply' || !this.#isWatched(expr)) return counted;
+    // A watched call is also on the stack `#calls` while it is evaluated.
     const enter = `${program.constant(this.#calls)}.push(${program.constant(expr)})`;
     return `(${enter}, ${program.constant(this.#leave)}(${counted}))`;
   }
 
+  /** A `Reach` counts how often a condition is TRUE. The meter has no use for that. */
   override weighed(_program: Program, _expr: Expr, text: string): string {
     return text;
   }
@@ -98,13 +114,15 @@ export class Meter extends Reach {
     return result;
   };
 
-  readonly #passed = (result: Result): Result => {
+  /** Charges one step for a result, and one more for every four of its elements. */
+  readonly #countSteps = (result: Result): Result => {
     this.#spend(typeof result === 'object' ? 1 + (sizeOf(result) >> 2) : 1);
     return result;
   };
 
-  readonly #made = (result: Result): Result => {
-    this.#passed(result);
+  /** Charges the steps for a result that may be a new value, and checks its size. */
+  readonly #countNewValue = (result: Result): Result => {
+    this.#countSteps(result);
     if (result instanceof LazySet) return this.#metered(result);
     if (this.#partsOf(result) > FORMULA_LIMITS.parts) {
       throw exceeded('it builds a value of', FORMULA_LIMITS.parts, 'parts');
@@ -120,24 +138,28 @@ export class Meter extends Reach {
       : exceeded('it takes', this.#limits.stepsPerInput, 'steps for one input');
   }
 
-  /** A lazy set does its work when it is used. */
+  /**
+   * Wraps a lazy set, such as `SUBSET S`. It costs nothing to build, so its work is charged when it is printed, tested
+   * for a member, or listed.
+   */
   #metered({ name, has, list, sets }: LazySet): LazySet {
     return new LazySet(
       () => {
         this.#spend(FORMULA_LIMITS.stepsPerInput / 1000);
         return name();
       },
-      (value, at) => has(this.#passed(value) as Value, at),
+      (value, at) => has(this.#countSteps(value) as Value, at),
       list &&
         ((at) => {
           const set = list(at);
           this.#spend(this.#partsOf(set));
-          return this.#made(set) as FiniteSet;
+          return this.#countNewValue(set) as FiniteSet;
         }),
       sets,
     );
   }
 
+  /** Counts the parts of a value at all depths. The first time that it sees a value, it also charges its memory. */
   #partsOf(value: Value): number {
     if (typeof value !== 'object') return 1;
     const known = this.#parts.get(value);

@@ -1,6 +1,8 @@
 /**
- * Scripts for the specification. A script fits a weakened Raft as well as the correct one: impossible moves
- * are skipped.
+ * The vocabulary for scripted runs of the specification. A move is one step of one server, and a script is a list of
+ * moves. Each function here returns the moves of a small event, such as an election.
+ *
+ * A move that is impossible is skipped. So the same script can be played on the correct Raft and on a weakened one.
  */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 
@@ -23,9 +25,12 @@ export interface ScriptedMove {
   readonly peer?: ServerId;
   /** The servers that a change adds or removes. */
   readonly changed?: readonly ServerId[];
-  /** The number of newer messages from the peer, or of committed entries after the snapshot; 0 by default. */
+  /**
+   * Chooses an older message or index; 0 by default. For `Handle` and `Lose`, 0 is the newest message from the peer, 1
+   * the one before it, and so on. For `TakeSnapshot`, it is the number of committed entries that stay in the log.
+   */
   readonly age?: number;
-  /** The message stays in the network. */
+  /** True if a copy of the message stays in the network. */
   readonly isCopy?: boolean;
   /** A new leader starts its term with a no-op. */
   readonly hasNoop?: boolean;
@@ -48,7 +53,7 @@ export function restarts(server: ServerId): ScriptedMove[] {
 }
 
 /** A client sends a new command. */
-export function isAsked(server: ServerId): ScriptedMove[] {
+export function getsCommand(server: ServerId): ScriptedMove[] {
   return [{ action: 'ClientRequest', server }];
 }
 
@@ -78,11 +83,11 @@ export function isAnswered(from: ServerId, by: ServerId): ScriptedMove[] {
 }
 
 /** A server starts an election, and these voters answer. */
-export function stands(candidate: ServerId, ...voters: readonly ServerId[]): ScriptedMove[] {
+export function campaigns(candidate: ServerId, ...voters: readonly ServerId[]): ScriptedMove[] {
   return [...timesOut(candidate), ...voters.flatMap((voter) => isAnswered(candidate, voter))];
 }
 
 /** A leader sends one request to each follower, which answers. */
-export function copies(leader: ServerId, ...followers: readonly ServerId[]): ScriptedMove[] {
+export function replicates(leader: ServerId, ...followers: readonly ServerId[]): ScriptedMove[] {
   return followers.flatMap((one) => [...sends(leader, one), ...isAnswered(leader, one)]);
 }

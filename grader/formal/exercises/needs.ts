@@ -4,7 +4,9 @@ import type { Answers } from './answers.ts';
 import { Refusal } from './refusal.ts';
 import { MODULE_FILE } from './slips.ts';
 
+/** The part of a module that one exercise needs. */
 export interface Needs {
+  /** The exercise's own definition. */
   readonly definition: Definition;
   /** All declarations, and the needed definitions, in the order of the module. */
   readonly units: readonly Unit[];
@@ -14,6 +16,7 @@ export interface Needs {
 
 const STUB = 'NotWrittenYet';
 const NESTING_MAX = 100;
+/** The kinds of expressions that speak about more than one state, such as `x'`. The lab forbids them. */
 const ABOUT_STEPS: ReadonlySet<string> = new Set<Expr['type']>([
   'prime',
   'unchanged',
@@ -25,8 +28,10 @@ const ABOUT_STEPS: ReadonlySet<string> = new Set<Expr['type']>([
 ]);
 
 /**
- * @param given - The rules whose correct definitions take the place of the student's.
- * @throws Refusal
+ * Collects the definition with this name, and all definitions that it uses, directly or through others.
+ *
+ * @param given - The rules whose correct definitions take the place of the student's. They are not collected.
+ * @throws Refusal if one of them is missing, is still a stub, or uses a forbidden operator.
  */
 export function needsOf(name: string, answers: Answers, given: readonly string[]): Needs {
   const { units } = answers;
@@ -44,6 +49,7 @@ export function needsOf(name: string, answers: Answers, given: readonly string[]
     );
   }
   const words = new Set<string>();
+  // The set grows during the loop, which also visits the added definitions.
   for (const user of needed) {
     const used = new Set<string>();
     for (const expr of expressionsIn(user.body, 0)) {
@@ -60,6 +66,7 @@ export function needsOf(name: string, answers: Answers, given: readonly string[]
       throw new Refusal('not written yet', null, `\`${user.name}\` in ${MODULE_FILE}`);
     definitions.forEach((other, place) => {
       if (!used.has(other.name) || given.includes(other.name)) return;
+      // In TLA+, a definition sees only those above it, and those that are declared RECURSIVE.
       const isVisible =
         place < definitions.indexOf(user) || recursive.some((one) => one.name === other.name);
       if (isVisible) needed.add(other);
@@ -72,6 +79,7 @@ export function needsOf(name: string, answers: Answers, given: readonly string[]
   return { definition, units: units.filter(isKept), words };
 }
 
+/** Explains why a definition is not there: a syntax error that probably hides it, or else that it was never written. */
 function missing(name: string, { unreadable }: Answers): Refusal {
   const cause =
     unreadable.find(({ names }) => names[0] === name) ??

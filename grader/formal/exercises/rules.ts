@@ -1,6 +1,13 @@
 /**
- * The rules of lab 2S, in the order of the module, each with a recipe for its inputs. A recipe obeys the conditions in
- * the rule's comment in `skeleton/Specify.tla`, so that no correct formula is blamed.
+ * The rules that students write in lab 2S, such as `IsQuorum`. Each has a recipe, which builds its test inputs.
+ *
+ * A recipe returns the rule's arguments, or `null` if its choices do not fit together. It gets its numbers from a
+ * `Chooser` (see `inputs.ts`). `each(a, b)` is a number that matters, for which all values are tried. `any(a, b)` is
+ * one that should not matter, and is random. `scale` is 1 for small inputs, and `padding` is above 0 for very long
+ * logs. In a server, `terms` has the term of each entry, and `base` is the last index of the snapshot.
+ *
+ * A recipe builds only inputs that meet the conditions in the rule's comment in `skeleton/Specify.tla`, so that no
+ * correct formula fails. The rules are in the order of that module.
  */
 import { NIL, serversValue } from '../conformance/messages.ts';
 import { field, numberOf, sequence } from '../conformance/values.ts';
@@ -24,9 +31,9 @@ export interface RuleExercise {
   readonly recipe: Recipe;
   /** The recipe has so few choices that large sizes get all combinations, too. */
   readonly isListed?: boolean;
-  /** The fields of `s` that a report shows, beside those that the student's formula names. */
+  /** The fields of the server `s` that a report shows, beside those that the student's formula names. */
   readonly shown?: readonly string[];
-  /** Maps values that have the same effect to one. */
+  /** Normalizes a result before it is compared, if different results have the same effect in Raft. */
   readonly effect?: (value: Value, args: readonly Value[]) => Value;
 }
 
@@ -44,6 +51,7 @@ export const rules: Readonly<Record<string, RuleExercise>> = {
     paper: 'Figure 2',
     recipe: (choose) => appendEntries(choose, true),
     shown: [...LOG, 'commitIndex'],
+    // commitIndex never decreases, so all results below it are equally good.
     effect: (value, [s = NIL]) =>
       typeof value === 'number' ? Math.max(value, numberOf(field(s, 'commitIndex'))) : value,
   },
@@ -65,24 +73,27 @@ export const rules: Readonly<Record<string, RuleExercise>> = {
   },
 };
 
-/** Two sets of servers. The second is not empty, and the first has at least `least` members. */
+/** Two sets of servers, which may overlap. The second is not empty, and the first has at least `least` members. */
 function twoSets({ each, any, scale, servers }: Chooser, least: number): Value[] {
   const rest = [...servers];
-  const some = (fewest: number) =>
+  // Takes at least `fewest` of the servers that are not used yet.
+  const take = (fewest: number) =>
     Array.from({ length: each(fewest, rest.length) }).flatMap(() =>
       rest.splice(scale === 1 ? 0 : any(0, rest.length - 1), 1),
     );
-  const second = some(1);
-  const both = second.slice(0, each(least > 0 && rest.length === 0 ? 1 : 0, second.length));
-  const first = [...both, ...some(Math.max(0, least - both.length))];
+  const second = take(1);
+  const mustOverlap = least > 0 && rest.length === 0;
+  const both = second.slice(0, each(mustOverlap ? 1 : 0, second.length));
+  const first = [...both, ...take(Math.max(0, least - both.length))];
   return [serversValue(first), serversValue(second)];
 }
 
-/** A server in any role, whose log does not matter much. */
+/** A server in any role, with a short log. `least` is the lowest term that it may have as a follower. */
 function anyServer(choose: Chooser, least: number): ServerSketch {
   const { each, any } = choose;
   const role = ROLES[each(0, 2)] ?? '';
   const terms = termsOf(choose, 2);
+  // A candidate has no entry of its own term.
   const lowest = (terms.at(-1) ?? 0) + (role === 'candidate' ? 1 : 0);
   const currentTerm = Math.max(lowest, role === 'follower' ? least : 1) + each(0, 2);
   return { role, terms, currentTerm, base: any(0, terms.length) };
@@ -108,6 +119,7 @@ function logUpToDate(choose: Chooser): Value[] {
   const [terms, gap] = [termsOf(choose, 3), gapOf(choose)];
   const [base, last] = [each(0, terms.length), terms.at(-1) ?? 0];
   const lastLogTerm = each(Math.max(0, last - gap), last + gap);
+  // Sometimes the candidate's log is far longer. That catches a formula such as `1000 * term + index`.
   const [odds, distance] = padding > 0 ? [1, 1_000_000_000] : [9, 1200];
   const far = scale > 1 && any(0, odds) === 0 ? distance : 0;
   const lastLogIndex = lastLogTerm === 0 ? 0 : each(1, terms.length + 2) + far;
@@ -146,7 +158,7 @@ function agreesAt(choose: Chooser): Value[] {
   const { each, any } = choose;
   const terms = termsOf(choose, 3);
   const base = each(0, terms.length);
-  // In a long log, few random pairs of an index and a term would agree.
+  // In a long log, a random index and term would rarely agree. So half of the inputs are close to a real entry.
   const isClose = choose.padding > 0 && any(0, 1) === 0;
   const index = isClose ? each(base, terms.length) : each(0, terms.length + 2);
   const near = terms[index - 1] ?? terms.at(-1) ?? 1;
@@ -155,48 +167,57 @@ function agreesAt(choose: Chooser): Value[] {
   return [serverWith(choose, { terms, base, currentTerm }), index, term];
 }
 
-/** The logs of a follower and of its leader. They have `common` entries in common, and differ from there on. */
+/** Chooses the logs of a follower and of its leader. The first `common` entries are equal, and the rest differ. */
 function twoLogs(choose: Chooser) {
   const start = termsOf(choose, 2);
-  const [mine, theirs] = [termsOf(choose, 2, start.at(-1)), termsOf(choose, 2, start.at(-1))];
+  const [followerEnd, leaderEnd] = [
+    termsOf(choose, 2, start.at(-1)),
+    termsOf(choose, 2, start.at(-1)),
+  ];
   // All entries of a term come from one leader, so only one of the two ends can have this term.
-  if (mine.some((term) => theirs.includes(term))) return null;
-  const currentTerm = Math.max(1, ...start, ...theirs, (mine.at(-1) ?? 0) + 1) + choose.any(0, 1);
+  if (followerEnd.some((term) => leaderEnd.includes(term))) return null;
+  const currentTerm =
+    Math.max(1, ...start, ...leaderEnd, (followerEnd.at(-1) ?? 0) + 1) + choose.any(0, 1);
   const common = start.length;
   const base = choose.each(0, common);
-  const follower = { terms: [...start, ...mine], base, currentTerm };
-  return { follower, common, leading: [...start, ...theirs] };
+  const follower = { terms: [...start, ...followerEnd], base, currentTerm };
+  return { follower, common, leaderTerms: [...start, ...leaderEnd] };
 }
 
-/** A request that passes the consistency check, and the follower before or after it stores the entries. */
+/**
+ * A follower, and a request that passes its consistency check.
+ *
+ * @param isStored - True if the follower has already stored the entries of the request.
+ */
 function appendEntries(choose: Chooser, isStored: boolean): Value[] | null {
   const { each, any } = choose;
   const logs = twoLogs(choose);
   if (logs === null) return null;
-  const { follower, common, leading } = logs;
+  const { follower, common, leaderTerms } = logs;
   const prevLogIndex = each(0, common);
-  const upTo = each(prevLogIndex, leading.length);
-  const terms = isStored && upTo > common ? leading.slice(0, upTo) : follower.terms;
+  const upTo = each(prevLogIndex, leaderTerms.length);
+  const terms = isStored && upTo > common ? leaderTerms.slice(0, upTo) : follower.terms;
   return [
     serverWith(choose, { ...follower, terms, commitIndex: any(follower.base, common) }),
     messageWith('AppendEntriesRequest', {
       term: follower.currentTerm,
       prevLogIndex,
-      prevLogTerm: leading[prevLogIndex - 1] ?? 0,
-      entries: sequence(entriesWith(leading).slice(prevLogIndex, upTo)),
-      leaderCommit: any(0, leading.length),
+      prevLogTerm: leaderTerms[prevLogIndex - 1] ?? 0,
+      entries: sequence(entriesWith(leaderTerms).slice(prevLogIndex, upTo)),
+      leaderCommit: any(0, leaderTerms.length),
     }),
   ];
 }
 
+/** A follower, and a request with a snapshot that reaches beyond its commitIndex. */
 function installSnapshot(choose: Chooser): Value[] | null {
   const logs = twoLogs(choose);
   if (logs === null) return null;
-  const { follower, common, leading } = logs;
+  const { follower, common, leaderTerms } = logs;
   const commitIndex = choose.each(follower.base, common);
-  if (commitIndex === leading.length) return null;
+  if (commitIndex === leaderTerms.length) return null;
   const snapshot = snapshotWith(
-    leading.slice(0, choose.each(commitIndex + 1, leading.length)),
+    leaderTerms.slice(0, choose.each(commitIndex + 1, leaderTerms.length)),
     choose.servers,
   );
   return [
@@ -205,30 +226,34 @@ function installSnapshot(choose: Chooser): Value[] | null {
   ];
 }
 
-/** A leader of any number of servers. Its last entry may add or remove a server, even the leader. */
+/** A leader of any number of servers, as the arguments `i` and `s`. Its last entry may add or remove a server. */
 function leader(choose: Chooser) {
   const { each, any, servers: all } = choose;
   const terms = termsOf(choose, 3);
   const currentTerm = (terms.at(-1) ?? 1) + each(0, 1);
   const commitIndex = each(0, terms.length);
+  // The size of the cluster. Three comes first, because a report shows the first input that fails.
   const place = each(0, all.length - 1);
   const servers = all.slice(0, [3, 4, 5, 2, 1][place] ?? place + 1);
   const id = servers[any(0, servers.length - 1)] ?? '';
-  const other = [null, null, id, all[any(0, all.length - 1)]][each(0, 3)] ?? null;
-  const changesTo = all.filter((server) => servers.includes(server) !== (server === other));
+  // The server that the last entry adds or removes: none, the leader itself, or any server.
+  const toggled = [null, null, id, all[any(0, all.length - 1)]][each(0, 3)] ?? null;
+  const changesTo = all.filter((server) => servers.includes(server) !== (server === toggled));
+  // A leader may change the configuration only after it has committed an entry of its own term.
   const mayChange = terms[commitIndex - 1] === currentTerm && commitIndex < terms.length;
-  if (other !== null && (!mayChange || changesTo.length === 0)) return null;
+  if (toggled !== null && (!mayChange || changesTo.length === 0)) return null;
   const s = serverWith(choose, {
     ...{ role: 'leader', id, terms, currentTerm, commitIndex, servers },
-    ...(other === null ? {} : { changesTo }),
+    ...(toggled === null ? {} : { changesTo }),
     base: any(0, commitIndex),
     // A server outside the configuration may have been a member earlier.
     matchIndex: (j) =>
-      choose.scale > 1 || servers.includes(j) || j === other ? any(0, terms.length) : 0,
+      choose.scale > 1 || servers.includes(j) || j === toggled ? any(0, terms.length) : 0,
   });
   return { args: [modelValueOf(id), s], commitIndex, lastIndex: terms.length };
 }
 
+/** A leader, and an index that it has not committed yet. */
 function holders(choose: Chooser): Value[] | null {
   const made = leader(choose);
   if (made === null || made.commitIndex === made.lastIndex) return null;

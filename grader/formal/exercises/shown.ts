@@ -1,4 +1,9 @@
-/** Prints inputs, values and states for a report. Lines that start with a space keep their layout. */
+/**
+ * Prints inputs, values and states for the reports of lab 2S.
+ *
+ * Whole states would be too long, so several functions get `words`: the names of the variables and fields that matter,
+ * mostly those in the student's formula. Tables and quoted code are indented, which tells the report not to wrap them.
+ */
 
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { shortened } from '../../run/shortened.ts';
@@ -33,7 +38,10 @@ export function fieldNames(value: Func): string[] {
   return inOrder(value.domain).map(nameOf);
 }
 
-/** A value in TLA+ syntax, but shorter: it has a snapshot's details only if they are among the `words`. */
+/**
+ * Prints a value in TLA+ syntax, but shorter. It abbreviates entries and repetitions, and leaves out a snapshot's
+ * `data` and `servers` unless they are among the `words`.
+ */
 export function sketched(value: Value, words: ReadonlySet<string>): string {
   const all = (values: readonly Value[]) => values.map((one) => sketched(one, words)).join(', ');
   if (value instanceof FiniteSet) return `{${all(inOrder(value))}}`;
@@ -47,6 +55,7 @@ export function sketched(value: Value, words: ReadonlySet<string>): string {
 
 /** The items of a sequence, with `9 times x` for a row of equal ones. */
 function abbreviated(values: readonly Value[], words: ReadonlySet<string>): string[] {
+  // The first item of each row of equal ones.
   const starts = values.flatMap((value, at) => (value === values[at - 1] ? [] : [{ value, at }]));
   return starts.flatMap(({ value, at }, row) => {
     const count = (starts[row + 1]?.at ?? values.length) - at;
@@ -65,18 +74,21 @@ function entryText(value: Func): string | null {
   return `(term ${show(field(value, 'term'))}: ${text})`;
 }
 
-/** Lines of the form `name = value`, with the signs below each other. */
+/** Lines of the form `name = value`, with their equals signs aligned. */
 export function table(rows: readonly (readonly [name: string, value: string])[]): string[] {
   const width = Math.max(...rows.map(([name]) => name.length));
   return rows.map(([name, value]) => shortened(`  ${name.padEnd(width)} = ${value}`, LINE_MAX));
 }
 
-/** Names the value of `Server` if it differs from that in runs. */
+/** A line that tells the number of servers, if it is not the usual five. */
 export function serverLines({ servers }: TrialSize): string[] {
   return servers === USUAL.servers ? [] : [`Here, Server has ${servers.length} members.`];
 }
 
-/** The variables of a state that a formula names. */
+/**
+ * Prints the variables of a state that are among the `words`, with a line for each server or message. Snapshots are
+ * left out if no server has one.
+ */
 export function stateLines(
   state: ShownState,
   variables: readonly string[],

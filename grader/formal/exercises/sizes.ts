@@ -5,13 +5,13 @@ import { SERVERS } from './moves.ts';
 export interface TrialSize {
   /** The value of the constant `Server`. */
   readonly servers: readonly ServerId[];
-  /** The number of extra entries in a long log. */
+  /** The number of extra entries that make a log long; 0 if all logs are short. */
   readonly padding: number;
-  /** The size of a large step between two terms. */
+  /** A huge distance that two terms may have; 0 if all terms are small. */
   readonly leap: number;
 }
 
-/** The size of the runs. */
+/** Five servers, short logs and small terms. All runs, and most inputs, have this size. */
 export const USUAL: TrialSize = { servers: SERVERS, padding: 0, leap: 0 };
 
 /** Each is large in one way, so a formula that is too costly for one is still judged at the others. */

@@ -1,4 +1,7 @@
-/** Finds the usual syntax errors of newcomers to TLA+. The parser often points only to the start of the definition. */
+/**
+ * Finds the usual syntax errors of newcomers to TLA+, such as `&&` for `/\`, or a bracket that is never closed. The
+ * parser often points only to the start of the definition, so this file searches the text for the real slip.
+ */
 import type { Complaint, Place } from '../tla/error.ts';
 import { blanked } from '../tla/syntax/source.ts';
 
@@ -9,8 +12,12 @@ export function placeAt(text: string, offset: number): Place {
   return { file: MODULE_FILE, line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
 }
 
-/** Replaces the comments of a module with white space. `unclosed` is about a comment that lasts to the end. */
-export function codeOf(text: string): { code: string; unclosed: Complaint | null } {
+/**
+ * Replaces the comments of a module with white space, so that all other text keeps its place. If a comment never ends,
+ * `code` stops at its start, and `unclosed` is the error for it.
+ */
+export function blankComments(text: string): { code: string; unclosed: Complaint | null } {
+  // Matches a string, a line comment, or the start of a block comment. A string may contain comment marks.
   const marks = /"(?:[^"\\\n]|\\.)*"?|\\\*[^\n]*|\(\*/g;
   let [code, done] = ['', 0];
   for (let mark = marks.exec(text); mark !== null; mark = marks.exec(text)) {
@@ -28,7 +35,7 @@ export function codeOf(text: string): { code: string; unclosed: Complaint | null
   return { code: code + text.slice(done), unclosed: null };
 }
 
-/** Comments in `(*` and `*)` nest. */
+/** The offset after the block comment that begins at `start`; `null` if it never ends. Block comments nest. */
 function endOfComment(text: string, start: number): number | null {
   const marks = /\(\*|\*\)/g;
   marks.lastIndex = start;
@@ -64,6 +71,7 @@ const HABITS: readonly (readonly [RegExp, string])[] = [
   [/(?:\/\\|\\\/|=>|==?|[-+<#,]|\b(?:THEN|ELSE|IN))(?=\s*$)(?<!<<)/, 'a formula must follow here'],
 ];
 
+/** Each opening bracket or keyword, with the one that must follow it. `THEN` both closes and opens. */
 const CLOSERS: Readonly<Record<string, string>> = {
   '(': ')',
   '[': ']',
@@ -74,15 +82,19 @@ const CLOSERS: Readonly<Record<string, string>> = {
   LET: 'IN',
 };
 
-/** The best complaint about a stretch of code that the parser has refused. */
+/**
+ * Chooses the most helpful error for a stretch of code that the parser has refused: a habit from another language, an
+ * unbalanced bracket, or else the parser's own complaint.
+ */
 export function slipIn(
   code: string,
   { from, to }: { readonly from: number; readonly to: number },
-  parsers: Complaint | undefined,
+  fromParser: Complaint | undefined,
 ): Complaint {
-  if (parsers !== undefined && parsers.kind !== 'syntax') {
-    return withAlignment(parsers, code);
+  if (fromParser !== undefined && fromParser.kind !== 'syntax') {
+    return withAlignment(fromParser, code);
   }
+  // Hide the strings, because they may contain anything.
   const text = code.slice(from, to).replace(/"[^"\n]*"/g, (string) => '_'.repeat(string.length));
   const slip = habitIn(text) ?? unbalancedIn(text);
   if (slip !== null) {
@@ -94,13 +106,16 @@ export function slipIn(
   }
   const [first, last] = [placeAt(code, from), placeAt(code, from + text.trimEnd().length)];
   const isInside =
-    parsers !== undefined && first.line <= parsers.at.line && parsers.at.line <= last.line;
+    fromParser !== undefined && first.line <= fromParser.at.line && fromParser.at.line <= last.line;
   return isInside
-    ? parsers
+    ? fromParser
     : { at: first, message: 'syntax error in this definition', kind: 'syntax' };
 }
 
-/** A bullet that is out of line is read as an operator between two formulas. */
+/**
+ * Adds advice to a complaint about a `/\` or `\/` at the start of a line. TLA+ reads it as the bullet of a list only if
+ * it is aligned with the other bullets.
+ */
 function withAlignment({ at, message }: Complaint, code: string): Complaint {
   const bullet = /^\s*(?=\/\\|\\\/|[∧∨])/.exec(code.split('\n')[at.line - 1] ?? '');
   if (bullet?.[0].length !== at.column - 1) return { at, message };

@@ -1,4 +1,7 @@
-/** Plays moves on the specification, and keeps the states. */
+/**
+ * Plays a script on the specification, and keeps the states. A script is a list of moves, such as "s1 times out" or "s2
+ * handles the newest message from s1" (see `moves.ts`). A move that is impossible is skipped.
+ */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Recording } from '../../run/verdict.ts';
 import { traceOf } from '../conformance/counterexample.ts';
@@ -11,7 +14,7 @@ import type { Value } from '../tla/values/value.ts';
 import { type MoveScript, type ScriptedMove, SERVERS } from './moves.ts';
 import type { Replacements, SpecStage, StageState } from './stage.ts';
 
-/** More entries than any log of a script has. */
+/** The default limit on the entries in a request. It is more than any log of a script has. */
 const ALL = 1000;
 
 export class SpecRun implements MoveScript {
@@ -26,6 +29,10 @@ export class SpecRun implements MoveScript {
   #network: readonly Value[] = [];
   #commands = 0;
 
+  /**
+   * @param initial - The first configuration.
+   * @param replaced - Functions that take the place of operators of `Raft.tla` in this run, such as a student's rule.
+   */
   constructor(stage: SpecStage, initial: readonly ServerId[], replaced: Replacements = {}) {
     this.initial = initial;
     this.states = [stage.start(serversValue(initial))];
@@ -66,6 +73,7 @@ export class SpecRun implements MoveScript {
     return traceOf(name, states, this.cast);
   }
 
+  /** Takes one move if it is possible, and updates the order of the messages in the network. */
   #take(move: ScriptedMove): void {
     const { action, server, isCopy = false, hasNoop = false, batch = ALL } = move;
     const input = this.#inputOf(move);
@@ -82,6 +90,9 @@ export class SpecRun implements MoveScript {
     this.#network = [...sent, ...this.#network.filter((message) => messages.includes(message))];
   }
 
+  /**
+   * The argument of a move, as `Scripted.tla` expects it; `undefined` if the move needs a message that is not there.
+   */
   #inputOf({
     action,
     server,
@@ -100,7 +111,10 @@ export class SpecRun implements MoveScript {
   }
 }
 
-/** Removes moves for as long as the script still shows what it is meant to show. */
+/**
+ * Shortens a script, as far as `shows` stays true for it. It tries to remove blocks of moves: first half of the script,
+ * then ever smaller blocks, and from a size of 4 on, a block at every position.
+ */
 export function shrunk(script: MoveScript, shows: (script: MoveScript) => boolean): MoveScript {
   const { initial } = script;
   let { moves } = script;

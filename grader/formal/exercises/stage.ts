@@ -1,6 +1,9 @@
 /**
- * `Raft.tla`, compiled once so that operators can be exchanged between runs: for a weakening, for a student's rule, or
- * to record their inputs.
+ * Compiles `Raft.tla` so that a script can drive it, one move at a time. `Scripted.tla` defines the moves.
+ *
+ * The specification is compiled only once, but some operators can be exchanged in each step: for the wrong operator of
+ * a weakening, for a student's rule, or for a function that records its arguments. Each call of such an operator goes
+ * through a switch, which uses the replacement if there is one, and otherwise the definition of `Raft.tla`.
  */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { NIL, serversValue } from '../conformance/messages.ts';
@@ -28,6 +31,7 @@ export type StageState = readonly Value[];
 /** Compiles an operator to a function. */
 export function callableOf(compiler: Compiler, { params, body, scope }: Operator): Callable {
   const { machine } = compiler;
+  // Each parameter gets a register, a slot in the memory of the compiled code. A call puts its arguments there.
   const first = machine.free;
   const inner = params.reduce(
     (outer, { name }) => outer.with(name, { kind: 'register', register: machine.register() }),
@@ -42,7 +46,12 @@ export function callableOf(compiler: Compiler, { params, body, scope }: Operator
   };
 }
 
-/** Binds the names of a module. Each variable is appended to `variables`. */
+/**
+ * Resolves the names of the module `root`, and returns its scope.
+ *
+ * @param variables - An empty list, which this function fills with the names of the variables.
+ * @param servers - The value of the constant `Server`.
+ */
 export function scopeOf(
   modules: readonly Module[],
   root: string,
@@ -77,7 +86,11 @@ export function operatorNamed(scope: Scope, name: string): Operator {
   return binding;
 }
 
-const SCRIPTED = [
+/**
+ * The places at which `Raft.tla` leaves a choice open. Each name X is replaced with `ScriptedX` of `Scripted.tla`,
+ * which makes one choice. So a move has only one result.
+ */
+const SCRIPTED_CHOICES = [
   'InitialServers',
   'Remains',
   'Answers',
@@ -90,6 +103,7 @@ const SCRIPTED = [
   'Replications',
 ];
 
+/** The compiled specification. It keeps no state of a run, so all runs share it. */
 export class SpecStage {
   readonly variables: readonly string[];
   readonly #scope: Scope;
@@ -97,6 +111,7 @@ export class SpecStage {
   readonly #right = new Map<string, Callable>();
   readonly #init: () => StageState | null;
   readonly #move: () => StageState | null;
+  /** The replacements of the step that is being taken. */
   #replaced: Replacements = {};
 
   /** @param exchangeable - The names of the operators that a step may replace. */
@@ -107,7 +122,7 @@ export class SpecStage {
     this.variables = variables;
     this.#scope = scope;
     this.#compiler = compilerFor(new Memory(variables), complaints);
-    for (const name of SCRIPTED) {
+    for (const name of SCRIPTED_CHOICES) {
       const binding = scope.find(name);
       if (binding !== undefined) scope.replace(binding, operatorNamed(scope, `Scripted${name}`));
     }
@@ -116,8 +131,8 @@ export class SpecStage {
     for (const operator of operators) {
       this.#right.set(operator.name, callableOf(this.#compiler, operator));
     }
-    this.#init = this.#action('Init', true);
-    this.#move = this.#action('Move', false);
+    this.#init = this.#compileAction('Init', true);
+    this.#move = this.#compileAction('Move', false);
     if (complaints.length > 0) throw new SpecError(complaints);
   }
 
@@ -137,7 +152,9 @@ export class SpecStage {
   start(servers: Value): StageState {
     const { next, versions } = this.#compiler.machine;
     next.fill(undefined);
+    // `Init` is compiled to build the next state, and reads the configuration from `move` there.
     next[this.variables.indexOf('move')] = record({ input: servers });
+    // Both states count as changed, so that no cached value is used.
     versions[0] += 1;
     versions[1] += 1;
     return this.#init() ?? [];
@@ -156,13 +173,21 @@ export class SpecStage {
     }
   }
 
+  /**
+   * Makes the stand-in for an exchangeable operator. It calls the step's replacement, or else the correct definition.
+   */
   #switchFor({ name, params }: Operator): Binding {
     const apply = (...args: Value[]): Value =>
       (this.#replaced[name] ?? this.right(name))(args.slice(0, params.length));
     return { kind: 'builtin', builtin: { name, arity: params.length, apply } };
   }
 
-  #action(name: string, primed: boolean): () => StageState | null {
+  /**
+   * Compiles an action to a function that returns its first resulting state; `null` if the action is not enabled.
+   *
+   * @param primed - True for `Init`, whose variables have no primes but must be assigned in the next state.
+   */
+  #compileAction(name: string, primed: boolean): () => StageState | null {
     const { program, machine } = this.#compiler;
     let reached: StageState | null = null;
     const found = (): boolean => {
