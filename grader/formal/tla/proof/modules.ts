@@ -1,4 +1,4 @@
-/** The three modules of the proof, and the ways to look into them. */
+/** Reads the three TLA+ modules of the safety proof from `spec/`, and has helpers to look into their syntax trees. */
 import { type Complaint, SpecError } from '../error.ts';
 import { baseScope, Elaboration, type Library } from '../semantics/modules.ts';
 import type { Binding } from '../semantics/scope.ts';
@@ -8,14 +8,17 @@ import type { Parse } from '../syntax/parse.ts';
 import { refuse, unsupported } from './symbolic.ts';
 
 export interface ProofModules {
-  /** The sorts and the assumptions. It has no variables, so nothing in it depends on a state. */
+  /** Logs.tla: the basic sets, such as `Term` and `Log`, and the assumptions about them. It has no variables. */
   readonly logs: Module;
+  /** Core.tla: an abstract Raft, with its variables, `Init` and `Next`. */
   readonly core: Module;
+  /** Proof.tla: the lemmas about Core.tla, and a theorem for each. */
   readonly proof: Module;
 }
 
-/** Reads the modules. Afterwards no name has two meanings, and no definition uses itself. */
+/** Parses and checks the modules. It refuses a name with two meanings, and a definition that uses itself. */
 export function readModules(parse: Parse, readModuleText: (file: string) => string): ProofModules {
+  /** Reads a module that must extend `bases`. It may contain only plain definitions, and units of the types `own`. */
   const read = (name: string, bases: readonly string[], own: readonly Unit['type'][]): Module => {
     const module = readModule(name, parse, readModuleText);
     checkExtends(module, bases);
@@ -34,20 +37,25 @@ export function readModules(parse: Parse, readModuleText: (file: string) => stri
   return { logs, core, proof };
 }
 
-/** The translators know these operators by their names, so no module may give one another meaning. */
+/**
+ * The operators of the standard modules, such as `Len`. The translation for the solver knows them by their names, so no
+ * module may give one another meaning.
+ */
 export const STANDARD = ['Naturals', 'Sequences', 'FiniteSets'].flatMap(
   (name) => standardModules.get(name) ?? [],
 );
 
-/** The parser gives these their meaning, and would ignore a definition. */
+/** The operators that are built into the parser. It would ignore a module's own definition of one. */
 const SYNTAX = String.raw`= # /= \in \notin /\ \land \/ \lor ~ \lnot \neg => <=> \equiv \X \times ' [] UNCHANGED TRUE FALSE`;
 
 /** Resolves the names of a module as the model checker does, and refuses each name with two meanings. */
 export function checkNames(root: Module, library: Library): void {
   const complaints: Complaint[] = [];
+  // Only the names matter here, so each constant and variable gets a dummy value.
   const declared = (): Binding => ({ kind: 'value', value: false });
   const reserved = baseScope(STANDARD);
   for (const name of SYNTAX.split(' ')) reserved.bind(name, declared());
+  // The first pass finds the errors that the model checker would find. The second finds redefined reserved names.
   for (const base of [baseScope(), reserved]) {
     new Elaboration(
       { library, complaints, base, isStrict: true },
@@ -66,6 +74,7 @@ export function readModule(
   return module.name === name ? module : refuse(module, `this module must be named ${name}`);
 }
 
+/** Refuses a module unless it extends all of `bases`, and otherwise only standard modules. */
 function checkExtends(module: Module, bases: readonly string[]): void {
   const missing = bases.find((base) => !module.extends.some(({ name }) => name === base));
   if (missing !== undefined) refuse(module, `this module must extend ${missing}`);
@@ -88,11 +97,12 @@ export function required(module: Module, name: string): Definition {
   return found;
 }
 
+/** Splits `A /\ (B /\ C)` into A, B and C. */
 export function conjuncts(expr: Expr): Expr[] {
   return expr.type === 'and' ? expr.items.flatMap(conjuncts) : [expr];
 }
 
-/** Returns the name, if the expression is nothing but a name. */
+/** Returns the name that an expression consists of. Refuses any other expression. */
 export function nameOf(expr: Expr): string {
   if (expr.type === 'apply' && expr.args.length === 0 && expr.prefix.length === 0) return expr.name;
   return unsupported(expr, 'anything but a name here');

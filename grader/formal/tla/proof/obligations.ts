@@ -1,4 +1,11 @@
-/** Turns the theorems into questions for a solver. */
+/**
+ * Turns the theorems of `spec/Proof.tla` into questions for the solver Z3. The theorems are about `spec/Core.tla`, an
+ * abstract Raft with a few small steps.
+ *
+ * Each question is a script in SMT-LIB, the language of solvers. It asks whether some assertions can all be true, that
+ * is, whether they are satisfiable. For example, `THEOREM A /\ Next => L'` gives one question for `Init`, and one for
+ * each step of `Next`: "Can A and L hold before this step, and L fail after it?" The answer must be no.
+ */
 import type { Definition, Expr } from '../syntax/ast.ts';
 import { type ProofModules, required } from './modules.ts';
 import { type CoreStep, initOf, stepsOf } from './steps.ts';
@@ -7,15 +14,18 @@ import { type Theorem, theoremsOf } from './theorems.ts';
 import { formula, type ProofScope } from './translate.ts';
 import { Vocabulary } from './vocabulary.ts';
 
-/** One case of a theorem. It asserts the hypotheses and denies the lemma, so it is proved if it has no model. */
+/** One case of a theorem. Its script asserts the hypotheses and denies the lemma, so it must be unsatisfiable. */
 export interface ProofObligation {
   readonly theorem: Theorem;
-  /** `Init` or a step of `Next`; `null` within one state. */
+  /** `Init` or a step of `Next`; `null` if the theorem is about a single state. */
   readonly step: Definition | null;
   readonly smt: string;
 }
 
-/** The assumptions with `Init` or with one step. They must have a model, or they would prove anything. */
+/**
+ * A question that guards against an empty proof: can `Init`, or one step, happen under the assumptions of Logs.tla? Its
+ * script must be satisfiable, because a contradiction would prove anything.
+ */
 export interface Possibility {
   readonly step: Definition;
   readonly smt: string;
@@ -26,7 +36,12 @@ export interface ProofPlan {
   readonly possibilities: readonly Possibility[];
 }
 
-/** @throws SpecError if the modules cannot be translated, or if their theorems do not add up to Figure 3. */
+/**
+ * Returns all questions of the proof.
+ *
+ * @throws SpecError if the modules cannot be translated, or if their theorems do not imply the properties in Figure 3
+ * of the paper.
+ */
 export function planProof(modules: ProofModules): ProofPlan {
   const words = new Vocabulary(modules);
   const scope: ProofScope = { words, locals: new Map(), now: words.state, next: null };
@@ -38,6 +53,7 @@ export function planProof(modules: ProofModules): ProofPlan {
   const script = (lines: readonly string[]): string =>
     renumbered([...words.declarations(), facts, ...lines].join('\n'));
 
+  /** Splits a theorem into its obligations. */
   function casesOf(theorem: Theorem): ProofObligation[] {
     const { kind, lemma } = theorem;
     const goal: Expr =
@@ -50,6 +66,7 @@ export function planProof(modules: ProofModules): ProofPlan {
     const hypotheses = theorem.hypotheses.map(assume);
     if (kind === 'consequence') return [caseOf(null, hypotheses)];
     if (kind === 'of steps') return steps.map((step) => caseOf(step, hypotheses));
+    // An invariant holds after Init, and each step keeps it.
     const before = [...hypotheses, assume(lemma.body)];
     return [caseOf(init, []), ...steps.map((step) => caseOf(step, before))];
   }
@@ -75,7 +92,7 @@ function renumbered(smt: string): string {
   return smt.replace(/!\d+/g, (old) => `!${numbers.get(old)}`);
 }
 
-/** `TermsRise, step Vote` */
+/** Returns a title such as `TermsRise, step Vote`. */
 export function obligationTitle({ theorem, step }: ProofObligation): string {
   return `${theorem.lemma.name}, ${step === null ? 'within one state' : `step ${step.name}`}`;
 }

@@ -1,16 +1,30 @@
-/** Asks Z3, which runs as WebAssembly in this thread. */
+/**
+ * Asks the solver Z3, which runs as WebAssembly in this thread.
+ *
+ * A question is a script of assertions in SMT-LIB. Z3 looks for a model: a meaning of the names that makes all
+ * assertions true. To prove a claim, a script denies it, and Z3 must show that there is no model.
+ *
+ * The questions come from the proof that Core.tla is safe, or from the link, which proves that Raft.tla implements
+ * Core.tla. Only those of the link have integers.
+ */
 import type * as Z3Package from 'z3-solver';
 
-/** A constant, so that esbuild leaves the package out of the commands. Z3 finds its WebAssembly beside itself. */
+/**
+ * esbuild does not bundle an import whose name is in a constant. Z3 must stay in its own folder, where it finds its
+ * WebAssembly.
+ */
 const PACKAGE = 'z3-solver';
 
 /** The limit for one question. It counts steps and not seconds, so a busy machine gives the same verdict. */
 const STEPS_MAX = 2_000_000;
 
-/** The limits for the link. An unlucky search can take far too long, so each further attempt has another seed. */
+/**
+ * The limit of steps for each attempt at a question of the link. An unlucky search can take far too long, so each
+ * further attempt has another seed.
+ */
 const LINK_ATTEMPTS = [10_000_000, 2_000_000, 2_000_000];
 
-/** The search for a model gives each sort at most this many elements, one size after the other. */
+/** The search for a model limits each sort (a type of the solver) to this many elements, one size after the other. */
 const SIZES = [3, 4];
 
 /** Z3's answers. The third one is "unknown". */
@@ -20,10 +34,11 @@ const SAT = 1;
 export type ProofVerdict = 'proved' | 'refuted' | 'not proved';
 
 export interface Solver {
-  /** Proves that the assertions have no model. */
+  /** Tries to prove that the assertions have no model. The verdict is `refuted` if it finds one. */
   readonly prove: (smt: string) => ProofVerdict;
-  /** The same for a script with integers, within a number of steps. */
+  /** The same for a question of the link. With `steps`, it makes only one attempt, with that limit. */
   readonly proveLink: (smt: string, steps?: number) => ProofVerdict;
+  /** True if the assertions have a small model. */
   readonly findsModel: (smt: string) => boolean;
 }
 
@@ -31,6 +46,7 @@ export async function openSolver(seed = 0): Promise<Solver> {
   const { init }: typeof Z3Package = await import(PACKAGE);
   const { Z3, em } = await init();
 
+  /** Asks one question in a new context, and returns Z3's answer. */
   function solve(
     smt: string,
     purpose: 'proof' | 'model' | 'link',
@@ -39,6 +55,7 @@ export async function openSolver(seed = 0): Promise<Solver> {
   ): number {
     Z3.global_param_set('smt.random_seed', String(seed + 100 * attempt));
     Z3.global_param_set('rlimit', String(steps));
+    // E-matching instantiates quantifiers with terms that match a pattern. It serves proofs, and not models.
     Z3.global_param_set('smt.ematching', String(purpose !== 'model'));
     Z3.global_param_set('smt.auto_config', String(purpose !== 'link'));
     const config = Z3.mk_config();

@@ -1,7 +1,9 @@
 /**
- * Reads `Init` and the steps of `Next`. Each is a list of guards and assignments.
+ * Translates `Init` and the steps of `Next` in `spec/Core.tla` for the solver. Each must be a conjunction of guards,
+ * such as `role[i] = Leader`, and assignments, such as `term' = e` or `UNCHANGED log`.
  *
- * Each variable must get exactly one value, of its type. So `Types` always holds, and needs no theorem.
+ * Each variable must get exactly one value, of the type that the definition `Types` gives it. So `Types` always holds,
+ * and needs no theorem.
  */
 import type { Definition, Expr, Module } from '../syntax/ast.ts';
 import { conjuncts, definitionsOf, nameOf, required } from './modules.ts';
@@ -11,8 +13,9 @@ import type { SymbolicState } from './vocabulary.ts';
 
 export interface CoreStep {
   readonly definition: Definition;
-  /** The lines that declare its arguments and assert its guards. */
+  /** The lines of SMT-LIB that declare the step's arguments and assert its guards. */
   readonly given: readonly string[];
+  /** The value of each variable after the step. */
   readonly next: SymbolicState;
 }
 
@@ -21,8 +24,10 @@ export function initOf(core: Module, scope: ProofScope): CoreStep {
 }
 
 /**
- * The link to Raft.tla takes the steps by their names, and not through `Next`. So `Next` must have every step of the
- * module, and may neither add a guard nor fix an argument.
+ * Translates each step of `Next`.
+ *
+ * The proof that Raft.tla implements Core.tla (`../link`) uses the steps by their names, and not through `Next`. So
+ * `Next` must have every step of the module, and may neither add a guard nor fix an argument.
  */
 export function stepsOf(core: Module, scope: ProofScope): CoreStep[] {
   const next = required(core, 'Next');
@@ -35,20 +40,25 @@ export function stepsOf(core: Module, scope: ProofScope): CoreStep[] {
   return steps;
 }
 
+/** True if a part of a syntax tree contains a prime or `UNCHANGED`. */
 function changesState(part: unknown): boolean {
   if (typeof part !== 'object' || part === null) return false;
   if ('type' in part && (part.type === 'prime' || part.type === 'unchanged')) return true;
   return Object.values(part).some(changesState);
 }
 
+/**
+ * Descends through the `\/` and `\E` of `Next`, and translates each step that it reaches. A name that `\E` binds
+ * becomes a constant with an unknown value.
+ */
 function branchesOf(expr: Expr, scope: ProofScope): CoreStep[] {
   const { words, locals } = scope;
   if (expr.type === 'or') return expr.items.flatMap((item) => branchesOf(item, scope));
   if (expr.type === 'exists') {
     for (const { set } of expr.bounds) {
       const range = words.state.get(nameOf(set));
-      if (words.sorts.has(nameOf(set)) || (range?.kind === 'set' && range.like?.kind === 'record'))
-        continue;
+      const isSetOfMessages = range?.kind === 'set' && range.like?.kind === 'record';
+      if (words.sorts.has(nameOf(set)) || isSetOfMessages) continue;
       refuse(set, 'expected a sort or a set of messages; move other conditions into the step');
     }
     const { variables, guards, scope: inner } = bind(expr.bounds, scope);
@@ -89,7 +99,10 @@ function stepOf(definition: Definition, scope: ProofScope): CoreStep {
   return { definition, given, next };
 }
 
-/** Returns variables with their new values; `null` for a guard. `Init` assigns without a prime. */
+/**
+ * Returns the variables that a conjunct assigns, each with its new value; `null` if the conjunct is a guard. `Init` has
+ * no current state, and assigns without a prime.
+ */
 function assignmentsIn(part: Expr, scope: ProofScope): (readonly [Expr, Expr])[] | null {
   if (part.type === 'unchanged') return variablesIn(part.of, scope).map((each) => [each, each]);
   if (part.type !== 'equal') return null;
@@ -97,6 +110,7 @@ function assignmentsIn(part: Expr, scope: ProofScope): (readonly [Expr, Expr])[]
   return part.left.type === 'prime' ? [[part.left.of, part.right]] : null;
 }
 
+/** Lists the variables in the operand of `UNCHANGED`. It expands tuples, and definitions such as `vars`. */
 function variablesIn(expr: Expr, scope: ProofScope): Expr[] {
   if (expr.type === 'tuple') return expr.items.flatMap((item) => variablesIn(item, scope));
   const definition = scope.words.definitions.get(nameOf(expr));

@@ -1,17 +1,24 @@
 /**
- * The values of TLA+ as terms of SMT-LIB, the language of solvers.
+ * Symbolic values: the values of TLA+, written with terms of SMT-LIB, the language of solvers.
  *
- * Only atoms reach the solver. A record is its fields, a set is its test of membership, and a function is its result.
- * A name from a module begins with `$` or `?` there, so it never means anything else to the solver.
+ * The solver sees only single values, called atoms, such as a server or a log. The other values exist only here. A
+ * record is a map of its fields. A set is a function that writes the formula "x is a member": for `{a, b}`, it returns
+ * `(or (= x a) (= x b))`. A function of TLA+ is a function that writes the term for its result.
+ *
+ * In SMT-LIB, a name from a module gets the prefix `$` or `?`, so it cannot clash with a name of the solver.
  */
 import { type Place, specError } from '../error.ts';
 
 export type Symbolic = SmtAtom | SmtRecord | SmtSet | SmtFunction;
 
-/** An element of a sort. A sort is a set such as `Log`, about whose elements the solver knows only the facts. */
+/**
+ * An element of a sort. A sort is a type of the solver, such as `Log`. The solver knows nothing about its elements
+ * except the assumptions of Logs.tla.
+ */
 export interface SmtAtom {
   readonly kind: 'single value';
   readonly sort: string;
+  /** The term in SMT-LIB. It can be empty if the atom only serves to name a type. */
   readonly smt: string;
 }
 
@@ -23,8 +30,9 @@ export interface SmtRecord {
 
 export interface SmtSet {
   readonly kind: 'set';
-  /** A value with the type of the elements; `null` for `{}`. */
+  /** An example value, which only tells the type of the elements; `null` for `{}`. */
   readonly like: Symbolic | null;
+  /** Returns the formula that says that the element is in the set. */
   readonly has: (element: Symbolic) => string;
 }
 
@@ -74,7 +82,7 @@ export function unsupported(where: Located, what: string): never {
   return refuse(where, `the proof does not support ${what}`);
 }
 
-/** Returns the value, if it is of this kind. */
+/** Checks that a value is of this kind, and returns it. */
 export function ofKind<Kind extends Symbolic['kind']>(
   kind: Kind,
   value: Symbolic,
@@ -84,7 +92,7 @@ export function ofKind<Kind extends Symbolic['kind']>(
   return value as Extract<Symbolic, { kind: Kind }>;
 }
 
-/** Returns the value, if it has the type of `like`. `{}` gets the type of any set. */
+/** Checks that a value has the same type as `like`, and returns it. `{}` takes on the type of any set. */
 export function alike<Like extends Symbolic>(value: Symbolic, like: Like, where: Located): Like {
   if (value.kind === 'set' && value.like === null && like.kind === 'set') {
     return { ...like, has: value.has };
@@ -107,7 +115,7 @@ function typeOf(value: Symbolic): string {
   }
 }
 
-/** Takes a record apart. */
+/** Flattens an atom or a record into a list of atoms. Refuses a set or a function. */
 export function atoms(value: Symbolic, where: Located): SmtAtom[] {
   if (value.kind === 'single value') return [value];
   if (value.kind !== 'record') unsupported(where, `a whole ${value.kind} here`);
@@ -123,7 +131,7 @@ export function contains({ like, has }: SmtSet, element: Symbolic, where: Locate
   return has(like === null ? element : alike(element, like, where));
 }
 
-/** Returns a variable with the type of `like`. */
+/** Returns a variable with the type of `like`. For a record, it has one variable of the solver for each field. */
 export function variableLike(like: Symbolic, name: string, where: Located): Symbolic {
   if (like.kind !== 'record') return atom(ofKind('single value', like, where).sort, name);
   return record(

@@ -1,8 +1,16 @@
 /**
- * Reads the theorems of Proof.tla, and checks that they add up to Figure 3.
+ * Reads the theorems of `spec/Proof.tla`, and checks that together they imply the safety properties in Figure 3 of the
+ * paper. The solver proves each theorem from its hypotheses. This file checks that each hypothesis is proved too, and
+ * that the argument has no circle.
+ *
+ * A theorem proves one lemma L from hypotheses A. Its form decides its kind:
+ *
+ * - `A /\ Next => L'` is an invariant: L holds at first, and each step keeps it.
+ * - `A => L` is a consequence: L holds in each state in which A holds.
+ * - `A /\ Next => L` is a property of steps: L compares a state with the next one.
  *
  * The argument is an induction on the steps of a run. The invariants hold at first. In a state where they all hold, the
- * consequences hold, one after the other. With both, each invariant holds after the next step.
+ * consequences hold, in the order of their theorems. With both, each invariant holds after the next step.
  */
 import type { Place } from '../error.ts';
 import type { Definition, Expr, Module } from '../syntax/ast.ts';
@@ -18,7 +26,7 @@ import { refuse, unsupported } from './symbolic.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
 export interface Theorem {
-  /** `A /\ Next => L'` is an invariant, `A => L` a consequence, and `A /\ Next => L` a property of steps. */
+  /** The form of the theorem, as described above. */
   readonly kind: 'invariant' | 'consequence' | 'of steps';
   readonly lemma: Definition;
   /** Without `Next`. */
@@ -26,9 +34,10 @@ export interface Theorem {
   readonly at: Place;
 }
 
+/** The only property of Figure 3 that is about steps, and not about single states. */
 export const OF_STEPS = 'LeaderAppendOnly';
 
-/** The property of whole runs, which only the link proves. */
+/** The property that a term has one leader in a whole run. It is proved in `../link`, and not in Proof.tla. */
 export const EVER = 'OneLeaderEver';
 export const FIGURE_3 = [
   'ElectionSafety',
@@ -38,9 +47,17 @@ export const FIGURE_3 = [
   'StateMachineSafety',
 ];
 
-/** No model can check this assumption for every `P`, so its text is fixed. */
+/**
+ * The principle of strong induction, which a theorem may use as a hypothesis. The proof trusts it, because no model
+ * checker can try every `P`. So Logs.tla must define it with exactly this text.
+ */
 const INDUCTION = String.raw`Induction(S, P(_)) == (\A n \in S : (\A k \in S : k < n => P(k)) => P(n)) => \A n \in S : P(n)`;
 
+/**
+ * Returns the theorems in the order of the text.
+ *
+ * @throws SpecError if a hypothesis or a property of Figure 3 is not proved.
+ */
 export function theoremsOf({ logs, proof }: ProofModules, words: Vocabulary): Theorem[] {
   checkInduction(logs);
   const theorems = proof.units.flatMap((unit) =>
@@ -50,8 +67,8 @@ export function theoremsOf({ logs, proof }: ProofModules, words: Vocabulary): Th
     theorems.filter(({ kind }) => kind === wanted);
   const known = new Set([required(logs, 'Facts'), required(logs, 'MajoritiesMeet')]);
 
-  /** Refuses a formula unless it is known to hold in every reachable state. */
-  function need(expr: Expr): void {
+  /** Refuses a formula unless it is an induction on numbers, a lemma in `known`, or a conjunction of such lemmas. */
+  function requireKnown(expr: Expr): void {
     const [range] = operands(expr, 'Induction');
     if (range !== undefined) {
       if (!words.numbers.has(nameOf(range))) refuse(range, 'induction needs a sort of numbers');
@@ -63,18 +80,19 @@ export function theoremsOf({ logs, proof }: ProofModules, words: Vocabulary): Th
     const own = theorems.find((each) => each.lemma === lemma);
     const isListOfNames = parts.every((part) => part.type === 'apply' && part.args.length === 0);
     if (!isListOfNames) refuse(expr, `${lemma.name} ${whyUnknown(own)}`);
-    parts.forEach(need);
+    parts.forEach(requireKnown);
   }
 
+  // The invariants hold by the hypothesis of the induction. A consequence may also use the consequences before it.
   for (const { lemma } of ofKind('invariant')) known.add(lemma);
   for (const { lemma, hypotheses } of ofKind('consequence')) {
-    hypotheses.forEach(need);
+    hypotheses.forEach(requireKnown);
     known.add(lemma);
   }
-  for (const { hypotheses } of theorems) hypotheses.forEach(need);
-  // No theorem may use this one, so it comes last.
+  for (const { hypotheses } of theorems) hypotheses.forEach(requireKnown);
+  // A property of steps must not be a hypothesis, so it becomes known only after all hypotheses are checked.
   for (const { lemma } of ofKind('of steps')) if (lemma.name === OF_STEPS) known.add(lemma);
-  goalsOf(proof).forEach(need);
+  goalsOf(proof).forEach(requireKnown);
   return theorems;
 }
 
@@ -86,6 +104,7 @@ function whyUnknown(theorem: Theorem | undefined): string {
     : `is used before ${where} has proved it; reorder the theorems, or break the circle`;
 }
 
+/** Returns the conjuncts of the definition `Figure3`, which must include all five properties. */
 function goalsOf(proof: Module): Expr[] {
   const figure = required(proof, 'Figure3');
   const goals = conjuncts(figure.body);
@@ -119,6 +138,7 @@ function lemmaOf(expr: Expr, words: Vocabulary): Definition {
   return refuse(expr, `${nameOf(expr)} is not a lemma, which is a definition without parameters`);
 }
 
+/** Compares the definition `Induction` with its fixed text. It ignores comments and the amount of white space. */
 function checkInduction(logs: Module): void {
   const found = definitionsOf(logs).find(({ name }) => name === 'Induction') ?? logs;
   const { line, column, length } = found.at;

@@ -1,4 +1,11 @@
-/** Translates a small part of TLA+ to first-order logic, and refuses the rest. Definitions are expanded. */
+/**
+ * Translates expressions of TLA+ to first-order logic in SMT-LIB, the language of solvers. It supports the small part
+ * of TLA+ that the proof of Core.tla needs, and refuses the rest.
+ *
+ * For example, `\A t \in Term : 0 <= t` becomes `(forall ((?t!1 $Term)) (=> true (atMostTerm zero ?t!1)))`. Here `Term`
+ * is a sort, that is, a type of the solver. A definition is replaced by its body, unless `Signatures` in Logs.tla lists
+ * it. Such an operator is opaque: the solver gets only its name and its type.
+ */
 import { wrongCount } from '../semantics/defined.ts';
 import type { Bound, Definition, Expr, ExprOf } from '../syntax/ast.ts';
 import { nameOf } from './modules.ts';
@@ -27,6 +34,7 @@ import type { SymbolicState, Vocabulary } from './vocabulary.ts';
 
 /** The meaning of the names at one place. */
 export interface ProofScope {
+  /** The global names: sorts, variables, opaque operators and definitions. */
   readonly words: Vocabulary;
   /** Bound variables and parameters. */
   readonly locals: ReadonlyMap<string, NameMeaning>;
@@ -47,6 +55,7 @@ export interface BoundVariables {
 
 const truth = (smt = ''): SmtAtom => atom('BOOLEAN', smt);
 
+/** How an error message writes some kinds of expression that are not supported. */
 const SPELLINGS: Partial<Record<Expr['type'], string>> = {
   always: '[]',
   box: '[A]_v',
@@ -56,6 +65,7 @@ const SPELLINGS: Partial<Record<Expr['type'], string>> = {
   product: '\\X',
 };
 
+/** Translates an expression that must be true or false, and returns its text in SMT-LIB. */
 export function formula(expr: Expr, scope: ProofScope): string {
   return alike(translate(expr, scope), truth(), expr).smt;
 }
@@ -129,6 +139,7 @@ export function translate(expr: Expr, scope: ProofScope): Symbolic {
   }
 }
 
+/** Looks up a name: as a local, a sort, a variable, an opaque operator, a definition, and last as a built-in one. */
 function meaningOf(expr: ExprOf<'apply'>, { words, locals }: ProofScope): NameMeaning {
   const { name } = expr;
   if (expr.prefix.length > 0) unsupported(expr, 'instances');
@@ -165,7 +176,10 @@ function paired<Param>(params: readonly Param[], use: ExprOf<'apply'>): [Param, 
   return params.map((param, n) => [param, use.args[n] ?? mismatch()]);
 }
 
-/** Returns the scope of an operator's body. TLA+ substitutes arguments, so a prime in the body reaches them. */
+/**
+ * Returns the scope for the body of a definition, in which each parameter stands for its argument. An argument is
+ * translated where the body uses it. So, as in TLA+, a prime in the body also applies to the argument.
+ */
 export function enter(
   { params }: Definition,
   use: ExprOf<'apply'>,
@@ -174,11 +188,13 @@ export function enter(
   const locals = paired(params, use).map(([{ name, arity }, arg]): [string, NameMeaning] => {
     if (arity === 0)
       return [name, plain((user) => translate(arg, { ...user, locals: caller.locals }))];
+    // This parameter is an operator, such as `P(_)`, so the argument is the name of one.
     return [name, meaningOf({ ...use, name: nameOf(arg), at: arg.at }, caller)];
   });
   return { ...caller, locals: new Map(locals) };
 }
 
+/** Translates the supported infix operators. All comparisons are written with `<=`. */
 function builtIn(use: ExprOf<'apply'>, scope: ProofScope): Symbolic {
   const [left, right, third] = use.args;
   if (!left || !right || third) unsupported(use, use.name);
@@ -210,6 +226,7 @@ function builtIn(use: ExprOf<'apply'>, scope: ProofScope): Symbolic {
   }
 }
 
+/** Makes new variables of the solver for the names that `x \in S, y \in T` binds. */
 export function bind(bounds: readonly Bound[], outer: ProofScope): BoundVariables {
   const variables: SmtAtom[] = [];
   const guards: string[] = [];
@@ -236,16 +253,19 @@ function quantified(
   return truth(`(${type} (${names}) (${sign} ${all(guards)} ${formula(body, scope)}))`);
 }
 
+/** Translates a set. An element of a sort such as `SUBSET Server` is one too. */
 function setOf(expr: Expr, scope: ProofScope): SmtSet {
   const value = translate(expr, scope);
   if (value.kind === 'single value') return scope.words.membersOf(value, expr);
   return ofKind('set', value, expr);
 }
 
+/** Translates `{a, b}`. */
 function listed(items: readonly Symbolic[], where: Located): SmtSet {
   return set(items[0] ?? null, (element) => some(items.map((item) => equal(element, item, where))));
 }
 
+/** Translates `{x \in S : body}`. */
 function filtered(bound: Bound, body: Expr, scope: ProofScope): SmtSet {
   const range = setOf(bound.set, scope);
   const name = only(namesOf(bound), bound);
@@ -254,6 +274,7 @@ function filtered(bound: Bound, body: Expr, scope: ProofScope): SmtSet {
   );
 }
 
+/** Translates `[a : S, b : T]`. */
 function recordsOf(expr: ExprOf<'record' | 'records'>, scope: ProofScope): SmtSet {
   const ranges = expr.fields.map(({ name, value }) => ({ name, range: setOf(value, scope) }));
   const like = record(
@@ -270,6 +291,7 @@ function fieldOf(value: Symbolic, name: string, where: Located): Symbolic {
   return fields.get(name) ?? refuse(where, `this record has no field ${name}`);
 }
 
+/** Translates `[x \in S |-> body]`. */
 function functionOf(bound: Bound, body: Expr, scope: ProofScope): SmtFunction {
   const name = only(namesOf(bound), bound);
   if (scope.locals.has(nameOf(bound.set))) unsupported(bound, 'a domain that is not a sort');
@@ -280,6 +302,7 @@ function functionOf(bound: Bound, body: Expr, scope: ProofScope): SmtFunction {
   };
 }
 
+/** Translates `[f EXCEPT ![key] = value]`. */
 function updated(expr: ExprOf<'except'>, scope: ProofScope): SmtFunction {
   const old = ofKind('function', translate(expr.of, scope), expr);
   const { path, value } = only(expr.updates, expr);
@@ -296,6 +319,7 @@ function withValue(scope: ProofScope, name: string, value: Symbolic): ProofScope
   return { ...scope, locals: new Map(scope.locals).set(name, meaning) };
 }
 
+/** Returns an example value with the type of a set's elements. */
 function elementOf({ like }: SmtSet, where: Located): Symbolic {
   return like ?? unsupported(where, '{} here');
 }
@@ -304,6 +328,7 @@ function namesOf(bound: Bound): readonly string[] {
   return bound.pattern ? unsupported(bound, 'a tuple of names') : bound.names;
 }
 
+/** Returns the one item of a list. Refuses any other length. */
 function only<Part>([first, second]: readonly Part[], where: Located): Part {
   if (first !== undefined && second === undefined) return first;
   return unsupported(where, 'several arguments or updates here');

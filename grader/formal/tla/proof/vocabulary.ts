@@ -1,7 +1,12 @@
 /**
- * The names that the solver knows: the sorts and `Signatures` of Logs.tla, and the variables in `Types` of Core.tla.
+ * Declares the names that the solver knows in the proof of Core.tla. There are three kinds:
  *
- * The solver proves a formula for every meaning of these names that satisfies the facts. Their real meaning is one.
+ * - Sorts, which are the solver's types. A definition of Logs.tla such as `Log == Seq(Entry)` gives one.
+ * - Opaque operators. `Signatures` in Logs.tla lists them, as in `\A l \in Log : TermOf(l) \in Term`.
+ * - Variables. `Types` in Core.tla lists them, as in `term \in [Server -> Term]`.
+ *
+ * The solver sees only the types of these names, and not their definitions. It proves a formula for every meaning of
+ * them that satisfies `Facts` in Logs.tla. The real definitions satisfy `Facts`, so the formula holds for them too.
  */
 import type { Definition, Expr } from '../syntax/ast.ts';
 import {
@@ -39,17 +44,19 @@ export interface OpaqueOperator {
 export class Vocabulary {
   readonly definitions: ReadonlyMap<string, Definition>;
   readonly operators = new Map<string, OpaqueOperator>();
-  /** Any state. */
+  /** An arbitrary state: each variable has an unknown value of its type. */
   readonly state = new Map<string, Symbolic>();
   readonly sorts = new Set(['BOOLEAN']);
   /** The sorts that are defined as `Nat`. */
   readonly numbers = new Set<string>();
-  /** `0` belongs to the first sort of numbers, and `<<>>` to the first sort of sequences. */
+  /** The constants for `0` and `<<>>`. They belong to the first sort of numbers, and to the first sort of sequences. */
   readonly literals = new Map<'zero' | 'empty', SmtAtom>();
   /** For a sort that is defined as `SUBSET S`: the sort `S`. */
   readonly #members = new Map<string, string>();
   readonly #strings = new Map<string, SmtAtom>();
+  /** The declarations in SMT-LIB. */
   readonly #lines: string[] = [];
+  /** The number of bound variables that have got a name. */
   #names = 0;
 
   constructor({ logs, core, proof }: ProofModules) {
@@ -84,6 +91,7 @@ export class Vocabulary {
     return `?${name}!${this.#names}`;
   }
 
+  /** Returns the constant that stands for a string, and declares it at its first use. */
   string(text: string): SmtAtom {
     const value =
       this.#strings.get(text) ?? this.#constant(`string${this.#strings.size}`, 'STRING');
@@ -97,6 +105,7 @@ export class Vocabulary {
     return refuse(expr, `expected one of the sorts ${[...this.sorts].join(', ')}, found ${name}`);
   }
 
+  /** Returns the formula for `left <= right`. Each sort of numbers has its own opaque order. */
   atMost(left: SmtAtom, right: Symbolic, where: Located): string {
     const { sort, smt } = left;
     if (!this.numbers.has(sort)) refuse(where, `wrong type: expected a number, found ${sort}`);
@@ -111,7 +120,10 @@ export class Vocabulary {
     return set(like, (member) => `(in${sort} ${alike(member, like, where).smt} ${smt})`);
   }
 
-  /** A solver assumes that no sort is empty. So a definition is a sort only if its form guarantees that. */
+  /**
+   * True if a definition with this body becomes a sort. A solver assumes that no sort is empty, so the form of the body
+   * must guarantee an element.
+   */
   #isSort(expr: Expr): boolean {
     if (expr.type === 'product') return expr.items.every((item) => this.#isSort(item));
     if (expr.type !== 'apply') return false;
@@ -119,11 +131,12 @@ export class Vocabulary {
     return ['Nat', 'Seq', 'SUBSET', ...this.sorts].includes(expr.name);
   }
 
+  /** Declares a sort with its own symbols: membership for `SUBSET S`, order and `0` for `Nat`, and `<<>>` for `Seq`. */
   #defineSort(name: string, body: Expr): void {
     this.#addSort(name);
     const [base] = operands(body, 'SUBSET');
     if (base !== undefined) {
-      // The one exception: a cluster has at least one server.
+      // `Server` is a constant, so no definition shows that it has an element. The proof assumes that it has one.
       if (nameOf(base) === 'Server' && !this.definitions.has('Server')) this.#addSort('Server');
       const member = this.sortNamed(base);
       this.#members.set(name, member);
@@ -142,6 +155,7 @@ export class Vocabulary {
     this.sorts.add(name);
   }
 
+  /** Declares the opaque operator of one conjunct of `Signatures`. */
   #addOperator(signature: Expr): void {
     const advice = 'write a signature as \\A x \\in S, y \\in T : Op(x, y) \\in U';
     if (signature.type !== 'forall') refuse(signature, advice);
@@ -157,10 +171,15 @@ export class Vocabulary {
     this.operators.set(call.name, { params, apply: this.#declareTyped(call.name, params, body) });
   }
 
-  /** Declares the name in `name \in S`, `name \in [S -> T]` or `name \subseteq S`. */
+  /**
+   * Declares an operator or a variable, and returns the function that applies it to arguments.
+   *
+   * @param type - `name \in S`, `name \in [S -> T]` or `name \subseteq S`. A function gets its argument as a further
+   *   parameter. A set becomes a predicate, whose further parameters are the parts of an element.
+   */
   #declareTyped(name: string, params: readonly SmtAtom[], type: Expr): OpaqueOperator['apply'] {
     if (this.state.has(name) || this.operators.has(name)) refuse(type, `${name} has two types`);
-    const symbol = (more: readonly SmtAtom[], result: string) => {
+    const declareSymbol = (more: readonly SmtAtom[], result: string) => {
       this.#declare(
         `$${name}`,
         [...params, ...more].map(({ sort }) => sort),
@@ -174,15 +193,16 @@ export class Vocabulary {
     const [, range] = sidesOf(type);
     if (type.type !== 'in') {
       const like = this.#elementOf(range);
-      const holds = symbol(atoms(like, type), 'BOOLEAN');
+      const holds = declareSymbol(atoms(like, type), 'BOOLEAN');
       return (args) => set(like, (element) => holds([...args, element]).smt);
     }
-    if (range.type !== 'functions') return symbol([], this.sortNamed(range));
+    if (range.type !== 'functions') return declareSymbol([], this.sortNamed(range));
     const domain = this.sortNamed(range.from);
-    const result = symbol([atom(domain)], this.sortNamed(range.to));
+    const result = declareSymbol([atom(domain)], this.sortNamed(range.to));
     return (args) => ({ kind: 'function', domain, of: (key) => result([...args, key]) });
   }
 
+  /** Returns an example value with the type of the elements of a sort, or of a set of records. */
   #elementOf(range: Expr): Symbolic {
     if (range.type !== 'records') return atom(this.sortNamed(range));
     return record(
@@ -203,6 +223,7 @@ export class Vocabulary {
   }
 }
 
+/** Returns the two sides of `x \in S` or `x \subseteq S`. */
 function sidesOf(type: Expr): readonly [Expr, Expr] {
   const [left, right] = type.type === 'in' ? [type.left, type.right] : operands(type, '\\subseteq');
   return left && right ? [left, right] : unsupported(type, 'a type without \\in or \\subseteq');
