@@ -1,4 +1,7 @@
-/** Assumes and claims the clauses of a predicate, in forms that the solver can handle. */
+/**
+ * Splits a predicate of TLA+, such as `Init`, into its conjuncts, which are called clauses. The other functions turn
+ * one clause into smaller formulas, because the solver proves several small claims faster than one large claim.
+ */
 import { conjuncts, operands } from '../proof/modules.ts';
 import type { Expr } from '../syntax/ast.ts';
 import { evaluate, formulaAt, placed, setAt } from './evaluate.ts';
@@ -13,6 +16,7 @@ export interface LinkClause {
   readonly expr: Expr;
 }
 
+/** Returns the clauses of the definition `name`, whose body is `expr`. A conjunct that is only a name is expanded. */
 export function clausesOf(name: string, expr: Expr, names: LinkNames): LinkClause[] {
   return conjuncts(expr).flatMap((part) => {
     const isName = part.type === 'apply' && part.prefix.length === 0 && part.args.length === 0;
@@ -23,7 +27,11 @@ export function clausesOf(name: string, expr: Expr, names: LinkNames): LinkClaus
   });
 }
 
-/** As in TLC's `Init`, the first `x = e`, `x \in S` or `x \subseteq S` gives the variable x its value. */
+/**
+ * Reads `x = e`, `x \in S` or `x \subseteq S` as an assignment, as TLC does in `Init`. Returns the name of x, the right
+ * side as `source`, the value of x, and the guard that this value must satisfy. For a set, the value is an arbitrary
+ * member or subset. Returns `null` for any other clause, and if x already has a value.
+ */
 export function valueGivenBy(
   expr: Expr,
   scope: LinkScope,
@@ -47,17 +55,21 @@ export function valueGivenBy(
 
 export type ServerFormula = (server: SmtTerm) => SmtTerm;
 
-/** Returns the formulas that a clause demands of each server, or `null` if it has another form. */
+/**
+ * Returns the formulas that a clause demands of each server. The clause must be `\A i \in S : P` for a set S of
+ * servers, or an equation between two functions on servers. For any other clause, it returns `null`.
+ */
 export function forEachServer(expr: Expr, scope: LinkScope): ServerFormula[] | null {
   if (expr.type === 'equal') {
     const [left, right] = [evaluate(expr.left, scope), evaluate(expr.right, scope)];
     if (left.kind !== 'function' || right.kind !== 'function') return null;
     return [(j) => placed(expr, () => equal(left.of(j), right.of(j)))];
   }
-  const [bound, ...others] = expr.type === 'forall' ? expr.bounds : [];
+  if (expr.type !== 'forall') return null;
+  const [bound, ...others] = expr.bounds;
   const [name, ...more] = bound?.names ?? [];
-  if (expr.type !== 'forall' || !bound || !name || bound.pattern || others.length + more.length > 0)
-    return null;
+  const bindsSeveral = others.length + more.length > 0;
+  if (!bound || !name || bound.pattern || bindsSeveral) return null;
   const set = setAt(bound.set, scope);
   if (!placed(expr, () => hasOnlyServers(set))) return null;
   return conjuncts(expr.body).map(
@@ -66,7 +78,10 @@ export function forEachServer(expr: Expr, scope: LinkScope): ServerFormula[] | n
   );
 }
 
-/** Returns formulas that together are the clause: for `A \subseteq B`, one for each shape of A. */
+/**
+ * Returns formulas whose conjunction is the clause. `A \cup B \subseteq C` gives one for A and one for B: one for each
+ * shape (see `SetShape`) of the left side. Any other clause stays whole.
+ */
 export function piecesOf(expr: Expr, scope: LinkScope): SmtTerm[] {
   const [small, large] = operands(expr, '\\subseteq').map((side) => setAt(side, scope));
   if (small === undefined || large === undefined) return [formulaAt(expr, scope)];

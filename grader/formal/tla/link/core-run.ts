@@ -1,4 +1,19 @@
-/** Plays the steps that Link.tla lists for Core. A list is not trusted: each step must be allowed by Core's `Next`. */
+/**
+ * Takes the steps by which Core.tla, the abstract Raft, follows an action of Raft.tla. The states are symbolic, so each
+ * guard of a step becomes a claim for the solver.
+ *
+ * For each action X, Link.tla has a list `ForX`, such as `ForHeartbeatTimeout(i) == <<C!Send(i)>>`. Its items can be:
+ *
+ * - `C!Step(…)`, which takes a step of Core.
+ * - `C!Lemma`, which assumes a lemma of Proof.tla.
+ * - The name of a clause that an extension adds to the coupling, which is the invariant that relates Raft to Core. It
+ *   assumes that clause for the state before the action.
+ * - `When(condition, list)`, which takes the steps only if the condition holds.
+ * - `Have(formula)`, which claims the formula, and then assumes it.
+ * - `\E x \in S : list`, a `LET`, or another list.
+ *
+ * A list is not trusted: each step must be allowed by Core's `Next`.
+ */
 import type { Place } from '../error.ts';
 import { conjuncts, nameOf, required } from '../proof/modules.ts';
 import { refuse } from '../proof/symbolic.ts';
@@ -31,8 +46,10 @@ export class CoreRun {
   readonly #proof: LinkProof;
 
   /**
-   * @param lemmas - They hold in every state that Core can reach.
-   * @param before - Returns what a clause of the coupling says before the action, if a list may name that clause.
+   * @param lemmas - The names of the lemmas that hold in every state that Core can reach.
+   * @param before - Returns what the clause with this name says before the action; `undefined` if a list cannot name
+   *   it.
+   * @param proof - Receives all claims and hypotheses.
    */
   constructor(
     modules: LinkModules,
@@ -48,7 +65,7 @@ export class CoreRun {
     this.state = state;
   }
 
-  /** Gives Core its first state. */
+  /** Gives Core's variables the values of its `Init`, and claims the other conjuncts of `Init`. */
   start(): void {
     const { proof, coreNames } = this.#modules;
     for (const part of conjuncts(required(proof.core, 'Init').body)) {
@@ -73,6 +90,7 @@ export class CoreRun {
     if (this.state !== before) refuse(list, `${list.name} may list only lemmas`);
   }
 
+  /** Takes the steps of a list, or of one item. They have an effect only if the formula `when` holds. */
   play(list: Expr, outer: LinkScope, when = TRUE): void {
     const scope = { ...outer, now: this.state };
     if (when === FALSE) return;
@@ -96,7 +114,7 @@ export class CoreRun {
     }
   }
 
-  /** `\E x \in S : steps` claims that S has a member, and then takes any. */
+  /** For `\E x \in S : list`, claims that S has a member. Returns a scope in which x is an arbitrary member. */
   #pick(
     { bounds, at }: { bounds: readonly Bound[]; at: Place },
     scope: LinkScope,
@@ -120,6 +138,10 @@ export class CoreRun {
     );
   }
 
+  /**
+   * Handles `C!Name(…)`. It assumes a lemma. For a step, it claims that the arguments are in their sets and that the
+   * guards hold, and then updates the state.
+   */
   #ofCore(use: ExprOf<'apply'>, scope: LinkScope, when: SmtTerm): void {
     const { proof, coreNames } = this.#modules;
     if (this.#lemmas.has(use.name)) {

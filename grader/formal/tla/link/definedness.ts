@@ -1,6 +1,10 @@
 /**
- * The conditions under which an expression has a value that TLA+ defines. As in TLC, they follow the order of
- * evaluation: in `A /\ B`, B needs a value only if A holds.
+ * Finds the conditions under which an expression of TLA+ is well defined. For example, `log[n]` has a value only if n
+ * is an index of the log. The solver must prove these conditions, because `evaluate.ts` gives such an expression an
+ * arbitrary value otherwise.
+ *
+ * As in TLC, the conditions follow the order of evaluation: in `A /\ B`, B needs a value only if A holds. A is then the
+ * guard of B's conditions.
  */
 import type { Place } from '../error.ts';
 import type { Bound, Expr, ExprOf, Update } from '../syntax/ast.ts';
@@ -35,10 +39,12 @@ import {
 } from './terms.ts';
 import { expectKind, type LinkValue, membersOf, single, some, termOf } from './values.ts';
 
+/** The claim `guard => holds`. */
 export interface ValueCondition {
   readonly guard: SmtTerm;
   /** It must be true wherever the guard is. */
   readonly holds: SmtTerm;
+  /** The claim in words, for the report. */
   readonly what: string;
   readonly at: Place;
 }
@@ -52,6 +58,7 @@ const condition = (holds: SmtTerm, what: string, at: Place): ValueCondition => (
   at,
 });
 
+/** Returns the conditions of an expression. It leaves out those that are trivial, or follow from an earlier one. */
 export function conditionsOf(expr: Expr, scope: LinkScope): ValueConditions {
   const all = placed(expr, () => collect(expr, scope)).filter(
     ({ guard, holds }) => guard !== FALSE && holds !== TRUE,
@@ -78,7 +85,7 @@ function collect(expr: Expr, scope: LinkScope): ValueConditions {
     case 'product':
       return of(...expr.items);
     case 'tuple':
-      return [...of(...expr.items), ...expr.items.flatMap((item) => asEntry(item, scope))];
+      return [...of(...expr.items), ...expr.items.flatMap((item) => entryConditions(item, scope))];
     case 'record':
     case 'records':
       return of(...expr.fields.map(({ value }) => value));
@@ -136,7 +143,12 @@ function collect(expr: Expr, scope: LinkScope): ValueConditions {
   }
 }
 
-/** Most conditions repeat a part of their guard, as in `IF S = {} THEN 0 ELSE log[Max(S)]`. Those need no solver. */
+/**
+ * Adds the guard `outer` to some conditions, and drops the parts that then need no solver.
+ *
+ * A part needs none if the guard has it as a conjunct. Nor does it if it only says that a maximum or a minimum is in
+ * its set, and the guard says that the set has a member, as in `IF S = {} THEN 0 ELSE log[Max(S)]`.
+ */
 export function provided(outer: SmtTerm, conditions: () => ValueConditions): ValueConditions {
   if (outer === FALSE) return [];
   return conditions().flatMap(({ holds, ...rest }) => {
@@ -153,6 +165,7 @@ export function provided(outer: SmtTerm, conditions: () => ValueConditions): Val
   });
 }
 
+/** Returns the conditions of the sets in `x \in S, y \in T`, and those of `body` for all their members. */
 function forEach(bounds: readonly Bound[], body: Expr, scope: LinkScope): ValueConditions {
   const over = (
     [first, ...rest]: ReturnType<typeof rangesOf>,
@@ -161,7 +174,7 @@ function forEach(bounds: readonly Bound[], body: Expr, scope: LinkScope): ValueC
     if (first === undefined) return conditionsOf(body, inner);
     return membersOf(first[1]).flatMap(({ variables, guard, value }) =>
       provided(guard, () => over(rest, withLocal(inner, first[0], value))).map((each) =>
-        closed(variables, each),
+        forAllValues(variables, each),
       ),
     );
   };
@@ -171,8 +184,11 @@ function forEach(bounds: readonly Bound[], body: Expr, scope: LinkScope): ValueC
   ];
 }
 
-/** Says that a condition holds for all values of some variables. Parts without them stay visible to `provided`. */
-function closed(
+/**
+ * Quantifies a condition over all values of some variables. The conjuncts of its guard that do not mention them stay
+ * outside the quantifier, where `provided` can still compare them.
+ */
+function forAllValues(
   variables: readonly SmtTerm[],
   { guard, holds, ...rest }: ValueCondition,
 ): ValueCondition {
@@ -188,6 +204,7 @@ function hasPart(whole: LinkValue, key: LinkValue, at: Place): ValueCondition {
   return condition(domainOf(whole).has(key), 'the field or index exists', at);
 }
 
+/** Returns the conditions of the updates of an `EXCEPT`. Each update sees the result of those before it. */
 function ofUpdates(
   whole: LinkValue,
   [update, ...later]: readonly Update[],
@@ -205,8 +222,11 @@ function ofUpdates(
   return [...conditions, ...ofValue, ...ofUpdates(updated(whole, update, scope), later, scope)];
 }
 
-/** `LogSorts.stored` keeps a record only if it is in `Entry`. */
-function asEntry(item: Expr, scope: LinkScope): ValueConditions {
+/**
+ * Returns the condition that a record which goes into a sequence is in `Entry`. The evaluator turns the record into one
+ * term (`LogSorts.stored`), which has the record's fields only under that condition.
+ */
+function entryConditions(item: Expr, scope: LinkScope): ValueConditions {
   const { sorts } = scope.names;
   const value = evaluate(item, scope);
   return sorts?.isNewEntry(value)
@@ -216,13 +236,14 @@ function asEntry(item: Expr, scope: LinkScope): ValueConditions {
 
 const known = new IdentityCache<ValueConditions>();
 
+/** Returns the conditions of a use of a name. Of the standard operators, only `Append` and `SubSeq` add their own. */
 function ofApplication(use: ExprOf<'apply'>, scope: LinkScope): ValueConditions {
   const unfolded = unfold(use, scope);
   if (unfolded !== null)
     return known.get([unfolded], () => conditionsOf(unfolded.body, unfolded.scope));
   const ofArguments = use.args.flatMap((arg) => conditionsOf(arg, scope));
   if (use.name === 'Append')
-    return [...ofArguments, ...use.args.flatMap((arg) => asEntry(arg, scope))];
+    return [...ofArguments, ...use.args.flatMap((arg) => entryConditions(arg, scope))];
   const [whole, from, to] =
     use.name === 'SubSeq' ? use.args.map((arg) => evaluate(arg, scope)) : [];
   if (whole === undefined || from === undefined || to === undefined) return ofArguments;

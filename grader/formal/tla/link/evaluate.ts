@@ -1,4 +1,10 @@
-/** Evaluates an expression for unknown values of the variables. It expands every definition. */
+/**
+ * Evaluates an expression of TLA+ symbolically: the variables have unknown values, so the result is a value made of the
+ * solver's terms (`values.ts`). For example, `Len(log[i]) > 0` gives a formula about the length of an unknown log.
+ *
+ * It expands every definition, and refuses what it cannot translate. It does not check that an expression is well
+ * defined, for example that an index is in range; `definedness.ts` does that.
+ */
 import { nameOf, operands } from '../proof/modules.ts';
 import { type Located, refuse, unsupported } from '../proof/symbolic.ts';
 import type { Bound, Expr, ExprOf, Field, Update } from '../syntax/ast.ts';
@@ -39,7 +45,7 @@ import {
   termOf,
 } from './values.ts';
 
-/** Gives a place to the errors of a translation. */
+/** Runs a translation. If that throws `Untranslatable`, it reports the error at this place in the module. */
 export function placed<Result>(where: Located, translate: () => Result): Result {
   try {
     return translate();
@@ -74,6 +80,7 @@ function onlyRange(bounds: readonly Bound[], scope: LinkScope): readonly [string
   return first;
 }
 
+/** Returns the scope under a prime, in which the variables have their next values. */
 export function primed(expr: Expr, scope: LinkScope): LinkScope {
   return { ...scope, now: scope.next ?? unsupported(expr, 'a prime here'), next: null };
 }
@@ -86,6 +93,7 @@ function translate(expr: Expr, scope: LinkScope): LinkValue {
     case 'number':
       return single(number(expr.value));
     case 'tuple':
+      // A tuple can become part of a log, so `stored` turns each record in it into one term of the solver's type Entry.
       return tupleOf(expr.items.map(value).map((item) => scope.names.sorts?.stored(item) ?? item));
     case 'record':
       return recordOf(distinct(expr.fields, expr).map((field) => [field.name, value(field.value)]));
@@ -117,6 +125,7 @@ function translate(expr: Expr, scope: LinkScope): LinkValue {
   }
 }
 
+/** Evaluates an expression that builds a set. Returns `null` for any other expression. */
 function translateSet(expr: Expr, scope: LinkScope): LinkSet | null {
   switch (expr.type) {
     case 'set':
@@ -174,7 +183,8 @@ function translateFormula(expr: Expr, scope: LinkScope): SmtTerm {
       return setAt(expr.right, scope).has(value(expr.left));
     case 'not': {
       if (expr.of.type !== 'equal') return not(test(expr.of));
-      // Two logs that differ have a place at which they differ. The solver sees that only in their parts.
+      // For `a # b`, compare the parts: the solver does not know that two different logs differ in length or at an
+      // index.
       const [left, right] = [value(expr.of.left), value(expr.of.right)];
       return not((left.kind === 'record' ? equal : equalParts)(left, right));
     }
@@ -196,6 +206,7 @@ export function refuseExpression(expr: Expr): never {
   return unsupported(expr, 'what' in expr ? expr.what : `${expr.type.toUpperCase()} here`);
 }
 
+/** Returns the fields, and refuses a name that occurs twice. */
 function distinct(fields: readonly Field[], where: Located): readonly Field[] {
   if (new Set(fields.map(({ name }) => name)).size < fields.length)
     refuse(where, 'this record has a field twice');
@@ -208,6 +219,9 @@ export function onlyArgument(expr: ExprOf<'call'>): Expr {
 
 const known = new IdentityCache<LinkValue>();
 
+/**
+ * Evaluates the use of a name: a definition or argument, a bound name, a variable, a constant or a standard operator.
+ */
 function applied(use: ExprOf<'apply'>, scope: LinkScope): LinkValue {
   const unfolded = unfold(use, scope);
   if (unfolded !== null)
@@ -239,7 +253,10 @@ export function updated(
   return withPart(whole, key, updated(partOf(whole, key), { path, value, at }, scope));
 }
 
-/** `[x \in S |-> e]` is a function of servers, a sequence or a record. */
+/**
+ * Evaluates `[x \in S |-> e]`. It is a function if S is `Server`, a sequence if S is `1..n`, and a record if S has
+ * strings.
+ */
 function functionOf(
   { bounds, body }: { bounds: readonly Bound[]; body: Expr },
   scope: LinkScope,
@@ -261,12 +278,16 @@ function functionOf(
   return { kind: 'record', fields };
 }
 
-/** Accepts only a maximum or a minimum: `CHOOSE n \in S : \A k \in S : k <= n`, where S is a name. */
+/**
+ * Evaluates a `CHOOSE`. It accepts only a maximum, `CHOOSE n \in S : \A k \in S : k <= n`, or a minimum, with `n <= k`.
+ * S must be a name.
+ */
 function chosen({ bound, body }: { bound: Bound; body: Expr }, scope: LinkScope): SmtTerm {
   const [n, set] = onlyRange([bound], scope);
   const [inner, ...more] = body.type === 'forall' ? body.bounds : [];
   if (body.type === 'forall' && inner?.names.length === 1 && !inner.pattern && more.length === 0) {
     const [k] = inner.names;
+    // The two compared names, the smaller first: `k,n` for both `k <= n` and `n >= k`.
     const order = `${operands(body.body, '<=').map(nameOf)}${operands(body.body, '>=').map(nameOf).reverse()}`;
     const isSameSet = nameOf(inner.set) === nameOf(bound.set);
     if (isSameSet && order === `${k},${n}`) return extreme(set, 1);

@@ -1,4 +1,8 @@
-/** Collects claims, each with the hypotheses that it needs. */
+/**
+ * Collects the questions for the solver in the proof that Raft.tla implements Core.tla. The caller writes a proof from
+ * top to bottom, with `assume` and `claim`. Each claim becomes one obligation: the question whether the hypotheses so
+ * far imply it.
+ */
 import type { Place } from '../error.ts';
 import { IdentityCache } from './cache.ts';
 import type { ValueCondition } from './definedness.ts';
@@ -14,56 +18,69 @@ export interface ProofTopic {
 
 export interface LinkObligation {
   readonly topic: ProofTopic;
+  /** The name of the claim, for the report. */
   readonly clause: string;
   readonly at: Place;
-  /** It asserts the hypotheses and denies the claim. */
+  /** The script for the solver. It asserts the hypotheses and denies the claim, so it must be unsatisfiable. */
   readonly smt: string;
 }
 
-/** `Restart, SameServers (Link.tla, line 36)` */
+/** Returns a title such as `Restart, SameServers (Link.tla, line 36)`. */
 export const linkTitle = ({ topic, clause, at }: LinkObligation): string =>
   `${topic.name}, ${clause} (${at.file}, line ${at.line})`;
 
-/** These variables only distract the solver from a claim that does not mention them. */
-const ASIDE = ['committed', 'notes', 'signals', 'writing', 'covered', 'held'].map(
+/**
+ * Variables that most claims do not need. A hypothesis about one only distracts the solver, so a claim gets it only if
+ * the claim mentions that variable too. The solver's symbols for a variable x begin with `$$x`.
+ */
+const DISTRACTING = ['committed', 'notes', 'signals', 'writing', 'covered', 'held'].map(
   (name) => new RegExp(`^\\$\\$${name}`),
 );
 
 const mentioned = new IdentityCache<readonly RegExp[]>();
 
-function asideIn(term: SmtTerm): readonly RegExp[] {
+/** Returns the patterns of the distracting variables that a term mentions. */
+function distractingIn(term: SmtTerm): readonly RegExp[] {
   return mentioned.get([term], () => {
     const names = subterms([term]).flatMap((each) =>
       each.op === 'call' ? [each.symbol.name] : [],
     );
-    return ASIDE.filter((pattern) => names.some((name) => pattern.test(name)));
+    return DISTRACTING.filter((pattern) => names.some((name) => pattern.test(name)));
   });
 }
 
-/** Counts the choices of all proofs, because one proof can take over the hypotheses of another. */
+/**
+ * Counts the calls of `newUnknowns` in all proofs. One proof can take over the hypotheses of another, so their unknowns
+ * must differ.
+ */
 let choices = 0;
 
 /** A part of a proof: its hypotheses grow, and each claim may use those before it. */
 export class LinkProof {
+  /** The hypotheses so far. */
   readonly given: SmtTerm[];
   readonly #topic: ProofTopic;
   readonly #found: LinkObligation[];
   #names = 0;
 
+  /** @param found - The list to which each claim adds its obligation. */
   constructor(topic: ProofTopic, given: readonly SmtTerm[], found: LinkObligation[]) {
     this.#topic = topic;
     this.given = given.flatMap(conjunctsOf);
     this.#found = found;
   }
 
-  /** Returns a part of this proof, whose hypotheses the rest does not get. */
+  /** Returns a copy of this proof with more hypotheses. Whatever the copy assumes does not affect this proof. */
   with(...more: readonly SmtTerm[]): LinkProof {
     const part = new LinkProof(this.#topic, [...this.given, ...more], this.#found);
     part.#names = this.#names;
     return part;
   }
 
-  /** Returns unknowns that no other choice has. Their name only orders the solver's input. */
+  /**
+   * Returns a source of new constants, to stand for an arbitrary value. The count in `choices` makes them unique. Their
+   * name only affects the order of the solver's input.
+   */
   newUnknowns(): Unknowns {
     return unknownsNamed(`picked${this.#names++}`, [], ++choices);
   }
@@ -72,13 +89,17 @@ export class LinkProof {
     this.given.push(...conjunctsOf(hypothesis));
   }
 
-  /** @param counts - False if the claim needs no axioms of `Cardinality`, which slow the solver down. */
+  /**
+   * Adds the obligation that the hypotheses imply `claimed`. It leaves out the conjuncts that are hypotheses already.
+   *
+   * @param counts - False if the claim needs no axioms of `Cardinality`, which slow the solver down.
+   */
   claim(clause: string, at: Place, claimed: SmtTerm, counts = true): void {
     const open = conjunctsOf(claimed).filter((part) => !this.given.includes(part));
     if (open.length === 0) return;
     const goal = and(...open);
     const given = this.given.filter((each) =>
-      asideIn(each).every((pattern) => asideIn(goal).includes(pattern)),
+      distractingIn(each).every((pattern) => distractingIn(goal).includes(pattern)),
     );
     this.#found.push({
       topic: this.#topic,
@@ -88,7 +109,10 @@ export class LinkProof {
     });
   }
 
-  /** Claims that some expressions have a value. The conditions of one place are one claim. */
+  /**
+   * Claims the conditions under which expressions are well defined, such as "this index is inside the log". All
+   * conditions from one place in a module form one claim.
+   */
   needs(conditions: readonly ValueCondition[]): void {
     for (const at of new Set(conditions.map((each) => each.at))) {
       const own = conditions.filter((each) => each.at === at);

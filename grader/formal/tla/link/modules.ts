@@ -1,4 +1,13 @@
-/** Reads the modules of a link, and checks all that the translator takes for granted. */
+/**
+ * Reads the TLA+ modules of a link, and checks all that the translation for the solver takes for granted.
+ *
+ * A link is the proof that a module of Raft, such as Raft.tla, implements Core.tla, an abstract Raft that Proof.tla
+ * proves safe. A module such as Link.tla has both sets of variables, and defines the coupling: the predicate that
+ * relates a state of Raft to a state of Core.
+ *
+ * A replacement makes one definition stand for another, as `Belongs <- JointBelongs` does in a model's `.cfg` file. The
+ * extensions of Raft.tla use replacements to change its rules.
+ */
 import {
   checkNames,
   conjuncts,
@@ -25,13 +34,20 @@ import { type LinkValue, NIL } from './values.ts';
 
 /** A module of Raft, and the module that links it to Core.tla. */
 export interface LinkedModule {
+  /** The name of the module of Raft. */
   readonly of: string;
+  /** The name of its formula `Init /\ [][Next]_vars`. */
   readonly spec: string;
+  /** The name of the module that links it. */
   readonly root: string;
+  /** The name of the coupling in `root`. */
   readonly coupling: string;
-  /** The definitions of the coupling that the link replaces. Those of the module come from its models. */
+  /**
+   * The replacements for definitions that the coupling and the steps of Core in Link.tla use. The replacements for
+   * Raft's own rules are read from the models.
+   */
   readonly replaced: Readonly<Record<string, string>>;
-  /** The model that can show a state in which a rule fails. */
+  /** A model of the module. It can show a state in which a rule fails. */
   readonly model: string;
 }
 
@@ -79,17 +95,20 @@ export interface LinkModules {
   /** The replacements that the models of the module share. */
   readonly replacements: LinkedModule['replaced'];
   readonly proof: ProofModules;
+  /** The meaning of the names in the linking module, with all replacements. */
   readonly names: LinkNames;
+  /** The meaning of the names in Proof.tla, Core.tla and Logs.tla. */
   readonly coreNames: LinkNames;
   readonly raftVariables: readonly string[];
   readonly spec: Definition;
   readonly coupling: Definition;
+  /** RaftProperties.tla, which states the properties in Figure 3 of the paper. */
   readonly properties: Module;
-  /** The assumption from which `MajoritiesMeet` follows. */
+  /** The assumption `COUNTING`, as Link.tla states it. */
   readonly counting: Expr;
 }
 
-/** The translator relies on these, so the modules must state them. */
+/** The translation relies on these, so the modules must state each with `ASSUME`. */
 const ASSUMPTIONS = [
   'IsFiniteSet(Server)',
   'Server # {}',
@@ -98,8 +117,13 @@ const ASSUMPTIONS = [
   'Value # {}',
 ];
 
+/**
+ * A fact about sizes that the solver cannot derive, and from which it proves that majorities overlap: if p and q share
+ * no server, their parts in c and d together fit into the union of c and d.
+ */
 const COUNTING = String.raw`\A c, d, p, q \in SUBSET Server : (\E j \in p : j \in q) \/ 2 * Cardinality(p \cap c) + 2 * Cardinality(q \cap d) <= Cardinality(c) + Cardinality(d) + Cardinality((c \ d) \cup (d \ c))`;
 
+/** The symbolic value of each constant that a module may declare. */
 const CONSTANTS = new Map<string, LinkValue>([
   ['Server', SERVERS],
   ['InitialServers', groupOf(call('InitialServers', ofSort('Group'), []))],
@@ -107,7 +131,12 @@ const CONSTANTS = new Map<string, LinkValue>([
   ['Nil', NIL],
 ]);
 
-/** @param models - The names of all models in the folder. */
+/**
+ * Reads the linking module and all that it extends.
+ *
+ * @param models - The names of all models in the folder.
+ * @throws SpecError if a module lacks something that the proof needs, or uses something that it does not support.
+ */
 export function readLink(
   link: LinkedModule,
   proof: ProofModules,
@@ -132,6 +161,7 @@ export function readLink(
   const instance = instanceOfProof(extended('Link'));
   const rules = [...extendedBy(extended(link.of), read)].flatMap(definitionsOf);
   const claimed = usedBy([...FIGURE_3, EVER], modules.flatMap(definitionsOf));
+  // The link must not replace a rule of Raft or a part of a property. It would then prove another theorem.
   const rule = [...rules, ...claimed].find(({ name }) => Object.hasOwn(link.replaced, name));
   if (rule !== undefined) refuse(rule, `${link.root}.tla replaces ${rule.name}; rename this one`);
   const configs = modelsOf(link, models).map((name) => `${name}.cfg`);
@@ -156,7 +186,10 @@ export function readLink(
   };
 }
 
-/** Returns the definitions with these names, and all that they use. A definition stands before its uses. */
+/**
+ * Returns the definitions with these names, and all that they use, directly or not. TLA+ defines a name before it is
+ * used, so one backward pass finds them all.
+ */
 function usedBy(names: readonly string[], all: readonly Definition[]): Definition[] {
   const used = new Set(names);
   for (const { name, body } of all.toReversed())
@@ -164,6 +197,11 @@ function usedBy(names: readonly string[], all: readonly Definition[]): Definitio
   return all.filter(({ name }) => used.has(name));
 }
 
+/**
+ * Returns a module and all that it extends, the module itself last. Refuses what the translation does not support.
+ *
+ * @param open - The modules whose `EXTENDS` has led here.
+ */
 function extendedBy(
   module: Module,
   read: (name: string) => Module,
@@ -185,6 +223,7 @@ function extendedBy(
   return found.add(module);
 }
 
+/** Finds the conjunct of an `ASSUME` that has the same syntax tree as `text`. */
 function assumption(text: string, modules: readonly Module[], parse: Parse): Expr | undefined {
   const assumptionsOf = ({ units }: Module): Expr[] =>
     units.flatMap((unit) => (unit.type === 'assume' ? conjuncts(unit.body) : []));
@@ -200,6 +239,7 @@ const variablesOf = ({ units }: Module): string[] =>
 const constantsOf = ({ units }: Module): string[] =>
   units.flatMap((unit) => (unit.type === 'constants' ? unit.params.map(({ name }) => name) : []));
 
+/** Collects the definitions, variables and constants of some modules, and applies the replacements. */
 export function namesOf(modules: readonly Module[], replaced: LinkedModule['replaced']): LinkNames {
   const own = new Map(modules.flatMap(definitionsOf).map((each) => [each.name, each]));
   const [root = null] = modules.slice(-1);
@@ -217,6 +257,8 @@ export function namesOf(modules: readonly Module[], replaced: LinkedModule['repl
   );
   const variables = new Map(modules.flatMap(variablesOf).map((name) => [name, name]));
   const plain = { definitions, variables, constants, instances: new Map(), sorts: null };
+  // Entries and logs get their own sorts (types) in the solver. These are built from the set `Entry`, so that set is
+  // evaluated first, without them.
   const { body } = definitions.get('Entry') ?? defined('Entry');
   const [partial] = conditionsOf(body, scopeOf(plain));
   if (partial !== undefined) unsupported(partial, 'an Entry that may have no value');
@@ -224,13 +266,17 @@ export function namesOf(modules: readonly Module[], replaced: LinkedModule['repl
   return { ...plain, constants: new Map(constants).set('Entry', sorts.entries), sorts };
 }
 
+/** Returns the line `C == INSTANCE Proof WITH …` of Link.tla. */
 function instanceOfProof(link: Module): Instance {
   const [instance, second] = link.units.filter((unit) => unit.type === 'instance');
   if (instance?.module === 'Proof' && second === undefined) return instance;
   return refuse(second ?? instance ?? link, 'this module must have one INSTANCE, of Proof');
 }
 
-/** Each variable of Core must be a variable of its own in Link.tla, and each constant must be that of Raft. */
+/**
+ * Returns the meaning of the names behind `C!`, the instance of Proof.tla. Each variable of Core must be a variable of
+ * its own in Link.tla, and each constant must be that of Raft.
+ */
 function coreNamesOf(
   { logs, core, proof }: ProofModules,
   instance: Instance,

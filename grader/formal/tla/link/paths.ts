@@ -1,4 +1,11 @@
-/** Finds all paths through the actions of Raft. A path has guards, and one value for each variable of the next state. */
+/**
+ * Splits the `Next` of Raft.tla into paths, by symbolic execution. A path is one way through the `\/`, `IF` and `\E` of
+ * an action, such as "a server handles a vote request, and denies it". It has the guards that hold on that way, and a
+ * value for each variable of the next state.
+ *
+ * The solver then proves, for each path, that the abstract Raft of Core.tla can follow it. For an action X, the
+ * definition `ForX` in Link.tla lists the steps that Core takes.
+ */
 import type { Place } from '../error.ts';
 import { conjuncts } from '../proof/modules.ts';
 import { unsupported } from '../proof/symbolic.ts';
@@ -28,13 +35,13 @@ import {
 export interface LinkedAction {
   readonly name: string;
   readonly at: Place;
-  /** Its steps in Core, from Link.tla. */
+  /** The definition `ForX` for this action, if Link.tla has one. */
   readonly steps: Definition | undefined;
   readonly args: readonly LinkValue[];
 }
 
 export interface ActionPath {
-  /** The innermost action that has steps in Core, or else the first one. */
+  /** The innermost action on the path that has a `ForX`. If none has, the outermost action, for the error message. */
   readonly action: LinkedAction | null;
   /** The last branch that it took. */
   readonly branch: Place | null;
@@ -44,6 +51,7 @@ export interface ActionPath {
   readonly choices: number;
 }
 
+/** The empty path, with which the search begins. */
 export const NO_PATH: ActionPath = {
   action: null,
   branch: null,
@@ -52,7 +60,10 @@ export const NO_PATH: ActionPath = {
   choices: 0,
 };
 
-/** Returns the variables to which a conjunct gives values, with their expressions; `null` for anything else. */
+/**
+ * Reads `x' = e` or `UNCHANGED vars`. Returns each variable with the expression for its next value, and the scope of
+ * that expression. Returns `null` for any other conjunct.
+ */
 export function assignmentsIn(
   expr: Expr,
   scope: LinkScope,
@@ -63,6 +74,7 @@ export function assignmentsIn(
   return name === undefined ? null : [[name, expr.right, scope]];
 }
 
+/** Lists the variables in an expression such as `vars`, each as an assignment of its current value. */
 export function variablesIn(expr: Expr, scope: LinkScope): (readonly [string, Expr, LinkScope])[] {
   if (expr.type === 'tuple') return expr.items.flatMap((item) => variablesIn(item, scope));
   const name = variableOf(expr, scope);
@@ -74,7 +86,10 @@ export function variablesIn(expr: Expr, scope: LinkScope): (readonly [string, Ex
 export class PathFinder {
   readonly #need: (path: ActionPath, conditions: readonly ValueCondition[]) => void;
 
-  /** @param need - Gets the conditions of each expression that a path evaluates, even if the path ends there. */
+  /**
+   * @param need - Called with the conditions under which an expression is well defined, for each expression that a path
+   *   evaluates. It is called even if the path then turns out to be impossible.
+   */
   constructor(need: (path: ActionPath, conditions: readonly ValueCondition[]) => void) {
     this.#need = need;
   }
@@ -118,12 +133,14 @@ export class PathFinder {
     }
   }
 
+  /** Evaluates a guard, and reports the conditions under which it is well defined. */
   #test(expr: Expr, scope: LinkScope, path: ActionPath): SmtTerm {
     const test = formulaAt(expr, scope);
     this.#need(path, conditionsOf(expr, scope));
     return test;
   }
 
+  /** Continues through `\E x \in S, y \in T : body`, with arbitrary members of the sets. */
   #choose(
     [first, ...rest]: ReturnType<typeof rangesOf>,
     body: Expr,
@@ -139,6 +156,7 @@ export class PathFinder {
     );
   }
 
+  /** Continues through the body of a definition. If the definition is an action, the path records it. */
   #enter(use: ExprOf<'apply'>, scope: LinkScope, path: ActionPath): ActionPath[] {
     const inner = unfold(use, scope);
     if (inner === null) return guarded(path, this.#test(use, scope, path));
@@ -156,7 +174,10 @@ export class PathFinder {
     });
   }
 
-  /** As in TLC, a second value for a variable is a guard. */
+  /**
+   * Continues through an assignment or a guard. As in TLC, a second value for a variable is a guard: both must be
+   * equal.
+   */
   #assign(expr: Expr, scope: LinkScope, path: ActionPath): ActionPath[] {
     const assignments = assignmentsIn(expr, scope);
     if (assignments === null) return guarded(path, this.#test(expr, scope, path));
@@ -176,10 +197,14 @@ export class PathFinder {
   }
 }
 
+/** Adds a guard to a path. Returns no path if the guard is plainly false. */
 const guarded = (path: ActionPath, guard: SmtTerm): ActionPath[] =>
   guard === FALSE ? [] : [{ ...path, guards: [...path.guards, guard] }];
 
-/** If both branches of an `IF` only give values to the same variables, they are one path. */
+/**
+ * Joins the two branches of an `IF` into one path, whose values are `IF test THEN … ELSE …`. That saves questions for
+ * the solver. It returns `null` unless each branch is one path that only assigns, and both assign the same variables.
+ */
 function merged(
   path: ActionPath,
   test: SmtTerm,
@@ -197,7 +222,10 @@ function merged(
   return [{ ...path, next: new Map(values) }];
 }
 
-/** Each shape gets its own path, except for a choice of sets: there are many of those, and they merge well. */
+/**
+ * Returns arbitrary members of a set, each of which gets its own path. There is one for each shape (see `SetShape`),
+ * such as each type of message. If the members are sets, there are many shapes, so one member stands for them all.
+ */
 function casesOf(set: LinkSet, name: string): SetMember[] {
   const cases = set.shapes
     .map((shape) => shape(unknownsNamed(name)))

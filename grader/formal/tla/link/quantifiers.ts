@@ -1,4 +1,7 @@
-/** Quantifiers, substitution, and functions that an axiom describes. */
+/**
+ * Builds the solver's terms that bind variables: `exists`, `forall`, and functions that an axiom defines. It also
+ * substitutes terms for variables.
+ */
 import { IdentityCache } from './cache.ts';
 import {
   and,
@@ -27,7 +30,10 @@ type Substitution = ReadonlyMap<SmtTerm, SmtTerm>;
 
 const named = (name: string, type: SmtType): SmtTerm => make({ op: 'variable', name }, type);
 
-/** Replaces free variables. The caller must exclude a negative value for a natural variable. */
+/**
+ * Replaces free variables with terms, and simplifies the result. A variable that ranges over `Nat` is known not to be
+ * negative, so the caller must make sure that its replacement is not negative either.
+ */
 function replaced(root: SmtTerm, values: Substitution): SmtTerm {
   const done = new Map(values);
   function visit(term: SmtTerm): SmtTerm {
@@ -66,16 +72,23 @@ function replaced(root: SmtTerm, values: Substitution): SmtTerm {
   return visit(root);
 }
 
+/** Replaces the variable `v` with `value` in a term. */
 export const put = (term: SmtTerm, v: SmtTerm, value: SmtTerm): SmtTerm =>
   replaced(term, new Map([[v, value]]));
 
 /**
- * Z3 matches terms, not arithmetic. So this removes each variable that an equation fixes, and shifts an index until
- * the body reads a log at the variable itself.
+ * Returns the formula `\E variables : body`, in a form that suits Z3.
+ *
+ * Z3 finds values for a bound variable by matching terms, and cannot solve for one inside a sum. So two rewritings come
+ * first:
+ *
+ * - A variable that an equation fixes is removed: `\E n : n = k + 1 /\ P(n)` becomes `P(k + 1)`.
+ * - An index is shifted until a log is read at the variable itself: `\E n : P(log[n + c])` becomes `\E m : P(log[m])`.
  */
 export function exists(variables: readonly SmtTerm[], body: SmtTerm): SmtTerm {
   const bound = variables.filter((v) => body.free.includes(v));
   if (bound.length === 0) return body;
+  /** Replaces `v` with `value`, and quantifies over the remaining variables and `more`. */
   const assign = (v: SmtTerm, value: SmtTerm, more: readonly SmtTerm[]): SmtTerm =>
     exists(
       [...bound.filter((other) => other !== v), ...more],
@@ -94,17 +107,21 @@ export function exists(variables: readonly SmtTerm[], body: SmtTerm): SmtTerm {
     const index = variable(ofSort('Int'));
     return assign(v, minus(index, offsets[0]), [index]);
   }
-  return closed(bound, body, body.height);
+  return quantify(bound, body, body.height);
 }
 
 export const forall = (variables: readonly SmtTerm[], body: SmtTerm): SmtTerm =>
   not(exists(variables, not(body)));
 
-/** Gives the variables standard names that capture nothing, so that equal formulas are one term. */
-function closed(variables: readonly SmtTerm[], open: SmtTerm, level: number): SmtTerm {
+/**
+ * Builds the quantifier itself. It renames the variables to `b<level>.0`, `b<level>.1` and so on, so that formulas
+ * which differ only in their bound names are one term. If such a name is already free in the body, it tries the next
+ * level.
+ */
+function quantify(variables: readonly SmtTerm[], open: SmtTerm, level: number): SmtTerm {
   const names = new Map(variables.map((v, n) => [v, named(`b${level}.${n}`, v)]));
   const bound = [...names.values()];
-  if (bound.some((v) => open.free.includes(v))) return closed(variables, open, level + 1);
+  if (bound.some((v) => open.free.includes(v))) return quantify(variables, open, level + 1);
   const body = replaced(open, names);
   return make({ op: 'exists', bound, body }, BOOL, [body]);
 }
@@ -112,7 +129,9 @@ function closed(variables: readonly SmtTerm[], open: SmtTerm, level: number): Sm
 const factorOf = (v: SmtTerm, term: SmtTerm): number =>
   asSum(term).summands.find(([, t]) => t === v)?.[0] ?? 0;
 
-/** Returns the value that `v` must have if `part` holds. */
+/**
+ * Solves the equation `part` for `v`: returns the value that `v` must have if it holds. Otherwise it returns `null`.
+ */
 function solved(part: SmtTerm, v: SmtTerm): SmtTerm | null {
   if (part === v) return TRUE;
   if (part.op === '=' && part.args.includes(v)) return part.left === v ? part.right : part.left;
@@ -131,11 +150,20 @@ function offsetsOf(v: SmtTerm, term: SmtTerm, seen = new Set<SmtTerm>()): SmtTer
 
 const described = new IdentityCache<Map<string, SmtSymbol>>();
 
-/** Returns a term for a value of which `axiom` holds. The name and the axiom must determine that value. */
+/**
+ * Defines a value by a property, and returns a term for it. For example, the maximum of a set is "the `self` that is in
+ * the set, and is at least each member".
+ *
+ * The term applies a function of the solver to the free variables of the property, and the property becomes the axiom
+ * of that function. Calls with the same name and property share one function, so they must mean the same value.
+ *
+ * @param axiom - Returns the property, as a formula about `self`.
+ */
 export function describe(name: string, type: SmtType, axiom: (self: SmtTerm) => SmtTerm): SmtTerm {
   const hole = variable(type);
   const body = axiom(hole);
   const params = body.free.filter((v) => v !== hole);
+  // With standard names for the variables, equal properties are one term, which serves as the key.
   const standard = replaced(body, new Map([hole, ...params].map((v, n) => [v, named(`p${n}`, v)])));
   const key = `${name} ${standard.id} ${type.sort} ${type.isNatural} ${params.map(({ sort, isNatural }) => [sort, isNatural])}`;
   const symbols = described.get([standard], () => new Map());

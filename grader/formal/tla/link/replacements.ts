@@ -1,15 +1,25 @@
-/** Reads the replacements of a module, such as `Belongs <- JointBelongs`, where TLC reads them: in its models. */
+/**
+ * Finds the replacements with which a module is proved. An extension such as RaftJoint.tla changes rules of Raft.tla by
+ * lines such as `Belongs <- JointBelongs` in the `.cfg` files of its models: `JointBelongs` then stands for `Belongs`
+ * everywhere. The proof reads the same lines, so that it is about the same algorithm that TLC checks.
+ */
 import { STANDARD } from '../proof/modules.ts';
 import { refuse } from '../proof/symbolic.ts';
 import type { Definition } from '../syntax/ast.ts';
 import type { Config } from '../syntax/config.ts';
 import { familyOf } from '../tlc/models.ts';
 
-/** A model may narrow the choices of Raft.tla with its own definitions. The proof covers all choices. */
+/**
+ * The definitions in which Raft.tla leaves a choice open. A model may replace them with its own, to have fewer choices.
+ * The proof ignores that, because it covers all choices.
+ */
 const CHOICES =
   /^(Remains|Answers|Replications|(Retry|Reply|Restart)Indexes|Installs|MayDisregard|FirstEntries)$/;
 
-/** The wide models add pre-votes, and MCThreeCandidates loses old messages. The proof makes no claim about either. */
+/**
+ * Other replacements that the proof ignores, and makes no claim about. With them, the models for random walks add
+ * pre-votes, and MCThreeCandidates loses old messages.
+ */
 const OF_MODELS = [
   'VoteCounts <- WideVoteCounts',
   'Step <- StepAndLose',
@@ -24,6 +34,8 @@ export function modelsOf(link: { readonly model: string }, all: readonly string[
 }
 
 /**
+ * Returns the replacements of one definition of the module by another, as a map from the old name to the new one.
+ *
  * @param rules - The definitions of the module, and of those that it extends.
  * @param configs - Its models, by file name.
  * @throws SpecError unless all models have the same replacements.
@@ -35,6 +47,7 @@ export function replacementsOf(
   const isRule = (name: string): boolean => rules.some((each) => each.name === name);
   const all = [...configs.values()].flatMap(({ constants }) =>
     constants.flatMap(({ name, to, at }) => {
+      // Skip the constants, and the definitions that only the model has.
       if (!isRule(name) && !STANDARD.some((each) => each.name === name)) return [];
       const by = 'definition' in to ? to.definition : '';
       if (isRule(name) && isRule(by)) return [{ name, by, at }];

@@ -1,4 +1,10 @@
-/** The meaning of the names in an expression. As in TLA+, an argument is evaluated where and when it is used. */
+/**
+ * Looks up names for the symbolic evaluation of TLA+ (`evaluate.ts`).
+ *
+ * As in TLA+, an argument is evaluated where it is used: with `Op(x) == x'`, `Op(log)` reads `log` in the next state.
+ * So arguments and definitions are closures, which hold an expression and its `home`, the names at the place where it
+ * is written. Equal closures are one object, so that the evaluator can cache their values.
+ */
 import { unsupported } from '../proof/symbolic.ts';
 import type { Definition, Expr, ExprOf, Unit } from '../syntax/ast.ts';
 import { IdentityCache } from './cache.ts';
@@ -11,20 +17,29 @@ export type LinkedState = ReadonlyMap<string, LinkValue>;
 /** The names of a module and of those that it extends. */
 export interface LinkNames {
   readonly definitions: ReadonlyMap<string, Definition>;
-  /** The name in a state of each variable. */
+  /**
+   * Maps each variable to its key in a state. They differ where Link.tla renames one of Core.tla: `log` is `coreLog`.
+   */
   readonly variables: ReadonlyMap<string, string>;
-  /** The constants, and a definition that has its own sort: `Entry`. */
+  /**
+   * The values of the constants. `Entry` is here too, although it is a definition, because it is a type of the solver.
+   */
   readonly constants: ReadonlyMap<string, LinkValue>;
+  /** For `C == INSTANCE M`: the names of M, under the key `C`. */
   readonly instances: ReadonlyMap<string, LinkNames>;
-  /** `null` while `Entry` is evaluated. */
+  /**
+   * The solver's types for entries and logs. They are built from `Entry`, so this is `null` while that is evaluated.
+   */
   readonly sorts: LogSorts | null;
 }
 
 interface LinkEnvironment {
   readonly names: LinkNames;
+  /** Bound variables, parameters, and the definitions of `LET`. */
   readonly locals: ReadonlyMap<string, LinkValue | LinkClosure>;
 }
 
+/** The names, and the states in which variables without and with a prime are read. */
 export interface LinkScope extends LinkEnvironment {
   readonly now: LinkedState;
   readonly next: LinkedState | null;
@@ -41,6 +56,7 @@ interface LinkClosure extends LinkEnvironment {
   readonly kind: 'closure';
   readonly params: Definition['params'];
   readonly body: Expr;
+  /** True if the body may read the next state. */
   readonly isPrimed: boolean;
 }
 
@@ -63,6 +79,7 @@ function closure(params: Definition['params'], body: Expr, home: LinkEnvironment
 
 const lets = new IdentityCache<LinkScope['locals']>();
 
+/** Returns the scope for the body of a `LET`. */
 export function withLet(expr: ExprOf<'let'>, outer: LinkScope): LinkScope {
   const define = (scope: LinkScope, unit: Unit): LinkScope => {
     if (unit.type !== 'definition' || unit.isFunction) unsupported(unit, 'this form of LET');
@@ -75,7 +92,7 @@ export function withLet(expr: ExprOf<'let'>, outer: LinkScope): LinkScope {
   return { ...outer, locals };
 }
 
-/** Returns the names in which an application is looked up. */
+/** Returns the names in which a use is looked up: those of the instance for `C!Op`, and otherwise the current ones. */
 export function namesOfUse(use: ExprOf<'apply'>, { names }: LinkEnvironment): LinkNames {
   if (use.prefix.length === 0) return names;
   const instance = names.instances.get(use.prefix.map(({ name }) => name).join('!'));
@@ -84,7 +101,10 @@ export function namesOfUse(use: ExprOf<'apply'>, { names }: LinkEnvironment): Li
 
 const closures = new IdentityCache<LinkClosure>();
 
-/** Returns the local or the definition that an expression applies, with its arguments. Equal uses are one object. */
+/**
+ * Looks up the local or the definition that an expression such as `Op(a, b)` names, and binds its parameters to the
+ * arguments. Returns `undefined` for anything else, such as a variable, a constant or a standard operator.
+ */
 function meaningOf(use: Expr, home: LinkEnvironment): LinkValue | LinkClosure | undefined {
   if (use.type !== 'apply') return undefined;
   const names = namesOfUse(use, home);
@@ -120,19 +140,20 @@ export function unfold(use: Expr, { now, next, ...home }: LinkScope): Unfolded |
   const found = meaningOf(use, home);
   if (found?.kind !== 'closure') return null;
   const { body, names, locals, isPrimed } = found;
+  // A body without a prime does not get the next state, so all paths through an action share its cached result.
   const scope = { names, locals, now, next: isPrimed ? next : null };
   return uses.get([found, now, scope.next ?? found], () => ({ body, scope }));
 }
 
-/** Returns the name in a state of the variable that an expression is, if any. */
+/** If an expression is just a variable, returns the key of that variable in a state. */
 export function variableOf(expr: Expr, { names, locals }: LinkEnvironment): string | undefined {
   const isName = expr.type === 'apply' && expr.prefix.length === 0 && !locals.has(expr.name);
   return isName ? names.variables.get(expr.name) : undefined;
 }
 
-/** The names that an expression applies. A prime or `UNCHANGED` counts as the name `'`. */
 const applied = new IdentityCache<ReadonlySet<string>>();
 
+/** Returns the names that a part of a syntax tree uses. A prime or `UNCHANGED` counts as the name `'`. */
 export function appliedIn(part: unknown): ReadonlySet<string> {
   if (typeof part !== 'object' || part === null) return new Set();
   return applied.get([part], () => {
@@ -145,7 +166,10 @@ export function appliedIn(part: unknown): ReadonlySet<string> {
 
 const primedDefinitions = new WeakMap<LinkNames, Map<string, boolean>>();
 
-/** True if an expression may read the next state. A wrong answer can only lead to a refusal. */
+/**
+ * True if an expression may read the next state, directly or through a definition. If it misses a prime, the evaluator
+ * refuses that prime later, so no wrong proof can result.
+ */
 export function isPrimed(expr: Expr, { names, locals }: LinkEnvironment): boolean {
   const known = primedDefinitions.get(names) ?? new Map([["'", true]]);
   primedDefinitions.set(names, known);

@@ -1,27 +1,41 @@
-/** Writes formulas in SMT-LIB, with the axioms of the functions that they use. */
+/**
+ * Writes formulas as a script in SMT-LIB, the input language of the solver Z3. The script declares the sorts (types)
+ * and functions that the formulas use, states the axioms of those functions, and asserts the formulas.
+ *
+ * Some quantifiers get a `:pattern`, also called a trigger. Z3 then tries only those values for the bound variables
+ * with which the pattern matches a term that it already has.
+ */
 import { asSum, conjunctsOf, type SmtSymbol, type SmtTerm, subterms } from './terms.ts';
 
 const SORTS = ['Server', 'Log', 'Entry', 'Group', 'Text', 'Value'];
 
-/** All that the solver knows of `Cardinality`: a subset is not larger, and an empty set has size 0. */
+/**
+ * All that the solver knows of `Cardinality`, here `size`: a subset is not larger, and an empty set has size 0. A
+ * `Group` is a set of servers. `extra` names a server that is in a but not in b, and `some` names a server in a.
+ */
 const CARDINALITY = `(declare-fun extra (Group Group) Server) (declare-fun some (Group) Server)
 (assert (forall ((a Group) (b Group)) (! (or (<= (size a) (size b)) (and (in (extra a b) a) (not (in (extra a b) b)))) :pattern ((size a) (size b)))))
 (assert (forall ((a Group)) (! (or (= (size a) 0) (in (some a) a)) :pattern ((size a)))))`;
 
-/** A longer term that occurs twice gets a name. */
+/** A term of more characters than this is written only once, as a macro, if it occurs several times. */
 const SHARED_LENGTH = 60;
 
 const list = (head: string, args: readonly string[]): string =>
   args.length === 0 ? head : `(${head} ${args.join(' ')})`;
 
-/** Z3 would try every log for `l \in written`, also those that the formula itself brings in, and so without end. */
+/**
+ * True if a conjunct should be the pattern of its quantifier: it says that the bound variables are in `written` or
+ * `elections`, two history variables of Core.tla. Without a pattern, Z3 would try every log for `l \in written`. Each
+ * try brings in new logs, so it would never end.
+ */
 const isTrigger = (part: SmtTerm, bound: readonly SmtTerm[]): boolean =>
   part.op === 'call' &&
   /^\$\$(written|elections)\./.test(part.symbol.name) &&
   bound.every((v) => part.args.includes(v));
 
 /**
- * Returns a script without `check-sat`. Equal formulas give the same text, whatever was translated before.
+ * Returns a script that asserts the formulas, without `check-sat`. Equal formulas give the same text, whatever was
+ * translated before.
  *
  * @param counts - False leaves out the axioms of `Cardinality`.
  */
@@ -29,6 +43,7 @@ export function script(formulas: readonly SmtTerm[], counts = true): string {
   const seen = new Set<SmtTerm>();
   const all = subterms(formulas, seen);
   const calls = new Map<SmtSymbol, SmtTerm>();
+  // Find one call of each function. An axiom can use further functions, so `all` grows during the loop.
   for (const term of all) {
     if (term.op !== 'call' || calls.has(term.symbol)) continue;
     calls.set(term.symbol, term);
@@ -66,7 +81,10 @@ class SmtPrinter {
       this.#uses.set(arg, (this.#uses.get(arg) ?? 0) + 1);
   }
 
-  /** The number makes a name unique, so no text of a module means anything to the solver. */
+  /**
+   * Returns the name of a function, variable or string in the script, such as `log!3`. The number makes it unique, so
+   * it cannot clash with a name of the solver. `in` and `size` keep their names, because `CARDINALITY` uses them.
+   */
   name(named: SmtSymbol | SmtTerm): string {
     const isVariable = 'op' in named && named.op === 'variable';
     const own = 'name' in named && !isVariable ? named.name : 'x';
@@ -77,6 +95,9 @@ class SmtPrinter {
     return name;
   }
 
+  /**
+   * Returns the text of a term. For a long term that is used several times, it defines a macro, and returns its call.
+   */
   show(term: SmtTerm): string {
     const known = this.#shown.get(term);
     if (known !== undefined) return known;
@@ -93,6 +114,7 @@ class SmtPrinter {
     return shown;
   }
 
+  /** Returns the assertions about a function: that its result is not negative, if it is natural, and its own axiom. */
   axioms(symbol: SmtSymbol, args: readonly SmtTerm[]): string[] {
     const whenever = (params: string, use: string, body: string): string =>
       params === ''
@@ -123,12 +145,15 @@ class SmtPrinter {
     return variables.map((v) => `(${this.name(v)} ${v.sort})`).join(' ');
   }
 
+  /** Writes the body of a quantifier, with the guard `0 <= v` for each variable that ranges over `Nat`. */
   #ifNatural(sign: 'and' | '=>', variables: readonly SmtTerm[], body: SmtTerm): string {
     const guards = variables.filter((v) => v.isNatural).map((v) => `(<= 0 ${this.name(v)})`);
     return guards.length === 0 ? this.show(body) : list(sign, [...guards, this.show(body)]);
   }
 
-  /** Returns the positive or the negative part of a sum. */
+  /**
+   * Writes the positive summands of a sum, or the negative ones without their sign. SMT-LIB has no negative literals.
+   */
   #side(term: SmtTerm, sign: 1 | -1): string {
     const { summands, constant } = asSum(term);
     const parts = summands
@@ -138,6 +163,7 @@ class SmtPrinter {
     return parts.length < 2 ? (parts[0] ?? '0') : list('+', parts);
   }
 
+  /** Writes the top operator of a term, applied to its operands. */
   #spell(term: SmtTerm): string {
     const args = (): string[] => term.args.map((arg) => this.show(arg));
     switch (term.op) {

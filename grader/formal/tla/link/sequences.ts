@@ -1,4 +1,8 @@
-/** Sequences and logs. A sequence is a length and a function, so `SubSeq` and `\o` need no axioms. */
+/**
+ * Symbolic sequences and logs, for the solver. A sequence is a term for its length, and a function `at` from an index
+ * to the item there (see `values.ts`). So `SubSeq` and `\o` only compute with indexes, and need no axioms: item k of
+ * `SubSeq(s, first, last)` is item `first + k - 1` of s.
+ */
 import { IdentityCache } from './cache.ts';
 import { describe } from './quantifiers.ts';
 import { anyMember, everything, range, setOfShapes } from './sets.ts';
@@ -40,6 +44,7 @@ export function sequenceOf(length: SmtTerm, at: LinkSequence['at']): LinkSequenc
   return { kind: 'sequence', length, at, lengthMax: length === ZERO ? 0 : Infinity };
 }
 
+/** Returns `<<a, b, c>>`. At an unknown index, its item is `IF index = 1 THEN a ELSE IF index = 2 THEN b ELSE c`. */
 export function tupleOf(items: readonly LinkValue[]): LinkSequence {
   const at = (index: SmtTerm): LinkValue => {
     if (items.length === 0) throw new Untranslatable('an item of <<>>');
@@ -56,6 +61,7 @@ export const notBelowZero = (n: SmtTerm): SmtTerm => ite(atMost(ZERO, n), n, ZER
 export const subSequence = ({ at }: LinkSequence, first: SmtTerm, last: SmtTerm): LinkSequence =>
   sequenceOf(notBelowZero(minus(last, first, 1)), (index) => at(plus(first, index, -1)));
 
+/** Returns `a \o b`. */
 export function joined(a: LinkSequence, b: LinkSequence): LinkSequence {
   if (a.lengthMax === 0 || b.lengthMax === 0) return b.lengthMax === 0 ? a : b;
   return sequenceOf(plus(a.length, b.length), (index) => {
@@ -64,6 +70,7 @@ export function joined(a: LinkSequence, b: LinkSequence): LinkSequence {
   });
 }
 
+/** Returns the `DOMAIN` of a sequence. */
 export function indexesOf({ length, lengthMax }: LinkSequence): LinkSet {
   if (lengthMax === Infinity) return range(ONE, length);
   const indexes = Array.from({ length: lengthMax }, (_, n) => number(n + 1));
@@ -73,7 +80,7 @@ export function indexesOf({ length, lengthMax }: LinkSequence): LinkSet {
   );
 }
 
-/** `Seq(S)` */
+/** Returns `Seq(S)`. An arbitrary member has an unknown length, and its items are an unknown function of the index. */
 export function sequencesOf(set: LinkSet): LinkSet {
   const shape: SetShape = (unknowns) => {
     const [length, items] = [unknowns.next(NAT), unknowns.functions()];
@@ -87,14 +94,20 @@ export function sequencesOf(set: LinkSet): LinkSet {
   return { kind: 'set', shapes: [shape], has, isFinite: false };
 }
 
-/** The solver's sorts `Entry` and `Log`. They stand for the set `Entry` of the specification, and for `Seq(Entry)`. */
+/**
+ * The solver's sorts (types) `Entry` and `Log`. They stand for the set `Entry` of the specification, and for
+ * `Seq(Entry)`. With them, a whole entry or log is one term, which a quantifier can bind, and which is easy to compare.
+ * Such a value has its term in the field `whole`.
+ */
 export class LogSorts {
   readonly entries: LinkSet;
   readonly logs: LinkSet;
   readonly #definition: LinkSet;
+  /** The names of an entry's fields. */
   readonly #fields: string;
   readonly #views = new IdentityCache<LinkRecord>();
 
+  /** @param definition - The set of records that the specification defines as `Entry`. */
   constructor(definition: LinkSet) {
     this.#definition = definition;
     this.#fields = fieldNames(this.#entry(variable(ofSort('Entry'))));
@@ -104,7 +117,10 @@ export class LogSorts {
     this.logs = everything(ofSort('Log'), sequencesOf(this.entries).has, this.#log);
   }
 
-  /** True for a record that {@link LogSorts.stored} takes for an entry. A sequence may have no other records. */
+  /**
+   * True for a record that has the fields of an entry, but is not yet one term. Throws for a record with other fields,
+   * because a sequence may contain no other records.
+   */
   isNewEntry(value: LinkValue): boolean {
     if (value.kind !== 'record' || value.whole) return false;
     const hasAll = [...value.fields.values()].every(({ isThere }) => isThere === TRUE);
@@ -112,7 +128,10 @@ export class LogSorts {
     throw new Untranslatable('a sequence of other records than entries');
   }
 
-  /** Returns an item of a sequence. An entry becomes one term, because logs of such terms are easier to compare. */
+  /**
+   * Prepares a value to be an item of a sequence. A record becomes one term of the sort `Entry`, with the axiom that it
+   * has the same fields, provided that the record is in the set `Entry`. Any other value stays as it is.
+   */
   stored(value: LinkValue): LinkValue {
     if (!this.isNewEntry(value)) return value;
     const axiom = (self: SmtTerm): SmtTerm =>
@@ -120,6 +139,7 @@ export class LogSorts {
     return this.#entry(describe('entry', ofSort('Entry'), axiom));
   }
 
+  /** Returns the record for a term of the sort `Entry`. Each field is an unknown function of that term. */
   readonly #entry = (term: SmtTerm): LinkRecord =>
     this.#views.get([term], () => {
       const { guard, value } = anyMember(this.#definition, unknownsNamed('Entry', [term]));
@@ -127,6 +147,7 @@ export class LogSorts {
       return { ...expectKind('record', value), whole: { term, view: this.#entry } };
     });
 
+  /** Returns the sequence for a term of the sort `Log`. The solver's functions `length` and `at` give its parts. */
   readonly #log = (term: SmtTerm): LinkSequence => ({
     ...sequenceOf(call('length', NAT, [term]), (index) =>
       this.#entry(call('at', ofSort('Entry'), [term, index])),

@@ -1,4 +1,12 @@
-/** The sets of TLA+. A set has a test of membership, and shapes that produce its members. */
+/**
+ * Builds the symbolic sets of TLA+, whose members are made of the solver's terms (see `values.ts`).
+ *
+ * A set has two forms. `has(x)` returns the formula for `x \in S`. The `shapes` produce its members: each shape takes
+ * unknowns, which are terms for arbitrary values, and returns a value with a guard. For example, `1..k` has one shape,
+ * which returns an unknown n with the guard `1 <= n <= k`. `{a, b}` has two shapes, which need no unknown.
+ *
+ * A group is a set of servers. The solver has a sort (type) `Group` for these, with the functions `in` and `size`.
+ */
 import { describe, forall, put } from './quantifiers.ts';
 import {
   and,
@@ -45,6 +53,7 @@ import {
   type Unknowns,
 } from './values.ts';
 
+/** Returns the set with these shapes. A value is in it if it equals one of their members. */
 export function setOfShapes(shapes: readonly SetShape[], finite: boolean): LinkSet {
   const set: LinkSet = {
     kind: 'set',
@@ -55,6 +64,7 @@ export function setOfShapes(shapes: readonly SetShape[], finite: boolean): LinkS
   return set;
 }
 
+/** Returns `{a, b, c}`. */
 export const listed = (items: readonly LinkValue[]): LinkSet => ({
   ...setOfShapes(
     items.map((value) => () => ({ guard: TRUE, value })),
@@ -63,7 +73,11 @@ export const listed = (items: readonly LinkValue[]): LinkSet => ({
   items,
 });
 
-/** Returns the set of all terms of a type. */
+/**
+ * Returns the set of all terms of a type.
+ *
+ * @param view - Builds the member that a term stands for.
+ */
 export function everything(
   type: SmtType,
   has: LinkSet['has'],
@@ -77,17 +91,20 @@ export function everything(
   };
 }
 
+/** Returns the set of all values of a sort. Its `has` is always true, but `termOf` refuses a value of another sort. */
 export const allOfSort = (sort: 'Bool' | 'Text' | 'Value'): LinkSet =>
   everything(ofSort(sort), (value) => same(termOf(value, sort), termOf(value, sort)));
 
 export const NATURALS = everything(NAT, (value) => atMost(ZERO, termOf(value, 'Int')));
 export const SERVERS = everything(ofSort('Server'), (value) => not(orNil(value).isNil));
 
+/** Returns the set of servers that a term of the sort `Group` stands for. */
 export const groupOf = (term: SmtTerm): LinkSet => ({
   ...filtered(SERVERS, (value) => call('in', BOOL, [orNil(value).server, term])),
   whole: { term, view: groupOf },
 });
 
+/** `SUBSET Server` */
 const GROUPS = everything(
   ofSort('Group'),
   (value) => every(expectKind('set', value), SERVERS.has),
@@ -104,6 +121,7 @@ function expectServers(set: LinkSet): LinkSet {
   return set;
 }
 
+/** Returns the size of a set of servers. If the set has no term of the sort `Group`, an axiom defines one for it. */
 export function cardinality(set: LinkSet): SmtTerm {
   const { has, whole } = expectServers(set);
   const group =
@@ -114,12 +132,14 @@ export function cardinality(set: LinkSet): SmtTerm {
   return call('size', NAT, [group]);
 }
 
+/** Returns `UNION sets`, for sets of servers. */
 export function unionOfAll(sets: LinkSet): LinkSet {
   const group = (set: LinkValue): LinkSet => expectServers(expectKind('set', set));
   for (const { value } of membersOf(sets)) group(value);
   return filtered(SERVERS, (j) => some(sets, (set) => group(set).has(j)));
 }
 
+/** Returns `low..high`. */
 export function range(low: SmtTerm, high: SmtTerm): LinkSet {
   const within = { low, high, isAll: true };
   const [first, last] = [literal(low), literal(high)];
@@ -133,7 +153,7 @@ export function range(low: SmtTerm, high: SmtTerm): LinkSet {
   return { kind: 'set', shapes: [shape], has, isFinite: true, within };
 }
 
-/** `{make(x, y) : x \in S, y \in T}` */
+/** Returns `{make(x, y) : x \in S, y \in T}`. It has one shape for each combination of the sets' shapes. */
 export function mapped(
   sets: readonly LinkSet[],
   make: (members: LinkValue[]) => LinkValue,
@@ -180,7 +200,10 @@ export function records(sets: ReadonlyMap<string, LinkSet>): LinkSet {
   return { ...mapped([...sets.values()], make), has };
 }
 
-/** Returns any one member, of whichever shape. The shapes share their unknowns, because only one of them counts. */
+/**
+ * Returns one arbitrary member of a set, with the guard under which it is a member. Unknown booleans choose among the
+ * shapes. Only the chosen shape matters, so all shapes can use the same unknowns.
+ */
 export function anyMember(set: LinkSet, unknowns: Unknowns): SetMember {
   const shared = unknowns.functions();
   const members = set.shapes
@@ -193,7 +216,11 @@ export function anyMember(set: LinkSet, unknowns: Unknowns): SetMember {
   });
 }
 
-/** `SUBSET S`. In general, a subset has an unknown predicate for each shape of S. */
+/**
+ * Returns `SUBSET S`. The subsets of a set of servers are groups. For any other S, an arbitrary subset has the shapes
+ * of S, each with a further guard: an unknown predicate of the shape's unknowns, which decides whether that member is
+ * in.
+ */
 export function subsets(set: LinkSet): LinkSet {
   const has = (value: LinkValue): SmtTerm => every(expectKind('set', value), set.has);
   if (hasOnlyServers(set) && membersOf(set).length > 0) return { ...filtered(GROUPS, has), has };
@@ -207,7 +234,7 @@ export function subsets(set: LinkSet): LinkSet {
           args.push(unknown);
           return unknown;
         };
-        // `membersOf` has shown that no shape asks for functions.
+        // Only `next` must be recorded: `hasOnlyServers` above would have thrown if a shape used `functions`.
         const { guard, value } = each({ ...unknowns, next });
         return { guard: and(predicate(args).next(BOOL), guard), value };
       };
@@ -232,13 +259,19 @@ export function functionsTo(set: LinkSet): LinkSet {
   return { kind: 'set', shapes: [shape], has, isFinite: false };
 }
 
-/** Each maximum or minimum is a member of its set, if that has any. */
+/**
+ * For each term that `extreme` has defined by an axiom, two formulas: `hasAny` says that the set is not empty, and
+ * implies `isMember`, which says that the term is in the set. `definedness.ts` uses them to save questions.
+ */
 export const extremes = new WeakMap<
   SmtTerm,
   { readonly hasAny: SmtTerm; readonly isMember: SmtTerm }
 >();
 
-/** Returns the largest (1) or the smallest (-1) member of a finite set of numbers. */
+/**
+ * Returns the largest (1) or the smallest (-1) member of a finite set of numbers. Unless the set is a list, the result
+ * is a new term with an axiom: it is in the set, if that is not empty, and no member lies beyond it.
+ */
 export function extreme(set: LinkSet, sign: 1 | -1): SmtTerm {
   const upTo = (a: SmtTerm, b: SmtTerm): SmtTerm => (sign > 0 ? atMost(a, b) : atMost(b, a));
   const { items = [], within } = set;
@@ -248,14 +281,16 @@ export function extreme(set: LinkSet, sign: 1 | -1): SmtTerm {
   const x = variable(ofSort('Int'));
   const has = set.has(single(x));
   const hasAny = some(set, () => TRUE);
-  // Safety needs only that a committed index is in its set. More would make the solver compare many sizes.
-  const counts = subterms([has]).some(
+  // Membership can depend on a `Cardinality`, as for the indexes that a majority has stored. Then the axiom says only
+  // that the result is a member. That is enough for safety, and more would make the solver compare many sizes.
+  const hasCardinality = subterms([has]).some(
     (t) => t.op === 'call' && t.symbol.name === 'size' && t.free.includes(x),
   );
   const found = describe(sign > 0 ? 'max' : 'min', ofSort('Int', within?.low.isNatural), (self) => {
     const isMember = implies(hasAny, put(has, x, self));
-    if (counts) return isMember;
-    // The solver does not think of the ends of the range, or of the next number.
+    if (hasCardinality) return isMember;
+    // The hints repeat "no member lies beyond it" for numbers that the solver would not try by itself: an end of the
+    // range, and the number just beyond the result. `has.height > 0` means that membership has a quantifier.
     const ends =
       within === undefined
         ? []

@@ -1,4 +1,10 @@
-/** Terms of first-order logic with integers. Equal terms are one object, and a sum has one normal form. */
+/**
+ * Terms of first-order logic with integers, from which the questions for the solver Z3 are built. A formula is a term
+ * of the sort (type) `Bool`.
+ *
+ * Terms are interned: equal terms are one object, so `===` compares them. The functions that build terms also simplify
+ * them. For example, `and(p, TRUE)` is `p`, and `(x + 1) - x` is `1`, because each sum has one normal form.
+ */
 
 export type SmtSort = 'Bool' | 'Int' | 'Server' | 'Log' | 'Entry' | 'Group' | 'Text' | 'Value';
 
@@ -13,12 +19,19 @@ export interface SmtSymbol extends SmtType {
   readonly name: string;
   /** Tells apart the symbols of one name and type. */
   readonly key: string;
-  /** It must be true of some function, so that no axioms contradict each other. */
+  /**
+   * A formula that describes the function, and holds for all values of `params`. Some function must satisfy it.
+   * Otherwise the axioms contradict each other, and Z3 proves everything.
+   */
   axiom?: { readonly params: readonly SmtTerm[]; readonly body: SmtTerm };
 }
 
 export type Summand = readonly [factor: number, term: SmtTerm];
 
+/**
+ * The top of a term. `text` is a string literal. `>=0` and `=0` compare a number with 0. `ite` is if-then-else. There
+ * is no "for all": it is written with `not` and `exists`.
+ */
 type SmtNode =
   | { readonly op: 'true' | 'false' | 'and' | 'or' }
   | { readonly op: 'variable' | 'text'; readonly name: string }
@@ -35,12 +48,13 @@ export type SmtTerm = SmtNode &
     /** A hash of its structure. It orders operands, so that an edit elsewhere does not change the solver's input. */
     readonly rank: number;
     readonly args: readonly SmtTerm[];
+    /** Its free variables. */
     readonly free: readonly SmtTerm[];
     /** The depth of its quantifiers. */
     readonly height: number;
   };
 
-/** The translator has no term for a value. The evaluator adds the place. */
+/** Thrown for a value that no term can express. `placed` in `evaluate.ts` adds the place in the module. */
 export class Untranslatable extends Error {}
 
 export const ofSort = (sort: SmtSort, isNatural = false): SmtType => ({ sort, isNatural });
@@ -50,7 +64,10 @@ export const NAT = ofSort('Int', true);
 const terms = new Map<string, SmtTerm>();
 let count = 0;
 
-/** Returns what a node has beside its operands: first for its rank, and then only for its identity. */
+/**
+ * Returns two texts for the data of a node other than its operands. Both decide which terms are equal. Only the first
+ * goes into the rank, because the second can depend on what was translated before.
+ */
 function labelsOf(node: SmtNode): readonly [string, string] {
   if (node.op === 'variable') return ['', node.name];
   if (node.op === 'text') return [node.name, ''];
@@ -148,14 +165,17 @@ export const ZERO = number(0);
 export const ONE = number(1);
 
 // biome-ignore format: One line reads better.
+/** Returns `a + b + n`. */
 export const plus = (a: SmtTerm, b: SmtTerm, n = 0): SmtTerm => sum([[1, a], [1, b]], n);
 // biome-ignore format: One line reads better.
+/** Returns `a - b + n`. */
 export const minus = (a: SmtTerm, b: SmtTerm, n = 0): SmtTerm => sum([[1, a], [-1, b]], n);
 
 /** Returns the value of a number that has no unknown. */
 export const literal = (term: SmtTerm): number | null =>
   term.op === 'sum' && term.args.length === 0 ? term.constant : null;
 
+/** True if `a > b` follows from the form of the terms alone. */
 const isAbove = (a: SmtTerm, b: SmtTerm): boolean => minus(a, b, -1).isNatural;
 const beginsNegative = (term: SmtTerm): boolean => (asSum(term).summands[0]?.[0] ?? 0) < 0;
 
@@ -163,7 +183,7 @@ export function atMost(a: SmtTerm, b: SmtTerm): SmtTerm {
   const gap = minus(b, a);
   if (gap.isNatural) return TRUE;
   if (isAbove(a, b)) return FALSE;
-  // `a <= b` and `~(b < a)` get one form.
+  // The sign is normalized, so that `a <= b` and `~(b < a)` become the same term.
   return beginsNegative(gap)
     ? not(atMost(plus(b, ONE), a))
     : make({ op: '>=0', of: gap }, BOOL, [gap]);
@@ -172,7 +192,10 @@ export function atMost(a: SmtTerm, b: SmtTerm): SmtTerm {
 export const between = (low: SmtTerm, n: SmtTerm, high: SmtTerm): SmtTerm =>
   and(atMost(low, n), atMost(n, high));
 
-/** Returns any other server, and the hypothesis that says so. `same` relies on that hypothesis. */
+/**
+ * Returns an arbitrary server other than this one, and the hypothesis that the two differ. The caller must assume that
+ * hypothesis, because `same` simplifies their equation to false.
+ */
 export function otherThan(server: SmtTerm): readonly [SmtTerm, SmtTerm] {
   const other = call('other', server, [server]);
   return [other, not(make({ op: '=', left: server, right: other }, BOOL, [server, other]))];
@@ -181,6 +204,7 @@ export function otherThan(server: SmtTerm): readonly [SmtTerm, SmtTerm] {
 const isOther = (a: SmtTerm, b: SmtTerm): boolean =>
   a.op === 'call' && a.symbol.name === 'other' && a.args[0] === b;
 
+/** Returns the formula `a = b`. */
 export function same(a: SmtTerm, b: SmtTerm): SmtTerm {
   if (a.sort !== b.sort) throw new Untranslatable(`a comparison of ${a.sort} and ${b.sort}`);
   if (a === b) return TRUE;
@@ -198,7 +222,7 @@ export function same(a: SmtTerm, b: SmtTerm): SmtTerm {
 
 const negations = new WeakMap<SmtTerm, SmtTerm>().set(TRUE, FALSE).set(FALSE, TRUE);
 
-/** Only an atom or a quantifier stays under a negation. */
+/** Negates a formula. It moves the negation inside each `and` and `or`, by De Morgan's laws. */
 export function not(term: SmtTerm): SmtTerm {
   const known = negations.get(term);
   if (known !== undefined) return known;
@@ -210,6 +234,7 @@ export function not(term: SmtTerm): SmtTerm {
   return negation;
 }
 
+/** Builds a flat `and` or `or` without repetitions. It simplifies `TRUE`, `FALSE`, and a part beside its negation. */
 function junction(op: 'and' | 'or', parts: readonly SmtTerm[]): SmtTerm {
   const [neutral, decisive] = op === 'and' ? [TRUE, FALSE] : [FALSE, TRUE];
   const flat = new Set(parts.flatMap((part) => (part.op === op ? part.args : [part])));
@@ -239,6 +264,7 @@ export function ite(test: SmtTerm, yes: SmtTerm, no: SmtTerm): SmtTerm {
   return make({ op: 'ite', test, yes, no }, type, [test, yes, no]);
 }
 
+/** The constants of this file, such as `TRUE` and `ZERO`. They must stay interned after `forgetTerms`. */
 const lasting = [...terms];
 
 /** Frees the memory of a finished translation. */
