@@ -1,4 +1,12 @@
-/** The four kinds of small changes to an expression, as edits of the module's text. */
+/**
+ * Finds the small edits of a TLA+ module's text that put one mistake into it, for mutation testing. There are four
+ * kinds:
+ *
+ * - dropped: `A /\ B` becomes `A /\ TRUE`.
+ * - comparison: `a < b` becomes `a <= b`.
+ * - off by one: `log[n]` becomes `log[n + 1]`.
+ * - swapped: `a - b` becomes `b - a`.
+ */
 import type { Expr, Module } from '../syntax/ast.ts';
 import { actionTest, childrenOf, numberTest, ORDERINGS } from './expressions.ts';
 
@@ -64,7 +72,10 @@ export class Editor {
     return [...own, ...childrenOf(expr).flatMap((child) => this.edits(child, expr))];
   }
 
-  /** Replaces a conjunct with TRUE, or a disjunct with FALSE. Without an assignment, there would be no next state. */
+  /**
+   * Replaces a conjunct with TRUE, or a disjunct with FALSE. A conjunct that assigns a variable stays, because the next
+   * state would be incomplete without it.
+   */
   #dropped(expr: Expr): SpecEdit[] {
     if (expr.type !== 'and' && expr.type !== 'or') return [];
     const text = expr.type === 'and' ? 'TRUE' : 'FALSE';
@@ -74,6 +85,7 @@ export class Editor {
       .map((item) => ({ kind: 'dropped', ...this.#range(item), text }));
   }
 
+  /** Replaces the sign of a comparison. An `=` between numbers becomes `<=` and `>=`. */
   #compared(expr: Expr): SpecEdit[] {
     const infix = this.#infix(expr);
     if (infix === null || this.#assigns(expr)) return [];
@@ -85,7 +97,10 @@ export class Editor {
     return signs.map((text) => ({ kind: 'comparison', ...infix.sign, text }));
   }
 
-  /** Adds or subtracts 1. A sum or a comparison needs that only once, so most of their operands stay. */
+  /**
+   * Adds 1 to a number, or subtracts 1. It skips edits that would mostly repeat others: those of an operand of an infix
+   * operator other than `..`, and those of an expression such as `n + 1`, whose literal gets its own edits.
+   */
   #offByOne(expr: Expr, parent: Expr | null): SpecEdit[] {
     if (!this.#isNumber(expr)) return [];
     const range = this.#range(expr);
@@ -137,6 +152,8 @@ export class Editor {
       : [];
     if (first === undefined || second === undefined || third !== undefined) return null;
     const { start, end } = this.#range(expr);
+    // The syntax tree has no place for the sign. It lies between the operands, after the left one's closing
+    // parentheses.
     const gap = { start: this.#range(first).end, end: this.#range(second).start };
     const [, closing = '', before = '', sign, after = ''] =
       /^((?:\s*\))*)(\s*)([^\s(),]+)(\s*)/.exec(this.#slice(gap)) ?? [];

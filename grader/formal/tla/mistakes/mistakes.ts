@@ -1,4 +1,7 @@
-/** The machine-made mistakes of a module, and a fair sample of them. */
+/**
+ * Lists the mistakes of a TLA+ module, and draws a sample of them. A mistake is a generated mutant: the module with one
+ * small edit, such as `<=` in place of `<`. `raft-lab spec mistakes` measures how many of them the models catch.
+ */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { specError } from '../error.ts';
@@ -27,7 +30,8 @@ export function keyOf({ definition, right, wrong }: ChangedLine): string {
 }
 
 /**
- * Returns all mistakes, in the order of the text. The properties that follow the specification get none.
+ * Returns all mistakes, in the order of the text. Only the definitions up to the last one named `…Spec` get mistakes,
+ * because the later ones are properties. In a module without such a name, all definitions get them.
  *
  * @param whole - The module with the declarations that it inherits.
  */
@@ -78,6 +82,7 @@ export function wrongDefinition(right: Module, mistake: SpecMistake, parse: Pars
     .slice(at.line - 1)
     .join('\n');
   const length = at.column - 1 + (at.length ?? 0) + text.length - (end - start);
+  // The blank lines keep the definition at its line number.
   const module = `---- MODULE ${right.name} ----${'\n'.repeat(at.line - 1)}${source.slice(0, length)}\n====`;
   const [definition] = definitionsOf(parse(module, at.file));
   if (definition === undefined) throw specError(at, 'this is no longer a definition');
@@ -91,8 +96,9 @@ export function moduleWith(right: Module, wrong: Definition): Module {
 }
 
 /**
- * Returns `count` mistakes, in the order of the text. One mistake of each definition comes first, and then the kinds take
- * turns. A hash makes all choices, so a larger sample contains a smaller one, and an edit hardly changes a sample.
+ * Returns `count` mistakes, in the order of the text. It first chooses one mistake of each definition, and then one of
+ * each kind in turn. It shuffles by a hash of each mistake, and not at random. So a larger sample contains a smaller
+ * one, and an edit of the module hardly changes a sample.
  */
 export function sampleOf(all: readonly SpecMistake[], count: number): SpecMistake[] {
   const shuffled = all

@@ -1,4 +1,10 @@
-/** Runs the models on the mistakes. A mistake leaves at the first model that fails with it. */
+/**
+ * Finds, for each mistake (a mutant of the specification), the first model that fails with it. The models run in order,
+ * and each tries only the mistakes that no earlier model has caught.
+ *
+ * Each model is first probed: one check of the correct specification also notes which mistakes would change the value
+ * of an expression. Only those need a check of their own.
+ */
 import type { SpecMistake } from './mistakes.ts';
 import type { MistakeGroup, ModelVerdict, ProbeResult, TrialModel } from './trial.ts';
 
@@ -59,7 +65,7 @@ export async function mistakeOutcomes(
   return outcomes;
 }
 
-/** Probes a model. It holds with each mistake that makes no difference in it. */
+/** Probes a model, and stores the verdict `holds` for each mistake that changes no value in it. */
 async function storeHarmless(
   group: MistakeGroup,
   { trials, store }: MistakeOutcomeOptions,

@@ -1,9 +1,10 @@
 /**
- * One module that contains many mistakes, each behind a switch. It is compiled and optimized only once for all of them.
+ * Builds one TLA+ module that contains many mistakes (mutants), each behind a switch. So the model checker compiles and
+ * optimizes the module only once for all of them.
  *
- * The correct expression `e` becomes `IF IsRight(e, wrong) THEN e ELSE wrong`. While all switches are off,
- * `IsRight` also compares the two values. A mistake whose value is always the correct one changes no step and no
- * property of the model, so the model need not be checked with it.
+ * The correct expression `e` becomes `IF IsRight(e, wrong) THEN e ELSE wrong`, where `IsRight` is false only while that
+ * mistake is switched on. While all switches are off, `IsRight` also compares the two values. A mistake whose value is
+ * always the correct one changes no step and no property of the model, so the model need not be checked with it.
  */
 import { evaluationError } from '../check/outcome.ts';
 import type { Builtin, EvaluateNow } from '../semantics/builtin.ts';
@@ -20,11 +21,12 @@ export class Switchboard {
   /** The module with the switches. It needs the operators in `builtins`. */
   readonly module: Module;
   readonly builtins: Builtin[] = [];
-  /** The mistakes that have made a difference so far. */
+  /** The ids of the mistakes whose value has differed from the correct one so far. */
   readonly differing = new Set<string>();
   /** The mistake that is switched on. */
   #active: Rival | undefined;
   readonly #isAction: (expr: Expr) => boolean;
+  /** The rivals of each node of the correct syntax tree. */
   readonly #rivals = new Map<unknown, Rival[]>();
 
   /**
@@ -51,8 +53,9 @@ export class Switchboard {
   }
 
   /**
-   * Descends through actions to the largest expression that contains the change and has a value. The larger it is, the
-   * more often a difference inside it has no effect.
+   * Chooses the place for a switch, and returns the correct and the wrong expression there. An action has no value to
+   * compare, so it descends through actions, to the largest other expression that contains the change. The larger that
+   * is, the more often a difference inside it has no effect on its value.
    */
   #narrowed(right: Expr, wrong: Expr): readonly [Expr, Expr] {
     if (!this.#isAction(right) || headOf(right) !== headOf(wrong)) return [right, wrong];
@@ -74,14 +77,17 @@ export class Switchboard {
     return rivals === undefined ? copy : this.#switched(copy as Expr, rivals);
   }
 
+  /** Returns the switch for one place: an `IF` that chooses between the correct expression and its rivals. */
   #switched(right: Expr, rivals: readonly Rival[]): Expr {
     const { at } = right;
+    /** Adds a built-in operator that `make` implements, and returns a call of it. */
     const test = (args: readonly Expr[], make: NonNullable<Builtin['make']>): Expr => {
       const name = `switch ${this.builtins.length}`; // No module can define this name.
       this.builtins.push({ name, arity: args.length, sort: 'truth', everyTime: true, make });
       return { type: 'apply', prefix: [], name, args, at };
     };
-    const no = rivals.reduce((others: Expr, rival): Expr => {
+    // A chain of IFs selects the active rival. The first rival is the last ELSE, and needs no test.
+    const activeRival = rivals.reduce((others: Expr, rival): Expr => {
       const { wrong } = rival;
       if (others === right) return wrong;
       return {
@@ -92,18 +98,21 @@ export class Switchboard {
         at,
       };
     }, right);
-    // An action has no value, so its rivals differ as soon as it is evaluated.
+    // An action has no value to compare, so its rivals count as differing as soon as it is evaluated.
     const compared = this.#isAction(right) ? [] : [right, ...rivals.map(({ wrong }) => wrong)];
     return {
       type: 'if',
       test: test(compared, (runs) => this.#isRight(runs, rivals)),
       yes: right,
-      no,
+      no: activeRival,
       at,
     };
   }
 
-  /** Returns the test of a switch. It evaluates each rival only until that has differed. */
+  /**
+   * Returns the test of a switch, which is true unless one of its rivals is switched on. While no mistake is on, the
+   * test also compares each rival with the correct value, until that rival has differed once.
+   */
   #isRight([right, ...wrongs]: readonly EvaluateNow[], rivals: readonly Rival[]): EvaluateNow {
     let open = rivals.map(({ id }, index) => ({ id, wrong: wrongs[index] }));
     return () => {

@@ -1,4 +1,11 @@
-/** Checks one model with a mistake in it, or probes it for many. Orders and answers are plain data for another process. */
+/**
+ * Checks a model with a mistake (a mutant of the specification) in it. To save time, it compiles the model only once
+ * for a group of mistakes, each behind a switch (`switchboard.ts`).
+ *
+ * It can also probe a model: it checks the correct specification, and notes which mistakes would change a value on the
+ * way. The other mistakes need no check. All arguments and results are plain data, so the work can run in another
+ * process.
+ */
 import { checkModel, type Walks } from '../check/check.ts';
 import { compileModel, type Model } from '../check/model.ts';
 import type { CheckResult } from '../check/outcome.ts';
@@ -12,14 +19,14 @@ import { actionTest, withParents } from './expressions.ts';
 import { moduleWith, type SpecMistake, wrongDefinition } from './mistakes.ts';
 import { Switchboard } from './switchboard.ts';
 
-/** One check of the default check, with all that it reads. */
+/** One of the checks that `raft-lab spec` runs by default, with the texts of all files that it reads. */
 export interface TrialModel {
   readonly title: string;
   readonly root: string;
   readonly config: string;
   readonly walks: Walks | null;
   readonly stateLimit: number;
-  /** The right texts, by the names of their modules. */
+  /** The correct texts, by the names of their modules. */
   readonly modules: Readonly<Record<string, string>>;
   /** The name of the module that gets the mistakes. */
   readonly target: string;
@@ -89,9 +96,13 @@ export class MistakeChecker {
     }
   }
 
-  /** `null` if the switches do not compile, for example because an ASSUME depends on one, or if they do not pay. */
+  /**
+   * Returns the compiled model with switches, and keeps it for the next call. Returns `null` if switches would be
+   * slower, or if they do not compile, for example because an ASSUME depends on one.
+   */
   #wired(group: MistakeGroup): WiredModel | null {
-    // The service's properties execute the whole log in each state, through all switches. A walk has a long log.
+    // Here switches are slower: the service's properties execute the whole log in each state, and a walk has a long
+    // log.
     if (group.model.target === 'Service' && group.model.walks !== null) return null;
     const key = JSON.stringify(group);
     try {
@@ -112,13 +123,14 @@ export class MistakeChecker {
       'definition' in to ? [name] : [],
     );
     const whole = withParents(right, (name) => this.#module(model, name));
-    // An operator that the model replaces may be random.
+    // An operator that the model replaces may be random. It counts as an action, so that no switch evaluates it twice.
     const board = new Switchboard(right, wrong, actionTest(whole, replaced));
     const compiled = this.#compiled(model, board.module, board.builtins);
     const { kept } = compiled.machine;
     const registers = [...kept];
     const check = (id: string | null): ModelVerdict => {
-      // The last check has noted its goals there.
+      // A check notes the goals that it reaches in the registers of `TLCSet`. Restore them, so that each check starts
+      // anew.
       kept.clear();
       for (const [key, value] of registers) kept.set(key, value);
       board.select(id);
