@@ -1,4 +1,9 @@
-/** The default check: the models that `raft-lab spec` checks if none is named, and their order. */
+/**
+ * The default check: the models that `raft-lab spec` checks if none is named, and their order.
+ *
+ * Most models are searched through all their states. A wide model, such as `MCWide`, has too many, so it is checked
+ * with random walks. A job is a model's root module with its configuration.
+ */
 import type { Walks } from '../check/check.ts';
 import { type Job, modelJob, modelNames } from './models.ts';
 
@@ -12,11 +17,13 @@ export interface DefaultJob {
 /** The number of states in a walk of the wide model: enough for several terms, snapshots and changes. */
 export const WALK_DEPTH = 200;
 
+/** Plans a number of random walks through `MCWide`. Other rows replace the model. */
 const wide = (seed: number, behaviours: number) => ({
   model: 'MCWide',
   walks: { seed, behaviours, depth: WALK_DEPTH },
 });
 
+/** The name of a model to search completely, or a model with its walks. */
 type Planned = string | ReturnType<typeof wide>;
 
 /** The models that find the most mistakes per second come first. Small models and a user's own come last. */
@@ -89,7 +96,7 @@ const LONG: readonly string[] = [
 /** A weakening as a ready model, for plain TLC. It must fail. */
 const BROKEN = 'BrokenFigure8';
 
-/** It does not depend on `Raft.tla`. `raft-lab spec prove` checks it. */
+/** The model of the proof's assumptions. It does not depend on `Raft.tla`, and `raft-lab spec prove` checks it. */
 const ASSUMPTIONS = 'MCLogs';
 
 /** Returns the jobs of the default check in their order. A model for walks can occur with several seeds. */

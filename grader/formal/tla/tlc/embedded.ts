@@ -1,14 +1,20 @@
-/** Loads a job into the kit's own checker. */
+/** Loads a job, which is a root module with its configuration, into the kit's own model checker. */
 import type { Model } from '../check/model.ts';
 import { loadModel, type ModelFiles } from '../load.ts';
 import { needsWalks } from './default-check.ts';
 import { type Job, moduleFolders, specFile } from './models.ts';
 import { withNewActions } from './new-actions.ts';
 
-/** Makes a walk of `MCWide.tla` check the new actions of `Next` in every state. */
+/**
+ * Lines for the configuration of a random walk, if a user has added actions to `Next` (see `new-actions.ts`). With
+ * them, the walk checks the new actions in every state, but still takes them only now and then.
+ */
 const IN_EVERY_STATE = '\nCONSTANT OffersNewAction = TRUE\nACTION_CONSTRAINT FewNewActions\n';
 
-/** Shortens the states of `MCRules.tla`. Its configuration cannot, because TLC before 1.8 refuses ALIAS. */
+/**
+ * Returns the line that makes a counterexample of `MCRules.tla` print shorter states; nothing for other models. The
+ * line is not in the `.cfg` file, because TLC before 1.8 refuses ALIAS.
+ */
 function aliasOf({ config }: Job): string {
   return /\bRulesReplications\b/.test(config) && !/^ALIAS\b/m.test(config) ? '\nALIAS Shown\n' : '';
 }
@@ -19,14 +25,14 @@ export async function loadJob(
   job: Job,
   manner: Pick<ModelFiles, 'coverage' | 'kept' | 'stepsOnly'> = {},
 ): Promise<Model> {
-  const following = await withNewActions(spec, job, manner.kept);
-  const triesAll = following !== job && needsWalks(job);
+  const extended = await withNewActions(spec, job, manner.kept);
+  const walksWithNewActions = extended !== job && needsWalks(job);
   return await loadModel({
     module: specFile(spec, `${job.root}.tla`),
     folders: moduleFolders(spec),
     config: `${job.name}.cfg`,
-    configText: following.config + (triesAll ? IN_EVERY_STATE : '') + aliasOf(job),
-    modules: following.modules ?? {},
+    configText: extended.config + (walksWithNewActions ? IN_EVERY_STATE : '') + aliasOf(job),
+    modules: extended.modules ?? {},
     ...manner,
   });
 }

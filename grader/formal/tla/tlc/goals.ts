@@ -1,6 +1,10 @@
 /**
- * The goals of a model under TLC. With one worker, a model fails by itself if it misses a goal. Several workers and
- * random walks cannot tell when they are done, so the module prints each goal that it reaches.
+ * Finds out whether a run of TLC has reached the goals of its model. A goal is a situation that some state must show.
+ * If the model misses one, its success says little.
+ *
+ * With one worker, the model itself fails at the end of the search if a goal is still open. With several workers or
+ * random walks, it cannot tell when the search ends. So we make it print each goal that it reaches, and read the
+ * output.
  */
 import { allowsAction, openGoals } from '../check/goals.ts';
 import { SpecError, ValueError } from '../error.ts';
@@ -16,7 +20,10 @@ export interface WatchedJob {
   readonly allows: (action: string) => boolean;
 }
 
-/** Prepares a job. A module that extends neither `MCRaft.tla` nor `MCService.tla` has no goals, and allows all its actions. */
+/**
+ * Makes a job print its goals. Only a model that extends `MCRaft.tla` or `MCService.tla` has goals, and its
+ * configuration sets `MayStand` or `MayCrash`. Any other job stays as it is, and allows all its actions.
+ */
 export async function watched(spec: string, job: Job): Promise<WatchedJob> {
   const model = /\b(MayStand|MayCrash)\b/.test(job.config)
     ? await loadJob(spec, job).catch(leftToTlc)
@@ -31,7 +38,10 @@ export async function watched(spec: string, job: Job): Promise<WatchedJob> {
   };
 }
 
-/** TLC supports more than the kit's checker, and reports mistakes itself. */
+/**
+ * Catches an error of the kit's own checker about a module, and returns `null`. The caller can then go on with TLC,
+ * which supports more of TLA+, and reports real errors itself.
+ */
 export function leftToTlc(error: unknown): null {
   if (error instanceof SpecError || error instanceof ValueError) return null;
   throw error;

@@ -1,11 +1,17 @@
-/** Linked models: `Core.tla` runs beside a model of Raft, and must keep up with it (`spec/Shadow.tla`). */
+/**
+ * Builds linked models, which test on small cases that Raft.tla implements Core.tla, the abstract Raft of the proof.
+ *
+ * A linked model has the variables of both. After each step of Raft, Raft waits, and Core takes its own steps until it
+ * has done the same. `spec/Shadow.tla` defines the parts: `IsLevel` says that Core has caught up, `CatchUp` is a step
+ * of Core, and the invariant `CoreKeepsUp` fails if Core cannot take the step that it needs.
+ */
 import { type DefaultJob, needsWalks } from './default-check.ts';
 import { type Job, modelJob, withoutChecks } from './models.ts';
 
-/** The action in which Raft waits for Core. */
+/** The name of the action in which Core takes a step, and Raft waits. */
 export const CORE_STEP = 'CoreStep';
 
-/** The models that check the link of a module which `spec prove` does not prove. */
+/** For each module, the models that test that it implements Core.tla, for when `spec prove` does not prove that. */
 const LINK_MODELS: Readonly<Record<string, readonly string[]>> = {
   Raft: [
     'MCFigure8',
@@ -19,8 +25,9 @@ const LINK_MODELS: Readonly<Record<string, readonly string[]>> = {
   RaftJoint: ['MCJoint', 'MCJointWide'],
 };
 
-/** The number of walks of each wide model. They are deeper than usual, because Core's steps count too. */
+/** The models that are checked with random walks, and the number of walks for each. */
 const WALKED: Readonly<Record<string, number>> = { MCWide: 30, MCJointWide: 10 };
+/** The number of states in a walk. It is larger than usual, because Core's steps count too. */
 const DEPTH = 300;
 
 export const linkModelsOf = (modules: readonly string[]): string[] =>
@@ -40,7 +47,7 @@ export async function linkJobs(
   );
 }
 
-/** `LinkedFigure8` for `MCFigure8`. */
+/** Returns `LinkedFigure8` for `MCFigure8`. */
 export function linkedName(name: string): string {
   return name.replace(/^(MC)?/, 'Linked');
 }
@@ -50,7 +57,10 @@ export function canBeLinked({ config }: Job): boolean {
   return /^SPECIFICATION (MC|Wide)Spec$/m.test(config) && /\bMayStand\b/.test(config);
 }
 
-/** Adds Core to a model or a weakening. The result checks only `CoreKeepsUp`, and the goals of the model. */
+/**
+ * Adds Core to a job, in a new root module. The result checks only `CoreKeepsUp`, and that the model still reaches its
+ * goals. If the job has a VIEW, which decides which states count as equal, Core's state is added to it.
+ */
 export function linked(job: Job): Job {
   const root = linkedName(job.name);
   const [spec, init, next, vars] = needsWalks(job)

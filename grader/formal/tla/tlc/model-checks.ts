@@ -1,10 +1,19 @@
-/** The invariants with ENABLED, which check the models themselves. They are too slow in TLC, so no `.cfg` lists them. */
+/**
+ * Adds the invariants which check that a model does not lack steps. For example, `RequestsCanBeHandled` says that no
+ * guard keeps a server from handling a request. A safety property cannot notice a missing step.
+ *
+ * These invariants use ENABLED, which is too slow in TLC. So no `.cfg` lists them, and only the kit's checker gets
+ * them.
+ */
 import { loadJob } from './embedded.ts';
 import { checksLiveness, type Job } from './models.ts';
 
+/** It says that each step that fairness demands is possible. Otherwise a check of liveness would ignore stuck runs. */
 export const FAIRNESS_CHECK = 'FairnessHidesNothing';
 
-/** One model for each module of Raft: one of walks, if the module has any. */
+/**
+ * The models that check `RequestsCanBeHandled`: one for each module of Raft, with random walks if it has such a model.
+ */
 const MODELS = ['MCDuties', 'MCSteadyWide', 'MCJointWide', 'MCDiskWide', 'MCChunks'];
 
 const CHECKS: readonly { name: string; isFor(job: Job): boolean }[] = [
@@ -24,6 +33,7 @@ const CHECKS: readonly { name: string; isFor(job: Job): boolean }[] = [
 export async function withModelChecks(spec: string, job: Job): Promise<Job> {
   const checks = CHECKS.filter(({ isFor }) => isFor(job));
   if (checks.length === 0) return job;
+  // The folder in which the parsed modules are cached.
   const kept = process.env['RAFT_LAB_BUILT'];
   const { modules } = await loadJob(spec, job, kept === undefined ? {} : { kept });
   const added = checks.filter(({ name }) =>

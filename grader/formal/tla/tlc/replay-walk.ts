@@ -1,6 +1,7 @@
 /**
- * Shortens the counterexample of a random walk by playing it again without some steps, and without random guards. Each
- * remaining step becomes the most similar one that is possible, so the result is a behaviour of the specification.
+ * Shortens the counterexample that a random walk through a model has found. It leaves out some steps, and replays the
+ * later ones. A later step may no longer be possible as it was, so it becomes the most similar possible step of the
+ * same action, or is skipped. The result is therefore still a behaviour of the specification.
  */
 import type { Model } from '../check/model.ts';
 import { type CheckResult, evaluationError, type TraceState } from '../check/outcome.ts';
@@ -12,10 +13,13 @@ import type { Job } from './models.ts';
 
 type BrokenWalk = Extract<CheckResult, { readonly property: string }>;
 
-/** A step that shares less of its changes with the wanted one counts as another step. */
+/** A step can stand in for the wanted one only if their similarity, from 0 to 1, is at least this. */
 const SIMILARITY_MIN = 0.3;
 
-/** Returns the job of a model in which each `Chance` comes true, and `OneOf` offers all elements. */
+/**
+ * Returns a job without random choices, so that a replay can take every step. In it, each guard `Chance(p)` is true,
+ * and `OneOf(set)` offers all elements in place of a random one.
+ */
 export function withoutChance(job: Job, { modules }: Model): Job {
   const names = modules.flatMap(definitionsOf).map(({ name }) => name);
   if (!names.includes('Chance') || !names.includes('OneOf')) return job;
@@ -24,7 +28,10 @@ export function withoutChance(job: Job, { modules }: Model): Job {
   return { ...job, root: 'Replay', config, modules: { ...job.modules, 'Replay.tla': text } };
 }
 
-/** Leaves out ever fewer consecutive steps, as long as the same property is violated. */
+/**
+ * Returns a shorter walk that violates the same property. It tries to leave out blocks of steps: first half of the
+ * walk, then a quarter, and so on down to single steps. It repeats all that until the walk gets no shorter.
+ */
 export function replayedWalk(model: Model, walk: BrokenWalk): BrokenWalk {
   let shortest = walk;
   for (let length = Number.POSITIVE_INFINITY; shortest.trace.length < length; ) {
@@ -37,7 +44,10 @@ export function replayedWalk(model: Model, walk: BrokenWalk): BrokenWalk {
   return shortest;
 }
 
-/** Plays a walk without the steps into the states from `start` up to `end`; `null` if its property then holds. */
+/**
+ * Replays a walk without the steps that lead to its states `start` to `end - 1`. Returns the new walk up to the
+ * violation; `null` if the property now holds, or if an expression has no value.
+ */
 function without(model: Model, walk: BrokenWalk, start: number, end: number): BrokenWalk | null {
   const { machine, search } = model;
   const check = new StateCheck(model);
@@ -50,11 +60,13 @@ function without(model: Model, walk: BrokenWalk, start: number, end: number): Br
     const now = trace.at(-1)?.values ?? [];
     const options: { readonly state: TraceState; readonly score: number }[] = [];
     let reason = '';
+    // `model.next()` below calls `found` for each successor by this action. A result of true ends that search.
     search.only = action;
     search.found = () => {
       check.made();
       const state = check.last();
       reason = check.broken(property)?.reason() ?? '';
+      // A step that violates the property beats any other, because a similarity is at most 1.
       const score = reason === '' ? similarity(wanted, stepChanges(now, state.values)) : 2;
       if (score >= SIMILARITY_MIN) options.push({ state, score });
       return reason !== '';
@@ -74,6 +86,7 @@ function without(model: Model, walk: BrokenWalk, start: number, end: number): Br
   return null;
 }
 
+/** Returns the number of changes that two steps share, divided by the number that either has (the Jaccard index). */
 function similarity(one: ReadonlySet<string>, other: ReadonlySet<string>): number {
   const common = [...one].filter((change) => other.has(change)).length;
   return common / (one.size + other.size - common);
@@ -83,7 +96,11 @@ function stepChanges(before: readonly Value[], after: readonly Value[]): Readonl
   return new Set(after.flatMap((value, n) => changes(`${n}`, before[n], value)));
 }
 
-/** Names each changed part of a value, with and without its content. Indexes are left out, because they shift. */
+/**
+ * Describes how a value has changed, as texts that can be compared. Each changed part gives two, such as `3.s1` and
+ * `3.s1=5`, so a step that changes the same part to another value is still similar. Indexes of sequences are left out
+ * of the path, because they shift when steps are removed.
+ */
 function changes(path: string, old: Value | undefined, value: Value): readonly string[] {
   if (old === value) return [];
   if (value instanceof Func) {

@@ -1,4 +1,10 @@
-/** Splits a next-state relation into its steps, and finds those that `spec/steps.json` does not list. */
+/**
+ * Finds the steps that a user has added to a specification. It splits a next-state relation, such as `Next`, into its
+ * steps, such as `\E i \in Server : Restart(i)`, and compares their text with the list in `spec/steps.json`.
+ *
+ * The models do not use `Next` itself, but list its steps again. So they would miss a new step, unless `new-actions.ts`
+ * adds it to them.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { type Place, specError } from '../error.ts';
 import type { Definition, Expr, Module } from '../syntax/ast.ts';
@@ -11,7 +17,10 @@ export const STEPS_FILE = 'steps.json';
 export interface Relation {
   /** The modules with the definitions in `through`. */
   readonly modules: readonly string[];
-  /** The specification, and then the definitions that only choose among actions. */
+  /**
+   * The definitions that are expanded to find the steps. The first is the specification, such as `Spec`. The others
+   * only choose among actions, such as `Next` and `Handle`.
+   */
   readonly through: readonly string[];
   /** The module that lists the steps again. Without `slot`, a new step must be added there by hand. */
   readonly listedIn: string;
@@ -24,11 +33,12 @@ export interface Relation {
 export interface RelationStep {
   /** The formula in one line, as `steps.json` has it. */
   readonly line: string;
-  /** The formula with the columns of its source, because they give a list in it its meaning. */
+  /** The formula with the indentation of its source, on which the meaning of a list of `/\` or `\/` depends. */
   readonly text: string;
   /** The innermost disjunct: its place, and the action that it applies. */
   readonly at: Place;
   readonly name: string;
+  /** The number of disjunctions around that disjunct. */
   readonly depth: number;
 }
 
@@ -47,14 +57,19 @@ export function unlistedSteps(
     .flatMap(({ units }) => units)
     .filter((unit): unit is Definition => unit.type === 'definition')
     .filter(({ name }) => through.includes(name));
+  /** Returns the text at a place, on lines of its own and in its original columns. */
   const source = ({ file, line, column, length }: Place): string => {
     const lines = modules.find(({ at }) => at.file === file)?.text.split('\n') ?? [];
     const rest = lines.slice(line - 1).join('\n');
-    // The text keeps its columns, because they give its lists their meaning.
     return `\n${blanked(rest.slice(0, column - 1))}${rest.slice(column - 1).slice(0, length)}\n`;
   };
   const oneLine = (at: Place): string => source(at).trim().replace(/\s+/g, ' ');
 
+  /**
+   * Returns the steps of an expression.
+   *
+   * @param open - The definitions that may still be expanded.
+   */
   function split(expr: Expr, depth: number, open: readonly Definition[]): readonly RelationStep[] {
     if (expr.type === 'or') return expr.items.flatMap((item) => split(item, depth + 1, open));
     if (expr.type === 'and') {
@@ -74,6 +89,7 @@ export function unlistedSteps(
     const called = open.find((one) => callOf(one) === line);
     const others = open.filter((one) => one !== called);
     if (called !== undefined) return split(called.body, depth, others);
+    // A guard, or an action without a name of its own, gets the name `Next`.
     const isNamed = expr.type === 'apply' && /^\w+$/.test(expr.name) && expr.name !== 'Step';
     const name = isNamed ? expr.name : 'Next';
     return [{ line, text: `(${source(expr.at)})`, at: expr.at, name, depth }];
@@ -102,6 +118,10 @@ function boxedActions(expr: Expr): readonly Expr[] {
   return expr.type === 'box' ? [expr.action] : [];
 }
 
+/**
+ * Joins two parts of a step with `/\`. The result has the name and place of the part that lies in more disjunctions. At
+ * equal depth, it has those of the first part, unless that has no name, and so is probably a guard.
+ */
 function both(a: RelationStep, b: RelationStep): RelationStep {
   const isGuard = a.name === 'Next' && a.depth === b.depth;
   const inner = isGuard || b.depth > a.depth ? b : a;
