@@ -1,7 +1,7 @@
 /** Finds the part of a property that is false: the conjunct, and the values for which a quantifier fails. */
 import { type Place, SpecError, ValueError } from '../error.ts';
 import type { Compiler, Env } from '../semantics/code.ts';
-import { each, loopsOf } from '../semantics/loops.ts';
+import { compileLoops, writeLoops } from '../semantics/loops.ts';
 import { enter, letIn, resolve } from '../semantics/resolve.ts';
 import type { Expr, ExprOf, Module } from '../syntax/ast.ts';
 import { brief, show } from '../values/print.ts';
@@ -16,9 +16,10 @@ export interface Reason {
 }
 
 /**
- * Returns the reason for a property that was just evaluated and is FALSE.
+ * Returns the reason for a property that was just evaluated and is FALSE. For `\A i \in Server : A(i) /\ B(i)`, it may
+ * be the body of `B`, with `i = s2`.
  *
- * @param isShown - Whether the reader can see a definition. Otherwise the reason is its call.
+ * @param isShown - Whether the user may see the definition at a place. If not, the reason stops at its call.
  */
 export function reasonFor(
   compiler: Compiler,
@@ -38,11 +39,12 @@ export function withShortValues({ at, values }: Reason): Reason {
   return { at, values: new Map([...values].filter(([, value]) => brief(value) === show(value))) };
 }
 
-/** `log[i] = <<>> is false for i = s1` */
+/** Puts a reason into words, such as `log[i] = <<>> is false for i = s1`. */
 export function reasonText({ at, values }: Reason, modules: Iterable<Module>): string {
   const text = [...modules].find((module) => module.at.file === at.file)?.text ?? '';
   const before = text.split('\n', at.line - 1).join('\n').length;
   const start = at.line === 1 ? at.column - 1 : before + at.column;
+  // Cuts the expression out of its module, and puts it on one line, without comments and without a leading bullet.
   const part = text
     .slice(start, start + (at.length ?? 0))
     .replace(/\\\*.*|\(\*[\s\S]*?\*\)/g, '')
@@ -53,6 +55,7 @@ export function reasonText({ at, values }: Reason, modules: Iterable<Module>): s
   return `${short || 'it'} is false${pairs.length === 0 ? '' : ` for ${pairs.join(', ')}`}`;
 }
 
+/** Descends into a formula, and evaluates its parts again. `at` and `values` hold the reason found so far. */
 class ReasonSearch implements Reason {
   at: Place;
   readonly values = new Map<string, Value>();
@@ -65,7 +68,10 @@ class ReasonSearch implements Reason {
     this.at = at;
   }
 
-  /** Finds the part that gives an expression its value. Inside of a negation, that is a part with the value TRUE. */
+  /**
+   * Descends into the part that gives an expression its known `value`. That is FALSE at first, and flips inside each
+   * `~`. The descent ends where no single part decides, as in a TRUE conjunction or a FALSE `\E`.
+   */
   visit(expr: Expr, env: Env, value: boolean): void {
     if (!value) this.at = expr.at;
     switch (expr.type) {
@@ -104,12 +110,15 @@ class ReasonSearch implements Reason {
     return this.#compiler.run(this.#compiler.test(expr, env))() === true;
   }
 
-  /** Runs the loops of a quantifier until its body equals `value`. The registers then hold the deciding elements. */
+  /**
+   * Runs the loops of a quantifier until its body equals `value`. The bound names then keep the deciding elements, so
+   * the descent can go on in the body.
+   */
   #quantified({ bounds, body }: ExprOf<'exists' | 'forall'>, env: Env, value: boolean): void {
     const { program } = this.#compiler;
-    const { loops, inner } = loopsOf(this.#compiler, bounds, env);
+    const { loops, inner } = compileLoops(this.#compiler, bounds, env);
     const { text } = this.#compiler.test(body, inner);
-    const visit = each(this.#compiler, loops, () => `if (${text} === ${value}) return true;`);
+    const visit = writeLoops(this.#compiler, loops, () => `if (${text} === ${value}) return true;`);
     program.run(program.define(`${visit} return false;`))();
     this.#note(
       bounds.flatMap(({ names }) => names),
@@ -118,6 +127,7 @@ class ReasonSearch implements Reason {
     this.visit(body, inner, value);
   }
 
+  /** Descends into the definition of a name: an operator, or a thunk, which is an argument or a LET definition. */
   #applied(expr: ExprOf<'apply'>, env: Env, value: boolean): void {
     const binding = resolve(this.#compiler, expr, env);
     if (binding?.kind === 'thunk') {

@@ -1,6 +1,11 @@
 /**
- * Actions. An action is run, not evaluated. Its conjuncts assign values to the primed variables, one after the other.
- * For each combination of choices, the action calls its continuation, and then undoes the assignments.
+ * Compiles actions to JavaScript that generates next states. For example, `x' \in {1, 2} /\ y' = x'` works like this:
+ *
+ *     for (const value of [1, 2]) { next.x = value; next.y = next.x; then(); undo both assignments }
+ *
+ * `then` is the continuation: the code of the remaining conjuncts, and finally the code that hands the new state to the
+ * search. Each function here gets it as text, and returns text that contains it. That text evaluates to `true` if the
+ * search must stop, and to `false` if it should try the next choice. So `a || b` runs both `a` and `b`.
  *
  * As in TLC, each disjunct and each element of a set is a separate choice, even if two of them lead to the same state.
  */
@@ -8,12 +13,12 @@ import type { Place } from '../error.ts';
 import type { BinaryExpr, Expr, ExprOf } from '../syntax/ast.ts';
 import { assignedIn, variableOf } from './assigned.ts';
 import { ACTION, type CompiledAction, type Compiler, type Env } from './code.ts';
-import { each, type Loops, loopsOf } from './loops.ts';
-import { emptied } from './names.ts';
+import { compileLoops, type Loops, writeLoops } from './loops.ts';
+import { withThunksCleared } from './names.ts';
 import { enter, letIn, resolve } from './resolve.ts';
 import { sharedStep } from './sharing.ts';
 
-/** Compiles an action and its continuation. */
+/** Compiles an action and its continuation. If coverage is measured (`reach`), the code also counts its runs. */
 export function compileAction(
   compiler: Compiler,
   expr: Expr,
@@ -41,7 +46,7 @@ function actionStep(
     case 'or':
       return anyOf(expr.items.map((item) => compileAction(compiler, item, env, then)));
     case 'exists': {
-      const loops = loopsOf(compiler, expr.bounds, env);
+      const loops = compileLoops(compiler, expr.bounds, env);
       return someStep(compiler, loops, compileAction(compiler, expr.body, loops.inner, then));
     }
     case 'implies': {
@@ -60,7 +65,7 @@ function actionStep(
     case 'let': {
       const entered = letIn(compiler, expr, env);
       const body = compileAction(compiler, expr.body, entered.env, then);
-      return emptied(compiler, entered.thunks, body);
+      return withThunksCleared(compiler, entered.thunks, body);
     }
     case 'apply':
       return appliedStep(compiler, expr, env, then);
@@ -83,12 +88,13 @@ function anyOf(steps: readonly CompiledAction[]): CompiledAction {
   return `(${steps.join(' || ')})`;
 }
 
-/** Runs a step for each choice. */
+/** Compiles `\E`: runs a step for each combination of the bound values. */
 function someStep(compiler: Compiler, { loops }: Loops, step: CompiledAction): CompiledAction {
-  const visit = each(compiler, loops, () => `if (${step}) return true;`);
+  const visit = writeLoops(compiler, loops, () => `if (${step}) return true;`);
   return compiler.program.define(`${visit} return false;`);
 }
 
+/** Compiles a condition that assigns nothing. The continuation runs only if it is TRUE. */
 function guard(compiler: Compiler, expr: Expr, env: Env, then: CompiledAction): CompiledAction {
   const { text } = compiler.test(expr, env);
   if (compiler.reach !== null) compiler.reach.of(expr).guards = true;
@@ -106,9 +112,11 @@ function universalStep(
   then: CompiledAction,
 ): CompiledAction {
   const known = before.flatMap((item) => assignedIn(compiler, item, env));
-  const given = assignedIn(compiler, expr, env).filter((index) => !known.includes(index));
-  if (given.length > 0) {
-    const names = [...new Set(given)].map((index) => compiler.machine.variables[index]).join(', ');
+  const newlyAssigned = assignedIn(compiler, expr, env).filter((index) => !known.includes(index));
+  if (newlyAssigned.length > 0) {
+    const names = [...new Set(newlyAssigned)]
+      .map((index) => compiler.machine.variables[index])
+      .join(', ');
     const message = `an action under \\A is not supported: it assigns ${names} once for each element`;
     compiler.refuse({ at: expr.at, message });
   }
@@ -134,6 +142,10 @@ function caseStep(
   return `(${text})`;
 }
 
+/**
+ * Compiles a name or a call inside an action. If its definition could assign variables, it is compiled as an action: as
+ * a call of a shared function (`sharing.ts`), or else inline. Anything else is a guard.
+ */
 function appliedStep(
   compiler: Compiler,
   expr: ExprOf<'apply'>,
@@ -147,8 +159,9 @@ function appliedStep(
     if (call !== null) return call;
     const entered = enter(compiler, binding, { args: expr.args, env });
     const body = compileAction(compiler, binding.body, entered.env, then);
-    return emptied(compiler, entered.thunks, body);
+    return withThunksCleared(compiler, entered.thunks, body);
   }
+  // A thunk is an argument or a LET definition. It is an action if it mentions the next state.
   if (binding?.kind === 'thunk' && expr.args.length === 0) {
     const { level } = compiler.code(expr, env);
     const inner = { ...env, scope: binding.scope };
@@ -157,6 +170,7 @@ function appliedStep(
   return guard(compiler, expr, env, then);
 }
 
+/** Compiles `x' = e` as an assignment, and any other equation as a guard. */
 function equalStep(
   compiler: Compiler,
   expr: BinaryExpr,
@@ -169,6 +183,10 @@ function equalStep(
   return assign(compiler, index, { value: text, at: expr.at }, then);
 }
 
+/**
+ * Returns code that assigns a value to the variable at `index`, runs the continuation, and undoes the assignment. If an
+ * earlier conjunct has assigned the variable, the code only compares the two values.
+ */
 function assign(
   { program }: Compiler,
   index: number,
@@ -182,6 +200,7 @@ function assign(
   );
 }
 
+/** Compiles `x' \in S`, which tries each element, unless `x'` already has a value. Any other `\in` is a guard. */
 function memberStep(
   compiler: Compiler,
   expr: BinaryExpr,
@@ -221,14 +240,15 @@ function unchangedStep(
       const { index } = binding;
       return assign(compiler, index, { value: `now[${index}]`, at }, then);
     }
-    const isTuple = binding?.kind === 'operator' && binding.params.length === 0;
-    if (isTuple && !binding.recursive) {
+    const isDefinition = binding?.kind === 'operator' && binding.params.length === 0;
+    if (isDefinition && !binding.recursive) {
       return unchangedStep(compiler, binding.body, { ...env, scope: binding.scope }, then);
     }
     if (binding?.kind === 'thunk') {
       return unchangedStep(compiler, binding.expr, { ...env, scope: binding.scope }, then);
     }
   }
+  // Any other expression cannot be assigned, so `e' = e` is only tested.
   const [old, fresh] = [compiler.code(expr, env), compiler.code(expr, { ...env, primed: true })];
   return `(alike(${fresh.text}, ${old.text}, ${compiler.program.constant(at)}) && ${then})`;
 }
@@ -239,6 +259,7 @@ export interface NamedAction {
   readonly at: Place;
 }
 
+/** Collects the actions that {@link splitAction} finds, and lets a search know which one is running. */
 export interface Split {
   readonly actions: NamedAction[];
   /** Called with the index of an action before it runs; returns whether to run it. */
@@ -258,7 +279,7 @@ export function splitAction(
     return anyOf(expr.items.map((item) => splitAction(compiler, item, { env, then, name, split })));
   }
   if (expr.type === 'exists') {
-    const loops = loopsOf(compiler, expr.bounds, env);
+    const loops = compileLoops(compiler, expr.bounds, env);
     const body = splitAction(compiler, expr.body, { env: loops.inner, then, name, split });
     return someStep(compiler, loops, body);
   }
@@ -268,7 +289,7 @@ export function splitAction(
       const entered = enter(compiler, binding, { args: expr.args, env });
       const inner = { env: entered.env, then, name: binding.name, split };
       const body = splitAction(compiler, binding.body, inner);
-      return emptied(compiler, entered.thunks, body);
+      return withThunksCleared(compiler, entered.thunks, body);
     }
   }
   const action = split.actions.push({ name, at: expr.at }) - 1;

@@ -1,12 +1,18 @@
-/** Finds the variables that an action may assign, without running it. */
+/**
+ * Finds the variables that an action may assign, without running it. `x' = 1 /\ UNCHANGED y` assigns `x` and `y`. A
+ * variable is identified by its index in the state.
+ *
+ * The analysis follows names into their definitions: operators, and thunks, which are arguments and LET definitions.
+ */
 import type { Expr, ExprOf } from '../syntax/ast.ts';
 import type { Compiler, Env } from './code.ts';
-import { loopsOf } from './loops.ts';
+import { compileLoops } from './loops.ts';
 import { enter, letIn, resolve } from './resolve.ts';
 
 /**
- * Returns the index of the variable that an assignable expression denotes, or `null`. Assignable expressions are `x'`,
- * `x` in the initial predicate, and names defined as either.
+ * Returns the index of the variable that the left side of `=` or `\in` can assign; `null` if it is no such variable.
+ * The left side must be `x'`, or a name that is defined as `x'`. The initial predicate is compiled with `env.primed`,
+ * so a plain `x` counts there.
  */
 export function variableOf(compiler: Compiler, expr: Expr, env: Env): number | null {
   if (expr.type === 'prime') {
@@ -37,7 +43,7 @@ export function assignedIn(compiler: Compiler, expr: Expr, env: Env): readonly n
       return all(expr.items);
     case 'exists':
     case 'forall':
-      return all([expr.body], loopsOf(compiler, expr.bounds, env).inner);
+      return all([expr.body], compileLoops(compiler, expr.bounds, env).inner);
     case 'implies':
       return all([expr.right]);
     case 'if':
@@ -64,6 +70,7 @@ export function assignedIn(compiler: Compiler, expr: Expr, env: Env): readonly n
   }
 }
 
+/** Returns the variables that the definition of a name assigns. */
 function assignedInApplied(compiler: Compiler, expr: ExprOf<'apply'>, env: Env): readonly number[] {
   const binding = resolve(compiler, expr, env);
   if (binding?.kind === 'thunk') {
@@ -75,6 +82,7 @@ function assignedInApplied(compiler: Compiler, expr: ExprOf<'apply'>, env: Env):
   return assignedIn(compiler, binding.body, entered.env);
 }
 
+/** Returns the variables that `UNCHANGED expr` assigns. */
 function unchangedIn(compiler: Compiler, expr: Expr, env: Env): readonly number[] {
   if (expr.type === 'tuple') {
     return expr.items.flatMap((item) => unchangedIn(compiler, item, env));

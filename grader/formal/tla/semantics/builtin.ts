@@ -1,18 +1,24 @@
-/** Operators that are written in TypeScript. */
+/**
+ * The type of the operators that are written in TypeScript, such as `+` and `Len`. `standard/` defines them, and
+ * `names.ts` compiles their calls to JavaScript.
+ */
 import type { Place } from '../error.ts';
 import type { LazySet, Result, Value } from '../values/value.ts';
 import type { Memory } from './memory.ts';
 
-/** Evaluates an expression in the current state of the machine. */
+/** Evaluates a compiled expression, with the values that the variables and bound names have at that time. */
 export type EvaluateNow = () => Result;
 
-/** Applies the argument that is itself an operator. */
+/** Calls an operator that was passed as an argument, such as `Test` in `SelectSeq(s, Test)`. */
 export type ApplyOperator = (...values: readonly Value[]) => Result;
 
 /** A kind of value that the compiler can know in advance. */
 export type Sort = 'integer' | 'truth';
 
-/** An operator of a standard module, or one that is available in every module. */
+/**
+ * An operator of a standard module, or one that is available in every module. It is implemented by exactly one of
+ * `text`, `apply` and `make`.
+ */
 export interface Builtin {
   readonly name: string;
   /** The number of arguments. */
@@ -28,12 +34,17 @@ export interface Builtin {
   /** The kind of its value, if it is always the same. */
   readonly sort?: Sort;
   /**
-   * Returns JavaScript for the operator. The arguments are JavaScript that evaluates to integers; `at` is for errors.
+   * For arithmetic: returns JavaScript that is inlined. It gets JavaScript for the integer arguments, and for the place
+   * that errors name.
    */
   readonly text?: (args: readonly string[], at: string) => string;
-  /** Applies the operator to its arguments. The last argument is the place for errors. */
+  /** For most operators: a function of the evaluated arguments, followed by the place that errors name. */
   readonly apply?: (...args: never[]) => Result;
-  /** Returns a closure for the operator. `args` evaluate the arguments; `apply` calls the one that is an operator. */
+  /**
+   * For an operator that decides when to evaluate its arguments, takes an operator, or needs the memory: returns a
+   * closure that evaluates one call. `args` has a closure for each ordinary argument, and `apply` calls the operator
+   * argument.
+   */
   readonly make?: (
     args: readonly EvaluateNow[],
     at: Place,

@@ -1,6 +1,14 @@
 /**
- * The compiled form of an expression: JavaScript text that evaluates it, and properties that are known without running
- * it.
+ * The types that all parts of the compiler share. The compiler turns each TLA+ expression into a `Code`: JavaScript
+ * text that evaluates it, and facts about what it depends on. The facts decide whether its value can be cached.
+ *
+ * The text reads three arrays (see `memory.ts`). `now` and `next` hold the variables of the current and the next state.
+ * `r` holds the registers: one slot for each bound name, such as a parameter or the `i` of `\E i \in S`. For example,
+ * `term[i]` inside that quantifier becomes about this:
+ *
+ *     applied(now[2], r[5])
+ *
+ * Registers are numbered in the order of compilation, so a name that is bound further outside has a lower number.
  */
 import type { Complaint } from '../error.ts';
 import type { Expr } from '../syntax/ast.ts';
@@ -22,9 +30,12 @@ export interface Code {
   /** A JavaScript expression for the value. */
   readonly text: string;
   readonly level: Level;
-  /** The lowest register that it reads from an enclosing expression; `Infinity` if there is none. */
-  readonly low: number;
-  /** True if the value may be a `LazySet`. */
+  /**
+   * The lowest register that it reads and does not bind itself; {@link NO_REGISTER} if there is none. In
+   * `\E i \in S : i > j`, the body reads the registers of `i` and `j`, and the whole only that of `j`.
+   */
+  readonly outerRegister: number;
+  /** True if the value may be a `LazySet`: a set whose elements are not listed yet. */
   readonly lazy: boolean;
   /** A bit mask of the variables that it reads: first those of the current state, then those of the next state. */
   readonly reads: bigint;
@@ -33,10 +44,16 @@ export interface Code {
 }
 
 /** The value of `reads` for an expression that may read anything or has effects. */
-export const UNKNOWN = -1n;
+export const ANY_VARIABLE = -1n;
 
-/** The value of `low` for an expression that may read any register or has effects. No binder closes it. */
-export const OPEN = -1;
+/**
+ * The `outerRegister` of an expression that may read any register, or has effects. It is lower than every register, so
+ * {@link hideOwnRegisters} never removes it.
+ */
+export const ANY_REGISTER = -1;
+
+/** The `outerRegister` of an expression that uses no name that is bound outside of it. */
+export const NO_REGISTER = Number.POSITIVE_INFINITY;
 
 /** JavaScript that runs the rest of an action. If it evaluates to `true`, the whole search ends. */
 export type CompiledAction = string;
@@ -46,9 +63,15 @@ export interface Env {
   readonly scope: Scope;
   /** True if variables denote their values in the next state. */
   readonly primed: boolean;
-  /** True if the next state is complete, so that values that depend on it can be cached. */
+  /**
+   * True if all variables of the next state have their values, as when a property is checked. It is false inside an
+   * action, which is still assigning them. Values that depend on the next state are cached only if it is true.
+   */
   readonly settled: boolean;
-  /** The number of primed ENABLED around the expression; 0 by default. Each makes the next state the current one. */
+  /**
+   * The number of enclosing `(ENABLED A)'`; 0 by default. Inside one, the states are shifted: the next state serves as
+   * the current state of `A`.
+   */
   readonly shifts?: number;
 }
 
@@ -64,7 +87,9 @@ export function contextKey({ primed, settled, shifts = 0 }: Env): string {
 
 /** The interface through which the parts of the compiler call each other. */
 export interface Compiler {
+  /** The states and registers on which the compiled code works. */
   readonly machine: Memory;
+  /** Collects the functions and constants of the generated JavaScript. */
   readonly program: Program;
   /** Counts evaluations; `null` if the model is compiled without `coverage`. */
   readonly reach: Reach | null;
@@ -74,7 +99,7 @@ export interface Compiler {
   value(expr: Expr, env: Env): Code;
   /** Compiles an expression that must be TRUE or FALSE. */
   test(expr: Expr, env: Env): Code;
-  /** Compiles an action and its continuation; see `action.ts`. */
+  /** Compiles an action. `then` runs for each next state that the action allows; see `action.ts`. */
   action(expr: Expr, env: Env, then: CompiledAction): CompiledAction;
   /** Compiles `ENABLED action`. */
   enabled(action: Expr, env: Env): Code;
@@ -84,7 +109,7 @@ export interface Compiler {
   refuse(complaint: Complaint): Code;
 }
 
-/** Combines compiled expressions into one, which depends on everything that its parts depend on. */
+/** Returns the `Code` for a text that is built from these parts. It depends on everything that they depend on. */
 export function combine(
   compiler: Pick<Compiler, 'program'>,
   parts: readonly Code[],
@@ -92,26 +117,29 @@ export function combine(
   { lazy = false, sort }: { readonly lazy?: boolean; readonly sort?: Sort | undefined } = {},
 ): Code {
   let level: Level = CONSTANT;
-  let low = Number.POSITIVE_INFINITY;
+  let outerRegister = NO_REGISTER;
   let reads = 0n;
   for (const part of parts) {
     reads |= part.reads;
     if (part.level > level) level = part.level;
-    if (part.low < low) low = part.low;
+    if (part.outerRegister < outerRegister) outerRegister = part.outerRegister;
   }
-  return fold(compiler, { text, level, low, lazy, reads, sort });
+  return cacheIfConstant(compiler, { text, level, outerRegister, lazy, reads, sort });
 }
 
-/** Evaluates constant code only once. */
-function fold({ program }: Pick<Compiler, 'program'>, code: Code): Code {
-  if (code.level !== CONSTANT || code.low !== Number.POSITIVE_INFINITY) return code;
+/** Makes code run only once if it depends on no variable and no bound name. */
+function cacheIfConstant({ program }: Pick<Compiler, 'program'>, code: Code): Code {
+  if (code.level !== CONSTANT || code.outerRegister !== NO_REGISTER) return code;
   return { ...code, text: program.once(code.text) };
 }
 
-/** Removes the dependence on registers from `first` on, which are bound inside the code. */
-export function closed(code: Code, first: number): Code {
-  if (code.low < first) return code;
-  return { ...code, low: Number.POSITIVE_INFINITY };
+/**
+ * Returns the code of a body, such as that of a quantifier, as it looks from outside. The quantifier itself binds the
+ * registers from `first` on, so they are no dependence of the whole.
+ */
+export function hideOwnRegisters(code: Code, first: number): Code {
+  if (code.outerRegister < first) return code;
+  return { ...code, outerRegister: NO_REGISTER };
 }
 
 /** Returns code for a constant. */
@@ -123,7 +151,7 @@ export function constant(
   return {
     text: program.constant(result),
     level: CONSTANT,
-    low: Number.POSITIVE_INFINITY,
+    outerRegister: NO_REGISTER,
     lazy,
     reads: 0n,
     sort:

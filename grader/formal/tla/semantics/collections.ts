@@ -1,7 +1,19 @@
-/** Quantifiers, CHOOSE, sets and tuples. */
+/**
+ * Compiles quantifiers, CHOOSE, sets and tuples to JavaScript. The result is a `Code`: the JavaScript text, and facts
+ * about what it depends on.
+ *
+ * Most of these expressions bind names, and are compiled in the same steps:
+ *
+ * - `compileLoops` compiles the sets, and gives each bound name a register: a slot for its current value.
+ * - The body is compiled in the context `loops.inner`, which knows those names.
+ * - `writeLoops` writes the `for` loops, and `program.define` wraps them in a function.
+ * - `combine` adds up what the parts depend on. `hideOwnRegisters` leaves out the names that are bound here.
+ *
+ * `program.name()` returns a new name for a JavaScript variable. A `lazy` value may be a set that is not listed yet.
+ */
 import type { Expr, ExprOf } from '../syntax/ast.ts';
-import { CONSTANT, type Code, type Compiler, closed, combine, type Env } from './code.ts';
-import { each, loopsOf } from './loops.ts';
+import { CONSTANT, type Code, type Compiler, combine, type Env, hideOwnRegisters } from './code.ts';
+import { compileLoops, writeLoops } from './loops.ts';
 
 /** `\E x \in S : P` and `\A x \in S : P` */
 export function quantifier(
@@ -9,13 +21,15 @@ export function quantifier(
   { type, bounds, body }: ExprOf<'exists' | 'forall'>,
   env: Env,
 ): Code {
-  const loops = loopsOf(compiler, bounds, env);
+  const loops = compileLoops(compiler, bounds, env);
   const test = compiler.test(body, loops.inner);
   const exists = type === 'exists';
   const stops = exists ? test.text : `!${test.text}`;
-  const visit = each(compiler, loops.loops, () => `if (${stops}) return ${exists};`);
-  const text = compiler.program.define(`${visit} return ${!exists};`);
-  return combine(compiler, [...loops.sets, closed(test, loops.first)], text, { sort: 'truth' });
+  const loopText = writeLoops(compiler, loops.loops, () => `if (${stops}) return ${exists};`);
+  const text = compiler.program.define(`${loopText} return ${!exists};`);
+  return combine(compiler, [...loops.sets, hideOwnRegisters(test, loops.first)], text, {
+    sort: 'truth',
+  });
 }
 
 /** `CHOOSE x \in S : P`: the first element that satisfies `P`, in the order of `values/order.ts`. */
@@ -25,17 +39,22 @@ export function choice(
   env: Env,
 ): Code {
   const { program } = compiler;
-  const loops = loopsOf(compiler, [bound], env);
+  const loops = compileLoops(compiler, [bound], env);
   const test = compiler.test(body, loops.inner);
   const set = program.name();
-  const [place, found] = [program.constant(at), `if (${test.text}) return`];
+  const place = program.constant(at);
   const [loop] = loops.loops;
-  const only = loop === undefined ? [] : [{ ...loop, set, isSet: true }];
-  const visit = each(compiler, only, ([element]) => `${found} ${element};`);
-  const text = program.define(
-    `const ${set} = finiteSet(${loop?.set}, ${place}); ${visit} return noChoice(${set}, ${place});`,
+  // The set is evaluated into a variable first, because the error message needs it too.
+  const loopOverSet = loop === undefined ? [] : [{ ...loop, set, isSet: true }];
+  const loopText = writeLoops(
+    compiler,
+    loopOverSet,
+    ([element]) => `if (${test.text}) return ${element};`,
   );
-  return combine(compiler, [...loops.sets, closed(test, loops.first)], text);
+  const text = program.define(
+    `const ${set} = finiteSet(${loop?.set}, ${place}); ${loopText} return noChoice(${set}, ${place});`,
+  );
+  return combine(compiler, [...loops.sets, hideOwnRegisters(test, loops.first)], text);
 }
 
 /** `{x \in S : P}`. If `S` is infinite, the result stays lazy, and both `S` and `P` must be constant. */
@@ -45,30 +64,33 @@ export function filter(
   env: Env,
 ): Code {
   const { program } = compiler;
-  const loops = loopsOf(compiler, [bound], env);
+  const loops = compileLoops(compiler, [bound], env);
   const test = compiler.test(body, loops.inner);
-  const parts = [...loops.sets, closed(test, loops.first)];
+  const parts = [...loops.sets, hideOwnRegisters(test, loops.first)];
   const [set, passed, value] = [program.name(), program.name(), program.name()];
   const [loop] = loops.loops;
   const [source] = loops.sets;
-  const mayBeInfinite =
-    source?.lazy && parts.every(({ level, low }) => level === CONSTANT && !Number.isFinite(low));
-  const infinite = mayBeInfinite
+  // A lazy result runs `P` later, when variables and registers may have changed. So it must depend on neither.
+  const isConstant = parts.every(
+    ({ level, outerRegister }) => level === CONSTANT && !Number.isFinite(outerRegister),
+  );
+  const mayBeInfinite = source?.lazy && isConstant;
+  const infiniteCase = mayBeInfinite
     ? `if (isInfinite(${loop?.set})) ` +
       `return filtered(${loop?.set}, (${value}) => { ${loop?.bind(value)} return ${test.text}; }); `
     : '';
-  const only = loop === undefined ? [] : [{ ...loop, set, isSet: true }];
-  const visit = each(
+  const loopOverSet = loop === undefined ? [] : [{ ...loop, set, isSet: true }];
+  const loopText = writeLoops(
     compiler,
-    only,
+    loopOverSet,
     ([element]) => `if (${test.text}) ${passed}.push(${element});`,
   );
   const text = program.define(
-    `${infinite}const ${set} = finiteSet(${loop?.set}, ${program.constant(at)}); ` +
-      `const ${passed} = []; ${visit} ` +
+    `${infiniteCase}const ${set} = finiteSet(${loop?.set}, ${program.constant(at)}); ` +
+      `const ${passed} = []; ${loopText} ` +
       `return ${passed}.length === ${set}.size ? ${set} : setOf(${passed}, ${program.constant(at)});`,
   );
-  return combine(compiler, parts, text, { lazy: infinite !== '' });
+  return combine(compiler, parts, text, { lazy: infiniteCase !== '' });
 }
 
 /** `{e : x \in S}` */
@@ -78,19 +100,19 @@ export function image(
   env: Env,
 ): Code {
   const { program } = compiler;
-  const loops = loopsOf(compiler, bounds, env);
+  const loops = compileLoops(compiler, bounds, env);
   const element = compiler.code(body, loops.inner);
   const { lazy } = element;
   const values = program.name();
-  const visit = each(compiler, loops.loops, () => `${values}.push(${element.text});`);
+  const loopText = writeLoops(compiler, loops.loops, () => `${values}.push(${element.text});`);
   const text = program.define(
-    `const ${values} = []; ${visit} return ${makerOf(lazy)}(${values}, ${program.constant(at)});`,
+    `const ${values} = []; ${loopText} return ${setConstructor(lazy)}(${values}, ${program.constant(at)});`,
   );
-  return combine(compiler, [...loops.sets, closed(element, loops.first)], text, { lazy });
+  return combine(compiler, [...loops.sets, hideOwnRegisters(element, loops.first)], text, { lazy });
 }
 
-/** Returns the function that makes a set of elements, some of which may be a `LazySet`. */
-function makerOf(lazy: boolean): string {
+/** Returns the name of the function in `library.ts` that builds a set. Lazy elements need a special one. */
+function setConstructor(lazy: boolean): string {
   return lazy ? 'setOfSets' : 'setOf';
 }
 
@@ -99,7 +121,7 @@ export function enumeration(compiler: Compiler, expr: Expr & Items, env: Env): C
   const items = expr.items.map((item) => compiler.code(item, env));
   const lazy = items.some((item) => item.lazy);
   const at = compiler.program.constant(expr.at);
-  return combine(compiler, items, `${makerOf(lazy)}([${textsOf(items)}], ${at})`, { lazy });
+  return combine(compiler, items, `${setConstructor(lazy)}([${textsOf(items)}], ${at})`, { lazy });
 }
 
 /** `<<a, b>>` */

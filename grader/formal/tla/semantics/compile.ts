@@ -1,4 +1,11 @@
-/** Compiles expressions to JavaScript. */
+/**
+ * The entry of the compiler, which turns TLA+ expressions into JavaScript text. It chooses a function for each type of
+ * expression; most of them are in the files beside this one. `code.ts` explains the result (`Code`), the context
+ * (`Env`) and the methods of `Compiler`.
+ *
+ * The generated code works on a `Memory`, called the machine. Its arrays `now` and `next` hold the current and the next
+ * state.
+ */
 import { type Complaint, SpecError } from '../error.ts';
 import type { Expr } from '../syntax/ast.ts';
 import { internText } from '../values/table.ts';
@@ -6,16 +13,17 @@ import { compileAction } from './action.ts';
 import type { EvaluateNow } from './builtin.ts';
 import {
   ACTION,
+  ANY_REGISTER,
+  ANY_VARIABLE,
   type Code,
   type CompiledAction,
   type Compiler,
   combine,
   constant,
   type Env,
-  OPEN,
+  NO_REGISTER,
   primesOf,
   STATE,
-  UNKNOWN,
 } from './code.ts';
 import { cartesian, choice, enumeration, filter, image, quantifier, tuple } from './collections.ts';
 import {
@@ -37,16 +45,16 @@ import {
   implication,
 } from './logic.ts';
 import { membership } from './membership.ts';
-import { remembered } from './memo.ts';
+import { memoize } from './memo.ts';
 import type { Memory } from './memory.ts';
-import { emptied, named } from './names.ts';
+import { named, withThunksCleared } from './names.ts';
 import { Program } from './program.ts';
 import type { Reach } from './reach.ts';
 import { callFunction } from './recursion.ts';
 import { letIn, resolve } from './resolve.ts';
 
 /** Types of expressions that are always TRUE or FALSE. */
-const formulas: ReadonlySet<Expr['type']> = new Set([
+const BOOLEAN_TYPES: ReadonlySet<Expr['type']> = new Set([
   'and',
   'or',
   'not',
@@ -105,7 +113,7 @@ class ExpressionCompiler implements Compiler {
     const { program, reach } = this;
     const code = this.code(expr, env);
     const { text } = code;
-    const isTruth = code.sort === 'truth' || formulas.has(expr.type);
+    const isTruth = code.sort === 'truth' || BOOLEAN_TYPES.has(expr.type);
     const test = isTruth ? text : `truth(${text}, ${program.constant(expr.at)})`;
     return { ...code, text: reach === null ? test : reach.weighed(program, expr, test) };
   }
@@ -118,6 +126,10 @@ class ExpressionCompiler implements Compiler {
     return this.program.run(code.text);
   }
 
+  /**
+   * Compiles `ENABLED action`. The code empties the next state, and runs the action until it finds one successor. Then
+   * it restores both states. Each change of `versions[0]` discards the values that were cached for the current state.
+   */
   enabled(action: Expr, env: Env): Code {
     const { now, next, versions } = this.machine;
     const step = this.program.run(
@@ -130,6 +142,7 @@ class ExpressionCompiler implements Compiler {
     );
     const run = () => {
       const [before, after] = [now.slice(), next.slice()];
+      // `(ENABLED A)'` asks whether `A` is enabled in the next state.
       if (env.primed) copy(after, now);
       versions[0] += 1;
       next.fill(undefined);
@@ -142,7 +155,13 @@ class ExpressionCompiler implements Compiler {
       }
     };
     const text = `${this.program.constant(run)}()`;
-    return { text, level: env.primed ? ACTION : STATE, low: OPEN, lazy: false, reads: UNKNOWN };
+    return {
+      text,
+      level: env.primed ? ACTION : STATE,
+      outerRegister: ANY_REGISTER,
+      lazy: false,
+      reads: ANY_VARIABLE,
+    };
   }
 
   code(expr: Expr, env: Env): Code {
@@ -151,6 +170,7 @@ class ExpressionCompiler implements Compiler {
     return reach === null ? code : { ...code, text: reach.counted(this.program, expr, code.text) };
   }
 
+  /** Compiles literals, names and logic. The switch over all types goes on in `#collection`, and then in `#rest`. */
   #code(expr: Expr, env: Env): Code {
     switch (expr.type) {
       case 'number':
@@ -217,6 +237,7 @@ class ExpressionCompiler implements Compiler {
     }
   }
 
+  /** Compiles `f[x]`. For a recursive function, it computes only the value for `x`. */
   #call(expr: Extract<Expr, { type: 'call' }>, env: Env): Code {
     const { of, args, at } = expr;
     const binding = of.type === 'apply' ? resolve(this, of, env) : null;
@@ -237,11 +258,12 @@ class ExpressionCompiler implements Compiler {
         return combine(this, [test], `(!${test.text})`, { sort: 'truth' });
       }
       case 'old':
+        // The `@` of an EXCEPT is bound like any other name.
         return named(this, { type: 'apply', prefix: [], name: '@', args: [], at }, env);
       case 'let': {
         const entered = letIn(this, expr, env);
         const body = this.code(expr.body, entered.env);
-        return { ...body, text: emptied(this, entered.thunks, body.text) };
+        return { ...body, text: withThunksCleared(this, entered.thunks, body.text) };
       }
       case 'prime': {
         if (!env.primed) return this.code(expr.of, { ...env, primed: true });
@@ -273,6 +295,7 @@ class ExpressionCompiler implements Compiler {
     }
   }
 
+  /** Compiles `UNCHANGED e` as the test `e' = e`. In an action it assigns instead; see `action.ts`. */
   #unchanged(expr: Expr, env: Env): Code {
     const { at } = expr;
     if (env.primed)
@@ -285,11 +308,12 @@ class ExpressionCompiler implements Compiler {
     );
   }
 
+  /** Compiles `[A]_v` as the test `A \/ UNCHANGED v`. */
   #box(expr: Extract<Expr, { type: 'box' }>, env: Env): Code {
     const same = this.#unchanged(expr.subscript, env);
     const test = this.test(expr.action, env);
-    const whole = env.settled && test.low === Number.POSITIVE_INFINITY;
-    const action = whole ? remembered(this, test) : test;
+    const dependsOnlyOnStep = env.settled && test.outerRegister === NO_REGISTER;
+    const action = dependsOnlyOnStep ? memoize(this, test) : test;
     return combine(this, [action, same], `(${action.text} || ${same.text})`);
   }
 }

@@ -1,4 +1,10 @@
-/** Functions and records: literals, application and EXCEPT. */
+/**
+ * Compiles functions and records to JavaScript: their literals, `f[x]`, `r.name` and EXCEPT. The result is a `Code`:
+ * the JavaScript text, and facts about what it depends on. `combine` adds up these facts from the parts.
+ *
+ * The text calls the functions of `library.ts`, such as `applied` and `funcWith`. A register is a slot `r[n]` that
+ * holds the value of a bound name while the code runs.
+ */
 import type { Place } from '../error.ts';
 import type { Expr, ExprOf, Update } from '../syntax/ast.ts';
 import { recordSet } from '../values/lazy-sets.ts';
@@ -6,9 +12,9 @@ import { inOrder } from '../values/order.ts';
 import { NOWHERE, setOf } from '../values/sets.ts';
 import { internText } from '../values/table.ts';
 import type { Result } from '../values/value.ts';
-import { type Code, type Compiler, closed, combine, type Env } from './code.ts';
+import { type Code, type Compiler, combine, type Env, hideOwnRegisters } from './code.ts';
 import type { FieldAccess } from './library.ts';
-import { each, type Loops, loopsOf } from './loops.ts';
+import { compileLoops, type Loops, writeLoops } from './loops.ts';
 
 /** `[x \in S |-> e]` */
 export function lambdaFunction(
@@ -16,13 +22,16 @@ export function lambdaFunction(
   { bounds, body, at }: ExprOf<'map' | 'function'>,
   env: Env,
 ): Code {
-  const loops = loopsOf(compiler, bounds, env);
+  const loops = compileLoops(compiler, bounds, env);
   const value = compiler.value(body, loops.inner);
   const text = tabulate(compiler, loops, { value: value.text, at });
-  return combine(compiler, [...loops.sets, closed(value, loops.first)], text);
+  return combine(compiler, [...loops.sets, hideOwnRegisters(value, loops.first)], text);
 }
 
-/** Returns JavaScript that computes all values of a function. */
+/**
+ * Returns JavaScript that builds a function by evaluating `value` for each element of its domain. With one bound name,
+ * the domain is its set. With several, as in `[x \in S, y \in T |-> e]`, the keys are tuples.
+ */
 export function tabulate(
   compiler: Compiler,
   { loops }: Loops,
@@ -34,23 +43,23 @@ export function tabulate(
   const [only] = loops;
   if (only !== undefined && loops.length === 1) {
     const domain = program.name();
-    const visit = each(
+    const loopText = writeLoops(
       compiler,
       [{ ...only, set: domain, isSet: true }],
       () => `${result}.push(${value});`,
     );
     return program.define(
-      `const ${domain} = finiteSet(${only.set}, ${place}); const ${result} = []; ${visit} ` +
+      `const ${domain} = finiteSet(${only.set}, ${place}); const ${result} = []; ${loopText} ` +
         `return funcInOrder(${domain}, ${result});`,
     );
   }
-  const visit = each(
+  const loopText = writeLoops(
     compiler,
     loops,
     (elements) => `${result}.set(tupleOf([${elements.join(', ')}]), ${value});`,
   );
   return program.define(
-    `const ${result} = new Map(); ${visit} return functionOf(${result}, ${place});`,
+    `const ${result} = new Map(); ${loopText} return functionOf(${result}, ${place});`,
   );
 }
 
@@ -139,9 +148,13 @@ export function except(compiler: Compiler, expr: ExprOf<'except'>, env: Env): Co
   return combine(compiler, [target, ...updates.flatMap(({ parts }) => parts)], text);
 }
 
+/** One `![a].b = e` of an EXCEPT. `parts` has the code of its keys and of `e`. */
 interface CompiledUpdate {
   readonly parts: readonly Code[];
-  /** Returns JavaScript for the updated value. `depth` is the position in the path. */
+  /**
+   * Takes JavaScript for the old value, and returns JavaScript for the updated copy. `depth` is the number of keys of
+   * the path that were already followed; callers pass 0.
+   */
   readonly change: (value: string, depth: number) => string;
 }
 
@@ -154,7 +167,9 @@ function updateOf(compiler: Compiler, { path, value, at }: Update, env: Env): Co
   const fresh = compiler.value(value, { ...env, scope });
   const change = (old: string, depth: number): string => {
     const key = keys[depth];
+    // At the end of the path, `@` gets the old value, and the new one is evaluated.
     if (key === undefined) return `(r[${register}] = ${old}, ${fresh.text})`;
+    // Otherwise, find the index of the key, and replace the value there. A key outside the domain changes nothing.
     const [func, place] = [`r[${machine.register()}]`, `r[${machine.register()}]`];
     const changed = change(`${func}.values[${place}]`, depth + 1);
     const find = path[depth]?.type === 'string' ? 'placeOfField' : 'placeOf';
@@ -164,5 +179,5 @@ function updateOf(compiler: Compiler, { path, value, at }: Update, env: Env): Co
       `${place} < 0 ? ${func} : funcWith(${func}, ${place}, ${changed}))`
     );
   };
-  return { parts: [...keys, closed(fresh, register)], change };
+  return { parts: [...keys, hideOwnRegisters(fresh, register)], change };
 }

@@ -1,4 +1,10 @@
-/** Connectives, comparisons, IF and CASE. */
+/**
+ * Compiles connectives, comparisons, IF and CASE to JavaScript. The result is a `Code`: the JavaScript text, and facts
+ * about what it depends on. `combine` adds up these facts from the parts, and `sort: 'truth'` notes that the value is
+ * always a Boolean.
+ *
+ * `compiler.test` compiles an operand that must be TRUE or FALSE, and `compiler.code` any operand.
+ */
 import type { BinaryExpr, Expr, ExprOf } from '../syntax/ast.ts';
 import { type Code, type Compiler, combine, type Env } from './code.ts';
 
@@ -34,6 +40,7 @@ export function equivalence(compiler: Compiler, { left, right }: BinaryExpr, env
 export function equality(compiler: Compiler, { left, right, at }: BinaryExpr, env: Env): Code {
   const [one, other] = [compiler.code(left, env), compiler.code(right, env)];
   const place = compiler.program.constant(at);
+  // Both functions are in `library.ts`. `alike` first lists the elements of a lazy set, such as `SUBSET S`.
   const same = one.lazy || other.lazy ? 'alike' : 'same';
   return combine(compiler, [one, other], `${same}(${one.text}, ${other.text}, ${place})`, {
     sort: 'truth',

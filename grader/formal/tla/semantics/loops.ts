@@ -1,4 +1,9 @@
-/** Bound variables: `x, y \in S, <<a, b>> \in T` as nested loops over registers. */
+/**
+ * Compiles bound variables, such as `x, y \in S, <<a, b>> \in T`, to nested JavaScript loops. Each variable gets a
+ * register: a slot `r[n]` that holds its current value, and that the code of the body reads.
+ *
+ * A caller first calls `compileLoops`, then compiles the body in the context `inner`, and then calls `writeLoops`.
+ */
 import { type Place, ValueError } from '../error.ts';
 import type { Bound } from '../syntax/ast.ts';
 import { brief } from '../values/print.ts';
@@ -26,8 +31,8 @@ export interface Loops {
   readonly first: number;
 }
 
-/** Compiles bounds. The sets cannot use the bound variables. */
-export function loopsOf(compiler: Compiler, bounds: readonly Bound[], env: Env): Loops {
+/** Compiles the sets, and gives each bound variable a register. The sets cannot use the bound variables. */
+export function compileLoops(compiler: Compiler, bounds: readonly Bound[], env: Env): Loops {
   const { machine, program } = compiler;
   const sets = bounds.map(({ set }) => compiler.code(set, env));
   const first = machine.free;
@@ -42,7 +47,7 @@ export function loopsOf(compiler: Compiler, bounds: readonly Bound[], env: Env):
       return register;
     });
     if (pattern) {
-      const bind = program.constant(patternOf(machine.registers, registers, at));
+      const bind = program.constant(tupleUnpacker(machine.registers, registers, at));
       loops.push({ set, at, bind: (value) => `${bind}(${value});` });
     } else {
       for (const register of registers) {
@@ -53,7 +58,8 @@ export function loopsOf(compiler: Compiler, bounds: readonly Bound[], env: Env):
   return { loops, sets, inner: { ...env, scope }, first };
 }
 
-function patternOf(
+/** Returns a function for a pattern such as `<<a, b>>`, which stores the items of a tuple in their registers. */
+function tupleUnpacker(
   memory: (Result | undefined)[],
   registers: readonly number[],
   at: Place,
@@ -69,12 +75,13 @@ function patternOf(
 }
 
 /**
- * Returns nested loops as JavaScript. They visit each set in the order of `values/order.ts`, because the order decides
- * which element gets which random number, and whether a quantifier has its answer before an element fails.
+ * Returns nested loops as JavaScript. They visit each set in the fixed order of `values/order.ts`, so that results can
+ * be repeated. The order matters if the body draws random numbers, or if it throws for some elements: a quantifier may
+ * stop before it reaches those.
  *
  * @param body - Returns the statements of the innermost loop. Gets JavaScript for the current element of each loop.
  */
-export function each(
+export function writeLoops(
   { program }: Compiler,
   given: readonly Loop[],
   body: (elements: readonly string[]) => string,

@@ -1,11 +1,21 @@
-/** Compiles `a \in S`. As in TLC, `a \in {x \in S : P}` does not list a lazy `S`, which may have millions of elements. */
+/**
+ * Compiles `a \in S` to JavaScript. Usually the code evaluates `S`, and looks for `a` in it. That is too slow for a
+ * filter of a lazy set, such as `{x \in SUBSET T : P(x)}`, which would list millions of subsets. As in TLC, such a test
+ * is rewritten:
+ *
+ *     a \in {x \in SUBSET T : P(x)}    becomes    a \in SUBSET T /\ P(a)
+ *
+ * The filter may be hidden inside IF, CASE, LET, a definition, or an operator such as `\cup`. Each `in...` function
+ * below rewrites the test for one of these forms. It returns `null` if it finds no such filter, so that the set is
+ * evaluated as usual.
+ */
 import type { BinaryExpr, Expr, ExprOf } from '../syntax/ast.ts';
-import { CONSTANT, type Code, type Compiler, closed, combine, type Env } from './code.ts';
-import { loopsOf } from './loops.ts';
-import { emptied } from './names.ts';
+import { CONSTANT, type Code, type Compiler, combine, type Env, hideOwnRegisters } from './code.ts';
+import { compileLoops } from './loops.ts';
+import { withThunksCleared } from './names.ts';
 import { type Application, type Entered, enter, letIn, resolve } from './resolve.ts';
 
-/** The element that is looked for. */
+/** The compiler, and the code of the `a` in `a \in S`. */
 interface MembershipTest {
   readonly compiler: Compiler;
   readonly element: Code;
@@ -13,7 +23,7 @@ interface MembershipTest {
 
 const TRUTH = { sort: 'truth' } as const;
 
-/** The connectives that stand for operators on sets. */
+/** The JavaScript that joins two tests: `a \in S \cup T` is `a \in S || a \in T`. */
 const CONNECTIVES = new Map([
   ['\\cup', '||'],
   ['\\cap', '&&'],
@@ -23,86 +33,84 @@ const CONNECTIVES = new Map([
 /** `a \in S` */
 export function membership(compiler: Compiler, { left, right, at }: BinaryExpr, env: Env): Code {
   const element = compiler.value(left, env);
+  // A rewritten test uses `a` several times, so its value is first stored in a register, the slot `r[n]`.
   const register = compiler.machine.register();
-  const held: Code = {
+  const stored: Code = {
     text: `r[${register}]`,
     level: CONSTANT,
-    low: register,
+    outerRegister: register,
     lazy: false,
     reads: 0n,
   };
-  const test = unlisted({ compiler, element: held }, right, env);
-  if (test === null) return lookUp({ compiler, element }, compiler.code(right, env), at);
-  const text = `(${held.text} = ${element.text}, ${test.text})`;
-  return combine(compiler, [element, closed(test, register)], text, TRUTH);
+  const test = rewriteTest({ compiler, element: stored }, right, env);
+  if (test === null) return plainTest({ compiler, element }, compiler.code(right, env), at);
+  const text = `(${stored.text} = ${element.text}, ${test.text})`;
+  return combine(compiler, [element, hideOwnRegisters(test, register)], text, TRUTH);
 }
 
-function lookUp({ compiler, element }: MembershipTest, set: Code, at: Expr['at']): Code {
+/** Returns the usual test, which evaluates the set and looks for the element. */
+function plainTest({ compiler, element }: MembershipTest, set: Code, at: Expr['at']): Code {
   const text = `isElement(${element.text}, ${set.text}, ${compiler.program.constant(at)})`;
   return combine(compiler, [element, set], text, TRUTH);
 }
 
-/** Returns the test for a set, or `null` if no filter of a lazy set gives it its value. */
-function unlisted(question: MembershipTest, set: Expr, env: Env): Code | null {
-  const { reach, program } = question.compiler;
-  const test = inExpression(question, set, env);
+/** Returns the rewritten test for a set, or `null`. If coverage is measured, the set counts as evaluated. */
+function rewriteTest(query: MembershipTest, set: Expr, env: Env): Code | null {
+  const { reach, program } = query.compiler;
+  const test = inExpression(query, set, env);
   return test && reach ? { ...test, text: reach.counted(program, set, test.text) } : test;
 }
 
-function inExpression(question: MembershipTest, set: Expr, env: Env): Code | null {
+function inExpression(query: MembershipTest, set: Expr, env: Env): Code | null {
   switch (set.type) {
     case 'filter':
-      return inFilter(question, set, env);
+      return inFilter(query, set, env);
     case 'if':
-      return inCases(question, { ...set, arms: [{ ...set, value: set.yes }], other: set.no }, env);
+      return inCases(query, { ...set, arms: [{ ...set, value: set.yes }], other: set.no }, env);
     case 'case':
-      return inCases(question, set, env);
+      return inCases(query, set, env);
     case 'let':
-      return inBody(question, set.body, letIn(question.compiler, set, env));
+      return inBody(query, set.body, letIn(query.compiler, set, env));
     case 'apply':
-      return inNamed(question, set, env);
+      return inNamed(query, set, env);
     default:
       return null;
   }
 }
 
-/** Returns a test for each set, or `null` if all can be evaluated as usual. */
-function inEach(question: MembershipTest, sets: readonly Expr[], env: Env): readonly Code[] | null {
-  const tests = sets.map((set) => unlisted(question, set, env));
+/** Returns a test for each set, rewritten where possible. Returns `null` if none of them can be rewritten. */
+function inEach(query: MembershipTest, sets: readonly Expr[], env: Env): readonly Code[] | null {
+  const tests = sets.map((set) => rewriteTest(query, set, env));
   if (tests.every((test) => test === null)) return null;
-  return sets.map(
-    (set, n) => tests[n] ?? lookUp(question, question.compiler.code(set, env), set.at),
-  );
+  return sets.map((set, n) => tests[n] ?? plainTest(query, query.compiler.code(set, env), set.at));
 }
 
-function inFilter(
-  question: MembershipTest,
-  set: ExprOf<'choose' | 'filter'>,
-  env: Env,
-): Code | null {
-  const { compiler, element } = question;
-  const { loops, sets, inner, first } = loopsOf(compiler, [set.bound], env);
+/** Rewrites `a \in {x \in S : P}` as `a \in S`, followed by `P` with `a` for `x`. */
+function inFilter(query: MembershipTest, set: ExprOf<'choose' | 'filter'>, env: Env): Code | null {
+  const { compiler, element } = query;
+  const { loops, sets, inner, first } = compileLoops(compiler, [set.bound], env);
   const [[loop], [source]] = [loops, sets];
   if (loop === undefined || source === undefined) return null;
   const inSource =
-    unlisted(question, set.bound.set, env) ??
-    (source.lazy ? lookUp(question, source, loop.at) : null);
+    rewriteTest(query, set.bound.set, env) ??
+    (source.lazy ? plainTest(query, source, loop.at) : null);
   if (inSource === null) return null;
   const test = compiler.test(set.body, inner);
   const text = compiler.program.define(
     `if (!${inSource.text}) return false; ${loop.bind(element.text)} return ${test.text};`,
   );
-  return combine(compiler, [inSource, closed(test, first)], text, TRUTH);
+  return combine(compiler, [inSource, hideOwnRegisters(test, first)], text, TRUTH);
 }
 
+/** Moves the test into each branch of a CASE, or of an IF, which is passed as a CASE with one arm. */
 function inCases(
-  question: MembershipTest,
+  query: MembershipTest,
   { arms, other, at }: Pick<ExprOf<'case'>, 'arms' | 'other' | 'at'>,
   env: Env,
 ): Code | null {
-  const { compiler } = question;
+  const { compiler } = query;
   const sets = [...arms.map(({ value }) => value), ...(other === null ? [] : [other])];
-  const answers = inEach(question, sets, env);
+  const answers = inEach(query, sets, env);
   if (answers === null) return null;
   const tests = arms.map(({ test }) => compiler.test(test, env));
   const text = tests.reduceRight(
@@ -112,25 +120,28 @@ function inCases(
   return combine(compiler, [...tests, ...answers], `(${text})`, TRUTH);
 }
 
-function inNamed(question: MembershipTest, set: Application, env: Env): Code | null {
-  const { compiler } = question;
+/** Follows a name into its definition, or splits the test over the operands of `\cup`, `\cap` or `\`. */
+function inNamed(query: MembershipTest, set: Application, env: Env): Code | null {
+  const { compiler } = query;
   const { args } = set;
   const binding = resolve(compiler, set, env);
+  // A thunk is an argument or a LET definition.
   if (binding?.kind === 'thunk' && args.length === 0)
-    return unlisted(question, binding.expr, { ...env, scope: binding.scope });
+    return rewriteTest(query, binding.expr, { ...env, scope: binding.scope });
   if (binding?.kind === 'builtin') {
     const connective = CONNECTIVES.get(binding.builtin.name);
-    const tests = connective === undefined ? null : inEach(question, args, env);
+    const tests = connective === undefined ? null : inEach(query, args, env);
     if (tests === null) return null;
     const text = tests.map((test) => test.text).join(` ${connective} `);
     return combine(compiler, tests, `(${text})`, TRUTH);
   }
   if (binding?.kind !== 'operator' || binding.recursive || binding.isFunction) return null;
   if (binding.params.length !== args.length) return null;
-  return inBody(question, binding.body, enter(compiler, binding, { args, env }));
+  return inBody(query, binding.body, enter(compiler, binding, { args, env }));
 }
 
-function inBody(question: MembershipTest, body: Expr, { env, thunks }: Entered): Code | null {
-  const test = unlisted(question, body, env);
-  return test && { ...test, text: emptied(question.compiler, thunks, test.text) };
+/** Rewrites the test for the body of an operator or a LET, whose names are already bound in `env`. */
+function inBody(query: MembershipTest, body: Expr, { env, thunks }: Entered): Code | null {
+  const test = rewriteTest(query, body, env);
+  return test && { ...test, text: withThunksCleared(query.compiler, thunks, test.text) };
 }

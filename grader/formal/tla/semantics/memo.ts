@@ -7,42 +7,48 @@
 import { Fingerprint, slotOf } from '../values/fingerprints.ts';
 import { idOf, valueWith } from '../values/table.ts';
 import { LazySet, type Result, type Value } from '../values/value.ts';
-import { type Code, type Compiler, UNKNOWN } from './code.ts';
+import { ANY_VARIABLE, type Code, type Compiler } from './code.ts';
 
 /** After this many lookups the cache is used only if at least half of them were hits. */
-const TRIAL = 2_000;
+const TRIAL_LOOKUPS = 2_000;
 /** The maximum number of cached values. */
 const ANSWERS_MAX = 1 << 18;
 
-/** Adds a cache to the code of an expression. Of the names bound outside it, it may use only the registers `params`. */
-export function remembered(compiler: Compiler, code: Code, params: readonly number[] = []): Code {
+/**
+ * Adds a cache to the code of an expression. The key consists of the variables that the code reads, and of `params`.
+ *
+ * @param params - The registers (slots for bound names) that hold its parameters. The code must use no other name that
+ *   is bound outside of it.
+ */
+export function memoize(compiler: Compiler, code: Code, params: readonly number[] = []): Code {
   const { now, next, registers, variables } = compiler.machine;
   const { reads } = code;
-  if (reads === UNKNOWN) return code;
-  const read = variables.map((_, index) => index);
-  const old = read.filter((index) => (reads >> BigInt(index)) & 1n);
-  const fresh = read.filter((index) => (reads >> BigInt(variables.length + index)) & 1n);
-  if (old.length + fresh.length + params.length === 0) return code;
+  if (reads === ANY_VARIABLE) return code;
+  // `reads` has a bit for each variable of the current state, and then one for each of the next state.
+  const indexes = variables.map((_, index) => index);
+  const readNow = indexes.filter((index) => (reads >> BigInt(index)) & 1n);
+  const readNext = indexes.filter((index) => (reads >> BigInt(variables.length + index)) & 1n);
+  if (readNow.length + readNext.length + params.length === 0) return code;
   const run = compiler.run(code);
-  const print = new Fingerprint();
+  const fingerprint = new Fingerprint();
   const answers = new KnownAnswers();
-  let [asked, known] = [0, 0];
-  const ask = (): Result => {
-    if (asked >= TRIAL && known * 2 < asked) return run();
-    asked += 1;
-    print.reset();
-    for (let place = 0; place < old.length; place += 1) {
-      print.add(idOf(now[old[place] as number] as Value));
+  let [lookups, hits] = [0, 0];
+  const evaluate = (): Result => {
+    if (lookups >= TRIAL_LOOKUPS && hits * 2 < lookups) return run();
+    lookups += 1;
+    fingerprint.reset();
+    for (let place = 0; place < readNow.length; place += 1) {
+      fingerprint.add(idOf(now[readNow[place] as number] as Value));
     }
-    for (let place = 0; place < fresh.length; place += 1) {
-      print.add(idOf(next[fresh[place] as number] as Value));
+    for (let place = 0; place < readNext.length; place += 1) {
+      fingerprint.add(idOf(next[readNext[place] as number] as Value));
     }
-    for (const register of params) print.add(idOf(registers[register] as Value));
-    print.finish();
-    const { high, low } = print;
+    for (const register of params) fingerprint.add(idOf(registers[register] as Value));
+    fingerprint.finish();
+    const { high, low } = fingerprint;
     const slot = answers.find(high, low);
-    if (answers.holds(slot)) {
-      known += 1;
+    if (answers.isUsed(slot)) {
+      hits += 1;
       return valueWith(answers.ids[slot] as number);
     }
     const value = run();
@@ -50,7 +56,7 @@ export function remembered(compiler: Compiler, code: Code, params: readonly numb
     if (answers.size < ANSWERS_MAX) answers.add({ high, low, id: idOf(value) });
     return value;
   };
-  return { ...code, text: `${compiler.program.constant(ask)}()` };
+  return { ...code, text: `${compiler.program.constant(evaluate)}()` };
 }
 
 /** An open-addressed table from fingerprints to the ids of values. */
@@ -66,7 +72,7 @@ class KnownAnswers {
   }
 
   /** True if a slot is used. Two zeros mark an empty slot, so a fingerprint of two zeros is never found. */
-  holds(slot: number): boolean {
+  isUsed(slot: number): boolean {
     return this.#highs[slot] !== 0 || this.#lows[slot] !== 0;
   }
 

@@ -12,9 +12,12 @@ export class Memory {
   /** The values of the primed variables; `undefined` until a conjunct assigns one. */
   readonly next: (Value | undefined)[] = [];
   readonly registers: (Result | undefined)[] = [];
-  /** Version counters for `now` and `next`. Cached values are valid for one version. */
+  /**
+   * Two counters that tell when a cached value is out of date. The first is increased when `now` changes, and the
+   * second when `next` holds a new state.
+   */
   readonly versions: [number, number] = [0, 0];
-  /** The values of TLCGet, by their keys. A search keeps `"level"` and `"distinct"` there. */
+  /** The values that `TLCSet` stores and `TLCGet` reads. A search also sets the keys `"level"` and `"distinct"`. */
   readonly kept = new Map<Value, Value>();
   /** The source of RandomElement: returns an integer from 0 to `below - 1`. Only random walks have one. */
   random: ((below: number) => number) | null = null;
@@ -46,7 +49,7 @@ export class Memory {
     return this.registers.push(undefined) - 1;
   }
 
-  /** The register that is allocated next. */
+  /** The number of the register that is allocated next. */
   get free(): number {
     return this.registers.length;
   }

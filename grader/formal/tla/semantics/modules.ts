@@ -1,4 +1,13 @@
-/** Resolves EXTENDS and INSTANCE, and binds the names of each module. */
+/**
+ * Finds the meaning of each top-level name of a module, which compiler writers call elaboration. The result is a
+ * `Scope`, which maps each name to a `Binding`: an operator, a variable, a value, and so on.
+ *
+ * Two statements bring in the names of another module:
+ *
+ * - `EXTENDS M` adds all names of `M`, including its constants and variables.
+ * - `INSTANCE M WITH c <- e` adds the definitions of `M`, in which its constant or variable `c` stands for `e`. With a
+ *   name, as in `I == INSTANCE M`, they are used as `I!Op`.
+ */
 import type { Complaint, Place } from '../error.ts';
 import { core } from '../standard/core.ts';
 import { standardModules, unsupportedNames } from '../standard/index.ts';
@@ -23,6 +32,7 @@ export interface Assumption {
   readonly scope: Scope;
 }
 
+/** The names that a module exports: all that are not LOCAL. */
 type ModuleNames = Map<string, Binding>;
 
 /** Nested modules, each with the scope of its enclosing module. */
@@ -31,8 +41,12 @@ type InnerModules = Map<string, { readonly module: Module; readonly around: Scop
 export interface ElaborationContext {
   readonly library: Library;
   readonly complaints: Complaint[];
+  /** The outermost scope; see {@link baseScope}. */
   readonly base: Scope;
-  /** Also refuses a second meaning that EXTENDS or a named INSTANCE brings. TLC only warns of some of these. */
+  /**
+   * Also complains if EXTENDS brings in a name that already means something else, or if a named INSTANCE reuses a name.
+   * TLC only warns of some of these.
+   */
   readonly isStrict?: boolean;
 }
 
@@ -50,7 +64,7 @@ export class Elaboration {
   readonly assumptions: Assumption[] = [];
   readonly #shared: ElaborationContext;
   readonly #declared: Declared;
-  readonly #done = new Map<string, ModuleNames>();
+  readonly #namesByModule = new Map<string, ModuleNames>();
   readonly #inner: InnerModules;
 
   constructor(shared: ElaborationContext, declared: Declared, inner: InnerModules = new Map()) {
@@ -62,28 +76,28 @@ export class Elaboration {
   /** Returns the scope of a module. */
   scopeOf(module: Module): Scope {
     const scope = new Scope(this.#shared.base);
-    this.#done.set(module.name, this.#fill(module, scope));
+    this.#namesByModule.set(module.name, this.#bindModule(module, scope));
     return scope;
   }
 
-  /** Returns the names that a module exports with EXTENDS. */
+  /** Returns the names that a module exports. It may be a nested module, a standard module or a file. */
   namesOf(name: string, at: Place): ModuleNames {
-    const known = this.#done.get(name);
+    const known = this.#namesByModule.get(name);
     if (known !== undefined) return known;
     const inner = this.#inner.get(name);
     // As in TLC, a file with the name of a standard module does not replace its operators.
     const standard = standardModules.get(name);
     const module = standard === undefined ? this.#shared.library(name) : null;
     let names: ModuleNames = new Map();
-    if (inner !== undefined) names = this.#fill(inner.module, new Scope(inner.around));
+    if (inner !== undefined) names = this.#bindModule(inner.module, new Scope(inner.around));
     else if (standard !== undefined) names = namesOfStandard(name, standard);
-    else if (module !== null) names = this.#fill(module, new Scope(this.#shared.base));
+    else if (module !== null) names = this.#bindModule(module, new Scope(this.#shared.base));
     else
       this.#refuse({
         at,
         message: `there is no module ${name}; put ${name}.tla into the folder of this file`,
       });
-    this.#done.set(name, names);
+    this.#namesByModule.set(name, names);
     return names;
   }
 
@@ -91,7 +105,8 @@ export class Elaboration {
     this.#shared.complaints.push(complaint);
   };
 
-  #fill(module: Module, scope: Scope): ModuleNames {
+  /** Binds all names of a module in `scope`, and returns those that it exports. */
+  #bindModule(module: Module, scope: Scope): ModuleNames {
     const names: ModuleNames = new Map();
     const bind = (name: string, binding: Binding, local = false) => {
       scope.bind(name, binding);
@@ -107,11 +122,12 @@ export class Elaboration {
       }
     }
     const recursive = new Set<string>();
-    for (const unit of module.units) this.#unit(unit, { scope, bind, recursive });
+    for (const unit of module.units) this.#bindUnit(unit, { scope, bind, recursive });
     return names;
   }
 
-  #unit(unit: Unit, { scope, bind, recursive }: Filling): void {
+  /** Binds the names of one top-level statement. */
+  #bindUnit(unit: Unit, { scope, bind, recursive }: ModuleInProgress): void {
     switch (unit.type) {
       case 'constants':
         for (const param of unit.params) {
@@ -129,7 +145,7 @@ export class Elaboration {
         for (const { name } of unit.params) recursive.add(name);
         return;
       case 'definition':
-        this.#definition(unit, { scope, bind, recursive });
+        this.#bindDefinition(unit, { scope, bind, recursive });
         return;
       case 'assume':
         checkExpression(unit.body, scope, this.#refuse);
@@ -139,12 +155,12 @@ export class Elaboration {
         this.#inner.set(unit.module.name, { module: unit.module, around: scope });
         return;
       case 'instance':
-        this.#instance(unit, { scope, bind, recursive });
+        this.#bindInstance(unit, { scope, bind, recursive });
     }
   }
 
   /** Checks a definition before its name is bound, because only a recursive one may use itself. */
-  #definition(unit: Definition, { scope, bind, recursive }: Filling): void {
+  #bindDefinition(unit: Definition, { scope, bind, recursive }: ModuleInProgress): void {
     checkNew(unit.name, unit.at, scope, this.#refuse);
     const binding = definedBy(unit, operatorOf(unit, scope, isRecursive(unit, recursive)));
     if (binding.recursive) scope.bind(unit.name, binding);
@@ -152,7 +168,11 @@ export class Elaboration {
     bind(unit.name, binding, unit.local);
   }
 
-  #instance(unit: Instance, { scope, bind }: Filling): void {
+  /**
+   * Binds an INSTANCE. Without a name, its definitions join the scope. With a name, as in `I(x) == INSTANCE M`, only
+   * `I` is bound. Its function `open` returns the scope in which `I(a)!Op` finds `Op`.
+   */
+  #bindInstance(unit: Instance, { scope, bind }: ModuleInProgress): void {
     if (unit.name === null) {
       for (const [name, binding] of this.#instantiate(unit, scope)) bind(name, binding, unit.local);
       return;
@@ -176,6 +196,10 @@ export class Elaboration {
     open([]);
   }
 
+  /**
+   * Elaborates the module of an INSTANCE anew, and returns its definitions. Each of its constants and variables stands
+   * for the expression after WITH, or else for the same name in `scope`.
+   */
   #instantiate(unit: Instance, scope: Scope): ModuleNames {
     const parameters = new Set<string>();
     const substituted = (name: string): Binding => {
@@ -207,27 +231,33 @@ export class Elaboration {
 }
 
 /**
- * Returns the definitions of an instance, without its constants and variables. As in TLC, they are new definitions for
- * `Name <- Definition`, unless the instance is neither named nor LOCAL and their module has nothing to substitute.
+ * Returns the definitions of an instance, without its constants and variables (`parameters`).
+ *
+ * Some bindings are copied. A copy counts as a separate definition, so a configuration that replaces the original with
+ * `Name <- Definition` leaves the copy alone. As in TLC, an instance exports copies if it has a name, if it is LOCAL,
+ * or if the definition can see a substituted constant or variable.
  */
 function exportsOf(
   unit: Instance,
   names: ModuleNames,
   parameters: ReadonlySet<string>,
 ): ModuleNames {
-  const isNew = (binding: Binding): boolean =>
+  const needsCopy = (binding: Binding): boolean =>
     unit.name !== null ||
     unit.local ||
     (binding.kind === 'operator' && [...parameters].some((name) => binding.scope.find(name)));
   const defined = [...names].filter(([name]) => !parameters.has(name));
   return new Map(
-    defined.map(([name, binding]) => [name, isNew(binding) ? { ...binding } : binding]),
+    defined.map(([name, binding]) => [name, needsCopy(binding) ? { ...binding } : binding]),
   );
 }
 
-interface Filling {
+/** The module whose statements are being read. */
+interface ModuleInProgress {
   readonly scope: Scope;
+  /** Adds a name to the scope, and to the exports unless it is `local`. */
   readonly bind: (name: string, binding: Binding, local?: boolean) => void;
+  /** The names that RECURSIVE has declared so far. */
   readonly recursive: Set<string>;
 }
 

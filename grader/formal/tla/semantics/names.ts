@@ -1,24 +1,35 @@
-/** Compiles names: variables, parameters, LET definitions and operators. An operator is inlined unless it is shared. */
+/**
+ * Compiles a name, or a call such as `Op(a, b)`, to JavaScript. The code depends on what the name is bound to:
+ *
+ * - A variable reads the array `now` or `next`.
+ * - A bound variable reads its register: a slot `r[n]` that holds its current value.
+ * - A thunk is an argument or a LET definition. It is evaluated at its first use, and then cached in a register.
+ * - An operator's body is inlined at the call, unless `sharing.ts` or `recursion.ts` makes it a function.
+ * - A builtin is an operator that is written in TypeScript.
+ *
+ * `code.ts` explains the fields of the resulting `Code`, which say what the value depends on.
+ */
 import type { Place } from '../error.ts';
 import type { Expr } from '../syntax/ast.ts';
 import type { ApplyOperator, Builtin } from './builtin.ts';
 import {
   ACTION,
+  ANY_REGISTER,
+  ANY_VARIABLE,
   CONSTANT,
   type Code,
   type Compiler,
-  closed,
   combine,
   constant,
   contextKey,
   type Env,
-  OPEN,
+  hideOwnRegisters,
+  NO_REGISTER,
   primesOf,
   STATE,
-  UNKNOWN,
 } from './code.ts';
 import { notDefined, wrongCount } from './defined.ts';
-import { remembered } from './memo.ts';
+import { memoize } from './memo.ts';
 import { callRoutine } from './recursion.ts';
 import { type Application, argumentOf, enter, resolve } from './resolve.ts';
 import type { Binding, Operator, Thunk } from './scope.ts';
@@ -44,6 +55,7 @@ export function named(compiler: Compiler, expr: Application, env: Env): Code {
   }
 }
 
+/** The binding of a name that takes no arguments. */
 type Atom = Extract<
   Binding,
   { readonly kind: 'value' | 'variable' | 'register' | 'given' | 'thunk' }
@@ -62,18 +74,20 @@ function atom(
     case 'register': {
       // The register always has a value before the expression runs.
       const { register, lazy = false, primes } = binding;
+      // A recursive operator gets its arguments as values, so `p'` cannot evaluate one again in the next state.
       if (primes !== undefined && primes !== primesOf(env)) {
         return compiler.refuse({
           at,
           message: 'a parameter of a recursive operator cannot be primed',
         });
       }
-      return { text: `r[${register}]`, level: CONSTANT, low: register, lazy, reads: 0n };
+      return { text: `r[${register}]`, level: CONSTANT, outerRegister: register, lazy, reads: 0n };
     }
     case 'given': {
+      // An argument of a shared action. The function in the register `maker` computes it at its first use.
       const { register, maker } = binding;
       const text = `(r[${register}] ??= r[${maker}]())`;
-      return { text, level: STATE, low: register, lazy: false, reads: UNKNOWN };
+      return { text, level: STATE, outerRegister: register, lazy: false, reads: ANY_VARIABLE };
     }
     case 'thunk':
       return thunk(compiler, binding, env);
@@ -86,37 +100,44 @@ function variable(
   { env, at }: { readonly env: Env; readonly at: Place },
 ): Code {
   const { variables } = machine;
-  const low = Number.POSITIVE_INFINITY;
+  const outerRegister = NO_REGISTER;
   if (!env.primed) {
     const reads = 1n << BigInt(index);
-    return { text: `now[${index}]`, level: STATE, low, lazy: false, reads };
+    return { text: `now[${index}]`, level: STATE, outerRegister, lazy: false, reads };
   }
   const text = `(next[${index}] ?? noValue(${program.constant(variables[index])}, ${program.constant(at)}))`;
   const reads = 1n << BigInt(variables.length + index);
-  return { text, level: ACTION, low, lazy: false, reads };
+  return { text, level: ACTION, outerRegister, lazy: false, reads };
 }
 
 /** Compiled thunks and compiled operators without parameters, by `contextKey`. */
 const codes = new WeakMap<Thunk | Operator, Map<string, Code>>();
 
-function shared(key: Thunk | Operator, env: Env, make: () => Code): Code {
+/** Returns the code of a definition. Calls `make` only the first time that it is needed in a kind of context. */
+function compileOnce(key: Thunk | Operator, env: Env, make: () => Code): Code {
   const known = codes.get(key) ?? new Map<string, Code>();
   codes.set(key, known);
-  const place = contextKey(env);
-  const code = known.get(place) ?? make();
-  known.set(place, code);
+  const context = contextKey(env);
+  const code = known.get(context) ?? make();
+  known.set(context, code);
   return code;
 }
 
+/**
+ * Compiles a use of an argument or a LET definition. Its value is cached in a register, except in three cases: the
+ * context does not allow it, the value is a constant and so cached already, or it reads a next state that an action is
+ * still assigning.
+ */
 function thunk(compiler: Compiler, binding: Thunk, env: Env): Code {
-  return shared(binding, env, () => {
+  return compileOnce(binding, env, () => {
     const code = compiler.code(binding.expr, { ...env, scope: binding.scope });
-    const isConstant = code.level === CONSTANT && code.low === Number.POSITIVE_INFINITY;
-    const changes = code.level === ACTION && !env.settled;
+    const isConstant = code.level === CONSTANT && code.outerRegister === NO_REGISTER;
+    const mayStillChange = code.level === ACTION && !env.settled;
     const { program } = compiler;
-    const isKept = binding.keptAt === (env.shifts ?? 0);
+    const mayCache = binding.cachedAtShifts === (env.shifts ?? 0);
     // The text must be short, because it may be copied many times.
-    if (!isKept || isConstant || changes) return { ...code, text: program.short(code.text) };
+    if (!mayCache || isConstant || mayStillChange)
+      return { ...code, text: program.short(code.text) };
     const register = compiler.machine.register();
     binding.registers.push(register);
     const make = program.define(`return r[${register}] = ${code.text};`);
@@ -135,7 +156,7 @@ function operator(compiler: Compiler, binding: Operator, { expr, env }: Use): Co
   if (expr.args.length !== count) return compiler.refuse(wrongCount(expr, count));
   if (binding.recursive) return callRoutine(compiler, binding, { args: expr.args, env });
   if (count === 0) {
-    return shared(binding, env, () => {
+    return compileOnce(binding, env, () => {
       const code = compiler.code(binding.body, { ...env, scope: binding.scope });
       return oncePerState(compiler, code, env);
     });
@@ -144,26 +165,36 @@ function operator(compiler: Compiler, binding: Operator, { expr, env }: Use): Co
   if (call !== null) return call;
   const entered = enter(compiler, binding, { args: expr.args, env });
   const body = compiler.code(binding.body, entered.env);
-  return { ...body, text: emptied(compiler, entered.thunks, body.text) };
+  return { ...body, text: withThunksCleared(compiler, entered.thunks, body.text) };
 }
 
-/** Caches the value of a definition without parameters for the current state, or for the current step. */
+/**
+ * Caches the value of a definition without parameters, until the state or the step changes. The counters `versions`
+ * show such a change. Code that uses a name from outside, or reads an incomplete next state, is not cached.
+ */
 function oncePerState(compiler: Compiler, code: Code, env: Env): Code {
-  const { level, low } = code;
-  if (level === CONSTANT || low !== Number.POSITIVE_INFINITY) return code;
+  const { level, outerRegister } = code;
+  if (level === CONSTANT || outerRegister !== NO_REGISTER) return code;
   if (level === ACTION && !env.settled) return code;
   const { program } = compiler;
-  const { text } = remembered(compiler, code);
+  const { text } = memoize(compiler, code);
   const version = `versions[${level === ACTION ? 1 : 0}]`;
-  const kept = program.constant({ version: -1, value: false });
+  const cache = program.constant({ version: -1, value: false });
   const make = program.define(
-    `const value = ${text}; ${kept}.value = value; ${kept}.version = ${version}; return value;`,
+    `const value = ${text}; ${cache}.value = value; ${cache}.version = ${version}; return value;`,
   );
-  return { ...code, text: `(${kept}.version === ${version} ? ${kept}.value : ${make})` };
+  return { ...code, text: `(${cache}.version === ${version} ? ${cache}.value : ${make})` };
 }
 
-/** Returns JavaScript that clears the thunks' registers and then evaluates `text`. */
-export function emptied({ program }: Compiler, thunks: readonly Thunk[], text: string): string {
+/**
+ * Returns JavaScript that forgets the cached values of these thunks, and then evaluates `text`. Each entry into an
+ * operator or a LET must do so, because the values belong to the previous entry.
+ */
+export function withThunksCleared(
+  { program }: Compiler,
+  thunks: readonly Thunk[],
+  text: string,
+): string {
   const own = thunks.flatMap((each) => each.registers);
   if (own.length === 0) return text;
   const statements = own.map((register) => `r[${register}] = undefined;`);
@@ -177,18 +208,21 @@ function builtin(compiler: Compiler, binding: Builtin, { expr, env }: Use): Code
   const parts = values.map((arg) => compiler.code(arg, env));
   const operator = binding.operator === undefined ? undefined : args[binding.operator];
   const applied =
-    operator === undefined ? null : applier(compiler, operator, binding.operands ?? 1, env);
+    operator === undefined
+      ? null
+      : compileOperatorArgument(compiler, operator, binding.operands ?? 1, env);
   const text = builtinText(compiler, binding, { parts, at, apply: applied?.apply ?? null });
   const all = applied === null ? parts : [...parts, applied.code];
   const { lazy = false, sort } = binding;
   const code = combine(compiler, all, text, { lazy, sort });
+  // An operator with an effect, such as Print, claims to depend on everything, so that nothing caches it.
   if (binding.everyTime !== true) return code;
   return {
     ...code,
     text,
     level: code.level === ACTION ? ACTION : STATE,
-    low: OPEN,
-    reads: UNKNOWN,
+    outerRegister: ANY_REGISTER,
+    reads: ANY_VARIABLE,
   };
 }
 
@@ -198,6 +232,7 @@ interface BuiltinUse {
   readonly apply: ApplyOperator | null;
 }
 
+/** Returns the JavaScript for a call of a builtin, which is implemented by one of `text`, `apply` and `make`. */
 function builtinText(
   compiler: Compiler,
   { text, apply, make }: Builtin,
@@ -223,8 +258,12 @@ function integerText({ text, sort }: Code, place: string): string {
   return sort === 'integer' ? text : `integer(${text}, ${place})`;
 }
 
-/** Turns an operator into a function. */
-function applier(compiler: Compiler, expr: Expr, arity: number, env: Env) {
+/**
+ * Turns an operator that is passed to a builtin, such as `Test` in `SelectSeq(s, Test)`, into a JavaScript function. It
+ * compiles the made-up call `_operator(_value0, ...)`. The function puts its arguments into the registers of these
+ * names, and runs that call.
+ */
+function compileOperatorArgument(compiler: Compiler, expr: Expr, arity: number, env: Env) {
   const { machine } = compiler;
   const first = machine.free;
   const binding = argumentOf(compiler, { name: '_', arity }, { args: [expr], index: 0, env });
@@ -244,5 +283,5 @@ function applier(compiler: Compiler, expr: Expr, arity: number, env: Env) {
     });
     return run();
   };
-  return { apply, code: closed(code, first) };
+  return { apply, code: hideOwnRegisters(code, first) };
 }

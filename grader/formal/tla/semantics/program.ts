@@ -10,10 +10,11 @@ import type { EvaluateNow } from './builtin.ts';
 import { library } from './library.ts';
 import type { Memory } from './memory.ts';
 
-/** The compiled code for one machine. */
+/** The generated code of one model. It works on the arrays of one `Memory`, called the machine. */
 export class Program {
   readonly #machine: Memory;
   readonly #constants: unknown[] = [];
+  /** The index of each constant in `#constants`. */
   readonly #numbers = new Map<unknown, number>();
   readonly #functions: unknown[] = [];
   /** The texts of functions that were not created yet, by their names. */
@@ -30,7 +31,7 @@ export class Program {
     return `k${this.#numberOf(value)}`;
   }
 
-  /** Returns JavaScript that evaluates a text once and then reuses the value. */
+  /** Returns JavaScript that evaluates a text once, and keeps the value in a new slot of the constants `K`. */
   once(text: string): string {
     return `(K[${this.#constants.push(undefined) - 1}] ??= ${this.short(text)})`;
   }
@@ -80,13 +81,17 @@ export class Program {
     return number;
   }
 
+  /**
+   * Turns a text into a closure, and creates all functions that were defined since the last call. The source begins
+   * with declarations such as `const k7 = K[7]` for the constants and the older functions that it mentions.
+   */
   #link(text: string): EvaluateNow {
-    const made = this.#unlinked;
-    const body = `${[...made.values()].join('\n')}\nreturn () => ${text};`;
-    const heads = [`const {${Object.keys(library).join(', ')}} = library;`];
+    const pending = this.#unlinked;
+    const body = `${[...pending.values()].join('\n')}\nreturn () => ${text};`;
+    const declarations = [`const {${Object.keys(library).join(', ')}} = library;`];
     for (const name of new Set(body.match(/\b[kf]\d+\b/g))) {
-      if (made.has(name)) continue;
-      heads.push(`const ${name} = ${name.startsWith('k') ? 'K' : 'F'}[${name.slice(1)}];`);
+      if (pending.has(name)) continue;
+      declarations.push(`const ${name} = ${name.startsWith('k') ? 'K' : 'F'}[${name.slice(1)}];`);
     }
     const { now, next, registers, versions } = this.#machine;
     const make = new Function(
@@ -97,7 +102,7 @@ export class Program {
       'r',
       'versions',
       'library',
-      `'use strict';\n${heads.join('\n')}\n${body}`,
+      `'use strict';\n${declarations.join('\n')}\n${body}`,
     );
     this.#unlinked = new Map();
     return make(this.#constants, this.#functions, now, next, registers, versions, library);

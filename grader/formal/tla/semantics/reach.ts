@@ -1,4 +1,7 @@
-/** Counts evaluations, to find the parts of a model that a check did not use. */
+/**
+ * Measures coverage: how often each expression of a model is evaluated. The compiler passes the JavaScript text of each
+ * expression through `Reach`, which adds a counter to it. `check/unreached.ts` then reports the unused parts.
+ */
 import type { Expr } from '../syntax/ast.ts';
 import type { Program } from './program.ts';
 
@@ -8,7 +11,7 @@ export interface Tally {
   /** How often a condition was TRUE and FALSE. */
   held: number;
   failed: number;
-  /** True if it is a guard of an action. */
+  /** True if it is a guard: a conjunct of an action that assigns nothing, and only decides whether to go on. */
   guards: boolean;
 }
 

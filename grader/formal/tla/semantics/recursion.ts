@@ -1,6 +1,10 @@
 /**
- * Recursive operators and functions. They cannot be inlined, so each becomes a routine. A recursive call saves the
- * registers of the routine and restores them afterwards.
+ * Compiles recursive operators and functions to JavaScript. Other operators can be inlined at each call. A recursive
+ * one cannot, so its body is compiled once, into a routine.
+ *
+ * Compiled code keeps parameters and bound variables in registers: numbered slots of one global array. There is no
+ * stack of them, so a recursive call would overwrite the values of its caller. It therefore saves the routine's
+ * registers first, and restores them afterwards.
  */
 import { isStackOverflow, type Place, ValueError } from '../error.ts';
 import type { Expr } from '../syntax/ast.ts';
@@ -9,32 +13,37 @@ import { isElement } from '../values/sets.ts';
 import type { Result, Value } from '../values/value.ts';
 import {
   ACTION,
+  ANY_VARIABLE,
   CONSTANT,
   type Code,
   type Compiler,
-  closed,
   combine,
   contextKey,
   type Env,
+  hideOwnRegisters,
   type Level,
   primesOf,
-  UNKNOWN,
 } from './code.ts';
 import { tabulate } from './functions.ts';
-import { loopsOf } from './loops.ts';
+import { compileLoops } from './loops.ts';
 import type { Operator } from './scope.ts';
 import { bodyScope, isMutual, readsNext, usesEnabled } from './usage.ts';
 
 interface Routine {
   /** Assigns the parameters and evaluates the body. */
   readonly call: (args: readonly Value[]) => Result;
+  /** The first register of the routine. */
   readonly first: number;
-  /** The level of a call while the body is being compiled. */
+  /**
+   * Whether the body depends on constants only, or on a state. This is a guess for the calls inside the body, which are
+   * compiled before the true answer is known.
+   */
   readonly level: Level;
   /** The code of the body; `null` while it is being compiled. */
   code: Code | null;
 }
 
+/** The routines of each operator, by `contextKey`: a primed call needs other code than a plain one. */
 const routines = new WeakMap<Operator, Map<string, Routine>>();
 
 /** The maximum depth of a recursion. A deeper one counts as endless. */
@@ -47,16 +56,18 @@ export function callRoutine(
   { args, env }: { readonly args: readonly Expr[]; readonly env: Env },
 ): Code {
   if (operator.isFunction) return wholeFunction(compiler, operator, env);
-  const routine = routineOf(compiler, operator, env);
+  const routine = compileRoutine(compiler, operator, env);
   const values = args.map((arg) => compiler.value(arg, env));
-  const action = env.primed ? undefined : args.find((_, index) => values[index]?.level === ACTION);
-  if (action !== undefined && usesEnabled(operator.body, bodyScope(operator))) {
+  const primedArg = env.primed
+    ? undefined
+    : args.find((_, index) => values[index]?.level === ACTION);
+  if (primedArg !== undefined && usesEnabled(operator.body, bodyScope(operator))) {
     const message = 'a primed argument of a recursive operator that uses ENABLED is not supported';
-    return compiler.refuse({ at: action.at, message });
+    return compiler.refuse({ at: primedArg.at, message });
   }
   const call = compiler.program.constant((...given: readonly Value[]) => routine.call(given));
   const text = `${call}(${values.map((value) => value.text).join(', ')})`;
-  return combine(compiler, [bodyOf(routine), ...values], text, {
+  return combine(compiler, [dependenciesOf(routine), ...values], text, {
     lazy: routine.code?.lazy ?? true,
   });
 }
@@ -70,7 +81,7 @@ export function callFunction(
   const { body } = operator;
   const [bound] = body.type === 'function' ? body.bounds : [];
   if (bound === undefined) return compiler.refuse({ at, message: 'a function has no domain' });
-  const routine = routineOf(compiler, operator, env);
+  const routine = compileRoutine(compiler, operator, env);
   const domain = compiler.code(bound.set, { ...env, scope: operator.scope });
   const call = (value: Value, set: Result): Result => {
     if (!isElement(value, set, at)) {
@@ -79,21 +90,23 @@ export function callFunction(
     return routine.call([value]);
   };
   const text = `${compiler.program.constant(call)}(${key.text}, ${domain.text})`;
-  return combine(compiler, [bodyOf(routine), key, domain], text, {
+  return combine(compiler, [dependenciesOf(routine), key, domain], text, {
     lazy: routine.code?.lazy ?? true,
   });
 }
 
-function bodyOf(routine: Routine): Code {
+/** Returns a `Code` that tells `combine` what a call depends on: the body, or a guess while it is being compiled. */
+function dependenciesOf(routine: Routine): Code {
   const { level, first } = routine;
-  return routine.code ?? { text: '', level, low: first, lazy: true, reads: UNKNOWN };
+  return routine.code ?? { text: '', level, outerRegister: first, lazy: true, reads: ANY_VARIABLE };
 }
 
+/** Compiles a recursive function that is used as a value. The code calls the routine for each key of the domain. */
 function wholeFunction(compiler: Compiler, operator: Operator, env: Env): Code {
   const { body, at } = operator;
   if (body.type !== 'function') return compiler.refuse({ at, message: 'this is not a function' });
-  const loops = loopsOf(compiler, body.bounds, { ...env, scope: operator.scope });
-  const routine = routineOf(compiler, operator, env);
+  const loops = compileLoops(compiler, body.bounds, { ...env, scope: operator.scope });
+  const routine = compileRoutine(compiler, operator, env);
   const [name] = body.bounds.flatMap(({ names }) => names);
   const arg: Expr = { type: 'apply', prefix: [], name: name ?? '', args: [], at };
   const key = compiler.value(arg, loops.inner);
@@ -102,18 +115,19 @@ function wholeFunction(compiler: Compiler, operator: Operator, env: Env): Code {
     value: `listed(${call}(${key.text}), ${compiler.program.constant(at)})`,
     at,
   });
-  return combine(compiler, [bodyOf(routine), ...loops.sets], text);
+  return combine(compiler, [dependenciesOf(routine), ...loops.sets], text);
 }
 
-function routineOf(compiler: Compiler, operator: Operator, env: Env): Routine {
+/** Returns the routine of an operator, and compiles it at the first request. */
+function compileRoutine(compiler: Compiler, operator: Operator, env: Env): Routine {
   const known = routines.get(operator) ?? new Map<string, Routine>();
   routines.set(operator, known);
-  const place = contextKey(env);
-  const routine = known.get(place);
+  const context = contextKey(env);
+  const routine = known.get(context);
   if (routine !== undefined) return routine;
   const { machine } = compiler;
   const first = machine.free;
-  const { names, body } = headOf(compiler, operator);
+  const { names, body } = paramsAndBody(compiler, operator);
   let { scope } = operator;
   const primes = operator.isFunction ? {} : { primes: primesOf(env) };
   const params = names.map((name) => {
@@ -121,29 +135,32 @@ function routineOf(compiler: Compiler, operator: Operator, env: Env): Routine {
     scope = scope.with(name, { kind: 'register', register, ...primes });
     return register;
   });
+  // The routine owns the registers from `first` to before `end`. `depth` counts its calls that are running.
   const frame = { params, first, end: machine.free, depth: 0 };
-  // With mutual recursion, other definitions keep the level that they find now, so it must not be too low.
+  // With mutual recursion, the other definitions are compiled now, and keep this guess. If it wrongly said that the
+  // next state is not read, they would cache values that can still change.
   const level =
     !env.settled && isMutual(operator) && readsNext(operator, env.primed) ? ACTION : CONSTANT;
-  const fresh: Routine = { first, level, code: null, call: (args) => call(args) };
-  known.set(place, fresh);
+  const created: Routine = { first, level, code: null, call: (args) => call(args) };
+  // The routine is stored before its body is compiled, so that the recursive calls in the body find it.
+  known.set(context, created);
   const code = compiler.code(body, { ...env, scope });
   frame.end = machine.free;
-  fresh.code = closed(code, first);
+  created.code = hideOwnRegisters(code, first);
   const run = compiler.run(code);
   const { registers } = machine;
   const call = (args: readonly Value[]): Result => {
     const saved = frame.depth === 0 ? [] : registers.slice(frame.first, frame.end);
     frame.depth += 1;
     try {
-      if (frame.depth > DEPTH_MAX) throw endless(operator);
+      if (frame.depth > DEPTH_MAX) throw tooDeepError(operator);
       frame.params.forEach((register, index) => {
         registers[register] = args[index];
       });
       return run();
     } catch (error) {
       // Only the outermost call has room on the stack to make an error.
-      throw frame.depth === 1 && isStackOverflow(error) ? endless(operator) : error;
+      throw frame.depth === 1 && isStackOverflow(error) ? tooDeepError(operator) : error;
     } finally {
       frame.depth -= 1;
       saved.forEach((value, index) => {
@@ -151,16 +168,19 @@ function routineOf(compiler: Compiler, operator: Operator, env: Env): Routine {
       });
     }
   };
-  return fresh;
+  return created;
 }
 
-/** The stack can be full before the limit, depending on what V8 has optimized so far. Both give this error. */
-function endless({ name, at }: Operator): ValueError {
+/**
+ * The error for a recursion beyond {@link DEPTH_MAX}. JavaScript's stack can overflow earlier, depending on what V8 has
+ * optimized. That gives the same error, so that the message does not depend on chance.
+ */
+function tooDeepError({ name, at }: Operator): ValueError {
   return new ValueError(at, `the recursion of ${name} is endless, or too deep`, 'recursion');
 }
 
 /** Returns the names of the parameters, and the body. */
-function headOf(compiler: Compiler, operator: Operator): { names: string[]; body: Expr } {
+function paramsAndBody(compiler: Compiler, operator: Operator): { names: string[]; body: Expr } {
   const { params, body, at, isFunction } = operator;
   if (isFunction && body.type === 'function') {
     const names = body.bounds.flatMap((bound) => bound.names);

@@ -1,4 +1,12 @@
-/** Scopes: the bindings of names. */
+/**
+ * Scopes, which tell the compiler what each name of a module means. The meaning of a name is its `Binding`. Scopes are
+ * nested: a look-up tries the innermost one first.
+ *
+ * Scopes exist only during compilation. The compiled code keeps the values of bound names in registers, which are
+ * numbered slots of an array (see `memory.ts`).
+ *
+ * A model's configuration can replace a definition, as in `Nat <- SmallNat`. `find` then returns the replacement.
+ */
 import type { Place } from '../error.ts';
 import type { Definition, Expr, Param } from '../syntax/ast.ts';
 import type { Value } from '../values/value.ts';
@@ -13,6 +21,7 @@ export interface Operator {
   readonly scope: Scope;
   /** True if it is declared with RECURSIVE, or is a function that uses itself. */
   readonly recursive: boolean;
+  /** True if it was written `f[x \in S] == e`. */
   readonly isFunction: boolean;
   readonly at: Place;
 }
@@ -25,8 +34,12 @@ export interface Thunk {
   readonly kind: 'thunk';
   readonly expr: Expr;
   readonly scope: Scope;
-  /** The `shifts` of the contexts that may cache it; `null` if nothing clears its registers. */
-  readonly keptAt: number | null;
+  /**
+   * Says where the value may be cached: only in contexts with this `Env.shifts`, the number of enclosing
+   * `(ENABLED A)'`. Inside a further one, the variables have other values. It is `null` if the value is never cached.
+   */
+  readonly cachedAtShifts: number | null;
+  /** The registers that cache its value. The compiler adds them as it compiles the uses of the name. */
   readonly registers: number[];
 }
 
@@ -35,15 +48,23 @@ export type Binding =
   | Operator
   | Thunk
   | { readonly kind: 'value'; readonly value: Value }
+  /** A variable of the specification, by its index in a state. */
   | { readonly kind: 'variable'; readonly index: number }
+  /** A bound variable or a parameter, whose value is in a register. If `lazy`, the value may be a `LazySet`. */
   | {
       readonly kind: 'register';
       readonly register: number;
       readonly lazy?: boolean;
-      /** For a parameter of a recursive operator: the number of primes around the call that evaluated it. */
+      /**
+       * For a parameter of a recursive operator: the number of primes around the call. The argument was evaluated for
+       * that state, so a use with more primes is refused.
+       */
       readonly primes?: number;
     }
-  /** An argument of a shared action: cached in `register`, and computed on first use by the function in `maker`. */
+  /**
+   * A parameter of an action that is compiled as a function (see `sharing.ts`). The register `maker` holds a function
+   * that computes the argument. Its first use calls that, and stores the value in `register`.
+   */
   | { readonly kind: 'given'; readonly register: number; readonly maker: number }
   | { readonly kind: 'builtin'; readonly builtin: Builtin }
   | Opener
@@ -54,6 +75,7 @@ export type Binding =
 export interface Opener {
   readonly kind: 'instance';
   readonly params: readonly Param[];
+  /** Returns the scope with the definitions of the instance, for the arguments in `I(a, b)!Op`. */
   readonly open: (args: readonly Binding[]) => Scope;
 }
 
@@ -61,7 +83,7 @@ export interface Opener {
 export class Scope {
   readonly #names = new Map<string, Binding>();
   readonly #around: Scope | null;
-  /** Definitions that the configuration replaces. */
+  /** The configuration's replacements. All scopes inside one outermost scope share this map. */
   readonly #replaced: Replaced;
 
   constructor(
@@ -95,18 +117,26 @@ export class Scope {
   }
 }
 
-/** Returns the replacement for the binding that a definition has in one instance of its module. */
+/**
+ * Chooses a replacement when a name is looked up. It gets the binding that was found, because a definition has a
+ * different binding in each instance of its module.
+ */
 export type ReplacementOf = (own: Binding) => Binding;
 
+/** Replacements, by the origin of the binding that they replace. */
 type Replaced = Map<object, ReplacementOf>;
 
+/** The origin of a binding is the definition from which it was made. A binding without an entry is its own origin. */
 const origins = new WeakMap<Binding, object>();
 
 function originOf(binding: Binding): object {
   return origins.get(binding) ?? binding;
 }
 
-/** Notes the definition of a binding. Each instance of a module binds it again, and a replacement applies to all. */
+/**
+ * Records the origin of a binding, and returns the binding. Each instance of a module makes new bindings from the same
+ * definitions. Their common origin lets one replacement apply to all of them.
+ */
 export function definedBy<Own extends Binding>(origin: Definition | Builtin, binding: Own): Own {
   origins.set(binding, origin);
   return binding;

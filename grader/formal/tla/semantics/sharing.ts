@@ -1,6 +1,10 @@
 /**
- * Compiles an operator to one shared function instead of inlining it in each use. V8 then compiles and optimizes it
- * only once.
+ * The compiler usually inlines the body of an operator at each call. Where it is safe, this file compiles the operator
+ * to one JavaScript function instead, which all calls share. V8 then compiles and optimizes it only once.
+ *
+ * `sharedCall` does this for an operator that returns a value, and `sharedStep` for an action. A shared function first
+ * copies its parameters into registers: the slots `r[n]` from which compiled code reads bound names. Nothing is shared
+ * while coverage is measured (`compiler.reach`).
  */
 import type { Expr } from '../syntax/ast.ts';
 import {
@@ -9,13 +13,13 @@ import {
   type Code,
   type CompiledAction,
   type Compiler,
-  closed,
   combine,
   contextKey,
   type Env,
+  hideOwnRegisters,
   primesOf,
 } from './code.ts';
-import { remembered } from './memo.ts';
+import { memoize } from './memo.ts';
 import { resolve } from './resolve.ts';
 import type { Operator, Scope } from './scope.ts';
 import { bodyScope, buildsASet, needs, takesValues, usesEnabled } from './usage.ts';
@@ -42,30 +46,33 @@ const functions = new WeakMap<Operator, Map<string, SharedFunction>>();
  * always used or already a value.
  */
 export function sharedCall(compiler: Compiler, operator: Operator, use: SharedCall): Code | null {
-  if (compiler.reach !== null || !isShared(operator)) return null;
+  if (compiler.reach !== null || !canBeShared(operator)) return null;
   const { args, env } = use;
   const inner = bodyScope(operator);
-  const early = operator.params.every(({ name }, index) => {
+  const canEvaluateFirst = operator.params.every(({ name }, index) => {
     const arg = args[index];
-    return arg !== undefined && (isAtHand(compiler, arg, env) || needs(operator.body, name, inner));
+    return (
+      arg !== undefined && (isAlreadyValue(compiler, arg, env) || needs(operator.body, name, inner))
+    );
   });
-  if (!early) return null;
+  if (!canEvaluateFirst) return null;
   const values = args.map((arg) => compiler.code(arg, env));
-  const { name, code } = functionOf(compiler, operator, { env, values });
+  const { name, code } = findOrCompileFunction(compiler, operator, { env, values });
   const text = `${name}(${values.map((value) => value.text).join(', ')})`;
   return combine(compiler, [...values, code], text, { lazy: code.lazy, sort: code.sort });
 }
 
-const known = new WeakMap<Operator, boolean>();
+const shareable = new WeakMap<Operator, boolean>();
 
-function isShared(operator: Operator): boolean {
-  const answer = known.get(operator) ?? takesValues(operator);
-  known.set(operator, answer);
+/** Returns `takesValues(operator)`, from a cache: whether the operator works with arguments that are plain values. */
+function canBeShared(operator: Operator): boolean {
+  const answer = shareable.get(operator) ?? takesValues(operator);
+  shareable.set(operator, answer);
   return answer;
 }
 
 /** True if an argument is already a value. */
-function isAtHand(compiler: Compiler, arg: Expr, env: Env): boolean {
+function isAlreadyValue(compiler: Compiler, arg: Expr, env: Env): boolean {
   if (arg.type === 'number' || arg.type === 'boolean' || arg.type === 'string') return true;
   if (arg.type !== 'apply' || arg.args.length > 0) return false;
   const kind = resolve(compiler, arg, env)?.kind;
@@ -77,17 +84,22 @@ interface CompiledCall {
   readonly values: readonly Code[];
 }
 
-function functionOf(compiler: Compiler, operator: Operator, given: CompiledCall): SharedFunction {
+function findOrCompileFunction(
+  compiler: Compiler,
+  operator: Operator,
+  given: CompiledCall,
+): SharedFunction {
   const all = functions.get(operator) ?? new Map<string, SharedFunction>();
   functions.set(operator, all);
   const { env, values } = given;
-  const place = [contextKey(env), ...values.map(({ lazy }) => lazy)].join();
-  const shared = all.get(place) ?? compiled(compiler, operator, given);
-  all.set(place, shared);
+  const key = [contextKey(env), ...values.map(({ lazy }) => lazy)].join();
+  const shared = all.get(key) ?? compileFunction(compiler, operator, given);
+  all.set(key, shared);
   return shared;
 }
 
-function compiled(
+/** Compiles the body of an operator as a JavaScript function of its arguments. */
+function compileFunction(
   compiler: Compiler,
   operator: Operator,
   { env, values }: CompiledCall,
@@ -102,25 +114,31 @@ function compiled(
     return { register, name: program.name() };
   });
   const body = compiler.code(operator.body, { ...env, scope });
-  const isPure = body.level === CONSTANT && body.low >= first && !values.some(({ lazy }) => lazy);
+  // A pure function depends on its arguments alone. If it builds a set, a cache of its results saves time.
+  const isPure =
+    body.level === CONSTANT && body.outerRegister >= first && !values.some(({ lazy }) => lazy);
   const registers = params.map(({ register }) => register);
-  const code = isPure && buildsASet(operator) ? remembered(compiler, body, registers) : body;
+  const code = isPure && buildsASet(operator) ? memoize(compiler, body, registers) : body;
   const binds = params.map(({ register, name }) => `r[${register}] = ${name};`);
   const name = program.function(
     `${binds.join(' ')} return ${code.text};`,
     params.map((param) => param.name),
   );
-  return { name, code: closed(code, first) };
+  return { name, code: hideOwnRegisters(code, first) };
 }
 
-const steps = new WeakMap<Operator, string>();
+/** The name of the JavaScript function of each shared action. */
+const actionNames = new WeakMap<Operator, string>();
 
 /**
- * Compiles a call of a shared action; `null` if the action must be inlined.
+ * Compiles a call of a shared action. Returns `null` if the action must be inlined.
  *
- * The arguments and the continuation are passed as functions. The continuation may call the same action again and
- * overwrite its registers. That is safe because a shared action makes no choices: after the continuation returns, it
- * evaluates nothing more. The arguments must not contain ENABLED, because that could call the action as well.
+ * The arguments are passed as functions, so that they are evaluated only if they are used. So is `then`, the
+ * continuation: the code that runs after the action has assigned its variables.
+ *
+ * The continuation may call the same action again and overwrite its registers. That is safe because a shared action
+ * makes no choices: after the continuation returns, it evaluates nothing more. The arguments must not contain ENABLED,
+ * because that could call the action while it still needs its registers.
  */
 export function sharedStep(
   compiler: Compiler,
@@ -130,35 +148,39 @@ export function sharedStep(
 ): CompiledAction | null {
   const { params, body } = operator;
   if (compiler.reach !== null || primesOf(env) > 0 || params.length === 0) return null;
-  if (!isShared(operator) || !isDeterministic(body, bodyScope(operator))) return null;
+  if (!canBeShared(operator) || !isDeterministic(body, bodyScope(operator))) return null;
   if (args.some((arg) => usesEnabled(arg, env.scope))) return null;
   const codes = args.map((arg) => compiler.code(arg, env));
   // An argument must be a plain value of the current state, which does not change while the action runs.
   if (codes.some(({ lazy, level }) => lazy || level === ACTION)) return null;
   const { program } = compiler;
-  const name = steps.get(operator) ?? compiledStep(compiler, operator, env);
-  steps.set(operator, name);
+  const name = actionNames.get(operator) ?? compileSharedAction(compiler, operator, env);
+  actionNames.set(operator, name);
   const given = [...codes.map(({ text }) => text), then];
   return `${name}(${given.map((text) => program.function(`return ${text};`)).join(', ')})`;
 }
 
-function compiledStep(compiler: Compiler, operator: Operator, env: Env): string {
+/**
+ * Compiles an action as a JavaScript function, and returns its name. Each parameter gets two registers: `maker` for the
+ * function that computes the argument, and `register` for its value once it is computed.
+ */
+function compileSharedAction(compiler: Compiler, operator: Operator, env: Env): string {
   const { machine, program } = compiler;
   let { scope } = operator;
   const binds: string[] = [];
-  const heads = operator.params.map(({ name }) => {
-    const [register, maker, head] = [machine.register(), machine.register(), program.name()];
-    binds.push(`r[${register}] = undefined; r[${maker}] = ${head};`);
+  const paramNames = operator.params.map(({ name }) => {
+    const [register, maker, paramName] = [machine.register(), machine.register(), program.name()];
+    binds.push(`r[${register}] = undefined; r[${maker}] = ${paramName};`);
     scope = scope.with(name, { kind: 'given', register, maker });
-    return head;
+    return paramName;
   });
-  const [after, then] = [machine.register(), program.name()];
-  const body = compiler.action(operator.body, { ...env, scope }, `r[${after}]()`);
-  binds.push(`r[${after}] = ${then};`);
-  return program.function(`${binds.join(' ')} return ${body};`, [...heads, then]);
+  const [thenRegister, then] = [machine.register(), program.name()];
+  const body = compiler.action(operator.body, { ...env, scope }, `r[${thenRegister}]()`);
+  binds.push(`r[${thenRegister}] = ${then};`);
+  return program.function(`${binds.join(' ')} return ${body};`, [...paramNames, then]);
 }
 
-/** True if an action makes no choices. */
+/** True if an action surely has at most one next state: it consists only of `/\`, IF, `=` and UNCHANGED. */
 function isDeterministic(expr: Expr, scope: Scope): boolean {
   switch (expr.type) {
     case 'and':

@@ -1,4 +1,10 @@
-/** Analyses how an operator uses its parameters. All answers are conservative. */
+/**
+ * Answers questions about an expression without running it, such as "does it use ENABLED?" or "does it always evaluate
+ * this parameter?". The compiler asks them before an optimization, mostly in `sharing.ts`. In doubt, the answer is the
+ * one that rules out the optimization.
+ *
+ * The analyses follow names into their definitions: operators, and thunks, which are arguments and LET definitions.
+ */
 import type { Definition, Expr, ExprOf } from '../syntax/ast.ts';
 import { lookUp } from './defined.ts';
 import type { Binding, Operator, Scope } from './scope.ts';
@@ -30,29 +36,29 @@ export function bodyScope({ params, scope }: Operator): Scope {
 export function takesValues(operator: Operator): boolean {
   const { params, body } = operator;
   if (params.some(({ arity }) => arity > 0)) return false;
-  return !reaches(body, bodyScope(operator), isNotPlain);
+  return !containsMatch(body, bodyScope(operator), preventsValueArguments);
 }
 
 /** True if an expression uses ENABLED. */
 export function usesEnabled(expr: Expr, scope: Scope): boolean {
-  return reaches(expr, scope, isEnabled);
+  return containsMatch(expr, scope, isEnabled);
 }
 
-/** True if an operator maps or filters a set. Its value then usually costs more than a cache. */
+/** True if an operator maps or filters a set. Computing its value then usually costs more than a look-up in a cache. */
 export function buildsASet(operator: Operator): boolean {
-  return reaches(operator.body, bodyScope(operator), isComprehension);
+  return containsMatch(operator.body, bodyScope(operator), isComprehension);
 }
 
 /** True if a definition uses another one, directly or indirectly. */
 export function uses(user: Binding | null, used: Binding | undefined): boolean {
   const isUsed: Test = (expr, scope) => expr.type === 'apply' && lookUp(expr, scope) === used;
-  if (user?.kind === 'thunk') return reaches(user.expr, user.scope, isUsed);
-  return user?.kind === 'operator' && reaches(user.body, bodyScope(user), isUsed);
+  if (user?.kind === 'thunk') return containsMatch(user.expr, user.scope, isUsed);
+  return user?.kind === 'operator' && containsMatch(user.body, bodyScope(user), isUsed);
 }
 
 /** True if a recursive operator calls itself through another definition. */
 export function isMutual(operator: Operator): boolean {
-  return reaches(operator.body, bodyScope(operator), (expr, scope) => {
+  return containsMatch(operator.body, bodyScope(operator), (expr, scope) => {
     const other = expr.type === 'apply' ? lookUp(expr, scope) : null;
     return other !== operator && uses(other, operator);
   });
@@ -60,7 +66,7 @@ export function isMutual(operator: Operator): boolean {
 
 /** True if an operator may read the next state. */
 export function readsNext(operator: Operator, primed: boolean): boolean {
-  return primed || reaches(operator.body, bodyScope(operator), isPrimed);
+  return primed || containsMatch(operator.body, bodyScope(operator), isPrimed);
 }
 
 function isPrimed({ type }: Expr): boolean {
@@ -75,7 +81,8 @@ function isEnabled({ type }: Expr): boolean {
   return type === 'enabled';
 }
 
-function isNotPlain(expr: Expr, scope: Scope): boolean {
+/** True for the expressions that {@link takesValues} rules out. */
+function preventsValueArguments(expr: Expr, scope: Scope): boolean {
   if (expr.type === 'box' || expr.type === 'enabled') return true;
   if (expr.type === 'prime' || expr.type === 'unchanged') return !isVariables(expr.of, scope);
   if (expr.type !== 'apply') return false;
@@ -98,7 +105,10 @@ function isVariables(expr: Expr, scope: Scope): boolean {
   return binding?.kind === 'operator' && isVariables(binding.body, binding.scope);
 }
 
-/** Returns the names that a LET, a LAMBDA or a definition binds. The module may define the same names further down. */
+/**
+ * Returns the names that a LET, a LAMBDA or a definition binds. A search must hide them, or it would mistake them for
+ * definitions of the same name further down in the module.
+ */
 function localNames(part: Expr | Definition): readonly string[] {
   if (part.type === 'let')
     return part.units.flatMap((unit) => (unit.type === 'definition' ? unit.name : []));
@@ -108,12 +118,12 @@ function localNames(part: Expr | Definition): readonly string[] {
 type Test = (expr: Expr, scope: Scope) => boolean;
 
 /** For each test, the definitions known to contain no match. This avoids searching common definitions repeatedly. */
-const without = new WeakMap<Test, WeakSet<object>>();
+const withoutMatch = new WeakMap<Test, WeakSet<object>>();
 
 /** True if a test holds for an expression, for a part of it, or for a part of a definition that it uses. */
-function reaches(expr: Expr, scope: Scope, test: Test): boolean {
-  const searched = without.get(test) ?? new WeakSet();
-  without.set(test, searched);
+function containsMatch(expr: Expr, scope: Scope, test: Test): boolean {
+  const searched = withoutMatch.get(test) ?? new WeakSet();
+  withoutMatch.set(test, searched);
   const seen = new Set<object>();
   const isNew = (binding: Binding): boolean => {
     if (searched.has(binding) || seen.has(binding)) return false;
@@ -136,51 +146,53 @@ function reaches(expr: Expr, scope: Scope, test: Test): boolean {
     return Object.values(part).some((item) => search(item, own));
   };
   if (search(expr, scope)) return true;
+  // There was no match, so later searches with this test can skip all definitions that this one has seen.
   for (const binding of seen) searched.add(binding);
   return false;
 }
 
 /**
- * True if an expression always evaluates a name, unless it fails first.
+ * True if every evaluation of an expression evaluates a name, unless it throws first. `x > 0 /\ y > 0` needs `x`, but
+ * not `y`, because it may stop after the first conjunct.
  *
  * @param scope - The scope of the expression, which binds the name; see {@link bodyScope}.
  */
 export function needs(expr: Expr, name: string, scope: Scope): boolean {
-  const any = (...items: readonly (Expr | undefined)[]) =>
+  const neededByAny = (...items: readonly (Expr | undefined)[]) =>
     items.some((item) => item !== undefined && needs(item, name, scope));
   switch (expr.type) {
     case 'and':
     case 'or':
-      return any(expr.items[0]);
+      return neededByAny(expr.items[0]);
     case 'tuple':
     case 'set':
-      return any(...expr.items);
+      return neededByAny(...expr.items);
     case 'implies':
-      return any(expr.left);
+      return neededByAny(expr.left);
     case 'iff':
     case 'equal':
     case 'in':
-      return any(expr.left, expr.right);
+      return neededByAny(expr.left, expr.right);
     case 'not':
     case 'field':
     case 'except':
-      return any(expr.of);
+      return neededByAny(expr.of);
     case 'exists':
     case 'forall':
     case 'map':
     case 'function':
-      return any(expr.bounds[0]?.set);
+      return neededByAny(expr.bounds[0]?.set);
     case 'choose':
     case 'filter':
-      return any(expr.bound.set);
+      return neededByAny(expr.bound.set);
     case 'call':
-      return any(expr.of, ...expr.args);
+      return neededByAny(expr.of, ...expr.args);
     case 'record':
-      return any(...expr.fields.map(({ value }) => value));
+      return neededByAny(...expr.fields.map(({ value }) => value));
     case 'if':
-      return any(expr.test) || (any(expr.yes) && any(expr.no));
+      return neededByAny(expr.test) || (neededByAny(expr.yes) && neededByAny(expr.no));
     case 'case':
-      return any(expr.arms[0]?.test);
+      return neededByAny(expr.arms[0]?.test);
     case 'let':
       return needsInLet(expr, name, scope);
     case 'apply':
@@ -206,21 +218,26 @@ function needsInLet({ units, body }: ExprOf<'let'>, name: string, scope: Scope):
   return needed.some((one) => needs(one, name, inner));
 }
 
+/** True if `expr` is the name itself, or a call that always evaluates an argument that needs the name. */
 function needsInApplied(expr: ExprOf<'apply'>, name: string, scope: Scope): boolean {
   if (hasInstanceArguments(expr)) return false;
   if (expr.prefix.length === 0 && expr.name === name) return expr.args.length === 0;
   const binding = lookUp(expr, scope);
-  const given = (index: number) => {
+  const argumentNeedsName = (index: number) => {
     const arg = expr.args[index];
     return arg !== undefined && needs(arg, name, scope);
   };
   // A builtin with `make` decides for itself which arguments it evaluates: Assert needs its message only if it fails.
   if (binding?.kind === 'builtin') {
-    return binding.builtin.make === undefined && expr.args.some((_, index) => given(index));
+    return (
+      binding.builtin.make === undefined && expr.args.some((_, index) => argumentNeedsName(index))
+    );
   }
   if (binding?.kind !== 'operator') return false;
   return binding.params.some(
     (param, index) =>
-      param.arity === 0 && given(index) && needs(binding.body, param.name, bodyScope(binding)),
+      param.arity === 0 &&
+      argumentNeedsName(index) &&
+      needs(binding.body, param.name, bodyScope(binding)),
   );
 }
