@@ -1,4 +1,9 @@
-/** The CONSTANT section of a configuration: values and replacements. */
+/**
+ * Applies the CONSTANT section of a model's configuration to the names of its module. An entry has one of two forms:
+ *
+ * - `Servers = {s1, s2}` gives a value to a constant, or puts a value in the place of a definition.
+ * - `Nat <- SmallNat` replaces a constant or a definition with another definition.
+ */
 import type { Complaint } from '../error.ts';
 import type { Binding, ReplacementOf, Scope } from '../semantics/scope.ts';
 import { uses } from '../semantics/usage.ts';
@@ -7,7 +12,10 @@ import { NOWHERE, setOf } from '../values/sets.ts';
 import { internText, modelValueOf } from '../values/table.ts';
 import type { Value } from '../values/value.ts';
 
-/** Returns the value of a constant. For `Name <- Definition`, {@link applyReplacements} sets it later. */
+/**
+ * Returns the binding of a declared constant, and complains if the configuration lacks it. For `Name <- Definition` it
+ * returns a placeholder, which {@link applyReplacements} replaces when all definitions are known.
+ */
 export function constantOf(
   { name, at }: ConfigName,
   config: Config,
@@ -16,7 +24,7 @@ export function constantOf(
   const to = config.constants.findLast((assignment) => assignment.name === name)?.to;
   const why = `the constant ${name} has no value in the configuration`;
   if (to === undefined) complaints.push({ at, message: why });
-  else if ('value' in to) return { kind: 'value', value: settingOf(to.value) };
+  else if ('value' in to) return { kind: 'value', value: valueOfSetting(to.value) };
   return { kind: 'missing', why };
 }
 
@@ -27,14 +35,15 @@ export function applyReplacements(
   { module, variables }: { readonly module: string; readonly variables: readonly string[] },
 ): Complaint[] {
   const replaced = constants.filter(({ to }) => 'definition' in to).map(({ name }) => name);
-  const olds = new Map(constants.map(({ name }) => [name, scope.find(name)]));
-  const parameters = [...variables, ...olds.keys()].filter(
-    (name) => olds.get(name)?.kind !== 'operator' && olds.get(name)?.kind !== 'builtin',
+  const originals = new Map(constants.map(({ name }) => [name, scope.find(name)]));
+  // The variables and constants, which an INSTANCE could substitute.
+  const declaredNames = [...variables, ...originals.keys()].filter(
+    (name) => originals.get(name)?.kind !== 'operator' && originals.get(name)?.kind !== 'builtin',
   );
   // Values come first, because `A <- B  B = 1` gives A the value 1.
   const ordered = constants.toSorted((a, b) => Number('value' in b.to) - Number('value' in a.to));
   return ordered.flatMap(({ name, to, at }) => {
-    const old = olds.get(name);
+    const old = originals.get(name);
     if (old === undefined) {
       // As in TLC, `s1 = s1` may introduce a model value that only the configuration uses.
       if ('value' in to && to.value.type === 'model') return [];
@@ -54,22 +63,30 @@ export function applyReplacements(
         const message = `${by.name} replaces ${name} in ${module}, so it needs the same parameters: ${params}`;
         return { at: by.at, message };
       }
-      scope.replace(old, replacementOf(old, by, parameters));
+      scope.replace(old, replacementChooser(old, by, declaredNames));
     } else if (old.kind === 'operator' || old.kind === 'builtin') {
-      scope.replace(old, { kind: 'value', value: settingOf(to.value) });
+      scope.replace(old, { kind: 'value', value: valueOfSetting(to.value) });
     }
     return [];
   });
 }
 
 /**
- * Refuses a replacement inside an instance that substitutes a constant or variable which the replacement reads. TLC
- * applies the substitution to the replacement as well, and this checker cannot.
+ * Returns a function that chooses the replacement of `old`. The function gets `own`, the binding that this definition
+ * has where it is used, and normally returns `by`.
+ *
+ * One case is not supported. `own` may belong to an `INSTANCE M WITH x <- e`, while `by` reads `x`. TLC would then
+ * substitute `e` in `by` as well, and this checker cannot. The function returns a `missing` binding, whose use is an
+ * error.
  */
-function replacementOf(old: Binding, by: Binding, parameters: readonly string[]): ReplacementOf {
+function replacementChooser(
+  old: Binding,
+  by: Binding,
+  declaredNames: readonly string[],
+): ReplacementOf {
   return (own) => {
     if (own === old || own.kind !== 'operator' || old.kind !== 'operator') return by;
-    const changed = parameters.find((name) => {
+    const changed = declaredNames.find((name) => {
       const outer = old.scope.find(name);
       return own.scope.find(name) !== outer && uses(by, outer);
     });
@@ -79,7 +96,7 @@ function replacementOf(old: Binding, by: Binding, parameters: readonly string[])
   };
 }
 
-function settingOf(setting: Setting): Value {
+function valueOfSetting(setting: Setting): Value {
   switch (setting.type) {
     case 'number':
     case 'boolean':
@@ -89,6 +106,6 @@ function settingOf(setting: Setting): Value {
     case 'model':
       return modelValueOf(setting.value);
     case 'set':
-      return setOf(setting.items.map(settingOf), NOWHERE);
+      return setOf(setting.items.map(valueOfSetting), NOWHERE);
   }
 }

@@ -1,4 +1,13 @@
-/** The temporal formulas that a state search can check: `Init /\ [][Next]_v`, `[]P` and `[][A]_v`. */
+/**
+ * Splits a temporal formula into its conjuncts, and finds the kind of each. A search through states can check three
+ * kinds:
+ *
+ * - `initial`: a formula without temporal operators, such as `Init`, which is about the first state;
+ * - `invariant`: `[]P`;
+ * - `step`: `[][A]_v`.
+ *
+ * It cannot check `fairness`, such as `WF_v(A)`, or any other `temporal` formula, such as `<>P`.
+ */
 import type { Compiler, Env } from '../semantics/code.ts';
 import { resolve } from '../semantics/resolve.ts';
 import type { Scope } from '../semantics/scope.ts';
@@ -23,12 +32,12 @@ export function partsOf(compiler: Compiler, formula: Formula): FormulaPart[] {
     case 'and':
       return expr.items.flatMap((item) => partsOf(compiler, { expr: item, scope }));
     case 'always': {
-      const inner = unfolded(compiler, { expr: expr.of, scope });
+      const inner = expandNames(compiler, { expr: expr.of, scope });
       if (isTemporal(compiler, inner)) return [{ kind: 'temporal', expr, scope }];
       return [{ kind: inner.expr.type === 'box' ? 'step' : 'invariant', ...inner }];
     }
     case 'apply': {
-      const inner = unfolded(compiler, formula);
+      const inner = expandNames(compiler, formula);
       if (inner.expr !== expr) return partsOf(compiler, inner);
       break;
     }
@@ -52,7 +61,7 @@ function mentions(compiler: Compiler, formula: Formula, types: readonly Expr['ty
   if (types.includes(expr.type)) return true;
   const formulas = formulasIn(expr);
   if (formulas.some((one) => mentions(compiler, { expr: one, scope }, types))) return true;
-  const inner = opened(compiler, formula);
+  const inner = operatorBody(compiler, formula);
   return inner.expr !== expr && mentions(compiler, inner, types);
 }
 
@@ -95,7 +104,7 @@ function isFairness(compiler: Compiler, formula: Formula): boolean {
     case 'forall':
       return isFairness(compiler, { expr: expr.body, scope });
     default: {
-      const inner = opened(compiler, formula);
+      const inner = operatorBody(compiler, formula);
       return inner.expr !== expr && isFairness(compiler, inner);
     }
   }
@@ -103,24 +112,27 @@ function isFairness(compiler: Compiler, formula: Formula): boolean {
 
 /** Returns the items of a tuple and of all tuples nested in it, with definitions expanded. */
 export function itemsOf(compiler: Compiler, formula: Formula): Formula[] {
-  const { expr, scope } = unfolded(compiler, formula);
+  const { expr, scope } = expandNames(compiler, formula);
   if (expr.type !== 'tuple') return [{ expr, scope }];
   return expr.items.flatMap((item) => itemsOf(compiler, { expr: item, scope }));
 }
 
-/** Replaces a defined name without arguments with its definition. */
-function unfolded(compiler: Compiler, { expr, scope }: Formula): Formula {
+/** Replaces a name without arguments with its definition, repeatedly. Returns any other formula as it is. */
+function expandNames(compiler: Compiler, { expr, scope }: Formula): Formula {
   if (expr.type !== 'apply' || expr.args.length > 0) return { expr, scope };
   const env: Env = { scope, primed: false, settled: true };
   const binding = resolve(compiler, expr, env);
   if (binding?.kind !== 'operator' || binding.params.length > 0 || binding.recursive) {
     return { expr, scope };
   }
-  return unfolded(compiler, { expr: binding.body, scope: binding.scope });
+  return expandNames(compiler, { expr: binding.body, scope: binding.scope });
 }
 
-/** Replaces an operator with its body and ignores the arguments, which do not affect the kind of formula. */
-function opened(compiler: Compiler, { expr, scope }: Formula): Formula {
+/**
+ * Returns the body of a called operator, or else the formula itself. The arguments are not substituted, so the result
+ * can only be classified, and not evaluated.
+ */
+function operatorBody(compiler: Compiler, { expr, scope }: Formula): Formula {
   if (expr.type !== 'apply') return { expr, scope };
   const env: Env = { scope, primed: false, settled: true };
   const binding = resolve(compiler, expr, env);

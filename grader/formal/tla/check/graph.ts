@@ -47,10 +47,12 @@ function keyOf(values: readonly Value[]): string {
   return values.map(idOf).join();
 }
 
+/** Returns the keys of the initial states. `initial()` puts each into `machine.next`, and calls `found` for it. */
 function initialStates({ machine, initial, search: hook }: Model): ReadonlySet<string> {
   const keys = new Set<string>();
   hook.found = () => {
     keys.add(keyOf(machine.next.map((value) => value ?? false)));
+    // `false` asks for the next state.
     return false;
   };
   initial();

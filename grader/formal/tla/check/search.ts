@@ -1,4 +1,10 @@
-/** A search through all reachable states of a model. It is breadth-first, so a counterexample is a shortest one. */
+/**
+ * A search through all reachable states of a model. It is breadth-first, so a counterexample is a shortest one.
+ *
+ * The model's compiled code works on a `machine` with two states. The search loads a stored state into `machine.now`,
+ * and calls the model's `next`. That writes each successor into `machine.next`, and calls back `#found`. The list of
+ * stored states is also the queue, and a set of their fingerprints (hashes) tells which successors are new.
+ */
 
 import { Fingerprints } from '../values/fingerprints.ts';
 import { idOf } from '../values/table.ts';
@@ -64,12 +70,14 @@ class BreadthFirstSearch {
   /** The number of states on the path to the state being generated, including it. */
   #level = 1;
   #depth = 0;
+  /** The index of the state whose successors are being generated; -1 while the initial states are generated. */
   #parent = -1;
   #successors = 0;
-  #made: TraceState[] = [];
+  /** The successors of that state so far. They are collected only for the option `visit`. */
+  #successorsToVisit: TraceState[] = [];
   /** True while the properties of a generated state are evaluated. */
   #isJudging = false;
-  #ended: CheckResult | null = null;
+  #outcome: CheckResult | null = null;
 
   constructor(model: Model, options: SearchOptions) {
     const { stateLimit = STATE_LIMIT, progress, visit, allows } = options;
@@ -88,10 +96,10 @@ class BreadthFirstSearch {
       this.#explore();
     } catch (error) {
       const trace = [...this.#trace(), ...(this.#isJudging ? [this.#check.last()] : [])];
-      this.#ended = { kind: 'error', error: evaluationError(error), trace };
+      this.#outcome = { kind: 'error', error: evaluationError(error), trace };
     }
     return {
-      outcome: this.#check.shown(this.#ended ?? { kind: 'holds' }),
+      outcome: this.#check.withAliases(this.#outcome ?? { kind: 'holds' }),
       counts: this.#counts(this.#parent + 1),
       ...this.#check.end(),
     };
@@ -105,29 +113,30 @@ class BreadthFirstSearch {
       return isOver;
     };
     hook.action = -1;
-    this.#check.begin(0);
+    this.#check.setLevel(0);
     if (initial()) return;
-    this.#check.checkInitial(this.#generated);
+    this.#check.requireInitialState(this.#generated);
     let levelEnd = this.#states.size;
     this.#level = 2;
-    this.#check.begin(1);
+    this.#check.setLevel(1);
     for (let state = 0; state < this.#states.size; state += 1) {
       if (state === levelEnd) {
         levelEnd = this.#states.size;
-        this.#check.begin(this.#level);
+        this.#check.setLevel(this.#level);
         this.#level += 1;
       }
       this.#parent = state;
       this.#successors = 0;
       this.#states.read(state, machine.now);
+      // Discards the values that were cached for the previous current state.
       machine.versions[0] += 1;
       if (next()) return;
       if (this.#visit !== undefined) {
-        this.#visit(machine.now.slice() as Value[], this.#made);
-        this.#made = [];
+        this.#visit(machine.now.slice() as Value[], this.#successorsToVisit);
+        this.#successorsToVisit = [];
       }
       if (checkDeadlock && this.#successors === 0) {
-        this.#ended = { kind: 'deadlock', trace: this.#trace() };
+        this.#outcome = { kind: 'deadlock', trace: this.#trace() };
         return;
       }
       if (state % STATES_BETWEEN_PROGRESS === STATES_BETWEEN_PROGRESS - 1) {
@@ -148,35 +157,40 @@ class BreadthFirstSearch {
   /** Handles a generated state, the machine's next state. Returns whether the search is over. */
   #found(): boolean {
     const { machine, invariants, steps, initials, search: hook } = this.#model;
-    const judge = this.#check;
+    const check = this.#check;
     const initial = this.#parent < 0;
-    judge.made();
+    check.made();
     this.#isJudging = true;
     this.#generated += 1;
     this.#successors += 1;
     if (!initial && this.#allows?.(machine.next as Value[], this.#level - 1) === false)
       return false;
-    if (this.#visit !== undefined && !initial) this.#made.push(judge.last());
-    const isIn = judge.isInModel(initial);
-    const isNew = !isIn || this.#isNew();
-    if (isIn && isNew) this.#depth = this.#level;
+    if (this.#visit !== undefined && !initial) this.#successorsToVisit.push(check.last());
+    const isInModel = check.isInModel(initial);
+    // A state outside the constraints is checked, but never stored. So it counts as new each time.
+    const isNew = !isInModel || this.#addIfNew();
+    if (isInModel && isNew) this.#depth = this.#level;
     if (isNew && this.#broken(invariants, 'invariant')) return true;
     if (initial ? this.#broken(initials, 'initial') : this.#broken(steps, 'step')) return true;
-    if (!isIn || !isNew) return false;
-    judge.isNew();
+    if (!isInModel || !isNew) return false;
+    check.countAsNew();
     if (this.#states.size >= this.#limit) {
-      this.#ended = { kind: 'limit', limit: this.#limit };
+      this.#outcome = { kind: 'limit', limit: this.#limit };
       return true;
     }
     this.#states.add(machine.next, this.#parent, hook.action);
     const { size } = this.#states;
-    judge.keeps(size);
+    check.setStoredStates(size);
     if (size % STATES_BETWEEN_MEMORY_CHECKS !== 0 || !this.#isMemoryFull?.()) return false;
-    this.#ended = { kind: 'limit', limit: size, isOfMemory: true };
+    this.#outcome = { kind: 'limit', limit: size, isOfMemory: true };
     return true;
   }
 
-  #isNew(): boolean {
+  /**
+   * Adds the fingerprint of the generated state to the known ones, and returns whether it was new. With SYMMETRY, the
+   * fingerprint is that of its representative. With VIEW, it covers only the value of the view.
+   */
+  #addIfNew(): boolean {
     const { machine, view, print, symmetry } = this.#model;
     let row: readonly (Value | undefined)[] = machine.next;
     print.reset();
@@ -187,22 +201,26 @@ class BreadthFirstSearch {
     return this.#seen.add(print.high, print.low);
   }
 
+  /**
+   * Adds the VIEW of `row` to the fingerprint. `view` reads `machine.next`, so a different row is copied there for the
+   * time of the call. Each change of `versions` discards cached values.
+   */
   #addView(row: readonly (Value | undefined)[], view: () => void): void {
     const { next, versions } = this.#model.machine;
-    const own = row === next ? row : next.slice();
+    const original = row === next ? row : next.slice();
     if (row !== next) copy(row, next);
     versions[1] += 1;
     view();
-    if (row !== next) copy(own, next);
+    if (row !== next) copy(original, next);
     versions[1] += 1;
   }
 
-  /** Ends the search if a property does not hold. */
+  /** Returns whether one of these properties is violated, and if so records the counterexample. */
   #broken(properties: readonly CheckedFormula[], kind: 'invariant' | 'step' | 'initial'): boolean {
     const property = this.#check.broken(properties);
     if (property === null) return false;
     const trace = [...this.#trace(), this.#check.last()];
-    this.#ended = { kind, property: property.name, reason: property.reason(), trace };
+    this.#outcome = { kind, property: property.name, reason: property.reason(), trace };
     return true;
   }
 

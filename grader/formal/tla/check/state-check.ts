@@ -1,4 +1,10 @@
-/** Checks each generated state, which is in `machine.next`. */
+/**
+ * The work that a breadth-first search and a random walk both do for each generated state: they count it, test the
+ * constraints and properties, and build the report at the end.
+ *
+ * The state is not passed as an argument. The model's compiled code has just written it into `machine.next`, and
+ * `search.action` is the index of the action that produced it, or -1 for an initial state.
+ */
 import { ValueError } from '../error.ts';
 import { NOWHERE } from '../values/sets.ts';
 import { internText } from '../values/table.ts';
@@ -18,16 +24,16 @@ const DISTINCT = internText('distinct');
 /** Checks the states of a model, and counts them for each action. */
 export class StateCheck {
   readonly #model: Model;
-  readonly #taken: { generated: number; distinct: number }[];
+  readonly #countsByAction: { generated: number; distinct: number }[];
 
   constructor(model: Model) {
     this.#model = model;
-    this.#taken = model.actions.map(() => ({ generated: 0, distinct: 0 }));
-    this.keeps(0);
+    this.#countsByAction = model.actions.map(() => ({ generated: 0, distinct: 0 }));
+    this.setStoredStates(0);
   }
 
   /** Sets the value of `TLCGet("distinct")`: the number of stored states. Random walks store none. */
-  keeps(states: number): void {
+  setStoredStates(states: number): void {
     this.#model.machine.kept.set(DISTINCT, states);
   }
 
@@ -35,19 +41,19 @@ export class StateCheck {
    * Sets the value of `TLCGet("level")`: the number of states up to the current one, or 0 while initial states are
    * generated.
    */
-  begin(level: number): void {
+  setLevel(level: number): void {
     this.#model.machine.kept.set(LEVEL, level);
   }
 
   /** Throws if there is no initial state, because every property would hold vacuously. */
-  checkInitial(generated: number): void {
+  requireInitialState(generated: number): void {
     const { machine, modules } = this.#model;
     if (generated > 0 || machine.variables.length === 0) return;
     const message = 'no state satisfies the initial predicate, so there is nothing to check';
     throw new ValueError(modules[0]?.at ?? NOWHERE, message);
   }
 
-  /** Counts a generated state. Throws if a variable has no value in it. */
+  /** Must be called first for each generated state. Counts it, and throws if a variable has no value in it. */
   made(): void {
     const { machine, actions, modules, search } = this.#model;
     const { next, variables } = machine;
@@ -58,14 +64,15 @@ export class StateCheck {
         throw new ValueError(at, `${variables[index]} has no value in ${what}`);
       }
     }
+    // Discards the values that were cached for the previous next state.
     machine.versions[1] += 1;
-    const taken = this.#taken[search.action];
+    const taken = this.#countsByAction[search.action];
     if (taken !== undefined) taken.generated += 1;
   }
 
   /** Counts the generated state as new. */
-  isNew(): void {
-    const taken = this.#taken[this.#model.search.action];
+  countAsNew(): void {
+    const taken = this.#countsByAction[this.#model.search.action];
     if (taken !== undefined) taken.distinct += 1;
   }
 
@@ -94,8 +101,11 @@ export class StateCheck {
     return this.#model.actions[action]?.name ?? null;
   }
 
-  /** Adds the value of ALIAS to each state of a counterexample. The last state is its own successor, as in TLC. */
-  shown(outcome: CheckResult): CheckResult {
+  /**
+   * Adds the value of ALIAS to each state of a counterexample. ALIAS is the configuration's way to display a state, and
+   * may also read the following state. The last state counts as its own successor, as in TLC.
+   */
+  withAliases(outcome: CheckResult): CheckResult {
     const { alias, machine } = this.#model;
     if (alias === null || !('trace' in outcome)) return outcome;
     const trace = outcome.trace.map((state, index) => {
@@ -113,7 +123,7 @@ export class StateCheck {
       coverage: actions.map(({ name, at }, index) => ({
         name,
         at,
-        ...(this.#taken[index] ?? { generated: 0, distinct: 0 }),
+        ...(this.#countsByAction[index] ?? { generated: 0, distinct: 0 }),
       })),
       unreached: reach === null ? null : unreached(modules, reach),
       variables: machine.variables,

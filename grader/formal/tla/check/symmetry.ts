@@ -1,9 +1,10 @@
 /**
- * SYMMETRY: states that are equal up to a permutation of model values count as one. The least of them represents the
- * others.
+ * SYMMETRY: states that are equal up to a permutation of model values count as one. For example, "s1 leads and s2
+ * follows" becomes "s2 leads and s1 follows" if the two servers are swapped. The result of a permutation is called the
+ * image of a value. The least image of a state, in the order of `values/order.ts`, represents all of them.
  *
- * Only the representative is created. The checker compares the other states without creating them. This saves memory:
- * the value table (values/table.ts) never frees a value, and five servers have 120 permutations.
+ * Only the representative is created. The checker compares the other images without creating them. This saves memory:
+ * the value table (`values/table.ts`) never frees a value, and five servers have 120 permutations.
  */
 import { functionOf } from '../values/functions.ts';
 import { compare, kindOf } from '../values/order.ts';
@@ -13,9 +14,10 @@ import { FiniteSet, Func, ModelValue, Text, type Value } from '../values/value.t
 
 /** Replaces model values everywhere inside a value. */
 export class Permutation {
+  /** The image of each model value that changes, and a cache of the images that `apply` has created. */
   readonly #images: Map<Value, Value>;
-  /** Caches the sort order for sets of names, which are the domains of most functions. */
-  readonly #named = new Map<FiniteSet, Sorted>();
+  /** Caches `#sorted` for sets of names (model values or strings), which are the domains of most functions. */
+  readonly #sortedNames = new Map<FiniteSet, Sorted>();
 
   /** @param images - Maps each model value that changes to its image (its replacement). */
   constructor(images: ReadonlyMap<Value, Value>) {
@@ -51,12 +53,12 @@ export class Permutation {
 
   /** Returns the indexes of a set's elements in the order of their images. */
   orderOf(set: FiniteSet): readonly number[] {
-    return (this.#named.get(set) ?? this.#sorted(set)).order;
+    return (this.#sortedNames.get(set) ?? this.#sorted(set)).order;
   }
 
   /** True if a set of names is its own image. */
-  keeps(set: FiniteSet): boolean {
-    return (this.#named.get(set) ?? this.#sorted(set)).isKept;
+  mapsToItself(set: FiniteSet): boolean {
+    return (this.#sortedNames.get(set) ?? this.#sorted(set)).isOwnImage;
   }
 
   #sorted(set: FiniteSet): Sorted {
@@ -64,23 +66,23 @@ export class Permutation {
     const order = elements
       .map((_, index) => index)
       .sort((a, b) => compareImages(this, elements[a] as Value, this, elements[b] as Value));
-    if (!elements.every(isName)) return { order, isKept: false };
-    const isKept = elements.every((name) => set.indexOf(this.imageOf(name)) >= 0);
-    this.#named.set(set, { order, isKept });
-    return { order, isKept };
+    if (!elements.every(isName)) return { order, isOwnImage: false };
+    const isOwnImage = elements.every((name) => set.indexOf(this.imageOf(name)) >= 0);
+    this.#sortedNames.set(set, { order, isOwnImage });
+    return { order, isOwnImage };
   }
 }
 
 interface Sorted {
   readonly order: readonly number[];
-  readonly isKept: boolean;
+  readonly isOwnImage: boolean;
 }
 
 function isName(value: Value): boolean {
   return value instanceof ModelValue || value instanceof Text;
 }
 
-/** Compares the images of two values as `compare` does, without creating them. */
+/** Compares the image of `one` under `p` with that of `other` under `q`, as `compare` would. Creates neither. */
 function compareImages(p: Permutation, one: Value, q: Permutation, other: Value): number {
   if (typeof one === 'number' && typeof other === 'number') return one - other;
   const kinds = kindOf(one) - kindOf(other);
@@ -88,7 +90,7 @@ function compareImages(p: Permutation, one: Value, q: Permutation, other: Value)
   if (one instanceof Func && other instanceof Func) {
     const { domain } = one;
     const [first, second] = [p.orderOf(domain), q.orderOf(other.domain)];
-    const isSame = domain === other.domain && p.keeps(domain) && q.keeps(domain);
+    const isSame = domain === other.domain && p.mapsToItself(domain) && q.mapsToItself(domain);
     const keys = isSame
       ? 0
       : compareLists(p, [domain.elements, first], q, [other.domain.elements, second]);
@@ -120,13 +122,14 @@ function compareLists(
   return 0;
 }
 
-/** Returns the group that these permutations generate, without the identity. */
-export function generated(permutations: readonly Func[]): Permutation[] {
+/** Returns all permutations that result from applying the given ones after each other, except the identity. */
+export function permutationGroup(permutations: readonly Func[]): Permutation[] {
   const moved = [...new Set(permutations.flatMap(({ domain }) => domain.elements))];
   const generators = permutations.map((func) =>
     functionOf(new Map(moved.map((value) => [value, imageOf(func, value)])), NOWHERE),
   );
   const all = new Set<Func>(generators);
+  // The loop also visits the functions that it adds, so it ends when no composition is new.
   for (const func of all) {
     for (const generator of generators) {
       all.add(
@@ -152,7 +155,7 @@ function imageOf(func: Func, value: Value): Value {
 
 const IDENTITY = new Permutation(new Map());
 
-/** Returns the least of all states that are equal to this one up to a permutation. */
+/** Returns the least image of a state. `row` holds the values of its variables, which are compared in order. */
 export function representative(
   row: readonly Value[],
   permutations: readonly Permutation[],

@@ -54,6 +54,10 @@ interface Visit {
   readonly note: (expr: Expr, kind: Unreached['kind']) => void;
 }
 
+/**
+ * Reports the unexercised expressions in a part of the syntax tree. `reach` has a tally for each compiled expression:
+ * how often it was evaluated, and how often it was TRUE (`held`) and FALSE (`failed`).
+ */
 function visit(part: unknown, given: Visit): void {
   if (Array.isArray(part)) for (const item of part) visit(item, given);
   if (typeof part !== 'object' || part === null || Array.isArray(part)) return;
@@ -63,13 +67,13 @@ function visit(part: unknown, given: Visit): void {
       given.note(part, 'never');
       return;
     }
-    if (tally?.guards && part.type !== 'boolean') weigh(part, tally, given);
+    if (tally?.guards && part.type !== 'boolean') noteIfConstant(part, tally, given);
     if (part.type === 'and' || part.type === 'or') {
       visitItems(part.items, given);
       return;
     }
-    if (part.type === 'implies') weighLeft(part.left, given);
-    // The left side of an assignment is never evaluated, and that of a comparison always is.
+    if (part.type === 'implies') noteConstantAntecedent(part.left, given);
+    // Skips the left side of `x' = e` and `x = e`. An assignment does not evaluate it, and that is no gap in coverage.
     if (part.type === 'in' || part.type === 'equal') {
       if (part.left.type === 'prime' || part.left.type === 'apply') {
         visit(part.right, given);
@@ -92,13 +96,14 @@ function isExpr(part: object): part is Expr {
   return 'type' in part && 'at' in part;
 }
 
-function weigh(expr: Expr, { held, failed }: Tally, { note }: Visit): void {
+/** Reports a condition that had the same result every time. */
+function noteIfConstant(expr: Expr, { held, failed }: Tally, { note }: Visit): void {
   if (held > 0 && failed === 0) note(expr, 'always TRUE');
   if (held === 0 && failed > 0) note(expr, 'always FALSE');
 }
 
-/** Reports an antecedent with only one result. If it is always FALSE, the consequent is reported instead. */
-function weighLeft(left: Expr, given: Visit): void {
+/** Reports the `A` of `A => B` if it was always TRUE. If it was always FALSE, `B` is reported as never evaluated. */
+function noteConstantAntecedent(left: Expr, given: Visit): void {
   const tally = given.reach.find(left);
-  if (tally !== undefined && tally.held > 0) weigh(left, tally, given);
+  if (tally !== undefined && tally.held > 0) noteIfConstant(left, tally, given);
 }
