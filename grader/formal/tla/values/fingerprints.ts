@@ -20,7 +20,7 @@ export class Fingerprints {
     // Two zeros mark an empty slot, so the fingerprint (0, 0) is stored as (1, 0).
     const first = high === 0 && low === 0 ? 1 : high;
     if (this.#size * 2 > this.#high.length) this.#grow();
-    if (!put(this.#high, this.#low, first, low)) return false;
+    if (!insert(this.#high, this.#low, first, low)) return false;
     this.#size += 1;
     return true;
   }
@@ -31,12 +31,13 @@ export class Fingerprints {
     this.#low = new Int32Array(high.length * 2);
     for (let slot = 0; slot < high.length; slot += 1) {
       const [first, second] = [high[slot] ?? 0, low[slot] ?? 0];
-      if (first !== 0 || second !== 0) put(this.#high, this.#low, first, second);
+      if (first !== 0 || second !== 0) insert(this.#high, this.#low, first, second);
     }
   }
 }
 
-function put(highs: Int32Array, lows: Int32Array, high: number, low: number): boolean {
+/** Stores a fingerprint in a table. Returns `false` if it was already there. */
+function insert(highs: Int32Array, lows: Int32Array, high: number, low: number): boolean {
   const slot = slotOf(highs, lows, high, low);
   if (highs[slot] !== 0 || lows[slot] !== 0) return false;
   highs[slot] = high;
@@ -44,7 +45,10 @@ function put(highs: Int32Array, lows: Int32Array, high: number, low: number): bo
   return true;
 }
 
-/** Returns the slot of a fingerprint, or the empty slot where it belongs. */
+/**
+ * Returns the slot of a fingerprint, or the empty slot where it belongs. Slot i of a table holds the fingerprint
+ * (`highs[i]`, `lows[i]`). If a slot holds another fingerprint, the next slot is tried.
+ */
 export function slotOf(highs: Int32Array, lows: Int32Array, high: number, low: number): number {
   const mask = highs.length - 1;
   let slot = (high ^ (low >>> 7)) & mask;
@@ -54,17 +58,21 @@ export function slotOf(highs: Int32Array, lows: Int32Array, high: number, low: n
   return slot;
 }
 
-/** Computes the fingerprint of a row of values from their ids. */
+/**
+ * Computes the fingerprint of a list of values, such as a state. Call `reset`, then `add` with the id of each value
+ * (see `table.ts`), and then `finish`. The result is in `high` and `low`.
+ */
 export class Fingerprint {
   high = 0;
   low = 0;
 
-  /** Starts a new row. */
+  /** Starts a new list. */
   reset(): void {
     this.high = 0x3c6ef372;
     this.low = 0x1b873593;
   }
 
+  /** Mixes an id into both halves, by multiplications and rotations in the style of MurmurHash3. */
   add(id: number): void {
     let a = Math.imul(this.high ^ id, 0x85ebca6b);
     a = (a << 13) | (a >>> 19);
@@ -75,12 +83,13 @@ export class Fingerprint {
   }
 
   finish(): void {
-    this.high = spread(this.high);
-    this.low = spread(this.low ^ (this.high >>> 3));
+    this.high = mixBits(this.high);
+    this.low = mixBits(this.low ^ (this.high >>> 3));
   }
 }
 
-function spread(value: number): number {
+/** The last step of MurmurHash3: each bit of the input affects all bits of the result. */
+function mixBits(value: number): number {
   let x = Math.imul(value ^ (value >>> 16), 0x85ebca6b);
   x = Math.imul(x ^ (x >>> 13), 0xc2b2ae35);
   return x ^ (x >>> 16);

@@ -1,4 +1,7 @@
-/** Creates functions from values that are not in the order in which a function stores them. */
+/**
+ * Creates TLA+ functions. A `Func` stores its values in the order of `domain.elements`, which is sorted by internal
+ * ids. These helpers take the values in another form, and put them into that order.
+ */
 import type { Place } from '../error.ts';
 import { orderOf } from './order.ts';
 import { setOf } from './sets.ts';
@@ -14,7 +17,7 @@ export function functionOf(pairs: ReadonlyMap<Value, Value>, at: Place): Func {
   );
 }
 
-/** Returns the function that has these values for the keys `inOrder(domain)`. */
+/** Returns a function from its values, which are given in the sorted order of their keys: `inOrder(domain)`. */
 export function funcInOrder(domain: FiniteSet, values: readonly Value[]): Func {
   const order = orderOf(domain);
   const stored = values.slice();

@@ -1,4 +1,12 @@
-/** Sets that are not listed in advance: subsets, functions, records, products, sequences and numbers. */
+/**
+ * Lazy sets, which can answer `x \in S` without a list of their elements. `SUBSET S` may be huge, and `Nat` is
+ * infinite.
+ *
+ * Each is a `new LazySet(name, has, list)`: `name` prints the set, `has` tests membership, and `list` computes all
+ * elements. `list` is `null` for an infinite set.
+ *
+ * Two places in the module appear in errors: `at` is where the set is written, and `where` is where it is used.
+ */
 import type { Place } from '../error.ts';
 import { brief } from './print.ts';
 import { checkSize, emptySet, finiteSet, indexes, isElement, isSubset, setOf } from './sets.ts';
@@ -88,7 +96,7 @@ export function recordSet(fields: ReadonlyMap<string, Result>, at: Place): LazyS
   if (sets.some(isInfinite)) {
     return new LazySet(name, has, null);
   }
-  return new LazySet(name, has, (where) => listRows(domain, { sets, name, where }));
+  return new LazySet(name, has, (where) => listFunctions(domain, { sets, name, where }));
 }
 
 /** `S \X T` */
@@ -102,7 +110,7 @@ export function product(sets: readonly Result[], _at: Place): LazySet {
   if (sets.some(isInfinite)) {
     return new LazySet(name, has, null);
   }
-  return new LazySet(name, has, (where) => listRows(domain, { sets, name, where }));
+  return new LazySet(name, has, (where) => listFunctions(domain, { sets, name, where }));
 }
 
 /** `Seq(set)` */
@@ -113,7 +121,7 @@ export function sequences(set: Result): LazySet {
 }
 
 /** Lists all functions on a domain whose n-th value is from the n-th set. */
-function listRows(
+function listFunctions(
   domain: FiniteSet,
   { sets, name, where }: { sets: readonly Result[]; name: () => string; where: Place },
 ): FiniteSet {
@@ -129,7 +137,7 @@ function listRows(
   );
 }
 
-/** Returns all rows with one value from each choice. */
+/** Returns every way to pick one value from each list: `[[1, 2], [3]]` gives `[[1, 3], [2, 3]]`. */
 function combinations(choices: readonly (readonly Value[])[]): Value[][] {
   let rows: Value[][] = [[]];
   for (const choice of choices) {

@@ -1,4 +1,12 @@
-/** Operations on sets, both listed and lazy. */
+/**
+ * Operations on the sets of TLA+. A set has one of two forms:
+ *
+ * - A `FiniteSet` is listed: it holds all its elements, sorted by their ids in `table.ts`.
+ * - A `LazySet`, such as `Nat` or `SUBSET S`, has a test for membership, and lists its elements only on demand.
+ *
+ * A `Value` is anything but a lazy set, and a `Result` may also be one. As in TLC, it is an error to compare values of
+ * different kinds, such as 1 and "a". The parameters `at` and `where` give the place in the module for such errors.
+ */
 import { type Place, ValueError } from '../error.ts';
 import { inOrder, kindOf, orderOf } from './order.ts';
 import { brief } from './print.ts';
@@ -23,20 +31,24 @@ export function listingAtMost<Returned>(size: number, evaluate: () => Returned):
 export const emptySet = setOfSorted([]);
 
 /** True if two values cannot be compared, such as 1 and "a". A model value can be compared with every value. */
-function clash(one: Value, other: Value): boolean {
+function areIncomparable(one: Value, other: Value): boolean {
   const [first, second] = [kindOf(one), kindOf(other)];
+  // 0 is the kind of model values.
   return first !== second && first !== 0 && second !== 0;
 }
 
-/** Returns the element that stands for a non-empty set when kinds are compared. */
+/** Returns the least element of a non-empty set. Checks of kinds look only at this element, to save time. */
 function least(set: FiniteSet): Value {
   return inOrder(set)[0] as Value;
 }
 
-/** `one = other` */
+/**
+ * `one = other`. Equal values are the same object, so the first line decides. The rest only looks for parts that cannot
+ * be compared, as in `<<1>> = <<"a">>`, and throws for them.
+ */
 export function equal(one: Value, other: Value, at: Place): boolean {
   if (one === other) return true;
-  if (clash(one, other)) {
+  if (areIncomparable(one, other)) {
     throw new ValueError(at, `cannot compare ${brief(one)} with ${brief(other)}`);
   }
   if (one instanceof Func && other instanceof Func && one.domain === other.domain) {
@@ -74,7 +86,7 @@ export function isElement(element: Value, set: Result, at: Place): boolean {
   if (set instanceof LazySet) return set.has(element, at);
   if (!(set instanceof FiniteSet)) throw new ValueError(at, `${brief(set)} is not a set`);
   if (set.has(element)) return true;
-  if (set.size > 0 && clash(element, least(set))) {
+  if (set.size > 0 && areIncomparable(element, least(set))) {
     throw new ValueError(at, `cannot compare ${brief(element)} with ${brief(least(set))}`);
   }
   return false;
@@ -85,15 +97,16 @@ export function setOf(values: readonly Value[], at: Place): FiniteSet {
   const [first] = values;
   if (first === undefined) return emptySet;
   for (const value of values) {
-    if (clash(first, value)) {
+    if (areIncomparable(first, value)) {
       throw new ValueError(at, `${brief(first)} and ${brief(value)} cannot be in one set`);
     }
   }
-  return values.length === 1 ? setOfSorted(values) : setOfSorted(sorted(values));
+  return values.length === 1 ? setOfSorted(values) : setOfSorted(sortById(values));
 }
 
 /** Sorts values by id and removes duplicates. */
-function sorted(values: readonly Value[]): Value[] {
+function sortById(values: readonly Value[]): Value[] {
+  // A long list gets the built-in sort, and a short one an insertion sort.
   if (values.length > 24) {
     const all = values.slice().sort((one, other) => idOf(one) - idOf(other));
     return all.filter((value, index) => index === 0 || value !== all[index - 1]);
@@ -106,6 +119,7 @@ function sorted(values: readonly Value[]): Value[] {
   return result;
 }
 
+/** A cache of intervals. The key packs the lower bound and the length into one number. */
 const intervals = new Map<number, FiniteSet>();
 
 /** `low .. high` */
@@ -143,37 +157,38 @@ export function union(one: Result, other: Result, at: Place): Result {
   const has = (value: Value, where: Place) =>
     isElement(value, one, where) || isElement(value, other, where);
   const list = (where: Place) => unionOf(finiteSet(one, where), finiteSet(other, where), where);
-  const endless = isEndless(one) || isEndless(other);
+  const endless = isInfinite(one) || isInfinite(other);
   return new LazySet(() => `(${brief(one)} \\cup ${brief(other)})`, has, endless ? null : list);
 }
 
 function unionOf(one: FiniteSet, other: FiniteSet, at: Place): FiniteSet {
   if (one === other || other.size === 0) return one;
   if (one.size === 0) return other;
-  if (clash(least(one), least(other))) {
+  if (areIncomparable(least(one), least(other))) {
     throw new ValueError(at, `${brief(one)} and ${brief(other)} have elements of different kinds`);
   }
-  if (one.size === 1) return added(other, one.elements[0] as Value);
-  if (other.size === 1) return added(one, other.elements[0] as Value);
-  return setOfSorted(sorted([...one.elements, ...other.elements]));
+  if (one.size === 1) return withElement(other, one.elements[0] as Value);
+  if (other.size === 1) return withElement(one, other.elements[0] as Value);
+  return setOfSorted(sortById([...one.elements, ...other.elements]));
 }
 
-function added(set: FiniteSet, element: Value): FiniteSet {
+function withElement(set: FiniteSet, element: Value): FiniteSet {
   return set.has(element) ? set : setWith(set, element);
 }
 
 /** `one \cap other` */
 export function intersection(one: Result, other: Result, at: Place): Result {
+  // If one of the sets is listed, the result is a part of that one. Otherwise it is lazy.
   const [first, rest] = isLazy(one, at) ? [other, one] : [one, other];
   if (!isLazy(first, at))
-    return subset(finiteSet(first, at), (value) => isElement(value, rest, at));
+    return filterSet(finiteSet(first, at), (value) => isElement(value, rest, at));
   const has = (value: Value, where: Place) =>
     isElement(value, one, where) && isElement(value, other, where);
-  const [finite, filter] = isEndless(one) ? [other, one] : [one, other];
+  const [finite, filter] = isInfinite(one) ? [other, one] : [one, other];
   const list = (where: Place) =>
-    subset(finiteSet(finite, where), (value) => isElement(value, filter, where));
+    filterSet(finiteSet(finite, where), (value) => isElement(value, filter, where));
   const name = () => `(${brief(one)} \\cap ${brief(other)})`;
-  return new LazySet(name, has, isEndless(finite) ? null : list);
+  return new LazySet(name, has, isInfinite(finite) ? null : list);
 }
 
 /** `one \ other` */
@@ -182,19 +197,19 @@ export function difference(one: Result, other: Result, at: Place): Result {
     const has = (value: Value, where: Place) =>
       isElement(value, one, where) && !isElement(value, other, where);
     const list = (where: Place) =>
-      subset(finiteSet(one, where), (value) => !isElement(value, other, where));
+      filterSet(finiteSet(one, where), (value) => !isElement(value, other, where));
     const name = () => `(${brief(one)} \\ ${brief(other)})`;
-    return new LazySet(name, has, isEndless(one) ? null : list);
+    return new LazySet(name, has, isInfinite(one) ? null : list);
   }
   const set = finiteSet(one, at);
   if (other instanceof FiniteSet && other.size === 1) {
     const place = set.indexOf(other.elements[0] as Value);
     return place < 0 ? set : setWithout(set, place);
   }
-  return subset(set, (value) => !isElement(value, other, at));
+  return filterSet(set, (value) => !isElement(value, other, at));
 }
 
-function subset(set: FiniteSet, test: (value: Value) => boolean): FiniteSet {
+function filterSet(set: FiniteSet, test: (value: Value) => boolean): FiniteSet {
   const { elements } = set;
   const passed: Value[] = [];
   for (let index = 0; index < elements.length; index += 1) {
@@ -238,7 +253,7 @@ function isLazy(set: Result, at: Place): boolean {
   throw new ValueError(at, `${brief(set)} is not a set`);
 }
 
-function isEndless(result: Result): boolean {
+function isInfinite(result: Result): boolean {
   return result instanceof LazySet && result.list === null;
 }
 

@@ -1,6 +1,12 @@
 /**
  * The table of all values. Creating a value looks it up here first, so equal values are the same object. There are far
  * fewer different values than states, because most steps only combine known values in a new way.
+ *
+ * Each value also has a unique integer, its id, so that a state can be stored as a row of integers. A small integer n
+ * has the id 2n. Every other value is in the table, and the one at index i has the id 2i + 1.
+ *
+ * The hash of a set or a function is a sum with a term for each element. So the hash of a copy with one change can be
+ * computed, and the copy looked up, without building it.
  */
 import { FiniteSet, Func, ModelValue, type Obj, Text, type Value } from './value.ts';
 
@@ -14,6 +20,7 @@ class Table {
     return this.#heads[scatter(hash) & (this.#heads.length - 1)] ?? null;
   }
 
+  /** The id that the next added object must have. */
   get nextId(): number {
     return this.#objects.length * 2 + 1;
   }
@@ -93,7 +100,7 @@ function hashOf(value: Value): number {
 }
 
 /** Returns the contribution of one value to the hash of a function. The hash is the sum of all contributions. */
-function share(value: Value, index: number): number {
+function hashTerm(value: Value, index: number): number {
   return scatter(hashOf(value) ^ Math.imul(index + 1, 0x9e3779b1));
 }
 
@@ -123,10 +130,11 @@ export function modelValueOf(name: string): ModelValue {
   return table.add(new ModelValue(table.nextId, hash, name));
 }
 
-/** Objects that provide the ids of the two booleans. */
+/** Booleans are not objects, so they borrow the ids of these two model values. */
 const TRUE = modelValueOf('TRUE');
 const FALSE = modelValueOf('FALSE');
 
+/** The first terms of the hashes of sets and of functions: arbitrary numbers that keep the two kinds apart. */
 const SET = 0x6b79d21f;
 const FUNC = 0x1d872b41;
 
@@ -196,7 +204,7 @@ export function placeFor(elements: readonly Value[], element: Value): number {
 export function funcOf(domain: FiniteSet, values: readonly Value[]): Func {
   let hash = (FUNC + domain.hash) | 0;
   for (let index = 0; index < values.length; index += 1) {
-    hash = (hash + share(values[index] as Value, index)) | 0;
+    hash = (hash + hashTerm(values[index] as Value, index)) | 0;
   }
   for (let known = table.chain(hash); known !== null; known = known.chain) {
     if (known.hash === hash && known instanceof Func && known.domain === domain) {
@@ -211,7 +219,7 @@ export function funcWith(func: Func, at: number, value: Value): Func {
   const { domain, values } = func;
   const old = values[at] as Value;
   if (old === value) return func;
-  const hash = (func.hash - share(old, at) + share(value, at)) | 0;
+  const hash = (func.hash - hashTerm(old, at) + hashTerm(value, at)) | 0;
   for (let known = table.chain(hash); known !== null; known = known.chain) {
     if (known.hash === hash && known instanceof Func && known.domain === domain) {
       if (known.values[at] === value && sameBut(known.values, values, at)) return known;
