@@ -10,7 +10,7 @@ interface Placed {
   readonly at: Place;
 }
 
-/** `x, y \in S`, or `<<x, y>> \in S` if it is a pattern. */
+/** `x, y \in S` in a quantifier or a similar expression. `pattern` is true for the form `<<x, y>> \in S`. */
 export interface Bound extends Placed {
   readonly names: readonly string[];
   readonly pattern: boolean;
@@ -41,7 +41,18 @@ export interface Prefix {
   readonly args: readonly Expr[];
 }
 
-/** Any expression. The operands of `unsupported` ones are not kept. */
+/**
+ * Any expression. The types with less obvious names are:
+ *
+ *     apply      x, Op(a), a + b        call       f[a]
+ *     filter     {x \in S : P}          map        {e : x \in S}
+ *     function   [x \in S |-> e]        functions  [S -> T]
+ *     record     [a |-> e]              records    [a : S]
+ *     old        the @ in an EXCEPT     box        [A]_v
+ *     always     []P                    temporal   <>P, P ~> Q
+ *
+ * In `temporal` and `unsupported`, `what` describes the expression for an error message.
+ */
 export type Expr = Placed &
   (
     | { readonly type: 'number'; readonly value: number }

@@ -90,21 +90,24 @@ export function withPlainSpaces(text: string): string {
   return text.replace(/("(?:\\.|[^"\\\n])*")|[^\S \t\r\n]/g, (_, string?: string) => string ?? ' ');
 }
 
-/** As in a module, comments nest, and a string can contain their signs. */
+/**
+ * Splits a configuration into tokens, and drops the comments. As in a module, `(* *)` comments can be nested, and a
+ * `(*` inside a string starts none.
+ */
 function tokensOf(text: string, file: string): Token[] {
-  const outside = /\(\*|\\\*.*|"(?:\\.|[^"\\])*"|<-|-?\d+(?!\w)|\w+|\S/gs;
-  const inside = /\(\*|\*\)/g;
+  const outsideComment = /\(\*|\\\*.*|"(?:\\.|[^"\\])*"|<-|-?\d+(?!\w)|\w+|\S/gs;
+  const insideComment = /\(\*|\*\)/g;
   const tokens: Token[] = [];
-  let depth = 0;
+  let commentDepth = 0;
   text.split('\n').forEach((line, index) => {
     for (let column = 0; ; ) {
-      const pattern = depth > 0 ? inside : outside;
+      const pattern = commentDepth > 0 ? insideComment : outsideComment;
       pattern.lastIndex = column;
       const match = pattern.exec(line);
       if (match === null) return;
       column = pattern.lastIndex;
-      if (match[0] === '(*') depth += 1;
-      else if (depth > 0) depth -= 1;
+      if (match[0] === '(*') commentDepth += 1;
+      else if (commentDepth > 0) commentDepth -= 1;
       else if (!match[0].startsWith('\\*'))
         tokens.push({ text: match[0], at: { file, line: index + 1, column: match.index + 1 } });
     }

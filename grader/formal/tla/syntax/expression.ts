@@ -1,10 +1,14 @@
-/** Converts expressions from the parser's tree to the syntax tree. */
+/**
+ * Converts expressions from the parser's tree (`Tree`) to the checker's own syntax tree (`Expr`, in `ast.ts`). Names
+ * such as `bound_infix_op` and `land` come from the tree-sitter grammar of TLA+. A "sign" is an operator that is
+ * written as a symbol, such as `+` or `/\`.
+ */
 import type { Place } from '../error.ts';
 import type { Bound, Expr, Field, Prefix, Unit, Update } from './ast.ts';
 import { signs, temporalSigns, unsupportedSigns } from './operators.ts';
 import type { Tree } from './tree.ts';
 
-/** Reads a definition inside LET. It is a parameter, because `parse.ts` imports this module. */
+/** Reads a definition inside LET. `parse.ts` passes this function in, because importing it would be a cycle. */
 type LetUnits = (tree: Tree) => Unit[];
 
 /** Reads one expression. */
@@ -209,10 +213,12 @@ class ExpressionReader {
     disj_list: (tree, at) => ({ type: 'or', items: this.#items(tree), at }),
   };
 
+  /** Reads the formulas of a bulleted list of `/\` or `\/`. */
   #items(tree: Tree): Expr[] {
     return tree.parts.map((item) => this.expr(item.part(-1)));
   }
 
+  /** Reads the fields of a record, or of a set of records. Without the arrows, names and values alternate. */
   #fields(tree: Tree): Field[] {
     const parts = tree.parts.filter(({ type }) => type !== 'all_map_to');
     const fields: Field[] = [];
@@ -225,6 +231,7 @@ class ExpressionReader {
     return fields;
   }
 
+  /** Reads one `![a].b = e` of an EXCEPT. In its path, `.b` becomes the key `"b"`, and `[x, y]` a tuple. */
   #update(tree: Tree): Update {
     const path = tree.field('update_specifier').parts.map((step): Expr => {
       const { at } = step;
@@ -238,6 +245,7 @@ class ExpressionReader {
     return { path, value: this.expr(tree.field('new_val')), at: tree.at };
   }
 
+  /** Reads `Op(a, b)`. */
   #applied(tree: Tree, prefix: readonly Prefix[], at: Place): Expr {
     const name = tree.field('name').text;
     return { type: 'apply', prefix, name, args: this.#exprs(tree.fields('parameter')), at };
@@ -258,7 +266,10 @@ class ExpressionReader {
     return { type: 'apply', prefix, name: op.text, args: [], at };
   }
 
-  /** An application of a symbolic operator, such as `+`. `text` is its spelling. */
+  /**
+   * Reads the application of a sign. `sign` is its name in the grammar, and `text` its spelling in the module. Logical
+   * operators get their own types of `Expr`; all others become an `apply`.
+   */
   #sign(sign: string, operands: readonly Tree[], { text, at }: { text: string; at: Place }): Expr {
     const temporal = temporalSigns[sign];
     if (temporal !== undefined) {
@@ -269,13 +280,14 @@ class ExpressionReader {
     const [first, second] = operands;
     if (first === undefined) return { type: 'unsupported', what: text, at };
     const logical =
-      second === undefined ? this.#prefix(sign, first, at) : this.#infix(sign, [first, second], at);
+      second === undefined ? this.#unary(sign, first, at) : this.#binary(sign, [first, second], at);
     if (logical !== null) return logical;
     const name = sign === 'minus' && second === undefined ? '-.' : (signs[sign] ?? text);
     return { type: 'apply', prefix: [], name, args: this.#exprs(operands), at };
   }
 
-  #prefix(sign: string, operand: Tree, at: Place): Expr | null {
+  /** Reads a logical operator with one operand, such as `~a` or `a'`. Returns `null` for any other sign. */
+  #unary(sign: string, operand: Tree, at: Place): Expr | null {
     switch (sign) {
       case 'lnot':
         return { type: 'not', of: this.expr(operand), at };
@@ -289,7 +301,8 @@ class ExpressionReader {
     }
   }
 
-  #infix(sign: string, [first, second]: readonly [Tree, Tree], at: Place): Expr | null {
+  /** Reads a logical operator with two operands, or `\X`. Returns `null` for any other sign. */
+  #binary(sign: string, [first, second]: readonly [Tree, Tree], at: Place): Expr | null {
     const [left, right] = [() => this.expr(first), () => this.expr(second)];
     switch (sign) {
       case 'land':

@@ -2,15 +2,17 @@
 import { type Place, type SpecError, specError } from '../error.ts';
 import type { Source } from './source.ts';
 
-/** Levels of the parser's tree. Everything that reads a tree is recursive. */
+/** The maximum depth of the parser's tree. The functions that read a tree are recursive, and need stack for it. */
 export const TREE_DEPTH_MAX = 500;
 
 /**
- * Lists and proofs that are open at once. The grammar keeps them in a buffer of 1,024 bytes, with up to 4 for each. It
- * does not check the size, and after an overflow it can parse nothing any more.
+ * The maximum number of bulleted lists and proofs that may be nested in each other. The grammar tracks them in a buffer
+ * of 1,024 bytes, with up to 4 bytes for each. It does not check that size, and after an overflow it can parse no
+ * further file.
  */
 const OPEN_MAX = 200;
 
+/** Matches a bullet (`/\` or `\/`, in any spelling), or the label of a proof step, such as `<2>` with its level. */
 const BULLET_OR_STEP = /\/\\|\\\/|[∧∨]|\\land|\\lor|(?<!<)<(\d+|\+)>/g;
 
 export function nestedTooDeeply(at: Place): SpecError {
@@ -18,20 +20,25 @@ export function nestedTooDeeply(at: Place): SpecError {
 }
 
 /**
- * Refuses a text that could have too many open lists and proofs. A bullet can open a list only to the right of those
- * that are open, and a step can open a proof only with a new level.
+ * Throws if a text could nest more than {@link OPEN_MAX} lists and proofs. This runs before the parser, so it can only
+ * compute an upper bound:
+ *
+ * - A nested list is indented further than the list around it. So a bullet closes all lists in its column or to the
+ *   right of it, and may open a new one.
+ * - A nested proof has a new level. So each different level counts once. `<+>` means "one level deeper", and counts
+ *   every time.
  */
 export function checkLists(source: Source): void {
-  const columns: number[] = [];
+  const openColumns: number[] = [];
   const levels = new Set<string>();
   let lineStart = 0;
   source.copy.split('\n').forEach((line, row) => {
     for (const { 1: level, index } of line.matchAll(BULLET_OR_STEP)) {
       if (level === undefined) {
-        while ((columns.at(-1) ?? -1) >= index) columns.pop();
-        columns.push(index);
+        while ((openColumns.at(-1) ?? -1) >= index) openColumns.pop();
+        openColumns.push(index);
       } else levels.add(level === '+' ? `${row}:${index}` : level);
-      if (columns.length + levels.size > OPEN_MAX) {
+      if (openColumns.length + levels.size > OPEN_MAX) {
         throw nestedTooDeeply(source.placeOf(lineStart + index, { row, column: index }));
       }
     }

@@ -74,105 +74,120 @@ export function conflictsIn(tree: Tree): Complaint[] {
   const conflicts: Complaint[] = [];
   const visit = (each: Tree): void => {
     each.parts.forEach(visit);
-    const applied = appliedIn(each);
+    const applied = asSignApplication(each);
     if (applied !== null) conflicts.push(...conflictsOf(applied));
   };
   visit(tree);
-  // One operator of another language can cause several conflicts.
+  // Keeps one complaint for each place: an operator such as `||` can be blamed for several conflicts.
   return [...new Map(conflicts.map((conflict) => [conflict.at, conflict])).values()];
 }
 
-function appliedIn(tree: Tree | null): SignApplication | null {
+function asSignApplication(tree: Tree | null): SignApplication | null {
   if (tree === null || !APPLICATIONS.has(tree.type)) return null;
   const [left = null] = tree.fields('lhs');
   const [right = null] = tree.fields('rhs');
   return { sign: tree.field('symbol'), left, right };
 }
 
-/** Compares an operator with those that compete for one of its operands. */
+/**
+ * Checks an operator against its neighbours in the text. Two operators compete for the operand between them: in
+ * `a \/ b /\ c`, both want `b`.
+ */
 function conflictsOf(applied: SignApplication): Complaint[] {
   const { left, right } = applied;
   const found = [
     ...endingWith(left).map((before) => complaint(before, before.right, applied)),
-    ...beginningWith(right).map((behind) => complaint(applied, behind.left, behind)),
+    ...beginningWith(right).map((after) => complaint(applied, after.left, after)),
     right === null ? null : minusComplaint(applied, right),
   ];
   return found.filter((one) => one !== null);
 }
 
-/** Returns the operators whose last operand ends at the end of an expression, outermost first. */
+/**
+ * Returns the operators along the right edge of an expression, outermost first. They compete with an operator that
+ * follows the expression. For `a + b * c`, they are `+` and `*`.
+ */
 function endingWith(tree: Tree | null): SignApplication[] {
-  const applied = appliedIn(tree);
+  const applied = asSignApplication(tree);
   if (applied === null || applied.right === null) return [];
   return [applied, ...endingWith(applied.right)];
 }
 
-/** Returns the operators whose first operand begins at the start of an expression, outermost first. */
+/** Returns the operators along the left edge of an expression, which compete with an operator before it. */
 function beginningWith(tree: Tree | null): SignApplication[] {
   if (tree === null) return [];
   // `f[x]` and `r.name` bind tighter than any operator.
   if (/^(function_evaluation|record_value)$/.test(tree.type)) return beginningWith(tree.part(0));
-  const applied = appliedIn(tree);
+  const applied = asSignApplication(tree);
   if (applied === null || applied.left === null) return [];
   return [applied, ...beginningWith(applied.left)];
 }
 
-/** Returns a complaint if two operators compete for the operand between them. */
+/** Returns a complaint if the precedences do not decide which of two operators gets the operand between them. */
 function complaint(
   before: SignApplication,
   operand: Tree | null,
-  behind: SignApplication,
+  after: SignApplication,
 ): Complaint | null {
-  const [first, second] = [precedenceOf(before), precedenceOf(behind)];
-  const apart = first.low > second.high || first.high < second.low;
-  if (apart || (before.sign.type === behind.sign.type && first.associates)) return null;
-  const signs = [before.sign, ...signsIn(operand), behind.sign];
-  const habit = signs.map(habitComplaint).find((one) => one !== null);
-  if (habit !== undefined) return habit;
-  const [one, other] = [before.sign.text, behind.sign.text];
+  const [first, second] = [precedenceOf(before), precedenceOf(after)];
+  const isOneTighter = first.low > second.high || first.high < second.low;
+  if (isOneTighter || (before.sign.type === after.sign.type && first.associates)) return null;
+  const signs = [before.sign, ...signsIn(operand), after.sign];
+  const foreign = signs.map(foreignOperatorComplaint).find((one) => one !== null);
+  if (foreign !== undefined) return foreign;
+  const [one, other] = [before.sign.text, after.sign.text];
   const areRelations = first.high === RELATION && second.high === RELATION;
-  const ways = areRelations ? waysToRelate(before, behind) : waysToGroup(before, behind);
+  const suggestion = areRelations
+    ? suggestForRelations(before, after)
+    : suggestParentheses(before, after);
   return {
-    at: behind.sign.at,
-    message: `${one} and ${other} need parentheses, because neither binds tighter: write ${ways}`,
+    at: after.sign.at,
+    message: `${one} and ${other} need parentheses, because neither binds tighter: write ${suggestion}`,
   };
 }
 
 /** Returns the operators of an expression that are outside any brackets. */
 function signsIn(tree: Tree | null): Tree[] {
-  const applied = appliedIn(tree);
+  const applied = asSignApplication(tree);
   if (applied === null) return [];
   return [...signsIn(applied.left), applied.sign, ...signsIn(applied.right)];
 }
 
-/** In `a = b || c = d`, the two `=` compete for `b || c`. But parentheses do not help unless `||` is defined. */
-function habitComplaint({ text, at }: Tree): Complaint | null {
+/**
+ * Returns a complaint if a sign comes from another language, and otherwise `null`. In `a = b || c = d`, the two `=`
+ * compete for `b || c`. But the real mistake is probably `||` for `\/`, and advice on parentheses would mislead.
+ */
+function foreignOperatorComplaint({ text, at }: Tree): Complaint | null {
   const advice = spellingAdvice(text);
   // The standard module Reals defines `/`, and `a * b / c` does need parentheses.
   if (advice === undefined || text === '/') return null;
   return { at, message: `${advice}; if you have defined ${text} yourself, add parentheses` };
 }
 
-/** `a < b < c` means two conditions. Parentheses make sense only if one relation is `=` or `#`, which compare Booleans. */
-function waysToRelate(before: SignApplication, behind: SignApplication): string {
-  const both = `(a ${before.sign.text} b) /\\ (b ${behind.sign.text} c)`;
-  const hasEquality = [before, behind].some(({ sign }) => ['eq', 'neq'].includes(sign.type));
+/**
+ * Suggests a fix for a chain of relations. `a < b < c` probably means `(a < b) /\ (b < c)`. If one relation is `=` or
+ * `#`, the author may also want to compare Booleans, so parentheses are suggested too.
+ */
+function suggestForRelations(before: SignApplication, after: SignApplication): string {
+  const both = `(a ${before.sign.text} b) /\\ (b ${after.sign.text} c)`;
+  const hasEquality = [before, after].some(({ sign }) => ['eq', 'neq'].includes(sign.type));
   return hasEquality
-    ? `${both} for two conditions, otherwise ${waysToGroup(before, behind)}`
+    ? `${both} for two conditions, otherwise ${suggestParentheses(before, after)}`
     : both;
 }
 
-function waysToGroup(before: SignApplication, behind: SignApplication): string {
-  const [one, other] = [before.sign.text, behind.sign.text];
-  const taken = (operand: string) => `${before.left === null ? '' : 'a '}${one} ${operand}`;
-  const takenBehind = (operand: string) =>
-    behind.right === null ? `${operand}${other}` : `${operand} ${other} c`;
-  return `${takenBehind(`(${taken('b')})`)} or ${taken(`(${takenBehind('b')})`)}`;
+/** Shows both ways to add parentheses, such as `(a \/ b) /\ c or a \/ (b /\ c)`. */
+function suggestParentheses(before: SignApplication, after: SignApplication): string {
+  const [one, other] = [before.sign.text, after.sign.text];
+  const applyFirst = (operand: string) => `${before.left === null ? '' : 'a '}${one} ${operand}`;
+  const applySecond = (operand: string) =>
+    after.right === null ? `${operand}${other}` : `${operand} ${other} c`;
+  return `${applySecond(`(${applyFirst('b')})`)} or ${applyFirst(`(${applySecond('b')})`)}`;
 }
 
 /** Refuses `a * -b`: after an operator that binds tighter, a minus sign could also be the infix minus. */
 function minusComplaint(applied: SignApplication, right: Tree): Complaint | null {
-  const minus = appliedIn(right);
+  const minus = asSignApplication(right);
   if (minus?.sign.type !== 'negative') return null;
   if (precedenceOf(applied).low <= precedenceOf(minus).high) return null;
   const { text } = applied.sign;

@@ -16,7 +16,10 @@ export const TAB_SIZE = 8;
  */
 const MISREAD = /[\uD800-\uDFFF\0\u0085]|[^\S \t-\r]/g;
 
-/** The grammar treats this like SANY treats {@link MISREAD}: as text in a comment, and as an error in a formula. */
+/**
+ * Replaces each {@link MISREAD} character in the copy. The grammar reads it as SANY reads the original: it takes one
+ * column, is allowed in a comment, and is an error in a formula.
+ */
 const STAND_IN = '\uFFFD';
 
 /** Refuses a file in UTF-16 that was read as UTF-8. Its byte order mark is then unreadable, and NULs follow. */
@@ -35,12 +38,12 @@ export function expandTabs(line: string): string {
   return line.split('\t').reduce((done, part) => done + ' '.repeat(tabWidth(done.length)) + part);
 }
 
-/** Replaces a text with white space that ends in the same column. */
+/** Replaces each character with a space, except line feeds and tabs. Any text after it keeps its line and column. */
 export function blanked(text: string): string {
   return text.replace(/[^\n\t]/g, ' ');
 }
 
-/** @param column - The number of columns before the tab. */
+/** Returns the number of columns that a tab takes, given the number of columns before it. */
 function tabWidth(column: number): number {
   return TAB_SIZE - (column % TAB_SIZE);
 }
@@ -54,8 +57,9 @@ interface CopyPosition {
 /** The text of a file, and the copy for the grammar. */
 export class Source {
   readonly file: string;
-  /** Each of its lines ends with an LF. */
+  /** The text as it was saved, except that a lone CR has become an LF. */
   readonly text: string;
+  /** The text for the grammar, with tabs expanded and {@link MISREAD} characters replaced. */
   readonly copy: string;
   /** For each index of the copy, and for its end, the index in the text. */
   readonly #origins: number[] = [];
