@@ -16,6 +16,7 @@ import { tlcOperators } from './tlc.ts';
 /** The number of copies of each element. */
 type Copies = Map<Value, number>;
 
+/** Reads the counts of a function. Unlike {@link copiesOfValidBag}, it accepts counts of 0 or less. */
 function copiesOf(value: Result, at: Place): Copies {
   const { domain, values } = func(value, at);
   return new Map(domain.elements.map((key, index) => [key, integer(values[index] ?? false, at)]));
@@ -26,12 +27,13 @@ function isBag(value: Result): boolean {
   return value.values.every((count) => typeof count === 'number' && count > 0);
 }
 
-function bag(value: Result, at: Place): Copies {
+function copiesOfValidBag(value: Result, at: Place): Copies {
   if (!isBag(value)) throw new ValueError(at, `${brief(value)} is not a bag`);
   return copiesOf(value, at);
 }
 
-function add(to: Copies, more: Copies): Copies {
+/** Adds the counts of `more` to `to`, and returns `to`. */
+function addCopies(to: Copies, more: Copies): Copies {
   for (const [key, count] of more) to.set(key, (to.get(key) ?? 0) + count);
   return to;
 }
@@ -45,14 +47,14 @@ function fromSet(set: Result, at: Place): Value {
 }
 
 function difference(one: Result, other: Result, at: Place): Value {
-  const less = copiesOf(other, at);
+  const removed = copiesOf(other, at);
   const left = [...copiesOf(one, at)].map(
-    ([key, count]) => [key, count - (less.get(key) ?? 0)] as const,
+    ([key, count]) => [key, count - (removed.get(key) ?? 0)] as const,
   );
   return functionOf(new Map(left.filter(([, count]) => count > 0)), at);
 }
 
-function isWithin(one: Result, other: Result, at: Place): boolean {
+function isSubBag(one: Result, other: Result, at: Place): boolean {
   const more = copiesOf(other, at);
   return [...copiesOf(one, at)].every(([key, count]) => count <= (more.get(key) ?? 0));
 }
@@ -63,30 +65,32 @@ function copiesIn(element: Result, value: Result, at: Place): number {
 }
 
 function cardinality(value: Result, at: Place): number {
-  return [...bag(value, at).values()].reduce((sum, count) => sum + count, 0);
+  return [...copiesOfValidBag(value, at).values()].reduce((sum, count) => sum + count, 0);
 }
 
 function unionOfAll(bags: Result, at: Place): Value {
   const sum: Copies = new Map();
-  for (const each of finiteSet(bags, at).elements) add(sum, copiesOf(each, at));
+  for (const each of finiteSet(bags, at).elements) addCopies(sum, copiesOf(each, at));
   return functionOf(sum, at);
 }
 
-function within(value: Result, at: Place): Value {
-  let some: Copies[] = [new Map()];
+/** `SubBag(B)`: the set of all bags that have at most as many copies of each element as `B`. */
+function subBags(value: Result, at: Place): Value {
+  let bags: Copies[] = [new Map()];
   for (const [key, count] of copiesOf(value, at)) {
-    some = some.flatMap((copies) => [
+    bags = bags.flatMap((copies) => [
       copies,
       ...Array.from({ length: count }, (_, index) => new Map([...copies, [key, index + 1]])),
     ]);
   }
   return setOf(
-    some.map((copies) => functionOf(copies, at)),
+    bags.map((copies) => functionOf(copies, at)),
     at,
   );
 }
 
-const ofAll: Builtin = {
+/** `BagOfAll(F, B)`: the bag of `F(e)` for each copy `e` in `B`. The argument at index 0 is an operator. */
+const bagOfAll: Builtin = {
   name: 'BagOfAll',
   arity: 2,
   operator: 0,
@@ -95,17 +99,20 @@ const ofAll: Builtin = {
     return () => {
       const sum: Copies = new Map();
       for (const [key, count] of copiesOf(whole(), at)) {
-        add(sum, new Map([[listed(apply(key), at), count]]));
+        addCopies(sum, new Map([[listed(apply(key), at), count]]));
       }
       return functionOf(sum, at);
     };
   },
 };
 
-/** The operators of Bags, and of TLC, which it extends. */
+/**
+ * The operators of Bags, and of TLC, which it extends. `lazy: false` tells the compiler that an operator never returns
+ * a `LazySet`.
+ */
 export const bagOperators: readonly Builtin[] = [
   ...tlcOperators,
-  ofAll,
+  bagOfAll,
   ...[
     nullary('EmptyBag', functionOf(new Map(), NOWHERE)),
     unary('IsABag', isBag),
@@ -113,11 +120,13 @@ export const bagOperators: readonly Builtin[] = [
     unary('SetToBag', fromSet),
     unary('BagCardinality', cardinality),
     unary('BagUnion', unionOfAll),
-    unary('SubBag', within),
+    unary('SubBag', subBags),
     binary('BagIn', (element, value, at) => copiesIn(element, value, at) > 0),
     binary('CopiesIn', copiesIn),
-    binary('(+)', (one, other, at) => functionOf(add(bag(one, at), bag(other, at)), at)),
+    binary('(+)', (one, other, at) =>
+      functionOf(addCopies(copiesOfValidBag(one, at), copiesOfValidBag(other, at)), at),
+    ),
     binary('(-)', difference),
-    binary('\\sqsubseteq', isWithin),
+    binary('\\sqsubseteq', isSubBag),
   ].map((builtin) => ({ ...builtin, lazy: false })),
 ];

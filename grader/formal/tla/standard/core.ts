@@ -1,4 +1,9 @@
-/** The operators that every module can use without EXTENDS. */
+/**
+ * The operators that every module can use without EXTENDS.
+ *
+ * `lazy: false` tells the compiler that an operator never returns a `LazySet`, and `sort: 'truth'` that it always
+ * returns a Boolean.
+ */
 import type { Builtin } from '../semantics/builtin.ts';
 import { func } from '../values/kinds.ts';
 import { powerset, strings } from '../values/lazy-sets.ts';

@@ -1,4 +1,9 @@
-/** Helpers to define operators in TypeScript. */
+/**
+ * Helpers that define the operators of TLA+'s standard modules in TypeScript. Each returns a `Builtin`.
+ *
+ * `lazy: true` means that the operator may return a `LazySet`: a set whose elements are not listed yet. That is the
+ * safe default. A caller can override it with `lazy: false`, which saves the compiled code a check.
+ */
 import type { Place } from '../error.ts';
 import type { Builtin, EvaluateNow, Sort } from '../semantics/builtin.ts';
 import type { Result } from '../values/value.ts';
@@ -29,7 +34,12 @@ export function ternary(
   return { name, arity: 3, lazy: true, apply };
 }
 
-/** Defines an operator of two integers by its JavaScript. */
+/**
+ * Defines an operator of two integers, which the compiler writes directly into the JavaScript that it generates.
+ *
+ * @param sort - The kind of the result; `undefined` if it is neither an integer nor a Boolean.
+ * @param text - Returns the JavaScript of the operation, from that of the operands and of the place for errors.
+ */
 export function arithmetic(
   name: string,
   sort: Sort | undefined,

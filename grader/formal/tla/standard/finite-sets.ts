@@ -1,4 +1,8 @@
-/** The module FiniteSets. */
+/**
+ * The standard module FiniteSets.
+ *
+ * `lazy: false` tells the compiler that an operator never returns a `LazySet`, and `sort` names the kind of its result.
+ */
 import type { Builtin } from '../semantics/builtin.ts';
 import { finiteSet } from '../values/sets.ts';
 import { LazySet } from '../values/value.ts';
@@ -13,6 +17,7 @@ export const finiteSetOperators: readonly Builtin[] = [
   {
     ...unary('IsFiniteSet', (value, at) => {
       if (value instanceof LazySet && value.list === null) return false;
+      // Always true, but `finiteSet` throws if the value is not a set, or is too large to list.
       return finiteSet(value, at).size >= 0;
     }),
     lazy: false,

@@ -1,4 +1,10 @@
-/** The modules Naturals and Integers. */
+/**
+ * The standard modules Naturals and Integers.
+ *
+ * The checker compiles TLA+ to JavaScript, so each arithmetic operator returns a piece of JavaScript. `one` and `other`
+ * are the code of the operands, and `at` is the place for errors. The called functions are in `semantics/library.ts`:
+ * for example, `inRange` throws on an overflow, and `divisor` throws unless its argument is positive.
+ */
 import type { Builtin } from '../semantics/builtin.ts';
 import { integer } from '../values/kinds.ts';
 import { integers, naturals } from '../values/lazy-sets.ts';

@@ -13,8 +13,8 @@ function itemsOf(value: Result, at: Place): readonly Value[] {
   return value instanceof Text ? [...value.text].map(internText) : sequence(value, at).values;
 }
 
-/** Returns items as a string if they come from one, and otherwise as a sequence. */
-function likewise(whole: Result, items: readonly Value[], at: Place): Value {
+/** Joins items into a string if `whole` is a string, and otherwise into a sequence. */
+function sameKindAs(whole: Result, items: readonly Value[], at: Place): Value {
   if (!(whole instanceof Text)) return tupleOf(items);
   const characters = items.map((item) => {
     if (item instanceof Text) return item.text;
@@ -26,7 +26,7 @@ function likewise(whole: Result, items: readonly Value[], at: Place): Value {
 function concatenate(one: Result, other: Result, at: Place): Value {
   const [first, second] = [itemsOf(one, at), itemsOf(other, at)];
   if (second.length === 0) return listed(one, at);
-  return likewise(one, [...first, ...second], at);
+  return sameKindAs(one, [...first, ...second], at);
 }
 
 function head(value: Result, at: Place): Value {
@@ -38,19 +38,20 @@ function head(value: Result, at: Place): Value {
 function tail(value: Result, at: Place): Value {
   const items = itemsOf(value, at);
   if (items.length === 0) throw new ValueError(at, 'the empty sequence has no Tail');
-  return likewise(value, items.slice(1), at);
+  return sameKindAs(value, items.slice(1), at);
 }
 
 function subSequence(whole: Result, low: Result, high: Result, at: Place): Value {
   const items = itemsOf(whole, at);
   const [from, to] = [integer(low, at), integer(high, at)];
-  if (from > to) return likewise(whole, [], at);
+  if (from > to) return sameKindAs(whole, [], at);
   if (from < 1 || to > items.length) {
     throw new ValueError(at, `SubSeq(${brief(whole)}, ${from}, ${to}) reaches beyond the sequence`);
   }
-  return likewise(whole, items.slice(from - 1, to), at);
+  return sameKindAs(whole, items.slice(from - 1, to), at);
 }
 
+/** `SelectSeq(s, Test)`. `operator: 1` says that the argument at index 1 is itself an operator. */
 const selectSequence: Builtin = {
   name: 'SelectSeq',
   arity: 2,
@@ -61,12 +62,13 @@ const selectSequence: Builtin = {
   },
 };
 
+/** Only `Seq` returns a `LazySet`, so the last line sets `lazy` for it alone. */
 export const sequenceOperators: readonly Builtin[] = [
   unary('Seq', sequences),
   { ...unary('Len', (value, at) => itemsOf(value, at).length), sort: 'integer' as const },
   { ...binary('\\o', concatenate), lazy: false },
   binary('Append', (value, item, at) =>
-    likewise(value, [...itemsOf(value, at), listed(item, at)], at),
+    sameKindAs(value, [...itemsOf(value, at), listed(item, at)], at),
   ),
   unary('Head', head),
   unary('Tail', tail),

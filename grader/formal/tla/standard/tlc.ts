@@ -1,4 +1,10 @@
-/** The module TLC. */
+/**
+ * The standard module TLC, with the operators that the model checker TLC adds to TLA+.
+ *
+ * A simple operator here is a function of values. The others are defined with `make`: they get a closure for each
+ * argument, and return a closure that evaluates the operator. So they decide when an argument is evaluated, and can use
+ * the checker's memory. `semantics/builtin.ts` explains all fields of the table at the end.
+ */
 import { type Place, ValueError } from '../error.ts';
 import type { ApplyOperator, Builtin, EvaluateNow } from '../semantics/builtin.ts';
 import type { Memory } from '../semantics/memory.ts';
@@ -17,7 +23,7 @@ function single(key: Result, value: Result, at: Place): Value {
 }
 
 /** `one @@ other`: for a key in both domains, the value of the first function. */
-function joined(one: Result, other: Result, at: Place): Value {
+function merge(one: Result, other: Result, at: Place): Value {
   const [first, second] = [func(one, at), func(other, at)];
   const pairs = new Map<Value, Value>();
   for (const { domain, values } of [second, first]) {
@@ -69,7 +75,7 @@ function printTrue(args: readonly EvaluateNow[]): EvaluateNow {
 }
 
 /** `SortSeq(sequence, isLess)`: inserts each item before all larger ones, as TLC does. */
-function sorted(args: readonly EvaluateNow[], at: Place, isLess: ApplyOperator): EvaluateNow {
+function sortSequence(args: readonly EvaluateNow[], at: Place, isLess: ApplyOperator): EvaluateNow {
   const whole = argument(args, 0);
   return () => {
     const items: Value[] = [];
@@ -82,7 +88,8 @@ function sorted(args: readonly EvaluateNow[], at: Place, isLess: ApplyOperator):
   };
 }
 
-function getKept(
+/** `TLCGet(key)`: the value that `TLCSet`, or the search itself, has stored under a key in `kept`. */
+function tlcGet(
   args: readonly EvaluateNow[],
   at: Place,
   _: ApplyOperator,
@@ -97,7 +104,8 @@ function getKept(
   };
 }
 
-function setKept(
+/** `TLCSet(key, value)`: stores a value outside of the states, and is TRUE. */
+function tlcSet(
   args: readonly EvaluateNow[],
   at: Place,
   _: ApplyOperator,
@@ -127,6 +135,7 @@ function randomElement(
   };
 }
 
+/** `Any`: the set that contains every value. */
 const everything = new LazySet(
   () => 'Any',
   () => true,
@@ -137,18 +146,19 @@ function text(value: Result): Text {
   return internText(show(value));
 }
 
+/** `everyTime` marks an operator that must not be cached, and `lazy` one that may return a `LazySet`. */
 export const tlcOperators: readonly Builtin[] = [
   { ...binary(':>', single), lazy: false },
-  { ...binary('@@', joined), lazy: false },
+  { ...binary('@@', merge), lazy: false },
   { ...unary('Permutations', permutations), lazy: false },
   { name: 'Assert', arity: 2, everyTime: true, make: assertion },
   { name: 'Print', arity: 2, lazy: true, everyTime: true, make: print },
   { name: 'PrintT', arity: 1, everyTime: true, make: printTrue },
   { ...unary('ToString', text), lazy: false },
   unary('TLCEval', (value, at) => listed(value, at)),
-  { name: 'SortSeq', arity: 2, operator: 1, operands: 2, make: sorted },
-  { name: 'TLCGet', arity: 1, everyTime: true, make: getKept },
-  { name: 'TLCSet', arity: 2, everyTime: true, make: setKept },
+  { name: 'SortSeq', arity: 2, operator: 1, operands: 2, make: sortSequence },
+  { name: 'TLCGet', arity: 1, everyTime: true, make: tlcGet },
+  { name: 'TLCSet', arity: 2, everyTime: true, make: tlcSet },
   { name: 'RandomElement', arity: 1, everyTime: true, make: randomElement },
   nullary('Any', everything),
 ];
