@@ -14,16 +14,16 @@ import type { Parse } from './syntax/parse.ts';
 export function keepingParse(folder: string, parse: Parse): Parse {
   return (text, file) => {
     const path = join(folder, `${file}.json`);
-    const before = kept(path);
-    if (before?.text === text) return before;
+    const cached = readCached(path);
+    if (cached?.text === text) return cached;
     const module = parse(text, file);
-    keep(path, module);
+    writeCached(path, module);
     return module;
   };
 }
 
 /** Reads a cached module; `null` if there is none, or if the file is damaged. */
-function kept(path: string): Module | null {
+function readCached(path: string): Module | null {
   try {
     return JSON.parse(readFileSync(path, 'utf8'));
   } catch {
@@ -35,7 +35,7 @@ function kept(path: string): Module | null {
  * Writes a module to the cache. Renaming a finished file is atomic, so other processes never read half of it. A failure
  * is ignored: the module is parsed again the next time.
  */
-function keep(path: string, module: Module): void {
+function writeCached(path: string, module: Module): void {
   const draft = `${path}.${process.pid}`;
   try {
     writeFileSync(draft, JSON.stringify(module));

@@ -42,13 +42,14 @@ export function tlaParser(): Promise<Parse> {
  * @throws SpecError with every error in it.
  */
 export function loadModel(files: ModelFiles): Promise<Model> {
-  return withParser(files.kept, (parse) => compiled(files, parse));
+  return withParser(files.kept, (parse) => readAndCompile(files, parse));
 }
 
 /**
- * Calls `work` with a parser. If the cache has all modules, the parser itself is not loaded.
+ * Calls `work` with a parser, and returns its result. Loading the parser takes longer than checking a small model, so
+ * `work` first runs with the cache alone. If the cache lacks a module, the parser is loaded and `work` runs again.
  *
- * @param kept - See {@link ModelFiles.kept}.
+ * @param kept - The folder of the cache of parsed modules; `undefined` for no cache.
  */
 export async function withParser<Result>(
   kept: string | undefined,
@@ -56,7 +57,7 @@ export async function withParser<Result>(
 ): Promise<Result> {
   if (kept === undefined) return work(await tlaParser());
   try {
-    return work(keepingParse(kept, notReady));
+    return work(keepingParse(kept, throwParserNeeded));
   } catch (error) {
     if (!(error instanceof ParserNeeded)) throw error;
     return work(keepingParse(kept, await tlaParser()));
@@ -66,16 +67,15 @@ export async function withParser<Result>(
 /** The cache has no valid entry for a module. */
 class ParserNeeded extends Error {}
 
-/**
- * Stands in for the parser on the first attempt, because loading the parser takes longer than checking a small model.
- */
-function notReady(): never {
+/** Takes the place of the parser in the first attempt of {@link withParser}. */
+function throwParserNeeded(): never {
   throw new ParserNeeded();
 }
 
-function compiled(files: ModelFiles, parse: Parse): Model {
+function readAndCompile(files: ModelFiles, parse: Parse): Model {
   const { module, modules = {}, folders = [] } = files;
   const known = new Map<string, Module | null>();
+  // Finds a module by its name, and parses it only once.
   const library = (name: string): Module | null => {
     let found = known.get(name);
     if (found === undefined) {
@@ -96,6 +96,7 @@ function compiled(files: ModelFiles, parse: Parse): Model {
   }
   const config = files.config ?? join(dirname(module), `${name}.cfg`);
   const text = files.configText ?? readFileSync(config, 'utf8');
-  const none = files.stepsOnly ? { invariants: [], properties: [] } : {};
-  return compileModel(root, { ...parseConfig(text, basename(config)), ...none }, library, files);
+  const withoutProperties = files.stepsOnly ? { invariants: [], properties: [] } : {};
+  const parsedConfig = { ...parseConfig(text, basename(config)), ...withoutProperties };
+  return compileModel(root, parsedConfig, library, files);
 }

@@ -1,4 +1,13 @@
-/** The report of a check as text. */
+/**
+ * Puts the result of a model check into words.
+ *
+ * A model can have goals: things that the check must reach, because the properties could otherwise hold only for lack
+ * of events. A check that misses one is "vacuous". A goal is a string, and there are three kinds:
+ *
+ * - the end of the model's guide, which is its fixed order of timeouts, requests and crashes;
+ * - a witness: an invariant such as "no leader is ever elected", which some state must refute;
+ * - a new action that a user has added to the specification, which some step must take.
+ */
 import type { CheckResult, CheckSummary, TraceState } from './check/outcome.ts';
 import type { Report, StateCounts } from './check/search.ts';
 import type { WalkCounts, WalkReport } from './check/simulate.ts';
@@ -8,35 +17,35 @@ import { inOrder } from './values/order.ts';
 import { show } from './values/print.ts';
 import { Func, Text, type Value } from './values/value.ts';
 
-/** The witness of `MCRaft.tla` that a model refutes by playing its whole guide. */
+/** The name, in `MCRaft.tla`, of the goal that some run reaches the end of the model's guide. */
 const GUIDE_GOAL = 'GuideNeverEnds';
 
-/** The result of a module without variables, as in TLC. */
-const ASSUMED = 'No error has been found. All assumptions hold.';
+/** The sentence for a module without variables, in which only the ASSUMEs are checked. */
+const ASSUMPTIONS_HOLD = 'No error has been found. All assumptions hold.';
 
 /**
  * Returns the lines of a report: the result, the counterexample, the numbers of states, and the steps of each action.
  *
- * @param told - Lines that describe the counterexample. Default: a list of its states.
+ * @param counterexample - Lines that describe the counterexample. Default: a list of its states.
  * @param tlc - The command that checks the same model with TLC.
  */
 export function reportLines(
   report: Report | WalkReport,
-  told?: readonly string[],
+  counterexample?: readonly string[],
   tlc?: string,
 ): string[] {
   const { outcome, coverage, unreached, variables, unchecked } = report;
-  const trace = told ?? ('trace' in outcome ? traceLines(outcome.trace, variables) : []);
+  const trace = counterexample ?? ('trace' in outcome ? traceLines(outcome.trace, variables) : []);
   const searched = 'counts' in report;
   const skipped = unchecked.length === 0 ? [] : [uncheckedLine(unchecked, tlc)];
-  const whole = searched ? 'All properties hold.' : 'No violation found.';
-  const good = skipped.length === 0 ? whole : 'No violation found in the rest.';
-  const result = outcomeLine(outcome, variables.length === 0 ? ASSUMED : good);
+  const successOfAll = searched ? 'All properties hold.' : 'No violation found.';
+  const successLine = skipped.length === 0 ? successOfAll : 'No violation found in the rest.';
+  const result = outcomeLine(outcome, variables.length === 0 ? ASSUMPTIONS_HOLD : successLine);
   return [
     ...(outcome.kind === 'holds' ? [...skipped, result] : [result, ...skipped]),
     ...trace,
     sizeLine(report),
-    ...takenLines(coverage, searched),
+    ...takenActionLines(coverage, searched),
     ...coverage
       .filter((action) => action.generated === 0)
       .map(({ name, at }) => `  ${name}: never taken (${placeText(at)})`),
@@ -63,7 +72,7 @@ function walkedLine({ behaviours, generated, longest }: WalkCounts): string {
   return `${behaviours} behaviours, ${generated} states generated, the longest behaviour has ${longest} states.`;
 }
 
-/** Lists the places of each kind as `file:line:column`, which editors can open. */
+/** Lists the parts of a model that the check did not exercise. Editors can open their `file:line:column`. */
 function unreachedLines(all: readonly Unreached[]): string[] {
   const of = (kind: Unreached['kind']) => all.filter((each) => each.kind === kind);
   const section = (title: string, places: readonly Unreached[]) =>
@@ -83,7 +92,7 @@ function unreachedLine({ kind, at, within, text }: Unreached): string {
 }
 
 /** Lists the actions that were taken. Only a search knows how many of their states were new. */
-function takenLines(coverage: CheckSummary['coverage'], searched: boolean): string[] {
+function takenActionLines(coverage: CheckSummary['coverage'], searched: boolean): string[] {
   return coverage
     .filter((action) => action.generated > 0)
     .map(({ name, generated, distinct }) =>
@@ -94,12 +103,12 @@ function takenLines(coverage: CheckSummary['coverage'], searched: boolean): stri
 /**
  * Returns the result of a check as a sentence.
  *
- * @param good - The sentence for a check that found no violation.
+ * @param successLine - The sentence for a check that found no violation.
  */
-export function outcomeLine(outcome: CheckResult, good: string): string {
+export function outcomeLine(outcome: CheckResult, successLine: string): string {
   switch (outcome.kind) {
     case 'holds':
-      return good;
+      return successLine;
     case 'limit':
       return outcome.isOfMemory
         ? `The search ran out of memory after ${outcome.limit} states and found no violation so far. Choose smaller constants, or give Node.js more memory: NODE_OPTIONS=--max-old-space-size=<MB>`
@@ -119,6 +128,7 @@ export function outcomeLine(outcome: CheckResult, good: string): string {
   }
 }
 
+/** The goal of a new action is named after its place, as in `Raft.tla, line 12, column 5 (Resign)`. */
 const isNewAction = (goal: string): boolean => goal.includes('.tla, line ');
 export const isWitness = (goal: string): boolean => goal !== GUIDE_GOAL && !isNewAction(goal);
 
@@ -141,7 +151,7 @@ export function traceLines(trace: readonly TraceState[], variables: readonly str
   let before: ReadonlyMap<string, Value> = new Map();
   return trace.flatMap((state, number) => {
     const { action, alias } = state;
-    const shown = shownOf(state, variables);
+    const shown = shownValues(state, variables);
     const changed = [...shown].filter(([name, value]) => value !== before.get(name));
     before = shown;
     return [
@@ -153,7 +163,7 @@ export function traceLines(trace: readonly TraceState[], variables: readonly str
 }
 
 /** Returns the fields of ALIAS, or the variables if ALIAS is absent or cannot be evaluated. */
-function shownOf(
+function shownValues(
   { values, alias }: TraceState,
   variables: readonly string[],
 ): ReadonlyMap<string, Value> {
