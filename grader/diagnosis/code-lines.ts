@@ -1,9 +1,9 @@
 /**
- * Names the lines of a Raft behind a failure, see `step-lines.ts`.
+ * Writes the sentences of a report that name the lines of a Raft behind its failure. `suspect.ts` has chosen the step.
  *
- * Only when a failure is described, the submission is loaded again with a probe at each statement and value, at the same
- * sandbox level, and repeats the steps of one server. Freshly loaded code also gets that server's last steps: another
- * result means state outside the state. A Raft in Go always has probes, see `go/`.
+ * Runs have no probes in TypeScript. To describe a failure, we load the submission again with probes, in the same
+ * sandbox, and repeat the steps of the suspect's server (`step-lines.ts`). A Raft in Go always has probes
+ * (`go/go-lines.ts`).
  */
 
 import type { Raft } from '../../skeleton/contract/index.ts';
@@ -28,7 +28,7 @@ import {
   secondLines,
   sentencesAbout,
 } from './sentences.ts';
-import { findingsIn } from './step-lines.ts';
+import { diagnoseTypeScript } from './step-lines.ts';
 import { isExplainable } from './suspect.ts';
 import type { StepToExplain, SuspectStep } from './suspect-step.ts';
 
@@ -42,21 +42,28 @@ export function codeLines(
   if (!recorded.ended || !isExplainable(recorded.ended, recorded.events)) return { code: [] };
   const find = (step: SuspectStep | null): StepFindings =>
     isGo(subject)
-      ? goFindings(subject, recorded, step && { ...told(step), event: step.event }, alive)
+      ? goFindings(
+          subject,
+          recorded,
+          step && { ...toStepToExplain(step), event: step.event },
+          alive,
+        )
       : typeScriptFindings(subject, recorded, step, alive);
   const spell = (text: string): string => (isGo(subject) ? withGoNames(text) : text);
-  const tell = (step: SuspectStep): StepToExplain => {
-    const { handler, remark, ...rest } = told(step);
+  const inOwnLanguage = (step: SuspectStep): StepToExplain => {
+    const { handler, remark, ...rest } = toStepToExplain(step);
     return { ...rest, handler: spell(handler), remark: remark && spell(remark) };
   };
   const found = find(suspect);
   if (suspect === null) return sentencesAbout(null, found);
   const { event, second } = suspect;
-  const more = second ? find(second) : {};
-  const traps = (found.traps?.length ? found.traps : more.traps) ?? [];
-  const further = second ? secondLines(tell(second), more, event.n) : (found.further ?? []);
-  const furtherLines = namedLines(more).slice(0, 1);
-  return sentencesAbout(tell(suspect), { ...found, traps, further, furtherLines });
+  const ofSecond = second ? find(second) : {};
+  const traps = (found.traps?.length ? found.traps : ofSecond.traps) ?? [];
+  const further = second
+    ? secondLines(inOwnLanguage(second), ofSecond, event.n)
+    : (found.further ?? []);
+  const furtherLines = namedLines(ofSecond).slice(0, 1);
+  return sentencesAbout(inOwnLanguage(suspect), { ...found, traps, further, furtherLines });
 }
 
 function typeScriptFindings(
@@ -66,13 +73,17 @@ function typeScriptFindings(
   alive: () => void,
 ): StepFindings {
   const last = suspect?.event ?? recorded.events.findLast(isHandlerEvent);
-  // A ready module has no lines.
+  // A submission that was handed in as WebAssembly has no source lines.
   if (!isLoaded(subject) || last === undefined) return {};
   const calls = raftCalls(recorded, ({ server, n }) => server === last.server && n <= last.n);
-  return findingsIn(subject, { exported: 'raft', calls, suspect: suspect && told(suspect) }, alive);
+  return diagnoseTypeScript(
+    subject,
+    { exported: 'raft', calls, suspect: suspect && toStepToExplain(suspect) },
+    alive,
+  );
 }
 
-/** The calls of handlers in a run. */
+/** Returns the calls of handlers in a recorded run, in a form in which they can be repeated in order. */
 export function raftCalls(
   { run, events }: Recording,
   isWanted: (event: HandlerEvent) => boolean = () => true,
@@ -92,7 +103,8 @@ export function raftCalls(
     });
 }
 
-function told({ event, path, ...others }: SuspectStep): StepToExplain {
+/** Replaces the event of a suspect by the facts about it that the sentences need. */
+function toStepToExplain({ event, path, ...others }: SuspectStep): StepToExplain {
   const made = event.kind === 'step' && path?.[0] === 'effects' && event.effects[Number(path[1])];
   const effect = made ? describeEffect(made) : undefined;
   const own = made ? pathInResult(event, path) : path;
@@ -107,7 +119,10 @@ function told({ event, path, ...others }: SuspectStep): StepToExplain {
   };
 }
 
-/** The path of an effect in the handler's result. A slow disk puts the write that is done before those effects. */
+/**
+ * Converts the path of an effect in the trace into its path in the handler's own result. They differ in lab 2H: when a
+ * write is done, the trace has its `persist` before the handler's effects. Returns `null` for that `persist`.
+ */
 function pathInResult({ input, effects }: StepEvent, path: StepPath): StepPath | null {
   if (writeDoneBy(input) === null || effects[0]?.type !== 'persist') return path;
   const at = Number(path[1]) - 1;

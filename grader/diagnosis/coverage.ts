@@ -1,4 +1,4 @@
-/** The code of a submission that has not run. */
+/** Lists the code of a submission in TypeScript that no run has reached, for `--coverage`. */
 import type { ProbedCode } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 import type { CodePlace } from './program.ts';
@@ -15,7 +15,7 @@ export interface CodeCoverage {
   /** The number of statements and branches. */
   readonly all: number;
   readonly ran: number;
-  /** Completes "3 of 4 …". */
+  /** The rest of a sentence that begins with the two numbers, as in "3 of 4 statements ran." */
   readonly summary: string;
   /** By file and line. */
   readonly unrun: readonly UnrunCode[];
@@ -30,6 +30,7 @@ export function coverageOf(raft: ProbedCode): CodeCoverage {
   const called = new Set(
     counted.filter(({ hasRun }) => hasRun).map(({ site }) => site.within?.node),
   );
+  // Join neighbouring sites that did not run into groups. A site inside a group adds nothing.
   const groups: { readonly first: ProbeSite; last: ProbeSite }[] = [];
   for (const { site } of counted.filter(({ hasRun }) => !hasRun)) {
     const group = groups.at(-1);
@@ -55,7 +56,10 @@ export function coverageOf(raft: ProbedCode): CodeCoverage {
   };
 }
 
-/** Statements, branches of `?:`, and the bodies of arrow functions. The value of a `return` belongs to its statement. */
+/**
+ * True for a statement, a branch of `?:`, and the body of an arrow function that is an expression. The probes mark such
+ * a body as a `return`, so the `=>` before it tells it from the value of a `return` statement.
+ */
 function isCounted({ use, node }: ProbeSite, script: string): boolean {
   if (use.kind !== 'return') return use.kind === 'statement' || use.kind === 'branch';
   return /=>[\s(]*$/.test(script.slice(Math.max(0, node.start - 40), node.start));

@@ -10,6 +10,7 @@ import { StepQuotes } from './quotes/quotes.ts';
 import type { RepeatableCall } from './repeat-step.ts';
 import type { CodeFindings } from './sentences.ts';
 
+/** A submission that runs as WebAssembly. It has `probed` if the kit has built it from Go. */
 interface ModuleCode<Handlers> extends CodeSubject<Handlers> {
   forRun?(): CodeSubject<Handlers>;
   readonly probed?: { readonly code: GoCode } | null;
@@ -21,7 +22,10 @@ interface CrashedRun<Handlers> {
   calls(): readonly RepeatableCall<Handlers>[];
 }
 
-/** If the last call of a run has failed, repeats the calls, quotes its line, and makes it the one for an editor. */
+/**
+ * Adds the line of a crash to a report. If the last call of the run has failed, this repeats the calls to get the
+ * stack. The line then comes first in the quote, and becomes `focus.where`, which an editor opens.
+ */
 export function withCrashLine<Handlers extends object>(
   report: CodeFindings,
   run: CrashedRun<Handlers>,
@@ -36,7 +40,7 @@ export function withCrashLine<Handlers extends object>(
     if (!(ended instanceof RunEnded && ended.blame.where)) continue;
     const go = 'bundle' in run.subject ? undefined : run.subject.probed?.code;
     const lines = ownLinesIn(ended.blame.where).filter((one) => !go?.at(placeText(one))?.isGiven);
-    // An endless loop has too many values.
+    // An endless loop produces too many values to show, so its lines are quoted without a repetition.
     const watched = ended.verdict === 'endless loop' ? { ...run, calls: () => [] } : run;
     const crash = ended.verdict === 'not written yet' ? [] : quoteCrash(watched, lines, alive);
     const quote = (report.focus?.quote ?? [])
@@ -49,7 +53,11 @@ export function withCrashLine<Handlers extends object>(
   return report;
 }
 
-/** @param where - Such as `assert.ts:4, called in log.ts:57`. */
+/**
+ * Parses the place of an exception into at most two lines, and leaves out those of the skeleton's given files.
+ *
+ * @param where - Such as `assert.ts:4, called in log.ts:57`.
+ */
 function ownLinesIn(where: string): readonly FileLine[] {
   return where.split(', called in ', 2).flatMap((place) => {
     const [, file, line] = /^(.+):(\d+)$/.exec(place) ?? [];
@@ -57,6 +65,7 @@ function ownLinesIn(where: string): readonly FileLine[] {
   });
 }
 
+/** Quotes the lines of a crash. For TypeScript, it repeats the calls with probes, to show the values that they read. */
 function quoteCrash<Handlers extends object>(
   { subject, calls }: CrashedRun<Handlers>,
   lines: readonly FileLine[],

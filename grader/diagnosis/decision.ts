@@ -1,10 +1,18 @@
 /**
- * Finds the place at which a handler call decided to leave something undone, and follows its condition back through
- * variables, arguments and results.
+ * Finds the condition because of which a handler in TypeScript left something undone. An omission has no line of its
+ * own, so a report names the line that decided on it, and the lines on which that decision depended:
+ *
+ *     const isUpToDate = (s, m) => m.lastLogTerm > lastTerm(s);    // a reason
+ *     if (!isUpToDate(state, message)) return deny(state);         // the decision
+ *
+ * The call has run with probes (`probes.ts`). A site is an expression or a statement that has a probe, and a hit is one
+ * evaluation of a site, with its value. `hits` has them in order. A number such as `at` is an index into `hits`, and -1
+ * stands for none. The trail of a hit is the chain of earlier hits that decided its value.
  */
 import type { AnyNode, Node } from 'acorn';
 import { full } from 'acorn-walk';
 import {
+  assignmentIn,
   binds,
   callerOf,
   fieldOf,
@@ -14,15 +22,14 @@ import {
   resultOf,
   type StepPath,
   sets,
-  settingIn,
 } from './origin.ts';
 import type { ProbeHit } from './probed-code.ts';
 import type { ProbeSite } from './probes.ts';
 
-/** The number of places that a decision is traced to. More would lead nowhere. */
+/** The maximum number of reasons that a report names for one decision. */
 const REASONS_MAX = 2;
 
-/** Fields that an acknowledgement sets together. */
+/** A leader sets these two fields together when a follower acknowledges entries. */
 const PARTNERS: Readonly<Record<string, string>> = {
   nextIndex: 'matchIndex',
   matchIndex: 'nextIndex',
@@ -36,19 +43,25 @@ export interface CodeDecision {
 }
 
 /**
- * The `return` that ended a step: in the function that built the result, not in those that passed it on.
+ * Finds the `return` that ended a step: in the function that built the result, not in those that passed it on.
  *
- * @param isEarly - True to follow its condition.
+ * @param isEarly - True if the step returned too early. The reasons then explain the condition around the `return`.
  */
 export function returnOf(hits: readonly ProbeHit[], isEarly: boolean): CodeDecision | null {
   const step = resultOf(hits);
-  const returns = placesOf(hits, ({ site, value }) => site.use.kind === 'return' && value === step);
+  const returns = ownHitsWhere(
+    hits,
+    ({ site, value }) => site.use.kind === 'return' && value === step,
+  );
   const decides = ({ site }: ProbeHit): boolean => !isOneLiner(site) || hasOwnCondition(site);
   const at = lastPartOf(hits, step) ?? returns.find((one) => decides(hits[one] as ProbeHit));
   return at === undefined ? null : decisionAt(hits, at, isEarly ? guardOf(hits, at) : -1);
 }
 
-/** True for `a ? b : c`, unless the function was given its condition, as in `test(state) ? yes(state) : no(state)`. */
+/**
+ * True if a site is a `?:` that decides by itself. A general helper that gets its condition as a parameter does not, as
+ * in `test(state) ? yes(state) : no(state)`.
+ */
 function hasOwnCondition({ node, within }: ProbeSite): boolean {
   if (node.type !== 'ConditionalExpression') return false;
   const callee = node.test.type === 'CallExpression' ? node.test.callee : null;
@@ -56,7 +69,10 @@ function hasOwnCondition({ node, within }: ProbeSite): boolean {
   return !within?.node.params.some((one) => one.type === 'Identifier' && one.name === callee.name);
 }
 
-/** If `layer.ts` has put a step together, the `return` of its last part. */
+/**
+ * In labs 2F to 2H, a given helper of `extensions/layer.ts` can join several steps into one. Finds the student's
+ * `return` that made the last of them. Returns `undefined` if the step did not come through given code.
+ */
 function lastPartOf(hits: readonly ProbeHit[], step: unknown): number | undefined {
   if (!hits.some(({ site, value }) => value === step && !isOwn(site))) return undefined;
   const lastEffect = (one: unknown): unknown => [fieldOf(one, 'effects')].flat().at(-1);
@@ -64,21 +80,25 @@ function lastPartOf(hits: readonly ProbeHit[], step: unknown): number | undefine
     site.use.kind === 'return' &&
     fieldOf(value, 'state') === fieldOf(step, 'state') &&
     lastEffect(value) === lastEffect(step);
-  return placesOf(hits, isPart)[0];
+  return ownHitsWhere(hits, isPart)[0];
 }
 
-/** The place that chose an effect. A function without a condition, such as one that arms a timer, chooses nothing. */
+/**
+ * Finds the code that chose to make the effect of a path. We start where the effect was made, and go outwards to the
+ * first function that has tested a condition. A helper without one, such as one that sets a timer, chooses nothing.
+ */
 export function choiceOf(hits: readonly ProbeHit[], path: StepPath): CodeDecision | null {
   const valueAt = (length: number): unknown =>
     path.slice(0, length).reduce(fieldOf, resultOf(hits));
   const effect = valueAt(2);
   const deciding = new Set(hits.filter(isTest).map(({ site }) => site.within?.node));
-  // A list can be older than the effect that is pushed onto it.
-  const born = hits.findIndex(({ value }) => value === effect);
-  const holders = placesOf(
+  // The holders are the hits whose value is the effect, or a list with it. A list may have got the effect later, by
+  // `push`, so hits from before the effect was made do not count.
+  const madeAt = hits.findIndex(({ value }) => value === effect);
+  const holders = ownHitsWhere(
     hits,
     ({ value }) => value === effect || (Array.isArray(value) && value.includes(effect)),
-  ).filter((one) => one >= born);
+  ).filter((one) => one >= madeAt);
   // A helper that pushes the effect onto a list returns nothing, so its caller holds no effect.
   const makers = [...holders, callerOf(hits, holders[0] ?? -1)].filter((one) => one >= 0);
   makers.push(callerOf(hits, makers.at(-1) ?? -1));
@@ -86,33 +106,36 @@ export function choiceOf(hits: readonly ProbeHit[], path: StepPath): CodeDecisio
   const at = chooser ?? holders.at(-1);
   if (effect === undefined || at === undefined) return null;
   const owner = valueAt(Math.max(2, path.length - 1));
-  const field = path.length > 2 ? settingIn(hits, owner, path.at(-1) ?? '') : -1;
-  const chosen = path.length > 2 ? placesOf(hits, ({ value }) => value === owner) : [at];
+  const field = path.length > 2 ? assignmentIn(hits, owner, path.at(-1) ?? '') : -1;
+  const chosen = path.length > 2 ? ownHitsWhere(hits, ({ value }) => value === owner) : [at];
   const guard = chosen.map((one) => guardOf(hits, one)).findLast((one) => one >= 0);
   // A constant such as `success: false` follows from the outermost condition that chose its message.
-  const isComputed = field >= 0 && !isGiven(hits, field);
+  const isComputed = field >= 0 && !isUncomputed(hits, field);
   const decision = decisionAt(hits, at, isComputed ? field : (guard ?? field));
-  // A place without a condition that runs several times only joins lists of effects.
+  // If no function has tested a condition, a site that ran several times only joins lists of effects. Do not name it.
   const passes = hits.filter(({ site }) => site === decision.site).length;
   return chooser === undefined && passes > 1 ? onlyReasons(decision) : decision;
 }
 
-/** Leaves out the site of a decision. Returns `null` if it has no reasons. */
+/** Drops the site of a decision, and puts its last reason in its place. Returns `null` if it has no reasons. */
 function onlyReasons({ reasons }: CodeDecision): CodeDecision | null {
   const site = reasons.at(-1);
   return site === undefined ? null : { site, reasons: reasons.slice(0, -1) };
 }
 
 /**
- * The last condition in a function that could have set a field of the state, by itself or by one call.
+ * Finds the condition that kept a field of the state from being set. It is the last condition that ran in a function
+ * which has an assignment of the field, or which names a function with one that was never called.
  *
- * @returns `null` if there is none, or if the field was set and the result then dropped.
+ * @param sites - All sites of the submission, also those that did not run.
+ * @returns `null` if there is no such condition, or if an assignment of the field did run.
  */
-export function keeperOf(
+export function conditionThatKept(
   hits: readonly ProbeHit[],
   sites: readonly ProbeSite[],
   field: string,
 ): CodeDecision | null {
+  // A function that also sets currentTerm handles newer terms. It rightly does not run in other steps.
   const forNewerTerms = sites.filter(
     (site) => field !== 'currentTerm' && sets(site, 'currentTerm'),
   );
@@ -135,7 +158,7 @@ export function keeperOf(
   return at < 0 || hits.slice(at).some(changes) ? null : decisionAt(hits, at, at);
 }
 
-/** The last of some conditions that a call has tested, and the places on which it depends. */
+/** Finds the last condition that the call tested among the sites that `isMeant` accepts, with its reasons. */
 export function conditionOf(
   hits: readonly ProbeHit[],
   isMeant: (site: ProbeSite) => boolean,
@@ -147,6 +170,10 @@ export function conditionOf(
   return at < 0 ? null : decisionAt(hits, at, at);
 }
 
+/**
+ * Builds the decision of the hit `at`. Its reasons come from the trail of the hit `cause`, one for each function on
+ * that trail: the last boolean there, or else the last hit.
+ */
 function decisionAt(hits: readonly ProbeHit[], at: number, cause: number): CodeDecision {
   const { site } = hits[at] as ProbeHit;
   const trail = trailFrom(hits, cause).map((one) => hits[one] as ProbeHit);
@@ -166,7 +193,7 @@ function decisionAt(hits: readonly ProbeHit[], at: number, cause: number): CodeD
   return { site, reasons: reasons.slice(-REASONS_MAX) };
 }
 
-/** A hit, and the hits from which its value came. */
+/** Follows a hit back to the hits that decided its value. A constant is decided by the condition around it. */
 function trailFrom(hits: readonly ProbeHit[], start: number): readonly number[] {
   const trail: number[] = [];
   for (let at = start; at >= 0; ) {
@@ -177,7 +204,10 @@ function trailFrom(hits: readonly ProbeHit[], start: number): readonly number[] 
   return trail;
 }
 
-/** The earlier hit that decided the value of a part of a hit's expression; -1 if there is none. */
+/**
+ * Goes back one step on a trail. Returns the earlier hit that decided the value of `node`, which is the expression of
+ * the hit `at` or a part of it.
+ */
 function sourceOf(hits: readonly ProbeHit[], at: number, node: AnyNode): number {
   const { site, value } = hits[at] as ProbeHit;
   const before = (test: (one: ProbeSite) => boolean): number =>
@@ -196,7 +226,8 @@ function sourceOf(hits: readonly ProbeHit[], at: number, node: AnyNode): number 
     case 'BinaryExpression':
       return /[<>=]/.test(node.operator) ? firstOf([node.left, node.right]) : -1;
     case 'MemberExpression': {
-      // Only options such as `{ restart: true }`. The state has passed through too many places.
+      // A field is followed only into a literal argument, such as `{ restart: true }`. The state has passed through too
+      // many places to follow it.
       const owner = sourceOf(hits, at, node.object);
       const from = hits[owner]?.site;
       const isOptions = from?.use.kind === 'argument' && from.node.type === 'ObjectExpression';
@@ -248,15 +279,19 @@ function guardOf(hits: readonly ProbeHit[], at: number): number {
   });
 }
 
-/** True for a constant, and for a name whose source the probes do not know. */
-function isGiven(hits: readonly ProbeHit[], at: number): boolean {
+/** True if no function returned a hit's value, and it goes back to a constant or to a name of unknown source. */
+function isUncomputed(hits: readonly ProbeHit[], at: number): boolean {
   const trail = trailFrom(hits, at);
   if (trail.some((one) => hits[one]?.site.use.kind === 'return')) return false;
   const { node } = (hits[trail.at(-1) ?? at] as ProbeHit).site;
   return node.type === 'Literal' || (node.type === 'Identifier' && sourceOf(hits, at, node) < 0);
 }
 
-function placesOf(hits: readonly ProbeHit[], test: (hit: ProbeHit) => boolean): readonly number[] {
+/** The indexes of the hits in the student's own code that pass a test. */
+function ownHitsWhere(
+  hits: readonly ProbeHit[],
+  test: (hit: ProbeHit) => boolean,
+): readonly number[] {
   return hits.flatMap((hit, at) => (isOwn(hit.site) && test(hit) ? [at] : []));
 }
 
@@ -264,6 +299,7 @@ function isTest({ site }: ProbeHit): boolean {
   return site.use.kind === 'test' && isOwn(site);
 }
 
+/** True if the function around a site is a single statement or expression. Such a helper rarely decides anything. */
 export function isOneLiner(site: ProbeSite | undefined): boolean {
   const body = site?.within?.node.body;
   return body?.type !== 'BlockStatement' || body.body.length === 1;

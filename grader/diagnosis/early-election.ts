@@ -1,4 +1,7 @@
-/** Traces an election that began too early to the step that had to restart or cancel its timer, or to a late heartbeat. */
+/**
+ * Finds the step behind an election that began too early. That step failed to restart or cancel the election timer, or
+ * set it too short, or a leader set its heartbeat timer too long.
+ */
 import type { Effect, SetTimer } from '../../skeleton/contract/index.ts';
 import { sentIn } from '../run/report/stall/duty.ts';
 import type { StepEvent } from '../trace/event.ts';
@@ -10,9 +13,10 @@ const TIMEOUT_MIN_MS = 149;
 
 /** The steps of a server that its next election depends on. */
 interface TimerHistory {
+  /** The last step that set the election timer. */
   armed?: StepEvent;
   /** The last step with a {@link reasonToWait}. */
-  calmed?: StepEvent;
+  mustWait?: StepEvent;
 }
 
 /** Returns the cause of the last early election; `null` if all came in time. */
@@ -23,13 +27,13 @@ export function earlyElectionIn(steps: readonly StepEvent[]): SuspectStep | null
     const history = servers.get(step.server) ?? {};
     servers.set(step.server, history);
     if (beginsElection(step)) cause = causeOf(step, history) ?? cause;
-    if (step.effects.some(arms)) history.armed = step;
-    if (reasonToWait(step) !== null) history.calmed = step;
+    if (step.effects.some(setsElectionTimer)) history.armed = step;
+    if (reasonToWait(step) !== null) history.mustWait = step;
   }
   return cause;
 }
 
-/** The last step in which a leader plans a heartbeat for which no follower has to wait. */
+/** Finds the last step in which a leader set its heartbeat timer to more than the shortest election timeout. */
 export function lateHeartbeatIn(steps: readonly StepEvent[]): SuspectStep | null {
   const isLate = (one: Effect): one is SetTimer =>
     one.type === 'setTimer' && one.timer === 'heartbeat' && one.ms > TIMEOUT_MIN_MS;
@@ -46,29 +50,33 @@ function beginsElection({ input, before, state }: StepEvent): boolean {
   return input.type === 'electionTimeout' && state.currentTerm !== before?.currentTerm;
 }
 
-function arms(effect: Effect): effect is SetTimer {
+function setsElectionTimer(effect: Effect): effect is SetTimer {
   return effect.type === 'setTimer' && effect.timer === 'election';
 }
 
-function causeOf(fired: StepEvent, { armed, calmed }: TimerHistory): SuspectStep | null {
-  const timer = armed?.effects.findLast(arms);
-  // A schedule fires timers at any time.
-  if (!armed || !timer || !calmed || Math.abs(armed.at + timer.ms - fired.at) > 0.01) return null;
+/** Finds the step that let the election timer fire too early, in the step `fired`. Returns `null` if it was in time. */
+function causeOf(fired: StepEvent, { armed, mustWait }: TimerHistory): SuspectStep | null {
+  const timer = armed?.effects.findLast(setsElectionTimer);
+  // A schedule can fire a timer before it is due. That is no fault of the server.
+  if (!armed || !timer || !mustWait || Math.abs(armed.at + timer.ms - fired.at) > 0.01) return null;
   const isLeader = fired.before?.role === 'leader';
-  if (!isLeader && fired.at - calmed.at >= TIMEOUT_MIN_MS) return null;
+  if (!isLeader && fired.at - mustWait.at >= TIMEOUT_MIN_MS) return null;
   const [name, end] = [nameOf(fired.server), `which fired in #${fired.n}`];
-  if (armed.n < calmed.n || (isLeader && armed === calmed)) {
-    const [deed, beside] = reasonToWait(calmed) ?? [];
-    const remark = `${name} ${deed}, but did not ${isLeader ? 'cancel' : 'restart'} its election timer, ${end}`;
-    return { event: calmed, path: null, remark, beside, skipped: 'setTimer' };
+  if (armed.n < mustWait.n || (isLeader && armed === mustWait)) {
+    const [action, beside] = reasonToWait(mustWait) ?? [];
+    const remark = `${name} ${action}, but did not ${isLeader ? 'cancel' : 'restart'} its election timer, ${end}`;
+    return { event: mustWait, path: null, remark, beside, skipped: 'setTimer' };
   }
   const how = isLeader ? 'as leader' : `of only ${Math.floor(timer.ms)} ms`;
   const path = ['effects', `${armed.effects.indexOf(timer)}`, 'ms'];
   return { event: armed, path, remark: `${name} set an election timer ${how}, ${end}` };
 }
 
-/** The deed after which a server must not start an election at once, and the field that records it. */
-function reasonToWait(step: StepEvent): readonly [deed: string, field: string] | null {
+/**
+ * If a server must not start an election right after this step, returns what it did there, such as "granted its vote",
+ * and the field of the state that records this.
+ */
+function reasonToWait(step: StepEvent): readonly [action: string, field: string] | null {
   const { input, before, state } = step;
   if (before === null) return ['started', 'role'];
   if (state.role === 'leader') return before.role === 'leader' ? null : ['became leader', 'role'];

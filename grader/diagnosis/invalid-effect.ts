@@ -1,4 +1,9 @@
-/** Finds the index behind an invalid effect. The trace lacks such a step, so this needs the result of its repetition. */
+/**
+ * Traces an invalid effect to the wrong index behind it. For example, a request with `prevLogIndex: -1` usually comes
+ * from a `nextIndex` of 0, so the report should point at the line that set `nextIndex`.
+ *
+ * The simulator refuses such a step, and the trace does not have its result. The caller gets it by repeating the step.
+ */
 import type { AppendEntriesRequest, ServerState, Step } from '../../skeleton/contract/index.ts';
 import { lastIndex, snapshotIndex } from '../trace/log.ts';
 import { nameOf } from '../trace/server-name.ts';
@@ -6,22 +11,38 @@ import type { StepPath } from './origin.ts';
 import { describeEffect } from './rule-parts.ts';
 import type { StepToExplain } from './suspect-step.ts';
 
+/** The fields of the step's description that change; none if no cause is known. */
 type EffectCause = Partial<StepToExplain>;
 
-export function withCause(step: StepToExplain, result: Step | null): StepToExplain {
+/**
+ * If a step failed on a field of an effect, names that effect, and moves `path` and `remark` to the cause, if one is
+ * known. Returns any other step unchanged.
+ *
+ * @param result - The result that the handler returned when the step was repeated.
+ */
+export function withInvalidEffectCause(step: StepToExplain, result: Step | null): StepToExplain {
   const [part, at = '', ...keys] = (step.hasFailed && step.path) || [];
   const effect = part === 'effects' && result?.effects[Number(at)];
   const field = keys.at(-1) ?? 'type';
   if (!result || !effect || field === 'type' || field === 'message') return step;
   const named = { ...step, effect: describeEffect(effect) };
-  if (effect.type === 'apply') return { ...named, ...beyondLog(result) };
+  if (effect.type === 'apply') return { ...named, ...explainMissingEntry(result) };
   const sent = effect.type === 'send' ? effect.message : null;
   return sent?.type === 'AppendEntriesRequest' && field.startsWith('prevLog')
-    ? { ...named, ...wrongStart(sent, result.state, ['effects', at]) }
+    ? { ...named, ...explainPrevLog(sent, result.state, ['effects', at]) }
     : named;
 }
 
-function wrongStart(sent: AppendEntriesRequest, state: ServerState, path: StepPath): EffectCause {
+/**
+ * Explains an invalid `prevLogIndex` or `prevLogTerm` by the sender's role or its `nextIndex`.
+ *
+ * @param path - The path of the effect that sends the request.
+ */
+function explainPrevLog(
+  sent: AppendEntriesRequest,
+  state: ServerState,
+  path: StepPath,
+): EffectCause {
   const [from, to, next] = [nameOf(sent.from), nameOf(sent.to), state.nextIndex[sent.to]];
   if (state.role !== 'leader')
     return { path, remark: `${from} sent that request as a ${state.role}` };
@@ -38,8 +59,8 @@ function wrongStart(sent: AppendEntriesRequest, state: ServerState, path: StepPa
   return next <= snapshotIndex(state) ? { path, remark } : {};
 }
 
-/** A missing entry is only the symptom of a step that goes beyond its log. */
-function beyondLog({ state, effects }: Step): EffectCause {
+/** Explains an `apply` without an entry: the step has acknowledged or committed an index beyond the end of its log. */
+function explainMissingEntry({ state, effects }: Step): EffectCause {
   const last = lastIndex(state);
   const ends = `but its log ends at index ${last}`;
   for (const [at, one] of effects.entries()) {

@@ -1,4 +1,11 @@
-/** Finds the step behind a rule that a scenario checks itself, often many events later, and behind a flood. */
+/**
+ * Finds the faulty step for a rule that a scenario checks by itself, and for a flood of messages.
+ *
+ * A property fails in the very step that breaks it. A scenario notices a fault later: it sees that a leader took too
+ * long to repair a log, but not which step was wrong. So each such rule has finders, which recognize the kinds of step
+ * that the rule is about. A finder returns a `SuspectStep`, whose `path` leads to the doubtful part of the step's
+ * result.
+ */
 import type { Configuration } from '../../skeleton/contract/extensions.ts';
 import type { Message } from '../../skeleton/contract/index.ts';
 import { hasName } from '../checkers/extensions/bodies.ts';
@@ -12,14 +19,17 @@ import type { HandlerEvent } from './repeat-step.ts';
 import { pathOf } from './rule-parts.ts';
 import type { SuspectStep } from './suspect-step.ts';
 
-/** Returns `null` if a rule is not about this step. */
+/** Returns the step as a suspect if it is of the finder's kind, and `null` otherwise. */
 type StepFinder = (event: StepEvent) => SuspectStep | null;
 
-/** The steps that each rule is about. The last one counts. A rule with two finders can be broken on either side. */
+/**
+ * The finders of each rule, by its id, the most telling one first. A rule has several if the mistake can be in
+ * different steps, such as the follower's hint and the leader's use of it.
+ */
 export const JUDGED_STEPS: Readonly<Record<string, readonly StepFinder[]>> = {
   'fast-backup': [ignoresHint, givesHint, usesHint],
-  'free-vote-is-granted': [making('RequestVoteResponse.voteGranted')],
-  'free-vote-is-granted-after-restart': [making('RequestVoteResponse.voteGranted')],
+  'free-vote-is-granted': [findsPart('RequestVoteResponse.voteGranted')],
+  'free-vote-is-granted-after-restart': [findsPart('RequestVoteResponse.voteGranted')],
   'healthy-leader-stays': [breaksLease, endsTerm, invitesElection],
   'heartbeats-are-regular': [plansHeartbeat],
   'hint-is-behind-the-snapshot': [givesHint],
@@ -29,15 +39,15 @@ export const JUDGED_STEPS: Readonly<Record<string, readonly StepFinder[]>> = {
   'lease-ends': [keepsLease, hearsLeader],
   'load-deposes-nobody': [plansHeartbeat],
   'log-is-short': [compacts],
-  'match-index-as-shown': [making('AppendEntriesResponse.matchIndex')],
+  'match-index-as-shown': [findsPart('AppendEntriesResponse.matchIndex')],
   'removed-leader-steps-down': [commitsAndLeads],
-  'snapshot-only-when-gone': [making('InstallSnapshotRequest.type')],
+  'snapshot-only-when-gone': [findsPart('InstallSnapshotRequest.type')],
   'target-wins': [ignoresCandidate],
-  'timeouts-are-random': [making('setTimer.ms')],
-  'transfer-stops-appends': [making('accepted.type'), beginsTransfer],
+  'timeouts-are-random': [findsPart('setTimer.ms')],
+  'transfer-stops-appends': [findsPart('accepted.type'), beginsTransfer],
 };
 
-/** These rules accuse no server, and the last step of their runs says nothing. */
+/** The rules about the whole cluster. They accuse no server, so the last step of a run is no suspect. */
 export const CLUSTER_RULES = ['linearizability', 'split-votes-are-rare', 'target-wins'];
 
 /** False if the verdict accuses another server. */
@@ -45,6 +55,10 @@ export function mayBeAccused({ server }: HandlerEvent, ended: RunEnding): boolea
   return server === (ended.server ?? server);
 }
 
+/**
+ * Looks for the last step that each finder of the broken rule recognizes. The first finder that has one gives the
+ * suspect, and the next gives a second step to name.
+ */
 export function judgedIn(all: readonly StepEvent[], { rule }: RunEnding): SuspectStep | null {
   const steps = rule?.id === 'healthy-leader-stays' ? sinceEndedTerm(all) : all;
   const preferred = rule?.id === 'leader-hint' ? stepsOfMisledServers(steps) : [];
@@ -55,7 +69,10 @@ export function judgedIn(all: readonly StepEvent[], { rule }: RunEnding): Suspec
   return first ? { ...first, second: second?.path ? second : undefined } : null;
 }
 
-/** Leaves out the election that began the term whose end the verdict is about. */
+/**
+ * Keeps the steps that began in or after the term of the last change of a role or a term. The verdict is about the end
+ * of that term, so the election that began it must not be blamed.
+ */
 function sinceEndedTerm(steps: readonly StepEvent[]): readonly StepEvent[] {
   const end = steps.findLast(
     (one) => pathOf('state.role', one) ?? pathOf('state.currentTerm', one),
@@ -76,22 +93,25 @@ function receivedIn({ input }: StepEvent): Message | null {
   return input.type === 'deliver' ? input.message : null;
 }
 
-function making(part: string): StepFinder {
+/** Returns a finder for the steps that change or make a part, such as `state.role` or `setTimer.ms`. */
+function findsPart(part: string): StepFinder {
   return (event) => {
     const path = pathOf(part, event);
     return path && { event, path };
   };
 }
 
+/** A follower rejects entries. Its `conflictIndex` is the hint that lets the leader skip back. */
 function givesHint(event: StepEvent): SuspectStep | null {
   const isRejection = sentIn(event, 'AppendEntriesResponse')?.success === false;
-  return isRejection ? making('AppendEntriesResponse.conflictIndex')(event) : null;
+  return isRejection ? findsPart('AppendEntriesResponse.conflictIndex')(event) : null;
 }
 
+/** A leader changes `nextIndex` after a rejection. */
 function usesHint(event: StepEvent): SuspectStep | null {
   const got = receivedIn(event);
   return got?.type === 'AppendEntriesResponse' && !got.success
-    ? making('state.nextIndex')(event)
+    ? findsPart('state.nextIndex')(event)
     : null;
 }
 
@@ -112,12 +132,14 @@ function compacts(event: StepEvent): SuspectStep | null {
   return event.input.type === 'takeSnapshot' ? { event, path: pathOf('state.log', event) } : null;
 }
 
+/** A server changes its `leaderId`, or had to, because it stepped down or entered a new term. */
 function changesLeader(event: StepEvent): SuspectStep | null {
   const path = pathOf('state.leaderId', event);
   if (event.before?.role === 'leader' && endsTerm(event)) return { event, path, beside: 'role' };
   return path || pathOf('state.currentTerm', event) ? { event, path, beside: 'currentTerm' } : null;
 }
 
+/** A leader sets its heartbeat timer, or had to, because the timer fired or it has just won. */
 function plansHeartbeat(event: StepEvent): SuspectStep | null {
   const { server, input, before, state, effects } = event;
   if (state.role !== 'leader') return null;
@@ -133,20 +155,22 @@ function endsTerm(event: StepEvent): SuspectStep | null {
   const { server, before, state } = event;
   if (before === null) return null;
   if (before.currentTerm === state.currentTerm)
-    return before.role === 'leader' ? making('state.role')(event) : null;
+    return before.role === 'leader' ? findsPart('state.role')(event) : null;
   const remark = `${nameOf(server)} started the election of term ${state.currentTerm}`;
   return state.votedFor === server ? { event, path: ['state', 'currentTerm'], remark } : null;
 }
 
+/** A server lets another one start an election: it sends TimeoutNow, or grants a pre-vote. */
 function invitesElection(event: StepEvent): SuspectStep | null {
   const sent = sentIn(event, 'Custom');
   if (sent === null) return null;
-  if (hasName(sent, 'TimeoutNow')) return making('Custom.body')(event);
+  if (hasName(sent, 'TimeoutNow')) return findsPart('Custom.body')(event);
   return hasName(sent, 'PreVoteResponse') && sent.body.granted
-    ? making('Custom.body')(event)
+    ? findsPart('Custom.body')(event)
     : null;
 }
 
+/** A server grants a pre-vote although it knows a leader. */
 function breaksLease(event: StepEvent): SuspectStep | null {
   const leader = event.before?.leaderId;
   const grant = sentIn(event, 'Custom')?.name === 'PreVoteResponse' && invitesElection(event);
@@ -157,6 +181,7 @@ function breaksLease(event: StepEvent): SuspectStep | null {
   };
 }
 
+/** Returns a finder for a leader's timeouts of one kind. In those, it had to check that a majority still responds. */
 function leadsOn(timeout: StepEvent['input']['type']): StepFinder {
   return (event) =>
     event.before?.role === 'leader' && event.input.type === timeout
@@ -164,11 +189,13 @@ function leadsOn(timeout: StepEvent['input']['type']): StepFinder {
       : null;
 }
 
+/** A leader commits and stays leader, although the committed configuration may have removed it. */
 function commitsAndLeads(event: StepEvent): SuspectStep | null {
   const commits = event.state.role === 'leader' && pathOf('state.commitIndex', event);
   return commits ? { event, path: ['state', 'role'], isOmission: true } : null;
 }
 
+/** A follower still believes in its leader after its heartbeat timer has fired. */
 function keepsLease(event: StepEvent): SuspectStep | null {
   const { input, state } = event;
   const keeps = input.type === 'heartbeatTimeout' && state.role === 'follower' && state.leaderId;
@@ -191,12 +218,14 @@ function beginsTransfer(event: StepEvent): SuspectStep | null {
   return got && hasName(got, 'TransferLeadership') ? { event, path: ['state', 'transfer'] } : null;
 }
 
+/** The configuration that a leader has appended to its log in this step; `null` if there is none. */
 export function appendedConfig({ before, state }: StepEvent): Configuration | null {
   const appends = before?.role === 'leader' && state.currentTerm === before.currentTerm;
   const payload = appends ? entryAt(state, lastIndex(before) + 1)?.payload : undefined;
   return payload?.kind === 'config' ? payload : null;
 }
 
+/** A leader appends a configuration. The remark lists the voters that have not caught up yet. */
 function promotes(event: StepEvent): SuspectStep | null {
   const { server, state } = event;
   const config = appendedConfig(event);
@@ -210,7 +239,7 @@ function promotes(event: StepEvent): SuspectStep | null {
   return { event, path: ['state', 'log'], remark };
 }
 
-/** The first step in which a leader lets a request wait for a disk that has stalled. */
+/** In lab 2H, finds the first step in which a leader keeps a request in its state to wait for a stalled disk. */
 export function heldRequestIn(events: readonly TraceEvent[]): SuspectStep | null {
   const steps = events.filter((event) => event.kind === 'step');
   for (const { server, n } of stalledWrites(events)) {
@@ -227,7 +256,10 @@ export function heldRequestIn(events: readonly TraceEvent[]): SuspectStep | null
 /** The number of steps at the end of a run that show who floods it. */
 const FLOOD_STEPS = 500;
 
-/** The last step of the handler that sends the most requests. Responses only follow them. */
+/**
+ * Finds the handler that sends the most requests, and returns its last step that sends one. Responses only follow
+ * requests, so they do not count.
+ */
 export function floodIn(steps: readonly StepEvent[]): SuspectStep | null {
   const senders = new Map<string, { readonly count: number; readonly step: SuspectStep }>();
   for (const event of steps.slice(-FLOOD_STEPS)) {

@@ -1,4 +1,7 @@
-/** Repeats a failed run with probes, and lists the code that ran in its events, in every language and lab. */
+/**
+ * Makes the listing of a failed run: for each event, the student's functions that ran, with the lines that ran or were
+ * skipped. The flight recorder shows it beside the event. We get it by repeating the run with probes, in any language.
+ */
 
 import { TRACE_MAX } from '../grade/jobs.ts';
 import { eventsNamedIn } from '../run/report/key-steps.ts';
@@ -33,10 +36,13 @@ interface ListedReport extends CodeFindings {
   readonly keySteps: readonly string[];
 }
 
-/** A long run has code for the report's events, for this many before the faulty one, and then for its first ones. */
+/** The number of calls before the faulty step that are listed in preference to the start of the run. */
 const LEAD_IN = 50;
 
-/** Returns nothing for code without sources, such as secret code and a ready module. */
+/**
+ * Repeats a run, and returns its listing. Returns `undefined` if the listing is too large, or if the code has no
+ * sources, as with the secret reference or a submission in WebAssembly.
+ */
 export function listingOf<Handlers extends object>(
   { subject, calls }: TracedRun<Handlers>,
   { code, keySteps, focus, named = [] }: ListedReport,
@@ -44,8 +50,9 @@ export function listingOf<Handlers extends object>(
 ): CodeListing | undefined {
   const [all, events] = [calls(), [focus?.n, ...eventsNamedIn([...code, ...keySteps])]];
   const before = all.filter(({ n }) => n < (focus?.n ?? 0)).slice(-LEAD_IN);
-  const first = [...all.filter(({ n }) => events.includes(n)), ...before, ...all];
-  const wanted = new Set([...new Set(first)].slice(0, LISTING_MAX.events));
+  // Not all events of a long run fit. Those that the report names come first, then the lead-in, then the earliest ones.
+  const byPriority = [...all.filter(({ n }) => events.includes(n)), ...before, ...all];
+  const wanted = new Set([...new Set(byPriority)].slice(0, LISTING_MAX.events));
   const lastOfNode = new Map(
     all.filter((call) => wanted.has(call)).map(({ node, n }) => [node, n]),
   );
@@ -69,6 +76,7 @@ export function listingOf<Handlers extends object>(
   }
 }
 
+/** Collects a listing. It stores the text of each function once, and the events refer to it by its index. */
 class ListingBuilder {
   readonly #sources: CodeTracer<object>['sources'];
   readonly #named: readonly FileLine[];
@@ -93,6 +101,7 @@ class ListingBuilder {
     return { functions: this.#functions, events: this.#events };
   }
 
+  /** Returns the index of a function, and adds the function if it is new. Returns `undefined` if there is no room. */
   #indexOf(ran: RanFunction): number | undefined {
     const key = `${placeText(ran)}-${ran.lastLine}`;
     if (!this.#indexes.has(key) && this.#indexes.size < LISTING_MAX.functions)
@@ -105,6 +114,7 @@ class ListingBuilder {
     const { lines, columns } = LISTING_MAX;
     const kept = whole.length > lines ? [...whole.slice(0, lines - 1), '…'] : whole;
     const code = kept.map((text) => printable(text, columns));
+    // Map each line that the report names to its rank there. If a line is named twice, its first rank counts.
     const named = this.#named.flatMap((one, rank) =>
       one.file === file && line <= one.line && one.line <= lastLine ? [[one.line, rank]] : [],
     );

@@ -1,6 +1,15 @@
 /**
- * Follows a value back through the probes of one handler call: from the field that holds it, through variables and
- * arguments, to the functions that returned it. It stops where the code computes something.
+ * Finds the lines from which a wrong value came, in one call of a handler in TypeScript.
+ *
+ * The call has run with probes (`probes.ts`). A site is an expression or a statement that has a probe, and a hit is one
+ * evaluation of a site, with its value. `hits` has them in order. Most functions here take and return an index into
+ * `hits`, and -1 stands for none.
+ *
+ *     function lastIndex(s) { return s.log.length; }    // 3
+ *     const index = lastIndex(state);                   // 2
+ *     return { ...state, commitIndex: index };          // 1
+ *
+ * A wrong `commitIndex` is followed from 1 over 2 to 3. The search ends there, because that line computes the value.
  */
 import type { AnyNode } from 'acorn';
 import { isRecord } from '../trace/json.ts';
@@ -25,27 +34,36 @@ export interface ValueOrigin {
   readonly sources: readonly ProbeSite[];
 }
 
-/** Returns `null` if the call did not set that part of its step, but kept it. */
+/**
+ * Finds the sites behind a part of the call's result, which is a field of the state or belongs to an effect. Returns
+ * `null` if no code of the student set that part in this call.
+ */
 export function originOf(probed: ProbedStep, path: StepPath): ValueOrigin | null {
   const { hits } = probed;
   const step = resultOf(hits);
   const valueAt = (length: number): unknown => path.slice(0, length).reduce(fieldOf, step);
   if (path[0] === 'state') {
-    const at = settingOf(probed, path[1] ?? '', valueAt(2));
+    const at = stateAssignment(probed, path[1] ?? '', valueAt(2));
     const made = hits[at]?.site;
     return made === undefined ? null : { made, sources: sourcesOf(hits, at, [made]) };
   }
   const effect = valueAt(2);
   if (!isRecord(effect)) return null;
   const makerOf = (wanted: unknown): number =>
-    hits.findIndex(({ site, value }) => value === wanted && isOwn(site) && !isConstructor(site));
-  // With `requests.map(send)`, no line of the student holds the effect.
-  const maker = makerOf(makerOf(effect) < 0 ? (fieldOf(effect, 'message') ?? effect) : effect);
+    hits.findIndex(
+      ({ site, value }) => value === wanted && isOwn(site) && !isInEffectConstructor(site),
+    );
+  // In `requests.map(send)`, no expression of the student has the effect as its value. The message then stands for it.
+  const holdsEffect = makerOf(effect) >= 0;
+  const maker = makerOf(holdsEffect ? effect : (fieldOf(effect, 'message') ?? effect));
   const made = hits[maker]?.site;
   if (made === undefined) return null;
-  const at = settingIn(hits, valueAt(path.length - 1), path.at(-1) ?? '');
-  // A missing field belongs in the literal of its message.
-  const chain = chainFrom(hits, at >= 0 ? at : settingIn(hits, fieldOf(effect, 'message'), 'type'));
+  const at = assignmentIn(hits, valueAt(path.length - 1), path.at(-1) ?? '');
+  // If no hit wrote the field, we take the literal of the message, where the field is missing.
+  const chain = chainFrom(
+    hits,
+    at >= 0 ? at : assignmentIn(hits, fieldOf(effect, 'message'), 'type'),
+  );
   const written = chain.findLast(({ use }) => use.kind === 'field');
   // Many handlers share a helper that sends, persists or arms a timer, so its line alone says little.
   const isShared = ['send', 'persist', 'setTimer'].some((type) => type === effect['type']);
@@ -70,8 +88,15 @@ export function fieldOf(owner: unknown, key: string): unknown {
   return Object.getOwnPropertyDescriptor(owner, key)?.value;
 }
 
-/** The hit that gave a field of the state its value. For a list or a record, that is its last change. */
-function settingOf({ hits, affectsState }: ProbedStep, name: string, wanted: unknown): number {
+/**
+ * Finds the hit that gave a field of the state its final value, `wanted`. A list or a record can be changed in place
+ * afterwards, so for those the last change counts.
+ */
+function stateAssignment(
+  { hits, affectsState }: ProbedStep,
+  name: string,
+  wanted: unknown,
+): number {
   const first = hits.findIndex((hit) => givesValue(hit, name, wanted) && affectsState(hit.site));
   const isCollection = typeof wanted === 'object' && wanted !== null;
   if (first >= 0 && !isCollection) return first;
@@ -102,7 +127,7 @@ function givesValue({ site, value }: ProbeHit, name: string, wanted: unknown): b
   return isOwn(site) && sets(site, name) && Object.is(value, wanted);
 }
 
-/** True for a site that gives a field a value of its own. */
+/** True if a site assigns a field, or defines it in a literal. A mere copy of the old value does not count. */
 export function sets({ use, node }: ProbeSite, field: string): boolean {
   return use.kind === 'field' && use.name === field && !isCopy(node, field);
 }
@@ -120,7 +145,7 @@ function isCopy(node: AnyNode, name: string): boolean {
 }
 
 /** The hit that set a field of this object: a later assignment, or else the literal that made the object. */
-export function settingIn(hits: readonly ProbeHit[], owner: unknown, name: string): number {
+export function assignmentIn(hits: readonly ProbeHit[], owner: unknown, name: string): number {
   const made = hits.findIndex(({ value }) => value === owner);
   const assigned = hits.findLastIndex(({ site: { use }, value }) => {
     const isField = use.kind === 'field' && use.owner === null && use.name === name;
@@ -139,8 +164,11 @@ export function settingIn(hits: readonly ProbeHit[], owner: unknown, name: strin
   });
 }
 
-/** True inside a function such as `send`, which only wraps its arguments. Its caller is the place to look at. */
-function isConstructor({ within }: ProbeSite): boolean {
+/**
+ * True inside a function such as `send`, which only returns a literal with a `type`. Its caller is the place to look
+ * at.
+ */
+function isInEffectConstructor({ within }: ProbeSite): boolean {
   const body = within?.node.body;
   const [only, ...others] = body?.type === 'BlockStatement' ? body.body : [];
   const result = only?.type === 'ReturnStatement' && others.length === 0 ? only.argument : body;
@@ -151,11 +179,17 @@ function isConstructor({ within }: ProbeSite): boolean {
 /** The student's places through which the value of a hit came, the nearest first. */
 function chainFrom(hits: readonly ProbeHit[], start: number): readonly ProbeSite[] {
   const chain: ProbeSite[] = [];
-  for (let at = start; at >= 0; at = previous(hits, at)) chain.push((hits[at] as ProbeHit).site);
+  for (let at = start; at >= 0; at = previousHolder(hits, at))
+    chain.push((hits[at] as ProbeHit).site);
   return chain.filter(isOwn);
 }
 
-/** The `return`s through which the value of a hit came. Without any, the place that computed it. */
+/**
+ * Chooses the sites that a report names as the sources of a hit's value: the `return`s through which it came, or else
+ * the site that computed it. Each line appears once.
+ *
+ * @param named - The sites that the report names anyway. Their lines are left out.
+ */
 function sourcesOf(
   hits: readonly ProbeHit[],
   start: number,
@@ -170,8 +204,11 @@ function sourcesOf(
   );
 }
 
-/** The hit from which this one got its value; -1 if it computed the value. */
-function previous(hits: readonly ProbeHit[], at: number): number {
+/**
+ * Goes back one step: to the assignment of a variable, the chosen branch of `?:`, or the `return` of a called function.
+ * Returns -1 if the hit has computed its value itself.
+ */
+function previousHolder(hits: readonly ProbeHit[], at: number): number {
   const { site, value } = hits[at] as ProbeHit;
   const { node } = site;
   if (node.type === 'Identifier') {
@@ -179,7 +216,7 @@ function previous(hits: readonly ProbeHit[], at: number): number {
     // A parameter such as `{ matchIndex }` has its value from a field.
     if (last < 0 && site.within?.node.params.some(({ type }) => type === 'ObjectPattern'))
       return hits.slice(0, at).findIndex((hit) => givesValue(hit, node.name, value));
-    // `index++` has no probe.
+    // The value can differ from the last assignment, because a change such as `index++` has no probe.
     return Object.is(hits[last]?.value, value) ? last : -1;
   }
   if (node.type === 'CallExpression' && isMath(node.callee)) {
@@ -224,6 +261,7 @@ function isNamed(node: AnyNode | undefined, name: string): boolean {
   return node?.type === 'Identifier' && node.name === name;
 }
 
+/** The index of the last hit before the index `end` that passes a test; -1 if there is none. */
 export function lastBefore(
   hits: readonly ProbeHit[],
   end: number,

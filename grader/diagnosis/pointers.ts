@@ -1,4 +1,17 @@
-/** Chooses the lines to look at, in every language: those that made a wrong value, or those at which something is missing. */
+/**
+ * Chooses the lines that a report tells the student to look at, in every language.
+ *
+ * A pointer is a few lines and what the step did there, as in "Look at log.ts:6, where #7 set commitIndex". The choice
+ * depends on the kind of mistake:
+ *
+ * - Two effects are in the wrong order: the lines that made them.
+ * - A value is wrong: the lines that computed it and set it.
+ * - Something is missing: the condition that skipped it, or the lines beside which it belongs.
+ *
+ * A `path` leads to the wrong part of the step's result, such as `['state', 'log']` or `['effects', '0', 'ms']`. In
+ * labs 2F to 2H, students wrap their Raft in layers, which add features to it. A guard is a condition that let the step
+ * go on.
+ */
 import type { StepPath } from './origin.ts';
 import { RETURNED, type StepFindings } from './sentences.ts';
 import type { SourceLine, SourceLines, StepCode } from './step-code.ts';
@@ -7,30 +20,30 @@ import type { StepToExplain } from './suspect-step.ts';
 /** A `CodePointer` whose places are still lines. */
 interface LinePointer {
   readonly lines: SourceLines;
-  readonly deed: string;
+  readonly action: string;
 }
 
 /** Guards are named only up to this number of lines. */
 const LINES_MAX = 4;
 
+/**
+ * Returns the pointers for a step, the best one first. If the step has read a field that the student added to the
+ * state, a further sentence says where that field was last written.
+ */
 export function pointersTo(
   step: StepToExplain,
   code: StepCode,
 ): Pick<StepFindings, 'pointers' | 'further'> {
   const handler = code.spell(step.handler);
-  const made = step.path === null ? [] : valuePointers(step, step.path, code);
-  const all =
-    orderPointers(step, code) ??
-    withGuards(made.length > 0 ? made : gapPointers(step, code), step, code);
-  const found = all.flatMap(({ lines, deed }) =>
+  const found = choosePointers(step, code).flatMap(({ lines, action }) =>
     pointer(
       lines.filter((line) => !code.runsInEveryEvent(line)),
-      deed,
+      action,
     ),
   );
   const text = (line: SourceLine): string => lineText(line, handler);
-  const pointers = found.map(({ lines, deed }) => ({ places: lines.map(text), lines, deed }));
-  // No rule judges a submission's own fields, so their values are in doubt.
+  const pointers = found.map(({ lines, action }) => ({ places: lines.map(text), lines, action }));
+  // No rule checks a field that the student has added, so an earlier step may have left a wrong value there.
   const own = step.readsOwnFields ? code.ownFieldRead(found[0]?.lines[0]) : null;
   const last = own && code.lastWriteOf(own.field);
   if (!own || !last || [own.read, last.write].some(code.runsInEveryEvent)) return { pointers };
@@ -42,12 +55,22 @@ export function pointersTo(
   return { pointers, further: [`${read}${write}.`] };
 }
 
-/** `log.ts:6 (entryAt)`. The report has already named the handler. */
+function choosePointers(step: StepToExplain, code: StepCode): readonly LinePointer[] {
+  const ofValue = step.path === null ? [] : valuePointers(step, step.path, code);
+  const ofOrder = orderPointers(step, code);
+  if (ofOrder !== null) return ofOrder;
+  return addGuards(ofValue.length > 0 ? ofValue : omissionPointers(step, code), step, code);
+}
+
+/** Formats a line as `log.ts:6 (entryAt)`. It leaves out the handler's name, which the report has already given. */
 export function lineText({ file, line, within }: SourceLine, handler = ''): string {
   return `${file}:${line}${within === null || within === handler ? '' : ` (${within})`}`;
 }
 
-/** The lines of a message and of the `persist` after it, if possible in the function that has both. */
+/**
+ * If a step sent a message before its `persist`, points at the lines that made the two, if possible in one function.
+ * Returns `null` for any other mistake.
+ */
 function orderPointers(
   { path, latePersist, effect }: StepToExplain,
   code: StepCode,
@@ -56,38 +79,41 @@ function orderPointers(
   const [sent, stored] = [code.originOf(path).makers, code.originOf(latePersist).makers];
   const pairs = sent.flatMap((first) => stored.map((second) => [first, second] as const));
   const apart = pairs.filter(([first, second]) => lineText(first) !== lineText(second));
-  const pair = apart.find(([first, second]) => isBeside(first, [second])) ?? apart[0];
+  const pair = apart.find(([first, second]) => sharesFunction(first, [second])) ?? apart[0];
   if (pair === undefined) return null;
   return [
-    { lines: [pair[0]], deed: `made ${effect}` },
-    { lines: [pair[1]], deed: 'made the persist that comes too late' },
+    { lines: [pair[0]], action: `made ${effect}` },
+    { lines: [pair[1]], action: 'made the persist that comes too late' },
   ];
 }
 
-/** From lab 2E on, the mistake is often in a condition, and code of the earlier labs only does as it is told. */
-function withGuards(
+/**
+ * Adds conditions to the pointers that were found, or puts them in their place. From lab 2E on, the mistake is often in
+ * a condition of the new code, while the line that made the value is correct code of an earlier lab.
+ */
+function addGuards(
   found: readonly LinePointer[],
   { path, handler, servers, appendsConfig, hasLayers, hasFailed }: StepToExplain,
   code: StepCode,
 ): readonly LinePointer[] {
+  // A leader appended a configuration: name the conditions that allowed it.
   if (appendsConfig && (path === null || path[1] === 'log')) {
     const guards = code.guardsOf(['state', 'log']).slice(0, LINES_MAX);
     const entry = pointer(code.assignmentsOf('kind').slice(-1), 'made the entry');
     if (guards.length > 0)
       return inNewFunctions([...pointer(guards, 'allowed the change'), ...entry]);
   }
-  const lists =
-    servers && !hasLayers && ['role', 'commitIndex'].includes(path?.[1] ?? '')
-      ? code.serversOtherThan(servers)
-      : [];
+  // A server won or committed after its configuration had changed: it may have counted the wrong servers.
+  const needsMajority = ['role', 'commitIndex'].includes(path?.[1] ?? '');
+  const lists = servers && !hasLayers && needsMajority ? code.serversOtherThan(servers) : [];
   if (lists.length > 0) return [...pointer(lists, 'looked up the servers'), ...found.slice(0, 1)];
   if (!hasLayers || hasFailed) return found;
-  // The handler of a layer mostly passes steps on.
-  const kept = found.filter(({ deed }, at) => at === 0 || deed !== RETURNED || path === null);
+  // A layer's handler mostly passes steps on. So its `return` gives way to guards, and its own guards come last.
+  const kept = found.filter(({ action }, at) => at === 0 || action !== RETURNED || path === null);
   const rank = ({ within }: SourceLine): number => Number(within === code.spell(handler));
   const named = kept.flatMap(({ lines }) => lines);
   const guards = [...code.guardsOf(path), ...code.guardsOf(null)].filter(
-    (line) => !isBeside(line, named),
+    (line) => !sharesFunction(line, named),
   );
   const room = Math.max(0, LINES_MAX - named.length);
   return [
@@ -99,35 +125,38 @@ function withGuards(
   ];
 }
 
-/** The lines behind a part of the result; none if the step has only kept it. */
+/** Points at the lines that computed and made a wrong part of the result. There are none if the step only kept it. */
 function valuePointers(
   step: StepToExplain,
   path: StepPath,
   code: StepCode,
 ): readonly LinePointer[] {
   const { effect = `effects[${path[1]}]`, condition, isOmission, other, overwritten = '' } = step;
-  const { makers, sources, manner = '' } = code.originOf(path);
+  const { makers, sources, how = '' } = code.originOf(path);
   const [part, field = ''] = path;
-  if (part === 'effects' && isOmission && manner === '')
+  if (part === 'effects' && isOmission && how === '')
     return pointer(code.choiceOf(path), `decided on ${effect}`);
   if (makers.length === 0) return [];
   const name = code.spell(part === 'state' ? field : (path.at(-1) ?? ''));
   const tests = condition ? code.conditionLike(condition) : [];
   const computed = other ? [] : pointer(onePerFunction([...tests, ...sources]), `computed ${name}`);
-  // A helper may only do as it is told.
+  // A helper may be correct and get wrong arguments, so the handler's call of it can be named too.
   const call = step.hasLayers ? [] : pointer(code.callBehind(path), 'called that code');
   const earlier = code.assignmentsOf(overwritten).slice(0, -1).slice(0, 1);
   if (part === 'effects') {
     const changed = pointer(earlier, describeAssignment(overwritten, step, code));
-    const isNamed = makers.slice(0, 1).some((line) => isBeside(line, computed[0]?.lines ?? []));
+    const isNamed = makers
+      .slice(0, 1)
+      .some((line) => sharesFunction(line, computed[0]?.lines ?? []));
     const made = pointer(
       onePerFunction(makers),
-      isNamed ? 'used that value' : `made ${effect}${manner}`,
+      isNamed ? 'used that value' : `made ${effect}${how}`,
     );
     return inNewFunctions([...changed, ...computed, ...made, ...(path.length === 2 ? call : [])]);
   }
   const assigned = describeAssignment(field, step, code);
-  // The calls and assignments around a line that only packs the field say nothing either.
+  // A line that runs in every event only packs the field into the result. Its callers and other assignments say
+  // nothing.
   if (makers.every(code.runsInEveryEvent)) return [...computed, ...pointer(makers, assigned)];
   // A role is a constant, so only the condition can be wrong.
   const reasons = field === 'role' && !step.hasNoDecision ? code.conditionFor(field) : [];
@@ -136,30 +165,34 @@ function valuePointers(
     ...computed,
     ...pointer([...earlier, ...makers], assigned),
   ]);
-  const isOpen = !step.hasNoDecision && (found.length === 1 || field === 'log');
-  return isOpen ? inNewFunctions([...found, ...call]) : found;
+  const needsCaller = !step.hasNoDecision && (found.length === 1 || field === 'log');
+  return needsCaller ? inNewFunctions([...found, ...call]) : found;
 }
 
-/** An omission has no line. Names the condition that skipped the work, or else a related assignment and the `return`. */
-function gapPointers(step: StepToExplain, code: StepCode): readonly LinePointer[] {
+/**
+ * Points at the place where something is missing. That is the condition that skipped the work, if one is known.
+ * Otherwise it is the assignment beside which the work belongs, and the `return` that ended the step.
+ */
+function omissionPointers(step: StepToExplain, code: StepCode): readonly LinePointer[] {
   const { path, isOmission = false, beside, condition } = step;
-  const near = settingOf(beside, step, code);
+  const near = assignmentPointers(beside, step, code);
   const tests = condition ? code.conditionLike(condition) : [];
   if (tests.length > 0) return [...pointer(tests, 'tested that value'), ...near];
   if (step.hasNoDecision && (near.length > 0 || path?.[0] !== 'state')) return near;
-  // The verdict has the line of a crash.
+  // The verdict already names the line of a crash.
   if (step.hasFailed) return [];
   const missing = step.missing ?? (path?.[0] === 'state' ? path[1] : undefined);
   const kept = missing ? code.conditionAgainst(missing) : [];
   if (missing && kept.length > 0) return pointer(kept, `decided to keep ${code.spell(missing)}`);
   const ends = code.returnOf(isOmission && path === null && !missing);
+  // Several lines mean that the conditions behind the `return` are known.
   if (ends.length > 1) return pointer(ends, 'decided to return');
   const skipped = step.skipped === 'persist' ? code.conditionAgainstPersist(beside ?? '') : [];
   // A missing assignment belongs to the handler. A helper that builds the result counts only if nothing else is known.
   const own = code.endOfHandler();
   const returns = missing ? [...own, ...(near.length > 0 ? [] : ends)] : [...ends, ...own];
   const end = pointer(onePerFunction(returns), RETURNED);
-  // An effect belongs in the result, even if a helper has rightly set the field.
+  // A missing effect belongs in the result, so the `return` then comes before the assignment, which may be correct.
   return inNewFunctions(
     step.skipped
       ? [...pointer(skipped, 'decided not to persist'), ...end, ...near]
@@ -167,7 +200,8 @@ function gapPointers(step: StepToExplain, code: StepCode): readonly LinePointer[
   );
 }
 
-function settingOf(
+/** Points at the line that assigned a field of the state in this step. */
+function assignmentPointers(
   field: string | undefined,
   step: StepToExplain,
   code: StepCode,
@@ -187,25 +221,28 @@ function describeAssignment(field: string, step: StepToExplain, code: StepCode):
   return step.hasFailed ? `assigned ${name}` : `assigned ${name} without changing it`;
 }
 
-function pointer(lines: SourceLines, deed: string): readonly LinePointer[] {
-  return lines.length === 0 ? [] : [{ lines, deed }];
+/** Returns a list with one pointer, or an empty list if there are no lines. */
+function pointer(lines: SourceLines, action: string): readonly LinePointer[] {
+  return lines.length === 0 ? [] : [{ lines, action }];
 }
 
-function isBeside(line: SourceLine, others: SourceLines): boolean {
+/** True if a line is in the same function as one of the others. */
+function sharesFunction(line: SourceLine, others: SourceLines): boolean {
   return others.some(({ file, within }) => file === line.file && within === line.within);
 }
 
+/** Keeps the first line of each function, and at most three lines. */
 function onePerFunction(lines: SourceLines): SourceLines {
-  return lines.filter((line, at) => !isBeside(line, lines.slice(0, at))).slice(0, 3);
+  return lines.filter((line, at) => !sharesFunction(line, lines.slice(0, at))).slice(0, 3);
 }
 
 /** Leaves out the lines of functions that an earlier pointer names. */
 function inNewFunctions(pointers: readonly LinePointer[]): readonly LinePointer[] {
-  return pointers.flatMap(({ lines, deed }, at) => {
+  return pointers.flatMap(({ lines, action }, at) => {
     const named = pointers.slice(0, at).flatMap((one) => one.lines);
     return pointer(
-      lines.filter((line) => !isBeside(line, named)),
-      deed,
+      lines.filter((line) => !sharesFunction(line, named)),
+      action,
     );
   });
 }

@@ -1,4 +1,11 @@
-/** A submission that runs with probes, under the same protection as the original. */
+/**
+ * Loads a submission in TypeScript with probes (`probes.ts`), in the same sandbox as the original, and gives access to
+ * what they record. A site is an expression or a statement that has a probe. There are three kinds of record:
+ *
+ * - Coverage: whether a site has run at all.
+ * - Hits: each site that ran in the last call of a handler, in order, with its value.
+ * - Readings: like hits, but with a text of each value, for quotes. They are slow, so only a "watched" call has them.
+ */
 
 import type { Node } from 'acorn';
 import type { Subject } from '../run/subject.ts';
@@ -42,6 +49,7 @@ interface ProbeRecords {
   readonly readings: [site: number, value: unknown, text: string][];
   /** The budget for readings; 0 unless a call is watched. */
   left: number;
+  /** The maximum length of the text of a reading. */
   width: number;
   /** The site whose value the probe replaces; `null` except in {@link ProbedCode.withOtherValueAt}. */
   replaced: number | null;
@@ -54,7 +62,13 @@ const READINGS_MAX = 100_000;
 /** The maximum number of values that are read from one module variable. */
 const VALUES_MAX = 10_000;
 
-/** Wraps a bundle's code. `text` runs inside too, because reading a variable can call the submission's getters. */
+/**
+ * Wraps a bundle's code in a script that defines the probe function and its {@link ProbeRecords}. Values become texts
+ * inside that script, in the sandbox, because to read them can run the submission's getters.
+ *
+ * @param probe - The name of the probe function. A negative site is one of the `reads` of `probes.ts`.
+ * @param count - The number of sites.
+ */
 function withRecorder(code: string, probe: string, count: number, logMax: number): string {
   return `(()=>{
     const ${probe} = (() => {
@@ -153,7 +167,7 @@ export class ProbedCode<Handlers = object> implements CodeSubject<Handlers> {
     };
   };
 
-  /** Returns the same calls. The last one keeps its {@link readings}. */
+  /** Returns the same calls, of which the last is watched: when it is repeated, it records {@link readings}. */
   watchingLast<Call extends { again(subject: CodeSubject<Handlers>): unknown }>(
     calls: readonly Call[],
     width: number = VALUE_WIDTH.quoted,
@@ -200,7 +214,7 @@ export class ProbedCode<Handlers = object> implements CodeSubject<Handlers> {
     return sites;
   }
 
-  /** True if a site has run in any server, since the watched call began. */
+  /** True if a site has run in any server. A watched call clears this record when it begins. */
   hasRun(site: number): boolean {
     return this.#records.ran[site] === 1;
   }

@@ -1,8 +1,11 @@
 /**
- * Inserts probes into a submission. A probe records that a statement ran, or the value of an expression.
+ * Inserts probes into a submission in TypeScript. A probe is a call that records that a statement ran, or the value of
+ * an expression. The statement or expression is the probe's site. For example, `return a;` becomes:
  *
- * The probes are part of the script, so they work in a compartment, call no code of the engine, and record the same on
- * every machine.
+ *     ;probe(0);return probe(1,(a));
+ *
+ * The probes are part of the script. So they work in the sandbox, call no code of the engine, and record the same on
+ * every machine. `probed-code.ts` defines the probe function.
  */
 import type {
   Function as AnyFunction,
@@ -16,7 +19,7 @@ import { fullAncestor } from 'acorn-walk';
 import { declaredVariables } from '../sandbox/compile/top-level.ts';
 import { type CodePlace, contains, lastNameIn, type ParsedBundle } from './program.ts';
 
-/** The use that the code makes of a value. */
+/** The use that the code makes of the value at a site. For example, in `{ term: t }` the site `t` is a `field`. */
 export type ValueUse =
   | { readonly kind: 'statement' | 'return' | 'branch' | 'element' | 'operand' }
   /** The array that `sort()` orders without a comparison, and the right side of `in`. See `traps.ts`. */
@@ -56,7 +59,9 @@ export interface ProbedScript {
   readonly script: string;
   /** The probes pass an index into this list. */
   readonly sites: readonly ProbeSite[];
-  /** The sites that only a quoted line needs. Their indexes are -1, -2 and so on. */
+  /**
+   * More sites, for operands such as `a` in `a + 1`. Only quotes show their values. Their indexes are -1, -2 and so on.
+   */
   readonly reads: readonly ProbeSite[];
   readonly variables: readonly ModuleVariable[];
 }
@@ -69,6 +74,8 @@ interface ProbeText {
 }
 
 /**
+ * Returns the script of a bundle with probes in the student's code, and the list of their sites.
+ *
  * @param probe - The name of a function `(site, value) => value`. Its method `variable(index, read)` gets a function
  *   that reads a module variable.
  */
@@ -115,13 +122,14 @@ export function withProbes(parsed: ParsedBundle, probe: string): ProbedScript {
 
 type ProbedChild = readonly [AnyNode, ValueUse];
 
+/** The children of a node that get a probe, each with its use. */
 function probedChildren(node: AnyNode): readonly ProbedChild[] {
   const statements = innerStatements(node).flatMap((child): ProbedChild[] => {
     const isDirective = child.type === 'ExpressionStatement' && child.directive !== undefined;
     const isSilent = /^(Block|Empty)Statement$|^FunctionDeclaration$/.test(child.type);
     return isDirective || isSilent ? [] : [[child, { kind: 'statement' }]];
   });
-  // A function takes its name from its place, which a probe would change.
+  // A function gets no probe: in `const f = () => {}`, it would lose its name.
   const isValue = ([child]: ProbedChild): boolean =>
     !/(Function|Class)Expression$|^SpreadElement$/.test(child.type);
   return [...statements, ...innerValues(node).filter(isValue)];
@@ -170,11 +178,11 @@ function innerValues(node: AnyNode): readonly ProbedChild[] {
     case 'CallExpression': {
       const callee = lastNameIn(node.callee) ?? '';
       if (node.arguments.length === 0 && /^(sort|toSorted)$/.test(callee))
-        return sorted(node.callee);
+        return sortedArray(node.callee);
       return node.arguments.map((one, position) => [one, { kind: 'argument', callee, position }]);
     }
     case 'ForInStatement': {
-      // A loop that looks up `list[at]` wants the positions.
+      // `for (at in list)` is a trap if the student expects elements. A body with `list[at]` uses it correctly.
       const isLookup = (one: AnyNode): boolean =>
         one.type === 'MemberExpression' &&
         one.computed &&
@@ -205,7 +213,7 @@ export function isRead({ type }: AnyNode): boolean {
   return /^(Identifier|(Member|Call|Chain)Expression)$/.test(type);
 }
 
-/** The operands that {@link innerValues} leaves out. */
+/** The children of a node that get a probe only for quotes: the operands that {@link innerValues} leaves out. */
 function readChildren(node: AnyNode, parent: AnyNode | undefined): readonly ProbedChild[] {
   const read = (...nodes: AnyNode[]): ProbedChild[] => nodes.map((one) => [one, { kind: 'read' }]);
   switch (node.type) {
@@ -243,23 +251,30 @@ function readChildren(node: AnyNode, parent: AnyNode | undefined): readonly Prob
   }
 }
 
-/** A probe around `a?.b` would end the chain in `a?.b.c`. */
+/** True if some code has a `?.`. It gets no probe inside a chain: one around `a?.b` would make `a?.b.c` throw. */
 function isOptional(node: AnyNode): boolean {
   return contains(node, (one) => 'optional' in one && one.optional);
 }
 
-function sorted(method: AnyNode): readonly ProbedChild[] {
+/** The `list` of `list.sort`. */
+function sortedArray(method: AnyNode): readonly ProbedChild[] {
   if (method.type !== 'MemberExpression' || method.object.type === 'Super') return [];
   return isOptional(method.object) ? [] : [[method.object, { kind: 'sorted' }]];
 }
 
+/** The use of a value that is assigned to a target. */
 function useAs(target: AnyNode): ValueUse {
   if (target.type === 'Identifier') return { kind: 'variable', name: target.name };
   const name = lastNameIn(target);
   return name === null ? { kind: 'element' } : { kind: 'field', name, owner: null };
 }
 
-/** @param call - The call of the probe, up to its first argument. */
+/**
+ * Returns the texts that go before and after a site. A statement outside a block gets braces, and the shorthand `{ term
+ * }` gets its key.
+ *
+ * @param call - The call of the probe, up to its first argument.
+ */
 function textsAround(node: Node, parent: AnyNode, use: ValueUse, call: string): [string, string] {
   if (use.kind === 'statement') {
     const isInList = /Block|Switch/.test(parent.type);
@@ -293,6 +308,7 @@ function namedFunctionIn(ancestors: readonly AnyNode[]): NamedFunction | null {
 /** Inserts the texts so that they nest like their nodes. */
 function inserted(script: string, texts: readonly ProbeText[]): string {
   const offset = ({ node, isBefore }: ProbeText): number => (isBefore ? node.start : node.end);
+  // At the same offset, closing texts come first, from the inside out. Opening texts follow, from the outside in.
   const rank = ({ node, isBefore }: ProbeText): number =>
     isBefore ? 2 * script.length - node.end : script.length - node.start;
   const ordered = texts.toSorted((a, b) => offset(a) - offset(b) || rank(a) - rank(b));

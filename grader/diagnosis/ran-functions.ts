@@ -1,4 +1,10 @@
-/** Finds the functions of TypeScript that ran in a call, with their lines and values. */
+/**
+ * Finds the student's functions that ran in a call of a handler in TypeScript, for the listing (`listing.ts`). Each
+ * line gets the values that it read, or a mark that it was skipped.
+ *
+ * A site is code that has a probe, and a reading is the value of a site at one moment (`probed-code.ts`). A pass is one
+ * execution of a line: a line in a loop has several.
+ */
 import type { Node, Property } from 'acorn';
 import { findNodeAfter } from 'acorn-walk';
 import { LISTING_MAX } from '../run/report/listing.ts';
@@ -24,6 +30,8 @@ export function typeScriptTracer<Handlers extends object>(
     subject: code,
     sources,
     watching(call) {
+      // A failed call may have overflowed the stack, at a depth that differs between machines. Its many passes must not
+      // show.
       passesMax = call.step === null ? PASSES_MAX : Infinity;
       return code.watchingLast([call], VALUE_WIDTH.listed)[0] ?? call;
     },
@@ -31,6 +39,7 @@ export function typeScriptTracer<Handlers extends object>(
   };
 }
 
+/** Describes the functions that ran in the watched call. A line with more than `passesMax` passes gets no values. */
 function ranFunctions(code: ProbedCode, passesMax: number): readonly RanFunction[] {
   const { parsed } = code;
   const readings = code.readings();
@@ -62,7 +71,10 @@ function ranFunctions(code: ProbedCode, passesMax: number): readonly RanFunction
   });
 }
 
-/** The outermost functions around these sites, each with its name. One without a name takes that of its field or variable. */
+/**
+ * Returns the outermost functions around these sites, each with the node of its name. Code outside a named function
+ * counts as the property or the top-level statement that it is in.
+ */
 function functionsOf(parsed: ParsedBundle, sites: readonly ProbeSite[]): readonly [Node, Node][] {
   const names = new Map<Node, Node>();
   for (const { within, node } of sites) {
@@ -81,7 +93,7 @@ function functionsOf(parsed: ParsedBundle, sites: readonly ProbeSite[]): readonl
   return [...names].filter(([node]) => !nodes.some((one) => one !== node && isInside(node, one)));
 }
 
-/** The values of a line in all its passes, and their number. */
+/** Returns the note beside a line, such as `n = 1, then 2 (2 passes)`. */
 function valuesOf(
   parsed: ParsedBundle,
   onLine: readonly ProbeReading[],
@@ -95,12 +107,12 @@ function valuesOf(
   return `${printable(values, LISTING_MAX.values)} ${passes}`.trim();
 }
 
-/** Each pass begins at the same probe. */
+/** Counts the passes through some code, by how often its first site has run. */
 function countPasses(readings: readonly ProbeReading[]): number {
   return readings.filter(({ site }) => site === readings[0]?.site).length;
 }
 
-/** The column at which the skipped code of each line begins. It lasts until the end of the line. */
+/** For each line that ends in code that did not run, returns the column at which that code begins. */
 function skippedColumns(
   parsed: ParsedBundle,
   unrun: readonly ProbeSite[],

@@ -1,9 +1,11 @@
 /**
- * Repeats the steps of one server or client with probes, up to a chosen step.
+ * Repeats the steps of one server or client with probes, up to the faulty step. This gives the hits of that step: the
+ * expressions and statements that ran, with their values. A handler must be a function of its arguments, which allows
+ * two experiments:
  *
- * A handler is a function of its arguments. If freshly loaded code gives another result for the same arguments, the
- * submission keeps state outside the state. If another value in one expression gives the same state, that expression has
- * no effect on the state.
+ * - We give the same arguments to freshly loaded code. If the result differs, the submission keeps "state outside the
+ *   state", for example in a global variable.
+ * - We replace the value of one expression. If the new state stays the same, that expression has no effect on it.
  */
 import type { Environment } from '../../skeleton/contract/index.ts';
 import type { CodeSubject } from '../sandbox/load/load.ts';
@@ -61,7 +63,9 @@ export interface PastStep extends ProbedStep {
 
 export interface RepeatedStep extends ProbedStep {
   readonly past: readonly PastStep[];
-  /** The first call of each handler, and the last calls. */
+  /**
+   * The first call of each handler, and the last calls. They tell which lines run in every event (`every-event.ts`).
+   */
   readonly covered: readonly (HandlerOutcome & Pick<PastStep, 'hits'>)[];
   /** The last step that depends on state outside the state. */
   readonly outside: OutsideState | null;
@@ -70,7 +74,7 @@ export interface RepeatedStep extends ProbedStep {
 export interface OutsideState {
   readonly n: number;
   readonly hits: readonly ProbeHit[];
-  /** The module variables that had lost their first value before the step. */
+  /** The module variables that no longer had their initial values when the step began. */
   readonly changed: readonly ModuleVariable[];
 }
 
@@ -78,7 +82,7 @@ export interface OutsideState {
 const FRESH_STEPS = 100;
 
 /** A handler call with everything that is needed to repeat it. */
-interface HeardCall {
+interface InterceptedCall {
   readonly name: string;
   /** Without `env`. */
   readonly args: readonly unknown[];
@@ -89,7 +93,8 @@ interface HeardCall {
 }
 
 /**
- * Returns `null` if a step does not repeat as it was recorded.
+ * Repeats the calls in order, and returns what the probes show about the last one. Returns `null` if a call does not
+ * end as it was recorded.
  *
  * @param exported - The export whose handlers are called, such as `raft`.
  */
@@ -98,7 +103,8 @@ export function repeatStep<Handlers extends object>(
   { exported, calls }: { exported: keyof Handlers; calls: readonly RepeatableCall<Handlers>[] },
   alive: () => void,
 ): RepeatedStep | null {
-  const heard: { booted?: ProbedServer<Handlers>; call?: HeardCall } = {};
+  // The running instance of the code, and its latest call.
+  const heard: { booted?: ProbedServer<Handlers>; call?: InterceptedCall } = {};
   let bootAgain = (): ProbedServer<Handlers> => code.boot();
   const subject: CodeSubject<Handlers> = {
     explain: code.explain,
@@ -106,7 +112,7 @@ export function repeatStep<Handlers extends object>(
       bootAgain = () => code.boot(...start);
       const booted = bootAgain();
       heard.booted = booted;
-      const handlers = listening(booted[exported] as object, (call) => {
+      const handlers = intercept(booted[exported] as object, (call) => {
         heard.call = call;
       });
       return { ...booted, [exported]: handlers };
@@ -117,10 +123,10 @@ export function repeatStep<Handlers extends object>(
   let outside: OutsideState | null = null;
   for (const [at, { n, step, isCut, again }] of calls.entries()) {
     alive();
-    const isLate = at >= calls.length - FRESH_STEPS;
-    const variables = isLate ? (heard.booted?.variables() ?? []) : [];
+    const isRecent = at >= calls.length - FRESH_STEPS;
+    const variables = isRecent ? (heard.booted?.variables() ?? []) : [];
     if (!repeats({ step }, again(subject))) return null;
-    const hits = (isLate && code.hits()) || [];
+    const hits = (isRecent && code.hits()) || [];
     const [call, boot] = [heard.call, bootAgain];
     const affectsState = (site: ProbeSite): boolean => {
       if (call === undefined) return false;
@@ -132,13 +138,14 @@ export function repeatStep<Handlers extends object>(
     };
     steps.push({ n, state: step?.state, hits, affectsState });
     const handler = call?.name ?? '';
-    if (isLate || covered.every((one) => one.handler !== handler))
+    if (isRecent || covered.every((one) => one.handler !== handler))
       covered.push({
         handler,
         step: step && (call?.result ?? step),
-        hits: isLate ? hits : (code.hits() ?? []),
+        hits: isRecent ? hits : (code.hits() ?? []),
       });
-    if (!isLate || step === null || isCut || call === undefined) continue;
+    if (!isRecent || step === null || isCut || call === undefined) continue;
+    // Look for state outside the state: fresh code must give the same step.
     const fresh = bootAgain();
     const first = fresh.variables();
     fresh.beginCall();
@@ -160,17 +167,17 @@ export function repeats(
 
 type AnyHandler = (...args: unknown[]) => AnyStep;
 
-/** Tells a listener about each call, and collects the random numbers that it draws. */
-function listening(handlers: object, hear: (call: HeardCall) => void): object {
+/** Wraps handlers, so that each call is passed to `onCall`. Its random numbers and its result are then added to it. */
+function intercept(handlers: object, onCall: (call: InterceptedCall) => void): object {
   const entries = Object.entries(handlers).map(([name, handler]: [string, AnyHandler]) => {
     const heard: AnyHandler = (...all) => {
-      const call: HeardCall = {
+      const call: InterceptedCall = {
         name,
         args: all.slice(0, -1),
         env: all.at(-1) as Environment,
         randoms: [],
       };
-      hear(call);
+      onCall(call);
       const random = (): number => {
         const number = call.env.random();
         call.randoms.push(number);
@@ -188,7 +195,7 @@ function withRandom(env: Environment, random: () => number): Environment {
   return Object.freeze({ ...env, random: Object.freeze(random) });
 }
 
-function givesSameStep(fresh: object, call: HeardCall): boolean {
+function givesSameStep(fresh: object, call: InterceptedCall): boolean {
   try {
     const step = callAgain(fresh, call);
     return step !== null && isSameStep(call.result ?? null, step);
@@ -199,7 +206,7 @@ function givesSameStep(fresh: object, call: HeardCall): boolean {
 }
 
 /** Gives the arguments and the random numbers of a call to other handlers. Returns `null` if the handler throws. */
-function callAgain(fresh: object, call: HeardCall): AnyStep | null {
+function callAgain(fresh: object, call: InterceptedCall): AnyStep | null {
   const handler: AnyHandler = Reflect.get(fresh, call.name);
   const randoms = [...call.randoms];
   const env = withRandom(call.env, () => randoms.shift() ?? 0);
@@ -210,7 +217,7 @@ function callAgain(fresh: object, call: HeardCall): AnyStep | null {
   }
 }
 
-/** Notes do not count, because a counter for debugging harms nobody. */
+/** True if two steps have the same state and effects. A `note` may differ: a counter for debugging harms nobody. */
 function isSameStep(recorded: AnyStep | null, step: AnyStep): boolean {
   if (recorded === null) return false;
   const [was, is] = [recorded, step].map(({ effects }) =>

@@ -1,4 +1,10 @@
-/** The parts of a step that the rules are about. */
+/**
+ * Says which part of a step's result each rule is about, so that a report can follow that part to its line.
+ *
+ * A part has a name such as `state.log`, `apply.entry` or `RequestVoteResponse.voteGranted`: the state, an effect or a
+ * message, and then a field. `pathOf` finds it in one step, as a path such as `['effects', '1', 'message',
+ * 'voteGranted']`.
+ */
 import type { Effect } from '../../skeleton/contract/index.ts';
 import type { StepEvent } from '../trace/event.ts';
 import { sameJson } from '../trace/json.ts';
@@ -48,13 +54,13 @@ export const PARTS: Readonly<Record<string, readonly string[]>> = {
   'well-formed-bodies': ['Custom.body'],
 };
 
-/** The code of the one condition among several that a rule is about. */
+/** For a rule about one condition among several, a pattern that recognizes that condition in the student's code. */
 export const CONDITIONS: Readonly<Record<string, RegExp>> = {
   'up-to-date-pre-votes': /lastLog(Term|Index)/i,
   'up-to-date-votes': /lastLog(Term|Index)/i,
 };
 
-/** A missing assignment has no line. It usually belongs beside that of another field. */
+/** A missing assignment has no line. For each field, this names another one that is usually assigned next to it. */
 export const BESIDE: Readonly<Record<string, string>> = {
   commitIndex: 'matchIndex',
   currentTerm: 'role',
@@ -72,7 +78,7 @@ export function besideOf(field: string, event: StepEvent): string | undefined {
 }
 
 /**
- * Returns `null` if the step has not changed or made the part.
+ * Returns the path to a part in the result of a step; `null` if the step has not changed or made that part.
  *
  * @param to - The receiver of the message, if it is known.
  */
@@ -87,18 +93,20 @@ export function pathOf(
     return isKept ? null : [owner, field];
   }
   const isMeant = (effect: Effect): boolean =>
-    kindOfEffect(effect) === owner && (to === undefined || partOf(effect, 'to') === to);
+    kindOfEffect(effect) === owner && (to === undefined || fieldOfEffect(effect, 'to') === to);
   const at = effects.findIndex(isMeant);
   if (at < 0) return null;
   const path = ['effects', `${at}`];
   // Of several effects of a kind, any could be the wrong one, so a value is followed only if all have it.
   const isAlike = (effect: Effect): boolean =>
-    !isMeant(effect) || sameJson(partOf(effect, field), partOf(effects[at] as Effect, field));
+    !isMeant(effect) ||
+    sameJson(fieldOfEffect(effect, field), fieldOfEffect(effects[at] as Effect, field));
   if (field === 'type' || !effects.every(isAlike)) return path;
   return [...path, ...(effects[at]?.type === 'send' ? ['message'] : []), field];
 }
 
-function partOf(effect: Effect, field: string): unknown {
+/** Reads a field of an effect, or of its message if it is a `send`. */
+function fieldOfEffect(effect: Effect, field: string): unknown {
   return Reflect.get(effect.type === 'send' ? effect.message : effect, field);
 }
 

@@ -17,10 +17,11 @@ export interface CodePointer {
   readonly places: readonly string[];
   /** The same places as data. */
   readonly lines: readonly FileLine[];
-  /** Completes "where #7 …". */
-  readonly deed: string;
+  /** What the step did there, such as `set commitIndex`. Completes "where #7 …". */
+  readonly action: string;
 }
 
+/** The action of a pointer to the end of a step. */
 export const RETURNED = 'returned';
 
 /** The findings about the code of one step. */
@@ -45,12 +46,16 @@ export interface CodeFindings extends CodeReport {
   readonly named?: readonly FileLine[];
 }
 
+/**
+ * Writes the sentences about a step: the traps, what is wrong, where to look, and further remarks. Without a step,
+ * there are only the traps.
+ */
 export function sentencesAbout(step: ToldStep | null, found: StepFindings): CodeFindings {
   const { traps = [], pointers = [], quote = [], further = [], remark = step?.remark } = found;
   if (step === null) return { code: traps };
   const { n } = step;
   const cause = remark === undefined ? '' : `In #${n}, ${remark}.`;
-  const place = pointers.length === 0 ? '' : lookLine(step, pointers);
+  const place = pointers.length === 0 ? '' : formatPointers(step, pointers);
   const code = [...traps, cause, place, ...further].filter((line) => line !== '');
   const first = pointers[0]?.lines[0];
   const where = first && `${first.file}:${first.line}`;
@@ -63,26 +68,33 @@ export function namedLines({ pointers = [] }: StepFindings): readonly FileLine[]
   return pointers.flatMap(({ lines }) => lines).filter(({ file }) => !isGivenFile(file));
 }
 
-/** One line about a step other than the faulty one, whose number is `faulty`; none if nothing is known. */
+/**
+ * Writes one sentence about a second step, if anything is known about it.
+ *
+ * @param faulty - The number of the faulty step.
+ */
 export function secondLines(
   { n, remark }: ToldStep,
   { pointers: [pointer] = [] }: StepFindings,
   faulty: number,
 ): readonly string[] {
   const place = pointer?.places[0];
-  if (remark === undefined) return pointer ? [`Event #${n} ${pointer.deed} at ${place}.`] : [];
+  if (remark === undefined) return pointer ? [`Event #${n} ${pointer.action} at ${place}.`] : [];
   const lead = n < faulty ? 'Apart from that, an earlier step is wrong: in' : 'Later, in';
   return [`${lead} #${n}, ${remark.replace(/\.$/, '')}.${place ? ` See ${place}.` : ''}`];
 }
 
-function lookLine({ n, handler }: ToldStep, pointers: readonly CodePointer[]): string {
+/** Writes "Look at a.ts:1, where #7 set role, and at b.ts:2, where it returned." It names each place once. */
+function formatPointers({ n, handler }: ToldStep, pointers: readonly CodePointer[]): string {
   const named = new Set<string>();
-  const clauses = pointers.flatMap(({ places, deed }, at) => {
-    const fresh = places.filter((place) => !named.has(place) && named.add(place));
-    const isOwnReturn = deed === RETURNED && !fresh.join().includes('(');
-    const first = isOwnReturn ? `${handler} returned in #${n}` : `#${n} ${deed}`;
+  const clauses = pointers.flatMap(({ places, action }, at) => {
+    const fresh = [...new Set(places)].filter((place) => !named.has(place));
+    for (const place of fresh) named.add(place);
+    // A place outside the handler has its function in brackets.
+    const isOwnReturn = action === RETURNED && !fresh.join().includes('(');
+    const first = isOwnReturn ? `${handler} returned in #${n}` : `#${n} ${action}`;
     const list = fresh.join(', ').replace(/, (?=[^,]*$)/, ' and ');
-    return list === '' ? [] : `at ${list}, where ${at === 0 ? first : `it ${deed}`}`;
+    return list === '' ? [] : `at ${list}, where ${at === 0 ? first : `it ${action}`}`;
   });
   return `Look ${clauses.join(', and ')}.`;
 }

@@ -1,4 +1,9 @@
-/** The questions that a report asks about the code of one step. Each language answers them from its probes. */
+/**
+ * The questions that a report asks about the code of the faulty step, such as "which line set this field?". Each
+ * language answers them by repeating the step with probes. An answer has no lines if the language cannot tell.
+ *
+ * A part is a piece of the step's result, and a `path` leads to it, such as `['state', 'log']` or `['effects', '0']`.
+ */
 import type { StepPath } from './origin.ts';
 import type { FileLine } from './program.ts';
 
@@ -16,21 +21,24 @@ export interface PartOrigin {
   readonly makers: SourceLines;
   /** The lines that computed the value. */
   readonly sources: SourceLines;
-  /** Completes "made its reply". */
-  readonly manner?: string;
+  /** Words that follow "made its reply", if the way in which it was made matters, such as " with `defer`". */
+  readonly how?: string;
 }
 
-/** All names are spelt as in the contract for TypeScript. */
+/** The names of fields in the arguments are spelt as in the contract for TypeScript, in every language. */
 export interface StepCode {
   /** A name of the contract, as this language spells it. */
   spell(name: string): string;
+  /** True for a line that all handlers run, and that is not worth naming. See `every-event.ts`. */
   runsInEveryEvent(line: FileLine): boolean;
   originOf(path: StepPath): PartOrigin;
   /** The line of the handler that was running when a part was made. */
   callBehind(path: StepPath): SourceLines;
   /** The lines that assigned a field of the state, in their order. */
   assignmentsOf(field: string): SourceLines;
-  /** The conditions behind an effect that falls short, and the place that chose it. */
+  /**
+   * The conditions that led to an inadequate effect, such as a denied vote, and then the line that chose that effect.
+   */
   choiceOf(path: StepPath): SourceLines;
   /** The last condition whose code matches a pattern. */
   conditionLike(pattern: RegExp): SourceLines;
@@ -38,11 +46,13 @@ export interface StepCode {
   conditionFor(field: string): SourceLines;
   /** The condition that skipped an assignment. Code that also sets the term is only for newer terms, and does not count. */
   conditionAgainst(field: string): SourceLines;
-  /** The condition that skipped a `persist`, after a field was set. One that also guards another change does not count. */
+  /**
+   * The condition that skipped a `persist` after a field was set. It must guard only the `persist`, and no assignment.
+   */
   conditionAgainstPersist(field: string): SourceLines;
   /** The conditions that let the step make a part, or else its result. The nearest comes first. */
   guardsOf(path: StepPath | null): SourceLines;
-  /** The first lines that returned a list of servers, if the step never had this one. */
+  /** If the step never used this list of servers, the first lines that returned another list. */
   serversOtherThan(servers: readonly string[]): SourceLines;
   /** The `return` that built the result. With `isEarly`, its conditions come before it. */
   returnOf(isEarly: boolean): SourceLines;

@@ -1,10 +1,13 @@
-/** Finds the lines of the student's TypeScript behind a step. */
+/**
+ * Finds the lines of the student's TypeScript behind a faulty step, for a Raft, a service or a client. It repeats the
+ * steps with probes, looks for traps of the language, chooses the lines to point at, and quotes them.
+ */
 
 import type { Step } from '../../skeleton/contract/index.ts';
 import type { LoadedCode } from '../sandbox/load/load.ts';
 import { mentions } from './decision.ts';
 import type { LineTest } from './every-event.ts';
-import { withCause } from './invalid-effect.ts';
+import { withInvalidEffectCause } from './invalid-effect.ts';
 import { resultOf } from './origin.ts';
 import { lineText, pointersTo } from './pointers.ts';
 import { type ProbedCode, probedCodeOf } from './probed-code.ts';
@@ -22,13 +25,16 @@ import type { StepToExplain } from './suspect-step.ts';
 import { circularImportLines, droppedLines, trapLines } from './traps.ts';
 import { lineOf, typeScriptStepCode } from './typescript-step-code.ts';
 
+/** The steps of one server or client. */
 interface NodeHistory<Handlers> {
   /** The export that runs on the node, such as `raft`. */
   readonly exported: keyof Handlers;
   /** All its calls up to the suspect, or up to the end of the run. */
   readonly calls: readonly RepeatableCall<Handlers>[];
   readonly suspect: StepToExplain | null;
-  /** Replaces the usual pointers. */
+  /**
+   * Gets the findings of `pointers.ts`, and returns those to report instead. Lab 3 uses it to follow its own values.
+   */
   refine?(
     usual: StepFindings,
     code: ProbedCode,
@@ -37,8 +43,8 @@ interface NodeHistory<Handlers> {
   ): StepFindings;
 }
 
-/** Repeats the steps of one node with probes. */
-export function findingsIn<Handlers extends object>(
+/** Repeats the steps of one server or client, and returns the findings about the last. They are empty if that fails. */
+export function diagnoseTypeScript<Handlers extends object>(
   loaded: LoadedCode<Handlers>,
   history: NodeHistory<Handlers>,
   alive: () => void,
@@ -60,8 +66,8 @@ export function findingsIn<Handlers extends object>(
     ];
     if (suspect === null) return { traps };
     traps.push(...droppedLines(hits, suspect));
-    // The simulator has accepted the state of a step before it looks at the effects.
-    const step = withCause(suspect, resultOf(hits) as Step);
+    // The cast is safe: if the simulator has refused an effect, it has already accepted the state.
+    const step = withInvalidEffectCause(suspect, resultOf(hits) as Step);
     const stepCode = typeScriptStepCode(code, repeated, step);
     const usual = pointersTo(step, stepCode);
     const found = history.refine?.(usual, code, repeated, stepCode.runsInEveryEvent) ?? usual;
@@ -73,6 +79,7 @@ export function findingsIn<Handlers extends object>(
   }
 }
 
+/** Writes the sentences about data that a submission keeps outside its state. If possible, they name the variable. */
 function outsideLines(code: ProbedCode, { n, hits, changed }: OutsideState): readonly string[] {
   const ran = new Set(hits.map(({ site }) => site));
   for (const variable of changed) {

@@ -22,13 +22,13 @@ import { isHandlerEvent } from './repeat-step.ts';
 import { besideOf, pathOf } from './rule-parts.ts';
 import type { SuspectStep } from './suspect-step.ts';
 import { isStall, sendsTooMuch, symptomIn } from './symptom.ts';
-import { withTermRule } from './term-rule.ts';
+import { noteMissingAssignment } from './term-rule.ts';
 
 export interface SuspectOptions extends Partial<TraceCheckOptions> {
   readonly specification?: OpenSpecification;
 }
 
-/** The fields from which a step computes its other parts. */
+/** The fields from which a step computes its other parts. If one is wrong, other wrong parts follow from it. */
 const SOURCES = ['snapshot', 'log', 'matchIndex'];
 
 /** True if a step of the code can explain the verdict. */
@@ -36,11 +36,11 @@ export function isExplainable(ended: RunEnding, events: Recorded['events']): boo
   return ['wrong', 'crashed', 'no progress'].includes(ended.verdict) || sendsTooMuch(ended, events);
 }
 
-/** Returns `null` if no step stands out. */
+/** Chooses the faulty step, and adds the facts that `pointers.ts` needs. Returns `null` if no step stands out. */
 export function suspectOf(recorded: Recorded, options: SuspectOptions): SuspectStep | null {
   const suspect = faultyStepIn(recorded, options);
   const completed = (step: SuspectStep): SuspectStep => ({
-    ...withTermRule(step),
+    ...noteMissingAssignment(step),
     hasLayers: isExtended(recorded.run) || recorded.run.slowDisks,
     servers: changedServers(step, recorded),
     appendsConfig: step.event.kind === 'step' && appendedConfig(step.event) !== null,
@@ -48,6 +48,7 @@ export function suspectOf(recorded: Recorded, options: SuspectOptions): SuspectS
   return suspect && { ...completed(suspect), second: suspect.second && completed(suspect.second) };
 }
 
+/** The servers of the newest configuration in the step's log; `undefined` if they are still the initial ones. */
 function changedServers({ event }: SuspectStep, { run }: Recorded): readonly string[] | undefined {
   if (event.kind !== 'step') return undefined;
   const { servers } = configurationAt(event.state, lastIndex(event.state), run.initial);
@@ -65,28 +66,38 @@ function faultyStepIn(
   const accusesNobody = ended.server === null && run.servers.length - run.puppets.length > 1;
   const calls = isOfCluster || accusesNobody ? [] : events.filter(isHandlerEvent);
   const last = calls.findLast((call) => mayBeAccused(call, ended));
-  const shown = symptom?.event ?? last;
+  const symptomEvent = symptom?.event ?? last;
+  // The specification does not model the slow disks of lab 2H. `cause` is the forbidden step that explains the failure,
+  // and `aside` is an earlier forbidden step that does not.
   const spec = run.slowDisks ? null : specification?.();
-  const { cause, aside }: SpecBlame = spec ? blameIn(spec, recorded, shown, { labs, alive }) : {};
-  const told = (step: ForbiddenStep | undefined): SuspectStep | undefined =>
+  const { cause, aside }: SpecBlame = spec
+    ? blameIn(spec, recorded, symptomEvent, { labs, alive })
+    : {};
+  const asSuspect = (step: ForbiddenStep | undefined): SuspectStep | undefined =>
     step && forbiddenSuspect(step, ended);
-  if (cause && cause.event !== shown) {
-    // A wrong message does not excuse a step that fails to act on the messages that it got, nor another, accused server.
+  if (cause && cause.event !== symptomEvent) {
+    // The specification blames an earlier step. That step comes first, unless it only sent a wrong message, and the
+    // symptom is a mistake by itself: it has a remark of its own, or the verdict accuses another server than the
+    // sender.
     const standsAlone = symptom?.remark || !mayBeAccused(cause.event, ended);
-    if (symptom && standsAlone && !spoilsState(cause)) return { ...symptom, second: told(cause) };
+    if (symptom && standsAlone && !spoilsState(cause))
+      return { ...symptom, second: asSuspect(cause) };
     return { ...forbiddenSuspect(cause, ended), second: symptom ?? undefined };
   }
-  const suspect = sharper(symptom, told(cause)) ?? (last && { event: last, path: null });
+  const suspect = morePrecise(symptom, asSuspect(cause)) ?? (last && { event: last, path: null });
   if (suspect === undefined) return null;
   return {
     ...suspect,
     readsOwnFields: suspect.readsOwnFields ?? readsOwnFields(suspect),
-    second: told(aside) ?? suspect.second,
+    second: asSuspect(aside) ?? suspect.second,
   };
 }
 
-/** Of two views of one step, that of the specification counts if it names the source or a field of the wrong part. */
-function sharper(
+/**
+ * Chooses between two descriptions of the same step. The symptom's counts, unless the specification knows more: a field
+ * inside the symptom's wrong part, or one of the {@link SOURCES}.
+ */
+function morePrecise(
   symptom: SuspectStep | null,
   blamed: SuspectStep | undefined,
 ): SuspectStep | undefined {
@@ -99,6 +110,7 @@ function sharper(
     : symptom;
 }
 
+/** Turns a step that the specification forbids into a suspect. It gets no remark that the verdict already has. */
 function forbiddenSuspect(forbidden: ForbiddenStep, ended: RunEnding): SuspectStep {
   const { event, disk } = forbidden;
   const unlessTold = (text: string | null): string | undefined =>
@@ -109,13 +121,17 @@ function forbiddenSuspect(forbidden: ForbiddenStep, ended: RunEnding): SuspectSt
   const { part, to, text } = mistake;
   const remark = unlessTold(`${nameOf(event.server)} ${text}`);
   const [path, [owner, field = '']] = [pathOf(part, event, to), part.split('.')];
-  // A new lastApplied may be right, and its effects missing.
+  // If lastApplied has changed, its value may be right, and the `apply` effects may be missing.
   if (path !== null && field === 'lastApplied') return { event, path: null, remark, beside: field };
   if (path !== null || owner !== 'state') return { event, path, remark };
+  // The step has kept a field of the state that it had to change.
   return { event, path: [owner, field], remark, isOmission: true, beside: besideOf(field, event) };
 }
 
-/** False if the suspect already is the step that wrote a wrong value, or if only its `persist` is wrong. */
+/**
+ * True if the report should look at the fields that the student has added to the state. They cannot be the cause if the
+ * suspect itself wrote the wrong value, if only the order of its effects is wrong, or at a restart.
+ */
 function readsOwnFields({ event, hasNoDecision, latePersist }: SuspectStep): boolean {
   return !(hasNoDecision || latePersist || event.input.type === 'restart');
 }

@@ -17,7 +17,7 @@ import { BESIDE } from './rule-parts.ts';
 import type { SuspectStep } from './suspect-step.ts';
 import { violationIn } from './violation.ts';
 
-/** Two servers that answer each other endlessly make no progress either. */
+/** True if the run made no progress. That includes two servers that answer each other until the budget is used up. */
 export function isStall({ verdict }: RunEnding, events: readonly TraceEvent[]): boolean {
   return verdict === 'no progress' || (verdict === 'out of budget' && endsInEchoes(events));
 }
@@ -28,7 +28,10 @@ export function sendsTooMuch({ verdict, rule }: RunEnding, events: readonly Trac
   return rule?.id === 'message-budget' || rule?.id === 'byte-budget';
 }
 
-/** Returns `null` if no step stands out. */
+/**
+ * Asks the finders that fit the verdict, the most exact one first, and returns the first step that one of them finds.
+ * Returns `null` if no step stands out.
+ */
 export function symptomIn(recording: Recording, ended: RunEnding): SuspectStep | null {
   const steps = recording.events.filter((event) => event.kind === 'step');
   const own = steps.filter((step) => mayBeAccused(step, ended));
@@ -42,6 +45,7 @@ export function symptomIn(recording: Recording, ended: RunEnding): SuspectStep |
   );
 }
 
+/** Finds the first step that failed to do something that progress needs, and describes it as a suspect. */
 function neglectedDutyIn(recording: Recording, { verdict }: RunEnding): SuspectStep | null {
   const neglected = firstNeglectedDuty(recording, verdict !== 'no progress');
   if (neglected === null) return null;

@@ -1,16 +1,26 @@
-/** Each message handler begins with the rule for newer terms, usually in a helper. A report must not blame it for its work. */
+/**
+ * Tells a wrong assignment from a missing one, for the fields that a newer term resets.
+ *
+ * Figure 2 has a rule for all servers: on a message with a newer term, adopt it and become a follower. Most Rafts do
+ * that in a helper, which also clears `votedFor` and `leaderId`. Suppose that the handler then forgets to set
+ * `leaderId`. The last line that assigned the field is in the helper, but that line is correct, and a report must not
+ * blame it.
+ */
 import { fieldOf } from './origin.ts';
 import type { SuspectStep } from './suspect-step.ts';
 
-/** The values that the rule sets. */
+/** The values that a newer term gives these fields. */
 const RESET: Readonly<Record<string, unknown>> = {
   role: 'follower',
   votedFor: null,
   leaderId: null,
 };
 
-/** If a wrong field has kept its value within a term, or has the one that a newer term gave it, an assignment is missing. */
-export function withTermRule(suspect: SuspectStep): SuspectStep {
+/**
+ * Refines a suspect whose wrong part is a field of the state. It sets `missing` if no assignment that ran is to blame,
+ * and `overwritten` if the first of several assignments may be.
+ */
+export function noteMissingAssignment(suspect: SuspectStep): SuspectStep {
   const { event, path, isOmission } = suspect;
   const [part, field = ''] = path ?? [];
   if (event.kind !== 'step' || event.before === null || part !== 'state') return suspect;
@@ -19,10 +29,12 @@ export function withTermRule(suspect: SuspectStep): SuspectStep {
   if (!(field in RESET)) return field === 'log' ? { ...suspect, overwritten: field } : suspect;
   const isNewTerm = state.currentTerm > before.currentTerm;
   const value = fieldOf(state, field);
-  if (isNewTerm && input.type === 'deliver' && value === RESET[field])
-    return { ...missing, beside: undefined };
-  if (!isNewTerm && value === fieldOf(before, field)) return missing;
-  // A new candidate that had to win at once has rightly set its role.
+  const wasOnlyReset = isNewTerm && input.type === 'deliver' && value === RESET[field];
+  if (wasOnlyReset) return { ...missing, beside: undefined };
+  const wasKept = !isNewTerm && value === fieldOf(before, field);
+  if (wasKept) return missing;
+  // A server that is a majority by itself must win at once. It rightly became a candidate, and the next role is
+  // missing.
   if (isOmission && input.type === 'electionTimeout' && value === 'candidate')
     return { ...missing, beside: undefined };
   return isNewTerm ? suspect : { ...suspect, overwritten: field };

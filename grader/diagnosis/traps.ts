@@ -1,4 +1,8 @@
-/** Finds the traps of TypeScript whose symptoms are far from their lines. `language-notes.md` has a row for each. */
+/**
+ * Finds typical mistakes with TypeScript whose symptoms are far from their lines, such as `sort()` on numbers. Each
+ * function returns the sentences for the report. `hits` are the values that probes have recorded in the faulty step.
+ * The students' `language-notes.md` has a row for each trap.
+ */
 import type { Identifier, Statement } from 'acorn';
 import { recursive } from 'acorn-walk';
 import { declaredVariables } from '../sandbox/compile/top-level.ts';
@@ -15,7 +19,8 @@ export function trapLines(hits: readonly ProbeHit[]): readonly string[] {
     if (!isOwn(site) || !Array.isArray(value)) continue;
     const at = placeText(site.place);
     const { kind } = site.use;
-    const trap = kind === 'sorted' ? textOrder(value, at) : kind === 'keys' && positions(value, at);
+    const trap =
+      kind === 'sorted' ? describeTextOrder(value, at) : kind === 'keys' && describeIn(value, at);
     if (trap) return [`${trap} ${SEE_NOTES}`];
   }
   return [];
@@ -63,7 +68,7 @@ export function droppedLines(hits: readonly ProbeHit[], step: StepToExplain): re
   const at = hits.findIndex(({ value }) => isDropped(kindOf(value)));
   if (at < 0) return [];
   const effect = hits[at]?.value;
-  // The statement `send(reply);` has no probe with its value.
+  // Take the student's last hit with the effect. A bare `send(reply);` has none, so the last hit before it counts too.
   const made = hits.findLast(
     ({ site, value }, one) => isOwn(site) && (one < at || value === effect),
   );
@@ -71,14 +76,16 @@ export function droppedLines(hits: readonly ProbeHit[], step: StepToExplain): re
   return name ? [`${name} was not returned by the handler, so it did not happen.`] : [];
 }
 
-function textOrder(values: readonly unknown[], at: string): string | null {
+/** Describes a `sort()` without a comparison, if it puts these numbers into the wrong order. */
+function describeTextOrder(values: readonly unknown[], at: string): string | null {
   const sorted = values.filter((one) => typeof one === 'number').sort();
   const wrong = sorted.findIndex((one, place) => one > (sorted[place + 1] ?? one));
   if (wrong < 0) return null;
   return `\`sort()\` at ${at} compares numbers as text, so ${sorted[wrong]} comes before ${sorted[wrong + 1]}.`;
 }
 
-function positions([first]: readonly unknown[], at: string): string | null {
+/** Describes an `in` on an array of names, where the student probably meant `of` or `includes`. */
+function describeIn([first]: readonly unknown[], at: string): string | null {
   if (typeof first !== 'string') return null;
   return `\`in\` at ${at} sees the positions of an array, such as "0", and not its elements.`;
 }

@@ -1,4 +1,10 @@
-/** Answers the questions of `step-code.ts` for TypeScript. */
+/**
+ * Answers the questions of `StepCode` for TypeScript, such as "which line set this field?". `step-code.ts` describes
+ * each.
+ *
+ * The step has been repeated with probes (`probes.ts`). A site is an expression or a statement that has a probe, and a
+ * hit is one evaluation of a site, with its value. Each answer finds sites among the hits, and turns them into lines.
+ */
 
 import type { AnyNode } from 'acorn';
 import { STATE_FIELDS } from '../sim/shape.ts';
@@ -6,8 +12,8 @@ import {
   type CodeDecision,
   choiceOf,
   conditionOf,
+  conditionThatKept,
   isOneLiner,
-  keeperOf,
   mentions,
   returnOf,
 } from './decision.ts';
@@ -33,17 +39,19 @@ export function typeScriptStepCode(
   const ran = hits.map(({ site }) => site);
   const linesOf = (sites: SomeSites): SourceLines =>
     sites.flatMap((site) => (site && isOwn(site) ? lineOf(code, site) : []));
-  const reasoned = (decision: CodeDecision | null): SourceLines =>
+  const decisionLines = (decision: CodeDecision | null): SourceLines =>
     linesOf([...(decision?.reasons ?? []), decision?.site]);
   const isInHandler = (site: ProbeSite): boolean => lineOf(code, site).within === handler;
-  const setAt = (field: string): number => {
+  // The index of the hit that set a field of the state, or the end of the call if none did.
+  const assignmentIndex = (field: string): number => {
     const origin = originOf(repeated, ['state', field]);
     return origin ? ran.indexOf(origin.made) : ran.length;
   };
   return {
     spell: (name) => name,
-    // The code that holds and releases messages decides in every event.
-    runsInEveryEvent: runsInEvery(withLines(other ? [] : covered, ran), wrong),
+    // In lab 2H, the code that holds and releases messages runs in every event. If it is the suspect, no line is left
+    // out.
+    runsInEveryEvent: runsInEvery(withLineCoverage(other ? [] : covered, ran), wrong),
     originOf(path) {
       const [makers, sources] = sitesBehind(repeated, path);
       return { makers: linesOf(makers), sources: linesOf(sources) };
@@ -53,8 +61,9 @@ export function typeScriptStepCode(
       return linesOf([made && ran.slice(0, ran.indexOf(made) + 1).findLast(isInHandler)]);
     },
     assignmentsOf: (field) => linesOf(ran.filter((site) => writes(site, field, repeated))),
-    choiceOf: (path) => reasoned(choiceOf(hits, path)),
+    choiceOf: (path) => decisionLines(choiceOf(hits, path)),
     conditionLike(pattern) {
+      // If the condition only calls a function, the line in that function says more.
       const test = conditionOf(hits, ({ node }) =>
         pattern.test(code.parsed.script.slice(node.start, node.end)),
       );
@@ -64,25 +73,26 @@ export function typeScriptStepCode(
     },
     conditionFor(field) {
       const test = conditionOf(
-        hits.slice(0, setAt(field)),
+        hits.slice(0, assignmentIndex(field)),
         (site) => site.use.kind === 'test' && isInHandler(site),
       );
       return linesOf([test?.site, test?.reasons.findLast((site) => !isInHandler(site))]);
     },
-    conditionAgainst: (field) => reasoned(keeperOf(hits, code.sites, field)),
+    conditionAgainst: (field) => decisionLines(conditionThatKept(hits, code.sites, field)),
     conditionAgainstPersist(field) {
       const guards = ({ use }: ProbeSite): boolean =>
         use.kind === 'test' &&
         mentions(use.owner, ['persist']) &&
         !contains(use.owner as AnyNode, ({ type }) => type === 'AssignmentExpression');
-      const later = ran.slice(setAt(field));
+      // Look after the assignment of the field, and after the last `persist` that did run.
+      const later = ran.slice(assignmentIndex(field));
       const persists = ({ use }: ProbeSite): boolean =>
         use.kind === 'argument' && use.callee === 'persist';
       return linesOf([later.slice(later.findLastIndex(persists) + 1).find(guards)]);
     },
     guardsOf: (path) => linesOf(guardsOf(hits, (path && originOf(repeated, path))?.made)),
     serversOtherThan: (servers) => linesOf(listsOtherThan(servers, hits)),
-    returnOf: (isEarly) => reasoned(returnOf(hits, isEarly)),
+    returnOf: (isEarly) => decisionLines(returnOf(hits, isEarly)),
     endOfHandler: () =>
       linesOf([hits.find((hit) => returnsStep(hit) && isInHandler(hit.site))?.site]),
     ownFieldRead(end) {
@@ -108,8 +118,16 @@ export function typeScriptStepCode(
   };
 }
 
-/** A line such as `if (late) return` counts only if it ran as far as in the faulty step. */
-function withLines(calls: RepeatedStep['covered'], ran: readonly ProbeSite[]): CoveredCall[] {
+/**
+ * Lets each call tell whether it ran a line. A line such as `if (late) return` can run in part, so it counts only if
+ * the call ran all of its sites that the faulty step ran.
+ *
+ * @param ran - The sites that the faulty step ran.
+ */
+function withLineCoverage(
+  calls: RepeatedStep['covered'],
+  ran: readonly ProbeSite[],
+): CoveredCall[] {
   const sites = [...new Set(ran)];
   return calls.map((call) => ({
     ...call,
@@ -124,12 +142,16 @@ export function lineOf({ parsed }: ProbedCode, { place, within }: ProbeSite): So
   return { ...place, within: within && parsed.nameOf(within.id) };
 }
 
-/** False for a layer that only passes the step on. */
+/** True if the student's code returns a step here. A function of one line only passes a step on, and does not count. */
 function returnsStep({ site, value }: ProbeHit): boolean {
   if (!isOwn(site)) return false;
   return site.use.kind === 'return' && fieldOf(value, 'effects') !== undefined && !isOneLiner(site);
 }
 
+/**
+ * Finds the first two `return`s of a list of names, if no list in the whole call had exactly these servers. The step
+ * has then used another configuration than its newest one.
+ */
 function listsOtherThan(servers: readonly string[], hits: readonly ProbeHit[]): SomeSites {
   const lists = hits.filter(
     ({ value }) => Array.isArray(value) && typeof fieldOf(value, '0') === 'string',
@@ -141,11 +163,16 @@ function listsOtherThan(servers: readonly string[], hits: readonly ProbeHit[]): 
   return lists.flatMap(({ site }) => (site.use.kind === 'return' ? site : [])).slice(0, 2);
 }
 
+/** True if the student's code at a site changes a field in place, or gives it a value that reaches the new state. */
 function writes(site: ProbeSite, field: string, { affectsState }: ProbedStep): boolean {
   if (!isOwn(site)) return false;
   return changesInPlace(site, field) || (sets(site, field) && affectsState(site));
 }
 
+/**
+ * Returns the sites that made a part of the result, the most telling one first, and those that computed its value. Of
+ * the latter, it keeps only the nearest and the farthest.
+ */
 function sitesBehind(
   probed: ProbedStep,
   path: StepPath,

@@ -1,4 +1,7 @@
-/** Finds the step behind a disk that lacks what its server has promised. */
+/**
+ * Finds the faulty step when a server has broken the rule `durability`: it sent a message, although its disk lacked a
+ * term, a vote or entries. The mistake is often earlier than that message, in the step that changed the field.
+ */
 import type { Effect, PersistentState } from '../../skeleton/contract/index.ts';
 import { fieldOffDisk, unpersistedChange } from '../run/report/unpersisted.ts';
 import type { StepEvent } from '../trace/event.ts';
@@ -7,7 +10,7 @@ import { nameOf } from '../trace/server-name.ts';
 import { pathOf } from './rule-parts.ts';
 import type { SuspectStep } from './suspect-step.ts';
 
-/** The last `persist` of a step's server. */
+/** Blames the last `persist` of the server that took the step `last`, or that step if the server never persisted. */
 export function lastPersistIn(steps: readonly StepEvent[], last: StepEvent): SuspectStep {
   const persistIn = ({ effects }: StepEvent): number =>
     effects.findLastIndex(({ type }) => type === 'persist');
@@ -16,11 +19,15 @@ export function lastPersistIn(steps: readonly StepEvent[], last: StepEvent): Sus
 }
 
 /**
- * The `persist` that takes a promise back, or else the step that changed a field which is still not on the disk. If the
- * field got there too late, the first message and the last `persist`.
+ * Finds the step behind the violation in the step `last`. There are three cases, in this order:
+ *
+ * 1. A `persist` of `last` undoes a term or a vote that was on the disk.
+ * 2. A step changed a field that is still not on the disk.
+ * 3. The field is on the disk now, but `last` sent its message before the `persist`.
  */
 export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): SuspectStep {
   const steps = all.filter(({ server }) => server === last.server);
+  // The disk just before the effect with the index `at` of a step.
   const diskBefore = (step: StepEvent, at: number): PersistentState =>
     diskAfter(
       emptyDisk,
@@ -28,29 +35,30 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
         n < step.n ? effects : n === step.n ? effects.slice(0, at) : [],
       ),
     );
-  const outdated = (event: StepEvent, at: number, lacks: string): SuspectStep => {
+  const blameOutdatedPersist = (event: StepEvent, at: number, lacks: string): SuspectStep => {
     const remark = `${nameOf(event.server)} persisted an outdated ${lacks}`;
     return { event, path: ['effects', `${at}`], remark, readsOwnFields: false };
   };
   const isPersist = ({ type }: Effect): boolean => type === 'persist';
-  const back = last.effects.findIndex(
-    (one, at) => isPersist(one) && takenBack(diskBefore(last, at), diskBefore(last, at + 1)),
+  const undoing = last.effects.findIndex(
+    (one, at) => isPersist(one) && undoneField(diskBefore(last, at), diskBefore(last, at + 1)),
   );
-  if (back >= 0) {
-    const lacks = fieldOffDisk(last.state, diskBefore(last, back + 1));
-    if (lacks) return outdated(last, back, lacks);
-    // A `persist` that has the whole state is correct, even if that state is wrong.
-    const field = takenBack(diskBefore(last, back), last.state) ?? '';
+  if (undoing >= 0) {
+    const lacks = fieldOffDisk(last.state, diskBefore(last, undoing + 1));
+    if (lacks) return blameOutdatedPersist(last, undoing, lacks);
+    // The `persist` has stored the state faithfully, so blame the step that put the wrong value into the state.
+    const field = undoneField(diskBefore(last, undoing), last.state) ?? '';
     const event = steps.findLast((step) => pathOf(`state.${field}`, step)) ?? last;
     return { event, path: ['state', field] };
   }
   const { field, event } = unpersistedChange(steps) ?? {};
   if (event && field) {
     const at = event.effects.findLastIndex(isPersist);
-    // A `persist` that stores a new term is correct, even if a second one is missing.
-    const isEarly =
+    // The step may have a `persist` without the change. If that one stores a new term, it is correct, and a second one
+    // is missing.
+    const isOutdated =
       at >= 0 && diskBefore(event, at).currentTerm === diskBefore(event, at + 1).currentTerm;
-    if (isEarly) return outdated(event, at, field);
+    if (isOutdated) return blameOutdatedPersist(event, at, field);
     if (event.before === null) {
       const remark = `${nameOf(event.server)} did not load its ${field} from the disk`;
       return { event, path: null, remark, beside: field };
@@ -65,8 +73,10 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
   return { event: last, path: ['effects', `${sent}`], latePersist };
 }
 
-/** The field in which a `persist` takes back a term or a vote. */
-function takenBack(disk: PersistentState, next: PersistentState): string | undefined {
+/**
+ * Returns `currentTerm` if `next` has a lower term than the disk, and `votedFor` if it changes a vote within a term.
+ */
+function undoneField(disk: PersistentState, next: PersistentState): string | undefined {
   if (next.currentTerm < disk.currentTerm) return 'currentTerm';
   const keepsVote = disk.votedFor === null || next.votedFor === disk.votedFor;
   return next.currentTerm > disk.currentTerm || keepsVote ? undefined : 'votedFor';

@@ -14,7 +14,10 @@ import type { SuspectStep } from './suspect-step.ts';
 import { lastPersistIn, unpersistedIn } from './unpersisted-step.ts';
 import { dueSnapshot, staleNextIndex, wrongValueBefore } from './wrong-value.ts';
 
-/** Returns `null` if the rule is about no part of the last step. */
+/**
+ * Finds the faulty step of a run that ended with a broken property or a crash. Returns `null` for other verdicts, and
+ * if nothing more is known than that the last step failed.
+ */
 export function violationIn(recording: Recording, ended: RunEnding): SuspectStep | null {
   if (!['wrong', 'crashed'].includes(ended.verdict)) return null;
   const rule = wholeRuleOf(ended.rule?.id ?? '');
@@ -22,10 +25,16 @@ export function violationIn(recording: Recording, ended: RunEnding): SuspectStep
   const found = failedStepIn(recording, rule, wrong);
   if (!found || !mayBeAccused(found.event, ended)) return null;
   if (!(found.path || found.remark || found.event.kind === 'fault')) return null;
-  return orHolder(found, recording, wrong);
+  return blameHolderInstead(found, recording, wrong);
 }
 
-/** @param rule - Empty for a crash. */
+/**
+ * Blames an earlier step if it has left a wrong value, and otherwise a part of the last step, which depends on the
+ * rule.
+ *
+ * @param rule - Empty for a crash.
+ * @param wrong - The part or the message that the checker has named.
+ */
 function failedStepIn(recording: Recording, rule: string, wrong: WrongPart): SuspectStep | null {
   const { events } = recording;
   const steps = events.filter((event) => event.kind === 'step');
@@ -64,7 +73,7 @@ function failedStepIn(recording: Recording, rule: string, wrong: WrongPart): Sus
     return { event, path: pathTo(event, wrong) };
   if (rule === 'durability') return unpersistedIn(steps, event);
   if (rule === '') return { event, path: strayMessage(event, recording) };
-  if (rule === 'message-term') return { event, path: otherTerm(event) };
+  if (rule === 'message-term') return { event, path: messageWithOtherTerm(event) };
   if (rule === 'only-leaders-append' && isStillCandidate(event)) {
     const remark = `${nameOf(event.server)} began to lead, but left its role at candidate`;
     return { event, path: null, remark, beside: 'nextIndex' };
@@ -97,22 +106,29 @@ function strayMessage({ effects }: StepEvent, { run }: Recording): StepPath | nu
 }
 
 /** The first message that does not have the server's term. */
-function otherTerm({ effects, state }: StepEvent): StepPath | null {
+function messageWithOtherTerm({ effects, state }: StepEvent): StepPath | null {
   const at = effects.findIndex(
     (one) => one.type === 'send' && one.message.term !== state.currentTerm,
   );
   return at < 0 ? null : ['effects', `${at}`, 'message', 'term'];
 }
 
-/** The part or the message that a rule has named. */
+/** The path to the part or the message that the checker has named. */
 function pathTo(event: StepEvent, { part, message }: WrongPart): StepPath | null {
   if (part !== undefined) return pathOf(part, event);
   const at = event.effects.findIndex((one) => one.type === 'send' && one.message === message);
   return at < 0 ? null : ['effects', `${at}`];
 }
 
-/** If the suspect has only released its message, the step that made it. */
-function orHolder(suspect: SuspectStep, { events }: Recording, wrong: WrongPart): SuspectStep {
+/**
+ * In lab 2H, a server holds a message in its state until a write is done. If the suspect only sent such a message, this
+ * returns the earlier step that made it. Otherwise it returns the suspect.
+ */
+function blameHolderInstead(
+  suspect: SuspectStep,
+  { events }: Recording,
+  wrong: WrongPart,
+): SuspectStep {
   const { event: sender, path } = suspect;
   if (sender.kind !== 'step' || path?.[0] !== 'effects') return suspect;
   const effect = sender.effects[Number(path[1])];

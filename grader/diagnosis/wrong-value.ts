@@ -1,4 +1,10 @@
-/** Finds the earlier step that left a value on which correct code then fails. No rule judges these values by themselves. */
+/**
+ * Finds an earlier step that left a wrong value in the state, on which correct code then fails.
+ *
+ * For example, a leader sets `nextIndex` to 0. No rule forbids that, but its next heartbeat has an invalid
+ * `prevLogIndex`. The report should point at the assignment, and not at the heartbeat. So we check a few invariants of
+ * the state in the server's earlier steps.
+ */
 import type { ServerState } from '../../skeleton/contract/index.ts';
 import { setOrLeft } from '../run/report/stall/duty.ts';
 import type { StepEvent } from '../trace/event.ts';
@@ -12,7 +18,7 @@ export interface WrongValue {
   readonly field: keyof ServerState;
   /** Completes "In #7, s1 …". */
   readonly text: string;
-  /** False if the value may be right, and something else is missing. */
+  /** True if the line that set the field is to blame. False if some other code is missing, such as an `apply`. */
   readonly isSet: boolean;
 }
 
@@ -22,9 +28,13 @@ interface StateInvariant {
   readonly rules: readonly string[];
   /** The parts of an effect that it can make invalid. */
   readonly parts: readonly string[];
-  /** The handlers that read it, and so can crash because of it. By default, all do. */
+  /** The handlers that read the field, and so can crash because of it. By default all do; with `null`, none. */
   readonly readers?: RegExp | null;
-  /** @param applied - The last index that the state machine has. */
+  /**
+   * Describes how the state after a step breaks the invariant; `null` if it holds.
+   *
+   * @param applied - The last index that the state machine has.
+   */
   violation(step: StepEvent, applied: number): Pick<WrongValue, 'text' | 'isSet'> | null;
 }
 
@@ -68,12 +78,15 @@ const INVARIANTS: readonly StateInvariant[] = [
       return { text, isSet: true };
     },
   },
-  hasAllPeers('nextIndex', ['prevLogIndex']),
-  hasAllPeers('matchIndex', ['nextIndex', 'matchIndex']),
+  everyPeerHas('nextIndex', ['prevLogIndex']),
+  everyPeerHas('matchIndex', ['nextIndex', 'matchIndex']),
 ];
 
-/** A Raft may fill in an index late. So a missing one explains only an invalid number, and no other crash. */
-function hasAllPeers(field: 'nextIndex' | 'matchIndex', parts: readonly string[]): StateInvariant {
+/**
+ * The invariant that a leader has this index for each peer. A correct Raft may fill it in late, so a missing index
+ * explains only an invalid effect, and no exception.
+ */
+function everyPeerHas(field: 'nextIndex' | 'matchIndex', parts: readonly string[]): StateInvariant {
   return {
     field,
     rules: [],
@@ -90,7 +103,8 @@ function hasAllPeers(field: 'nextIndex' | 'matchIndex', parts: readonly string[]
 }
 
 /**
- * Returns the step since which a value has been wrong without a break, up to the failed step.
+ * Looks for an invariant that can explain the failed step, and was broken just before it. Returns the step since which
+ * it has been broken without interruption.
  *
  * @param symptom - The broken rule, which is empty for a crash, and the invalid part of the step, if there is one.
  */
@@ -123,7 +137,10 @@ export function wrongValueBefore(
   return [...wrong.values()][0] ?? null;
 }
 
-/** Completes "In #7, s1 …" if a candidate fails at a vote while its nextIndex from an earlier term is beyond its log. */
+/**
+ * Explains a crash of a candidate that gets a vote, if its `nextIndex` from an earlier term lies beyond its log. The
+ * text completes "In #7, s1 …".
+ */
 export function staleNextIndex(failed: HandlerEvent, steps: readonly StepEvent[]): string | null {
   const state = steps.findLast(({ server }) => server === failed.server)?.state;
   if (state?.role !== 'candidate' || handlerOf(failed.input) !== 'handleRequestVoteResponse')
@@ -134,7 +151,7 @@ export function staleNextIndex(failed: HandlerEvent, steps: readonly StepEvent[]
   return `still had nextIndex[${nameOf(peer)}] at ${next} from an earlier term, but a new leader must set it to ${due}`;
 }
 
-/** The remark on a leader that throws while a follower needs its snapshot. */
+/** Explains a crash of a leader that had to send entries which only its snapshot has. Completes "In #7, …". */
 export function dueSnapshot(failed: HandlerEvent, steps: readonly StepEvent[]): string | undefined {
   const state = steps.findLast(({ server }) => server === failed.server)?.state;
   if (state?.role !== 'leader' || !SENDERS.test(handlerOf(failed.input))) return undefined;

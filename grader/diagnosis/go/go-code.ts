@@ -1,8 +1,9 @@
 /**
- * The lines of a Raft in Go, and the blocks that they belong to.
+ * The source of a submission in Go, as lines and blocks. A block is a stretch of statements without a branch. Each has
+ * a probe, so a call tells which blocks ran and how often, but no values.
  *
- * There is no syntax tree. Patterns find what a line does, in code that is laid out as gofmt does it. In other code,
- * they find less.
+ * There is no syntax tree. Regular expressions find what a line does, in code that is laid out as gofmt does it. In
+ * other code, they find less.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
@@ -27,7 +28,10 @@ export interface GoLine {
 /** The lines that ran in a call, and how often. */
 export type GoPasses = ReadonlyMap<GoLine, number>;
 
-/** The complete functions beside the stubs of lab 2F, and their {@link codeHash}. With another, they are the student's. */
+/**
+ * The functions that the skeleton of lab 2F has complete, in a file that students edit, each with its {@link codeHash}.
+ * If the hash differs, the student has changed the function, and a report may name its lines.
+ */
 const GIVEN_FUNCTIONS = new Map([
   ['func (s *Steady) tell(to contract.ServerID, name string, body any) {', '3e6768cda2dc6467'],
   ['func bodyOf[Body any](m contract.Custom) (body Body) {', 'f227912ea598b162'],
@@ -36,7 +40,7 @@ const GIVEN_FUNCTIONS = new Map([
 
 export class GoCode {
   readonly lines: readonly GoLine[];
-  /** Each block with its parts of lines. */
+  /** The blocks, by the numbers of their probes. If a block covers only a part of a line, `code` has only that part. */
   readonly blocks: readonly (GoBlock & { readonly lines: readonly GoLine[] })[];
   readonly #byPlace: ReadonlyMap<string, GoLine>;
   readonly #texts: GoSource['texts'];
@@ -73,7 +77,7 @@ export class GoCode {
     return this.#byPlace.get(place);
   }
 
-  /** The declarations that have these lines, in the order of the lines. */
+  /** Describes the student's functions that ran in a call, for the listing: which lines ran, and which were skipped. */
   functionsWith(passes: GoPasses): readonly RanFunction[] {
     const ran = [...passes.keys()];
     const isSame = (one: GoLine, other: GoLine): boolean =>
@@ -102,7 +106,11 @@ export class GoCode {
       });
   }
 
-  /** The line at which a function without a result has returned. */
+  /**
+   * Finds the line at which a function without a result ended: a bare `return` that ran, or else its closing brace.
+   *
+   * @param ran - The lines of that function that ran.
+   */
   endOf(ran: readonly GoLine[]): GoLine | undefined {
     return (
       ran.find(({ code }) => /^\s+return$/.test(code)) ??
@@ -117,7 +125,10 @@ export class GoCode {
       .map(({ file, line }) => quotedLine(line, codeAt(this.#texts[file] ?? '', line)));
   }
 
-  /** A line itself, or the condition around a bare `return`. The end of a function has none. */
+  /**
+   * Chooses the line to quote for a place. A bare `return` or a closing brace says nothing, so the `if` or `case`
+   * around it is quoted instead, or nothing if there is none.
+   */
   #deciding(place: FileLine): GoLine | undefined {
     const line = this.at(placeOf(place));
     if (!line || !/^\s*(}|return( \w+)?)$/.test(line.code)) return line;
@@ -145,7 +156,7 @@ function codeHash(lines: readonly string[]): string {
   return bytesToHex(sha256(utf8ToBytes(tokens.map(({ text }) => text).join('')))).slice(0, 16);
 }
 
-/** Patterns could take long on longer lines. */
+/** Lines are cut at this length, because a regular expression could take too long on a longer one. */
 const LINE_MAX = 300;
 
 function linesOf(text: string): readonly string[] {
@@ -156,6 +167,7 @@ export function placeOf({ file, line }: FileLine): string {
   return `${file}:${line}`;
 }
 
+/** The name of the function that a line is in; `null` in any other declaration. */
 export function functionOf({ within }: GoLine): string | null {
   return /^func\s*(?:\([^)]*\))?\s*([\p{L}\d_]+)/u.exec(within)?.[1] ?? null;
 }

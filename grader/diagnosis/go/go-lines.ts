@@ -1,4 +1,7 @@
-/** Finds the lines of Go behind a step. */
+/**
+ * Finds the lines of a Raft in Go behind a faulty step. It looks for traps of the language, repeats the step to learn
+ * which lines ran, and chooses those to point at.
+ */
 import type { Step } from '../../../skeleton/contract/index.ts';
 import { goName, withGoNames } from '../../run/in-language.ts';
 import { firstDivergence } from '../../run/replay.ts';
@@ -6,7 +9,7 @@ import type { Subject } from '../../run/subject.ts';
 import type { Recording } from '../../run/verdict.ts';
 import { parseReply, stepOf } from '../../sandbox/wasm/reply.ts';
 import { diskAfter, emptyDisk } from '../../trace/log.ts';
-import { withCause } from '../invalid-effect.ts';
+import { withInvalidEffectCause } from '../invalid-effect.ts';
 import { pointersTo } from '../pointers.ts';
 import { namedLines, type StepFindings } from '../sentences.ts';
 import type { StepToExplain, SuspectStep } from '../suspect-step.ts';
@@ -14,11 +17,15 @@ import { goStepCode } from './go-step-code.ts';
 import type { GoSubject, ProbedCall } from './probed-go.ts';
 import { lostChanges, sharedArrays, zeroValues } from './traps.ts';
 
-/** It lies here because an import from `probed-go.ts` would bring the host of modules into the lab page. */
+/**
+ * True for a Raft that the kit has built from Go. This is not in `probed-go.ts`, because the lab page needs it, and
+ * must not import the code that runs WebAssembly.
+ */
 export function isGo(subject: Subject): subject is GoSubject {
   return 'probed' in subject;
 }
 
+/** Returns the findings about a failed run. Without a suspect, they have only traps. */
 export function goFindings(
   subject: GoSubject,
   recording: Recording,
@@ -28,19 +35,21 @@ export function goFindings(
   const { probed } = subject;
   const traps = lostChanges(probed.code);
   const events = recording.events.filter(({ n }) => suspect === null || n <= suspect.event.n);
+  // Replay the run with global variables that are shared differently between the servers. A step that then differs
+  // depends on a global variable or on the order of a map, and that is the mistake to report.
   const apart = subject.apart?.();
   const divergence = apart && firstDivergence({ ...recording, events }, apart, { calling: alive });
   if (divergence) {
     const head = `Event #${divergence.event.n} ends differently when it is repeated.`;
     const cause = apart.cause();
-    // Without a line, the cause is only a guess.
+    // Report the cause only if it names a line. Otherwise it is a guess.
     return { traps: /\.go:\d/.test(cause) ? [...traps, `${head} ${cause}`] : traps };
   }
   const call = suspect && probed.repeatLast();
   if (!suspect || !call) return { traps };
   const { event } = suspect;
   const step = event.kind === 'step' ? event : refusedStep(call, suspect, events);
-  const about = withCause(suspect, step);
+  const about = withInvalidEffectCause(suspect, step);
   const effect = about.effect?.replace(/\w+(?= effect$)/, goName);
   const past = events
     .filter((one) => one.kind === 'step')
@@ -63,7 +72,10 @@ export function goFindings(
   };
 }
 
-/** The step that the simulator has called invalid; `null` if the handler returned none. */
+/**
+ * Decodes the result of a step that the simulator refused as invalid, and that the trace therefore lacks. Returns
+ * `null` if the handler returned no result.
+ */
 function refusedStep(
   { reply }: ProbedCall,
   { event, path }: SuspectStep,

@@ -1,4 +1,4 @@
-/** Loads a service in Go, and names its lines behind a failure. */
+/** Loads a service of lab 3 in Go, and writes the sentences that name its lines behind a failure. */
 import { goName, withGoNames } from '../../run/in-language.ts';
 import type { WasmBundle } from '../../sandbox/compiled-code.ts';
 import { moduleService, type PlayedModule } from '../../sandbox/wasm/module-service.ts';
@@ -23,10 +23,15 @@ import { lostChanges, lostTypes } from './traps.ts';
 export interface GoService extends ServiceSubject {
   /** `null` if the kit has not built the module. */
   readonly probed: ProbedModule<ServiceSubject> | null;
+  /** The same service with the data conversions of version 0.7.0. A failed run gets a second try with them. */
   readonly withOlderConversions?: () => GoService;
 }
 
-/** @throws SubmissionError if the code cannot be loaded. */
+/**
+ * Loads a service from WebAssembly, with access to its probes.
+ *
+ * @throws SubmissionError if the code cannot be loaded.
+ */
 export function loadGoService(code: WasmBundle, options: ModuleSubjectOptions = {}): GoService {
   const module = moduleService(code, options);
   const probed = code.source === undefined ? null : new ProbedModule(module, code.source);
@@ -48,17 +53,20 @@ export function goServiceLines(
   const { probed } = subject;
   if (probed === null) return { code: [] };
   const traps = [...lostChanges(probed.code), ...lostTypes(probed.code)];
+  // Replay the run with global variables that are shared differently between the nodes. A step that then differs
+  // depends on a global variable or on the order of a map, and that is the mistake to report.
   const apart = subject.apart?.();
   const divergence = apart && firstNodeDivergence(recording, apart, alive);
   if (divergence) {
     const head = `Event #${divergence.event.n} ends differently when it is repeated.`;
     const cause = apart.cause();
-    // Without a line, the cause is only a guess.
+    // Report the cause only if it names a line. Otherwise it is a guess.
     return { code: /\.go:\d/.test(cause) ? [...traps, `${head} ${cause}`] : traps };
   }
   const suspect = suspectCallOf(recording);
   if (suspect === null) return { code: traps };
   const { node, n } = suspect.event;
+  // Repeat the node's calls up to the suspect, so that `repeatLast` gets that call.
   const [nodes, fresh] = [new ReplayedNodes(recording.run), subject.forRun?.() ?? subject];
   const events = recording.events
     .filter(isNodeCall)
@@ -88,13 +96,14 @@ export function goServiceLines(
   return sentencesAbout(step, { ...found, quote: probed.code.quote(namedLines(found)) });
 }
 
+/** Points at the lines that made the wrong effect, or at the last assignments, or else at the end of the handler. */
 function pointersTo(
   { path, effect, event }: SuspectCall,
   { stacks, ran }: ProbedCall,
   code: GoCode,
 ): readonly CodePointer[] {
-  const pointer = (lines: readonly GoLine[], deed: string): readonly CodePointer[] => [
-    { places: lines.map((line) => `${placeOf(line)} (${functionOf(line)})`), lines, deed },
+  const pointer = (lines: readonly GoLine[], action: string): readonly CodePointer[] => [
+    { places: lines.map((line) => `${placeOf(line)} (${functionOf(line)})`), lines, action },
   ];
   const [part, at] = path ?? [];
   const made = ((part === 'effects' && stacks[Number(at)]) || []).slice(0, 2);
@@ -107,5 +116,5 @@ function pointersTo(
   // An omission has no line, so this names the end of the handler. A handler that panics has none.
   const own = ran.filter((line) => functionOf(line) === goName(event.input.type));
   const end = event.kind === 'fault' ? undefined : (code.endOf(own) ?? own.at(-1));
-  return end ? [{ places: [placeOf(end)], lines: [end], deed: RETURNED }] : [];
+  return end ? [{ places: [placeOf(end)], lines: [end], action: RETURNED }] : [];
 }

@@ -1,4 +1,10 @@
-/** Answers the questions of `../step-code.ts` for Go. */
+/**
+ * Answers the questions of `StepCode` for Go, such as "which line set this field?". `../step-code.ts` describes each.
+ *
+ * The probes of Go record no values. We know only the lines that ran, and the call stack at which each effect was made.
+ * So the answers come from the text of those lines. A "given" line is one that the skeleton has complete. `line.within`
+ * identifies the function of a line.
+ */
 import type { Step } from '../../../skeleton/contract/index.ts';
 import { goName } from '../../run/in-language.ts';
 import type { StepEvent } from '../../trace/event.ts';
@@ -11,7 +17,7 @@ import type { StepToExplain, SuspectStep } from '../suspect-step.ts';
 import { assignedIn, functionOf, type GoCode, type GoLine } from './go-code.ts';
 import type { ProbedCall, ProbedGo } from './probed-go.ts';
 import { ownFields } from './traps.ts';
-import { calls, callsOf, computersOf, isPassedOn, setsField } from './value-source.ts';
+import { calls, callsOf, isPassedOn, linesComputing, setsField } from './value-source.ts';
 
 interface GoCall extends ProbedCall, Pick<Step, 'effects'> {
   /** The server's earlier steps. */
@@ -27,12 +33,7 @@ export function goStepCode(
   const ran = call.ran.filter(({ isGiven }) => !isGiven);
   const own = linesOfHandler(handler, call.ran);
   const end = code.endOf(own);
-  const setters = (field: string, lines: readonly GoLine[] = ran): GoLine[] =>
-    lines.filter((line) => setsField(line, goName(field)));
-  const hasRun = ({ file, line }: GoLine): boolean =>
-    ran.some((one) => one.file === file && one.line === line);
-  const skipping = (lines: readonly GoLine[], among = ran): SourceLines =>
-    linesOf(lines.flatMap((line) => (hasRun(line) ? [] : conditionBefore(line, among))).slice(-2));
+  const setters = (field: string): GoLine[] => ran.filter((line) => setsField(line, goName(field)));
   const steps = [...call.past, event].map((one) => ({
     handler: handlerOf(one.input),
     step: one.kind === 'step' ? one : null,
@@ -57,7 +58,7 @@ export function goStepCode(
     },
     conditionLike: (pattern) =>
       linesOf(
-        withResult(
+        withCalleeEnd(
           ran.findLast((line) => pattern.test(line.code)),
           ran,
         ),
@@ -67,27 +68,13 @@ export function goStepCode(
       const start = own.find((line) => setter && (line === setter || calls(line, setter)));
       return linesOf(conditionBefore(start, ran));
     },
-    conditionAgainst(field) {
-      const forNewerTerms = field === 'currentTerm' ? [] : setters('currentTerm', code.lines);
-      const all = setters(field, code.lines).filter(
-        ({ within }) => !forNewerTerms.some((one) => one.within === within),
-      );
-      if (all.some(hasRun)) return [];
-      const kept = skipping([...all, ...all.flatMap((line) => callsOf(line, code.lines))]);
-      // A function that only stores its parameter was given the old value.
-      const passing = all.filter((line) => isPassedOn(line, goName(field)));
-      const computed = computersOf(goName(field), [...ran, ...passing], code).slice(-1);
-      const isNew = (line: SourceLine): boolean => kept.every((one) => one.within !== line.within);
-      return kept.length > 0 ? [...linesOf(computed).filter(isNew), ...kept] : [];
-    },
+    conditionAgainst: (field) => conditionThatKept(field, ran, code),
     conditionAgainstPersist(field) {
       const later = ran.slice(ran.findLastIndex((line) => setsField(line, goName(field))));
-      return skipping(
-        code.lines.filter(
-          (line, at, all) => line.code.includes('.persist(') && all[at - 1]?.code.endsWith('{'),
-        ),
-        later,
-      ).slice(0, 1);
+      const guardedPersists = code.lines.filter(
+        (line, at, all) => line.code.includes('.persist(') && all[at - 1]?.code.endsWith('{'),
+      );
+      return conditionsThatSkipped(guardedPersists, ran, later).slice(0, 1);
     },
     guardsOf: (path) => linesOf(stackOf(path, call).flatMap((line) => conditionBefore(line, ran))),
     // The probes of Go record no values.
@@ -102,7 +89,50 @@ export function goStepCode(
   };
 }
 
-/** A given handler only passes its message on, so the function that it calls takes its place. */
+/**
+ * Finds the condition that skipped the assignments of a field, or the calls of their functions. Returns no lines if an
+ * assignment did run.
+ */
+function conditionThatKept(field: string, ran: readonly GoLine[], code: GoCode): SourceLines {
+  const setters = (name: string): GoLine[] =>
+    code.lines.filter((line) => setsField(line, goName(name)));
+  // A function that also sets the term handles newer terms. It rightly does not run in other steps.
+  const forNewerTerms = field === 'currentTerm' ? [] : setters('currentTerm');
+  const all = setters(field).filter(
+    ({ within }) => !forNewerTerms.some((one) => one.within === within),
+  );
+  if (all.some((line) => hasRun(line, ran))) return [];
+  const callers = all.flatMap((line) => callsOf(line, code.lines));
+  const kept = conditionsThatSkipped([...all, ...callers], ran);
+  // If a skipped assignment only stores a parameter, the function that computed the argument may be wrong. Name it too.
+  const passing = all.filter((line) => isPassedOn(line, goName(field)));
+  const computed = linesComputing(goName(field), [...ran, ...passing], code).slice(-1);
+  const isNew = (line: SourceLine): boolean => kept.every((one) => one.within !== line.within);
+  return kept.length > 0 ? [...linesOf(computed).filter(isNew), ...kept] : [];
+}
+
+/**
+ * For those of these lines that did not run, finds the nearest conditions above them. Returns the last two lines.
+ *
+ * @param among - The lines in which to look for the conditions.
+ */
+function conditionsThatSkipped(
+  lines: readonly GoLine[],
+  ran: readonly GoLine[],
+  among = ran,
+): SourceLines {
+  const skipped = lines.filter((line) => !hasRun(line, ran));
+  return linesOf(skipped.flatMap((line) => conditionBefore(line, among)).slice(-2));
+}
+
+function hasRun({ file, line }: GoLine, ran: readonly GoLine[]): boolean {
+  return ran.some((one) => one.file === file && one.line === line);
+}
+
+/**
+ * The lines of the handler that ran. If the handler is given code, it only passes its message on, so the student's
+ * function that it calls takes its place.
+ */
 function linesOfHandler(handler: string, ran: readonly GoLine[]): readonly GoLine[] {
   // `restart` is no method, and keeps its name.
   const own = ran.filter((line) => [handler, goName(handler)].includes(functionOf(line) ?? ''));
@@ -113,7 +143,11 @@ function linesOfHandler(handler: string, ran: readonly GoLine[]): readonly GoLin
   return written.filter(({ within }) => within === callee?.within);
 }
 
-/** The last of the handler's lines that calls the function of some lines, directly or through one more. */
+/**
+ * Finds the handler's last line that calls the function of one of `lines`, directly or through one more function.
+ *
+ * @param own - The lines of the handler that ran.
+ */
 function lastCallOf(
   lines: readonly GoLine[],
   own: readonly GoLine[],
@@ -123,11 +157,19 @@ function lastCallOf(
   return own.findLast((line) => callees.some((one) => calls(line, one)));
 }
 
-/** Only effects have a stack. A change of the state is usually beside the first one. */
+/**
+ * The call stack at which the effect of a path was made. A change of the state has none, so it gets that of the first
+ * effect, which is usually made nearby.
+ */
 function stackOf(path: StepPath | null, { stacks }: GoCall): readonly GoLine[] {
   return (path && stacks[path[0] === 'effects' ? Number(path[1]) : 0]) ?? [];
 }
 
+/**
+ * Answers the two questions about fields that the student has added to the server.
+ *
+ * @param steps - The server's steps, of which the faulty one is the last.
+ */
 function ownFieldUses(
   probed: ProbedGo,
   ran: readonly GoLine[],
@@ -161,64 +203,72 @@ function linesOf(lines: readonly (GoLine | undefined)[]): SourceLines {
   return lines.flatMap((line) => (line ? lineOf(line) : []));
 }
 
-/** The nearest condition that ran above a line of the same function, with the result of its call. */
+/** The nearest condition that ran above a line in the same function, and the end of a function that it calls. */
 function conditionBefore(line: GoLine | undefined, ran: readonly GoLine[]): readonly GoLine[] {
   const above = ran.filter((one) => one.within === line?.within && one.line < line.line);
-  return withResult(
+  return withCalleeEnd(
     above.findLast(({ code }) => /\b(if|for|case)\b/.test(code)),
     ran,
   );
 }
 
-/** A line, and the last line that ran in a function which it calls. */
-function withResult(line: GoLine | undefined, ran: readonly GoLine[]): readonly GoLine[] {
+/** Returns a line, and the last line that ran in a function which it calls. That one usually computes the result. */
+function withCalleeEnd(line: GoLine | undefined, ran: readonly GoLine[]): readonly GoLine[] {
   if (line === undefined) return [];
   return [line, ...ran.filter((one) => !one.isGiven && calls(line, one)).slice(-1)];
 }
 
+/** Finds the line that made an effect or filled its wrong field, its caller, and the lines that computed the field. */
 function effectOrigin(path: StepPath, { ran, stacks, effects }: GoCall): PartOrigin {
   const [at, field] = [Number(path[1]), goName(path.at(-1) ?? '')];
   const effect = effects[at];
   const [made, caller] = stacks[at]?.filter(({ isGiven }) => !isGiven) ?? [];
   if (effect === undefined || made === undefined) return { makers: [], sources: [] };
   const own = ran.filter(({ within }) => within === made.within);
-  // A deferred call has the line at which its function ends.
+  // The stack of a deferred call shows the end of its function, so look for the `defer` itself.
   const deferred = own.findLast(({ code }) => /^\s*defer (?!func\b)/.test(code));
   if (deferred && /^\s*(}|return)$/.test(made.code)) {
-    const manner = ' with `defer`, which copies its arguments there and runs last';
-    return { makers: linesOf([deferred]), sources: [], manner };
+    const how = ' with `defer`, which copies its arguments there and runs last';
+    return { makers: linesOf([deferred]), sources: [], how };
   }
+  // True for `Field: value` in the literal of the effect or its message.
   const fills = ({ code }: GoLine): boolean =>
     code.split(/[\s{,]/).includes(`${field}:`) &&
     (code.includes(`${goName(kindOfEffect(effect))}{`) || /^\s*\w+:/.test(code));
   const written = own.findLast(
     (line) => fills(line) || (line.line < made.line && setsField(line, field)),
   );
+  // Cut the line down to the field's value, so that only the calls in that value count.
   const value = written && { ...written, code: written.code.split(field)[1]?.split(',')[0] ?? '' };
-  const computing = withResult(value, ran);
+  const computing = withCalleeEnd(value, ran);
   return {
     makers: linesOf([written ?? made, caller]),
     sources: linesOf(computing.length > 1 ? computing : []),
   };
 }
 
+/** Finds the last line that set a field of the state, and the lines that computed or passed its value. */
 function fieldOrigin(field: string, ran: readonly GoLine[], code: GoCode): PartOrigin {
   const setter = ran.findLast((line) => setsField(line, field));
   const caller = setter && isPassedOn(setter, field) ? callsOf(setter, ran).at(-1) : undefined;
   // The last line that ran in each function that computes the value.
-  const results = new Map(computersOf(field, ran, code).map((line) => [line.within, line]));
+  const results = new Map(linesComputing(field, ran, code).map((line) => [line.within, line]));
   return {
     makers: linesOf([setter]),
     sources: linesOf([...[...results.values()].slice(-2).reverse(), caller]),
   };
 }
 
+/** True if a line assigns a field of the server, or changes it with `clear`, `copy` or `delete`. */
 function writes(line: GoLine, field: string): boolean {
   const [, emptied = ''] = /\b(?:clear|copy|delete)\(([\w.]+)/.exec(line.code) ?? [];
   return [emptied, ...assignedIn(line)].some((target) => hasField(target, line, field));
 }
 
-/** True if a part of a line has a field of the server. A message can have a field with the same name. */
+/**
+ * True if some code of a line names a field of the server, as in `s.field`. The server is the first pointer in the head
+ * of the line's function. A message can have a field with the same name.
+ */
 function hasField(code: string, { within }: GoLine, field: string): boolean {
   const [, server] = /(\w+) \*\w+[,)]/.exec(within) ?? [];
   return code.match(/\w+\.\w+/g)?.includes(`${server}.${field}`) ?? false;

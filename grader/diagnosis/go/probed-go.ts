@@ -1,4 +1,10 @@
-/** A module that the kit has built from Go. Its probes tell which lines ran, see `go/probes.ts`. */
+/**
+ * Finds out which lines of a submission in Go ran, by repeating its calls.
+ *
+ * The kit builds Go into a WebAssembly module, with a probe in each block of statements (`grade/go/probes.ts`). The
+ * module keeps a record of the blocks that ran, and on request also of the call stack of each effect. `Slots` is an
+ * instance of the module. It keeps the state of each server in a numbered slot, and `ask` sends it one call.
+ */
 import { goName } from '../../run/in-language.ts';
 import type { Subject } from '../../run/subject.ts';
 import type { GoSource } from '../../sandbox/compiled-code.ts';
@@ -15,9 +21,11 @@ import type { CodeTracer } from '../tracer.ts';
 import { GoCode, type GoLine, type GoPasses } from './go-code.ts';
 import { globalUses, mapLoops } from './traps.ts';
 
+/** What the probes have recorded in one call of a handler. */
 export interface ProbedCall {
+  /** The module's answer, as JSON. */
   readonly reply: string;
-  /** The lines, by the first start of their blocks. */
+  /** The lines that ran, in the order in which their blocks first began. */
   readonly ran: readonly GoLine[];
   readonly passes: GoPasses;
   /** The stack of each effect, from the inside out. */
@@ -28,10 +36,10 @@ export interface GoSubject extends Subject {
   readonly probed: ProbedGo;
 }
 
-/** The first calls stand for a long run, because repeating all would delay the report. */
+/** `covered` repeats only this many calls from a server's start, because to repeat all would delay the report. */
 const COVERED_MAX = 100;
 
-/** The module of a Raft or a service. */
+/** The module of a Raft or a service. `S` is the type of subject with which a run plays it. */
 export class ProbedModule<S> {
   readonly #module: WatchedModule<S>;
   readonly #source: GoSource;
@@ -54,13 +62,16 @@ export class ProbedModule<S> {
     });
   }
 
-  /** For a listing. A panic ends a block early, so its call is repeated with the stack. */
+  /**
+   * Returns a tracer for the listing. A panic ends a block early, so a failed call is repeated to get its stack, which
+   * shows how far the block ran.
+   */
   tracer(): CodeTracer<S> {
     const { code } = this;
     let passes: GoPasses = new Map();
     let hasFailed = false;
     const subject = this.#module.watched((slots) => {
-      passes = passesOf(code, takeRecord(slots, 'blocks'));
+      passes = countPasses(code, takeRecord(slots, 'blocks'));
     });
     return {
       subject,
@@ -82,15 +93,19 @@ export class ProbedModule<S> {
     const [call, slots] = [this.#module.lastCall(), this.#module.slotsOf(1)];
     if (call === null) return null;
     try {
+      // Bring the server into its state before the call, and drop the record of that.
       if (call.before !== null) slots.ask(0, call.before);
       takeRecord(slots, 'effects');
       const reply = slots.ask(0, call);
       const record = takeRecord(slots, 'blocks');
       const { blocks, effects } = record;
       const stacks = effects.map((places) => places.flatMap((place) => code.at(place) ?? []));
+      // After a panic, the last stack is that of the panic, and belongs to no effect.
       const panic = (reply.startsWith('{"error"') && stacks.pop()) || [];
-      const ran = blocks.flatMap((block) => upTo(panic, code.blocks[block]?.lines ?? []));
-      return { reply, ran, passes: passesOf(code, record, panic), stacks };
+      const ran = blocks.flatMap((block) =>
+        linesBeforePanic(panic, code.blocks[block]?.lines ?? []),
+      );
+      return { reply, ran, passes: countPasses(code, record, panic), stacks };
     } catch (error) {
       if (error instanceof Abort) return null;
       throw error;
@@ -108,9 +123,15 @@ export class ProbedModule<S> {
     });
   }
 
-  /** @param calls - Those of the last call's node. The last one ran the lines `ran`. */
+  /**
+   * Lets the first calls since a node's start, and its last call, tell which lines they ran. See `every-event.ts`.
+   *
+   * @param calls - All calls of the node that made the last call.
+   * @param ran - The lines that the last call ran.
+   */
   covered(calls: readonly Omit<CoveredCall, 'hasRun'>[], ran: readonly GoLine[]): CoveredCall[] {
     const all = [...this.repeatEarlier(COVERED_MAX), ran];
+    // The first call is a start, so this finds the node's latest start.
     const start = calls.findLastIndex(({ handler }) => handler === calls[0]?.handler);
     return [...calls.slice(start, start + all.length - 1), ...calls.slice(-1)].map((call, at) => ({
       ...call,
@@ -119,7 +140,10 @@ export class ProbedModule<S> {
     }));
   }
 
-  /** Adds the lines to the cause of a step that differs. */
+  /**
+   * Extends the explanation of a step that differs when it is repeated. `apart.cause()` blames a global variable or a
+   * loop over a map, and this adds the lines that have one.
+   */
   withLines<A extends { cause(): string }>(apart: A): A {
     const cause = (): string => {
       const text = apart.cause();
@@ -130,6 +154,7 @@ export class ProbedModule<S> {
   }
 }
 
+/** The module of a Raft. */
 export class ProbedGo extends ProbedModule<Subject> {
   readonly #module: ModuleSubject;
 
@@ -138,7 +163,7 @@ export class ProbedGo extends ProbedModule<Subject> {
     this.#module = module;
   }
 
-  /** The module, with Go's words and lines in its verdicts. */
+  /** Returns the subject for a run. Its verdicts use the names of Go's contract, and name lines of Go. */
   subject(plain: Subject = this.#module): GoSubject {
     return {
       probed: this,
@@ -150,26 +175,32 @@ export class ProbedGo extends ProbedModule<Subject> {
   }
 }
 
-function passesOf(code: GoCode, record: BlockRecord, panic: readonly GoLine[] = []): GoPasses {
+/** Counts how often each line ran. The lines of a block that come after a panic ran once less than the block. */
+function countPasses(code: GoCode, record: BlockRecord, panic: readonly GoLine[] = []): GoPasses {
   const passes = record.blocks.flatMap((block) => {
     const [lines, count] = [code.blocks[block]?.lines ?? [], record.counts[block] ?? 0];
-    const reached = upTo(panic, lines);
+    const reached = linesBeforePanic(panic, lines);
     return lines.map((line) => [line, reached.includes(line) ? count : count - 1] as const);
   });
   return new Map(passes.filter(([, count]) => count > 0));
 }
 
-/** A panic ends a block early. */
-function upTo(stack: readonly GoLine[], lines: readonly GoLine[]): readonly GoLine[] {
+/** Cuts the lines of a block after the one that is on the stack of a panic. Without such a line, it returns all. */
+function linesBeforePanic(stack: readonly GoLine[], lines: readonly GoLine[]): readonly GoLine[] {
   const last = lines.findIndex(({ file, line }) =>
     stack.some((one) => one.file === file && one.line === line),
   );
   return last < 0 ? lines : lines.slice(0, last + 1);
 }
 
+/** The numbers of the blocks that ran, the count of each block by its number, and the stack of each effect. */
 type BlockRecord = { blocks: number[]; counts: number[]; effects: string[][] };
 
-/** @param next - The content of the next record: only blocks, or also the places of effects. */
+/**
+ * Fetches the module's record, and starts a new one.
+ *
+ * @param next - The content of the new record: only blocks, or also the stacks of effects.
+ */
 function takeRecord(slots: Slots, next: 'blocks' | 'effects'): BlockRecord {
   const reply = slots.ask(NO_SLOT, { line: `["${next}"]`, drawn: [], before: null });
   const { blocks, counts, effects } = parseReply(reply);
@@ -180,7 +211,10 @@ function takeRecord(slots: Slots, next: 'blocks' | 'effects'): BlockRecord {
   };
 }
 
-/** `effects[2].message.to is null` becomes `effects[2].Message.To is ""`. */
+/**
+ * Rewords the simulator's complaint about an invalid result in the terms of Go. For example, `effects[2].message.to is
+ * null` becomes `effects[2].Message.To is ""`.
+ */
 function inOwnWords(problem: string): string {
   return problem
     .replace(

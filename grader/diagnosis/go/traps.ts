@@ -1,4 +1,11 @@
-/** Finds the traps of Go whose symptoms are far from their lines. */
+/**
+ * Finds typical mistakes with Go that compile, and whose symptoms are far from their lines. Each exported check returns
+ * sentences for the report, or none. It matches patterns against all lines, or against `ran`, the lines of the faulty
+ * step.
+ *
+ * `line.within` is the first line of the declaration around a line. A layer is a struct of labs 2F and 2G that embeds a
+ * pointer to the server, and replaces some of its handlers.
+ */
 import type { Step } from '../../../skeleton/contract/index.ts';
 import { goName } from '../../run/in-language.ts';
 import { HANDLERS } from '../../sandbox/load/handlers.ts';
@@ -17,6 +24,7 @@ export function lostChanges({ lines }: GoCode): readonly string[] {
   return found.flatMap((sentences) => sentences.slice(0, 1));
 }
 
+/** Finds a field of the student's struct that has the name of one in the embedded `contract.ServerState`. */
 function hiddenFields(lines: readonly GoLine[]): readonly string[] {
   // The contract itself refuses a service with such a field.
   if (!lines.some(({ code }) => code.endsWith('contract.ServerState'))) return [];
@@ -28,6 +36,7 @@ function hiddenFields(lines: readonly GoLine[]): readonly string[] {
   });
 }
 
+/** Finds a method with a value receiver, as in `func (s Server)`, that assigns a field. The change is lost. */
 function changedCopies(lines: readonly GoLine[]): readonly string[] {
   const [server, ...layers] = serverTypes(lines);
   const clients = structsWith(/ \*contract\.ClientEnvironment$/, lines);
@@ -60,7 +69,10 @@ function usesWholeReceiver({ within }: GoLine, lines: readonly GoLine[]): boolea
   return body.some(({ code }) => bare.test(code.replace(head, '')));
 }
 
-/** A layer inherits every handler, so the compiler accepts a replacement with a wrong name. */
+/**
+ * Finds a method of a layer that was meant to replace a handler, but has another name, so that nothing calls it. The
+ * compiler accepts that, because the layer inherits every handler.
+ */
 function misnamedHandlers(lines: readonly GoLine[]): readonly string[] {
   const [server, ...layers] = serverTypes(lines);
   const methodsOf = (type: string | undefined): readonly GoLine[] =>
@@ -76,15 +88,21 @@ function misnamedHandlers(lines: readonly GoLine[]): readonly string[] {
       const isUsed = lines.some(
         (line) => !body.includes(line) && line.code.split(/\W/).includes(name),
       );
-      const meant = inherited.find((handler) => isLike(handler, name, body));
+      const meant = inherited.find((handler) => resemblesHandler(handler, name, body));
       if (isUsed || handlers.includes(name) || meant === undefined) return [];
       return `Nothing calls ${name} (${placeOf(method)}). To replace the handler of ${server}, name it ${meant}.`;
     });
   });
 }
 
-/** True if a method has the letters of a handler, or is named like one and has its message, or calls it as a replacement does. */
-function isLike(handler: string, name: string, body: readonly GoLine[]): boolean {
+/**
+ * True if a method was probably meant to replace a handler. Any of these signs is enough:
+ *
+ * - Its name differs only in case.
+ * - Its name begins with "handle" or "on", and it takes the handler's message.
+ * - It calls that handler of the embedded server.
+ */
+function resemblesHandler(handler: string, name: string, body: readonly GoLine[]): boolean {
   const message = ` contract.${handler.replace(/^Handle/, '')}) {`;
   const call = new RegExp(`\\w\\.\\w+\\.${handler}\\(`);
   const isNamedLikeOne = /^([Hh]andle|[Oo]n[A-Z])/.test(name);
@@ -94,7 +112,9 @@ function isLike(handler: string, name: string, body: readonly GoLine[]): boolean
   );
 }
 
-/** Names a `Decode[any]` in code that expects one of its own structs in an interface. */
+/**
+ * In lab 3, finds a `Decode[any]` in code that tests for one of its own structs. That `Decode` returns a map instead.
+ */
 export function lostTypes({ lines }: GoCode): readonly string[] {
   const all = (pattern: RegExp): readonly string[] =>
     lines.flatMap(({ code }) => pattern.exec(code)?.[1] ?? []);
@@ -113,6 +133,7 @@ function serverTypes(lines: readonly GoLine[]): readonly string[] {
   const types = new Set(
     structsWith(/^\s+contract\.Serv(erState|iceState\[.*\])$/, lines).slice(0, 1),
   );
+  // A wrapper is a layer only if a function makes it from a `PersistentState`, as at a restart.
   const started = lines.map(({ code }) => /PersistentState,.*\) \*(\w+) {/.exec(code)?.[1]);
   for (const inner of types) {
     const wrappers = structsWith(new RegExp(`^\\s+\\*${inner}$`), lines);
@@ -121,6 +142,7 @@ function serverTypes(lines: readonly GoLine[]): readonly string[] {
   return [...types];
 }
 
+/** The names of the structs that have a field whose line matches a pattern. */
 function structsWith(field: RegExp, lines: readonly GoLine[]): readonly string[] {
   return lines.flatMap((line) => (field.test(line.code) && structOf(line)) || []);
 }
@@ -129,12 +151,16 @@ function structOf({ within }: GoLine): string | undefined {
   return /^type (\w+) struct/.exec(within)?.[1];
 }
 
+/** The names of the fields that a line declares, if it is in the struct of one of these types. */
 function fieldsAt(line: GoLine, types: readonly string[]): readonly string[] {
   if (!types.includes(structOf(line) ?? '')) return [];
   return /^(?:\t| {1,4})(\w+(?:, \w+)*)\s/.exec(line.code)?.[1]?.split(', ') ?? [];
 }
 
-/** The fields that a submission has added to its server and its layers. Those with pointers or methods can change without a trace. */
+/**
+ * The fields that a submission has added to its server and its layers. It leaves out pointers, and fields whose methods
+ * are called, because those can change without an assignment that we could find.
+ */
 export function ownFields({ lines }: GoCode): readonly string[] {
   const types = serverTypes(lines);
   const withMethods = lines.flatMap(({ code }) => code.match(/(?<=\.)\w+(?=\.\w+\()/g) ?? []);
@@ -143,12 +169,15 @@ export function ownFields({ lines }: GoCode): readonly string[] {
     .filter((field) => !withMethods.includes(field));
 }
 
-/** Names a change that reaches a slice through another one with the same array. */
+/**
+ * Finds a slice that changes because it shares its array with another one. There are two cases: a sort reorders a field
+ * of the server, or an `append` to the shortened log overwrites a slice of the old log that is still in use.
+ */
 export function sharedArrays(code: GoCode, ran: readonly GoLine[]): readonly string[] {
   const advice =
     'Make a copy with slices.Clone. See "Your Raft in Go" in the notes on your language.';
   const sorted = ownFields(code).flatMap((field) => {
-    // A list that only grows by `append` may be sorted on purpose. Positions mean nothing in it.
+    // To sort a field does harm only if its positions matter, which an assignment to `field[i]` shows.
     const isIndexed = code.lines.some((line) =>
       assignedIn(line).some((one) => one.endsWith(`.${field}[]`)),
     );
@@ -171,6 +200,8 @@ export function sharedArrays(code: GoCode, ran: readonly GoLine[]): readonly str
 
 /** The lines that reorder a field in place, also through a variable or a parameter. */
 function sortsOf(field: string, ran: readonly GoLine[]): readonly GoLine[] {
+  // True if a name in a line stands for the field. It follows a variable to its assignment, and a parameter to the
+  // calls.
   const isField = (value: string, line: GoLine, depth = 0): boolean => {
     if (value.includes('.') || depth > 3) return value.endsWith(`.${field}`);
     const source = ran.findLast(
@@ -195,7 +226,10 @@ function sortsOf(field: string, ran: readonly GoLine[]): readonly GoLine[] {
   });
 }
 
-/** Names the source of a zero value in a step, which the compiler accepts in place of a missing one. */
+/**
+ * Finds the line behind an empty value in a step's result: a snapshot without servers, or a message to the server "".
+ * Go fills in such zero values without an error.
+ */
 export function zeroValues({ state, effects }: Step, ran: readonly GoLine[]): readonly string[] {
   const snapshot = ran.find(({ code }) => code.includes('contract.Snapshot{'));
   if (snapshot !== undefined && state.snapshot?.servers.length === 0) {

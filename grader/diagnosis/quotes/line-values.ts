@@ -1,4 +1,7 @@
-/** Words the values that a line of TypeScript has read in one call of a handler. */
+/**
+ * Writes the values that a report or a listing shows beside a line of TypeScript, such as `n = 0; state.commitIndex =
+ * 3`. They come from readings: the values, with short texts, that probes have recorded in one call of a handler.
+ */
 import type { AnyNode, Node } from 'acorn';
 import { VALUES_WIDTH } from '../../run/report/quoted-lines.ts';
 import type { ProbeReading } from '../probed-code.ts';
@@ -15,7 +18,7 @@ export function namedValues(
   width: number,
 ): readonly string[] {
   const byNode = new Map<AnyNode, string[]>();
-  for (const { site, text } of readings.filter(isTelling)) {
+  for (const { site, text } of readings.filter(isWorthShowing)) {
     const texts = byNode.get(site.node) ?? [];
     byNode.set(site.node, texts);
     texts.push(text || '…');
@@ -25,15 +28,18 @@ export function namedValues(
     const isKnown = texts.some((text) => text !== '…' && text !== name);
     // esbuild inlines the member of an enum, and the lab page must give the same report.
     const isEnum = /^[A-Z]\w*\.[A-Z]\w*$/.test(name);
-    return isKnown && !isEnum && name.length <= width ? `${name} = ${inTurn(texts, width)}` : [];
+    return isKnown && !isEnum && name.length <= width
+      ? `${name} = ${formatSequence(texts, width)}`
+      : [];
   });
   return [...new Set(all)];
 }
 
 /**
- * Returns a text such as `n = 0; state.commitIndex = 0`. If not all values fit, the last ones stay: they end a condition.
+ * Returns the values of a quoted line as one text. If not all fit, it first drops those that follow from others, and
+ * then the earliest ones, because the last value decides a condition.
  *
- * @param pass - The readings of one pass through the line.
+ * @param pass - The readings of one execution of the line.
  * @param note - Follows the values.
  */
 export function describeValues(
@@ -44,7 +50,7 @@ export function describeValues(
   const shown = namedValues(parsed, pass, VALUE_WIDTH.quoted).slice(-2 * VALUES_MAX);
   const row = (): string => `${shown.join('; ')} ${note}`;
   while (shown.length > (row().length > VALUES_WIDTH ? 1 : VALUES_MAX)) {
-    // These follow from the other values.
+    // Results of `Math`, lengths, collections and simple results of calls usually follow from the other values.
     const spare = shown.findLastIndex((one) =>
       /^Math\.|\.length = | = (Map|Set)\b|\) = (true|false|\[\d+ items?])$/.test(one),
     );
@@ -57,15 +63,18 @@ export function isInside(node: Node, outer: Node): boolean {
   return outer.start <= node.start && node.end <= outer.end;
 }
 
-/** The steps of the report show results and effects, and `env` never changes. The owner of a field matters only if it is missing. */
-function isTelling({ site: { node, use }, value, text }: ProbeReading): boolean {
+/**
+ * False for a value that tells the reader nothing new. The report shows steps and effects elsewhere, and `env` never
+ * changes. The `a` of `a.b` matters only if it is missing.
+ */
+function isWorthShowing({ site: { node, use }, value, text }: ProbeReading): boolean {
   if (use.kind === 'owner') return value === undefined || value === null;
   const isResult =
     /^\{(state|effects|type): |\brandom: …/.test(text) || lastNameIn(node) === 'effects';
   return isRead(node) && use.kind !== 'sorted' && !isResult;
 }
 
-/** A long call loses its arguments, and then its object. */
+/** The code of an expression, as the name of its value. A long call is cut to `a.f(…)`, or even to `…f(…)`. */
 function shortName(parsed: ParsedBundle, node: AnyNode): string {
   const whole = parsed.codeOf(node);
   if (whole.length <= VALUE_WIDTH.quoted || node.type !== 'CallExpression') return whole;
@@ -79,8 +88,11 @@ function withoutArguments(parsed: ParsedBundle, node: AnyNode): string {
   return `${withoutArguments(parsed, node.callee)}(…)`;
 }
 
-/** `1, 2, then 3`, for a loop or a callback. A long list loses its middle, but never looks constant. */
-function inTurn(texts: readonly string[], width: number): string {
+/**
+ * Writes the values that one expression had in a loop or a callback, as in `1, 2, then 3`. A long list is cut to `1, …,
+ * then 9`. If its ends are equal, it also keeps the first other value, so that it does not look constant.
+ */
+function formatSequence(texts: readonly string[], width: number): string {
   const [first = ''] = texts;
   const change = texts.findIndex((text) => text !== first);
   if (change < 0) return first;

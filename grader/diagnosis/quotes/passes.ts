@@ -1,8 +1,14 @@
-/** The passes through a line in one call of a handler, such as the rounds of a loop. */
+/**
+ * Splits what a line did in one call of a handler into passes. A pass is one execution of the line, so a line in a loop
+ * has several. A quote shows the readings of one pass: the values that the line's probes have recorded.
+ */
 import { fieldOf, resultOf, type StepPath } from '../origin.ts';
 import type { ProbeReading } from '../probed-code.ts';
 
-/** With more passes, a line has no values in a quote or a crash: a stack overflows at different depths. */
+/**
+ * A line with more passes is shown without values. It may be in an endless recursion, and the stack overflows at
+ * another depth on each machine, while a report must be the same everywhere.
+ */
 export const PASSES_MAX = 1_000;
 
 /** Splits the readings of a line. Each pass begins at the same probe. */
@@ -20,7 +26,10 @@ export function passNote(number: number, passes: number): string {
   return passes > 1 ? `(pass ${number} of ${passes})` : '';
 }
 
-/** The index of the reading at which the effect of a path was complete. Any other part is complete at the end. */
+/**
+ * Returns the index of the first reading whose value is the effect of a path, or its message. Later readings cannot
+ * have influenced it. For a path into the state, it returns the number of readings.
+ */
 export function madeAt(readings: readonly ProbeReading[], path: StepPath): number {
   const effect = path[0] === 'effects' && path.slice(0, 2).reduce(fieldOf, resultOf(readings));
   const content = fieldOf(effect, 'message') ?? effect;

@@ -1,4 +1,11 @@
-/** Chooses the lines of TypeScript that a report quotes, and the pass through each whose values it shows. */
+/**
+ * Quotes the lines of TypeScript that a report names, each with the values that it read. For example, the line
+ * `if (votes > majority)` gets `votes = 2; majority = 2`.
+ *
+ * The values come from readings, which the probes have recorded in order during the faulty call. A number such as `at`
+ * is an index into these readings. A pass is one execution of a line. A line in a loop has several, and a quote shows
+ * the one that led to the wrong part of the result.
+ */
 
 import type { AnyNode } from 'acorn';
 import {
@@ -19,7 +26,7 @@ import { madeAt, passesIn, passNote } from './passes.ts';
 /** One pass through a line. */
 interface LinePass {
   readonly place: FileLine;
-  /** See `codeAt`. */
+  /** The text of the line, and of the lines that continue it. See `codeAt`. */
   readonly code: readonly string[];
   readonly readings: readonly ProbeReading[];
   /** Such as `(pass 2 of 3)`; empty if the line ran once. */
@@ -31,8 +38,9 @@ export class StepQuotes {
   readonly #code: ProbedCode;
   readonly #all: readonly ProbeReading[];
   readonly #path: StepPath;
+  /** The value at the path. */
   readonly #wrong: unknown;
-  /** The reading at which the wrong effect was complete. */
+  /** The index of the reading at which the wrong effect was complete. Later passes cannot have caused it. */
   readonly #end: number;
 
   /** @param path - The wrong part of the result. */
@@ -49,7 +57,10 @@ export class StepQuotes {
     return lines.flatMap((line) => this.#quote(this.#passAt(line, Infinity)));
   }
 
-  /** Quotes the named lines with their conditions. If there is room, it adds the source of the first one's value. */
+  /**
+   * Quotes the lines that a report names, with the conditions that led to them. If there is room, it adds the line that
+   * computed a variable of the first one.
+   */
   of(lines: readonly FileLine[], step?: StepToExplain): readonly QuotedLine[] {
     // If only the order of two effects is wrong, no value matters.
     if (step?.latePersist)
@@ -60,15 +71,13 @@ export class StepQuotes {
       Object.is(value, this.#wrong);
     const named: LinePass[] = [];
     for (const line of lines) {
-      // A helper counts in the call that the line before has made.
+      // If the line is in a helper that the previous quoted line has called, show its pass during that call.
       const [from = -1, to = -1] = [0, -1].map((at) => this.#indexIn(named.at(-1), at));
       const called = this.#passAt(line, Math.min(to, this.#end), isWrong);
       const start = this.#indexIn(called, 0);
-      named.push(
-        ...this.#deciding(
-          from < start && start < to ? called : this.#passAt(line, this.#end, isWrong),
-        ),
-      );
+      const isCalledByPrevious = from < start && start < to;
+      const pass = isCalledByPrevious ? called : this.#passAt(line, this.#end, isWrong);
+      named.push(...this.#withCondition(pass));
     }
     const [first, ...others] = distinct(named);
     if (first === undefined) return [];
@@ -77,7 +86,10 @@ export class StepQuotes {
     return passes.flatMap((pass) => this.#quote(pass));
   }
 
-  /** The last pass that began up to a reading, if possible one with a wanted value. */
+  /**
+   * Chooses a pass through a line, among those that began at or before the reading `end`: the last one with a wanted
+   * reading, or else the last one. If none had begun, it takes the first.
+   */
   #passAt(place: FileLine, end: number, isWanted = (_: ProbeReading): boolean => true): LinePass {
     const code = codeAt(this.#code.parsed.sources?.[place.file] ?? '', place.line);
     const isOnLine = ({ site: { place: at } }: ProbeReading): boolean =>
@@ -96,19 +108,23 @@ export class StepQuotes {
     return reading ? this.#all.indexOf(reading) : -1;
   }
 
+  /** The pass that a reading belongs to, as a list; empty if there is no such reading. */
   #passOf(at: number): readonly LinePass[] {
     const place = this.#all[at]?.site.place;
     return place ? [this.#passAt(place, at)] : [];
   }
 
-  /** Adds the condition of a bare statement, and the line that ended a condition of several lines. */
-  #deciding(pass: LinePass): readonly LinePass[] {
+  /**
+   * Returns a pass with the line that explains it. A statement such as `return false` says nothing alone, so its
+   * condition comes before it. A condition of several lines is followed by the line that decided it.
+   */
+  #withCondition(pass: LinePass): readonly LinePass[] {
     const [first] = pass.readings;
     if (first === undefined) return [pass];
     const { node, within } = first.site;
     if (!isBare(node, pass.readings.at(-1)?.value, this.#path)) {
       const last = pass.readings.findLast(({ site }) => site.node.type === 'LogicalExpression');
-      return last ? [pass, ...this.#endOf(this.#all.indexOf(last))] : [pass];
+      return last ? [pass, ...this.#lastOperandOf(this.#all.indexOf(last))] : [pass];
     }
     const at = this.#all.indexOf(first);
     const test = lastBefore(this.#all, at, (hit) => {
@@ -116,18 +132,24 @@ export class StepQuotes {
       if (use.kind !== 'test' || own?.node !== within?.node) return false;
       return isInside(node, use.owner) || hit === this.#all[at - 1];
     });
-    return [...this.#endOf(test), pass];
+    return [...this.#lastOperandOf(test), pass];
   }
 
-  /** The pass of the last operand that a condition has evaluated. */
-  #endOf(condition: number): readonly LinePass[] {
+  /**
+   * Returns the pass of the operand that decided a condition. In `a && b`, that is the last one evaluated, whose
+   * reading comes just before that of the whole condition.
+   */
+  #lastOperandOf(condition: number): readonly LinePass[] {
     const isCompound = this.#all[condition]?.site.node.type === 'LogicalExpression';
-    return isCompound ? this.#endOf(condition - 1) : this.#passOf(condition);
+    return isCompound ? this.#lastOperandOf(condition - 1) : this.#passOf(condition);
   }
 
-  /** The line that computed the last variable of a pass: `const next = …` for `nextIndex: next`, or a loop with that bound. */
+  /**
+   * Finds the line behind the last number or boolean that a pass has read from a variable. For `nextIndex: next`, that
+   * is `const next = …`, or the head of a loop whose condition has `next`.
+   */
   #sourceOf(pass: LinePass): readonly LinePass[] {
-    const read = this.#decisive(pass).findLast(
+    const read = this.#relevantReadings(pass).findLast(
       ({ site, value }) => site.node.type === 'Identifier' && /number|boolean/.test(typeof value),
     );
     // If `a && b` holds, neither decides alone. If an effect must not be made at all, none of its fields is to blame.
@@ -144,11 +166,14 @@ export class StepQuotes {
       if (!bound) return binds(site, name, read.site);
       return within?.node === read.site.within?.node && mentions(bound, [name]);
     });
-    return this.#all[at]?.site.use.kind === 'argument' ? [] : this.#endOf(at);
+    return this.#all[at]?.site.use.kind === 'argument' ? [] : this.#lastOperandOf(at);
   }
 
-  /** If a line sets the wrong field, only that value and the conditions count. */
-  #decisive({ readings }: LinePass): readonly ProbeReading[] {
+  /**
+   * The readings of a pass that matter. If the line sets the wrong field, they are those of that field's value and of
+   * the conditions. Otherwise all matter.
+   */
+  #relevantReadings({ readings }: LinePass): readonly ProbeReading[] {
     const sites = [...new Set(readings.map(({ site }) => site))];
     const name = this.#path.at(this.#path[0] === 'state' ? 1 : -1);
     const fields = sites.filter(({ use }) => use.kind === 'field' && use.name === name);
@@ -157,7 +182,7 @@ export class StepQuotes {
     return readings.filter(({ site }) => parts.some(({ node }) => isInside(site.node, node)));
   }
 
-  /** False for a place in the part that a long quote loses. */
+  /** False for a place in the part of a long line that the quote cuts off. */
   #isVisible({ file, line, column }: CodePlace, { place, code }: LinePass): boolean {
     const text = this.#code.parsed.sources?.[file]?.split(/\r\n?|\n/)[line - 1] ?? '';
     const before = [...code.slice(0, line - place.line), text.slice(0, column + 1).trim()];
@@ -168,7 +193,7 @@ export class StepQuotes {
     // In `peers.map(send)`, the calls after the one that made the wrong effect do not count.
     const later = new Set(this.#all.slice(this.#end + 1));
     const early = new Set(pass.readings.filter((one) => !later.has(one)).map(({ site }) => site));
-    const shown = this.#decisive(pass).filter(
+    const shown = this.#relevantReadings(pass).filter(
       (one) => !(later.has(one) && early.has(one.site)) && this.#isVisible(one.site.place, pass),
     );
     const values = describeValues(this.#code.parsed, shown, pass.note);
@@ -176,7 +201,12 @@ export class StepQuotes {
   }
 }
 
-/** True for a statement that computes nothing: it passes on a variable, a constant, a step, or the field that stays wrong. */
+/**
+ * True for a statement that computes nothing, so that only its condition can explain it. It assigns a variable, or it
+ * returns a variable, a constant, the wrong field's old value, or a step built without any computation.
+ *
+ * @param result - The last value that the line has produced.
+ */
 function isBare(node: AnyNode, result: unknown, path: StepPath): boolean {
   const change = node.type === 'ExpressionStatement' ? node.expression : node;
   if (change.type === 'AssignmentExpression') return change.right.type === 'Identifier';
@@ -191,6 +221,7 @@ function isBare(node: AnyNode, result: unknown, path: StepPath): boolean {
   });
 }
 
+/** Keeps the first pass of each line. */
 function distinct(passes: readonly LinePass[]): readonly LinePass[] {
   const places = passes.map(({ place }) => placeText(place));
   return passes.filter(({ place }, at) => places.indexOf(placeText(place)) === at);

@@ -1,12 +1,16 @@
+/** Turns a value of the student's code into a short text for a quote, such as `[1, 2]` or `[40 items]`. */
+
 /** The maximum length of a value or its name, in a report's quote and in a listing. */
 export const VALUE_WIDTH = { quoted: 40, listed: 120 } as const;
-/** More items or fields never fit. */
+/** A collection or an object with more items or fields than this is not spelt out. */
 const PARTS_MAX = 12;
 
 /**
- * The code of a function `(value, budget) => text`, which runs in the sandbox while the handler does: an array can change
- * later, and a proxy must count against the handler's limits. It calls no getter. The text is empty for a function or a
- * large object. Each key of an object costs one of `budget.left`, and a text has at most `budget.width` characters.
+ * The source of a function `(value, budget) => text`. It runs inside the sandbox, at the moment at which the handler
+ * reads the value. Later the value may have changed, and a proxy could run the student's code without limits.
+ *
+ * The function calls no getter. Its text is empty for a function or a large object, and has at most `budget.width`
+ * characters. Each key of an object costs one of `budget.left`.
  */
 export const VALUE_TEXT = `function brief(value, budget, isInner) {
   const width = isInner ? ${VALUE_WIDTH.quoted} : budget.width;

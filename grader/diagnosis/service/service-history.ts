@@ -1,4 +1,14 @@
-/** Finds the earlier steps behind a failure of lab 3. States and packets have any shape, so it looks for known values. */
+/**
+ * Searches a failed run of lab 3 for the earlier steps behind typical mistakes, such as a client that gives a retry a
+ * new number. `service-suspect.ts` decides which of these searches fit a failure.
+ *
+ * Students design their own states and packets, so we cannot rely on the names of fields. Instead we look for values
+ * that we know, such as a client's id or its operation. Only `replicated`, the part of a server's state that all
+ * servers must agree on, has a fixed name.
+ *
+ * A moment is an event with its context, such as the state before it. `all` has the moments of the whole run, and `own`
+ * those of one server or client.
+ */
 import type { Operation } from '../../../skeleton/contract/service.ts';
 import { isNodeCall, type NodeCallEvent } from '../../service/replay.ts';
 import { type ClientCall, callText } from '../../service/report/call-words.ts';
@@ -11,10 +21,11 @@ import { fieldOf, type StepPath } from '../origin.ts';
 import type { StepToExplain } from '../suspect-step.ts';
 import { type FollowedValue, setting } from './service-values.ts';
 
+/** A step of a service or a client that may have the mistake. */
 export interface SuspectCall
   extends Pick<StepToExplain, 'path' | 'effect' | 'remark' | 'hasNoDecision'> {
   readonly event: NodeCallEvent;
-  /** Their lines come first. With `hasNoDecision`, they replace those of the path. */
+  /** The values whose lines the report names first. With `hasNoDecision`, it names no other lines. */
   readonly values?: readonly FollowedValue[];
   /** Other steps that can have the mistake. The report gives each a sentence. */
   readonly related?: readonly SuspectCall[];
@@ -23,34 +34,48 @@ export interface SuspectCall
 export type ServiceMoments = readonly ServiceMoment[];
 
 export const REPLICATED: StepPath = ['state', 'replicated'];
-const ROOM: FollowedValue = [/sizeOf|limits\.sessions/, 'tested the size'];
+/** The condition that tests whether there is room for another session. */
+const SIZE_TEST: FollowedValue = [/sizeOf|limits\.sessions/, 'tested the size'];
 
-/** @param deed - Completes "In #7, s1 …". */
+/**
+ * Makes a suspect of the step at a moment. Returns `undefined` if there is no such step.
+ *
+ * @param action - Completes "In #7, s1 …".
+ */
 export function suspectAt(
   moment: ServiceMoment | undefined,
-  deed: string,
+  action: string,
   ...values: readonly FollowedValue[]
 ): SuspectCall | undefined {
   if (moment === undefined || !isNodeCall(moment.event)) return undefined;
   const { event } = moment;
   const path = values.map(([value]) => value).find(Array.isArray) ?? null;
-  const remark = `${nameOf(event.node)} ${deed}`;
+  const remark = `${nameOf(event.node)} ${action}`;
   return { event, path, values, remark, hasNoDecision: values.length > 0 };
 }
 
-/** The sentence about a related step. The events that matter include each step that a sentence names. */
+/**
+ * Writes the sentence about a related step, such as "Earlier, in #3, s1 evicted c2. See kv.ts:9."
+ *
+ * @param faulty - The number of the faulty step.
+ */
 export function relatedLine(
   { event, remark, effect }: SuspectCall,
   faulty: number,
   places: readonly string[] = [],
 ): string {
-  const deed = remark ?? `${nameOf(event.node)} made ${effect}`;
+  const action = remark ?? `${nameOf(event.node)} made ${effect}`;
   const see = places.length === 0 ? '' : ` See ${places.join(' and ')}.`;
-  return `${event.n < faulty ? 'Earlier' : 'Later'}, in #${event.n}, ${deed}.${see}`;
+  return `${event.n < faulty ? 'Earlier' : 'Later'}, in #${event.n}, ${action}.${see}`;
 }
 
-/** The step in which a client changed a field that tells two copies of its request apart. */
-export function renumberingOf(
+/**
+ * Explains a call that was executed twice because its client changed the request between two tries, usually its
+ * sequence number. Returns the client's step that changed the field of its state from which that number comes.
+ *
+ * @param copies - The steps that applied the two requests.
+ */
+export function findRenumbering(
   call: ClientCall,
   copies: ServiceMoments,
   all: ServiceMoments,
@@ -63,6 +88,8 @@ export function renumberingOf(
   const [one, other] = [requests[0], requests.at(-1)];
   for (const moment of own) {
     const [was, is] = statesOf(moment);
+    // True if the requests' field `name` comes from the client's `field`: the client had both values there at some
+    // time.
     const isSentAs = (field: string, name: string): boolean =>
       (field === name || fieldOf(was, name) === undefined) &&
       [one, other].every((request) =>
@@ -77,14 +104,17 @@ export function renumberingOf(
     );
     if (field === undefined) continue;
     const change = [was, is].map((state) => dataText(fieldOf(state, field))).join(' to ');
-    const deed = `changed ${field} from ${change} during ${callText(call)}, which ran twice`;
-    return suspectAt(moment, deed, setting(field));
+    const action = `changed ${field} from ${change} during ${callText(call)}, which ran twice`;
+    return suspectAt(moment, action, setting(field));
   }
   return undefined;
 }
 
-/** The step in which a client sent a call with the same numbers as an earlier call. */
-export function reuseOf(
+/**
+ * Explains a call that was taken for a retry. Returns the step in which its client began it, if the request has the
+ * same numbers as that of the client's previous write.
+ */
+export function findReusedNumber(
   call: ClientCall,
   calls: readonly ClientCall[],
   all: ServiceMoments,
@@ -93,35 +123,40 @@ export function reuseOf(
   const earlier = calls.findLast(
     (one) => one.client === call.client && one.calledAt < call.calledAt && one.input.type !== 'get',
   );
-  // A read needs no number if it does not get the saved output.
+  // A read may reuse a number. That is a mistake only if the read got the saved output of the earlier write.
   if (
     earlier === undefined ||
     (call.input.type === 'get' && call.answer?.output !== earlier.answer?.output)
   )
     return undefined;
+  // The fields of the two requests, without the operations themselves.
   const [was, is = []] = [earlier, call].map(({ calledAt, input }) => {
     const effects = own
       .filter(({ event }) => event.n >= calledAt)
       .map(({ event }) => fieldOf(event, 'effects'));
-    return partsOf(requestsIn(effects, input)[0]).filter(
+    return entriesOf(requestsIn(effects, input)[0]).filter(
       ([name, part]) => !(name in input || isBareCopy(part, input)),
     );
   });
   const numbers = is.flatMap(([name, part]) => (typeof part === 'number' ? name : []));
   if (numbers.length === 0 || !sameJson(was, is)) return undefined;
-  const deed = `began a call with the same ${numbers.join(' and ')} as in #${earlier.calledAt}`;
+  const action = `began a call with the same ${numbers.join(' and ')} as in #${earlier.calledAt}`;
   const moment = own.find(({ event }) => event.n === call.calledAt);
-  const found = suspectAt(moment, deed);
+  const found = suspectAt(moment, action);
   // The new number belongs where the client stores the operation.
   const [field] =
-    partsOf(fieldOf(moment?.event, 'state')).find(([, part]) => copiesIn(part, call.input) > 0) ??
+    entriesOf(fieldOf(moment?.event, 'state')).find(([, part]) => copiesIn(part, call.input) > 0) ??
     [];
   return found && field ? { ...found, path: ['state', field] } : found;
 }
 
-/** The last `apply` that changed the session of a client. An eviction is related to the change before it. */
+/**
+ * Finds the last `apply` that changed or removed the session of a client. Only for a removal does the result have
+ * `related`, with the change before it.
+ */
 export function sessionChangeOf(client: string, past: ServiceMoments): SuspectCall | undefined {
-  // A key or a value in the store can equal the id.
+  // The session is wherever the client's id occurs in `replicated`. Skip the store, whose keys and values can equal the
+  // id.
   const pathIn = (state: unknown) => pathTo(client, fieldOf(state, 'replicated'), 'store');
   const at = past.findLastIndex((moment) => {
     if (inputOf(moment) !== 'apply') return false;
@@ -141,7 +176,7 @@ export function sessionChangeOf(client: string, past: ServiceMoments): SuspectCa
     moment,
     `evicted ${name}`,
     [client, `chose ${name}`],
-    ROOM,
+    SIZE_TEST,
     setting('replicated'),
   );
   return (
@@ -149,8 +184,14 @@ export function sessionChangeOf(client: string, past: ServiceMoments): SuspectCa
   );
 }
 
-/** The last step in which a server moved a call into a field beside `replicated`, or else the first that changed it there. */
-export function notingOf(call: ClientCall, own: ServiceMoments): SuspectCall | undefined {
+/**
+ * Finds the step in which a server noted a call that it has yet to answer, in a field outside `replicated`. That is the
+ * last step that put the client's id into another field, or else the first change on a packet of that client.
+ */
+export function findPendingCallUpdate(
+  call: ClientCall,
+  own: ServiceMoments,
+): SuspectCall | undefined {
   const pathsIn = (moment: ServiceMoment) =>
     statesOf(moment).map((state) => pathTo(call.client, state, 'replicated') ?? []);
   const holding = own.filter(
@@ -161,12 +202,15 @@ export function notingOf(call: ClientCall, own: ServiceMoments): SuspectCall | u
     holding.find(({ event }) => packetOf(event)?.from === call.client);
   if (moment === undefined) return undefined;
   const [field = '', ...rest] = pathsIn(moment)[1] ?? [];
-  const deed = `noted the call in ${field}, at commit index ${moment.log.commitIndex}`;
-  return suspectAt(moment, deed, [['state', field, ...rest], 'noted it'], setting(field));
+  const action = `noted the call in ${field}, at commit index ${moment.log.commitIndex}`;
+  return suspectAt(moment, action, [['state', field, ...rest], 'noted it'], setting(field));
 }
 
-/** The last step that set a field to the current term while it applied an entry of an older one. */
-export function earlyTermOf(own: ServiceMoments): SuspectCall | undefined {
+/**
+ * Finds the step in which a server wrongly concluded that it had applied an entry of its current term. It is the last
+ * `apply` that set a field with "term" in its name to that term, if the entry was from an older one.
+ */
+export function findEarlyTerm(own: ServiceMoments): SuspectCall | undefined {
   for (const moment of own.toReversed()) {
     const { event } = moment;
     if (event.kind !== 'service' || event.input.type !== 'apply') continue;
@@ -175,20 +219,23 @@ export function earlyTermOf(own: ServiceMoments): SuspectCall | undefined {
       (name) => /term/i.test(name) && fieldOf(event.state, name) === currentTerm,
     );
     if (field === undefined) continue;
-    const deed = `applied an entry of term ${term}, and set ${field} to ${currentTerm}`;
-    return term < currentTerm ? suspectAt(moment, deed, setting(field)) : undefined;
+    const action = `applied an entry of term ${term}, and set ${field} to ${currentTerm}`;
+    return term < currentTerm ? suspectAt(moment, action, setting(field)) : undefined;
   }
   return undefined;
 }
 
-/** The last change of a server's status, if it kept a call in a field that has had it ever since. */
-export function leftoverOf(
+/**
+ * Finds a pending call that a server should have dropped when its role or term changed. Returns its last
+ * `statusChanged`, if a field outside `replicated` has held the id of one of these clients ever since.
+ */
+export function findLeftoverCall(
   calls: readonly ClientCall[],
   own: ServiceMoments,
 ): SuspectCall | undefined {
   const at = own.findLastIndex((one) => inputOf(one) === 'statusChanged');
   const states = own.slice(at).map((one) => statesOf(one)[1]);
-  const kept = partsOf(states[0]).find(
+  const kept = entriesOf(states[0]).find(
     ([field]) =>
       field !== 'replicated' &&
       calls.some(({ client }) => states.every((state) => pathTo(client, fieldOf(state, field)))),
@@ -196,29 +243,29 @@ export function leftoverOf(
   return kept && suspectAt(own[at], `kept ${kept[0]} when its status changed`);
 }
 
-/** The last packet that changed the state of a client. */
+/** Finds the last step in which a packet changed the state of a client. */
 export function lastReplyOf(own: ServiceMoments): SuspectCall | undefined {
   const moment = own.findLast((one) => inputOf(one) === 'receive' && !sameJson(...statesOf(one)));
   if (moment === undefined) return undefined;
   const states = statesOf(moment);
-  const deed = `got a reply, and changed ${stateChanges(...states)
+  const action = `got a reply, and changed ${stateChanges(...states)
     .slice(0, 2)
     .join('; ')}`;
   return suspectAt(
     moment,
-    deed,
+    action,
     ...differences(...states)
       .slice(0, 1)
       .map(setting),
   );
 }
 
-/** The last step that added to the largest field of a node's state. */
+/** Explains a state that grows without bound. Returns the last step that added to its largest field. */
 export function growthOf(own: ServiceMoments): SuspectCall | undefined {
   // A counter that gains a digit is no leak.
   const sizeOf = (value: unknown): number => JSON.stringify(value ?? 0).replace(/\d+/g, '0').length;
   const largest = (value: unknown): string =>
-    partsOf(value).sort(([, one], [, other]) => sizeOf(other) - sizeOf(one))[0]?.[0] ?? '';
+    entriesOf(value).sort(([, one], [, other]) => sizeOf(other) - sizeOf(one))[0]?.[0] ?? '';
   const state = fieldOf(own.at(-1)?.event, 'state');
   const field = largest(state);
   const path = field === 'replicated' ? [field, largest(fieldOf(state, field))] : [field];
@@ -229,10 +276,18 @@ export function growthOf(own: ServiceMoments): SuspectCall | undefined {
     return is > was && inputOf(one) !== 'restore';
   });
   const name = path.join('.');
-  return suspectAt(moment, `last added to ${name}`, [['state', ...path], `made ${name}`], ROOM);
+  return suspectAt(
+    moment,
+    `last added to ${name}`,
+    [['state', ...path], `made ${name}`],
+    SIZE_TEST,
+  );
 }
 
-/** The `apply` with which a server had `limit` entries after its snapshot. */
+/**
+ * Explains a log that grew too long. Returns the `apply` after which the server had `limit` entries beyond its
+ * snapshot, and had to take a new one.
+ */
 export function missedSnapshotOf(limit: number, own: ServiceMoments): SuspectCall | undefined {
   const due = (own.at(-1)?.log.snapshotIndex ?? 0) + limit;
   const moment = own.findLast(({ event }) => fieldOf(fieldOf(event, 'input'), 'index') === due);
@@ -240,6 +295,7 @@ export function missedSnapshotOf(limit: number, own: ServiceMoments): SuspectCal
   return found && { ...found, values: [[/logEntries/, 'tested the limit']] };
 }
 
+/** The node's state before and after a step. */
 function statesOf({ before, event }: ServiceMoment): [was: unknown, is: unknown] {
   return [before, fieldOf(event, 'state')];
 }
@@ -248,18 +304,21 @@ function inputOf({ event }: ServiceMoment): string | undefined {
   return isNodeCall(event) ? event.input.type : undefined;
 }
 
-function partsOf(value: unknown): [string, unknown][] {
+function entriesOf(value: unknown): [string, unknown][] {
   return typeof value === 'object' && value !== null ? Object.entries(value) : [];
 }
 
-/** The fields of `is` that `was` has with another value. */
+/** The names of the fields of `is` that have another value in `was`. */
 function differences(was: unknown, is: unknown): readonly string[] {
-  return partsOf(is).flatMap(([name, part]) => (sameJson(fieldOf(was, name), part) ? [] : name));
+  return entriesOf(is).flatMap(([name, part]) => (sameJson(fieldOf(was, name), part) ? [] : name));
 }
 
-/** The path to the first part that has an id as its key, or as one of its values. */
+/**
+ * Searches a value for an id. Returns the path to the first entry with that key, or to the first object with that
+ * value. It does not search inside the top-level field `except`.
+ */
 function pathTo(id: string, value: unknown, except?: string): StepPath | undefined {
-  for (const [name, part] of partsOf(value)) {
+  for (const [name, part] of entriesOf(value)) {
     if (name === id) return [name];
     if (part === id) return [];
     const rest = name === except ? undefined : pathTo(id, part);
@@ -268,9 +327,11 @@ function pathTo(id: string, value: unknown, except?: string): StepPath | undefin
   return undefined;
 }
 
-/** The innermost objects that have an operation and more. */
+/**
+ * Finds the requests for an operation inside any value: the innermost objects that hold it together with other data.
+ */
 function requestsIn(value: unknown, operation: Operation): readonly unknown[] {
   if (copiesIn(value, operation) === 0 || isBareCopy(value, operation)) return [];
-  const inner = partsOf(value).flatMap(([, part]) => requestsIn(part, operation));
+  const inner = entriesOf(value).flatMap(([, part]) => requestsIn(part, operation));
   return inner.length > 0 ? inner : [value];
 }

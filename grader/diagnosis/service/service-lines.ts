@@ -1,4 +1,7 @@
-/** Names the lines of a service or a client behind a failure, see `step-lines.ts`. */
+/**
+ * Writes the sentences that name the lines of a service or a client in TypeScript behind a failure of lab 3.
+ * `service-suspect.ts` chooses the faulty step and related ones, and `step-lines.ts` repeats each with probes.
+ */
 
 import type { LoadedService, ServiceHandlers } from '../../sandbox/load/load-service.ts';
 import type { ServiceRecording } from '../../service/event.ts';
@@ -7,7 +10,7 @@ import { momentsIn } from '../../service/report/moments.ts';
 import { changedFields } from '../changed-fields.ts';
 import type { RepeatableCall } from '../repeat-step.ts';
 import { type CodeFindings, namedLines, type StepFindings, sentencesAbout } from '../sentences.ts';
-import { findingsIn } from '../step-lines.ts';
+import { diagnoseTypeScript } from '../step-lines.ts';
 import { isExplainable } from '../suspect.ts';
 import type { StepToExplain } from '../suspect-step.ts';
 import { relatedLine, type ServiceMoments, type SuspectCall } from './service-history.ts';
@@ -27,13 +30,15 @@ export function serviceLines(
   const moments = momentsIn(recording.events);
   const stepOf = (call: SuspectCall | null) =>
     call && { ...call, ...describeCall(call.event, moments) };
-  const findings = (event: NodeCallEvent, call: SuspectCall | null): StepFindings =>
-    findingsIn(
+  const diagnoseCall = (event: NodeCallEvent, call: SuspectCall | null): StepFindings =>
+    diagnoseTypeScript(
       subject,
       {
         exported: kindOfNode(event),
         calls: nodeCalls(recording, ({ node, n }) => node === event.node && n <= event.n),
         suspect: stepOf(call),
+        // The lines of the suspect's own values come before the usual pointers. With `hasNoDecision`, they replace
+        // them.
         refine({ pointers = [] }, code, probed, runsInEveryEvent) {
           const step = describeCall(event, moments);
           const followed = followValues(call?.values ?? [], step, code, probed).filter(
@@ -47,13 +52,16 @@ export function serviceLines(
       },
       alive,
     );
-  const related = (found?.related ?? []).map((call) => ({ call, ...findings(call.event, call) }));
+  const related = (found?.related ?? []).map((call) => ({
+    call,
+    ...diagnoseCall(call.event, call),
+  }));
   const further = related.map(({ call, pointers = [] }) => {
     const places = new Set(pointers.flatMap((pointer) => pointer.places));
     return relatedLine(call, last.n, [...places].slice(0, 2));
   });
   const furtherLines = related.flatMap((one) => namedLines(one).slice(0, 2));
-  return sentencesAbout(stepOf(found), { ...findings(last, found), further, furtherLines });
+  return sentencesAbout(stepOf(found), { ...diagnoseCall(last, found), further, furtherLines });
 }
 
 function describeCall(
@@ -70,7 +78,7 @@ function functionOf({ kind, input: { type } }: NodeCallEvent): string {
   return kind === 'client' && type === 'receive' ? 'receiveReply' : type;
 }
 
-/** The calls of handlers in a run. */
+/** Returns the calls of handlers in a recorded run, in a form in which they can be repeated in order. */
 export function nodeCalls(
   { run, events }: ServiceRecording,
   isWanted: (event: NodeCallEvent) => boolean = () => true,

@@ -1,4 +1,13 @@
-/** Chooses the step of a failed run of lab 3 to look at, and the part of its result that the broken rule is about. */
+/**
+ * Chooses the faulty step of a failed run of lab 3, and the values in it whose lines the report names.
+ *
+ * The failure often shows long after the mistake, as an impossible reply or a call that never returns. So each function
+ * `behind…` goes back from one kind of failure to the steps that typically cause it. The most likely one becomes the
+ * suspect, and the report mentions the others as related.
+ *
+ * A moment is an event with its context. Its `origin` is the number of the event that sent its packet, or proposed its
+ * entry. `all` has the moments of the whole run, and `own` those of one server or client.
+ */
 import type { ServiceRecording } from '../../service/event.ts';
 import { isNodeCall, type NodeCallEvent } from '../../service/replay.ts';
 import { type ClientCall, callText } from '../../service/report/call-words.ts';
@@ -11,15 +20,15 @@ import { INVALID_PATH } from '../../trace/event.ts';
 import { canonical, sameJson } from '../../trace/json.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import {
-  earlyTermOf,
+  findEarlyTerm,
+  findLeftoverCall,
+  findPendingCallUpdate,
+  findRenumbering,
+  findReusedNumber,
   growthOf,
   lastReplyOf,
-  leftoverOf,
   missedSnapshotOf,
-  notingOf,
   REPLICATED,
-  renumberingOf,
-  reuseOf,
   type ServiceMoments,
   type SuspectCall,
   sessionChangeOf,
@@ -27,11 +36,12 @@ import {
 } from './service-history.ts';
 import { type FollowedValue, setting } from './service-values.ts';
 
-/** Leads past `apply`, to the function that executes a request. */
+/** The line that made the new replicated state. It is in the function that executes a request, which `apply` calls. */
 const EXECUTION = setting('replicated');
+/** The condition by which a server decides that it can answer: it has applied enough, or a majority has confirmed. */
 const READINESS: FollowedValue = [/lastApplied|servers\.length/, 'tested whether to reply'];
 
-/** Returns `null` if no step stands out. */
+/** Chooses the faulty step by the verdict and the broken rule. Returns `null` if no step stands out. */
 export function suspectCallOf(recording: ServiceRecording): SuspectCall | null {
   const { events, ended } = recording;
   if (ended.verdict === 'no progress' || ended.rule?.id === 'linearizability')
@@ -43,7 +53,7 @@ export function suspectCallOf(recording: ServiceRecording): SuspectCall | null {
   switch (ended.rule?.id) {
     case 'one-return':
     case 'ends-only-open-calls':
-      return returnOf(event);
+      return blameEndOfCall(event);
     case 'gives-up-only-if-evicted':
       return behindGivingUp(event.node, momentsIn(events)) ?? null;
     case 'last-applied':
@@ -57,7 +67,10 @@ export function suspectCallOf(recording: ServiceRecording): SuspectCall | null {
   }
 }
 
-/** A step of the node that a scenario accuses. */
+/**
+ * Finds the step behind a rule on efficiency: a state or a log that grows, a read through the log, or too many packets.
+ * The scenario names an event of the accused node in `ended.since`.
+ */
 function behindCost({ run, events, ended }: ServiceRecording): SuspectCall | undefined {
   const all = momentsIn(events);
   const accused = all.find(({ event }) => event.n === ended.since);
@@ -77,7 +90,7 @@ function behindCost({ run, events, ended }: ServiceRecording): SuspectCall | und
     own.findLast((one) => hasEffect(one, 'send')),
     'sent its last packet',
   );
-  return leading(
+  return firstWithRelated(
     sent,
     suspectAt(
       own.findLast(({ origin }) => origin),
@@ -95,15 +108,19 @@ function behindFailedCall({ events, ended }: ServiceRecording): SuspectCall | un
     return call && behindGivingUp(call.client, all);
   }
   if (failed.explanation === null) return behindStall(failed.call, calls, all);
+  // The reply was impossible. `service/report/cause.ts` may know why: a write was `skipped` when it was applied,
+  // `repeated`, or `lost` before any entry executed it; an output was `misreported`; a read was `stale`; or the client
+  // was `confused`, and took the reply to another call.
   const { cause } = failed.explanation;
   const [first, applied] = [cause?.moments[0], cause?.moments.at(-1)];
+  // A call that was not executed may have been taken for a retry.
   const unexecuted =
     cause?.kind === 'skipped' ? cause.call : (!cause || cause.kind === 'confused') && failed.call;
-  const reuse = unexecuted && reuseOf(unexecuted, calls, all);
+  const reuse = unexecuted && findReusedNumber(unexecuted, calls, all);
   if (reuse) return reuse;
   if (cause?.kind === 'skipped') {
-    const deed = `applied ${callText(cause.call)}, but left that key unchanged`;
-    return suspectAt(applied, deed, EXECUTION, [[...REPLICATED, 'store'], 'returned the store']);
+    const action = `applied ${callText(cause.call)}, but left that key unchanged`;
+    return suspectAt(applied, action, EXECUTION, [[...REPLICATED, 'store'], 'returned the store']);
   }
   if (cause?.kind === 'repeated' && first && applied?.event.kind === 'service') {
     const { event } = applied;
@@ -112,15 +129,15 @@ function behindFailedCall({ events, ended }: ServiceRecording): SuspectCall | un
     );
     const again = { event, path: REPLICATED, values: [EXECUTION], hasNoDecision: true };
     return (
-      renumberingOf(cause.call, cause.moments, all) ??
-      leading(again, sessionChangeOf(cause.call.client, between))
+      findRenumbering(cause.call, cause.moments, all) ??
+      firstWithRelated(again, sessionChangeOf(cause.call.client, between))
     );
   }
   const call = cause?.kind === 'lost' || cause?.kind === 'misreported' ? cause.call : failed.call;
   const reply = replyStepOf(call, all);
   const event = reply?.event;
   if (!reply || event?.kind !== 'service')
-    return event?.kind === 'client' ? returnOf(event) : undefined;
+    return event?.kind === 'client' ? blameEndOfCall(event) : undefined;
   const body = bodyPath(
     reply,
     all.find((one) => one.event.n === call.answer?.at),
@@ -129,7 +146,7 @@ function behindFailedCall({ events, ended }: ServiceRecording): SuspectCall | un
   const made = { event, path: body.slice(0, 2), effect };
   if (cause?.kind === 'lost' || cause?.kind === 'confused') return made;
   const sent: FollowedValue = [body, `made ${effect}`];
-  // Outside `apply`, the choice to reply is in doubt too.
+  // If the reply comes from `apply`, only its content is in doubt. Elsewhere the decision to reply is in doubt too.
   const isApplied = event.input.type === 'apply';
   if (cause?.kind === 'stale')
     return behindStaleRead(call, reply, { ...made, values: [sent] }, all) ?? made;
@@ -137,6 +154,7 @@ function behindFailedCall({ events, ended }: ServiceRecording): SuspectCall | un
   return { ...made, hasNoDecision: isApplied, values: isApplied ? [output, sent] : [output] };
 }
 
+/** Finds the step at which a call that never returns got stuck, and the steps that led there. */
 function behindStall(
   call: ClientCall,
   calls: readonly ClientCall[],
@@ -152,11 +170,12 @@ function behindStall(
   const own = stepsOf(event.node, all, event.n);
   const stuck = { event, path: null, remark: stall.remark };
   if (event.input.type === 'call') {
-    // A client needs no timer while nothing is lost.
+    // The client has no timer. It needs none while nothing is lost, so also name the step at which its request ended.
     const last = stepsCausedBy(stall.moment, all).at(-1);
-    return leading(stuck, suspectAt(last, 'took the last step for that call'));
+    return firstWithRelated(stuck, suspectAt(last, 'took the last step for that call'));
   }
-  const noted = event.kind === 'service' ? notingOf(call, own) : undefined;
+  const noted = event.kind === 'service' ? findPendingCallUpdate(call, own) : undefined;
+  // A server that got a packet of the stuck step, or of the step that noted the call, and did nothing.
   const receiver = all.find(
     (one) =>
       one.origin === (noted?.event ?? event).n &&
@@ -169,17 +188,30 @@ function behindStall(
     `got the packet of #${receiver?.origin}, but returned no effect`,
   );
   if (event.kind === 'client')
-    return leading(stuck, ignored ?? lastReplyOf(own.filter((one) => one.event.n > call.calledAt)));
+    return firstWithRelated(
+      stuck,
+      ignored ?? lastReplyOf(own.filter((one) => one.event.n > call.calledAt)),
+    );
   if (event.input.type === 'apply') return { ...stuck, values: [EXECUTION] };
-  const leftover = leftoverOf(calls, own);
-  return leading(
+  const leftover = findLeftoverCall(calls, own);
+  return firstWithRelated(
     leftover,
-    { ...stuck, values: [READINESS, ...countOf(peerOf(stall.moment, all))] },
+    { ...stuck, values: [READINESS, ...useOfAnswer(senderStepOf(stall.moment, all))] },
     leftover ?? ignored ?? noted,
   );
 }
 
-/** A read needs a committed entry of the term, confirmations of that term after it began, and its index applied. */
+/**
+ * Finds the step behind a read that returned an old value. A leader may answer a read without a log entry only if:
+ *
+ * 1. A majority has confirmed its term after the read began.
+ * 2. It has applied all that was committed when the read began.
+ * 3. It has committed an entry of its own term.
+ *
+ * We look for the condition that did not hold.
+ *
+ * @param made - The step that replied, as a suspect.
+ */
 function behindStaleRead(
   call: ClientCall,
   reply: ServiceMoment,
@@ -188,7 +220,8 @@ function behindStaleRead(
 ): SuspectCall | undefined {
   const { event, node, log } = reply;
   const own = stepsOf(node, all, event.n);
-  const noted = notingOf(call, own);
+  const noted = findPendingCallUpdate(call, own);
+  // The leader's log when it noted the read.
   const then = own.find((one) => one.event === noted?.event)?.log;
   if (!noted || !then) return undefined;
   const replied = (...values: readonly FollowedValue[]): SuspectCall => ({
@@ -196,7 +229,7 @@ function behindStaleRead(
     hasNoDecision: true,
     values: [...values, ...(made.values ?? [])],
   });
-  const peer = peerOf(reply, all);
+  const peer = senderStepOf(reply, all);
   const answered = (when: string): SuspectCall | undefined =>
     peer &&
     suspectAt(
@@ -205,42 +238,53 @@ function behindStaleRead(
       [/currentTerm/, 'tested the term'],
       [bodyPath(peer, reply), 'made its answer'],
     );
-  const counted = replied(...countOf(peer));
+  const counted = replied(...useOfAnswer(peer));
+  // Condition 1: the confirmation was too old, or came from a server in a newer term.
   if (peer && peer.event.n < call.calledAt)
-    return leading(counted, answered('before the call began'), noted);
+    return firstWithRelated(counted, answered('before the call began'), noted);
   if (peer && peer.log.currentTerm > log.currentTerm)
-    return leading(
+    return firstWithRelated(
       answered(`of term ${log.currentTerm}, while it was itself in term ${peer.log.currentTerm}`),
       counted,
     );
+  // Condition 2.
   if (event.kind === 'service' && event.state.lastApplied < then.commitIndex)
-    return leading(noted, replied(READINESS));
+    return firstWithRelated(noted, replied(READINESS));
+  // Condition 1 again: a newer term had begun before the read, so the leader may have miscounted its majority.
   const isDeposed = all.some(
     (one) => one.event.n < call.calledAt && one.log.currentTerm > log.currentTerm,
   );
   if (isDeposed)
-    return leading(replied([/servers\.length/, 'found a majority'], ...countOf(peer)), noted);
-  return leading(earlyTermOf(own) ?? leftoverOf([call], own), {
+    return firstWithRelated(
+      replied([/servers\.length/, 'found a majority'], ...useOfAnswer(peer)),
+      noted,
+    );
+  // Condition 3 remains, unless the read was left over from an earlier term.
+  return firstWithRelated(findEarlyTerm(own) ?? findLeftoverCall([call], own), {
     ...noted,
     values: [[/Term\b/, 'tested the term'], ...(noted.values ?? [])],
   });
 }
 
-/** The eviction of a client, or else the reply on which it gave up. After one eviction, it gives up only once. */
+/**
+ * Finds the step behind a client that gave up a call. A client may do so only once after each eviction of its session.
+ * The suspect is that eviction, or else the server's reply that made the client give up.
+ */
 function behindGivingUp(client: string, all: ServiceMoments): SuspectCall | undefined {
   const [last, previous] = stepsOf(client, all)
     .filter((one) => hasEffect(one, 'giveUp'))
     .reverse();
   if (last?.event.kind !== 'client') return undefined;
   const refusal = all.find(({ event }) => event.n === last.origin);
-  if (refusal === undefined) return returnOf(last.event);
+  if (refusal === undefined) return blameEndOfCall(last.event);
   const change = sessionChangeOf(client, stepsOf(refusal.node, all, refusal.event.n));
   const refused = suspectAt(
     refusal,
     `sent the reply on which ${nameOf(client)} gave up in #${last.event.n}`,
     [bodyPath(refusal, last), 'made the reply'],
   );
-  // The reply to a registration comes from `apply`, and lets the client send its write.
+  // A server answers a registration from `apply`, and the client then sends its write. If the same server refused that
+  // write, and has stored no session since, the registration failed to make one.
   const resumed = stepsOf(client, all, refusal.event.n).findLast(
     (one) => one.origin && hasEffect(one, 'send'),
   );
@@ -253,7 +297,7 @@ function behindGivingUp(client: string, all: ServiceMoments): SuspectCall | unde
     registered.event.n > (change?.event.n ?? 0) &&
     (!change || change.related)
   )
-    return leading(
+    return firstWithRelated(
       suspectAt(
         registered,
         `answered ${nameOf(client)}, but its replicated state then lacked that id`,
@@ -261,33 +305,39 @@ function behindGivingUp(client: string, all: ServiceMoments): SuspectCall | unde
       ),
       refused,
     );
+  // The client has already given up once since its session last changed.
   if (previous && change && previous.event.n > change.event.n)
-    return leading(
+    return firstWithRelated(
       suspectAt(
         previous,
         `gave up, and got no new session before it gave up again in #${last.event.n}`,
       ),
       refused,
     );
+  // Only an eviction has related steps.
   if (change?.related)
     return { ...change, remark: `${change.remark}, which gave up in #${last.event.n}` };
-  return leading(refused, change);
+  return firstWithRelated(refused, change);
 }
 
-/** The first of these steps that exists. The others are related to it. */
-function leading(...steps: readonly (SuspectCall | undefined)[]): SuspectCall | undefined {
+/** Makes the first of these steps that exists the suspect, and the others its related steps. */
+function firstWithRelated(...steps: readonly (SuspectCall | undefined)[]): SuspectCall | undefined {
   const [first, ...others] = steps.filter((step) => step !== undefined);
   return first && { ...first, related: others.filter(({ event }) => event !== first.event) };
 }
 
-/** The step of another server that sent the packet of this one. */
-function peerOf({ event, origin }: ServiceMoment, all: ServiceMoments): ServiceMoment | undefined {
+/** If a step got a packet from a server, returns the step that sent it. */
+function senderStepOf(
+  { event, origin }: ServiceMoment,
+  all: ServiceMoments,
+): ServiceMoment | undefined {
   return (
     packetOf(event) && all.find((one) => one.event.n === origin && one.event.kind === 'service')
   );
 }
 
-function countOf(peer: ServiceMoment | undefined): readonly FollowedValue[] {
+/** Asks for the line that used the id of a peer, which is where its answer is counted. */
+function useOfAnswer(peer: ServiceMoment | undefined): readonly FollowedValue[] {
   return peer?.node ? [[peer.node, `used the answer of ${nameOf(peer.node)}`]] : [];
 }
 
@@ -299,7 +349,11 @@ function hasEffect({ event }: ServiceMoment, wanted: string): boolean {
   return 'effects' in event && event.effects.some(({ type }) => type === wanted);
 }
 
-/** The path, in the step that sent it, to the body of a packet that arrives. */
+/**
+ * Returns the path to the body of a packet in the result of the step that sent it.
+ *
+ * @param arrival - The step that received the packet.
+ */
 function bodyPath({ event }: ServiceMoment, arrival: ServiceMoment | undefined): readonly string[] {
   const packet = arrival && packetOf(arrival.event);
   const effects = 'effects' in event ? event.effects : [];
@@ -307,7 +361,10 @@ function bodyPath({ event }: ServiceMoment, arrival: ServiceMoment | undefined):
   return ['effects', `${at}`, 'packet', 'body'];
 }
 
-/** If the run ends in `restore`, the step that took the snapshot, unless it has the whole state and its index. */
+/**
+ * If a run ends in a `restore`, blames the step that took that snapshot. Returns `null` if the snapshot was correct: it
+ * had the whole replicated state, and the index `lastApplied`.
+ */
 function snapshotBehind(events: ServiceRecording['events']): SuspectCall | null {
   const event = sourceOfRestore(momentsIn(events))?.event;
   if (event?.kind !== 'service') return null;
@@ -318,7 +375,8 @@ function snapshotBehind(events: ServiceRecording['events']): SuspectCall | null 
   return { event, path: ['effects', `${at}`], effect: 'the snapshot that the last step restores' };
 }
 
-function returnOf(event: NodeCallEvent): SuspectCall {
+/** Blames the effect with which a client ends a call, `return` or `giveUp`. */
+function blameEndOfCall(event: NodeCallEvent): SuspectCall {
   const effects = event.kind === 'client' ? event.effects : [];
   const at = effects.findLastIndex(({ type }) => type === 'return' || type === 'giveUp');
   return at < 0

@@ -1,4 +1,10 @@
-/** Follows the values of a step of lab 3 to the lines that made them. The line that replies only passes them on. */
+/**
+ * Finds the lines that made or tested certain values in a step of lab 3, in TypeScript.
+ *
+ * The line that sends a wrong reply usually only passes on a value that was made elsewhere. So `service-suspect.ts`
+ * lists the values that are in doubt, and this file looks for them among the hits: the values that the probes have
+ * recorded.
+ */
 import { conditionOf } from '../decision.ts';
 import { fieldOf, isOwn, resultOf, type StepPath } from '../origin.ts';
 import { lineText } from '../pointers.ts';
@@ -9,19 +15,26 @@ import type { CodePointer } from '../sentences.ts';
 import type { StepToExplain } from '../suspect-step.ts';
 import { lineOf } from '../typescript-step-code.ts';
 
-/** A part of the result, the id of a node, or the code of a condition. The deed completes "where #7 …". */
+/**
+ * A value to look for, and the words that complete "Look at kv.ts:9, where #7 …". The value is one of these:
+ *
+ * - A path into the step's result: the line that made that part.
+ * - The id of a node: a line that used it.
+ * - A pattern: the last condition whose code matches it.
+ */
 export type FollowedValue =
-  | readonly [value: StepPath | string | RegExp, deed: string]
+  | readonly [value: StepPath | string | RegExp, action: string]
   | FollowedField;
 
-/** A field of the state. It has no deed, because only the run tells whether the event has set it. */
+/** A field of the state. Its words are "set x" or "left x unchanged", depending on what the step did. */
 type FollowedField = readonly [path: readonly ['state', string]];
 
+/** Asks for the line that set a field of the state. */
 export function setting(field: string): FollowedField {
   return [['state', field]];
 }
 
-/** One pointer for each value that has a line. */
+/** Returns a pointer to the line of each value, and leaves out the values that have none. */
 export function followValues(
   values: readonly FollowedValue[],
   { handler, changed }: Pick<StepToExplain, 'handler' | 'changed'>,
@@ -42,13 +55,16 @@ export function followValues(
     changed.includes(field) ? `set ${field}` : `left ${field} unchanged`;
   return values.flatMap((followed) => {
     const site = siteOf(followed[0]);
-    const deed = followed.length === 1 ? describeField(followed) : followed[1];
+    const action = followed.length === 1 ? describeField(followed) : followed[1];
     const line = site && lineOf(code, site);
-    return line ? { places: [lineText(line, handler)], lines: [line], deed } : [];
+    return line ? { places: [lineText(line, handler)], lines: [line], action } : [];
   });
 }
 
-/** The place that built a part of the result, or first returned it unchanged. Otherwise that of the part around it. */
+/**
+ * Finds the site that built the part of the result at a path, or first returned it unchanged. If there is none, it
+ * tries the enclosing part.
+ */
 function makerOf(path: StepPath, probed: ProbedStep): ProbeSite | undefined {
   if (path.length < 2) return undefined;
   const { hits, affectsState } = probed;
