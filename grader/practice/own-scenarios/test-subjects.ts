@@ -1,9 +1,9 @@
 /**
- * The test subjects of lab 2T: the Rafts on which students run their own scenarios. The scenarios should expose the wrong
- * ones and must not reject the correct ones.
+ * The test subjects of lab 2T: the Rafts on which students run their own scenarios. The scenarios should expose the
+ * wrong ones and must not reject the correct ones.
  *
- * A subjects is plain data. `grader/mutants/test-subjects.ts` makes it from the reference. Students get it as one file of
- * minified code, without the source of the reference.
+ * The subjects are plain data. `grader/mutants/test-subjects.ts` makes them from the reference. Students get them as
+ * one file of minified code, without the source of the reference.
  */
 
 import type { Feature } from '../../run/lab.ts';
@@ -41,7 +41,7 @@ export function subjectsText(subjects: TestSubjects): string {
   return `${JSON.stringify(subjects)}\n`;
 }
 
-/** Reads a subjects file; `null` if it is not a subjects of this version. */
+/** Parses a file of test subjects. Returns `null` if it is damaged, or has another version. */
 export function readSubjects(content: FileContent): TestSubjects | null {
   try {
     const subjects = readJson(content);

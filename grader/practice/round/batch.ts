@@ -1,4 +1,7 @@
-/** The message from a round to the place where the student's code runs. It is JSON, so any process can do it. */
+/**
+ * A batch is a list of jobs that a round sends to a worker in one message. The worker runs the student's code, in a
+ * process or in a Web Worker, so the message is plain JSON.
+ */
 
 import { pastRules } from '../../checkers/property.ts';
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
@@ -14,15 +17,15 @@ export interface JobBatch {
   readonly jobs: readonly RunJob[];
   /** The rules that are not judged. */
   readonly past?: readonly string[];
-  /** See `LabChoice`. */
+  /** Runs the service of lab 3 on the student's Raft, instead of the ideal log. */
   readonly onOwnRaft?: boolean;
   /** The files of the lab's private scenarios. */
   readonly privateScripts?: readonly PrivateScript[];
 }
 
-/** A batch of a round. */
+/** A batch with the data that the round needs to limit its time. */
 export interface RoundBatch extends JobBatch {
-  /** All batches with the same object share one total of processor time, and one limit of killed runs. */
+  /** Batches with the same `workload` object share one budget of processor time, and one limit of killed runs. */
   readonly workload: Workload;
 }
 
@@ -33,7 +36,7 @@ export interface Workload {
   readonly runs: readonly TimedRun[];
 }
 
-/** See `doJobs` for the callbacks. */
+/** Does the jobs of a batch in the worker, and returns their reports. See `doJobs` for the callbacks. */
 export type BatchHandler = (
   batch: JobBatch,
   alive?: (seed: number) => void,
@@ -46,6 +49,7 @@ export function labOf({ lab: id }: JobBatch, labs: readonly Lab[]): Lab {
   return lab;
 }
 
+/** Returns the handler for the loaded code. It leaves out the rules that a batch lists in `past`. */
 export function batchHandler(work: LoadedWork, setting: JobSetting): BatchHandler {
   return (batch, ...callbacks) => {
     const lab = labOf(batch, setting.labs);

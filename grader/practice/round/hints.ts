@@ -56,11 +56,11 @@ export function hintsFor(
   const isAbout = (subject: string) => (hint: Hint) => hint.about.includes(subject);
   const hintAbout = (subject: string): Hint | undefined =>
     [...hints, ...more].find(isAbout(subject));
-  // A rule of lab 3 can have the same id as one of lab 2.
+  // A rule of lab 3 can have the same id as one of lab 2. If the labs play no Raft, only the hint of lab 3 applies.
   const ruleHints = (id: string): readonly Hint[] => {
     const optional = more.filter(isAbout(id));
-    const isEnough = optional.length > 0 && !course.some(isRaftLab);
-    return [...(isEnough ? [] : hints.filter(isAbout(id))), ...optional];
+    const skipsRaftHints = optional.length > 0 && !course.some(isRaftLab);
+    return [...(skipsRaftHints ? [] : hints.filter(isAbout(id))), ...optional];
   };
   const named = scenariosIn(course).filter(({ scenario }) =>
     [keyOf(scenario.id), scenario.name, scenario.definition?.toLowerCase()].includes(key),
@@ -103,7 +103,10 @@ export function similarNames(name: string, course = labs): readonly string[] {
     .map(({ known }) => known);
 }
 
-/** The rules with an id. Those of an optional lab count if labs 2A to 2E have none, or if the labs play no Raft. */
+/**
+ * Finds the rules with an id. If both labs 2A to 2E and an optional lab have the id, the former count, unless `course`
+ * has no lab that plays a Raft.
+ */
 function rulesWith(course: readonly Lab[], key: string): readonly Rule[] {
   const ofRaft = rules.filter(({ id }) => id === key);
   const optional = optionalRulesOf(course).find(({ id }) => id === key);
@@ -117,12 +120,14 @@ function optionalRulesOf(course: readonly Lab[]): readonly Rule[] {
     .flatMap((lab) => [...withHarmlessParts(lab.properties), ...(lab.rules ?? [])]);
 }
 
-/** Ignores case, and the punctuation around a name that was copied from a report. */
+/**
+ * Normalizes a name for the look-up. It ignores case, and the punctuation around a name that was copied from a report.
+ */
 function keyOf(name: string): string {
   return (name.toLowerCase().match(/[a-z\d]+(?:\.\d+)?/g) ?? []).join('-');
 }
 
-/** The first stage. */
+/** Writes the first stage of a hint, which says what the scenarios or the rules with the given name check. */
 function checksOf(
   named: readonly LabScenario[],
   namedRules: readonly Rule[],
@@ -165,6 +170,7 @@ function scenarioText({ lab, scenario }: LabScenario, places: HintPlaces): reado
   ];
 }
 
+/** Lists the scenarios that share a name, so that the student can choose one. */
 function namesakesText({ id, name }: Scenario, named: readonly LabScenario[]): readonly string[] {
   return [
     `${name}: ${named.length} scenarios have this name`,
@@ -173,6 +179,7 @@ function namesakesText({ id, name }: Scenario, named: readonly LabScenario[]): r
   ];
 }
 
+/** The usual mistakes of a hint, for the student's language. */
 export function mistakesOf({ mistakes, isOfService }: Hint, language: string): readonly string[] {
   const form = language === 'go' ? 'go' : 'typescript';
   return mistakes.map((one) =>
@@ -180,6 +187,7 @@ export function mistakesOf({ mistakes, isOfService }: Hint, language: string): r
   );
 }
 
+/** The second stage of a hint: what to read, and which functions to look at. */
 export function placesOf({ read, lookAt, isOfService }: Hint, language: string): readonly string[] {
   const names = lookAt.map((name) => inLanguage(`\`${name}\``, language, isOfService));
   const functions = new Intl.ListFormat('en-GB').format(new Set(names));

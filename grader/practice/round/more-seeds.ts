@@ -1,4 +1,7 @@
-/** Looks for luck in labs that have passed: a grading with a salt plays other seeds. */
+/**
+ * Plays more seeds of the labs that have passed. A Raft can pass its usual seeds by luck, and then lose points in the
+ * instructor's grading, which uses other seeds. A seed that reveals such a failure is called unlucky.
+ */
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
 import { playJobs } from '../../grade/scenario-jobs.ts';
 import { kindOf, type Lab } from '../../run/lab.ts';
@@ -9,7 +12,7 @@ import { earnsPoints } from '../../run/verdict.ts';
 import { doneLabs, gradesOf, type LabResults, type SeedProgress } from './results.ts';
 import { ifKilled } from './runner.ts';
 
-/** Each scenario gets this many times its own number of seeds. */
+/** The number of extra batches for each scenario. Each has as many seeds as the scenario itself. */
 const TURNS = 5;
 
 /** Some seeds of a scenario. */
@@ -26,7 +29,10 @@ export interface SeedPlayer {
   onProgress(progress: SeedProgress): void;
 }
 
-/** The labs that are done, or whose only failures are excused habits. A module has no seeds. */
+/**
+ * The labs that get more seeds: those that are done, or whose failed runs are all excused and still earn their points.
+ * Lab 2S judges a TLA+ module, and has no seeds.
+ */
 export function labsForMoreSeeds(results: LabResults): readonly Lab[] {
   const { isWhole, saved, next, labs, grades } = results;
   const earns = ({ id }: Scenario): boolean => {
@@ -38,7 +44,10 @@ export function labsForMoreSeeds(results: LabResults): readonly Lab[] {
   return passed.filter((lab) => kindOf(lab).form === 'code');
 }
 
-/** The seeds after each scenario's own. All scenarios have a turn before one has its next. */
+/**
+ * Lists the batches of extra seeds, which follow each scenario's own. Every scenario has its first batch before any has
+ * its second.
+ */
 export function moreSeedsOf(results: LabResults): readonly SeedBatch[] {
   return Array.from({ length: TURNS }, (_, turn) =>
     labsForMoreSeeds(results).flatMap((lab) =>
@@ -54,7 +63,10 @@ export function seedJobs(scenario: Scenario, seeds: readonly number[]): readonly
   return seeds.flatMap((seed) => playJobs(scenario, { seeds: 1 }).map((job) => ({ ...job, seed })));
 }
 
-/** Plays {@link moreSeedsOf}, until some seeds would cost points or the time is used up. Returns those seeds. */
+/**
+ * Plays the extra batches in parallel, until one would cost points or the time is used up. Returns that batch with only
+ * its unlucky seeds; `undefined` if there is none.
+ */
 export async function findUnlucky(
   results: LabResults,
   player: SeedPlayer,
@@ -81,8 +93,11 @@ export async function findUnlucky(
 }
 
 /**
- * The first seed that fails, except by a habit that the lab has already paid for; `null` if the time is used up. A killed
- * batch gets a second try, because the machine may have been busy. It does not tell which seed is to blame.
+ * Plays a batch, and returns the first seed that would cost more points, as a list. A harmless rule that the lab
+ * already breaks costs nothing more. Returns `null` if the time is used up.
+ *
+ * A killed batch gets a second try, because the machine may have been busy. If it is killed again, we cannot tell which
+ * seed is to blame, and return all.
  */
 function costlySeeds(
   { lab, scenario, seeds }: SeedBatch,

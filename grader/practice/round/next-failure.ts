@@ -1,4 +1,11 @@
-/** The one failure that a student should look at next. */
+/**
+ * Chooses the one failure that a student should fix next.
+ *
+ * A handout divides its lab into steps, each with some scenarios. A student who is still writing the lab follows these
+ * steps, and should see the first one that fails. A student who has nearly finished should see the worst failure,
+ * because a broken safety rule caps the lab's points. The order is that of `rankOf`: an unsafe step, a crash, a stall,
+ * a harmless rule.
+ */
 import { isSafetyRule } from '../../checkers/harmless.ts';
 import type { Lab } from '../../run/lab.ts';
 import { SAFETY_CAP, type ScenarioGrade } from '../../run/points.ts';
@@ -6,6 +13,7 @@ import { type Failure, failuresOf, rankOf, STALL_RANK } from '../../run/report/f
 import type { Scenario } from '../../run/scenario.ts';
 import type { PathStep } from './path.ts';
 
+/** A failed scenario, with its step of the handout. */
 export interface FailedStep extends Pick<PathStep, 'lab' | 'step'> {
   readonly grade: ScenarioGrade;
 }
@@ -19,38 +27,42 @@ export interface StepPlayer {
 }
 
 /**
- * A student who is still writing a lab follows its steps, so the first step that fails comes first. Once the lab has more
- * points than the cap allows, its worst failure does. A habit gives way to all other failures, but not to a stub.
- * The grades are read in the handout's order, so the choices do not depend on the speed of the workers.
+ * Goes through the steps in the handout's order, and returns the failure to fix next. The order is fixed, so the choice
+ * does not depend on the speed of the workers.
+ *
+ * - In the first step that fails, an unsafe step or a crash is chosen at once. A habit alone does not make a step fail.
+ * - If the lab is under construction, the worst failure up to the end of that step is chosen.
+ * - Otherwise the search goes on to the end of the lab, and chooses its worst failure.
  */
 export async function nextFailure(
   path: readonly PathStep[],
   player: StepPlayer,
 ): Promise<FailedStep | undefined> {
   const failed: FailedStep[] = [];
-  /** The choice after the first step that fails. Later steps cannot replace it while the lab may be under construction. */
-  let held: FailedStep | undefined;
+  /** The worst failure up to the first step that fails. It is the result if the lab proves to be under construction. */
+  let firstStepChoice: FailedStep | undefined;
   for (const { lab, step, scenarios } of path) {
-    if (held !== undefined && lab !== held.lab) break;
+    if (firstStepChoice !== undefined && lab !== firstStepChoice.lab) break;
     for (const scenario of scenarios) {
-      // A search takes longer than the rest of its lab, so no report waits for it.
-      if (held !== undefined && scenario.search !== undefined) held = worstOf(failed);
-      const known = held ?? worstOf(failed);
+      // A search takes longer than the rest of its lab, so show the worst failure so far before waiting for it.
+      if (firstStepChoice !== undefined && scenario.search !== undefined)
+        firstStepChoice = worstOf(failed);
+      const known = firstStepChoice ?? worstOf(failed);
       if (known !== undefined) await player.preview(known);
       const grade = await player.grade(lab, scenario);
-      if (isExplainedBy(held, scenario, grade)) continue;
+      if (isExplainedBy(firstStepChoice, scenario, grade)) continue;
       if (grade.verdict !== 'passed') failed.push({ lab, step, grade });
-      if (held === undefined && rankOfGrade(grade) < STALL_RANK) return worstOf(failed);
-      if (held !== undefined && isUnderConstruction(lab, failed)) return held;
+      if (firstStepChoice === undefined && rankOfGrade(grade) < STALL_RANK) return worstOf(failed);
+      if (firstStepChoice !== undefined && isUnderConstruction(lab, failed)) return firstStepChoice;
     }
-    if (held !== undefined || failed.every(isHabit)) continue;
-    held = worstOf(failed);
-    if (isUnderConstruction(lab, failed)) return held;
+    if (firstStepChoice !== undefined || failed.every(isHabit)) continue;
+    firstStepChoice = worstOf(failed);
+    if (isUnderConstruction(lab, failed)) return firstStepChoice;
   }
   return worstOf(failed);
 }
 
-/** Any failed run is worse than none. */
+/** True if a failure should be fixed before another one. Any failed run is worse than no failure. */
 export function isWorse(grade: ScenarioGrade, other: ScenarioGrade | undefined): boolean {
   return rankOfGrade(grade) < rankOfGrade(other);
 }
@@ -72,11 +84,15 @@ function describeHarm({ result: { verdict, rule, isExcused, unfinished } }: Fail
   return isExcused ? 'breaks a rule, but goes on and passes' : 'loses points for a broken rule';
 }
 
+/** True if a scenario only breaks a harmless rule, and still earns its points. */
 export function isHabit({ grade }: Pick<FailedStep, 'grade'>): boolean {
   return grade.failure?.isExcused === true;
 }
 
-/** A rule that an earlier step breaks is the likely cause if a search stalls, and that step teaches it. */
+/**
+ * True if a search has stalled after an earlier step broke a rule. That rule is the likely cause, so the stall is
+ * ignored.
+ */
 function isExplainedBy(
   earlier: FailedStep | undefined,
   { search }: Scenario,
@@ -86,7 +102,10 @@ function isExplainedBy(
   return hasStalled && Boolean(earlier?.grade.failure?.rule);
 }
 
-/** True if a lab reaches a stub, or its scenarios have lost more points than the cap would take. */
+/**
+ * True if the student is still writing a lab: it reaches a stub, a basic scenario earns nothing, or it has lost at
+ * least as many points as the cap for a broken safety rule would take.
+ */
 function isUnderConstruction(lab: Lab, failed: readonly FailedStep[]): boolean {
   const grades = failed.flatMap((one) => (one.lab === lab ? one.grade : []));
   const lost = grades.reduce((sum, { points, earned }) => sum + points - earned, 0);
@@ -95,12 +114,12 @@ function isUnderConstruction(lab: Lab, failed: readonly FailedStep[]): boolean {
   return grades.some(isBlocked) || lost >= (100 - SAFETY_CAP) * (lab.scoring?.weight ?? 1);
 }
 
-/** Of equally bad failures, it is the first in the handout. */
+/** Returns the worst failure. Of equally bad ones, it takes the first in the handout. */
 function worstOf(failed: readonly FailedStep[]): FailedStep | undefined {
   return failed.toSorted((one, other) => rankOfGrade(one.grade) - rankOfGrade(other.grade))[0];
 }
 
-/** A stub has no run to show, so it comes last. */
+/** A lower rank is worse. A grade without a failed run to show, such as that of a stub, comes last. */
 function rankOfGrade(grade: ScenarioGrade | undefined): number {
   const [failure] = failuresOf(grade === undefined ? [] : [grade]);
   return failure === undefined ? Number.MAX_SAFE_INTEGER : rankOf(failure);

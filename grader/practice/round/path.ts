@@ -1,4 +1,7 @@
-/** A lab as a path of steps. */
+/**
+ * Groups the scenarios of a lab by the steps of its handout. The path is the list of these steps, which a student
+ * follows in order.
+ */
 import { firstStepFor, type HandoutStep } from '../../../labs/steps.ts';
 import type { Lab } from '../../run/lab.ts';
 import { capitalized } from '../../run/report/words.ts';
@@ -29,7 +32,7 @@ export function pathOf(lab: Lab, isWhole: boolean): readonly PathStep[] {
     .filter((step) => step.scenarios.length > 0);
 }
 
-/** The text of a step without its list of scenarios, so that it begins with its goal. */
+/** Removes the list of scenarios, such as "2A.1 to 2A.3: ", from the start of a step's text. The goal remains. */
 export function goalOf(text: string): string {
   return capitalized(text.replace(/^(?:[0-9A-Z]+\.\d+(?:,? and |, | to )?)+: /, ''));
 }

@@ -1,4 +1,9 @@
-/** Turns the failures of a round into reports: first the verdict, then the steps, then the explanation and the picture. */
+/**
+ * Builds the report on the failure that the student should fix next. That failure is `results.next`, the "next thing".
+ *
+ * The slow parts come last, so that the student need not wait for them. The verdict shows at once, then the steps of
+ * the run, and at last the specification's explanation and the picture.
+ */
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
 import {
   briefFailure,
@@ -21,6 +26,7 @@ import { ifKilled } from './runner.ts';
 /** Gets the results each time that the report of their next thing is complete. */
 export type ReportListener = (results: LabResults) => void;
 
+/** The parts of a round that the reporter uses. */
 interface ReportedRound {
   readonly options: RoundOptions;
   readonly grade: ScenarioPlayer;
@@ -31,7 +37,7 @@ interface ReportedRound {
 
 export class RoundReporter {
   readonly #round: ReportedRound;
-  /** The runs of the next thing. */
+  /** The report and the traces of the next thing; `null` until its run has been described. */
   #traced: TracedFailure | null = null;
   #isComplete = false;
 
@@ -86,7 +92,9 @@ export class RoundReporter {
     return { ...traced, details: { ...traced.details, specification } };
   }
 
-  /** Saves a finding of the search as a test. */
+  /**
+   * If the next thing is a run that a search has found, and nothing else fails in its lab, saves that run as a test.
+   */
   async keepFinding(): Promise<void> {
     const [results, traced] = [this.#round.results(), this.#traced];
     const { next, saved, folder } = results;
@@ -98,7 +106,10 @@ export class RoundReporter {
     if (isNews && keeper) this.#round.update({ kept: await keeper.keep(traced, folder) });
   }
 
-  /** From lab 2E on, any script of a later lab can show that it is not begun, see `doneLabs`. */
+  /**
+   * True if the student has finished the labs before this one, and has not begun it. Its failure then needs no report.
+   * From lab 2E on, any scenario may be the one that reaches a stub, so this waits for all but the searches.
+   */
   async #isUnbegun(lab: Lab): Promise<boolean> {
     if (lab !== this.#round.results().labs[0] && hasFeature(lab, 'membership')) {
       const scripts = lab.scenarios.filter(({ search }) => search === undefined);
@@ -107,7 +118,7 @@ export class RoundReporter {
     return doneLabs(this.#round.results()).length > 0;
   }
 
-  /** A run that had to be killed is not played again. */
+  /** Plays a failed run again, to get its steps and traces. A run that had to be killed gets only its verdict. */
   async #describe(lab: Lab, failed: Failure): Promise<TracedFailure> {
     const details = briefFailure(failed, lab, this.#round.results().folder);
     const brief = { details, traces: { shortest: null, whole: null } };
@@ -118,6 +129,7 @@ export class RoundReporter {
     );
   }
 
+  /** Returns the lines in which the specification explains a failure. */
   #explain(lab: Lab, traced: TracedFailure): Promise<readonly string[]> {
     return this.#round.do(lab, diagnoseJobs(traced, lab)).then(
       diagnosisOf,

@@ -1,4 +1,7 @@
-/** Everything that is known about one version of the student's code, and the sentences that both outputs say about it. */
+/**
+ * The results of a round: everything that is known about one version of the student's code. This file also has the
+ * sentences about them that `raft-lab lab`, its watch screen and the lab page share.
+ */
 
 import { labs as allLabs } from '../../../labs/index.ts';
 import type { TracedFailure } from '../../grade/scenario-jobs.ts';
@@ -16,7 +19,7 @@ const NAMES_MAX = 4;
 /** A round may stop when an endless loop has ended this many scenarios. Each such run is slow, and shows nothing new. */
 const LOOPS_MAX = 5;
 
-/** The command line of `lab`. */
+/** What a round plays, as the user has chosen it with the arguments of `raft-lab lab`. */
 export interface LabChoice {
   readonly labs: readonly Lab[];
   /** The labs that are played briefly afterwards, to see whether a change has broken them. */
@@ -42,7 +45,10 @@ export function choiceOptions({ past, onOwnRaft }: LabChoice): string {
   return `${past.length === 0 ? '' : ` --past ${past.join(' ')}`}${onOwnRaft ? ' --raft own' : ''}`;
 }
 
-/** With `--past` or `--raft own`, only `lab` can play the run again. */
+/**
+ * Makes sure that a failure's command repeats its run. `replay` knows neither `--past` nor `--raft own`, so with these
+ * options the command becomes one of `lab`.
+ */
 export function replayable(lab: Lab, failure: FailureDetails, choice: LabChoice): FailureDetails {
   const options = choiceOptions(choice);
   if (options === '' || kindOf(lab).form === 'module') return failure;
@@ -60,6 +66,7 @@ export interface NextThing extends Pick<PathStep, 'lab' | 'step'> {
   readonly whyFirst?: string | undefined;
 }
 
+/** The results of the saved schedules: runs that a search once found, and that are now played as tests. */
 export interface SavedResults {
   readonly passed: number;
   readonly failed: readonly TracedFailure[];
@@ -135,7 +142,10 @@ export function failedOf(
   return gradesOf(part, results).filter(({ verdict }) => verdict !== 'passed');
 }
 
-/** The grades whose stubs a report names. Each exercise of a module is a stub of its own, so only the next step counts. */
+/**
+ * The grades whose stubs a report names: those of the whole lab. In lab 2S, each exercise is a stub of its own, so only
+ * those of the next step count.
+ */
 export function stubGradesOf(
   { lab, grade }: NextThing,
   results: LabResults,
@@ -194,12 +204,15 @@ export function savedLines({ saved: { passed, failed } }: LabResults): readonly 
   return all === 0 ? [] : [`${who}${counted(all, 'saved schedule')} passed.`];
 }
 
-/** Luck, schedules that cannot be played, scenarios that could not be judged or were stopped, and slow code. */
+/**
+ * Writes the warnings: about a scenario that passed by luck, schedules that cannot be played, scenarios that could not
+ * be judged or were stopped, and slow code.
+ */
 export function warningLines(results: LabResults): readonly string[] {
   const unjudged = [...results.grades.values()].filter(({ verdict }) => verdict === 'not judged');
   const run = results.next?.failure?.run;
   const own = results.labs.flatMap((lab) => gradesOf(lab, results));
-  // Any other failure comes before such a run, even one that costs less.
+  // A killed run is the last to become the next thing, although it may cost the most. So it gets a warning.
   const killed = run && !run.unfinished && own.find(({ failure }) => failure?.unfinished);
   const isUnlucky = run !== undefined && results.unlucky.get(run.scenario)?.includes(run.seed);
   return [
@@ -215,7 +228,7 @@ export function warningLines(results: LabResults): readonly string[] {
   ].map(plainly);
 }
 
-/** The other scenarios of the lab that break the same rule as the next thing. */
+/** Counts the other scenarios of the lab that break the same rule as the next thing. */
 export function sameRuleCount(results: LabResults): number {
   const { next } = results;
   const rule = next?.failure?.run.rule?.id;
@@ -255,14 +268,18 @@ export function stopText({ next, grades }: LabResults): string | null {
   return `Stopped, because ${plainly(run.handler)} never returns in ${LOOPS_MAX} scenarios.`;
 }
 
-/** The labs at the start that pass in full. There are none while a later lab, which is begun, needs attention. */
+/**
+ * Returns the labs to announce as done: all chosen labs if they pass, or those before the first lab that the student
+ * has not begun. If a lab is begun and fails, there are none, because the student should see its failure instead.
+ */
 export function doneLabs(results: LabResults): readonly Lab[] {
   const { labs, isWhole, next, saved } = results;
   if (!isWhole || saved.failed.length > 0) return [];
   const open = labs.findIndex((lab) => !isPassed(lab, results));
   const lab = labs[open];
   if (lab === undefined) return labs;
-  // From lab 2E on, a Raft without the lab's handlers breaks rules, which is no news to the student.
+  // A lab is not begun if its next failure is a stub. From lab 2E on, a stub in any scenario counts, because a Raft
+  // without the lab's handlers also breaks rules.
   const telling = hasFeature(lab, 'membership') ? gradesOf(lab, results) : [next?.grade];
   const isUnbegun = telling.some((grade) => grade?.verdict === 'not written yet');
   return isUnbegun && next?.lab === lab ? labs.slice(0, open) : [];
@@ -325,7 +342,10 @@ export function progressText(results: LabResults): string {
   return `Playing: ${results.grades.size} of ${counted(all.length, 'scenario')}`;
 }
 
-/** Stands in for a report while there is no next thing. A later scenario can fail before an earlier one has ended. */
+/**
+ * The text to show while there is no next thing yet. A scenario may already have failed, while an earlier one, which
+ * would come first, is still running.
+ */
 export function pendingText({ grades }: LabResults): string {
   const hasFailed = [...grades.values()].some(({ verdict }) => verdict !== 'passed');
   return hasFailed

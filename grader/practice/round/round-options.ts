@@ -1,4 +1,4 @@
-/** The surroundings of a round: the student's machine, or the lab page. */
+/** What a round needs from the program that runs it, which is `raft-lab lab` or the lab page. */
 
 import type { TracedFailure } from '../../grade/scenario-jobs.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
@@ -8,7 +8,7 @@ import type { SavedSchedules } from '../../worker/local/saved-schedules.ts';
 import type { LabResults } from './results.ts';
 import type { Workers } from './runner.ts';
 
-/** Stores the failure that a round ends with, and has those of earlier rounds. */
+/** Stores pictures of failures, and the runs that searches have found. Later rounds play these runs as tests. */
 export interface FailureKeeper {
   /** Returns the failure with the path of its picture, if it has one. */
   withPicture(failure: FailureDetails, traces: FlightTraces): Promise<FailureDetails>;
@@ -25,7 +25,7 @@ export interface RoundOptions {
   readonly before?: LabResults | undefined;
   /** The file that has changed since then. */
   readonly changed?: string | undefined;
-  /** Ends the round with its reason. */
+  /** Aborts the round, for example when the code changes again. The round then throws the signal's reason. */
   readonly signal: AbortSignal;
   /** See `practice/type-check/type-errors.ts`. Without it, types are not checked. */
   typeErrors?(

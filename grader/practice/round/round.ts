@@ -1,6 +1,9 @@
 /**
- * Plays the labs on one version of the student's code: the last failure first, then the steps of the handout in their
- * order, then the earlier labs. It reports each result as soon as it is known.
+ * A round plays the labs on one version of the student's code. It begins with the scenario that failed last time, goes
+ * on with the steps of the handout in their order, and ends with the earlier labs.
+ *
+ * Each result is published as soon as it is known. `results.next`, the "next thing", is the failure to fix first:
+ * `next-failure.ts` chooses it, and `reporter.ts` builds its report.
  */
 
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
@@ -41,6 +44,7 @@ import { slowCodeLines, type TimeSpent } from './time-spent.ts';
 export class LabRound {
   readonly #options: RoundOptions;
   readonly #path: readonly PathStep[];
+  /** The grade of each scenario that has been started, by its id. */
   readonly #plays = new Map<string, Promise<ScenarioGrade>>();
   readonly #reporter: RoundReporter;
   /** By the id of their lab. */
@@ -55,6 +59,7 @@ export class LabRound {
     const { before, changed = null } = options;
     this.#options = options;
     this.#path = choice.labs.flatMap((lab) => pathOf(lab, choice.isWhole));
+    // A scenario that the last round did not reach keeps its result from the rounds before.
     const known = [...(before?.passedBefore ?? []), ...(before?.grades.keys() ?? [])];
     const passed = known.filter((id) => (before?.grades.get(id)?.verdict ?? 'passed') === 'passed');
     const { unlucky } = before ?? noResults(choice);
@@ -72,7 +77,11 @@ export class LabRound {
     return this.#results;
   }
 
-  /** @param first - The id of the scenario to play first. */
+  /**
+   * Plays the whole round. If the code cannot be loaded, the results say so in `problem`.
+   *
+   * @param first - The id of the scenario to play first.
+   */
   async play(first?: string, onReport?: ReportListener): Promise<void> {
     const { signal } = this.#options;
     this.#update({});
@@ -98,7 +107,7 @@ export class LabRound {
     return await this.#grade(lab, scenario, choice);
   }
 
-  /** The same for a saved schedule. Returns `null` if it passes. */
+  /** Plays one saved schedule for a test runner. Returns its failure, or `null` if it passes. */
   async playSchedule(name: string): Promise<TracedFailure | null> {
     await this.#open();
     const files = await this.#options.keeper?.saved?.(this.#results.folder);
@@ -116,8 +125,8 @@ export class LabRound {
   }
 
   /**
-   * Follows {@link play}, and plays more seeds of the labs that have passed. A scenario keeps a seed that fails, also in
-   * later rounds, and becomes the next thing.
+   * Plays more seeds of the labs that have passed, after {@link play}. If a seed fails, its scenario becomes the next
+   * thing, and later rounds play that seed too.
    *
    * @returns Whether a seed has failed.
    */
@@ -171,7 +180,7 @@ export class LabRound {
     return lab && grade ? await this.#reporter.report(lab, grade, isBrief) : null;
   }
 
-  /** Nothing else runs yet, so this verdict comes as early as it can. */
+  /** Plays one scenario before all others, so that its verdict comes as early as it can. */
   async #playFirst(first?: string): Promise<void> {
     const step = this.#path.find(({ scenarios }) => scenarios.some(({ id }) => id === first));
     const scenario = step?.scenarios.find(({ id }) => id === first);
@@ -180,6 +189,7 @@ export class LabRound {
     if (grade.verdict !== 'passed') await this.#reporter.show({ ...step, grade });
   }
 
+  /** Plays the saved schedules and all scenarios, and reports failures meanwhile. It may stop early, see `stopText`. */
   async #playRest(workers: number, onReport?: ReportListener): Promise<void> {
     this.#checkTypes();
     const files = await this.#options.keeper?.saved?.(this.#results.folder);
@@ -189,15 +199,15 @@ export class LabRound {
     const all = workers > 1 ? playAll() : reported.then(playAll);
     const stopped = await Promise.race([
       Promise.all([all, reported]).then(() => null),
-      reported.then(() => this.#stopped()),
+      reported.then(() => this.#waitForStop()),
     ]);
     if (stopped !== null) return this.#update({ stopped });
     await this.#reporter.keepFinding();
-    if (this.#results.showsOutput && this.#results.next === null) await this.#listen();
+    if (this.#results.showsOutput && this.#results.next === null) await this.#collectOutput();
   }
 
   /** Resolves with the reason to stop, as soon as there is one. */
-  #stopped(): Promise<string> {
+  #waitForStop(): Promise<string> {
     return new Promise((resolve) => {
       if (!this.#options.mayStop) return;
       this.#onUpdate = () => {
@@ -208,8 +218,8 @@ export class LabRound {
     });
   }
 
-  /** Plays the first run again, for its output. */
-  async #listen(): Promise<void> {
+  /** Plays the first run again, to show what the student's code prints. */
+  async #collectOutput(): Promise<void> {
     const [lab] = this.#results.labs;
     const scenario = lab?.scenarios[0]?.id;
     if (lab === undefined || scenario === undefined || kindOf(lab).form !== 'code') return;
@@ -237,9 +247,11 @@ export class LabRound {
     this.#typeCheck.catch(() => {}); // `typesChecked` throws it.
   }
 
+  /** Queues all scenarios of the chosen labs, and then a brief version of those of the earlier labs. */
   #startAll(workers: number): readonly Promise<ScenarioGrade>[] {
     const all = this.#path.flatMap(({ lab, scenarios }) => scenarios.map((one) => ({ lab, one })));
-    // A search takes as long as dozens of scenarios. If it started last, the other cores would wait for it.
+    // A search takes as long as dozens of scenarios. If it started last, the other cores would wait for it. So the last
+    // searches start first, on all workers but one.
     const searches = all.filter(({ one }) => one.search !== undefined).slice(1 - workers);
     return [
       ...[...(workers > 1 ? searches : []), ...all].map(({ lab, one }) => this.#grade(lab, one)),
@@ -253,7 +265,7 @@ export class LabRound {
   #grade(lab: Lab, scenario: Scenario, choice: PlayChoice = {}): Promise<ScenarioGrade> {
     const { id } = scenario;
     const own = playJobs(scenario, { checksDeterminism: true, ...choice });
-    // The report shows the first run that fails.
+    // Seeds that have failed before go first, because the report shows the first run that fails.
     const jobs = [...seedJobs(scenario, this.#results.unlucky.get(id) ?? []), ...own];
     const played =
       this.#plays.get(id) ??
@@ -272,7 +284,7 @@ export class LabRound {
     return played;
   }
 
-  /** Returns the first schedule that fails. */
+  /** Plays the schedules that were saved as tests, and returns the first that fails. */
   async #playSaved(files?: SavedSchedules): Promise<FailedStep | undefined> {
     const labs = labsFor('schedules', this.#results.labs);
     const lab = labs.at(-1);
@@ -315,7 +327,7 @@ export class LabRound {
     if (this.#results.next?.failure === null) onReport?.(this.#results);
   }
 
-  /** Sends jobs in one message. The student waits for all but the plays, so those go last. */
+  /** Sends jobs to a worker as one batch. Jobs other than `play` are urgent, because the student waits for a report. */
   async #do(lab: Lab, jobs: readonly RunJob[]): Promise<readonly JobReport[]> {
     const [first] = jobs;
     if (first === undefined || this.#runner === null) return [];

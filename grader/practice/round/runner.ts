@@ -1,4 +1,7 @@
-/** The places where the jobs of a round run: processes for `raft-lab lab`, and Web Workers for the lab page. */
+/**
+ * Runs the jobs of a round on workers, within the time limits of a grading. The workers are processes for `raft-lab
+ * lab`, and Web Workers for the lab page. A batch is a list of jobs that goes to one worker (`batch.ts`).
+ */
 
 import type { JobReport, RunJob } from '../../grade/jobs.ts';
 import { KILLS_MAX } from '../../grade/kill-limit.ts';
@@ -54,7 +57,10 @@ export class KilledJob extends Error {
     this.unfinished = unfinished;
   }
 
-  /** A worker gave no sign of life. The loop guard cannot stop a built-in, such as a regular expression. */
+  /**
+   * The error for a worker that gave no sign of life. It hangs where the loop guard cannot stop it, for example in a
+   * regular expression.
+   */
   static silent(handler = 'a handler', seed?: number): KilledJob {
     return new KilledJob('endless loop', `${handler} never returns`, seed);
   }
@@ -70,6 +76,7 @@ export function ifKilled<Output>(
   };
 }
 
+/** Grades a scenario whose batch was killed. If the seed is not known, all its runs count as failed. */
 export function killedGrade(
   scenario: Scenario,
   { verdict, message, seed, unfinished }: KilledJob,
@@ -80,7 +87,9 @@ export function killedGrade(
   return gradeScenario(scenario, runs);
 }
 
-/** Gives each job of a batch to a function that has its own queue, such as the judge of a module. */
+/**
+ * Returns a runner that passes each job straight to a function with a queue of its own, such as the judge of lab 2S.
+ */
 export function runnerOf(doJob: (job: RunJob) => Promise<JobReport>): JobRunner {
   return { size: 1, do: ({ jobs }) => Promise.all(jobs.map(doJob)) };
 }
@@ -133,7 +142,7 @@ export function pooledRunner<Worker>(
   doBatch: (batch: RoundBatch, worker: Worker, time: BatchTime) => Promise<readonly JobReport[]>,
 ): JobRunner {
   const usages = new WeakMap<Workload, LabUsage>();
-  /** The worker that keeps the failed run of a scenario. */
+  /** By scenario, the worker that has its failed run in memory. The job that describes that run goes to this worker. */
   const keepers = new Map<string, Worker>();
   function startBatch(batch: RoundBatch): { time: BatchTime; kills: KilledJob[] } {
     const { workload, jobs } = batch;

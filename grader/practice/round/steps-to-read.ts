@@ -1,8 +1,14 @@
-/** No failure leads a student to a step that passes without new code, so the output names such steps. */
+/**
+ * Reminds a student to read the steps of a handout that can pass without new code. The reports lead from one failure to
+ * the next, so the student would otherwise skip these steps.
+ */
 import type { Lab } from '../../run/lab.ts';
 import { doneLabs, type LabResults } from './results.ts';
 
-/** `Read step 3 of lab 2B too: it can pass without new code.` It stands beside the next step, or a lab that is done. */
+/**
+ * Returns a line such as `Read step 3 of lab 2B too: it can pass without new code.`, if such steps come just before the
+ * student's next step, or at the end of a lab that is done.
+ */
 export function readingLines(results: LabResults): readonly string[] {
   const done = doneLabs(results).at(-1);
   if (done !== undefined) return readingLinesUpTo(done, done.steps?.length ?? 0);
@@ -10,6 +16,7 @@ export function readingLines(results: LabResults): readonly string[] {
   return next?.step ? readingLinesUpTo(next.lab, next.step.number - 1) : [];
 }
 
+/** The line for the consecutive steps to read that end with step number `last`. */
 function readingLinesUpTo({ id, stepsToRead = [] }: Lab, last: number): readonly string[] {
   if (!stepsToRead.includes(last)) return [];
   let first = last;
