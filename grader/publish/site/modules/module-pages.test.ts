@@ -6,6 +6,7 @@ import { tlaParser } from '../../../formal/tla/load.ts';
 import { definitionsIn } from '../../../viewer/spec/definitions.ts';
 import { kitText } from '../../handout/kit-files.ts';
 import { reference } from '../chapters/chapters.ts';
+import { splitIntoSections } from '../html/sections.ts';
 import type { SitePage } from '../page.ts';
 import { weakeningsIn } from '../plan.ts';
 import { specification } from '../specification.tsx';
@@ -59,6 +60,14 @@ describe.each(modules)('the page of %s', (file, page) => {
     }
     expect(ids).toEqual([...new Set(ids)]);
     expect(code).not.toMatch(/^(\\\*|\(\*)/m);
+  });
+
+  it('gives the search each definition with its body', async () => {
+    const sections = splitIntoSections('', file, render(page));
+    for (const [name, { text }] of definitionsIn(await kitText(file))) {
+      const body = text.slice(text.indexOf('==')).replace(/\s+/g, ' ').trim();
+      expect(sections.find(({ url }) => url === `#${name}`)?.text, name).toContain(body);
+    }
   });
 });
 
