@@ -8,7 +8,7 @@ import { withoutStarts } from '../../viewer/drawing/views.ts';
 import { filmOf } from '../../viewer/recorder/film.tsx';
 import type { Flight } from '../../viewer/recorder/flight.ts';
 import { ServiceCursor } from '../../viewer/service/service-cursor.ts';
-import { eventsCut, serviceFilmOf, stepsCut } from '../../viewer/service/service-film.ts';
+import { selectEvents, selectSteps, serviceFilmOf } from '../../viewer/service/service-film.ts';
 
 /** The lines of the functions that ran in an event, such as `log.ts:17`. */
 export function linesIn({ listing }: Flight, n: number | undefined): ReadonlySet<string> {
@@ -39,9 +39,9 @@ export function picturedEvents({
   }
   if (isServiceTrace(trace)) {
     const film = serviceFilmOf(readServiceRecording(trace));
-    const cut = shortest === null ? eventsCut(film, '') : stepsCut(film, String);
-    const { current } = new ServiceCursor(signal(cut), faulty?.n);
-    return { opening: current.value?.event.n, all: cut.moments.map(({ event }) => event.n) };
+    const selection = shortest === null ? selectEvents(film, '') : selectSteps(film, String);
+    const { current } = new ServiceCursor(signal(selection), faulty?.n);
+    return { opening: current.value?.event.n, all: selection.moments.map(({ event }) => event.n) };
   }
   const lines = trace.trimEnd().split('\n');
   const film = filmOf(

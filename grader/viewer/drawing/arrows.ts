@@ -1,4 +1,12 @@
-/** Positions the message arrows and their labels. */
+/**
+ * Positions the arrows in the picture of a whole run, which has a lane for each server and a column for each event.
+ *
+ * An arrow leads from the event that sent a message to the event that received it. In lab 2H, a write to a slow disk is
+ * an arrow too: it runs below its server's lane, from the start of the write to its end. The simulator reports that end
+ * with a message from the server to itself, the notice; `writeIn` returns the number of the write in such a message.
+ *
+ * Each arrow has several candidate positions for its label, and gets the one that overlaps other text least.
+ */
 
 import type { Message, ServerState } from '../../../skeleton/contract/index.ts';
 import { isCrash, writeDoneBy, writeIn } from '../../run/report/writes.ts';
@@ -45,20 +53,25 @@ export interface Box extends Point {
 
 /** Candidate label positions along an arrow, best first: 0 is the sender, 1 the receiver. */
 const TEXT_PLACES = [0.5, 0.62, 0.38, 0.68, 0.32, 0.74, 0.26, 0.8, 0.14, 0.88] as const;
-/** The cost of a label that overlaps a band, relative to one that overlaps another label. */
+/**
+ * The cost of a label that overlaps a band (the coloured bar of a lane), relative to one that overlaps another label.
+ */
 const BAND_COST = 0.02;
-/** The distance between the end of a lost message's arrow and the lane of its receiver. Other lanes are further away. */
+/** A lost message's arrow ends this many pixels before the lane of its receiver. */
 const LOST_BEFORE = 20;
 /** The number of preceding events to check for label collisions when a part of the picture is drawn. */
 const NEIGHBOURS = 24;
-/** The distance of the line of a write from its lane. */
+/** The arrow of a write runs this many pixels below the middle of its lane. */
 const WRITE_BELOW = 14;
 /** The width of an arrow that leaves the picture. */
 const LEAVING = 100;
 /** The maximum length of an arrow. If the sender is further away, the arrow does not start at it. */
 const LENGTH_MAX = 2400;
 
-/** The arrows that end in a part of the picture. Their labels also avoid the labels of preceding events. */
+/**
+ * Returns the arrows that end in one part of the picture. A part is a few consecutive columns that are drawn together.
+ * The arrows of the preceding columns are placed too, so that the labels avoid theirs.
+ */
 export function arrowsOf(part: number, layout: Layout): readonly Arrow[] {
   const own = columnsOf(layout, part);
   const arrows = arrowsAt(columnsOf(layout, part, NEIGHBOURS), layout);
@@ -70,7 +83,7 @@ export function arrowsOf(part: number, layout: Layout): readonly Arrow[] {
  * other and the event labels. If there is room, they also avoid the bands of the servers and the names above them.
  */
 export function arrowsAt(columns: readonly Column[], layout: Layout): readonly Arrow[] {
-  const taken = columns.flatMap((column) => wordsOf(column, layout));
+  const taken = columns.flatMap((column) => labelBoxOf(column, layout));
   const bands = layout.rows.map(({ y }) => ({ x: 0, y: y - 24, width: layout.width, height: 34 }));
   const last = columns.at(-1);
   const isEnd = last !== undefined && last === layout.columns.at(-1) && last.fold === undefined;
@@ -82,7 +95,7 @@ export function arrowsAt(columns: readonly Column[], layout: Layout): readonly A
   return arrows.map(({ textPlaces, ...arrow }) => {
     const costs = textPlaces.map((at) => {
       const box = boxAround(at, arrow.text);
-      return covered(box, taken) + BAND_COST * covered(box, bands);
+      return overlapArea(box, taken) + BAND_COST * overlapArea(box, bands);
     });
     const textAt = textPlaces[costs.indexOf(Math.min(...costs))] ?? textPlaces[0];
     taken.push(boxAround(textAt, arrow.text));
@@ -90,10 +103,11 @@ export function arrowsAt(columns: readonly Column[], layout: Layout): readonly A
   });
 }
 
-/** An arrow with its candidate label positions, best first. */
-type OpenArrow = Omit<Arrow, 'textAt'> & { readonly textPlaces: readonly [Point, ...Point[]] };
+/** An arrow whose label has no position yet. `textPlaces` has the candidates, best first. */
+type UnplacedArrow = Omit<Arrow, 'textAt'> & { readonly textPlaces: readonly [Point, ...Point[]] };
 
-function arrowTo(column: Column, layout: Layout): readonly OpenArrow[] {
+/** Returns the arrow of the message that arrives or is lost in this column, or an empty list if there is none. */
+function arrowTo(column: Column, layout: Layout): readonly UnplacedArrow[] {
   const { moment, x } = column;
   const message = column.fold === undefined ? messageOf(moment) : null;
   if (message !== null && writeIn(message) !== null) return [];
@@ -121,16 +135,16 @@ export function endOfLost(from: Point, to: Point): Point {
   return between(from, to, Math.max(0.5, 1 - LOST_BEFORE / height));
 }
 
-/** The line of the write that an event ends or loses. */
-function writeTo(column: Column, layout: Layout): readonly OpenArrow[] {
+/** Returns the arrow of the write that ends in this column, because it is done or because a crash loses it. */
+function writeTo(column: Column, layout: Layout): readonly UnplacedArrow[] {
   const { event, write } = column.moment;
   const isDone = event.kind === 'step' && event.effects[0]?.type === 'persist';
   const ended = isCrash(event) ? write : isDone ? writeDoneBy(event.input) : null;
   return column.fold === undefined ? writeLine(ended, column.moment, column, layout) : [];
 }
 
-/** The lines of the writes that are still in flight in the last column. */
-function writesAfter(column: Column, layout: Layout): readonly OpenArrow[] {
+/** Returns the arrows of the writes that are still in flight in the last column. They leave the picture. */
+function writesAfter(column: Column, layout: Layout): readonly UnplacedArrow[] {
   return layout.rows.flatMap(({ lane }) => {
     const last = lane.moments.findLast(({ event }) => event.n <= column.moment.event.n);
     if (last === undefined || isCrash(last.event)) return [];
@@ -138,13 +152,19 @@ function writesAfter(column: Column, layout: Layout): readonly OpenArrow[] {
   });
 }
 
-/** A line under a lane, from the start of a write to a column. The labels of the events explain it. */
+/**
+ * Returns the arrow of a write, from the event that began it to `column`. It has no label, because the labels of the
+ * events explain it.
+ *
+ * @param write - The number of the write; `null` gives no arrow.
+ * @param last - An event of the writing server. The start of the write is searched backwards from here.
+ */
 function writeLine(
   write: number | null,
   last: RunMoment,
   column: Column,
   layout: Layout,
-): readonly OpenArrow[] {
+): readonly UnplacedArrow[] {
   const row = rowOf(layout, last.server);
   if (write === null || row === undefined) return [];
   for (let start: RunMoment | null = last; start !== null; start = start.previous) {
@@ -159,7 +179,7 @@ function writeLine(
 }
 
 /** Arrows for the messages that the last event sends. They never arrive, but one of them may be the mistake. */
-function arrowsFrom(column: Column, layout: Layout): readonly OpenArrow[] {
+function arrowsFrom(column: Column, layout: Layout): readonly UnplacedArrow[] {
   const { moment, x } = column;
   const { event, server } = moment;
   const sender = rowOf(layout, server);
@@ -188,17 +208,19 @@ function stateBefore({ event, previous }: RunMoment): ServerState | null {
   return event.kind === 'fault' && previous?.event.kind === 'step' ? previous.event.state : null;
 }
 
+/** The point on a line at the fraction `place` of its length. */
 export function between(from: Point, to: Point, place: number): Point {
   return { x: from.x + (to.x - from.x) * place, y: from.y + (to.y - from.y) * place };
 }
 
+/** The bounding box of a label, given the middle of its baseline. */
 export function boxAround({ x, y }: Point, text: string): Box {
   const width = widthOf(text) + SPACE;
   return { x: x - width / 2, y: y - 11, width, height: 13 };
 }
 
 /** The bounding box of the label under an event, or of a fold. */
-function wordsOf({ moment, label, x, fold }: Column, layout: Layout): readonly Box[] {
+function labelBoxOf({ moment, label, x, fold }: Column, layout: Layout): readonly Box[] {
   if (fold !== undefined)
     return [{ x: x - FOLD_WIDTH / 2, y: 0, width: FOLD_WIDTH, height: layout.height }];
   const row = rowOf(layout, moment.server);
@@ -210,7 +232,7 @@ function wordsOf({ moment, label, x, fold }: Column, layout: Layout): readonly B
 }
 
 /** The area of a box that others cover, rounded so that equal areas compare as equal. */
-export function covered(box: Box, others: readonly Box[]): number {
+export function overlapArea(box: Box, others: readonly Box[]): number {
   let area = 0;
   for (const { x, y, width, height } of others) {
     const across = Math.min(box.x + box.width, x + width) - Math.max(box.x, x);

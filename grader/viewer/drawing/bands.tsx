@@ -1,4 +1,7 @@
-/** The bands of the servers: the role and the term of a server at each moment, and whether it had a timer. */
+/**
+ * Draws the bands in the picture of a whole run. A band is a horizontal bar in a server's lane, and lasts as long as
+ * the server keeps one role and one term. Its height shows the role, and its colour shows the term.
+ */
 import { type Layout, type Row, spaceFor, xOf } from './layout.ts';
 import type { Band } from './picture.ts';
 import { termColour } from './terms.ts';
@@ -34,6 +37,7 @@ function visibleBands({ row: { lane }, layout, part: { from, to } }: BandsProps)
   });
 }
 
+/** Draws the bands of one server. A server that the scenario plays (a puppet) gets a plain line. */
 export function Bands(props: BandsProps) {
   const { row, layout } = props;
   const { lane, y } = row;
@@ -77,7 +81,7 @@ export function BandTexts(props: BandsProps) {
   );
 }
 
-/** A line under the band while the server lacks its timer. */
+/** Underlines the stretches in which a server has no timer, and so never acts on its own. Adds a label if it fits. */
 function TimerGaps({ row: { lane, y, isBusy }, layout, part: { from, to } }: BandsProps) {
   return (
     <>

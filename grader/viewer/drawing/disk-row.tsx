@@ -1,25 +1,27 @@
-/** A disk as a row in the table of the servers. */
+/** Draws a server's disk as a row in the table of the servers, below the row of its memory. */
 import type { ServerState } from '../../../skeleton/contract/index.ts';
 import { sameJson } from '../../trace/json.ts';
 import { entryAt, snapshotIndex } from '../../trace/log.ts';
 import type { DiskAtEvent } from './disks.ts';
 import { Entry } from './entry.tsx';
 
-/** Values that differ from the server's memory are red, except those from before the step. */
+/** Shows one version of the disk. Values that differ from the server's memory are red. */
 export function DiskRow({
-  then: { label, disk },
+  version: { label, disk },
   state,
   indexes,
 }: {
-  readonly then: DiskAtEvent;
+  readonly version: DiskAtEvent;
   /** The memory; `null` while the server is down. */
   readonly state: ServerState | null;
   readonly indexes: readonly number[];
 }) {
+  // The disk from before the step is expected to differ. It is compared with itself, so that nothing is red.
   const memory = label === 'disk before' ? disk : (state ?? disk);
   const field = (name: 'currentTerm' | 'votedFor') => (
     <td class={disk[name] === memory[name] ? undefined : 'behind'}>{disk[name] ?? '–'}</td>
   );
+  /** True if the memory has this index, in its log or its snapshot, and the disk does not. */
   const isMissing = (index: number): boolean =>
     index > snapshotIndex(disk) &&
     entryAt(disk, index) === undefined &&

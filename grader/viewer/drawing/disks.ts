@@ -9,8 +9,10 @@ export interface DiskAtEvent {
 }
 
 /**
- * Returns the disk after an event. If the event wrote it, an earlier version comes first: a server that sends before
- * it persists has the right disk in the end.
+ * Returns the versions of a server's disk to show for an event. If the event does not write this disk, there is one.
+ *
+ * Otherwise there are two: an earlier version, and the disk after the event. If the server sends a message before its
+ * last `persist`, the earlier version is the disk at the time of sending. The final disk alone would hide that mistake.
  */
 export function disksAt(lane: Lane, { event, server }: RunMoment): readonly DiskAtEvent[] {
   const { disk } = serverAt(lane, event.n);

@@ -1,4 +1,4 @@
-/** An index of a log, as a cell of a table. */
+/** Draws one index of a server's log as a table cell: an entry, a sign for the snapshot, or an empty cell. */
 import type { LogEntry } from '../../../skeleton/contract/index.ts';
 import { payloadText } from '../../run/report/words.ts';
 import { entryAt, snapshotIndex, termAt } from '../../trace/log.ts';
@@ -16,7 +16,9 @@ export function Entry({
   isBehind = false,
 }: {
   readonly index: number;
+  /** The server at the current event. While it is down, the log on its disk is shown. */
   readonly now: Pick<ServerAtEvent, 'state' | 'disk' | 'usesDisk'>;
+  /** The leader's `matchIndex` for this server. The cell with that index gets a mark. */
   readonly matchIndex: number | null;
   /** True for an entry on a disk that the server's memory does not have. */
   readonly isBehind?: boolean;

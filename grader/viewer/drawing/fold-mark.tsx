@@ -1,4 +1,4 @@
-/** A closed fold in the picture: a panel across all lanes. A click opens it. */
+/** Draws a closed fold: a panel across all lanes that replaces a stretch of repeated events. A click opens it. */
 import { type Fold, foldRange, foldWords } from './folds.ts';
 import { FOLD_WIDTH, LINE_HEIGHT, NETWORK_HEIGHT } from './layout.ts';
 import type { RunView } from './run-view.ts';

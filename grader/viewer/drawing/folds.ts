@@ -1,9 +1,15 @@
-/** Folds the stretches of a run in which the servers only repeat themselves. */
+/**
+ * Finds the stretches of a run in which the servers only repeat themselves, so that the picture can hide them. Such a
+ * stretch is a fold. If three servers hold the same failed election 20 times, the picture shows one election, and one
+ * fold for the other 19.
+ *
+ * Events are compared by their shape: the kind of step, without terms, indexes and times.
+ */
 import { shapeOf, shapeOfAny } from '../../run/report/cycle.ts';
 import { counted } from '../../run/report/words.ts';
 import type { RunMoment } from './picture.ts';
 
-/** Consecutive events that take one column until the user opens them. The last one stands for all. */
+/** Consecutive events that share one column until the user opens them. That column belongs to the last event. */
 export interface Fold {
   readonly moments: readonly RunMoment[];
   /** The number of different steps. Terms, indexes and times make no difference. */
@@ -18,8 +24,11 @@ const ROUND_MAX = 15;
 const FOLD_MIN = 8;
 
 /**
- * Finds the repetitions. The first event of each kind, every crash and every change of the network stay in view, and so
- * does one round of the steps that a fold repeats.
+ * Finds the folds of a run. These events stay in view:
+ *
+ * - the first event of each shape, whichever server it happens to;
+ * - every crash, and every change of the network;
+ * - one round of the steps that a fold repeats, just before the fold.
  *
  * @param isKept - True for other events that must stay in view.
  */
@@ -29,25 +38,28 @@ export function foldsOf(
 ): readonly Fold[] {
   const folds: Fold[] = [];
   const seen = new Set<string>();
-  /** The places at which the current round and the current stretch of known steps begin. */
-  let round = 0;
-  let known = 0;
+  /** The index at which the visible round begins: after the last fold, or after the last interruption. */
+  let roundStart = 0;
+  /** The index since which all events have had shapes that were seen before. */
+  let repeatsStart = 0;
+  /** Ends the stretch of repeated events before index `end`, and folds it if it is long enough. */
   const endStretch = (end: number): void => {
-    const length = Math.min(countsOf(moments.slice(known, end)).length, ROUND_MAX);
-    const folded = moments.slice(Math.max(known, round + length), end);
-    known = end + 1;
+    const differentSteps = countsOf(moments.slice(repeatsStart, end)).length;
+    const roundEnd = roundStart + Math.min(differentSteps, ROUND_MAX);
+    const folded = moments.slice(Math.max(repeatsStart, roundEnd), end);
+    repeatsStart = end + 1;
     if (folded.length < FOLD_MIN) return;
     const counts = countsOf(folded);
     const times = [Math.min(...counts), Math.max(...counts)] as const;
     folds.push({ moments: folded, steps: counts.length, times });
-    round = end;
+    roundStart = end;
   };
   for (const [at, moment] of moments.entries()) {
     const { event } = moment;
     const shape = shapeOfAny(event);
-    const isTurn = event.kind === 'world' || event.kind === 'crash' || isKept(moment);
-    if (isTurn || !seen.has(shape)) endStretch(at);
-    if (isTurn) round = at + 1;
+    const isInterruption = event.kind === 'world' || event.kind === 'crash' || isKept(moment);
+    if (isInterruption || !seen.has(shape)) endStretch(at);
+    if (isInterruption) roundStart = at + 1;
     seen.add(shape);
   }
   endStretch(moments.length);
@@ -64,7 +76,10 @@ function countsOf(moments: readonly RunMoment[]): readonly number[] {
   return [...counts.values()];
 }
 
-/** `3 steps` and `8 more times`. If some steps are rarer than others, `up to 8 more times`. */
+/**
+ * Describes a fold in two lines, such as `3 steps` and `8 more times`. If some steps are rarer than others, the second
+ * line is `up to 8 more times`.
+ */
 export function foldWords({ steps, times: [least, most] }: Fold): readonly [string, string] {
   return [counted(steps, 'step'), `${least < most ? 'up to ' : ''}${counted(most, 'more time')}`];
 }

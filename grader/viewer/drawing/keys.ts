@@ -13,7 +13,7 @@ export const RUN_KEYS: readonly (readonly [keys: string, meaning: string])[] = [
   ['Home, End', 'first or last event'],
 ];
 
-/** Returns false if the key means nothing here. */
+/** Moves the cursor as {@link RUN_KEYS} describes. Returns false for any other key. */
 export function moveByKey(runView: RunCursor, { key, shiftKey }: KeyboardEvent): boolean {
   switch (key) {
     case 'ArrowLeft':
@@ -54,7 +54,7 @@ export function useKeys(act: (event: KeyboardEvent) => boolean): void {
 /** False if the key is meant for a text field or the browser. */
 function isForPage({ target, ctrlKey, metaKey, altKey, key }: KeyboardEvent): boolean {
   const isSlider = target instanceof HTMLInputElement && target.type === 'range';
-  // A remote's keys still turn the page after the presenter has chosen from a menu.
+  // A presenter's remote control sends PageUp and PageDown. They must work even while a drop-down has the focus.
   const fields = key.startsWith('Page') ? 'input, textarea' : 'input, textarea, select';
   const isTyped = isSlider
     ? /^(Arrow|Page|Home|End)/.test(key)

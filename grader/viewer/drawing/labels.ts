@@ -1,4 +1,10 @@
-/** Short labels for the picture. `report/story.ts` has the full descriptions of events. */
+/**
+ * The short labels of events and messages in the pictures, such as `becomes leader` and `append 3–5`.
+ * `run/report/story.ts` has the full descriptions of events.
+ *
+ * In lab 2H, a write to the disk takes time and has a number. A message from the server to itself reports that it is
+ * done; `writeIn` returns the number in such a message.
+ */
 
 import type { Configuration } from '../../../skeleton/contract/extensions.ts';
 import type { Effect, Message, ServerState } from '../../../skeleton/contract/index.ts';
@@ -38,18 +44,19 @@ export function labelOf({ event, previous, write }: RunMoment): Label {
     case 'puppet':
       return { cause: null, did: [] };
     case 'crash':
-      // A crash during a step is labelled on that step.
+      // This is a crash between two steps. The case `step` labels a crash during a step.
       return { cause: null, did: crash };
     case 'fault':
       return { cause: causeText(event.input), did: ['fails here'] };
     case 'step':
       return {
         cause: event.input.type === 'restart' && previous === null ? null : causeText(event.input),
-        did: [...deedsOf(event), ...(event.crashed ? crash : [])],
+        did: [...actionLabels(event), ...(event.crashed ? crash : [])],
       };
   }
 }
 
+/** Names the input of a step. Returns `null` for a message from another server, because its arrow has the label. */
 function causeText(input: Input): string | null {
   switch (input.type) {
     case 'deliver':
@@ -69,21 +76,22 @@ function causeText(input: Input): string | null {
   }
 }
 
-function deedsOf(event: StepEvent): readonly string[] {
+/** Lists what a server did in a step. A start has no earlier state to compare with, and gets no label. */
+function actionLabels(event: StepEvent): readonly string[] {
   const { before, effects } = event;
   if (before === null) return [];
   const begun = writeAfter(event, null);
   return [
-    ...roleDeed(event),
-    ...votesOf(effects),
-    ...logDeeds(event),
-    ...commitDeeds(event),
+    ...roleLabels(event),
+    ...voteLabels(effects),
+    ...logLabels(event),
+    ...commitLabels(event),
     ...(begun === null ? [] : [`begins write ${begun}`]),
     ...holdLabels(newlyHeld(event)),
   ];
 }
 
-/** `holds a reply` or `holds 2 messages`; none if there is no message. */
+/** The label for messages that wait for a write (lab 2H): `holds a reply` or `holds 2 messages`; none if none wait. */
 export function holdLabels(held: readonly Message[]): readonly string[] {
   const [one, many] = held.every(({ type }) => type.endsWith('Response'))
     ? ['a reply', 'replies']
@@ -92,7 +100,7 @@ export function holdLabels(held: readonly Message[]): readonly string[] {
 }
 
 /** The committed entries, and the applied ones if they differ. */
-function commitDeeds({ before, state, effects }: StepEvent): readonly string[] {
+function commitLabels({ before, state, effects }: StepEvent): readonly string[] {
   const commitIndex = before?.commitIndex ?? 0;
   const committed =
     state.commitIndex > commitIndex ? range(commitIndex + 1, state.commitIndex) : null;
@@ -104,7 +112,7 @@ function commitDeeds({ before, state, effects }: StepEvent): readonly string[] {
   ];
 }
 
-function roleDeed({ before, state, effects }: StepEvent): readonly string[] {
+function roleLabels({ before, state, effects }: StepEvent): readonly string[] {
   const asks = effects.some((one) => one.type === 'send' && hasName(one.message, 'PreVoteRequest'));
   if (asks && before?.role !== 'leader') return ['asks for pre-votes'];
   const isNewTerm = before?.currentTerm !== state.currentTerm;
@@ -113,7 +121,7 @@ function roleDeed({ before, state, effects }: StepEvent): readonly string[] {
   return [state.role === 'leader' ? 'becomes leader' : 'steps down'];
 }
 
-function votesOf(effects: readonly Effect[]): readonly string[] {
+function voteLabels(effects: readonly Effect[]): readonly string[] {
   return effects.flatMap((effect) => {
     if (effect.type !== 'send' || effect.message.type !== 'RequestVoteResponse') return [];
     const { to, voteGranted } = effect.message;
@@ -121,7 +129,7 @@ function votesOf(effects: readonly Effect[]): readonly string[] {
   });
 }
 
-function logDeeds({ before, state, changedFrom }: StepEvent): readonly string[] {
+function logLabels({ before, state, changedFrom }: StepEvent): readonly string[] {
   if (before === null) return [];
   const snapshot = snapshotIndex(state);
   const snapshots = snapshot > snapshotIndex(before) ? [`snapshot 1–${snapshot}`] : [];
@@ -139,16 +147,16 @@ function logDeeds({ before, state, changedFrom }: StepEvent): readonly string[] 
  * receiver's log extends past the end of an AppendEntries request.
  */
 export function arrowLabel(message: Message, receiver: ServerState | null = null): string {
-  const term =
+  const omitsTerm =
     receiver === null || receiver.currentTerm === message.term || isAdminRequest(message);
-  const isShort =
+  const endsBeforeLog =
     message.type === 'AppendEntriesRequest' &&
     receiver !== null &&
     message.prevLogIndex + message.entries.length < lastIndex(receiver);
   return [
     messageLabel(message),
-    ...(isShort ? [`prev ${message.prevLogIndex}`] : []),
-    ...(term ? [] : [`term ${message.term}`]),
+    ...(endsBeforeLog ? [`prev ${message.prevLogIndex}`] : []),
+    ...(omitsTerm ? [] : [`term ${message.term}`]),
   ].join(message.type === 'RequestVoteRequest' || hasName(message, 'PreVoteRequest') ? ' ' : ', ');
 }
 
@@ -175,6 +183,7 @@ function messageLabel(message: Message): string {
   }
 }
 
+/** The label of a message of labs 2F to 2H; `null` for a message that the student has invented. */
 function extensionLabel(message: Message): string | null {
   if (writeIn(message) !== null) return `write ${writeIn(message)} is done`;
   if (hasName(message, 'PreVoteRequest')) return 'pre-vote?';
@@ -184,7 +193,12 @@ function extensionLabel(message: Message): string | null {
   return hasName(message, 'Reconfigure') ? 'reconfigure' : null;
 }
 
-/** A configuration for the cell of a log, with a line for each part: `old {s1, s2}`, `new {s1, s3}`, `learner {s4}`. */
+/**
+ * Describes a configuration in the cell of a log, with a line for each group of servers: `old {s1, s2}`, `new {s1,
+ * s3}`, `learner {s4}`. A plain configuration is only the list of its servers.
+ *
+ * @param listed - Formats a list of servers.
+ */
 export function configurationLabel(
   configuration: Configuration,
   listed: (servers: readonly string[]) => string,

@@ -1,7 +1,10 @@
 /**
- * The lanes of the servers: their roles and terms, and the messages between them.
+ * Draws a whole run as lanes: a row for each server, and a column for each event. Bars (bands) show each server's role
+ * and term, dots show its events, and arrows show the messages.
  *
- * Only the visible part is drawn. Screen readers get the same information from the step text and the server table.
+ * A run can have thousands of events, so only the visible columns are drawn. They are grouped into numbered parts of a
+ * few columns, and scrolling draws only the parts that come into view. Screen readers get the same information from the
+ * step text and the server table.
  */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { nameOf } from '../../trace/server-name.ts';
@@ -98,8 +101,8 @@ export function Lanes({ runView, failure, changed = NONE }: LanesProps) {
             <Arrows key={part} layout={layout} part={part} />
           ))}
           {bandTexts}
-          {failure !== null && <Tie failure={failure} layout={layout} />}
-          <Ring runView={runView} failure={failure} />
+          {failure !== null && <ContradictionCurve failure={failure} layout={layout} />}
+          <CurrentEventRing runView={runView} failure={failure} />
           {partsBetween(layout, from, to).map((part) => (
             <Marks
               key={part}
@@ -121,6 +124,7 @@ interface PartProps {
   readonly part: number;
 }
 
+/** The arrows that end in one part. */
 function Arrows({ layout, part }: PartProps) {
   return useMemo(
     () =>
@@ -131,6 +135,7 @@ function Arrows({ layout, part }: PartProps) {
   );
 }
 
+/** The events of one part, and the panels that replace repeated events (folds). */
 function Marks({ runView, failure, changed, layout, part }: LanesProps & PartProps) {
   return useMemo(
     () =>
@@ -180,13 +185,13 @@ export function Definitions() {
   );
 }
 
-/** The current event, unless it stands for a closed fold. */
+/** The current event; `null` if it is hidden in a closed fold, which highlights itself. */
 function unfoldedCurrent(runView: RunView): RunMoment | null {
   const { fold } = runView;
   return fold !== undefined && runView.isClosed(fold) ? null : runView.current.value;
 }
 
-/** The columns of the current event and of the failure or the step at which the run stalls. */
+/** Highlights the column of the current event, and that of the failure or of the step at which the run stalls. */
 function Cursor({ runView, failure }: LanesProps) {
   const layout = runView.layout.value;
   const current = unfoldedCurrent(runView);
@@ -210,7 +215,7 @@ function Cursor({ runView, failure }: LanesProps) {
 }
 
 /** The ring around the mark of the current event. */
-function Ring({ runView, failure }: LanesProps) {
+function CurrentEventRing({ runView, failure }: LanesProps) {
   const layout = runView.layout.value;
   const current = unfoldedCurrent(runView);
   const row = rowOf(layout, current?.server ?? null);
@@ -227,7 +232,7 @@ function Ring({ runView, failure }: LanesProps) {
 }
 
 /** A red line to the earlier event that the failure contradicts. */
-function Tie({
+function ContradictionCurve({
   failure: { moment, since },
   layout,
 }: {

@@ -1,7 +1,9 @@
 /**
- * The layout of the picture: a column for each event, a lane for each server.
+ * The layout of the picture of a whole run: a column for each event, and a row for each server.
  *
- * Columns are as wide as their labels, so that these never overlap. Distances say nothing about time.
+ * Columns are as wide as their labels, so that these never overlap. Distances say nothing about time. A stretch of
+ * repeated events can be hidden in a fold, which takes one wide column. Each row has a horizontal bar, the band, which
+ * shows the server's role and term. The labels of its events are below the band.
  */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { StepEvent, TraceEvent } from '../../trace/event.ts';
@@ -44,8 +46,10 @@ export const LINE_HEIGHT = 14;
 export const LABEL_TOP = 28;
 export const FOLD_WIDTH = 164;
 const NO_LABEL: Label = { cause: null, did: [] };
+/** From the top of a row to the middle of its band. */
 const BAND_TOP = 32;
 const THIN_ROW = 30;
+/** The average width of a character. */
 const CHARACTER = 6.4;
 /** The space before the first event. */
 const MARGIN = 44;
@@ -53,7 +57,9 @@ const MARGIN = 44;
 const END = 200;
 /** The space between two texts. */
 export const SPACE = 8;
+/** The least distance between the middles of two columns. */
 const GAP_MIN = 34;
+/** Columns are spread out until their average distance is at most this. */
 const GAP_MAX = 250;
 /** The picture is drawn in parts of this many columns, when they come into view. */
 const PART_LENGTH = 4;
@@ -69,7 +75,7 @@ export function layoutOf(
     const fold = foldAt.get(moment);
     return { moment, fold, label: fold === undefined ? labelOf(moment) : NO_LABEL };
   });
-  const places = placesOf(unplaced.map(halfOf));
+  const places = placesOf(unplaced.map(halfWidthOf));
   const columns = unplaced.map((column, at): Column => ({ ...column, x: places[at] ?? 0 }));
   const rows = rowsOf(lanes, columns);
   const last = rows.at(-1);
@@ -81,7 +87,7 @@ export function layoutOf(
   };
 }
 
-/** The middle of each column, from half of its width. */
+/** Places columns from left to right, given half the width of each. Returns the x position of each middle. */
 function placesOf(halves: readonly number[]): readonly number[] {
   const places: number[] = [];
   let x = MARGIN;
@@ -94,25 +100,26 @@ function placesOf(halves: readonly number[]): readonly number[] {
 }
 
 /** Half of the width of a column. */
-function halfOf({ label: { cause, did }, fold }: Omit<Column, 'x'>): number {
+function halfWidthOf({ label: { cause, did }, fold }: Omit<Column, 'x'>): number {
   if (fold !== undefined) return FOLD_WIDTH / 2 + 2 * SPACE;
   return Math.max(...[cause ?? '', ...did].map(widthOf)) / 2;
 }
 
-/** Spreads the columns out if they do not fill the width of the screen. */
+/** Spreads the columns out if they do not fill the screen, which is `room` pixels wide. */
 export function filling(layout: Layout, room: number): Layout {
   const { columns, width } = layout;
   const gaps = columns.length - 1;
   const length = width - END - (columns[0]?.x ?? 0);
-  const more = Math.min((room - width) / gaps, GAP_MAX - length / gaps);
-  if (gaps < 1 || more <= 0) return layout;
+  const extra = Math.min((room - width) / gaps, GAP_MAX - length / gaps);
+  if (gaps < 1 || extra <= 0) return layout;
   return {
     ...layout,
-    columns: columns.map((column, at) => ({ ...column, x: column.x + more * at })),
-    width: width + more * gaps,
+    columns: columns.map((column, at) => ({ ...column, x: column.x + extra * at })),
+    width: width + extra * gaps,
   };
 }
 
+/** Stacks the rows of the servers. Each row is as high as its tallest label needs. */
 function rowsOf(lanes: readonly Lane[], columns: readonly Column[]): readonly Row[] {
   const lines = new Map<ServerId, number>();
   for (const { moment, label } of columns) {
@@ -148,20 +155,25 @@ export function changesLog(event: TraceEvent): event is StepEvent {
   return event.kind === 'step' && event.changedFrom !== null && event.before !== null;
 }
 
-/** The x position of event `n`. An event without a column is between its neighbours, or at the end of its fold. */
+/**
+ * The x position of event `n`. An event in a closed fold is at the fold's right edge. Any other event without a column
+ * is midway between its neighbours. Infinity means the end of the picture.
+ */
 export function xOf({ columns, width }: Layout, n: number): number {
   if (n === Number.POSITIVE_INFINITY) return width;
   const at = countWhile(columns, ({ moment }) => moment.event.n <= n);
   const before = columns[at - 1];
   const after = columns[at];
-  const own = before?.moment.event.n === n ? before : after;
-  if (own?.fold !== undefined && (own.fold.moments[0]?.event.n ?? 0) <= n)
-    return own.x + FOLD_WIDTH / 2;
+  // A fold has the column of its last event. So if `n` is in a fold, that is the first column at or after `n`.
+  const next = before?.moment.event.n === n ? before : after;
+  const isInFold = next?.fold !== undefined && (next.fold.moments[0]?.event.n ?? 0) <= n;
+  if (isInFold) return next.x + FOLD_WIDTH / 2;
   if (before === undefined) return 0;
   if (before.moment.event.n === n) return before.x;
   const left = before.x + (before.fold === undefined ? 0 : FOLD_WIDTH / 2);
   if (after === undefined) return left;
-  return (left + after.x - (after.fold === undefined ? 0 : FOLD_WIDTH / 2)) / 2;
+  const foldHalf = after.fold === undefined ? 0 : FOLD_WIDTH / 2;
+  return (left + after.x - foldHalf) / 2;
 }
 
 /**
@@ -183,7 +195,7 @@ export function spaceFor(
   );
   for (const column of columns.reverse()) {
     const { x } = column;
-    const half = halfOf(column);
+    const half = halfWidthOf(column);
     if (half === 0) continue;
     if (right - width - SPACE > x + half) return right;
     right = Math.min(right, x - half - SPACE);
@@ -191,14 +203,18 @@ export function spaceFor(
   return right - width > xOf(layout, stretch.from) ? right : null;
 }
 
-/** The numbers of the parts that have columns between two x positions. */
+/** The numbers of the parts that have columns between two x positions. A part is {@link PART_LENGTH} columns. */
 export function partsBetween({ columns }: Layout, from: number, to: number): readonly number[] {
   const first = Math.floor(countWhile(columns, ({ x }) => x < from) / PART_LENGTH);
   const end = Math.ceil(countWhile(columns, ({ x }) => x <= to) / PART_LENGTH);
   return Array.from({ length: Math.max(0, end - first) }, (_, at) => first + at);
 }
 
-/** @param before - The number of columns before the part that are also returned. */
+/**
+ * Returns the columns of one part.
+ *
+ * @param before - The number of columns before the part that are also returned.
+ */
 export function columnsOf({ columns }: Layout, part: number, before = 0): readonly Column[] {
   const first = part * PART_LENGTH;
   return columns.slice(Math.max(0, first - before), first + PART_LENGTH);

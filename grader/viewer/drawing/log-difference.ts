@@ -25,20 +25,24 @@ export function firstDifference(log: Log, other: Log): number {
   if (log.log === other.log && log.snapshot === other.snapshot) return Number.POSITIVE_INFINITY;
   const first = firstIndex(log);
   const ends = [snapshotIndex(other), lastIndex(log) + 1, lastIndex(other) + 1];
-  const places = [first, ...ends, ...changes(log), ...changes(other)];
+  const places = [first, ...ends, ...termStarts(log), ...termStarts(other)];
   const different = places.filter(
     (index) => index >= first && termAt(log, index) !== termAt(other, index),
   );
   return Math.min(...different);
 }
 
-/** The first index at which any logs differ. Each is compared with the least compacted one, whose snapshot hides nothing. */
+/**
+ * Returns the first index at which any of the logs differ. Each log is compared with the one that has the shortest
+ * snapshot, because that one still has the most old entries.
+ */
 export function firstDifferenceAmong(logs: readonly Log[]): number {
   const [whole = emptyDisk] = logs.toSorted((a, b) => snapshotIndex(a) - snapshotIndex(b));
   return Math.min(...logs.map((log) => firstDifference(log, whole)));
 }
 
-function changes(log: Log): readonly number[] {
+/** The log indexes at which a new term begins. They are computed once for each array of entries. */
+function termStarts(log: Log): readonly number[] {
   const places = termChanges.get(log.log) ?? [];
   if (!termChanges.has(log.log)) {
     let last: number | null = null;

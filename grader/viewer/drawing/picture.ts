@@ -1,4 +1,10 @@
-/** A run as a picture: each event with its causes, and the role and term of each server at every moment. */
+/**
+ * Prepares a recorded run for drawing. The result, a {@link Picture}, is plain data without pixels, and all views of a
+ * Raft's run read it.
+ *
+ * A picture has a moment for each event of the trace: the event, with links to the events that caused it. It also has a
+ * lane for each server: that server's moments, and its roles and terms over time.
+ */
 
 import type {
   Message,
@@ -26,9 +32,12 @@ export interface RunMoment {
   readonly sender: RunMoment | null;
   /** The previous event of the same server. */
   readonly previous: RunMoment | null;
-  /** The server's timers after the event. */
+  /** The times at which the server's timers will fire, as of the end of the event. */
   readonly armed: TimerTimes;
-  /** Its newest write in flight, if its disk is slow. A server that is down has lost this write. */
+  /**
+   * In lab 2H, the number of the server's newest write that is not done yet; otherwise `null`. If the server is down,
+   * it has lost this write.
+   */
   readonly write: number | null;
 }
 
@@ -59,7 +68,7 @@ export interface Lane {
   readonly usesDisk: boolean;
 }
 
-/** The administrator has a lane for its requests, but it is no server. */
+/** True for the lane of the administrator, who asks for transfers and configurations but is no server. */
 export function isAdministrator({ server, isPuppet }: Lane): boolean {
   return isPuppet && server === ADMINISTRATOR;
 }
@@ -94,7 +103,7 @@ export interface ServerAtEvent {
   readonly asleepSince: number | null;
 }
 
-/** Draws a run. */
+/** Builds the picture of a recorded run. */
 export function pictureOf({
   run,
   events,
@@ -102,7 +111,7 @@ export function pictureOf({
 }: Recording & Partial<Pick<Recorded, 'ended'>>): Picture {
   const members = watchMembers(run);
   const lanes = new Map(
-    run.servers.map((server) => [server, new LaneDrawer(server, run, members)]),
+    run.servers.map((server) => [server, new LaneBuilder(server, run, members)]),
   );
   const moments: RunMoment[] = [];
   const numbered = new Map<number, RunMoment>();
@@ -128,7 +137,8 @@ export function pictureOf({
   const byName = [...lanes.values()].sort((one, other) =>
     one.server.localeCompare(other.server, 'en', { numeric: true }),
   );
-  // The run of a specification needs no timers. A Raft that never sets one makes no progress.
+  // A missing timer is only worth showing if the run has timers at all; a run of the specification has none. The
+  // exception is a Raft that makes no progress, perhaps because it never sets a timer.
   const needsTimers = longest.size > 0 || ended?.verdict === 'no progress';
   const usesDisk = events.some(involvesDisk);
   const drawn = byName.map((lane) => ({ ...lane, usesDisk, gaps: needsTimers ? lane.gaps : [] }));
@@ -169,6 +179,8 @@ export function serverAt({ moments, gaps, usesDisk }: Lane, n: number): ServerAt
     armed: last?.armed ?? {},
     asleepSince: gap !== undefined && n < gap.to ? gap.from : null,
   };
+  // Walks back through the server's events. The newest step or crash decides the state, which is `undefined` until
+  // then. The newest `persist` decides the disk.
   let state: ServerState | null | undefined;
   for (let moment = last; moment !== null; moment = moment.previous) {
     const { event } = moment;
@@ -193,7 +205,8 @@ export function countWhile<T>(items: readonly T[], isBefore: (item: T) => boolea
   return low;
 }
 
-class LaneDrawer implements Omit<Lane, 'usesDisk'> {
+/** Collects the moments of one server, and derives its bands and the gaps in its timers. */
+class LaneBuilder implements Omit<Lane, 'usesDisk'> {
   readonly server: ServerId;
   readonly isPuppet: boolean;
   readonly moments: RunMoment[] = [];
@@ -223,14 +236,15 @@ class LaneDrawer implements Omit<Lane, 'usesDisk'> {
         standingOf(this.server, this.#members.of(event.state), voters) === 'learner';
       this.#becomes({ from: event.n, role: isLearner ? 'learner' : role, term });
       // A learner, or a server that waits to be added or was removed, starts no election.
-      if (!voters.flat().includes(this.server) || willAct(event.state, armed))
-        this.#endGap(event.n);
+      const needsTimer = voters.flat().includes(this.server);
+      if (!needsTimer || willAct(event.state, armed)) this.#endGap(event.n);
       else if (this.gaps.at(-1)?.to !== Number.POSITIVE_INFINITY) {
         this.gaps.push({ from: event.n, to: Number.POSITIVE_INFINITY });
       }
     }
   }
 
+  /** Begins a new band if the role or the term has changed. */
   #becomes(band: Band): void {
     const last = this.bands.at(-1);
     if (last?.role !== band.role || last.term !== band.term) this.bands.push(band);

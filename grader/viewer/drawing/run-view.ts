@@ -1,4 +1,10 @@
-/** The events on the screen, and the one that the user looks at. */
+/**
+ * The state of a view of a run: the events that it shows, the event that the user looks at, and the scroll position.
+ * The lanes, the ring and the tables all draw from it, and keys and buttons change it.
+ *
+ * A moment is an event with links to its causes. A fold is a stretch of repeated events, which takes a single column
+ * until the user opens it.
+ */
 import { batch, computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import { describeUntimed } from '../../run/report/story.ts';
 import type { Fold } from './folds.ts';
@@ -30,7 +36,9 @@ export class RunView {
   readonly current: ReadonlySignal<RunMoment | null>;
   /** The virtual time of this event in milliseconds. */
   readonly now = computed(() => this.current.value?.event.at ?? 0);
+  /** The event that the user has selected; `null` until they select one. */
   readonly #chosen = signal<RunMoment | null>(null);
+  /** The run with all its events, including those in closed folds. */
   readonly #unfolded: ReadonlySignal<ShownRun>;
   readonly #opened = signal<readonly Fold[]>([]);
 
@@ -56,17 +64,20 @@ export class RunView {
     });
   }
 
-  /** Scrolls position `x` into view. */
+  /**
+   * Scrolls position `x` into view. If it is nearly in view, this scrolls as little as possible. Otherwise it jumps.
+   */
   #follow(x: number): void {
     const room = this.room.value;
     const most = Math.max(0, this.layout.value.width - room);
     const left = Math.min(this.left.peek(), most);
     const [first, last] = [left + EDGE, left + room - EDGE];
-    const by = Math.min(0, x - first) + Math.max(0, x - last);
-    // The events after the opening matter as much as those before it.
+    const overshoot = Math.min(0, x - first) + Math.max(0, x - last);
+    // A jump leaves most of the room to earlier events. At the opening event, the later ones matter as much.
     const isOpening = this.#chosen.peek() === null && this.selection.peek().opening !== undefined;
     const jump = x - room * (isOpening ? 0.4 : 0.75);
-    const wanted = Math.round(Math.abs(by) < room / 4 && !isOpening ? left + by : jump);
+    const isNear = Math.abs(overshoot) < room / 4;
+    const wanted = Math.round(isNear && !isOpening ? left + overshoot : jump);
     this.left.value = Math.max(0, Math.min(wanted, most));
   }
 
@@ -76,6 +87,7 @@ export class RunView {
     return value === null ? -1 : placeOf(value, this.selection.value.moments);
   }
 
+  /** Makes an event the current one. */
   show(moment: RunMoment | null | undefined): void {
     if (moment !== null && moment !== undefined) this.#chosen.value = moment;
   }
@@ -159,6 +171,7 @@ export class RunView {
   }
 }
 
+/** Hides the events of the closed folds, except the last event of each. */
 function folded(run: ShownRun, opened: readonly Fold[]): ShownRun {
   if (run.folds === undefined) return run;
   const folds = run.folds.filter((fold) => !opened.includes(fold));

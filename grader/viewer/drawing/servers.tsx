@@ -1,4 +1,7 @@
-/** All servers at one moment: what they know, what is on their disks, and their logs side by side. */
+/**
+ * The table below the lanes. It has a row for each server, with its role, term, vote, timers and log after the current
+ * event.
+ */
 import type { ReadonlySignal } from '@preact/signals';
 import { type ComponentChildren, Fragment } from 'preact';
 import { useMemo } from 'preact/hooks';
@@ -36,7 +39,7 @@ export function Servers({
   readonly isFollowing?: boolean;
   /** The maximum number of entries to show per log. */
   readonly entriesMax?: number;
-  /** The server whose disk gets rows of its own. Not together with `actions`. */
+  /** The server whose disk gets rows of its own. Those rows have no cell for `actions`, so do not pass both. */
   readonly diskOf?: ServerId | null | undefined;
   /** A column with the state machines, after the logs. */
   readonly machineOf?: ((server: ServerId) => ComponentChildren) | null;
@@ -87,19 +90,19 @@ export function Servers({
           </tr>
         </thead>
         <tbody>
-          {servers.map(({ server, ...then }) => (
+          {servers.map(({ server, ...atEvent }) => (
             <Fragment key={server}>
               <tr class={!isFollowing && server === current?.server ? 'current' : undefined}>
                 <th scope="row">{nameOf(server)}</th>
-                <td class={then.state?.role ?? 'down'}>
-                  {then.state === null ? 'down' : roleOf(server)}
+                <td class={atEvent.state?.role ?? 'down'}>
+                  {atEvent.state === null ? 'down' : roleOf(server)}
                 </td>
-                <Persistent now={then} field="currentTerm" hasRow={server === diskOf} />
-                <Persistent now={then} field="votedFor" hasRow={server === diskOf} />
+                <Persistent now={atEvent} field="currentTerm" hasRow={server === diskOf} />
+                <Persistent now={atEvent} field="votedFor" hasRow={server === diskOf} />
                 {hasTimers && (
                   <td>
                     <TimerBars
-                      server={then}
+                      server={atEvent}
                       longest={picture.longestTimers}
                       now={now}
                       onShow={(event) => runView.showEvent(event)}
@@ -110,14 +113,14 @@ export function Servers({
                 <Entries
                   first={indexes[0] ?? 0}
                   count={indexes.length}
-                  now={then}
+                  now={atEvent}
                   matchIndex={leader?.state.matchIndex[server] ?? null}
                 />
                 {machineOf !== null && <td>{machineOf(server)}</td>}
               </tr>
               {server === diskOf &&
                 disks.map((one) => (
-                  <DiskRow key={one.label} then={one} state={then.state} indexes={indexes} />
+                  <DiskRow key={one.label} version={one} state={atEvent.state} indexes={indexes} />
                 ))}
             </Fragment>
           ))}
@@ -162,7 +165,7 @@ function fieldText(value: number | ServerId | null): string {
   return typeof value === 'string' ? nameOf(value) : `${value ?? '–'}`;
 }
 
-/** A part of a log. A step changes few servers, so the others are not drawn again. */
+/** The cells of `count` log indexes, from `first`. They are memoized, because a step changes only one server's log. */
 function Entries({
   first,
   count,

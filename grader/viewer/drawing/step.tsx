@@ -8,12 +8,12 @@ import { type Fold, foldRange, foldWords } from './folds.ts';
 import { type FailedMoment, messageOf } from './picture.ts';
 import type { RunView } from './run-view.ts';
 
-/** The fields that the contract leaves optional. A missing one can be the bug. */
+/** The optional fields of messages. They are listed even if they are not set, because that can be the bug. */
 const OPTIONAL: Partial<Record<Message['type'], readonly string[]>> = {
   AppendEntriesResponse: ['conflictIndex', 'conflictTerm'],
 };
 
-/** The current event. */
+/** Describes the current event. If that is a closed fold (a hidden stretch of repeated events), describes the fold. */
 export function Step({
   runView,
   failure = null,

@@ -13,6 +13,7 @@ interface TimerScale {
   readonly now?: ReadonlySignal<number> | undefined;
 }
 
+/** Draws a bar for each running timer. If the server lacks its timer, a button leads to the event that left it so. */
 export function TimerBars({
   server: { state, armed, asleepSince },
   onShow,
@@ -22,6 +23,8 @@ export function TimerBars({
   /** Shows the event with this number. */
   onShow(n: number): void;
 }) {
+  // A follower or candidate may have only a heartbeat timer. "No timer" would be wrong then, so the button says "no
+  // election timer".
   const missing = state?.role === 'leader' || armed.heartbeat === undefined ? '' : 'election ';
   return (
     <span class="timers">

@@ -1,13 +1,16 @@
-/** The things that last: the calls of clients, the roles of servers, and partitions. */
+/**
+ * Draws the things that last for a while in the picture of a run of lab 3: the calls of clients, the roles of servers,
+ * and partitions. The picture has a lane for each client and each server.
+ */
 import type { Role } from '../../../skeleton/contract/index.ts';
 import { BAND_HEIGHT } from '../drawing/bands.tsx';
 import { termColour } from '../drawing/terms.ts';
 import { barText, remarkOn } from './marks.ts';
-import { endOf, type ServiceCut, type ServiceFilm } from './service-film.ts';
+import { endOf, type ServiceFilm, type ServiceSelection } from './service-film.ts';
 import { BAR_HEIGHT, positionOf, type ServiceLayout, textWidth } from './service-layout.ts';
 
 export interface LanePartProps {
-  readonly cut: ServiceCut;
+  readonly selection: ServiceSelection;
   readonly layout: ServiceLayout;
   /** The visible part, in pixels. */
   readonly from: number;
@@ -23,6 +26,7 @@ export interface RoleSpan {
   end: number;
 }
 
+/** Divides each server's run into stretches with one role and one term. */
 export function roleSpansOf({ servers, moments }: ServiceFilm): readonly RoleSpan[] {
   const spans = servers.map(
     (server): RoleSpan => ({ server, role: 'follower', term: 0, start: 0, end: Infinity }),
@@ -40,6 +44,7 @@ export function roleSpansOf({ servers, moments }: ServiceFilm): readonly RoleSpa
   return spans;
 }
 
+/** Draws a bar for each visible stretch. Its height shows the role, and its colour shows the term. */
 export function RoleBands({
   layout,
   from,
@@ -81,7 +86,7 @@ export function RoleBands({
 }
 
 /** Red dashes between neighbouring servers while a link between them is cut. */
-export function CutLinks({ cut: { film }, layout }: LanePartProps) {
+export function CutLinks({ selection: { film }, layout }: LanePartProps) {
   const changes = film.moments.flatMap(({ event }) => (event.kind === 'world' ? [event] : []));
   const yOf = (server = ''): number => layout.lanes.get(server) ?? 0;
   const lines = changes.flatMap(({ n, cut }, at) =>
@@ -95,14 +100,15 @@ export function CutLinks({ cut: { film }, layout }: LanePartProps) {
   return <path class="cut-links" d={lines.join('')} />;
 }
 
-export function CallBars({ cut, layout, from, to }: LanePartProps) {
+/** Draws each visible call as a box in its client's lane, from its start to its return. */
+export function CallBars({ selection, layout, from, to }: LanePartProps) {
   return (
     <>
-      {cut.calls.map((call) => {
+      {selection.calls.map((call) => {
         const [x, right] = [positionOf(layout, call.calledAt), positionOf(layout, endOf(call))];
         if (right <= from || x >= to) return null;
         const top = (layout.lanes.get(call.client) ?? 0) - BAR_HEIGHT / 2;
-        const [text, remark] = [barText(call), remarkOn(call, cut.film)];
+        const [text, remark] = [barText(call), remarkOn(call, selection.film)];
         // The words stay on the screen as long as their bar has room for them.
         const xOf = (words: string): number =>
           Math.max(x + 10, Math.min(from + 10, right - textWidth(words) - 18));

@@ -1,10 +1,13 @@
-/** The things that happen at one moment: steps, and the packets and entries that they receive. */
+/**
+ * Draws the things that happen at one moment in the picture of a run of lab 3: a dot for each step, and an arrow for
+ * the packet or the entries that it receives.
+ */
 import { type ServiceMoment, senderOf } from '../../service/report/moments.ts';
 import { ArrowLine } from '../drawing/arrow-line.tsx';
 import type { LanePartProps } from './lane-bars.tsx';
 import { packetArrows } from './packet-arrows.ts';
 import type { ServiceCursor } from './service-cursor.ts';
-import { heightOf } from './service-layout.ts';
+import { markY } from './service-layout.ts';
 
 /** Steps up to this many pixels off screen are drawn, because their words may be partly visible. */
 const MARGIN = 160;
@@ -34,8 +37,12 @@ export function PacketArrows({
   );
 }
 
+/**
+ * Draws each visible step as a dot with its label. The failing step gets a cross, and the earlier step that it
+ * contradicts gets a red ring. A change of the network is a vertical line.
+ */
 export function StepMarks({
-  cut: { film },
+  selection: { film },
   layout,
   from,
   to,
@@ -46,8 +53,11 @@ export function StepMarks({
     <>
       {visible.map(({ moment, x, texts }) => {
         const { event, node } = moment;
-        const y = heightOf(layout, node);
+        const y = markY(layout, node);
         const isFault = moment === film.fault;
+        const isContradicted =
+          event.n === film.ended.since && film.ended.verdict === 'wrong' && !isFault;
+        // The label of an event without a lane is at the top. In a client's lane, it is closer to its dot.
         const below = y === undefined ? 14 : y + (y < layout.divide && !isFault ? 17 : 24);
         return (
           // biome-ignore lint/a11y/noStaticElementInteractions: the keys and buttons reach every step
@@ -65,10 +75,9 @@ export function StepMarks({
             {y !== undefined && isFault && (
               <path class="cross" d={`M${x - 4} ${y - 4}l8 8m0 -8l-8 8`} />
             )}
-            {y !== undefined &&
-              event.n === film.ended.since &&
-              film.ended.verdict === 'wrong' &&
-              !isFault && <ellipse class="tie" cx={x} cy={y} rx="10" ry="10" />}
+            {y !== undefined && isContradicted && (
+              <ellipse class="tie" cx={x} cy={y} rx="10" ry="10" />
+            )}
             {texts.map((text, at) => (
               <text
                 key={text}

@@ -1,4 +1,4 @@
-/** The few words that the picture has at an event and in the bar of a call. */
+/** The short labels in the picture of a run of lab 3: under events, at arrows, and in the boxes of calls. */
 
 import { shortened } from '../../run/shortened.ts';
 import { operationText, valueText } from '../../service/report/call-words.ts';
@@ -24,6 +24,7 @@ export function markTexts(moment: ServiceMoment): readonly string[] {
     case 'world':
       return [networkText(moment)];
     case 'log': {
+      // A server's log has changed from `log` to `state`. The label names the most important difference.
       const { state, cause } = event;
       if (cause.does === 'restart') return ['restarts'];
       if (state.role === 'leader' && log.role !== 'leader') return ['elected'];
@@ -81,6 +82,7 @@ export interface BarRemark {
   readonly text: string;
 }
 
+/** The remark above a call that may explain the impossible reply, for each kind of explanation. */
 const SUSPICIONS: Readonly<Record<ReplyCause['kind'], string>> = {
   confused: 'its reply?',
   lost: 'lost?',
@@ -90,7 +92,7 @@ const SUSPICIONS: Readonly<Record<ReplyCause['kind'], string>> = {
   skipped: 'never executed?',
 };
 
-/** The remark above the failed call, and above the calls that would explain its reply. */
+/** Returns the remark above a call's box. Only the failed call has one, and the call that may explain its reply. */
 export function remarkOn(call: RecordedCall, { failed }: ServiceFilm): BarRemark | null {
   if (failed === null) return null;
   const { explanation } = failed;

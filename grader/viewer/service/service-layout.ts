@@ -2,7 +2,7 @@
 import type { ServiceMoment } from '../../service/report/moments.ts';
 import { countWhile } from '../drawing/picture.ts';
 import { barText, markTexts, remarkOn } from './marks.ts';
-import { endOf, type ServiceCut } from './service-film.ts';
+import { endOf, type ServiceSelection } from './service-film.ts';
 
 /** Distances in pixels. */
 const SPACE = { edge: 44, column: 30, letter: 7, top: 22, client: 64, server: 80 } as const;
@@ -10,7 +10,7 @@ const SPACE = { edge: 44, column: 30, letter: 7, top: 22, client: 64, server: 80
 export const BAR_HEIGHT = 24;
 /** A short run is stretched by at most this factor. */
 const STRETCH_MAX = 2.2;
-/** With more clients, those of the failure move next to the servers, so that one screen has them all. */
+/** If a run has more clients, those involved in the failure move next to the servers, so that they fit one screen. */
 const CLIENTS_IN_VIEW = 3;
 
 export interface ServiceColumn {
@@ -34,12 +34,12 @@ export function textWidth(text: string): number {
 }
 
 /** The narrowest layout. */
-export function serviceLayoutOf(cut: ServiceCut): ServiceLayout {
-  const { film, calls } = cut;
+export function serviceLayoutOf(selection: ServiceSelection): ServiceLayout {
+  const { film, calls } = selection;
   const { compare } = new Intl.Collator('en', { numeric: true });
   const actors = [
     ...calls.map(({ client }) => client),
-    ...cut.moments.flatMap(({ node }) => node ?? []),
+    ...selection.moments.flatMap(({ node }) => node ?? []),
   ];
   const clients = [...new Set(actors)].filter((node) => !film.servers.includes(node)).sort(compare);
   if (clients.length > CLIENTS_IN_VIEW) {
@@ -52,18 +52,23 @@ export function serviceLayoutOf(cut: ServiceCut): ServiceLayout {
     ...clients.map((client, at) => [client, SPACE.top + (at + 0.55) * SPACE.client] as const),
     ...film.servers.map((server, at) => [server, divide + (at + 0.55) * SPACE.server] as const),
   ]);
-  const { columns, right } = columnsOf(cut);
+  const { columns, right } = columnsOf(selection);
   const height = divide + film.servers.length * SPACE.server + 8;
   return { columns, lanes, divide, width: right + SPACE.edge, height };
 }
 
-function columnsOf({ film, moments, calls }: ServiceCut): {
+/**
+ * Places the events from left to right. Each moves right until its label clears the previous label in its lane, and
+ * until the box of a call that it ends is wide enough for its text. `right` is the right edge of everything.
+ */
+function columnsOf({ film, moments, calls }: ServiceSelection): {
   readonly columns: readonly ServiceColumn[];
   readonly right: number;
 } {
   const starts = new Map(calls.map((call) => [call.calledAt, call]));
-  /** The right end of the last words in each lane, and of the words of each call by the event that ends it. */
+  /** For each lane, the right edge of its last label. */
   const taken = new Map<string | null, number>();
+  /** For each event that ends a call, the least x at which the call's text fits. Open calls have the key infinity. */
   const barEnds = new Map<number, number>();
   let x = SPACE.edge - SPACE.column;
   const columns = moments.map((moment): ServiceColumn => {
@@ -98,11 +103,11 @@ export function positionOf({ columns, width }: ServiceLayout, n: number): number
   return next.moment.event.n === n ? next.x : next.x - SPACE.column / 2;
 }
 
-/** The height of the marks in a lane; `undefined` if the node has none. */
-export function heightOf(
-  { lanes, divide }: ServiceLayout,
-  node: string | null,
-): number | undefined {
+/**
+ * The y position of the dots in a client's or server's lane; `undefined` if it has no lane. A client's dots are on the
+ * lower edge of its calls.
+ */
+export function markY({ lanes, divide }: ServiceLayout, node: string | null): number | undefined {
   const y = lanes.get(node ?? '');
   return y !== undefined && y < divide ? y + BAR_HEIGHT / 2 : y;
 }

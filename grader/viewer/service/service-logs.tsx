@@ -17,10 +17,11 @@ export function ServiceLogs({ cursor }: { readonly cursor: ServiceCursor }) {
   const moment = cursor.current.value;
   if (moment === undefined) return null;
   const { event, parts, node } = moment;
+  // A step includes the log changes that it causes (`parts`). They are events of their own, and can come later.
   const count = Math.max(event.n, ...parts.map(({ n }) => n));
-  const servers = serversAt(cursor.cut.value.film.moments, count);
+  const servers = serversAt(cursor.selection.value.film.moments, count);
   const longest = Math.max(0, ...servers.map(({ log }) => lastIndexOf(log)));
-  // The entry that the step applies stays in view.
+  // The table shows the end of the logs. If the step applies an earlier entry, it shows the indexes around that one.
   const applied = 'input' in event && 'index' in event.input ? event.input.index : longest;
   const last = Math.min(longest, Math.max(applied + 1, INDEXES_SHOWN));
   const length = Math.min(last, INDEXES_SHOWN);

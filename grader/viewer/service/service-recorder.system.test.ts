@@ -20,20 +20,20 @@ import {
   withBrowser,
 } from '../../testing/browser.test-helper.ts';
 import { recorderPage } from '../bundles/viewer-files.ts';
-import { boxAround, covered } from '../drawing/arrows.ts';
+import { boxAround, overlapArea } from '../drawing/arrows.ts';
 import { barText } from './marks.ts';
 import { packetArrows } from './packet-arrows.ts';
-import { callsCut, endOf, eventsCut, serviceFilmOf } from './service-film.ts';
-import { heightOf, positionOf, serviceLayoutOf, textWidth } from './service-layout.ts';
+import { endOf, selectCalls, selectEvents, serviceFilmOf } from './service-film.ts';
+import { markY, positionOf, serviceLayoutOf, textWidth } from './service-layout.ts';
 
 it('gives each call room for its words, and keeps the order of all events', () => {
   for (const film of [staleRead(), appendedTwice(), neverAnswered(true)].map(serviceFilmOf)) {
-    for (const cut of [eventsCut(film, ''), callsCut(film, '')]) {
-      const layout = serviceLayoutOf(cut);
+    for (const selection of [selectEvents(film, ''), selectCalls(film, '')]) {
+      const layout = serviceLayoutOf(selection);
       const places = layout.columns.map(({ x }) => x);
       expect(places).toEqual([...new Set(places)].sort((one, other) => one - other));
-      expect(cut.calls).not.toEqual([]);
-      for (const call of cut.calls) {
+      expect(selection.calls).not.toEqual([]);
+      for (const call of selection.calls) {
         const room = positionOf(layout, endOf(call)) - positionOf(layout, call.calledAt);
         expect(room).toBeGreaterThan(textWidth(barText(call)));
       }
@@ -42,7 +42,7 @@ it('gives each call room for its words, and keeps the order of all events', () =
 });
 
 it('moves the label of a packet off the label of another one', () => {
-  const layout = serviceLayoutOf(eventsCut(serviceFilmOf(staleRead()), ''));
+  const layout = serviceLayoutOf(selectEvents(serviceFilmOf(staleRead()), ''));
   // The same packet arrives twice in one column.
   const twin = layout.columns
     .filter(({ moment }) => packetOf(moment.event) !== undefined && moment.event.kind === 'service')
@@ -50,11 +50,11 @@ it('moves the label of a packet off the label of another one', () => {
     .map((column) => ({ ...column, moment: { ...column.moment, isDuplicate: true } }));
   const arrows = packetArrows({ ...layout, columns: [...twin, ...twin] }, 0, layout.width);
   const boxes = arrows.map(({ textAt, text }) => boxAround(textAt, text));
-  expect(boxes.map((box, at) => covered(box, boxes.slice(0, at)))).toEqual([0, 0]);
+  expect(boxes.map((box, at) => overlapArea(box, boxes.slice(0, at)))).toEqual([0, 0]);
 });
 
 it('ends a lost packet nearer to its receiver than to any other lane', () => {
-  const layout = serviceLayoutOf(eventsCut(serviceFilmOf(staleRead()), ''));
+  const layout = serviceLayoutOf(selectEvents(serviceFilmOf(staleRead()), ''));
   const column = layout.columns[0] ?? expect.fail();
   const nodes = [...layout.lanes.keys()];
   for (const from of nodes) {
@@ -62,7 +62,7 @@ it('ends a lost packet nearer to its receiver than to any other lane', () => {
       const event = { kind: 'lost', n: 1, at: 0, packet: { from, to, body: null } } as never;
       const columns = [{ ...column, moment: { ...column.moment, event } }];
       const [{ end } = expect.fail()] = packetArrows({ ...layout, columns }, 0, layout.width);
-      const distance = (node: string) => Math.abs((heightOf(layout, node) ?? 0) - end.y);
+      const distance = (node: string) => Math.abs((markY(layout, node) ?? 0) - end.y);
       expect(nodes.toSorted((one, other) => distance(one) - distance(other))[0]).toBe(to);
     }
   }

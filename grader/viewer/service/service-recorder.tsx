@@ -9,7 +9,13 @@ import { Moves } from '../drawing/moves.tsx';
 import type { FlightData } from '../recorder/flight.ts';
 import { Choices, FlightFrame } from '../recorder/flight-frame.tsx';
 import { ServiceCursor } from './service-cursor.ts';
-import { callsCut, eventsCut, type ServiceCut, serviceFilmOf, stepsCut } from './service-film.ts';
+import {
+  type ServiceSelection,
+  selectCalls,
+  selectEvents,
+  selectSteps,
+  serviceFilmOf,
+} from './service-film.ts';
 import { ServiceLanes } from './service-lanes.tsx';
 import { ServiceLogs } from './service-logs.tsx';
 import { ServiceStepText } from './service-step.tsx';
@@ -39,35 +45,37 @@ const SIGNS = [
 ] as const;
 
 interface ServiceRecorderProps extends Pick<FlightData, 'about'> {
+  /** The shortest run that fails in the same way as the whole run. */
   readonly shortest: ServiceRecording | null;
   readonly whole: ServiceRecording | null;
 }
 
-/** Shows one flight. For another flight, give it another `key`. */
+/** Shows a recorded run. It keeps state about that run, so give it another `key` when the run changes. */
 export function ServiceRecorder(props: ServiceRecorderProps) {
-  const cuts = useMemo(() => cutsOf(props), []);
-  const cut = useSignal(cuts[0] as ServiceCut);
-  const cursor = useMemo(() => new ServiceCursor(cut, props.about.faulty?.n), [cut]);
+  const selections = useMemo(() => selectionsOf(props), []);
+  const selection = useSignal(selections[0] as ServiceSelection);
+  const cursor = useMemo(() => new ServiceCursor(selection, props.about.faulty?.n), [selection]);
   const help = useRef<HTMLDialogElement>(null);
   useKeys((event) => {
-    const chosen = cuts[Number(event.key) - 1];
-    if (chosen !== undefined) cut.value = chosen;
+    const chosen = selections[Number(event.key) - 1];
+    if (chosen !== undefined) selection.value = chosen;
     else if (event.key === '?') help.current?.showModal();
     else if (event.key === '/') document.getElementById('find')?.focus();
     else return moveByKey(cursor, event);
     return true;
   });
   const { about } = props;
-  const isOfShortest = props.shortest !== null && cut.value.film !== cuts[0]?.film;
+  // True if the report is about the shortest run, but the whole run is on the screen.
+  const isOfShortest = props.shortest !== null && selection.value.film !== selections[0]?.film;
   const event = cursor.current.value?.event;
   const controls = (
     <>
-      <Choices choices={cuts} choice={cut} />
+      <Choices choices={selections} choice={selection} />
       <Moves runView={cursor} onHelp={() => help.current?.showModal()} />
     </>
   );
   return (
-    <FlightFrame {...{ about, event, isOfShortest, controls }} ended={cut.value.film.ended}>
+    <FlightFrame {...{ about, event, isOfShortest, controls }} ended={selection.value.film.ended}>
       <ServiceLanes cursor={cursor} />
       <div class="below">
         <ServiceStepText cursor={cursor} lead={isOfShortest ? [] : about.lead} />
@@ -80,17 +88,21 @@ export function ServiceRecorder(props: ServiceRecorderProps) {
   );
 }
 
-function cutsOf({ shortest, whole }: ServiceRecorderProps): readonly ServiceCut[] {
-  const cuts: ServiceCut[] = [];
+/** Lists the views that the user can choose: for each run its steps, and its calls alone if it has any. */
+function selectionsOf({ shortest, whole }: ServiceRecorderProps): readonly ServiceSelection[] {
+  const selections: ServiceSelection[] = [];
   if (shortest !== null) {
     const film = serviceFilmOf(shortest);
-    cuts.push(stepsCut(film, (count) => `Shortest run: ${counted(count, 'step')}`));
-    cuts.push(callsCut(film, 'Only its calls'));
+    selections.push(selectSteps(film, (count) => `Shortest run: ${counted(count, 'step')}`));
+    selections.push(selectCalls(film, 'Only its calls'));
   }
   if (whole !== null) {
     const film = serviceFilmOf(whole);
-    const all = eventsCut(film, `Whole run: ${counted(film.moments.length, 'event')}`);
-    cuts.push(all, callsCut(film, shortest === null ? 'Only its calls' : 'Calls of the whole run'));
+    const all = selectEvents(film, `Whole run: ${counted(film.moments.length, 'event')}`);
+    selections.push(
+      all,
+      selectCalls(film, shortest === null ? 'Only its calls' : 'Calls of the whole run'),
+    );
   }
-  return cuts.filter(({ calls, hasPackets }) => hasPackets || calls.length > 0);
+  return selections.filter(({ calls, hasPackets }) => hasPackets || calls.length > 0);
 }

@@ -18,7 +18,7 @@ interface ServiceStepProps {
 export function ServiceStepText({ cursor, lead }: ServiceStepProps) {
   const moment = cursor.current.value;
   if (moment === undefined) return <section class="step" />;
-  const { film, moments } = cursor.cut.value;
+  const { film, moments } = cursor.selection.value;
   const { event } = moment;
   const { head, received, changes, effects, timer } = wordsOf(moment);
   const lines = [
