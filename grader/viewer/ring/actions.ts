@@ -1,4 +1,7 @@
-/** The menus of the cluster view. The page that shows the view decides what they offer. */
+/**
+ * The types for the menus of the ring, the picture of a cluster at one moment. The page that shows the ring decides
+ * what the menus offer.
+ */
 import type { Message, ServerId } from '../../../skeleton/contract/index.ts';
 
 /** One item of a menu. */
@@ -9,7 +12,7 @@ export interface RingAction {
   run(): void;
 }
 
-/** A message, with the facts that tell it from all others in its run. */
+/** Identifies one message among all messages of its run. */
 export interface ClickedMessage {
   readonly message: Message;
   /** The number of the event that sent it. */
@@ -28,7 +31,7 @@ export function isSameMessage(one: ClickedMessage, other: ClickedMessage): boole
   );
 }
 
-/** A part without a possible action cannot be clicked. */
+/** The menu items for a server, a message and the client. A thing without a possible item cannot be clicked. */
 export interface RingActions {
   server?(server: ServerId): readonly RingAction[];
   message?(clicked: ClickedMessage): readonly RingAction[];

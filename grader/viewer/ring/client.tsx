@@ -1,4 +1,7 @@
-/** The client beside the ring, with its newest request. */
+/**
+ * Draws the client beside the ring of servers: a small computer that shows its newest command, and what became of it.
+ * The request and its answer fly between the client and the server.
+ */
 import { shortened } from '../../run/shortened.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { RingContext } from './context.ts';
@@ -9,11 +12,16 @@ import { moveTo, type RingPoint, routeBetween } from './seating.ts';
 import { commandText } from './texts.ts';
 
 const OUTCOMES = { waiting: 'waits', done: '✓ done', refused: 'refused', unknown: 'no answer' };
-/** A request or an answer is drawn if it is at most this old, in virtual milliseconds. */
+/**
+ * While time runs, a request or an answer is drawn if it is at most this old, in virtual milliseconds. The limit
+ * depends on the ring's motion: `clock` for a simulation, and `samples` for real servers.
+ */
 const FRESH = { clock: 40, samples: 1_000 };
 
 export function ClientBox({ context }: { readonly context: RingContext }) {
   const { picture, n, coming, seating } = context.frame;
+  // `n` is the last event that has taken effect, and `coming` is the next one while its cause is animated. If that is a
+  // request, it is on its way to the server: it is shown already, but without its outcome.
   const isAsking = coming?.kind === 'step' && coming.input.type === 'clientRequest';
   const found = requestAt(picture, isAsking ? coming.n : n);
   const request: RequestAtEvent | null =
@@ -60,14 +68,17 @@ function Exchange({
   const { n, at, coming, motion, seating } = frame;
   const { client, seats } = seating;
   const seat = seats.get(server) ?? client;
+  /** True if the event is to be animated now. When the user steps through a run, it must be event number `step`. */
   const isFresh = (event: TraceEvent, step: number | undefined): boolean =>
     motion === 'steps' ? event.n === step : at - event.at < FRESH[motion];
+  /** The CSS variables for an animation from one point to another. */
   const flight = (start: RingPoint, end: RingPoint) => {
     const { from, to } = routeBetween(start, end, 0.75);
     return { '--from': moveTo(from), '--to': moveTo(to) };
   };
   const isDone = outcome === 'done';
-  const isLate = motion === 'samples' || (motion === 'clock' && answered === asked);
+  // If the request and its answer appear together, the answer's animation waits until the request has arrived.
+  const isAnswerDelayed = motion === 'samples' || (motion === 'clock' && answered === asked);
   return (
     <>
       {isFresh(asked, coming?.n) && (
@@ -80,7 +91,7 @@ function Exchange({
       {answered !== null && outcome !== 'unknown' && isFresh(answered, n) && (
         <g
           key={`answer ${answered.n}`}
-          class={`ring-flyer ${isDone ? 'yes' : 'no'}${isLate ? ' is-late' : ''}`}
+          class={`ring-flyer ${isDone ? 'yes' : 'no'}${isAnswerDelayed ? ' is-late' : ''}`}
           style={flight(seat, client)}
         >
           <g class="ring-load">

@@ -1,4 +1,6 @@
-/** The whole cluster after one event of a run. */
+/**
+ * Computes the state of the whole cluster after one event of a run: its servers, its configuration and its cut links.
+ */
 import type { Json, LogEntry, ServerId, TimerName } from '../../../skeleton/contract/index.ts';
 import { configurationAt } from '../../checkers/servers.ts';
 import type { Link, StepEvent } from '../../trace/event.ts';
@@ -27,7 +29,7 @@ export interface RingServer extends ServerAtEvent {
   /** True if the scenario plays this server. It has no state. */
   readonly isPuppet: boolean;
   readonly isPaused: boolean;
-  /** See {@link RunMoment.write}. */
+  /** In lab 2H, the number of its newest write that is not done yet; otherwise `null`. */
   readonly write: number | null;
   /** The timer that matters in its role: a leader's heartbeat timer, or else the election timer. */
   readonly countdown: Countdown | null;
@@ -44,9 +46,10 @@ export interface ClusterAtEvent {
   readonly cut: readonly Link[];
 }
 
-/** The cluster after the last event of each picture. Several parts of a page ask for it. */
+/** Caches the cluster after the last event of each picture, because several parts of a page ask for it. */
 const newest = new WeakMap<Picture, ClusterAtEvent>();
 
+/** Returns the cluster after event number `n`. For the end of the run, pass infinity. */
 export function clusterAt(picture: Picture, n: number): ClusterAtEvent {
   if (n < (picture.moments.at(-1)?.event.n ?? n)) return clusterAfter(picture, n);
   const cluster = newest.get(picture) ?? clusterAfter(picture, n);
@@ -88,6 +91,7 @@ function ringServer(lane: Lane, n: number, isPaused: boolean): RingServer {
   return { ...facts, countdown, applied: appliedUpTo(last) };
 }
 
+/** Returns a timer as of a server's event `last`. It was set by the first event that has the same due time. */
 function countdownOf(last: RunMoment, timer: TimerName): Countdown | null {
   const due = last.armed[timer];
   if (due === undefined) return null;
@@ -96,6 +100,10 @@ function countdownOf(last: RunMoment, timer: TimerName): Countdown | null {
   return { timer, setAt: first.event.at, due };
 }
 
+/**
+ * Collects the commands that a server has applied up to its event `last`. It walks back to the last restart or restored
+ * snapshot, because both replace the state machine.
+ */
 function appliedUpTo(last: RunMoment): readonly Json[] {
   const newestFirst: Json[] = [];
   for (let moment: RunMoment | null = last; moment !== null; moment = moment.previous) {
@@ -106,13 +114,18 @@ function appliedUpTo(last: RunMoment): readonly Json[] {
       if (effect?.type === 'restore') return [effect.snapshot.data, ...newestFirst.reverse()];
       if (effect?.type === 'apply') newestFirst.push(...commandIn(effect.entry));
     }
-    if (event.input.type === 'restart') return [...summedUp(event), ...newestFirst.reverse()];
+    if (event.input.type === 'restart')
+      return [...appliedBeforePicture(event), ...newestFirst.reverse()];
   }
   return newestFirst.reverse();
 }
 
-/** The picture of a long run begins with restarts that stand for the earlier events, see `trace/recent-run.ts`. */
-function summedUp({ n, state }: StepEvent): readonly Json[] {
+/**
+ * Returns the commands that a server applied before the picture begins. A live cluster keeps only its recent events,
+ * and replaces the older ones by a made-up restart of each server, whose event number is not positive
+ * (`trace/recent-run.ts`). After a real restart, nothing is applied yet.
+ */
+function appliedBeforePicture({ n, state }: StepEvent): readonly Json[] {
   if (n > 0) return [];
   const commands = entriesBetween(state, 1, state.lastApplied).flatMap(commandIn);
   return state.snapshot === null ? commands : [state.snapshot.data, ...commands];

@@ -1,4 +1,4 @@
-/** Explains those signs on the screen that have no words beside them. */
+/** The legend below the ring's table of logs. It explains only the symbols that are on the screen and have no label. */
 
 import { showVoters } from '../../checkers/entry.ts';
 import { lastIndex, snapshotIndex } from '../../trace/log.ts';
@@ -17,20 +17,24 @@ export function RingLegend({
   const configuration = showVoters({ servers: members, voters });
   const states = shows.includes('commits') ? servers.flatMap(({ state }) => state ?? []) : [];
   const hasTimers = shows.includes('timers');
-  // While time runs, heartbeats come and go too quickly for a legend.
+  // When the user steps, the legend explains heartbeats if one is drawn as a dot without a label. While time runs, they
+  // come and go too quickly for that, so it explains them whenever there is a leader.
   const hasHeartbeats =
     frame.motion === 'steps'
       ? transitsOf(frame, timetable, script).some(
           ({ journey, isStill }) => journey.isIdle && !isStill,
         )
       : leaderOf(servers) !== null && servers.length > 1;
-  const hasDashed = states.some((state) => state.commitIndex < lastIndex(state));
+  const hasUncommitted = states.some((state) => state.commitIndex < lastIndex(state));
   const signs = [
     ['timer', hasTimers && servers.some(({ countdown }) => countdown !== null)],
     ['heartbeat', hasTimers && hasHeartbeats],
     ['reply', hasTimers && hasHeartbeats],
-    ['committed', hasDashed || states.some((state) => state.commitIndex > snapshotIndex(state))],
-    ['uncommitted', hasDashed],
+    [
+      'committed',
+      hasUncommitted || states.some((state) => state.commitIndex > snapshotIndex(state)),
+    ],
+    ['uncommitted', hasUncommitted],
     ['not on disk', servers.some(isUnstored)],
   ] as const;
   return (

@@ -1,4 +1,10 @@
-/** Chooses the columns of the table of logs. */
+/**
+ * Chooses the columns of the table of logs beside the ring. The table has a row for each server: its name, some indexes
+ * of its log, its state machine and its disk.
+ *
+ * If the logs are too long for the table, it usually shows only some indexes. A story that is about whole logs gets a
+ * dense table instead, with all indexes in narrow cells.
+ */
 import { type Log, lastIndex } from '../../trace/log.ts';
 import { firstDifferenceAmong } from '../drawing/log-difference.ts';
 import type { Picture } from '../drawing/picture.ts';
@@ -14,20 +20,24 @@ export interface LogLayout {
   readonly isDense: boolean;
 }
 
+/** The widths of the columns in pixels, in a wide table and in a narrow one. */
 const WIDE = { name: 54, entry: 62, machine: 80 };
 const NARROW = { name: 40, entry: 46, machine: 62 };
 const DISK = 104;
-/** The least widths of the table for wide columns, and for the disks. */
+/** The table needs this width to use the `WIDE` columns, and this width to show the disks. */
 const [WIDE_MIN, DISK_MIN] = [400, 540];
-/** The width that the key below the table needs. */
-const KEY_WIDTH = 410;
+/** The width that the legend below the table needs. */
+const LEGEND_WIDTH = 410;
 const DENSE_ENTRY = 22;
-/** In a run whose logs are known: the least number of columns, and the least and the greatest width of an entry. */
+/**
+ * For a prepared run, whose longest log is known in advance: the least number of columns, and the least and the
+ * greatest width of an entry.
+ */
 const [COLUMNS_MIN, ENTRY_MIN, ENTRY_MAX] = [3, 40, 76];
 
 export interface LogNeeds {
   readonly shows: readonly RingDetail[];
-  /** True if the whole logs matter more than their commands. */
+  /** True to prefer the dense table, which shows every index but no commands. */
   readonly isWhole: boolean;
   /** The length of the longest log, if the whole run is known. */
   readonly longest?: number | undefined;
@@ -41,16 +51,17 @@ export function longestLog({ moments }: Picture): number {
   );
 }
 
-/** The greatest width that logs of this length can use. */
+/** The greatest width that the table can use, if the longest log has this length. */
 export function logsWidth(longest: number, shows: readonly RingDetail[]): number {
   const machine = shows.includes('state machines') ? WIDE.machine : 0;
   const disk = shows.includes('disks') ? DISK : 0;
   return Math.max(
-    KEY_WIDTH,
+    LEGEND_WIDTH,
     WIDE.name + Math.max(COLUMNS_MIN, longest) * ENTRY_MAX + machine + disk,
   );
 }
 
+/** Chooses the columns for a table of this width. */
 export function logLayout(
   logs: readonly Log[],
   width: number,
@@ -58,25 +69,33 @@ export function logLayout(
 ): LogLayout {
   const { name, entry, ...beside } = width < WIDE_MIN ? NARROW : WIDE;
   const machine = shows.includes('state machines') ? beside.machine : 0;
-  const disk = shows.includes('disks') && (width >= DISK_MIN || longest !== undefined) ? DISK : 0;
+  // A narrow table leaves out the disks, except in a prepared run.
+  const hasDisks = shows.includes('disks') && (width >= DISK_MIN || longest !== undefined);
+  const disk = hasDisks ? DISK : 0;
+  /** The number of entries that fit if each has this width. */
   const fitting = (each: number): number =>
     Math.max(2, Math.floor((width - name - machine - disk) / each));
   const last = Math.max(longest ?? 0, ...logs.map(lastIndex));
   const spare = width - name - last * DENSE_ENTRY;
-  if (!isWhole || !shows.includes('terms') || last <= fitting(entry) || spare < 0) {
+  const wantsDense = isWhole && shows.includes('terms');
+  const fitsAnyway = last <= fitting(entry);
+  const isTooLongForDense = spare < 0;
+  if (!wantsDense || fitsAnyway || isTooLongForDense) {
     const count =
       longest === undefined
         ? fitting(entry)
         : Math.min(fitting(ENTRY_MIN), Math.max(COLUMNS_MIN, longest));
     return { name, indexes: logColumns(logs, count), machine, disk, isDense: false };
   }
-  const rest = spare >= machine + disk + last * 6 ? { machine, disk } : { machine: 0, disk: 0 };
+  // The dense table keeps the state machines and the disks only if each entry still gets 6 pixels more than it needs.
+  const hasRoomForRest = spare >= machine + disk + last * 6;
+  const rest = hasRoomForRest ? { machine, disk } : { machine: 0, disk: 0 };
   return { name, indexes: range(1, last), ...rest, isDense: true };
 }
 
 /**
  * Returns `count` indexes in order. They show the end of the longest log. If the logs start to differ before that, the
- * first few show that place.
+ * first half shows that place. With 6 columns and logs of 20 entries that differ from index 5: 4, 5, 6, 18, 19, 20.
  */
 function logColumns(logs: readonly Log[], count: number): readonly number[] {
   const last = Math.max(count, ...logs.map(lastIndex));

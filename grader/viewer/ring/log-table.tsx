@@ -32,6 +32,7 @@ export function LogTable({
   const shows = wanted.filter(
     (detail) => (detail !== 'disks' || hasDisks) && (detail !== 'state machines' || hasMachines),
   );
+  // If the disks have no column, a sentence below the table reports each disk that is behind its server's memory.
   const unsaved = wanted.includes('disks') && !hasDisks ? servers.filter(isUnsaved) : [];
   return (
     <div ref={box} class={isDense ? 'log-table is-dense' : 'log-table'}>
@@ -79,7 +80,7 @@ export function LogTable({
   );
 }
 
-/** An event changes one server, so the other rows are not drawn again. */
+/** The row of one server. It is memoized, because an event changes only one server. */
 function LogRow({ one, columns, shows, machine }: LogRowProps & { readonly machine: string }) {
   const { server, state, disk } = one;
   return useMemo(() => {
@@ -113,6 +114,7 @@ function LogRow({ one, columns, shows, machine }: LogRowProps & { readonly machi
   }, [state, disk, machine, one.isPaused, one.usesDisk, columns.join(), shows.join()]);
 }
 
+/** The cells of one log. All indexes that the snapshot covers share one cell. */
 function LogCells({ one, columns, shows }: LogRowProps) {
   const { snapshot } = one.state ?? one.disk;
   const compacted = snapshotIndex(one.state ?? one.disk);

@@ -1,4 +1,7 @@
-/** The content of the ring's menus. It follows the cluster while a menu is open. */
+/**
+ * The content of the menu that opens when the user clicks a server, a message or the client in the ring. It is computed
+ * at each render, so an open menu stays up to date.
+ */
 import type { SVGAttributes } from 'preact';
 import { messageText } from '../../run/report/words.ts';
 import type { RingAction } from './actions.ts';
@@ -12,6 +15,7 @@ export interface MenuContent {
   readonly actions: readonly RingAction[];
 }
 
+/** Returns the menu as it is shown: without impossible actions, and without facts in a view for newcomers. */
 export function menuOf(subject: MenuSubject, context: RingContext): MenuContent {
   const { title, facts, actions } = wholeMenuOf(subject, context);
   return {
@@ -44,10 +48,13 @@ function wholeMenuOf(subject: MenuSubject, { frame, shows, actions }: RingContex
   }
 }
 
-/** The attributes of a shape that opens a menu. Without actions, it is only a picture. Its `<title>` names it. */
+/**
+ * Returns the attributes that make a shape open its menu, by mouse or keyboard. A shape without actions is only marked
+ * as an image.
+ */
 export function menuOwner(subject: MenuSubject, context: RingContext): SVGAttributes<SVGGElement> {
   if (menuOf(subject, context).actions.length === 0) return { role: 'img' };
-  // A message moves on before the mouse button is released.
+  // A message moves, and may be gone when the mouse button is released. So its menu opens when the button is pressed.
   const opensOnPress = subject.kind === 'message';
   return {
     role: 'button',
@@ -58,6 +65,7 @@ export function menuOwner(subject: MenuSubject, context: RingContext): SVGAttrib
       context.openMenu(event.currentTarget, subject);
     },
     onClick({ currentTarget, detail }) {
+      // `detail` counts the mouse clicks. It is 0 for a click from a screen reader, which has no `pointerdown`.
       const hasPointer = detail > 0;
       if (!(opensOnPress && hasPointer)) context.openMenu(currentTarget, subject);
     },

@@ -8,6 +8,7 @@ import type { RingDetail } from './details.ts';
 import { isReply, type Journey } from './journeys.ts';
 import { entryText } from './texts.ts';
 
+/** Draws a heartbeat or its reply (`isIdle`) as a dot, entries as cards, and any other message as a label. */
 export function MessageShape({
   journey: { message, isIdle },
   shows,
@@ -15,7 +16,7 @@ export function MessageShape({
 }: {
   readonly journey: Journey;
   readonly shows: readonly RingDetail[];
-  /** True if a heartbeat is the subject of the picture, and needs its name. */
+  /** True while a story's scene is frozen. Heartbeats are then drawn with a label too. */
   readonly isStill: boolean;
 }) {
   const look = isReply(message) ? 'ring-reply' : 'ring-request';
@@ -28,6 +29,7 @@ export function MessageShape({
   return <Pill look={look} text={isAck ? 'ok' : shortened(arrowLabel(message), 12)} />;
 }
 
+/** A short text in a rounded box. `look` is its CSS class. */
 export function Pill({ look, text }: { readonly look: string; readonly text: string }) {
   const width = widthOf(text);
   return (

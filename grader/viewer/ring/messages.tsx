@@ -1,4 +1,10 @@
-/** The messages between the servers of the ring. */
+/**
+ * Draws the messages between the servers of the ring. `traffic.ts` decides which messages are drawn, and where.
+ *
+ * A `Journey` is a message with the events that send and receive it. A `Transit` adds its route in the drawing. At the
+ * end of a story's scene, the picture is frozen (`isStill`): the scene's messages stay on the screen, each with a
+ * trail.
+ */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { prefersStill } from '../drawing/frames.ts';
@@ -12,6 +18,7 @@ import { along, moveTo, type RingRoute } from './seating.ts';
 import { messageTitle } from './texts.ts';
 import { lossOf, progressOf, routeOf, samplesOf, type Transit, transitsOf } from './traffic.ts';
 
+/** Draws all messages on their way, the newest on top. */
 export function MessagesInFlight({ context }: { readonly context: RingContext }) {
   const transits = transitsOf(context.frame, context.timetable, context.script).toReversed();
   return (
@@ -19,7 +26,7 @@ export function MessagesInFlight({ context }: { readonly context: RingContext })
       {transits.map(
         (transit) =>
           transit.isStill && (
-            <Route key={transit.journey.key} transit={transit} context={context} />
+            <Trail key={transit.journey.key} transit={transit} context={context} />
           ),
       )}
       {transits.map((transit) => (
@@ -33,8 +40,8 @@ export function MessagesInFlight({ context }: { readonly context: RingContext })
   );
 }
 
-/** The part of its route that a message in a still has covered. It is an arrow if the message has arrived. */
-function Route({ transit, context }: { readonly transit: Transit; readonly context: RingContext }) {
+/** Draws the trail of a message while the scene is frozen. If the message has arrived, the trail is a whole arrow. */
+function Trail({ transit, context }: { readonly transit: Transit; readonly context: RingContext }) {
   const { journey, route } = transit;
   const hasArrived = journey.end?.kind === 'step';
   const part = hasArrived ? 1 : progressOf(transit, context.frame, undefined).part;
@@ -52,6 +59,7 @@ function degreesOf({ from, to }: RingRoute): number {
   return (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
 }
 
+/** Draws one message at its current position. A click on it opens its menu. */
 function MessageInFlight({
   transit,
   context,
@@ -62,7 +70,8 @@ function MessageInFlight({
   const { frame, now } = context;
   const { journey, route, expected, isStill = false } = transit;
   const { part, isLost } = progressOf(transit, frame, now?.value);
-  // A message that appeared while the clock ran must not set out again when the clock stops.
+  // True if CSS animates the message's departure from its sender. The first render decides this. Otherwise a message
+  // that appeared while the clock ran would depart again when the clock stops.
   const setsOut = useRef(frame.motion === 'steps' && !isStill).current;
   const [owner, shape] = useMemo(() => {
     const body = (
@@ -72,12 +81,9 @@ function MessageInFlight({
     );
     return [menuOwner({ kind: 'message', journey }, context), body] as const;
   }, [transit]);
-  const spot = along(
-    route,
-    frame.motion === 'clock' && prefersStill() && !isStill
-      ? Math.min(0.3, transit.lostAfter ?? 1)
-      : part,
-  );
+  // For a user who prefers reduced motion, a message does not follow the clock, but waits near its sender.
+  const isParked = frame.motion === 'clock' && prefersStill() && !isStill;
+  const spot = along(route, isParked ? Math.min(0.3, transit.lostAfter ?? 1) : part);
   return (
     <g
       class={`ring-message ${colourOf(journey)}${isLost ? ' is-lost' : ''}${setsOut ? ' sets-out' : ''}`}
@@ -91,6 +97,7 @@ function MessageInFlight({
   );
 }
 
+/** The shape of a message, with a tail that shows its direction, and a cross that CSS reveals if it is lost. */
 function Body({
   journey,
   route,
@@ -121,7 +128,10 @@ function Body({
   );
 }
 
-/** Repeats some of the newest messages slowly: first the requests, then the replies. */
+/**
+ * Draws the messages of real servers, which are too fast to watch. About once a second, it takes a sample of the newest
+ * messages and replays it slowly: first the requests, then the replies.
+ */
 export function MessageSamples({ context }: { readonly context: RingContext }) {
   const [samples, setSamples] = useState<readonly Journey[]>([]);
   const newest = useRef(context.frame);
@@ -158,6 +168,7 @@ export function MessageSamples({ context }: { readonly context: RingContext }) {
   );
 }
 
+/** The CSS class for a message's colour. Unlike in the lanes, heartbeats have the colour of entries. */
 function colourOf({ message, isIdle }: Journey): string {
   if (isIdle) return 'entries';
   const colour = arrowClass(message);

@@ -16,17 +16,19 @@ import { remOf } from './size.ts';
 import type { MessageScript, Timetable } from './traffic.ts';
 
 export interface RingViewProps {
-  /** The view shows the cluster after its current event. */
+  /** The run. The ring shows the cluster after the run's current event. */
   readonly runView: RunView;
   /** The virtual time of a running cluster in milliseconds. */
   readonly now?: ReadonlySignal<number> | undefined;
-  /** By default `clock` if there is a time, and `steps` otherwise. */
+  /** How the ring is animated. By default it follows the clock if `now` is given, and else animates single steps. */
   readonly motion?: RingMotion | undefined;
+  /** In the playground, the messages in flight with their expected times of arrival. */
   readonly timetable?: Timetable | undefined;
   /** Chooses the messages to draw after an event. By default, these are all messages on their way. */
   readonly script?: ((n: number) => MessageScript | undefined) | undefined;
-  /** The length of the longest log, if the whole run is known. The ring gets the room of further columns. */
+  /** The length of the longest log, if the whole run is known. The table then takes no more width than it needs. */
   readonly longest?: number | undefined;
+  /** The menu items for the servers, the messages and the client. */
   readonly actions?: RingActions | undefined;
   /** If true, the parts that have actions pulse, and a click on a part with one action runs it without a menu. */
   readonly invites?: boolean | undefined;
@@ -36,7 +38,7 @@ export interface RingViewProps {
   readonly shows?: readonly RingDetail[] | undefined;
 }
 
-/** Fills its parent: give that a height, or make it a flex column. */
+/** Draws the ring, the table of logs and the open menu. It fills its parent, which needs a height or a flex column. */
 export function RingView({
   runView,
   now,
@@ -60,6 +62,7 @@ export function RingView({
   }
   const menu = open === null ? null : menuOf(open.subject, context);
   const isOpen = menu !== null && menu.actions.length > 0;
+  // Tells the page while a menu is open, and forgets a menu that has no possible action left.
   useLayoutEffect(() => (isOpen ? actions.whileOpen?.() : setOpen(null)), [isOpen]);
   const hasStarted = frame.picture.moments.length > 0;
   const servers = frame.cluster.servers.filter(({ isPuppet }) => !isPuppet);

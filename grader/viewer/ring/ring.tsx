@@ -8,14 +8,19 @@ import { RING_RADIUS } from './seating.ts';
 import { ServerDisc } from './server-disc.tsx';
 import { useSize } from './size.ts';
 
-/** The least size of a label in pixels, and its greatest size in the drawing, beyond which labels would collide. */
+/**
+ * A label has this size on the screen, in pixels, however much the drawing is scaled. But it never exceeds `LABEL_MAX`
+ * units of the drawing, because labels would collide.
+ */
 const [LABEL_PIXELS, LABEL_MAX] = [11.2, 24];
 
 export function Ring({ context }: { readonly context: RingContext }) {
   const { frame, shows } = context;
   const { box, scale } = frame.seating;
   const [svg, width, height] = useSize<SVGSVGElement>();
-  const label = Math.min(LABEL_MAX, LABEL_PIXELS * Math.max(box[2] / width, box[3] / height));
+  const [, , boxWidth, boxHeight] = box;
+  const unitsPerPixel = Math.max(boxWidth / width, boxHeight / height);
+  const label = Math.min(LABEL_MAX, LABEL_PIXELS * unitsPerPixel);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a drawing cannot be a fieldset
     <svg
@@ -40,7 +45,10 @@ export function Ring({ context }: { readonly context: RingContext }) {
   );
 }
 
-/** The ring, and a fence around each smaller side of a partition. Other cut links are dashed. */
+/**
+ * Draws the circle, and the network's faults. In a partition, a curved line (a fence) separates each group of servers
+ * from the largest one. A cut link within a group is a dashed line.
+ */
 function Network({ frame: { cluster, seating } }: { readonly frame: RingFrame }) {
   const { cut } = cluster;
   const groups = groupsOf(cluster);

@@ -1,4 +1,7 @@
-/** The geometry of the ring: the places of the servers, the routes between them, and the lines of a partition. */
+/**
+ * The geometry of the ring, in which the servers sit in a circle: the position of each server (its seat), the routes of
+ * messages between them, and the curves that show a partition (fences).
+ */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 
 /** A place in the drawing. The centre of the ring is at 0, 0, and y grows downwards. */
@@ -27,33 +30,37 @@ export interface RingRoute {
 }
 
 export const RING_RADIUS = 150;
+/** The distance of a fence's ends from the centre of the ring. */
 const FENCE_RADIUS = 200;
-/** The distance from the centre of a server to the end of a route, and to the far edge of its role, at scale 1. */
-const DOOR = 48;
+/** The distance from the centre of a server to the end of a route, at scale 1. */
+const ROUTE_INSET = 48;
+/** The distance from the centre of a server to the far edge of the label with its role, at scale 1. */
 const LABEL = 74;
-/** Messages keep to the right, so that a request and a reply pass each other. */
-const KERB = 8;
+/** A route lies this far to the right of the direct line, so that a request and a reply pass each other. */
+const SIDE_OFFSET = 8;
 
 /**
- * Places servers clockwise from the top.
+ * Places the servers clockwise from the top. Two servers sit left and right.
  *
- * @param groups - The sides of a partition. If a side's servers are not neighbours, they move together.
+ * @param groups - The sides of a partition. If the servers of a side are not neighbours, all servers are reordered by
+ * side, so that one fence can enclose each side.
  */
 export function seatingOf(
   servers: readonly ServerId[],
   groups: readonly (readonly ServerId[])[],
 ): Seating {
   const count = servers.length;
-  const isTogether = groups.every((group) => firstsOf(group, servers).length <= 1);
+  const isTogether = groups.every((group) => stretchStarts(group, servers).length <= 1);
   const order = isTogether ? servers : groups.flat();
   const at = (place: number, radius: number): RingPoint => {
     const angle = 2 * Math.PI * (place / count - (count === 2 ? 0.25 : 0));
     return { x: radius * Math.sin(angle), y: -radius * Math.cos(angle) };
   };
   const seats = new Map(order.map((one, place) => [one, at(place, count > 1 ? RING_RADIUS : 0)]));
+  // Each side but the largest gets a fence. It begins and ends half a seat beyond the side's servers.
   const smaller = groups.toSorted((one, other) => other.length - one.length).slice(1);
   const fences = smaller.map((group): Fence => {
-    const [first = 0] = firstsOf(group, order);
+    const [first = 0] = stretchStarts(group, order);
     return [at(first - 0.5, FENCE_RADIUS), at(first + group.length - 0.5, FENCE_RADIUS)];
   });
   const scale = Math.min(1.2, (5 / count) ** 0.55);
@@ -64,8 +71,8 @@ export function seatingOf(
   return { seats, scale, fences, client, box: [-215, top, 430, bottom - top] };
 }
 
-/** The places at which a run of neighbours from a group begins. */
-function firstsOf(group: readonly ServerId[], order: readonly ServerId[]): readonly number[] {
+/** The positions in the circle at which a stretch of neighbours from this group begins. One means they sit together. */
+function stretchStarts(group: readonly ServerId[], order: readonly ServerId[]): readonly number[] {
   const isIn = order.map((server) => group.includes(server));
   return isIn.flatMap((is, place) => (is && !isIn.at(place - 1) ? [place] : []));
 }
@@ -75,18 +82,18 @@ export function routeBetween(from: RingPoint, to: RingPoint, scale: number): Rin
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
   const at = (distance: number): RingPoint => ({
-    x: from.x + dx * distance - dy * KERB * scale,
-    y: from.y + dy * distance + dx * KERB * scale,
+    x: from.x + dx * distance - dy * SIDE_OFFSET * scale,
+    y: from.y + dy * distance + dx * SIDE_OFFSET * scale,
   });
-  return { from: at(DOOR * scale), to: at(length - DOOR * scale) };
+  return { from: at(ROUTE_INSET * scale), to: at(length - ROUTE_INSET * scale) };
 }
 
-/** The place after a part of a route, from 0 to 1. */
+/** The point at a fraction of a route, from 0 (the sender) to 1 (the receiver). */
 export function along({ from, to }: RingRoute, part: number): RingPoint {
   return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
 }
 
-/** The part of a route before its first fence; half of it if there is none. */
+/** The fraction of a route at which it first crosses a fence; 0.5 if it crosses none. */
 export function partBeforeFence(route: RingRoute, fences: readonly Fence[]): number {
   for (let part = 0; part < 1; part += 0.04) {
     const spot = along(route, part);
@@ -95,6 +102,13 @@ export function partBeforeFence(route: RingRoute, fences: readonly Fence[]): num
   return 0.5;
 }
 
+/**
+ * True if a point is on the outer side of a fence, with the servers that the fence encloses.
+ *
+ * It uses rotated coordinates: `across` runs parallel to the line between the fence's ends, and `outwards` runs from
+ * the centre of the ring towards that line. In them, the ends are at (±width, height), and the fence is a parabola
+ * through (0, height / 2).
+ */
 function isBehind([start, end]: Fence, { x, y }: RingPoint): boolean {
   const width = Math.hypot(end.x - start.x, end.y - start.y) / 2;
   const [dx, dy] = [(end.x - start.x) / (2 * width), (end.y - start.y) / (2 * width)];

@@ -15,6 +15,7 @@ import { Pill } from './message-shape.tsx';
 import { moveTo } from './seating.ts';
 import { machineText, roleText, serverTitle, writeTexts } from './texts.ts';
 
+/** The radius of the disc, and that of the timer's arc around it. */
 const [DISC, ARC] = [34, 41];
 const CROWN = 'M-6 4.5-7.5-4-3.2-.8 0-6 3.2-.8 7.5-4 6 4.5Z';
 
@@ -38,6 +39,8 @@ export function ServerDisc({
   const caption = hasMachine ? shortened(machineText(one, frame.picture), 8) : term;
   const writes = frame.picture.run.slowDisks ? writeTexts(one) : [];
   const { members, voters } = frame.cluster;
+  // A follower's label says more if it can: that it is a learner, votes in only one half of a joint configuration, or
+  // is no member.
   const standing = members.includes(server) ? standingOf(server, members, voters) : 'not a member';
   return (
     <g
@@ -94,22 +97,22 @@ function RoleTag({ role }: { readonly role: string }) {
   );
 }
 
-/** For each vote that a candidate needs, whether it has arrived. `null` parts the halves of a joint configuration. */
+/**
+ * A candidate has a dot for each vote that it needs: true if the vote has arrived. In a joint configuration, it needs
+ * two majorities, and a `null` leaves a gap between their dots.
+ */
 type Dots = readonly (boolean | null)[];
 
 function dotsOf(state: ServerState, { picture: { run }, cluster }: RingContext['frame']): Dots {
   const dots = (list: readonly string[], got: readonly string[]): Dots =>
     Array.from({ length: majority(list) }, (_, place) => place < got.length);
   if (!isExtended(run)) return dots(cluster.members, state.votesGranted);
-  return votersOf(configurationAt(state, lastIndex(state), run.initial), run)
-    .flatMap((list) => [
-      null,
-      ...dots(
-        list,
-        list.filter((id) => state.votesGranted.includes(id)),
-      ),
-    ])
-    .slice(1);
+  const voterLists = votersOf(configurationAt(state, lastIndex(state), run.initial), run);
+  const groups = voterLists.map((list) => {
+    const granted = list.filter((id) => state.votesGranted.includes(id));
+    return dots(list, granted);
+  });
+  return groups.flatMap((group) => [null, ...group]).slice(1);
 }
 
 function Votes({ dots }: { readonly dots: Dots }) {
@@ -130,6 +133,7 @@ function Votes({ dots }: { readonly dots: Dots }) {
   );
 }
 
+/** Draws the time that a timer has left as an arc around the disc. It runs out while the timeout event is animated. */
 function TimerArc({
   one,
   countdown: { timer, setAt, due },
@@ -145,6 +149,7 @@ function TimerArc({
     coming.server === one.server &&
     coming.input.type === `${timer}Timeout`;
   const left = isFiring ? 0 : Math.max(0, (due - (now?.value ?? frame.at)) / (due - setAt));
+  // The arc shrinks in this many steps. A user who prefers reduced motion sees only a few.
   const notches = frame.motion === 'clock' && prefersStill() ? 4 : 200;
   return (
     <g class={`ring-timer ${timer}`}>

@@ -1,11 +1,15 @@
-/** The room that an element has. */
+/**
+ * Measures elements, so that a drawing can adapt to its room. In full screen, the page enlarges its text, and
+ * everything else should grow with it. So sizes here are in the pixels of the normal view, and {@link remOf} converts
+ * them back.
+ */
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
-/** The pixels of a `rem` outside the full screen, as in `style.css`. */
+/** The size of one `rem` in the normal view, in pixels, as in `style.css`. */
 const REM = 15;
 
-/** A reference for an element, and its size. The size is in pixels at the normal size of text, also in full screen. */
+/** Returns a `ref` to put on an element, and that element's size. The component renders again when it changes. */
 export function useSize<Box extends Element>(): readonly [
   box: RefObject<Box | null>,
   width: number,

@@ -1,4 +1,7 @@
-/** The words of the cluster view. */
+/**
+ * The texts of the ring, the picture of a cluster at one moment. Where a function takes `shows`, that lists the details
+ * which the view draws; a story hides those that it has not explained yet.
+ */
 
 import type {
   Json,
@@ -19,7 +22,10 @@ import type { ClickedMessage } from './actions.ts';
 import { type ClusterAtEvent, groupsOf, type RingServer } from './cluster-at.ts';
 import { RING_DETAILS, type RingDetail } from './details.ts';
 
-/** The border of an entry shows what its server knows. An entry can be committed before any server knows that. */
+/**
+ * The words for an entry's status. They say what the entry's server knows, because an entry can be committed before any
+ * server knows it.
+ */
 export const COMMIT_WORDS = { committed: 'known to be committed', uncommitted: 'not known yet' };
 
 /** The role of a server, or the reason why it has none. Empty if roles are hidden. */
@@ -38,7 +44,7 @@ export function serverTitle(one: RingServer, shows: readonly RingDetail[]): stri
   return facts === '' ? nameOf(one.server) : `${nameOf(one.server)}: ${facts}`;
 }
 
-/** The work of a slow disk, and the messages that wait for it. */
+/** Labels for lab 2H: whether a write is under way or lost, and how many messages wait for it. */
 export function writeTexts({ server, state, write }: RingServer): readonly string[] {
   const texts = write === null ? [] : [state === null ? 'write lost' : 'writing…'];
   return [...texts, ...holdLabels(heldBy(server, state))];
@@ -84,15 +90,19 @@ export function commandText(command: Json): string {
   return typeof command === 'string' ? command : JSON.stringify(command);
 }
 
-/** The content of a state machine: the value of the stories' calculator, or else its last command. */
+/**
+ * Describes a server's state machine. The stories use a calculator with commands such as `x + 2`, and for them this is
+ * its value, such as `x = 8`. For other commands, it is the last one that was applied.
+ */
 export function machineText({ state, applied }: RingServer, { moments }: Picture): string {
   if (state === null) return '–';
   const last = applied.at(-1) ?? null;
   if (last !== null) return valueAfter(applied) ?? shortened(commandText(last), 80);
-  // The first command of the run tells which kind of state machine is still empty.
+  // Nothing is applied yet. If the run's first command is one for the calculator, this shows its initial value.
   for (const { event } of moments) {
     if (event.kind !== 'step' || event.input.type !== 'clientRequest') continue;
-    return (valueAfter([event.input.command]) && valueAfter([])) ?? '–';
+    const isCalculator = valueAfter([event.input.command]) !== null;
+    return (isCalculator ? valueAfter([]) : null) ?? '–';
   }
   return '–';
 }
@@ -129,15 +139,19 @@ export function situationText(cluster: ClusterAtEvent): string {
   const active = servers.filter(({ state, isPaused }) => state !== null && !isPaused);
   const isActive = (name: string): boolean => active.some(({ server }) => server === name);
   const parts = partsOf({ servers: members, voters });
-  const shares = voters
+  // For example `2 of 3 servers`, or `2 of 3 old voters and 3 of 4 new voters`.
+  const majorities = voters
     .map((list, at) => `${majority(list)} of ${list.length} ${parts[at]?.[0] ?? 'servers'}`)
     .join(' and ');
-  const needed = parts.length === 0 ? majority(members) : shares;
-  const side = groupsOf(cluster).find((group) => !unconvinced(voters, group.filter(isActive)));
-  if (side === undefined) {
-    return `No majority: without ${shares}, nothing can be committed.`;
+  const needed = parts.length === 0 ? majority(members) : majorities;
+  // The side of the partition whose active servers are a majority of every list of voters.
+  const majoritySide = groupsOf(cluster).find(
+    (group) => !unconvinced(voters, group.filter(isActive)),
+  );
+  if (majoritySide === undefined) {
+    return `No majority: without ${majorities}, nothing can be committed.`;
   }
-  const here = active.filter(({ server }) => side.includes(server));
+  const here = active.filter(({ server }) => majoritySide.includes(server));
   const leader = leaderOf(here);
   if (leader !== null) {
     return `${nameOf(leader.server)} is the leader of term ${leader.state.currentTerm}.`;

@@ -1,4 +1,16 @@
-/** The messages that the ring draws, and how far each has come. */
+/**
+ * Decides which messages the ring draws, and where on its route each one is. A position is a fraction of the route
+ * (`part`), from 0 at the sender to 1 at the receiver.
+ *
+ * The position depends on how the ring is animated:
+ *
+ * - While the clock runs, a message moves evenly from its time of sending to its time of arrival.
+ * - When the user steps through a run, a message waits on its route until the event that delivers it.
+ * - At the end of a story's scene, the picture is frozen (`isStill`), and each message has a fixed position.
+ *
+ * A `Journey` is a message with the events that send it (`start`) and that deliver or lose it (`end`). In a frame, `n`
+ * is the last event that has taken effect, and `coming` is the next event while it is animated.
+ */
 
 import { writeIn } from '../../run/report/writes.ts';
 import { isAdminRequest } from '../../trace/administrator.ts';
@@ -9,10 +21,11 @@ import type { RingFrame } from './frame.ts';
 import { isReply, type Journey, journeysBetween } from './journeys.ts';
 import { partBeforeFence, type RingRoute, routeBetween } from './seating.ts';
 
-/** A message whose arrival the run does not record yet. */
+/** A message in flight in the playground. The run has no event for its arrival yet, but the time is planned. */
 export interface Expected extends ClickedMessage {
   /** The virtual time of its arrival in milliseconds. */
   readonly at: number;
+  /** True if the user holds it back. */
   readonly isHeld: boolean;
 }
 
@@ -29,25 +42,33 @@ export interface MessageScript {
 export interface Transit {
   readonly journey: Journey;
   readonly route: RingRoute;
+  /** Its planned arrival, in the playground. */
   readonly expected: Expected | undefined;
   /** The part of the route after which it is lost; `null` if it is not. */
   readonly lostAfter: number | null;
   /** The number of newer messages on the same route. */
   readonly newer: number;
+  /** True while the scene is frozen. */
   readonly isStill?: boolean;
 }
 
-/** The parts of a route at which the newest message waits for its step, and a held one for its release. */
+/** The position at which the newest message waits for its event, and the one at which a held message stops. */
 const [WAITING, HELD] = [0.32, 0.8];
-/** The parts of a route at which a request and a reply stay in a still: beside the server that is not common to all. */
+/**
+ * The positions of a request and a reply in a frozen scene. One server usually sends all requests and gets all replies,
+ * so both are drawn nearer to the other servers, where there is room.
+ */
 const STILL = { request: 0.66, reply: 0.34 };
 /** The distance between waiting messages, and their greatest number on one route. */
 const [GAP, QUEUE_MAX] = [0.27, 3];
-/** The number of events before and after the current one in which messages are followed. */
+/** Messages are searched this many events before and after the current one. */
 const SEARCHED = 100;
 /** The virtual milliseconds for which a lost message fades. */
 const FADING = 15;
-/** A partition loses a message when it is sent. It is drawn as if its route took this many virtual milliseconds. */
+/**
+ * In the trace, a partition loses a message at the time of sending. To be visible, the message is drawn as if it flew
+ * for this many virtual milliseconds.
+ */
 const DELAY_MIN = 20;
 
 /** The messages to draw in a frame, newest first. */
@@ -69,7 +90,8 @@ export function transitsOf(
     const newer = counts.get(link) ?? 0;
     const expected =
       end === null ? timetable.find((one) => isSameMessage(one, journey)) : undefined;
-    // A schedule does not mention the messages that never arrive.
+    // A run may have no event for a message that never arrives. Such a message would stay forever, so it is dropped
+    // when a newer one takes its route, or when it is old.
     const isForgotten =
       end === null && expected === undefined && (newer > 0 || isStale(journey, frame));
     const isComing = coming !== null && end?.n === coming.n;
@@ -80,6 +102,7 @@ export function transitsOf(
   });
 }
 
+/** Returns exactly the messages that a story has chosen. */
 function scriptedTransits(
   frame: RingFrame,
   { journeys, isStill }: MessageScript,
@@ -110,16 +133,20 @@ function isStale({ sentAt, message }: Journey, { picture, n }: RingFrame): boole
     );
 }
 
+/** True if a message is on the screen: it has been sent and has not ended yet, or it was lost a moment ago. */
 function isPresent({ start, end }: Journey, { n, at, motion, cluster }: RingFrame): boolean {
   if (start.n > n) return false;
   if (end === null || end.n > n) return true;
   if (end.kind !== 'lost') return false;
   if (motion === 'clock') return at < Math.max(end.at, start.at + DELAY_MIN) + FADING;
-  // The messages of one step are lost together.
+  // A step can lose a message to each server, in one event each. They stay until all those events are over.
   return end.at === at && n - end.n < cluster.servers.length;
 }
 
-/** `null` if the message is addressed to a server that does not exist, or is the notice of a write. */
+/**
+ * Returns the route of a message. There is none if its sender or receiver is not in the ring, or if it only tells a
+ * server that its write is done (lab 2H).
+ */
 export function routeOf({ message }: Journey, { seating }: RingFrame): RingRoute | null {
   if (writeIn(message) !== null) return null;
   // The administrator has no seat. Its requests come from outside, like those of the client.
@@ -128,6 +155,10 @@ export function routeOf({ message }: Journey, { seating }: RingFrame): RingRoute
   return from === undefined || to === undefined ? null : routeBetween(from, to, seating.scale);
 }
 
+/**
+ * Returns the position at which a message is lost, or `null` if it is not. A partition stops it at the line between the
+ * sides, a server that is down at the end of its route, and a random loss near the middle.
+ */
 export function lossOf(
   { message, end }: Journey,
   route: RingRoute,
@@ -141,7 +172,7 @@ export function lossOf(
 }
 
 /**
- * The part of its route that a message has covered, and whether it has been lost there.
+ * Returns the position of a message on its route, and whether it has been lost there.
  *
  * @param now - The virtual time in milliseconds, if the run has a clock.
  */
@@ -157,17 +188,23 @@ export function progressOf(
   }
   const last = lostAfter ?? 1;
   const isClock = motion === 'clock' && now !== undefined;
-  if (!isClock && end !== null && end.n <= (coming?.n ?? n))
-    return { part: last, isLost: end.n <= n };
-  const recorded = end?.kind === 'lost' ? Math.max(end.at, start.at + DELAY_MIN) : end?.at;
-  const delay = (expected?.at ?? recorded ?? start.at) - start.at;
+  const isEnding = end !== null && end.n <= (coming?.n ?? n);
+  // Only a lost message is still drawn after its last event has taken effect.
+  if (!isClock && isEnding) return { part: last, isLost: end.n <= n };
+  const recordedEnd = end?.kind === 'lost' ? Math.max(end.at, start.at + DELAY_MIN) : end?.at;
+  const delay = (expected?.at ?? recordedEnd ?? start.at) - start.at;
   const byTime = now === undefined || delay <= 0 ? null : (now - start.at) / delay;
-  const part = isClock && byTime !== null ? byTime : Math.max(byTime ?? 0, WAITING + GAP * newer);
+  // Without a running clock, the messages of a route queue up, the oldest in front.
+  const inQueue = WAITING + GAP * newer;
+  const part = isClock && byTime !== null ? byTime : Math.max(byTime ?? 0, inQueue);
   if (expected?.isHeld) return { part: Math.min(part, last, HELD), isLost: false };
   return { part: Math.min(part, last), isLost: isClock && lostAfter !== null && part >= last };
 }
 
-/** One message for each route among those after event `since`: the newest, or the newest that is no heartbeat. */
+/**
+ * Samples the messages that were sent after event `since`, for a cluster that is too fast to watch. Each route gets its
+ * newest message, but a heartbeat never replaces another kind of message.
+ */
 export function samplesOf({ picture }: RingFrame, since: number): readonly Journey[] {
   const samples = new Map<string, Journey>();
   for (const journey of journeysBetween(picture, since + 1, Number.POSITIVE_INFINITY)) {
