@@ -1,4 +1,8 @@
-/** The administrator of the playground. It repeats the last `Reconfigure` until a leader has committed the result. */
+/**
+ * The administrator of the playground. When the user asks for a new configuration (lab 2G), a single request may not be
+ * enough: the leader may refuse it or crash. So the administrator repeats the last `Reconfigure` to the current leader,
+ * until a leader has committed that configuration.
+ */
 import type { Bodies } from '../../../skeleton/contract/extensions.ts';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { configurationAt } from '../../checkers/servers.ts';
@@ -13,7 +17,7 @@ import type { NewStep } from './protocol.ts';
 /** The time between two requests, in milliseconds. */
 const REPEAT_MS = 100;
 
-/** It knows only the steps, so an undone request is not repeated. */
+/** Learns the wanted configuration from the steps of the schedule. So if the user undoes a request, it is forgotten. */
 export class RepeatingAdministrator {
   readonly #run: RunInfo;
   readonly #machines: readonly Machine[];
@@ -25,7 +29,7 @@ export class RepeatingAdministrator {
     this.#machines = machines;
   }
 
-  /** Must be called after each step. */
+  /** Takes note of a new request, or that the last one is fulfilled. Call it after each step, with the step's time. */
   see(step: NewStep, at: number): void {
     if (
       step.does === 'say' &&
@@ -45,6 +49,7 @@ export class RepeatingAdministrator {
     return { does: 'say', message, at: this.#askedAt + REPEAT_MS };
   }
 
+  /** True if the leader's newest configuration is committed, and has exactly these voters and learners. */
   #isReached({ voters, learners }: Bodies['Reconfigure']): boolean {
     const state = leaderAmong(this.#machines)?.state;
     if (!state) return false;

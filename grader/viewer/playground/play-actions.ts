@@ -1,4 +1,7 @@
-/** The actions of the playground on a server, a message and the client. */
+/**
+ * The items of the playground's menus: what the user can do to a server, to a message in flight, and as the client.
+ * Most items add one step to the playground's schedule.
+ */
 
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { keyOf } from '../../run/in-flight.ts';
@@ -16,7 +19,7 @@ import type { Expected } from '../ring/traffic.ts';
 import type { PlaygroundState } from './playground-state.ts';
 import type { NewStep, TimedMessage } from './protocol.ts';
 
-/** The actions after the newest event. After a failure, none is possible. */
+/** Builds the menus for the cluster after its newest event. After a failure, all items are disabled. */
 export function actionsOf(playground: PlaygroundState): RingActions {
   const cluster = presentOf(playground);
   const unlessFailed = (actions: readonly RingAction[]): readonly RingAction[] =>
@@ -42,7 +45,7 @@ export function pastEventOf({ runView: { current, selection } }: PlaygroundState
   return moment === null || moment === selection.value.moments.at(-1) ? null : moment.event.n;
 }
 
-/** The messages that have not arrived yet. */
+/** Lists the messages in flight for the ring, each with its time of arrival and whether the user holds it back. */
 export function timetableOf({
   waiting,
   held,
@@ -54,6 +57,7 @@ export function timetableOf({
   }));
 }
 
+/** Returns a function that makes a menu item. The item takes one step when it is clicked. */
 function stepAction(playground: PlaygroundState) {
   return (name: string, step: NewStep, isPossible = true): RingAction => ({
     name,
@@ -73,8 +77,10 @@ function serverActions(
   const act = stepAction(playground);
   const leader = leaderOf(servers);
   const isMember = members.includes(server);
-  const changed = isMember ? members.filter((one) => one !== server) : [...members, server];
+  const toggledMembers = isMember ? members.filter((one) => one !== server) : [...members, server];
   const isIsolated = playground.isolated.value.has(server);
+  // In the extended Raft (lab 2F), a follower's heartbeat timer measures its lease: the time for which it trusts its
+  // leader and denies pre-votes.
   const hasLease = isExtended(schedule) && state?.role === 'follower';
   const message = requestTo(leader?.server ?? server, {
     name: 'TransferLeadership',
@@ -100,8 +106,8 @@ function serverActions(
     act('Snapshot', { does: 'takeSnapshot', server, behind: 0 }, (state?.lastApplied ?? 0) > 0),
     act(
       isMember ? 'Remove' : 'Add',
-      { does: 'changeServers', server: leader?.server ?? server, servers: changed },
-      leader !== null && changed.length > 0,
+      { does: 'changeServers', server: leader?.server ?? server, servers: toggledMembers },
+      leader !== null && toggledMembers.length > 0,
     ),
     ...(hasAdministrator(schedule) ? [transfer] : []),
   ];
@@ -132,7 +138,7 @@ function messageActions(
   ];
 }
 
-/** The leader comes first. */
+/** Offers to send a command to each server. The leader comes first. */
 function clientActions(
   playground: PlaygroundState,
   { servers }: ClusterAtEvent,

@@ -64,7 +64,10 @@ export function PlayHeading({
   );
 }
 
-/** Names a lab that the run needs, and that the code has not begun. A stub names its lab by itself. */
+/**
+ * Returns a sentence if the user has tried something from a lab that their code has not begun, such as a restart before
+ * lab 2C. Other labs need no such check: their unwritten handlers fail with a message that names the lab.
+ */
 function missingLab({ schedule, reached }: PlaygroundState): string | null {
   const { steps, initial } = schedule.value;
   if (!reached.value.includes('crashes') && steps.some(({ does }) => does === 'restart'))
@@ -73,7 +76,7 @@ function missingLab({ schedule, reached }: PlaygroundState): string | null {
   return hasNew && !reached.value.includes('membership') ? 'A new server needs lab 2E.' : null;
 }
 
-/** The next thing that a newcomer can try; empty while the cluster is busy with the last one. */
+/** Suggests the next thing that a newcomer can try. Empty while there is no leader, or the user looks at the past. */
 function suggestion(playground: PlaygroundState, { servers }: ClusterAtEvent): string {
   if (pastEventOf(playground) !== null) return '';
   const { steps } = playground.schedule.value;

@@ -11,6 +11,10 @@ import { PlayView } from './play-view.tsx';
 import type { PlaygroundState } from './playground-state.ts';
 import type { TimedSchedule } from './protocol.ts';
 
+/**
+ * The screens of the playground: the cluster (`play`), the list of stories (`choose`), a story that the user watches
+ * (`tell`), and a primer, which is a story in which the user acts (`guide`).
+ */
 export type PlaygroundView =
   | { readonly does: 'play' }
   | { readonly does: 'choose'; readonly stories: readonly AnyStory[] }
@@ -30,11 +34,12 @@ export interface PlaygroundProps {
   readonly playground: PlaygroundState | null;
   /** Another Raft that gets the same steps. */
   readonly beside: Signal<PlaygroundState | null>;
+  /** The screen at the start. By default, the cluster. */
   readonly first?: PlaygroundView;
   loadStories(): Promise<readonly AnyStory[]>;
   /** Opens a story that the user has chosen. By default, it replaces the list. */
   readonly openStory?: ((story: AnyStory) => void) | undefined;
-  /** Opens the lab page, in which the primer ends. By default, it ends in the playground with the user's own Raft. */
+  /** Handles "Build it yourself" at the end of a primer. By default, that button opens the cluster. */
   readonly openLab?: () => void;
   /** Saves a schedule as a test, and returns what happened. */
   readonly save: ((schedule: TimedSchedule) => Promise<string>) | null;

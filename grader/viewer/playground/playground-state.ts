@@ -1,8 +1,12 @@
 /**
  * The state of the playground: a schedule that grows as the user clicks, and the resulting run.
  *
- * The schedule determines the run. To undo a step, the playground removes it from the schedule and replays the others.
- * When the code changes, it replays the whole schedule.
+ * The schedule is a list of steps, such as "deliver this message" or "crash s1", and it determines the run. To undo a
+ * step, the playground removes it from the schedule and replays the others. When the code changes, it replays the whole
+ * schedule.
+ *
+ * The servers run in a worker. The methods here send it requests, and {@link PlaygroundState.receive} stores its
+ * responses in signals, from which the page draws itself.
  */
 
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
@@ -87,7 +91,7 @@ export class PlaygroundState {
   readonly problem = signal<string | null>(null);
   /** The numbers of the events that the last code change affected. */
   readonly changed = signal<ReadonlySet<number>>(new Set());
-  /** The servers on one side of the partition. */
+  /** The servers that are partitioned from the others. Each `partition` step moves its server to the other side. */
   readonly isolated = computed((): ReadonlySet<ServerId> => {
     const isolated = new Set<ServerId>();
     for (const step of this.schedule.value.steps) {
@@ -95,7 +99,7 @@ export class PlaygroundState {
     }
     return isolated;
   });
-  /** The features of the newest lab that the code has begun. */
+  /** The features, such as `crashes`, of labs 2B to 2E up to the newest lab that the student has begun. */
   readonly reached = signal(FEATURES);
   /** The features of labs 2F and 2G that the code has. */
   readonly extensions = signal<readonly Feature[]>([]);
@@ -118,16 +122,18 @@ export class PlaygroundState {
   readonly canRedo = computed(() => this.#undone.value.length > 0);
   readonly #runner: ServerRunner;
   readonly #now = signal(0);
+  /** The undo stack of the actions that are not steps. Steps need no stack, because the schedule lists them. */
   readonly #changes = signal<readonly PlaygroundChange[]>([]);
+  /** The redo stack. */
   readonly #undone = signal<readonly Undone[]>([]);
   /** For each step, the total number of events once it has been taken. */
-  #ends: readonly number[] = [];
+  #eventCounts: readonly number[] = [];
   /** The events before the code changed, to be compared with the new ones. */
-  #old: readonly TraceEvent[] | null = null;
+  #oldEvents: readonly TraceEvent[] | null = null;
   #searches = 0;
   #proposals = 0;
   #isSuspended = false;
-  /** The requests without a response. */
+  /** The kinds of the requests that the worker has not answered yet, oldest first. */
   #pending: PlayRequest['does'][] = [];
   /** The last schedule that {@link follow} got. */
   #followed: TimedSchedule | null = null;
@@ -142,11 +148,11 @@ export class PlaygroundState {
   load(bundle: CompiledCode): void {
     this.problem.value = null;
     this.isSearching.value = false;
-    this.#old = this.events.value.length === 0 ? null : this.events.value;
+    this.#oldEvents = this.events.value.length === 0 ? null : this.events.value;
     this.#runner.restart();
     this.#runner.send({ does: 'load', bundle });
     this.#pending = [];
-    this.#playAll();
+    this.#replay();
   }
 
   /** Starts again with another schedule. */
@@ -163,14 +169,17 @@ export class PlaygroundState {
     this.#change({ schedule, held: this.held.value }, value.steps.length);
   }
 
-  /** Plays the same steps as another playground. */
+  /**
+   * Plays the same steps as another playground, to compare two Rafts. If that schedule has only grown, it takes the new
+   * steps. Otherwise it replays all.
+   */
   follow(schedule: TimedSchedule): void {
     const { steps = [], servers } = this.#followed ?? {};
-    const isLonger =
+    const hasOnlyGrown =
       servers === schedule.servers && steps.at(-1) === schedule.steps[steps.length - 1];
     this.#followed = schedule;
-    if (isLonger) this.#send({ does: 'take', steps: schedule.steps.slice(steps.length) });
-    else this.#become({ schedule, held: this.held.value });
+    if (hasOnlyGrown) this.#send({ does: 'take', steps: schedule.steps.slice(steps.length) });
+    else this.#setAndReplay({ schedule, held: this.held.value });
   }
 
   /** Takes one more step. */
@@ -189,18 +198,18 @@ export class PlaygroundState {
   /** Undoes the last action, and stops time. */
   undo(): void {
     this.isRunning.value = false;
-    this.#back();
-    this.#playAll();
+    this.#undoOne();
+    this.#replay();
   }
 
   /** Undoes all steps after event `n`. */
   returnTo(n: number): void {
     this.isRunning.value = false;
-    const count = countWhile(this.#ends, (end) => end < n) + 1;
+    const count = countWhile(this.#eventCounts, (end) => end < n) + 1;
     batch(() => {
-      while (this.schedule.value.steps.length > count) this.#back();
+      while (this.schedule.value.steps.length > count) this.#undoOne();
     });
-    this.#playAll();
+    this.#replay();
   }
 
   redo(): void {
@@ -209,7 +218,7 @@ export class PlaygroundState {
     this.#undone.value = this.#undone.value.slice(0, -1);
     if ('before' in next) {
       this.#changes.value = [...this.#changes.value, next];
-      this.#become(next.after);
+      this.#setAndReplay(next.after);
     } else {
       this.#send({ does: 'take', steps: [next] });
     }
@@ -235,7 +244,10 @@ export class PlaygroundState {
     };
   }
 
-  /** Lets time pass, in real milliseconds. */
+  /**
+   * Advances the virtual time. The page calls this before each frame, with the real milliseconds since the last one.
+   * While the worker is busy, the time adds up for the next request.
+   */
   pass(ms: number): void {
     if (!this.isRunning.value || this.#isSuspended || this.failure.value !== null) return;
     this.#passed += Math.min(ms, FRAME_MAX) * this.speed.value;
@@ -248,10 +260,11 @@ export class PlaygroundState {
   toggleHold(key: string): void {
     const held = new Set(this.held.value);
     if (!held.delete(key)) held.add(key);
-    this.#remember(this.schedule.value.steps.length);
+    this.#recordForUndo(this.schedule.value.steps.length);
     this.held.value = held;
   }
 
+  /** Handles a response of the worker. */
   receive(response: PlayResponse): void {
     if (response.does === 'refused') {
       this.problem.value = response.problem;
@@ -261,7 +274,7 @@ export class PlaygroundState {
       this.reached.value = response.reached;
       this.extensions.value = response.extensions;
     }
-    if (response.does === 'played') this.#show(response);
+    if (response.does === 'played') this.#storePlayed(response);
     if (response.does !== 'searched') return;
     const { found, extent } = response;
     this.isSearching.value = false;
@@ -269,15 +282,25 @@ export class PlaygroundState {
     if (found !== null) this.open(found);
   }
 
-  #show({ fromStart, steps, events, ends, now, waiting, arrived, failure }: PlayedSteps): void {
+  /** Stores the steps and events that the worker has played. They replace the run if `fromStart`, or else extend it. */
+  #storePlayed({
+    fromStart,
+    steps,
+    events,
+    ends,
+    now,
+    waiting,
+    arrived,
+    failure,
+  }: PlayedSteps): void {
     const request = this.#pending.shift();
-    // The response to a later request replaces this one.
+    // A replay from the start is under way, and its response will replace this one.
     if (this.#pending.includes('play')) return;
     batch(() => {
       this.#now.value = now;
       if (!fromStart && steps.length === 0) return;
       if (request === 'pass') this.#undone.value = [];
-      this.#ends = fromStart ? ends : [...this.#ends, ...ends];
+      this.#eventCounts = fromStart ? ends : [...this.#eventCounts, ...ends];
       const { value } = this.schedule;
       this.schedule.value = { ...value, steps: fromStart ? steps : [...value.steps, ...steps] };
       this.events.value = fromStart ? events : [...this.events.value, ...events];
@@ -285,14 +308,14 @@ export class PlaygroundState {
       if (failure !== null) this.isRunning.value = false;
       this.waiting.value = waiting;
       this.arrived.value = arrived;
-      if (fromStart) this.changed.value = changesBetween(this.#old, events);
-      if (this.#old !== null) this.message.value = changesText(this.changed.value.size);
-      this.#old = null;
+      if (fromStart) this.changed.value = changesBetween(this.#oldEvents, events);
+      if (this.#oldEvents !== null) this.message.value = changesText(this.changed.value.size);
+      this.#oldEvents = null;
     });
   }
 
   /** Removes the last step, or undoes the last change. */
-  #back(): void {
+  #undoOne(): void {
     const { schedule, held } = this.#situation;
     const { steps } = schedule;
     const last = steps.at(-1);
@@ -312,26 +335,27 @@ export class PlaygroundState {
     return { schedule: this.schedule.value, held: this.held.value };
   }
 
+  /** Makes a change that can be undone. `steps` is the length of the schedule after it. */
   #change(after: Situation, steps: number): void {
-    this.#remember(steps);
-    this.#become(after);
+    this.#recordForUndo(steps);
+    this.#setAndReplay(after);
   }
 
-  /** Remembers the present situation, so that a change can be undone. */
-  #remember(steps: number): void {
+  /** Remembers the present situation, so that a change can be undone. `steps` is the schedule's length after it. */
+  #recordForUndo(steps: number): void {
     this.#changes.value = [...this.#changes.value, { before: this.#situation, steps }];
     this.#undone.value = [];
   }
 
-  #become({ schedule, held }: Situation): void {
+  #setAndReplay({ schedule, held }: Situation): void {
     batch(() => {
       this.schedule.value = schedule;
       this.held.value = held;
     });
-    this.#playAll();
+    this.#replay();
   }
 
-  #playAll(): void {
+  #replay(): void {
     this.#send({ does: 'play', schedule: this.schedule.value });
   }
 

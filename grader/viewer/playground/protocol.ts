@@ -8,7 +8,7 @@ import type { Verdict } from '../../run/verdict.ts';
 import type { CompiledCode } from '../../sandbox/compiled-code.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
-/** A step without its id. */
+/** A step without its id, which the worker assigns. The condition applies `Omit` to each kind of step separately. */
 export type NewStep = ScheduleStep extends infer Step
   ? Step extends ScheduleStep
     ? Omit<Step, 'id'>
@@ -32,14 +32,14 @@ export type PlayRequest =
   | { readonly does: 'play'; readonly schedule: TimedSchedule }
   /** Takes more steps. */
   | { readonly does: 'take'; readonly steps: readonly (NewStep | TimedStep)[] }
-  /** Lets time pass, in virtual milliseconds. The messages with the `held` keys do not arrive. */
+  /** Lets time pass, in virtual milliseconds. `held` has the keys of the messages that the user holds back. */
   | { readonly does: 'pass'; readonly ms: number; readonly held: ReadonlySet<string> }
   /** Looks for a way to break the Raft. */
   | { readonly does: 'search'; readonly seed: number };
 
 export type PlayResponse =
   | PlayedSteps
-  /** The code has these features of labs 2B to 2E, and of labs 2F and 2G. */
+  /** The code is loaded. `reached` lists its features of labs 2B to 2E, and `extensions` those of labs 2F and 2G. */
   | {
       readonly does: 'loaded';
       readonly reached: readonly Feature[];
@@ -55,6 +55,7 @@ export type PlayResponse =
       readonly found: Schedule | null;
     };
 
+/** The response to `play`, `take` and `pass`: the steps that were taken, their events, and the network after them. */
 export interface PlayedSteps {
   readonly does: 'played';
   /** True if `events` starts at the beginning of the run. Otherwise it continues the previous response. */

@@ -10,17 +10,17 @@ import { leaderOf } from '../drawing/picture.ts';
 import { presentOf } from './play-actions.ts';
 import { type PlaygroundState, realServersOf } from './playground-state.ts';
 
-const PARTS = ['voter', 'learner', 'outside'] as const;
-type ServerPart = (typeof PARTS)[number];
+const STANDINGS = ['voter', 'learner', 'outside'] as const;
+type ServerStanding = (typeof STANDINGS)[number];
 
 export function ReconfigureButton({ playground }: { readonly playground: PlaygroundState }) {
   /** The leader at the time when the dialog opened; `null` while it is closed. */
-  const asked = useSignal<ServerId | null>(null);
+  const askedLeader = useSignal<ServerId | null>(null);
   const { schedule, extensions, failure } = playground;
   if (!hasAdministrator(schedule.value) || !extensions.value.includes('joint')) return null;
   const leader = leaderOf(presentOf(playground).servers)?.server ?? null;
   const ask = (server: ServerId | null): void => {
-    asked.value = server;
+    askedLeader.value = server;
   };
   return (
     <>
@@ -31,8 +31,8 @@ export function ReconfigureButton({ playground }: { readonly playground: Playgro
       >
         Reconfigure
       </button>
-      {asked.value !== null && (
-        <Choice playground={playground} leader={asked.value} onClose={() => ask(null)} />
+      {askedLeader.value !== null && (
+        <Choice playground={playground} leader={askedLeader.value} onClose={() => ask(null)} />
       )}
     </>
   );
@@ -46,13 +46,14 @@ interface ChoiceProps {
 
 function Choice({ playground, leader, onClose }: ChoiceProps) {
   const dialog = useRef<HTMLDialogElement>(null);
-  const parts = useSignal(partsOf(playground));
+  const standings = useSignal(standingsOf(playground));
   useLayoutEffect(() => {
     dialog.current?.showModal();
     return playground.suspend();
   }, [playground]);
-  const servers = [...parts.value.keys()];
-  const all = (part: ServerPart) => servers.filter((server) => parts.value.get(server) === part);
+  const servers = [...standings.value.keys()];
+  const all = (standing: ServerStanding) =>
+    servers.filter((server) => standings.value.get(server) === standing);
   const body = { voters: all('voter'), learners: all('learner') };
   const send = (): void =>
     playground.take({ does: 'say', message: requestTo(leader, { name: 'Reconfigure', body }) });
@@ -73,17 +74,17 @@ function Choice({ playground, leader, onClose }: ChoiceProps) {
         {servers.map((server) => (
           <div key={server} role="radiogroup" aria-label={server}>
             <b>{server}</b>
-            {PARTS.map((part) => (
-              <label key={part}>
+            {STANDINGS.map((standing) => (
+              <label key={standing}>
                 <input
                   type="radio"
                   name={server}
-                  checked={parts.value.get(server) === part}
+                  checked={standings.value.get(server) === standing}
                   onChange={() => {
-                    parts.value = new Map(parts.value).set(server, part);
+                    standings.value = new Map(standings.value).set(server, standing);
                   }}
                 />{' '}
-                {part}
+                {standing}
               </label>
             ))}
           </div>
@@ -99,14 +100,15 @@ function Choice({ playground, leader, onClose }: ChoiceProps) {
   );
 }
 
-/** The part of each server in the leader's newest configuration. */
-function partsOf(playground: PlaygroundState): ReadonlyMap<ServerId, ServerPart> {
+/** Whether each server is a voter, a learner or outside, in the leader's newest configuration. */
+function standingsOf(playground: PlaygroundState): ReadonlyMap<ServerId, ServerStanding> {
   const schedule = playground.schedule.value;
   const log = leaderOf(presentOf(playground).servers)?.state ?? emptyDisk;
   const newest = configurationAt(log, lastIndex(log), schedule.initial);
-  const partOf = (server: ServerId): ServerPart => {
+  const standingOf = (server: ServerId): ServerStanding => {
+    // A joint configuration has two lists of voters. The last one is the new one.
     if (votersOf(newest, schedule).at(-1)?.includes(server)) return 'voter';
     return newest.servers.includes(server) ? 'learner' : 'outside';
   };
-  return new Map(realServersOf(schedule).map((server) => [server, partOf(server)]));
+  return new Map(realServersOf(schedule).map((server) => [server, standingOf(server)]));
 }

@@ -1,4 +1,8 @@
-/** The playground of the site. Its address can name a story, as in `play.html#figure-8`, or the cluster of the home page. */
+/**
+ * The script of the site's playground, which runs the reference Raft. The fragment of its address chooses what it
+ * shows: a story (`play.html#figure-8`), the small cluster that the home page embeds (`#home`), or else the whole
+ * playground.
+ */
 import { effect, signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import type { Schedule } from '../../run/schedule.ts';
@@ -17,7 +21,7 @@ import { newPlayground } from './worker-runner.ts';
 export interface SitePlay {
   /** The reference; `null` in a site for students. */
   readonly code: Bundle | null;
-  /** The steps before the user takes over. */
+  /** The steps that the cluster has already taken when the page opens. */
   readonly opening: Schedule;
   /** The primers of the home page. */
   readonly primers: readonly RecordedPrimer[];
@@ -79,11 +83,12 @@ async function firstView(playground: PlaygroundState | null): Promise<Playground
 function start(playground: PlaygroundState): void {
   playground.open(opening);
   playground.isRunning.value = !prefersStill();
-  restUntilUsed(playground);
+  pauseWhenUnattended(playground);
 }
 
-/** Stops time after a while. The next step of the user starts it again. */
-function restUntilUsed(playground: PlaygroundState): void {
+/** Stops time after {@link EVENTS_ALONE} events. The user's next step starts it again, and it is not stopped again. */
+function pauseWhenUnattended(playground: PlaygroundState): void {
+  /** The number of steps in the schedule when time was stopped. */
   let stoppedAt: number | null = null;
   const dispose = effect(() => {
     const { length } = playground.schedule.value.steps;
@@ -98,5 +103,6 @@ function restUntilUsed(playground: PlaygroundState): void {
   });
 }
 
+// `self !== top` means that the page is in an iframe of the site.
 document.body.classList.toggle('framed', self !== top);
 render(await app(), document.getElementById('app') as HTMLElement);

@@ -1,4 +1,7 @@
-/** Runs a script or a module in a browser. */
+/**
+ * Loads a compiled submission in a browser, as a `Subject`: the object from which the simulator starts servers.
+ * TypeScript arrives as a script, and Go as a WebAssembly module.
+ */
 
 import type { Subject } from '../../run/subject.ts';
 import type { Guarded } from '../../sandbox/compile/instrument.ts';
@@ -18,12 +21,15 @@ import { evaluateScript } from './evaluate.ts';
 export function subjectOf(submission: CompiledCode): Subject {
   if ('wasm' in submission) return moduleSubject(submission);
   const { source, globals, bundle } = unconfined(submission);
+  // Each call of the factory evaluates the student's files anew, so that no two servers share a variable. `beginCall`
+  // and `endCall` surround each call into that code, for the counter that stops endless loops.
   const factory = (evaluateScript(source) as () => () => Guarded).call(globals);
   const boot: Subject['boot'] = (_server, name) => {
     const { exports, beginCall, endCall } = factory();
     endCall();
     return { raft: checkedRaft(exports, name), beginCall, endCall };
   };
+  // Starts one server now, so that an invalid export fails here and not in the middle of a run.
   boot(0);
   return { boot, explain: (thrown) => explainError(thrown, bundle) };
 }
