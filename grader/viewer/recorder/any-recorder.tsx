@@ -1,4 +1,4 @@
-/** Chooses the flight recorder by the format of the traces: that of a Raft, or that of lab 3. */
+/** Chooses the flight recorder, the page that shows a recorded run: one for a Raft, and one for a service of lab 3. */
 import { useMemo } from 'preact/hooks';
 import type { ServiceRecording } from '../../service/event.ts';
 import { ServiceLineReader, type ServiceTraceLine } from '../../service/trace/lines.ts';
@@ -10,7 +10,7 @@ import { Recorder } from './recorder-view.tsx';
 type ServiceFlightData = FlightData<ServiceTraceLine>;
 export type AnyFlightData = FlightData | ServiceFlightData;
 
-/** Shows one flight. For another flight, give it another `key`. */
+/** Shows a recorded run. It keeps state about that run, so give it another `key` when `data` changes. */
 export function AnyRecorder({ data }: { readonly data: AnyFlightData }) {
   if (data.shortest === null && data.whole === null) return <LongRun about={data.about} />;
   return isOfService(data) ? <ServiceFlight data={data} /> : <Recorder data={data} />;

@@ -1,4 +1,7 @@
-/** One run of the flight recorder: its picture, the current step, and the servers after it. */
+/**
+ * One run in the flight recorder, the page that shows a failed run. A page can have two runs: the whole one, and the
+ * shortest one that fails in the same way. Each becomes a {@link Film}, and {@link FilmView} draws it.
+ */
 import { useMemo } from 'preact/hooks';
 import { durability } from '../../checkers/properties/durability.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -15,30 +18,37 @@ import type { PictureKind } from '../ring/view-switch.tsx';
 import type { NamedStep } from './flight.ts';
 import { Machine } from './machine.tsx';
 
-/** A run with its picture. */
+/** A recorded run, prepared for drawing. */
 export interface Film {
   readonly recorded: Recorded;
   readonly picture: Picture;
-  /** The folded run, if it made no progress. */
+  /** For a run that made no progress: the events to show, with repetitions hidden. Otherwise `null`. */
   readonly stalled: ShownRun | null;
-  /** The step at which its views open, unless that is the last one. */
+  /** The step that is selected at first, with a sentence about it. If it is `undefined`, the last step is selected. */
   readonly opening: ShownRun['opening'];
 }
 
+/**
+ * Reads the lines of a trace, and decides at which step the view opens.
+ *
+ * @param faulty - The step that the failure report blames.
+ */
 export function filmOf(lines: readonly TraceLine[] | null, faulty?: NamedStep): Film | null {
   if (lines === null) return null;
   const recorded = recordedIn(lines);
   const picture = pictureOf(recorded);
   const isStalled = recorded.ended?.verdict === 'no progress';
-  const moments = isStalled ? picture.moments : picture.moments.slice(0, -1);
-  const moment = moments.find(({ event }) => event.n === faulty?.n);
+  // A run that breaks a rule opens at its last event anyway, and that event is already marked as the failure.
+  const candidates = isStalled ? picture.moments : picture.moments.slice(0, -1);
+  const moment = candidates.find(({ event }) => event.n === faulty?.n);
   const named = moment && { moment, text: 'The report names this step.' };
-  // Without a sentence of the report, the trace itself says why the run stalls.
-  const told = faulty?.cause || faulty?.place ? named : undefined;
-  const stalled = isStalled ? stalledRun(picture, told) : null;
+  // If the report says nothing about its step, `stalledRun` searches the trace for the reason of the stall.
+  const isExplained = Boolean(faulty?.cause || faulty?.place);
+  const stalled = isStalled ? stalledRun(picture, isExplained ? named : undefined) : null;
   return { recorded, picture, stalled, opening: stalled?.opening ?? named };
 }
 
+/** Draws a run as lanes or as a ring. Below that, it describes the current step and the servers after it. */
 export function FilmView({
   runView,
   film,
@@ -90,6 +100,10 @@ function isApplying(event: TraceEvent): boolean {
   );
 }
 
+/**
+ * Returns the event that broke a rule, which is the last one, and the earlier event that it contradicts. Returns `null`
+ * if the run passed, or only made no progress.
+ */
 export function failureOf({
   picture: { moments },
   recorded: { run, ended },
@@ -98,10 +112,11 @@ export function failureOf({
   const moment = moments.at(-1);
   if (moment === undefined || ended === null || ended.verdict === 'passed') return null;
   if (ended.verdict === 'no progress') return null;
-  // If a held message left too early, the report names the step that made it.
+  // In lab 2H, a server holds a message back until its write is done. If it sends the message too early, the earlier
+  // event is the step that created the message. The report blames that step, so the view opens there.
   const held = run.slowDisks && ended.rule?.id === durability.id ? opening : undefined;
   const n = held?.moment.event.n ?? ended.since;
-  // The heading has the verdict, and a failed handler has words of its own.
+  // The page's heading explains the failure. If a handler has thrown (`fault`), the event's own text says so.
   const text = moment.event.kind === 'fault' ? '' : 'The run fails here.';
   return { moment, since: n === null ? null : (moments[n - 1] ?? null), text };
 }

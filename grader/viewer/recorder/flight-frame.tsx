@@ -1,4 +1,7 @@
-/** The parts around the picture of a run, for a Raft and for a service. */
+/**
+ * The frame of the flight recorder, the page that shows a recorded run. It has a header with the verdict and the
+ * controls, a footer about the scenario, and a pane with the student's code. Runs of a Raft and of a service share it.
+ */
 import type { Signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
@@ -17,8 +20,10 @@ interface FlightFrameProps extends EventCodeProps {
 export function FlightFrame({ ended, controls, children, ...shown }: FlightFrameProps) {
   const { about, isOfShortest } = shown;
   const isPassed = ended?.verdict === 'passed';
-  const [heading, ...facts] = (!isOfShortest && about.lead) || [ended?.text];
-  // The lanes draw their cursor after this component.
+  // The report's first sentences fit only the run that the report is about. The other run shows its own verdict.
+  const lead = isOfShortest ? undefined : about.lead;
+  const [heading, ...facts] = lead || [ended?.text];
+  // Waits for the next frame, because the lanes draw their cursor after this component.
   useLayoutEffect(() => void requestAnimationFrame(showCurrentLane));
   return (
     <div class={about.listing ? 'flight with-code' : 'flight'}>
@@ -57,7 +62,10 @@ export function FlightFrame({ ended, controls, children, ...shown }: FlightFrame
   );
 }
 
-/** Scrolls only the lanes: `scrollIntoView` would move a narrow page away from its code. */
+/**
+ * Scrolls the lanes vertically, so that the current event's lane is visible. `scrollIntoView` would scroll the whole
+ * page too, and on a narrow screen take the user away from the code.
+ */
 function showCurrentLane(): void {
   const lanes = document.querySelector('.lanes');
   const mark = lanes?.querySelector('.name.current, .ring')?.getBoundingClientRect();
@@ -73,7 +81,7 @@ function showCode(): void {
   heading?.focus();
 }
 
-/** The buttons for the views of a run. */
+/** A row of numbered buttons that choose how much of the run to show. */
 export function Choices<Choice extends { readonly name: string }>({
   choices,
   choice,

@@ -1,4 +1,9 @@
-/** The data of a flight recorder page. Of the submission's code, it has only the functions that ran. */
+/**
+ * The data of the flight recorder, the web page that shows a failed run: parts of the failure report, and up to two
+ * traces. One is the whole run. The other is the shortest run that was found to fail in the same way.
+ *
+ * The page does not contain the whole submission, but only the functions that ran.
+ */
 
 import { type CodeFocus, type FailureDetails, reportParts } from '../../run/report/failure-text.ts';
 import type { CodeListing } from '../../run/report/listing.ts';
@@ -8,20 +13,21 @@ import type { StepRule } from '../spec/rules.ts';
 /** The longest run that a page contains, in events. Such a page takes about half a megabyte. */
 export const PICTURED_EVENTS = 20_000;
 
+/** Everything that one page shows. */
 export interface Flight {
   /** The scenario and the seed: `2A.3 many-elections, seed 5`. */
   readonly title: string;
-  /** The scenario's story. */
+  /** The description of the scenario. */
   readonly story: string;
   /** The failure in the terms of the specification. */
   readonly specification: readonly string[];
   /** The step that the report names: in the shortest run if there is one, or else in the whole run. */
   readonly faulty?: NamedStep | undefined;
-  /** The first sentences of the report, about the same run. The place to look stands with the code, if there is code. */
+  /** The first sentences of the report, for the page's header. They are about the same run as `faulty`. */
   readonly lead?: readonly string[];
-  /** The code of the same run. */
+  /** The student's code that ran in each event of that run. */
   readonly listing?: CodeListing | undefined;
-  /** Takes the place of a run that is too long to draw. */
+  /** If the run is too long to draw, the page lists the report's most important steps instead. */
   readonly report?: { readonly keySteps: readonly string[] } | undefined;
   /** The rules of `Raft.tla` that each event used, by event number. Present only for a model's counterexamples. */
   readonly rules?: Readonly<Record<number, readonly StepRule[]>>;
@@ -52,7 +58,10 @@ export function namedStepIn({ focus }: Pick<FailureDetails, 'focus'>): NamedStep
   return focus && { n: focus.n, cause: focus.cause, place: focus.place, where: focus.where };
 }
 
-/** Leaves out the rule and the quotes, which the page shows in its own way. */
+/**
+ * Returns the first sentences of the report. It leaves out the rule and the quoted code, which the page shows
+ * elsewhere. If the page has a pane with code, the sentence that names the faulty line goes there too.
+ */
 function leadOf(failure: FailureDetails): readonly string[] {
   const focus = failure.focus && { ...failure.focus, quote: [], crash: [] };
   const { lead } = reportParts({ ...failure, focus, run: { ...failure.run, rule: null } });
@@ -68,7 +77,7 @@ function hasRun({ shortest, whole }: FlightTraces): boolean {
   return shortest !== null || whole !== null;
 }
 
-/** The page of a failure. It shows what the report says, and the runs. */
+/** Collects the data for the page of a failure. */
 export function flightOf(failure: FailureDetails, traces: FlightTraces): Flight {
   const { scenario, run, about = '', specification = [], keySteps = [], listing, replay } = failure;
   const seed = replay === null ? '' : `, seed ${run.seed}`;

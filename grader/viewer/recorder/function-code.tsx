@@ -1,4 +1,7 @@
-/** One function of an event's code. It links to the listed functions that it names, and to those that name it. */
+/**
+ * Shows one of the student's functions that ran in an event, with a mark on each line that ran. Names of the event's
+ * other functions become links, and a footer links to the functions that use this one.
+ */
 import type { ShownFunction } from '../../run/report/listing.ts';
 
 /** A comment, a string or a name, in TypeScript or Go. */
@@ -6,11 +9,13 @@ const TOKEN = /(\/\/.*|\/\*.*?(?:\*\/|$)|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[#$
 
 interface FunctionCodeProps {
   readonly shown: ShownFunction;
+  /** All functions that ran in the event, including `shown`. */
   readonly all: readonly ShownFunction[];
 }
 
 export function FunctionCode({ shown, all }: FunctionCodeProps) {
   const others = all.filter((one) => one !== shown);
+  // For each function that mentions this one, a link to the line that does. A line that ran is preferred.
   const users = others.flatMap((user) => {
     const uses = user.lines.filter(({ code, skipped }, at) =>
       (code + skipped).split(TOKEN).some((token) => token === shown.name && isUse(token, user, at)),
@@ -18,6 +23,7 @@ export function FunctionCode({ shown, all }: FunctionCodeProps) {
     const use = uses.find(({ hasRun }) => hasRun) ?? uses[0];
     return use ? [link(user.name, [idOf(user, use.line)])] : [];
   });
+  /** Turns the names of other functions into links. `at` is the index of the line within this function. */
   const linked = (text: string, at: number) =>
     text.split(TOKEN).map((token) => {
       const ids = others.filter(({ name }) => name === token).map((one) => idOf(one));
@@ -52,7 +58,7 @@ export function FunctionCode({ shown, all }: FunctionCodeProps) {
   );
 }
 
-/** The first line of a function declares its name. */
+/** False for a function's own name in its first line, which is its declaration. */
 function isUse(name: string, within: ShownFunction, lineIndex: number): boolean {
   return lineIndex > 0 || name !== within.name;
 }
@@ -62,7 +68,10 @@ function idOf({ place, lines }: ShownFunction, line = lines[0]?.line): string {
   return place.replace(/\d+$/, `${line}`);
 }
 
-/** Opens the functions of these lines, and goes to the first. Two classes can have methods of the same name. */
+/**
+ * A link to the lines with these ids. A click expands all their functions, and scrolls to the first. There can be
+ * several, because two classes can have methods of the same name.
+ */
 function link(name: string, ids: readonly string[]) {
   const follow = (event: Event): void => {
     event.preventDefault();
