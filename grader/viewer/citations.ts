@@ -3,7 +3,7 @@
 const PAPER = 'https://raft.github.io/raft.pdf';
 const DISSERTATION = 'https://github.com/ongardie/dissertation';
 
-/** The sections and figures that begin on each page of the paper's extended version, from page 1. */
+/** The sections and figures that begin on each page of the paper's extended version, from page 1. `F2` is Figure 2. */
 const PAGES = [
   '§1 §2',
   '§3 F1',
@@ -24,9 +24,10 @@ const PAGES = [
 ].map((page) => page.split(' '));
 
 const CITATION = /(§|\bSection\s|\bFigure\s)([1-9]\d*(?:\.\d+)*)/g;
-/** The text before and after a citation of the dissertation. In a list, the word stands only before the first one. */
-const AFTER_DISSERTATION = /dissertation,?\s(?:(?:§|Figure\s)[\d.]+(?:,|\sand)\s)*$/i;
-const BEFORE_DISSERTATION = /^,?\s(?:of|in)\s(?:the|Ongaro.s)\sdissertation/;
+/** Matches the text before a citation of the dissertation: "dissertation " or, in a list, "dissertation §4.1 and ". */
+const DISSERTATION_PREFIX = /dissertation,?\s(?:(?:§|Figure\s)[\d.]+(?:,|\sand)\s)*$/i;
+/** Matches the text after a citation of the dissertation, such as " of the dissertation". */
+const DISSERTATION_SUFFIX = /^,?\s(?:of|in)\s(?:the|Ongaro.s)\sdissertation/;
 
 /** A part of a text. */
 export interface TextPiece {
@@ -44,10 +45,11 @@ export function splitAtCitations(text: string): readonly TextPiece[] {
     end = index + cited.length;
     const place = `${sign.startsWith('Figure') ? 'F' : '§'}${number}`;
     const page = PAGES.findIndex((places) => places.includes(place)) + 1;
+    // A section or a figure that the paper does not have must be in the dissertation.
     const isDissertation =
       page === 0 ||
-      AFTER_DISSERTATION.test(text.slice(0, index)) ||
-      BEFORE_DISSERTATION.test(text.slice(end));
+      DISSERTATION_PREFIX.test(text.slice(0, index)) ||
+      DISSERTATION_SUFFIX.test(text.slice(end));
     pieces.push({ text: cited, href: isDissertation ? DISSERTATION : `${PAPER}#page=${page}` });
   }
   return [...pieces, { text: text.slice(end), href: null }].filter((piece) => piece.text !== '');

@@ -1,4 +1,10 @@
-/** Builds the playground of the specification: a folder of static files, which needs no server of its own. */
+/**
+ * Builds the playground of the specification: a folder of static files, which needs no server of its own.
+ *
+ * On that page, the user changes a rule of `Raft.tla`, and a model checker in the browser looks for a counterexample.
+ * The page offers a few small models, and prepared changes from `spec/weakenings`. A weakening is the specification
+ * with one rule broken.
+ */
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -14,13 +20,17 @@ import { htmlPage } from './html-page.ts';
 
 const { resolve } = createRequire(import.meta.url);
 
-/** A model that a browser checks in seconds, with the weakenings that it exposes. */
+/** A model that a browser checks in seconds. */
 interface ModelForPage extends Omit<ModelChange, 'name' | 'breaks'> {
   readonly title: string;
+  /** The names of the weakenings for which this model has a counterexample. */
   readonly weakenings: readonly string[];
 }
 
-/** Models of replication have too many states for a browser unless a guide fixes the order of their events. */
+/**
+ * The models that the page offers. Some have too many states for a browser. These get a guide, which fixes the order of
+ * their timeouts, requests and crashes.
+ */
 const MODELS: readonly ModelForPage[] = [
   {
     title: 'Elections: 3 timeouts, 1 crash',
@@ -127,6 +137,7 @@ async function parsedModules(): Promise<Readonly<Record<string, unknown>>> {
   return Object.fromEntries(await Promise.all(modules));
 }
 
+/** Collects the page's data: the text of `Raft.tla`, the models, and the definitions that each weakening replaces. */
 async function examples(): Promise<SpecExamples> {
   const all = await readWeakenings(SPEC);
   const texts = definitionsIn(await readFile(join(SPEC, 'weakenings', 'Weakenings.tla'), 'utf8'));

@@ -1,4 +1,9 @@
-/** Builds the pages of the viewer: one HTML file each, which needs no other file and no network. */
+/**
+ * Builds the pages of the viewer: one HTML file each, which needs no other file and no network.
+ *
+ * In a clone of the kit, a page is bundled from its sources when it is first needed. The students' folder (the handout)
+ * has no sources, so it contains the built pages as compressed files.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync, gzipSync } from 'node:zlib';
@@ -15,10 +20,10 @@ export const VIEWER_FILES = [
 ] as const;
 type ViewerFile = (typeof VIEWER_FILES)[number];
 
-/** The element for the data of a page. */
+/** The opening tag of the element that holds a page's data. It is empty until {@link recorderPage} fills it. */
 const DATA = '<script type="text/plain" id="flight">';
 
-const known = new Map<ViewerFile, Promise<string>>();
+const cache = new Map<ViewerFile, Promise<string>>();
 
 /** The page of a failed run. It holds data, and runs no code of the submission. */
 export async function recorderPage(flight: Flight): Promise<string> {
@@ -26,7 +31,10 @@ export async function recorderPage(flight: Flight): Promise<string> {
   return page.replace(DATA, (tag) => `${tag}${packed(flight)}`);
 }
 
-/** The data of a page as a {@link FlightData}, compressed. `recorder.tsx` unpacks it. */
+/**
+ * Converts the report and the traces of a run to JSON (a `FlightData`), compresses it, and encodes it as Base64. In the
+ * browser, `recorder.tsx` unpacks it.
+ */
 export function packed({ traces, ...about }: Flight): string {
   // The lines of a trace are JSON. Joining them into an array lets the page parse everything in one pass.
   const listOf = (trace: string | null): string =>
@@ -37,13 +45,13 @@ export function packed({ traces, ...about }: Flight): string {
 
 /** Returns a page or a script. Builds it once, or reads the prebuilt file in a handout. */
 export function viewerFile(source: ViewerFile): Promise<string> {
-  const earlier = known.get(source);
-  if (earlier !== undefined) return earlier;
-  const before = fileURLToPath(new URL(viewerFileName(source), import.meta.url));
-  const text = existsSync(before)
-    ? Promise.resolve(gunzipSync(readFileSync(before)).toString())
+  const cached = cache.get(source);
+  if (cached !== undefined) return cached;
+  const prebuilt = fileURLToPath(new URL(viewerFileName(source), import.meta.url));
+  const text = existsSync(prebuilt)
+    ? Promise.resolve(gunzipSync(readFileSync(prebuilt)).toString())
     : buildViewerFile(source).then((built) => built.text);
-  known.set(source, text);
+  cache.set(source, text);
   return text;
 }
 
@@ -68,7 +76,10 @@ export async function buildViewerFile(
   return { text: source.endsWith('.tsx') ? htmlOf(script, findOutput('.css')) : script, inputs };
 }
 
-/** The page's content security policy allows only this script and this style, and requests to the page's own server. */
+/**
+ * Wraps a script and a style in a page. Its content security policy allows only this script and this style, and
+ * requests to the page's own server.
+ */
 function htmlOf(script: string, style: string): string {
   const policy = [
     "default-src 'none'",

@@ -27,6 +27,7 @@ const NO_RUN: RunInfo = {
 export class Live {
   /** False after the cluster has stopped. */
   readonly isConnected = signal(true);
+  /** The picture of the newest events. It is updated even while a frozen one is on the screen. */
   readonly #newest = signal<ShownRun>(shown(new RecentRun(NO_RUN, EVENTS_MAX)));
   /** The frozen picture; `null` while the view follows the cluster. */
   readonly #held = signal<ShownRun | null>(null);
@@ -39,6 +40,7 @@ export class Live {
   #recent = new RecentRun(NO_RUN, EVENTS_MAX);
 
   constructor() {
+    // Freezes the picture as soon as the user selects another event than the last one.
     effect(() => {
       const { current, selection } = this.runView;
       if (current.value !== (selection.value.moments.at(-1) ?? null)) this.hold();
@@ -56,10 +58,12 @@ export class Live {
     this.#newest.value = shown(this.#recent);
   }
 
+  /** Freezes the picture. The cluster keeps running. */
   hold(): void {
     this.#held.value = this.runView.selection.peek();
   }
 
+  /** Ends the freeze, and moves to the newest event. */
   follow(): void {
     batch(() => {
       this.#held.value = null;
@@ -69,6 +73,7 @@ export class Live {
   }
 }
 
+/** Builds the picture of the recent events. */
 function shown(recent: RecentRun): ShownRun {
   const reader = new LineReader();
   for (const line of recent.lines) reader.add(line);

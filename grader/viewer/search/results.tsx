@@ -9,7 +9,7 @@ import {
   WORD,
 } from './section-index.ts';
 
-/** The build puts them in front of this script. */
+/** The sections of all pages. The site's build defines this variable in front of this script. */
 declare const siteSections: readonly SiteSection[];
 
 const search = indexSections(siteSections);
@@ -20,7 +20,8 @@ field.addEventListener('keydown', ({ key }) => {
   const chosen = list.querySelector<HTMLElement>('[aria-selected=true]') ?? list.querySelector('a');
   if (key === 'Enter') chosen?.click();
 });
-// A result on the same page loads no new one. On `cancel`, TypeDoc closes the dialog and removes its overlay.
+// A click on a result must close the dialog, because a link within the same page loads no new page. TypeDoc closes the
+// dialog and removes its overlay when it gets the event `cancel`.
 list.addEventListener('click', () => list.closest('dialog')?.dispatchEvent(new Event('cancel')));
 showResults();
 
@@ -38,6 +39,7 @@ function showResults(): void {
 
 function Result(hit: SectionHit) {
   const { url, page, heading, terms } = hit;
+  /** Highlights the words that match the query. A compound such as "pre-vote" matches as a whole, or else by parts. */
   const marked = (text: string) =>
     text
       .split(WORD)

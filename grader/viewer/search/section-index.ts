@@ -1,4 +1,7 @@
-/** Finds the sections of the site that answer a question. */
+/**
+ * The site's full-text search, which finds the sections that answer a question. It compares words by their stems, so
+ * "elected" finds "election".
+ */
 import MiniSearch from 'minisearch';
 import { stemmer } from 'stemmer';
 
@@ -19,14 +22,14 @@ export interface SectionHit extends SiteSection {
 
 /** A scenario such as 2B.10, a section such as 5.4.2, or a compound such as pre-vote, is one word. */
 export const WORD = /(\w+(?:\.\d+|-\w+)*)/g;
-/** Many of these are common in questions but rare on the site, so they would outweigh the topic. */
+/** Words that the search ignores. Many are common in questions but rare on the site, and would outweigh the topic. */
 const STOP_WORDS = new Set(
   `a about actually also an and any are as at be because been being between but by can could couldn did didn do does doesn
   don even ever for from had happen happened happens has have how however i if in into is isn it its just may me mean
   might my of on or really s should shouldn so some such t that the their them then there these they this those to was we
   were what when where whether which why will with would wouldn you`.split(/\s+/),
 );
-/** The stems of the field's words, and those that the kit uses instead. */
+/** Maps the stem of a word that a user may type to the stem of the kit's word: "durable" finds "persist". */
 const SYNONYMS = new Map(
   Object.entries({
     ad: 'add',
@@ -48,7 +51,7 @@ const WEIGHTS: readonly (readonly [RegExp, number])[] = [
   [/^(reference|service|stories|labs)\//, 2],
   [/^(api\/|kit\/(mutants|wrong-services)|specification\/(raft|.*-tla))/, 0.5],
 ];
-/** The factor for a section that the query names. */
+/** Multiplies the score of a section if the query is exactly one of its names, such as "Figure 8". */
 const NAMED = 20;
 
 /** Returns the search, which gives the ten best sections. */
@@ -68,14 +71,15 @@ export function indexSections(all: readonly SiteSection[]): (query: string) => S
   const names = all.map(namesOf);
   const weights = all.map(({ url }) => WEIGHTS.find(([start]) => start.test(url))?.[1] ?? 1);
   return (query) => {
-    // "snapshot" is a topic, and "Snapshot" is a type.
+    // A single word in lower case is not taken as a name: "snapshot" asks for the topic, and "Snapshot" for the type.
     const name = /^[a-z]+ ?$/.test(query) ? null : normalize(query);
     const results = index.search(query, {
       tokenize: (text) => text.match(WORD) ?? [],
       processTerm: (word) => (word.includes('-') ? stemsIn(word) : stemsIn(word)[0]),
       prefix: (term, at, terms) => at === terms.length - 1 && term.length > 2,
       fuzzy: (term) => (term.length > 7 ? 1 : false),
-      // With the default `d`, a long page wins because it has all words somewhere.
+      // `d` is the least score for a word that occurs at all. With its default, a long page would win because it has
+      // all words somewhere.
       bm25: { k: 1.2, b: 0.6, d: 0 },
       boost: { page: 0.5 },
       boostTerm: (term) => (term === 'raft' ? 0.1 : 1),
@@ -85,12 +89,13 @@ export function indexSections(all: readonly SiteSection[]): (query: string) => S
   };
 }
 
-/** The whole title, and the number or identifier that it begins with: `2B.10`, `Figure 8`, `commitTo`. */
+/** The names of a section: its whole title, and the number or identifier at its start (`2B.10`, `Figure 8`). */
 function namesOf({ page, heading }: SiteSection): readonly string[] {
   const start = (heading || page).match(/^.*?\d[\w.]*|^\w+[A-Z]\w*$/) ?? [];
   return [`${page} ${heading}`, ...start].map(normalize);
 }
 
+/** Reduces a name to its sorted stems, so that case, endings and word order do not matter. */
 function normalize(name: string): string {
   return (name.toLowerCase().match(WORD) ?? []).flatMap(stemsIn).sort().join(' ');
 }
@@ -103,7 +108,7 @@ export function stemsIn(word: string): string[] {
   return stems.map((stem) => SYNONYMS.get(stem) ?? stem);
 }
 
-/** Returns about 200 characters. In a long section, they begin at the sentence with the most terms. */
+/** Returns about 200 characters of a hit. In a long section, they begin at the sentence that matches most terms. */
 export function excerpt({ text, terms }: SectionHit): string {
   const sentences =
     text.length < 300 ? [text] : (text.match(/\S.{0,200}?[.?] |\S.{0,200}\S*/g) ?? []);
