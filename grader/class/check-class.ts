@@ -8,7 +8,7 @@ import { fileOf, isRaftLab, type Lab, otherFilesOf, RAFT_FILE } from '../run/lab
 import { kindOfFile, MAIN_CODE, type MainFile } from '../run/lab-kinds.ts';
 import { formAmong } from '../run/languages.ts';
 import { isUnloaded } from '../run/report/failure-text.ts';
-import { plainly } from '../run/report/terminal.ts';
+import { plainly } from '../run/report/visible.ts';
 import { isKilled } from '../run/verdict.ts';
 import { atLeast, CLASS_LEVEL, type SandboxLevel } from '../sandbox/launch/level.ts';
 import { type ClassSource, findCohort } from './intake/cohort.ts';

@@ -1,7 +1,7 @@
 /** The parts of a stored feedback text, which a gradebook arranges anew. */
 import type { LabGrade, ScenarioGrade } from '../run/points.ts';
 import { failuresOf } from '../run/report/failures.ts';
-import { plainly } from '../run/report/terminal.ts';
+import { plainly } from '../run/report/visible.ts';
 import { WHERE_TO_REPLAY } from './report/failures-page.tsx';
 
 const NOTE_LABEL = 'Note: ';

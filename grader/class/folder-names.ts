@@ -1,6 +1,5 @@
 /** The name of a submission's folder in the results. It is the submission's id, unless Windows refuses that. */
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
@@ -12,16 +11,6 @@ export function folderNameOf(id: string): string {
   if (!REFUSED.test(id)) return id;
   const hash = createHash('sha256').update(id).digest('hex').slice(0, 8);
   return `${id.replace(/[. ]+$/, '').replaceAll('.', '-')}-${hash}`;
-}
-
-/**
- * Returns the name under which a submission is stored. Up to version 0.4.0, that was always its id.
- *
- * @param parent - The folder that holds all submissions.
- */
-export function storedNameOf(parent: string, id: string): string {
-  const name = folderNameOf(id);
-  return name !== id && existsSync(join(parent, id, 'submission.json')) ? id : name;
 }
 
 /** Returns the id of the submission in a folder. */

@@ -10,6 +10,7 @@ import { visible } from '../run/report/visible.ts';
 import { isInside } from '../sandbox/files/paths.ts';
 import { blameMachine, MachineError } from '../sandbox/launch/machine-fault.ts';
 import { ClassError } from './class-error.ts';
+import { hasAllAttempts } from './compat/submission-record.ts';
 import { ResultsDirectory, type SubmissionFiles, type SubmissionRecord } from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
 import { owning } from './folder-lock.ts';
@@ -236,8 +237,7 @@ async function reuseGrades(
     const stored = known.has(id) ? await from.withAttempts(await from.read(id)) : null;
     const isReusable =
       stored !== null &&
-      // Older kits stored only one of several attempts.
-      (isEarlier || submission.attempts.length < 2 || stored.attempts !== undefined) &&
+      (isEarlier || hasAllAttempts(stored, submission.attempts.length)) &&
       (isEarlier ||
         stored.hash ===
           (await hashOf(submission, { ...opener, hasOldHash: stored.isOld === true }))) &&

@@ -5,6 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Lab, withScenarios } from '../run/lab.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { ClassError } from './class-error.ts';
+import { hadClassList } from './compat/manifest.ts';
 import type { ResultsDirectory } from './directory.ts';
 import type { Person } from './formats/person.ts';
 import { filesInFolder } from './intake/handed-in.ts';
@@ -55,9 +56,7 @@ export async function labsOf(from: ResultsDirectory, all: readonly Lab[]): Promi
 /** Returns the class list of an earlier grading; `null` if it had none. */
 export async function classListOf(from: ResultsDirectory): Promise<readonly Person[] | null> {
   const all = await from.readAll();
-  // The manifests of older kits do not say whether there was a list.
-  const { hasClassList = all.some(({ unreadable }) => unreadable === NOTHING) } = from.manifest;
-  if (!hasClassList) return null;
+  if (!hadClassList(from.manifest, all)) return null;
   const matched = [...all, ...(await readUngraded(from))].filter(({ match }) => match !== 'none');
   const listed = matched.flatMap(({ people }) => people);
   const index = new PeopleIndex(listed);

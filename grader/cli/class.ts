@@ -6,7 +6,7 @@ import type { ClassCheck } from '../class/check-class.ts';
 import type { ClassGrading } from '../class/grade-class.ts';
 import { defaultJobs } from '../grade/process/capacity.ts';
 import { shellWord } from '../run/report/replay-hint.ts';
-import { plainly } from '../run/report/terminal.ts';
+import { plainly } from '../run/report/visible.ts';
 import { CLASS_LEVEL } from '../sandbox/launch/level.ts';
 import { addGradebook } from './class/gradebook.ts';
 import {

@@ -1,5 +1,6 @@
 /** Computes the points of one scenario from the results of its runs. */
 import { isSafetyRule } from '../checkers/harmless.ts';
+import { worstConversionFailure } from './compat/conversions.ts';
 import type { Scenario } from './scenario.ts';
 import {
   type ConversionFailure,
@@ -53,11 +54,6 @@ export interface ScenarioGrade {
   readonly isPrivate?: true;
 }
 
-/** Returns the first run or scenario that is unsafe with the current conversions, or else the first that fails with them. */
-export function worstAs070<T extends Pick<RunResult, 'as070'>>(all: readonly T[]): T | undefined {
-  return all.find(({ as070 }) => as070?.isUnsafe) ?? all.find(({ as070 }) => as070);
-}
-
 /** Grades one scenario. If one run is nondeterministic, all of them fail, because the others may fail the next time. */
 export function gradeScenario(
   scenario: Pick<Scenario, 'id' | 'name' | 'title' | 'kind' | 'points' | 'isPrivate'>,
@@ -73,7 +69,7 @@ export function gradeScenario(
   const [passed, excused] = [results.length - failed.length, failed.length - lost.length];
   const harmless = harmlessRulesOf(failed);
   const measured = failed.length === 0 && results[0]?.text;
-  const as070 = worstAs070(results)?.as070;
+  const conversionFailure = worstConversionFailure(results)?.as070;
   const mean = (of: (result: RunResult) => number): number =>
     Math.round((results.reduce((sum, result) => sum + of(result), 0) / results.length) * 10) / 10;
   return {
@@ -92,7 +88,7 @@ export function gradeScenario(
     messages: mean((result) => result.messages),
     elections: mean((result) => result.elections),
     ...(measured && { measured }),
-    ...(as070 !== undefined && { as070 }),
+    ...(conversionFailure !== undefined && { as070: conversionFailure }),
     failure: nondeterministic ?? worst[0] ?? null,
     violation: wrong.find(({ rule }) => isSafetyRule(rule)) ?? wrong[0] ?? null,
     failedSeeds: failed.map(({ seed }) => seed),

@@ -9,6 +9,7 @@ import { excusing } from '../checkers/property.ts';
 import { isOfFirstPlay } from '../run/past-failures.ts';
 import { earnsPoints } from '../run/verdict.ts';
 import { playOnce, playService, type ServicePlayOptions } from '../service/play.ts';
+import { firstNodeDivergence } from '../service/replay.ts';
 import type { ServiceResult } from '../service/scenario.ts';
 import type { BootedService, ServiceSubject } from '../service/subject.ts';
 
@@ -31,8 +32,8 @@ export function playWithFallback<
   const isBetter = [old, now].some(({ played }) => earnsPoints(played))
     ? rank(old.played) > rank(now.played)
     : isDifferent && returns(options, old) > returns(options, now);
-  const as070 = { seed: options.seed, text, isUnsafe: isSafetyRule(rule) };
-  return isBetter ? { played: { ...old.played, as070 }, subject } : now;
+  const failure = { seed: options.seed, text, isUnsafe: isSafetyRule(rule) };
+  return isBetter ? { played: { ...old.played, as070: failure }, subject } : now;
 }
 
 /**
@@ -68,4 +69,27 @@ function returns(options: ServicePlayOptions, { played, subject }: PlayedService
   });
   playService({ ...options, subject: counting(subject), excuse: excusing(played.harmless) });
   return count;
+}
+
+type ReplayInputs = Parameters<typeof firstNodeDivergence>;
+
+interface ServiceReplay {
+  readonly divergence: ReturnType<typeof firstNodeDivergence>;
+  readonly notes: readonly string[];
+}
+
+/** Replays a trace with the conversions that follow it for longer. A note says if these are the older ones. */
+export function replayWithFallback(...[recording, subject, calling]: ReplayInputs): ServiceReplay {
+  const now = firstNodeDivergence(recording, subject, calling);
+  const old =
+    now && subject.withOlderConversions
+      ? firstNodeDivergence(recording, subject.withOlderConversions(), calling)
+      : now;
+  const isOld = (old?.event.n ?? Infinity) > (now?.event.n ?? Infinity);
+  const divergence = isOld ? old : now;
+  const notes = isOld
+    ? ['The replay uses the conversions of version 0.7.0, as the trace does.']
+    : [];
+
+  return { divergence, notes };
 }

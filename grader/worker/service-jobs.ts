@@ -2,12 +2,11 @@
 import { excusing } from '../checkers/property.ts';
 import { type ReplayedRun, shortLines } from '../grade/jobs.ts';
 import { resultWithoutRun } from '../run/verdict.ts';
-import { firstNodeDivergence } from '../service/replay.ts';
 import { describeNodeCall } from '../service/report/node-call.ts';
 import type { ServiceScenario } from '../service/scenario.ts';
 import type { ServiceSubject } from '../service/subject.ts';
 import { readServiceRecording, serviceRunHash, serviceTraceLines } from '../service/trace/lines.ts';
-import { type PlayedService, playWithFallback } from './compat.ts';
+import { type PlayedService, playWithFallback, replayWithFallback } from './compat.ts';
 import { type AnyService, describeService } from './describe/describe-service.ts';
 import { inOwnLanguage } from './in-go.ts';
 import type { JobHandler, JobSetting, JobSignals } from './job-handler.ts';
@@ -63,16 +62,7 @@ function replayed(
 ): ReplayedRun {
   const recording = readServiceRecording(trace);
   const { events } = recording;
-  const now = firstNodeDivergence(recording, subject, calling);
-  const old =
-    now && subject.withOlderConversions
-      ? firstNodeDivergence(recording, subject.withOlderConversions(), calling)
-      : now;
-  const isOld = (old?.event.n ?? Infinity) > (now?.event.n ?? Infinity);
-  const divergence = isOld ? old : now;
-  const notes = isOld
-    ? ['The replay uses the conversions of version 0.7.0, as the trace does.']
-    : [];
+  const { divergence, notes } = replayWithFallback(recording, subject, calling);
   if (divergence === null) {
     const line = `All ${events.length} events are the same. Hash: ${serviceRunHash(events)}`;
     return { isSame: true, lines: [line, ...notes] };

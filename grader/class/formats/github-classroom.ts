@@ -5,7 +5,7 @@
  * `message` only for an error.
  */
 import type { LabGrade } from '../../run/points.ts';
-import { conversionsNote } from '../../run/report/terminal.ts';
+import { conversionsNote } from '../../run/report/compat.ts';
 import type { Results } from './results.ts';
 import { fitInto } from './size-limit.ts';
 import {

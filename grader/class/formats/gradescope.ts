@@ -7,8 +7,9 @@
  * date, or never. The top-level output is always visible. It shows each lab's points, and each error that keeps a
  * file from loading.
  */
+
+import { conversionsNote } from '../../run/report/compat.ts';
 import { lossLines } from '../../run/report/losses.ts';
-import { conversionsNote } from '../../run/report/terminal.ts';
 import { type Audience, isHidden } from './audience.ts';
 import { redactFor } from './redact.ts';
 import type { Results } from './results.ts';

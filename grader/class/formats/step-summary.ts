@@ -1,7 +1,7 @@
 /** The summary of a step in GitHub Actions: Markdown for `$GITHUB_STEP_SUMMARY`. */
 import { keepsPoints, type LabGrade } from '../../run/points.ts';
+import { conversionsNote } from '../../run/report/compat.ts';
 import { lossLines } from '../../run/report/losses.ts';
-import { conversionsNote } from '../../run/report/terminal.ts';
 import type { Results } from './results.ts';
 import { worstFirst } from './size-limit.ts';
 import {

@@ -1,5 +1,6 @@
 /** Chooses among the attempts of a grading with `--attempt best`, after the course's weights and the late penalty. */
 import { printable } from '../intake/unreadable.ts';
+import { warnOfLostAttempts } from './compat.ts';
 import type { Lateness } from './late.ts';
 import type { Remarks } from './remarks.ts';
 import { attemptsOf, fileOf, type Student, type StudentWork } from './students.ts';
@@ -47,20 +48,16 @@ export function withBestAttempts<Outcome extends LabOutcome>(
   const labs = labsOf(works);
   for (const { work, percent } of labs) {
     if (work === null || !('results' in work.submission)) continue;
-    const { hash = '', attempt, attempts } = work.submission;
+    const { attempt, attempts } = work.submission;
     const name = printable(student.id);
     if (!student.works.includes(work))
       remarks.note('Another attempt counts than in grades.csv', [`${name} (${fileOf(work, '')})`]);
-    // Version 1 of submission.json has a hash for each attempt, and the grade of only one.
-    if (attempts === undefined && hash.includes('-') && percent < 100)
-      remarks.warn(ONLY_ONE, [name]);
+    if (percent < 100) warnOfLostAttempts(work.submission, name, remarks);
     if (attempt !== attempts && work.submission.submitted === null && percent < 100)
       remarks.warn(WITHOUT_TIME, [name]);
   }
   return labs;
 }
 
-const ONLY_ONE =
-  'an older kit chose the best attempt before the late penalty, and kept no other. Run `class regrade` with all uploads of these students';
 const WITHOUT_TIME =
   'an earlier attempt counts with the listed time, which may be that of the last one, for these students';

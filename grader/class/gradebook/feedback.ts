@@ -10,10 +10,10 @@ import {
   labHeading,
   measurementsOf,
   type Painter,
-  plainly,
   scenarioLine,
   wrapText,
 } from '../../run/report/terminal.ts';
+import { plainly } from '../../run/report/visible.ts';
 import { counted } from '../../run/report/words.ts';
 import { ClassError } from '../class-error.ts';
 import type { ResultsDirectory } from '../directory.ts';

@@ -8,6 +8,7 @@ import { printable } from '../intake/unreadable.ts';
 import { grouped, hasOtherNumber, matchRows, type NamedPerson } from '../lists/match-rows.ts';
 import type { TimeList } from '../lists/time-list.ts';
 import type { UngradedSubmission } from '../ungraded.ts';
+import { withKnownPeople } from './compat.ts';
 import type { Remarks } from './remarks.ts';
 
 /** The content of a results folder, and the list of times that belongs to it. */
@@ -143,20 +144,6 @@ function worksOf(
 
 export function nameOf({ person, submission }: StudentWork): string {
   return person.name ?? person.email ?? person.login ?? person.student ?? submission.id;
-}
-
-/** Older folders list only the names of ungraded submissions. Another grading may know who is behind one. */
-function withKnownPeople(
-  ungraded: readonly UngradedSubmission[],
-  gradings: readonly GradedClass[],
-): readonly UngradedSubmission[] {
-  const named = grouped(
-    gradings.flatMap(({ submissions }) => submissions),
-    ({ id }) => [id],
-  );
-  return ungraded.map((one) =>
-    one.people.length > 0 ? one : { ...one, people: named(one.id)[0]?.people ?? [] },
-  );
 }
 
 function refuseTwice(works: readonly NamedWork[]): void {

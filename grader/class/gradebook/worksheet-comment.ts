@@ -5,6 +5,7 @@ import { labOf } from '../formats/results.ts';
 import { loadingErrorTexts, unplayable } from '../formats/test-result.ts';
 import { printable } from '../intake/unreadable.ts';
 import { type Account, correctionsIn, isSkipped, isUnattempted, resultsOf } from './account.ts';
+import { OLD_LOADING_ERROR, OLD_LOSSES } from './compat.ts';
 import { outcomeText } from './final-grade.ts';
 import type { Remarks } from './remarks.ts';
 
@@ -14,15 +15,20 @@ interface WorksheetGrade {
   readonly possible: number;
 }
 
-/** The sentences of `describeLabs` about one lab. Up to version 0.9.0, its losses had no brackets. */
-const LAB_TEXT =
-  /Lab \w+: (no submission|[\d.]+ of [\d,.]+ points?( of extra credit)?(, \d+ days? late)?)\.( \[[−+][\d.,]+ points?: [^\]]*\]| [\d.]+ points?, [\w .]+?(: \S+ broke a safety rule| for harmless rules( \([\w ,-]+\))?)\.)?/g;
+const LAB_OUTCOME =
+  /Lab \w+: (no submission|[\d.]+ of [\d,.]+ points?( of extra credit)?(, \d+ days? late)?)\./;
+const LOSSES = / \[[−+][\d.,]+ points?: [^\]]*\]/;
 
-/** Its sentences about code that cannot run. Older comments have no brackets, so only a fixed text is known there. */
-const ERROR_TEXT =
-  /\[(This submission|Labs? [\w, ]+?) (cannot be graded|has an error): [^\]]*\]|(This submission|Labs? [\w, ]+?) cannot be graded: nothing was handed in\./g;
+/** The sentences of `describeLabs` about one lab. */
+const LAB_TEXT = new RegExp(`${LAB_OUTCOME.source}(${LOSSES.source}|${OLD_LOSSES.source})?`, 'g');
 
-/** The last sentence. Comments up to version 0.14.0 lack it. */
+const LOADING_ERROR =
+  /\[(This submission|Labs? [\w, ]+?) (cannot be graded|has an error): [^\]]*\]/;
+
+/** Its sentences about code that cannot run. */
+const ERROR_TEXT = new RegExp(`${LOADING_ERROR.source}|${OLD_LOADING_ERROR.source}`, 'g');
+
+/** The last sentence. A comment can lack it, see `compat.ts`. */
 const GRADE_TEXT = /Your grade: [\d.]+ of [\d,.]+ points?\./g;
 
 /** Returns the new comment of a student; `null` if the old one has a tutor's words, and stays. */

@@ -4,6 +4,7 @@ import { ClassError } from '../class-error.ts';
 import type { Person } from '../formats/person.ts';
 import { CANVAS_GROUPS, canvasGroups } from '../lists/canvas-groups.ts';
 import { handedInClass } from './choose-owners.ts';
+import { allIds } from './compat/former-ids.ts';
 import { isKnownTime } from './folder-times.ts';
 import {
   GROUP_MAX,
@@ -16,7 +17,7 @@ import {
 } from './list-match.ts';
 import { ID_FIELDS, idKey, isSamePerson, namesakesOf } from './people.ts';
 import { PeopleIndex } from './people-index.ts';
-import type { Attempt, ClassSubmission, HandedInClass } from './submissions.ts';
+import type { ClassSubmission, HandedInClass } from './submissions.ts';
 import { printable } from './unreadable.ts';
 
 /** The location of a class, and the settings for finding its submissions. */
@@ -55,7 +56,7 @@ export async function findCohort(
   const handedIn = await handedInClass(source, list, earlier);
   const { ignored, close } = handedIn;
   const found = handedIn.submissions.map((one) => withListedLogin(one, list ?? []));
-  const current = new Map(found.flatMap((one) => idsOf(one, earlier).map((id) => [id, one])));
+  const current = new Map(found.flatMap((one) => allIds(one, earlier).map((id) => [id, one])));
   const kept = new Map([...begun, ...earlier].map((one) => [one.id, one]));
   const all = [...found, ...[...kept.values()].filter(({ id }) => !current.has(id))];
   all.sort((one, other) => (one.id < other.id ? -1 : 1));
@@ -183,20 +184,6 @@ function withListedLogin(submission: ClassSubmission, list: readonly Person[]): 
   return login === undefined || login === guess
     ? submission
     : { ...submission, people: [{ login }] };
-}
-
-/** Returns the id of a submission, and the one that it had in version 0.3.2, which kept one of Brightspace's numbers. */
-function idsOf(
-  { id, attempts }: ClassSubmission,
-  earlier: readonly ClassSubmission[],
-): readonly string[] {
-  const former = id.replace(/_\d+-(\d+)$/, '_$1');
-  // Namesakes had the same id, so only the time tells whose grade it is. That version stored unknown months as 00.
-  const withoutMonth = ({ submitted }: Attempt): string => `${submitted}`.replace(/-\d\d-/, '');
-  const [old] = earlier.find((one) => one.id === former)?.attempts ?? [];
-  const isOwn =
-    old !== undefined && attempts.some((one) => withoutMonth(one) === withoutMonth(old));
-  return isOwn ? [id, former] : [id];
 }
 
 /** True if a student surely has a part in both submissions. */

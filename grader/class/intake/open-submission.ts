@@ -25,7 +25,7 @@ export interface OpeningOptions {
   readonly chosen?: string | undefined;
   /** The labs to grade. They decide which parts are searched for. By default, only a Raft is. */
   readonly labs?: readonly Lab[];
-  /** Computes the hash as version 0.1.0 did, see old-hash.ts. */
+  /** Computes the hash of `compat/old-hash.ts`. */
   readonly hasOldHash?: boolean;
   /** A reader for several submissions, which saves its start. By default, each submission gets its own. */
   readonly desk?: ReaderDesk;

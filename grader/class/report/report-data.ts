@@ -3,6 +3,7 @@
 import { MAIN_CODE } from '../../run/lab-kinds.ts';
 import { formsOf } from '../../run/languages.ts';
 import type { LabGrade } from '../../run/points.ts';
+import { remarkOnGo } from '../compat/results.ts';
 import { CUT_SHORT, isCutShort } from '../cut-short.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
@@ -102,8 +103,8 @@ export function concernsOf(one: StoredSubmission): readonly string[] {
 /** Returns a remark if a lab does not work in the submission's language, or if its code was not handed in. */
 function unplayedRemark({ id, scenarios }: LabGrade): string | null {
   const { verdict, text = '' } = scenarios[0]?.failure ?? {};
-  if (verdict === 'not judged' && text.startsWith(`Lab ${id} does not work in Go,`))
-    return `lab ${id} does not work in Go before 0.7.0`;
+  const oldRemark = remarkOnGo(id, scenarios[0]);
+  if (oldRemark !== null) return oldRemark;
   if (verdict === 'not judged' && text.startsWith(`Lab ${id} needs a Raft in TypeScript`))
     return `lab ${id} needs TypeScript`;
   const isMissing =

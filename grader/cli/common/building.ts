@@ -5,7 +5,7 @@ import { Session, type SessionOptions } from '../../grade/session.ts';
 import type { Workers } from '../../practice/round/runner.ts';
 import { mainFilesOf, RAFT_FILE } from '../../run/lab.ts';
 import { MAIN_CODE } from '../../run/lab-kinds.ts';
-import { plainly } from '../../run/report/terminal.ts';
+import { plainly } from '../../run/report/visible.ts';
 import { ProgressLine } from './progress-line.ts';
 import { print } from './terminal.ts';
 

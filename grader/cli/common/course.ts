@@ -14,7 +14,7 @@ import {
 } from '../../grade/course/course.ts';
 import type { Lab } from '../../run/lab.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
-import { plainly } from '../../run/report/terminal.ts';
+import { plainly } from '../../run/report/visible.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { UsageError } from '../command-line.ts';
 import { inProject } from '../places.ts';

@@ -3,7 +3,7 @@ import { ResultsDirectory } from '../../class/directory.ts';
 import { asScoredBy } from '../../class/rescored.ts';
 import { type AppliedCourse, isWholeLab } from '../../grade/course/applied-course.ts';
 import { isSameId } from '../../grade/course/apply.ts';
-import { plainly } from '../../run/report/terminal.ts';
+import { plainly } from '../../run/report/visible.ts';
 
 /** Opens a results folder with the points of a course. Says so if course and folder do not fit each other fully. */
 export async function openResults(

@@ -3,7 +3,7 @@ import { gunzipSync } from 'node:zlib';
 import { buildPrograms } from '../../grade/build.ts';
 import type { Task } from '../../grade/reader-messages.ts';
 import { Reader, ReaderEnded } from '../../grade/reader-process.ts';
-import { plainly } from '../../run/report/terminal.ts';
+import { plainly } from '../../run/report/visible.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { jsonTextOf } from '../../trace/saved-json.ts';
 import { UsageError } from '../command-line.ts';

@@ -3,7 +3,7 @@ import { readCorrections } from '../../class/lists/correction-list.ts';
 import { readTable } from '../../class/lists/table.ts';
 import type { Course } from '../../grade/course/course.ts';
 import type { Lab } from '../../run/lab.ts';
-import { plainly } from '../../run/report/terminal.ts';
+import { plainly } from '../../run/report/visible.ts';
 import { readList } from '../common/list-options.ts';
 import { ProgressLine } from '../common/progress-line.ts';
 import { print } from '../common/terminal.ts';

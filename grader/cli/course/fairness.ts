@@ -4,7 +4,7 @@ import { readableSpec } from '../../formal/conformance/spec-source.ts';
 import { blameScenario, placeOfText } from '../../grade/private/places.ts';
 import type { CorrectRaft } from '../../practice/own-scenarios/test-subjects.ts';
 import { hasFeature, type Lab } from '../../run/lab.ts';
-import { plainly } from '../../run/report/terminal.ts';
+import { plainly } from '../../run/report/visible.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
 import { playScenario } from '../../worker/local/in-process.ts';

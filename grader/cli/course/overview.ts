@@ -7,7 +7,7 @@ import type {
 } from '../../grade/course/course.ts';
 import type { Lab } from '../../run/lab.ts';
 import { SAFETY_CAP } from '../../run/points.ts';
-import { plainly } from '../../run/report/terminal.ts';
+import { plainly } from '../../run/report/visible.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { counted } from '../common/terminal.ts';
 

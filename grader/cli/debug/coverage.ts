@@ -7,7 +7,7 @@ import { isGo } from '../../diagnosis/go/go-lines.ts';
 import { ProbedCode } from '../../diagnosis/probed-code.ts';
 import { type Lab, raftLabs, serviceLabs } from '../../run/lab.ts';
 import type { ScenarioGrade } from '../../run/points.ts';
-import { plainly } from '../../run/report/terminal.ts';
+import { plainly } from '../../run/report/visible.ts';
 import { counted } from '../../run/report/words.ts';
 import type { Subject } from '../../run/subject.ts';
 import { isServiceScenario } from '../../service/scenario.ts';

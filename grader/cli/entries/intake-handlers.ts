@@ -1,8 +1,8 @@
 /** The code that a reader runs for the tasks of `reader-tasks.ts`. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { oldHashOf } from '../../class/intake/compat/old-hash.ts';
 import type { HandedInFile } from '../../class/intake/handed-in.ts';
-import { oldHashOf } from '../../class/intake/old-hash.ts';
 import { openFiles } from '../../class/intake/open-files.ts';
 import {
   OPEN,

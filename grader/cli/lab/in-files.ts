@@ -2,7 +2,7 @@
 
 import type { TracedFailure } from '../../grade/scenario-jobs.ts';
 import type { FailureKeeper } from '../../practice/round/round-options.ts';
-import { plainly } from '../../run/report/terminal.ts';
+import { plainly } from '../../run/report/visible.ts';
 import { nameFor, readSavedSchedules, saveSchedule } from '../../worker/local/saved-schedules.ts';
 import { withPicture } from '../common/picture.ts';
 

@@ -16,7 +16,8 @@ import {
 import type { Lab } from '../../run/lab.ts';
 import { gradeAll } from '../../run/points.ts';
 import { clipped, type TerminalSize, widthOf } from '../../run/report/columns.ts';
-import { type Painter, plainly } from '../../run/report/terminal.ts';
+import type { Painter } from '../../run/report/terminal.ts';
+import { plainly } from '../../run/report/visible.ts';
 import { resultsWithPaths } from '../common/code-paths.ts';
 import {
   canDebug,

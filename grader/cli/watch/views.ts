@@ -22,8 +22,8 @@ import { clipped, firstRows, folded, type TerminalSize } from '../../run/report/
 import { inFull } from '../../run/report/failure-text.ts';
 import { fittedReport } from '../../run/report/fitted-report.ts';
 import { passedText, stubLines } from '../../run/report/lab-screen.ts';
-import { briefly, measurementsOf, type Painter, plainly } from '../../run/report/terminal.ts';
-import { visible } from '../../run/report/visible.ts';
+import { briefly, measurementsOf, type Painter } from '../../run/report/terminal.ts';
+import { plainly, visible } from '../../run/report/visible.ts';
 
 /** A text with its colour. */
 export type Span = readonly [style: Parameters<Painter>[0] | null, text: string];

@@ -1,9 +1,11 @@
 /** A course with its labs. It scores stored results without playing again, because they have the passed seeds. */
 import type { Lab } from '../../run/lab.ts';
 import { type Grade, gradeAll, type LabGrade } from '../../run/points.ts';
-import { applyCourse, changesPoints, checkScenarios } from './apply.ts';
+import { applyCourse, checkScenarios } from './apply.ts';
+import { adaptToStored, baseOf, isBeforeCourses, staysAsGraded } from './compat/bases.ts';
 import { type Course, CourseError } from './course.ts';
-import { baseOf, pointsOf, type Rescoring, rescoreLab } from './rescore-lab.ts';
+import { rescoreLab } from './rescore-lab.ts';
+import { pointsOf, type Rescoring } from './rescoring.ts';
 
 /** The points of a whole lab with the weight 1. */
 const LAB_POINTS = 100;
@@ -43,12 +45,8 @@ export class AppliedCourse {
       const rules = this.course.labs.find(({ id }) => id === stored.id);
       const lab = this.known.find(({ id }) => id === stored.id);
       if (rules === undefined || lab === undefined) return [];
-      // Only results of the releases before 0.4.0 do not name their Node.js.
-      return this.#rescoreLab(
-        stored,
-        { rules, lab, kit, isBeforeCourses: grade.node === null },
-        where,
-      );
+      const of = { rules, lab, kit, isBeforeCourses: isBeforeCourses(grade) };
+      return this.#rescoreLab(stored, of, where);
     });
     if (labs.length > 0)
       return gradeAll(grade.submission, grade.firstSeed, labs, grade.node, grade.go);
@@ -58,13 +56,12 @@ export class AppliedCourse {
     );
   }
 
-  #rescoreLab(stored: LabGrade, of: Rescoring, where: string): LabGrade {
-    const { lab, isBeforeCourses } = of;
-    const rules = isBeforeCourses ? { ...of.rules, withheld: 0 } : of.rules;
-    const title = rules.title ?? (isBeforeCourses ? stored.title : lab.title);
-    const isAsGraded = isBeforeCourses && (stored.base ?? stored.basePoints) === undefined;
-    if (isAsGraded && !changesPoints(this.course, of.rules)) return { ...stored, title };
-    const base = baseOf(stored, { ...of, rules });
+  #rescoreLab(stored: LabGrade, today: Rescoring, where: string): LabGrade {
+    const of = adaptToStored(stored, today);
+    const { lab, rules } = of;
+    const title = rules.title ?? lab.title;
+    if (staysAsGraded(stored, today, this.course)) return { ...stored, title };
+    const base = baseOf(stored, of);
     const lost = Object.keys(base.points).filter((id) =>
       lab.scenarios.every((one) => one.id !== id),
     );

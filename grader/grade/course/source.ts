@@ -9,7 +9,7 @@ import {
   parseDocument,
   visit,
 } from 'yaml';
-import { plainly } from '../../run/report/terminal.ts';
+import { plainly } from '../../run/report/visible.ts';
 import { type FileContent, jsonTextOf } from '../../trace/saved-json.ts';
 import { CourseError } from './course.ts';
 

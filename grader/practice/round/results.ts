@@ -10,7 +10,7 @@ import { hasFeature, kindOf, type Lab, supports } from '../../run/lab.ts';
 import { earnedBy, gradeLab, type LabGrade, type ScenarioGrade } from '../../run/points.ts';
 import type { FailureDetails } from '../../run/report/failure-text.ts';
 import { shellWord } from '../../run/report/replay-hint.ts';
-import { plainly } from '../../run/report/terminal.ts';
+import { plainly } from '../../run/report/visible.ts';
 import { counted } from '../../run/report/words.ts';
 import { type PathStep, pathOf } from './path.ts';
 

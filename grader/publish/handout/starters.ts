@@ -12,6 +12,7 @@ import type { SkeletonLanguage } from '../../grade/course/course.ts';
 import { GO_JOINT_FILE, GO_STEADY_FILE, goLayersOf } from '../../grade/go/layers.ts';
 import { hasFeature, isServiceLab, type Lab, otherFilesOf, SERVICE_FILE } from '../../run/lab.ts';
 import { formAmong } from '../../run/languages.ts';
+import { isOldStarter } from './compat.ts';
 import { type FileMap, jsonText, writeFiles } from './files.ts';
 
 const STARTERS_FILE = 'grader/engine/starters.json.gz';
@@ -85,8 +86,7 @@ export async function addStarters(
     wanted.includes(starterOf(path) ?? '') ||
     (TYPESCRIPT_CONTRACT.test(path) && files.some((file) => file.endsWith('.ts'))) ||
     (path === 'skeleton/assert.ts' && wanted.includes(SERVICE_FILE)) ||
-    // A folder in Go from 0.7.0 also has the tests of these labs among its starters.
-    labs.some(({ id }) => path === `labs/${id}/lab.test.ts`);
+    isOldStarter(path, labs);
   const added = [...(await readStarters(project))]
     .filter(([path, text]) =>
       GO_CONTRACT.test(path) ? needsContract && isOld(path, text) : isWanted(path) && lacks(path),

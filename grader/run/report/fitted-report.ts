@@ -6,7 +6,8 @@ import { FAULTY_MARK } from './key-steps.ts';
 import { isSkippedRow } from './listing.ts';
 import { isQuotedRow } from './quoted-lines.ts';
 import { unwrapped } from './story.ts';
-import { type Painter, plainly } from './terminal.ts';
+import type { Painter } from './terminal.ts';
+import { plainly } from './visible.ts';
 
 /** A line of the report, broken into rows. */
 interface FoldedLine {

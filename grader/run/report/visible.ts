@@ -12,3 +12,8 @@ export const TERMINAL_ESCAPE =
 export function visible(text: string): string {
   return text.replace(UNSEEN, '\uFFFD');
 }
+
+/** A text on one line, with its control characters made visible. */
+export function plainly(text: string): string {
+  return visible(text).replaceAll('\n', ' ');
+}

@@ -6,14 +6,12 @@
 import { createHash } from 'node:crypto';
 import { realpath } from 'node:fs/promises';
 import { join } from 'node:path';
+import { EARLIER_CHECKSUM } from './compat.ts';
 import checksums from './contract-checksums.json' with { type: 'json' };
 import { isInside, realFolder } from './paths.ts';
 import { readSource } from './source.ts';
 
 const handedOut: ReadonlyMap<string, string> = new Map(Object.entries(checksums));
-
-/** The checksum of `raft.ts` in 0.3.2, whose `LabId` listed the labs. Students who still have it changed nothing. */
-export const EARLIER_CHECKSUM = 'e58d52aa62d46fbd5756021b4bfa93d12af0a9bce8569753044895f3ad11435a';
 
 export const CONTRACT_FILES: readonly string[] = [...handedOut.keys()];
 

@@ -4,6 +4,7 @@ import type { RunEnding } from '../../trace/event.ts';
 import type { ServiceEvent } from '../event.ts';
 import type { ClientCall } from './call-words.ts';
 import { causeOf, type ReplyCause } from './cause.ts';
+import { isNamedInText } from './compat.ts';
 import { possibleOutputs } from './impossible-reply.ts';
 import type { ServiceMoment } from './moments.ts';
 
@@ -60,10 +61,8 @@ export function failedCallOf(
 ): FailedCall | null {
   if (ended.verdict === 'no progress') {
     const open = calls.filter(({ answer, abandonedAt }) => !answer && abandonedAt === undefined);
-    // Traces up to version 0.6.0 name the client only in their sentence.
-    const named = ended.since === null ? ended.text.split(/[^\w-]+/) : [];
     const call = open.find(
-      ({ client, calledAt }) => calledAt === ended.since || named.includes(client),
+      ({ client, calledAt }) => calledAt === ended.since || isNamedInText(client, ended),
     );
     return call === undefined ? null : { call, explanation: null };
   }

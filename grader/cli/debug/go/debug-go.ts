@@ -16,7 +16,7 @@ import {
 } from '../../../publish/handout/go-launch.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../../../run/lab.ts';
 import { shellWord } from '../../../run/report/replay-hint.ts';
-import { plainly } from '../../../run/report/terminal.ts';
+import { plainly } from '../../../run/report/visible.ts';
 import type { ServiceRecording } from '../../../service/event.ts';
 import type { ServiceSubject } from '../../../service/subject.ts';
 import { quietly } from '../../../worker/console.ts';

@@ -2,7 +2,7 @@
  * The labs of the releases 0.4.0 to 0.7.0, whose results have only the weighted points of the played scenarios. Later
  * results have a `base`, so this table never changes.
  */
-import type { LabBase, LabGrade } from '../../run/points.ts';
+import type { LabBase, LabGrade } from '../../../run/points.ts';
 
 interface ReleasedLab {
   readonly lab: string;

@@ -5,9 +5,9 @@
  * failure of 2A.1 also cost the points of lab 2B, and the grade of 2B then names 2A.1 as its `failedBasis`. Today's
  * rules would give these points back, but a stored grade must not change with the kit.
  */
-import { judgeScenario } from '../../run/basis.ts';
-import type { Lab } from '../../run/lab.ts';
-import { type ScenarioGrade, worth } from '../../run/points.ts';
+import { judgeScenario } from '../../../run/basis.ts';
+import type { Lab } from '../../../run/lab.ts';
+import { type ScenarioGrade, worth } from '../../../run/points.ts';
 
 /**
  * Returns the stored grade of a scenario as it counts in a course. It is judged again only if the course has removed

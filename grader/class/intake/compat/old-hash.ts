@@ -3,10 +3,10 @@
  * import. A regrade needs it to recognize an unchanged submission.
  */
 import { createHash } from 'node:crypto';
-import { filesInArchive, isArchive } from './archives.ts';
-import { isCode } from './code-files.ts';
-import type { HandedInFile } from './handed-in.ts';
-import { UnreadableError } from './unreadable.ts';
+import { filesInArchive, isArchive } from '../archives.ts';
+import { isCode } from '../code-files.ts';
+import type { HandedInFile } from '../handed-in.ts';
+import { UnreadableError } from '../unreadable.ts';
 
 /** Version 0.1.0 refused a submission with more code, in bytes. */
 const BYTES_MAX = 4_000_000;

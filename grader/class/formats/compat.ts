@@ -1,0 +1,82 @@
+/**
+ * Converts the results files of earlier releases to version 6. No points change.
+ *
+ * Version 1, from before release 0.4.0, names no Node.js. Versions 2 (0.4.0 and 0.5.0) and 3 (0.6.0) have some facts only
+ * in their sentences. Up to version 4 (0.7.0), a lab has no `base`. Version 5 needs only the new number.
+ */
+import { releasedBases } from '../../grade/course/compat/released-labs.ts';
+import type { LabGrade, ScenarioGrade } from '../../run/points.ts';
+import { isUnloaded } from '../../run/report/failure-text.ts';
+import type { RunVerdict } from '../../run/verdict.ts';
+import { isRecord } from '../../trace/json.ts';
+import type { Results } from './results.ts';
+
+/** Makes an older document fit today's schema. The labs of release 0.1.0 have a `forfeit` and no `cap`. */
+export function asCurrentVersion(document: unknown): unknown {
+  if (!isRecord(document)) return document;
+  if ([2, 3, 4, 5].some((old) => old === document['version'])) return { ...document, version: 6 };
+  if (document['version'] !== 1) return document;
+  const withCap = (lab: unknown): unknown =>
+    isRecord(lab) && 'forfeit' in lab ? { cap: null, ...lab } : lab;
+  const { labs } = document;
+  return {
+    ...document,
+    version: 6,
+    node: null,
+    labs: Array.isArray(labs) ? labs.map(withCap) : labs,
+  };
+}
+
+/**
+ * Adds the optional fields that the version of a file lacked.
+ *
+ * @param document - The result of {@link asCurrentVersion}, after its validation.
+ * @param stored - The content of the file.
+ */
+export function withLaterFields(document: Results, stored: unknown): Results {
+  const version = isRecord(stored) ? Number(stored['version']) : 6;
+  const results = version < 4 ? withFields(document) : document;
+  // Version 2 does not tell the release. Results without a Node.js were played before 0.4.0, and only rescored later.
+  return (version === 3 || version === 4) && results.node !== null
+    ? withBases(results, version)
+    : results;
+}
+
+/** Adds the field of version 5, from the release that wrote this version. */
+function withBases(results: Results, version: number): Results {
+  const labs = results.labs.map((lab): LabGrade => {
+    const [base] = releasedBases(lab, version);
+    return base === undefined ? lab : { ...lab, base };
+  });
+  return { ...results, labs };
+}
+
+/** Adds the fields of version 4. Earlier versions have these facts only in their sentences. */
+function withFields(results: Results): Results {
+  const scenario = (grade: ScenarioGrade): ScenarioGrade => {
+    const { failure, ownFailure, verdict } = grade;
+    const [, basis] = /^not judged, because (\S+) .* failed$/.exec(failure?.text ?? '') ?? [];
+    return {
+      ...grade,
+      failure: failure && runWithFields(failure),
+      ...(ownFailure && { ownFailure: runWithFields(ownFailure) }),
+      ...(verdict === 'not judged' && basis !== undefined && { failedBasis: basis }),
+    };
+  };
+  const labs = results.labs.map((lab) => ({ ...lab, scenarios: lab.scenarios.map(scenario) }));
+  return { ...results, labs };
+}
+
+function runWithFields(run: RunVerdict): RunVerdict {
+  const { events, verdict, text } = run;
+  if (events > 0) return run;
+  if (text === 'not judged, because the grading was stopped before this scenario')
+    return { ...run, unfinished: 'interrupted' };
+  if (/^(not played, because|the submission has used up) /.test(text))
+    return { ...run, unfinished: 'not played' };
+  const isAtLimit = verdict === 'endless loop' || verdict === 'out of budget';
+  if (isAtLimit || /^the (system ended|submission ended|submission wrote to) /.test(text))
+    return { ...run, unfinished: 'killed' };
+  const [file] = /\w*\.tla\b/.exec(text) ?? [];
+  return file !== undefined && isUnloaded(run) ? { ...run, file } : run;
+}

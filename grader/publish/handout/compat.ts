@@ -1,0 +1,60 @@
+/**
+ * Updates a students' folder that an earlier release handed out.
+ *
+ * Such a folder has files that have since moved or changed, and lacks newer ones. An update replaces or removes the kit's
+ * own files. It keeps a file that a student has edited, and says what to change in it.
+ */
+import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { Lab } from '../../run/lab.ts';
+import { listFolder } from '../../sandbox/files/list-folder.ts';
+import { GO_LAB_TESTS, textOf } from './go-tests.ts';
+
+/** The beginnings of the SHA-256 of `vitest.config.ts`, as 0.4.0, 0.5.0, 0.6.0, 0.10.0 and 0.12.0 first wrote it. */
+const RELEASED = ['94189bc2c70b', '31b05f4af879', '300575ee42e2', '6615bf85947e', 'ba9fbedeb283'];
+
+/** True if a release wrote exactly this `vitest.config.ts`. */
+export function isReleasedConfig(text: string): boolean {
+  const hash = createHash('sha256').update(text).digest('hex');
+  return RELEASED.some((start) => hash.startsWith(start));
+}
+
+/** An older folder has these pages directly in `docs/`. */
+const MOVED_PAGES = ['glossary', 'real-cluster', 'service-trace-format', 'trace-format'];
+
+/** The files of an older folder. Go compiles every file of a folder, so a file of an earlier contract would break the new one. */
+export async function obsoleteFiles(out: string): Promise<readonly string[]> {
+  const folder = 'skeleton/contract';
+  const names = existsSync(join(out, folder)) ? await listFolder(join(out, folder)) : [];
+  return [
+    ...names.filter((name) => name.endsWith('.go')).map((name) => `${folder}/${name}`),
+    ...MOVED_PAGES.map((name) => `docs/${name}.md`),
+  ];
+}
+
+const GO_SERVICE_EXAMPLE = 'skeleton/kv/example_test.go';
+
+/** After an update, says how to renew each file that still has the one test for all labs of 0.13.0. */
+export function goTestNotes(out: string): readonly string[] {
+  return GO_LAB_TESTS.map((path) => join(out, path))
+    .filter((file) => textOf(file).includes('func TestRaftLab('))
+    .flatMap((file) => [
+      `Kept ${file}, because it is edited. To get a Go test for each lab:`,
+      '  1. Move your own tests to another _test.go file.',
+      '  2. Delete the kept file, and repeat this command.',
+    ]);
+}
+
+/** The tests that an older folder lacks. The example of lab 3 needs the two functions that it calls. */
+export function lackingGoTests(out: string): readonly string[] {
+  const has = (path: string): boolean => existsSync(join(out, path));
+  const main = textOf(join(out, 'skeleton/kv/kv.go'));
+  const example = main.includes('(startService, startClient)') ? [GO_SERVICE_EXAMPLE] : [];
+  return [...GO_LAB_TESTS, ...example].filter((path) => has(dirname(path)) && !has(path));
+}
+
+/** True for the test of one of these labs. A folder in Go from 0.7.0 has these tests among its starters. */
+export function isOldStarter(path: string, labs: readonly Lab[]): boolean {
+  return labs.some(({ id }) => path === `labs/${id}/lab.test.ts`);
+}
