@@ -1,3 +1,4 @@
+/** Finds the submissions that lost points for runs which were killed, or never began. */
 import { failureShowsCut } from './compat/results.ts';
 import type { Results } from './formats/results.ts';
 

@@ -1,3 +1,4 @@
+/** Decides what an update does with the `vitest.config.ts` of a students' folder. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isReleasedConfig } from './compat.ts';
