@@ -1,11 +1,15 @@
 /**
- * Safety rules and all others, which code and stored results call harmless. Such a rule is harmless on its own at most:
- * together with another choice, it can lead to an unsafe step.
+ * Tells safety rules from harmless ones, and explains the difference to students.
+ *
+ * A violation of a safety rule can lose data, and caps the points of a lab. All other rules are called harmless.
+ * Breaking one loses no data on its own, but it may do so together with a second mistake.
  */
 import type { Rule } from '../trace/event.ts';
 import { capsByDefault } from './compat.ts';
 
-/** The last fields of a harmless rule, by what a violation does. */
+/**
+ * The fields `caps` and `reason` for the four usual kinds of harmless rule. A rule includes one: `...HARMLESS.stalls`.
+ */
 export const HARMLESS = {
   stalls: {
     caps: false,
@@ -31,7 +35,7 @@ export function isSafetyRule(rule: Rule | null | undefined): boolean {
   return rule ? (rule.caps ?? capsByDefault(rule.id)) : false;
 }
 
-/** Says in one sentence what is known about a violation. Returns `null` for a rule that does not tell. */
+/** Says in one sentence how much harm a violation does. Returns `null` if the rule lacks the fields for that. */
 export function harmOf({ caps, reason }: Rule): string | null {
   if (caps) return 'This is unsafe, so it caps your points.';
   if (caps === undefined || reason === undefined) return null;

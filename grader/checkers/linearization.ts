@@ -54,7 +54,7 @@ export function findOrder<Input, O extends TimedOperation<Input>>(
       steps += 1;
       if (steps > stepsMax) return { verdict: 'unknown' };
       const after = tryNext(model, state, moment.operation);
-      if (after !== undefined && memory.isNew(moment.number, after)) {
+      if (after !== undefined && memory.placeIfNew(moment.number, after)) {
         placed.push({ call: moment, before: state });
         state = after;
         timeline.remove(moment);
@@ -63,6 +63,7 @@ export function findOrder<Input, O extends TimedOperation<Input>>(
         moment = moment.next;
       }
     } else {
+      // This answer belongs to a call that has no place yet, and no later call can come before it. So backtrack.
       furthest.see(moment, placed, state);
       const last = placed.pop();
       if (last === undefined) return { verdict: 'illegal', misfit: furthest.misfit(model) };
@@ -82,25 +83,27 @@ function tryNext<Input>(
   { input, answer }: TimedOperation<Input>,
 ): Json | undefined {
   const after = model.step(state, input);
-  // Skip an unanswered operation if it leaves the state unchanged.
+  // An operation without an answer fits anywhere. Placing it is useful only if it changes the state.
   const fits =
     answer === null ? !sameJson(after.state, state) : sameJson(after.output, answer.output);
   return fits ? after.state : undefined;
 }
 
-/** The placed operations, and all earlier sets of placed operations with the state after them. */
+/** Lowe's memoization: remembers each set of placed operations, together with the state that it led to. */
 class VisitedStates {
+  /** The operations that are placed now, one bit each. */
   readonly #placed: Uint32Array;
   /** Keyed by a hash of the operations and the state. */
   readonly #seen = new Map<number, { readonly placed: Uint32Array; readonly state: number }[]>();
+  /** A number for each distinct state, by its JSON text. */
   readonly #states = new Map<string, number>();
 
   constructor(operations: number) {
     this.#placed = new Uint32Array(Math.ceil(operations / 32));
   }
 
-  /** Places an operation, unless the same operations have been placed before and led to the same state. */
-  isNew(operation: number, after: Json): boolean {
+  /** Places an operation. Returns false instead if the same operations were placed before and led to the same state. */
+  placeIfNew(operation: number, after: Json): boolean {
     const state = this.#numberOf(after);
     this.#flip(operation);
     const hash = this.#hash(state);

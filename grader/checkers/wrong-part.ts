@@ -1,4 +1,7 @@
-/** Asks a property which part of a step has broken it. A trace does not store that, so its events are judged again. */
+/**
+ * Finds the field or the message by which a step broke a rule, such as `state.commitIndex`. The diagnosis then looks
+ * for the student's lines behind it. A trace does not store this part, so its events are judged again.
+ */
 import type { RunInfo, TraceEvent } from '../trace/event.ts';
 import { propertiesOf2H } from './extensions/slow-disk.ts';
 import { durability, safetyProperties, watchAll } from './index.ts';

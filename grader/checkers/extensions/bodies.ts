@@ -1,10 +1,14 @@
-/** The bodies of the five messages in `contract/extensions.ts`. */
+/**
+ * Validates the `Custom` messages of labs 2F and 2G. `contract/extensions.ts` reserves five names for them, such as
+ * `PreVoteRequest`, and defines a body for each.
+ */
 import type { Bodies, Named } from '../../../skeleton/contract/extensions.ts';
 import type { Custom, Message } from '../../../skeleton/contract/index.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { HARMLESS } from '../harmless.ts';
 import type { Property } from '../property.ts';
 
+/** A test for each type of field, by the words that a report uses for that type. */
 const KINDS = {
   'an integer ≥ 0': (value: unknown) => Number.isSafeInteger(value) && Number(value) >= 0,
   'true or false': (value: unknown) => typeof value === 'boolean',
@@ -13,6 +17,7 @@ const KINDS = {
     Array.isArray(value) && value.every((id) => typeof id === 'string'),
 };
 
+/** The fields of the body for each reserved name; `null` if the body must be `null`. */
 const FIELDS = new Map<string, Readonly<Record<string, keyof typeof KINDS>> | null>([
   ['PreVoteRequest', { lastLogIndex: 'an integer ≥ 0', lastLogTerm: 'an integer ≥ 0' }],
   ['PreVoteResponse', { granted: 'true or false' }],
@@ -48,6 +53,7 @@ export const wellFormedBodies: Property = {
   },
 };
 
+/** Says what is wrong with a body. Returns `null` for a correct one, and for a name that is not reserved. */
 function problemOf({ name, body }: Custom): string | null {
   const fields = FIELDS.get(name);
   if (fields === undefined) return null;

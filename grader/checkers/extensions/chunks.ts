@@ -13,8 +13,10 @@ import type { StepEvent } from '../../trace/event.ts';
 import { contentOf } from '../event-mask.ts';
 import type { Property } from '../property.ts';
 
+/** Wraps the properties, so that they see whole snapshots in place of chunks. */
 export function withChunks(properties: readonly Property[]): readonly Property[] {
-  // To `needs`, a chunk is no request.
+  // `watchAll` would filter by the original event, in which a chunk is only a `Custom` message. So the filter by
+  // `needs` moves here, after the translation.
   return properties.map(({ needs, ...property }) => ({
     ...property,
     watch(run) {
@@ -28,6 +30,11 @@ export function withChunks(properties: readonly Property[]): readonly Property[]
   }));
 }
 
+/**
+ * Rewrites a step: a first chunk that it sends, and a last chunk that it receives, become an InstallSnapshotRequest.
+ *
+ * @param requests - The request that stands for each transfer so far. This function adds to it.
+ */
 function withWholeSnapshots(
   event: StepEvent,
   requests: Map<string, InstallSnapshotRequest>,
@@ -48,9 +55,9 @@ function withWholeSnapshots(
   const isInstalled = effects.some(
     (effect) => effect.type === 'send' && effect.message.type === 'InstallSnapshotResponse',
   );
-  // A crash can prevent the response.
-  const ends = isInstalled || state.snapshot !== event.before?.snapshot;
-  const message = received !== null && ends ? requests.get(received.transfer) : undefined;
+  // A crash can prevent the response, so a new snapshot in the state also shows that this was the last chunk.
+  const isLastChunk = isInstalled || state.snapshot !== event.before?.snapshot;
+  const message = received !== null && isLastChunk ? requests.get(received.transfer) : undefined;
   return { ...event, effects, ...(message && { input: { type: 'deliver', message } }) };
 }
 
@@ -59,6 +66,7 @@ function isChunk(effect: Effect): boolean {
 }
 
 interface ChunkPlace {
+  /** The same for all chunks of one transfer: their receiver, their term and the snapshot's last index. */
   readonly transfer: string;
   readonly index: unknown;
   readonly offset: unknown;

@@ -1,4 +1,8 @@
-/** The rules of pre-vote and transfer that hold at every step. The scenarios of lab 2F judge those that need a clock. */
+/**
+ * The rules of lab 2F, which keeps the leader steady: pre-vote (dissertation §9.6) and leadership transfer (§3.10).
+ *
+ * These rules hold at every step. The scenarios of the lab judge those that need a clock.
+ */
 import type { Bodies, Named } from '../../../skeleton/contract/extensions.ts';
 import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts';
 import type { RunInfo, StepEvent } from '../../trace/event.ts';
@@ -14,7 +18,10 @@ const FIRST_STEP =
   'No server has sent a PreVoteRequest. Begin with step 1 of labs/2F/README.md. ' +
   'In TypeScript, raft.ts must export `extended`, and that Raft must have the pre-vote.';
 
-/** A pre-vote counts for the term in which it arrives. Its own term can be older, because a voter need not adopt terms. */
+/**
+ * A granted pre-vote counts for the term that its receiver has when it arrives, or for the term in the response if that
+ * is higher. The response can have an older term, because a voter need not adopt the term of a PreVoteRequest.
+ */
 const electionFollowsPreVote: Property = {
   id: 'election-follows-pre-vote',
   sentence:
@@ -22,6 +29,7 @@ const electionFollowsPreVote: Property = {
   paper: 'dissertation §9.6, §3.10',
   ...HARMLESS.unsettles,
   watch(run) {
+    /** For each server: the term for which each voter's last grant counts, and the highest term of a TimeoutNow. */
     const termsOf = perServer(() => ({ grants: new Map<ServerId, number>(), timeoutNow: -1 }));
     let hasAsked = false;
     return (event) => {
@@ -129,7 +137,10 @@ const targetHasWholeLog: Property = {
   },
 };
 
-/** A step can send the message before or after it appends an entry. */
+/**
+ * Says why a server must not send TimeoutNow to `target`, or returns `null`. The step may also append an entry, and may
+ * have sent the message first. So the log before the step counts, and so do the voters before and after it.
+ */
 function problemOfTarget(
   event: StepEvent,
   target: ServerId,

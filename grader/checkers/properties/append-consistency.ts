@@ -19,9 +19,11 @@ import { type HarmlessFault, harmless, type Property } from '../property.ts';
 /**
  * Judges only responses that are sent in the step in which the request arrives.
  *
- * A leader counts only `matchIndex`, so a false success is harmless if `matchIndex` ends before the entry that the
- * server lacks. The leader then sends the rest again. A submission's own leader may expect that, so only the requests
- * of puppets must be handled whole.
+ * A false success is harmless if its `matchIndex` ends before the first entry that the server lacks. The leader counts
+ * only up to `matchIndex`, and sends the rest again.
+ *
+ * A submission may do that on purpose, if its own leader expects it. So the harmless case is reported only if the
+ * request comes from a puppet, which is a server that the scenario plays.
  */
 export const appendConsistency: Property = {
   id: 'append-consistency',
@@ -53,13 +55,15 @@ export const appendConsistency: Property = {
         if (effect?.type !== 'send' || effect.message.type !== 'AppendEntriesResponse') continue;
         if (effect.message.success && effect.message.to === request.from) {
           const fault = falseSuccess(event, request, effect.message);
-          return typeof fault === 'string' || puppets.includes(request.from) ? fault : null;
+          const isUnsafe = typeof fault === 'string';
+          return isUnsafe || puppets.includes(request.from) ? fault : null;
         }
       }
       return null;
     },
 };
 
+/** Finds a success although the request is of an older term, the log does not match, or an entry is not stored. */
 function falseSuccess(
   event: StepEvent,
   request: AppendEntriesRequest,
@@ -70,8 +74,9 @@ function falseSuccess(
   if (before !== null && term < before.currentTerm) {
     const text = `${nameOf(server)} replied success to a request of term ${term}, but its own term is ${before.currentTerm}`;
     const obeys = state.role !== before.role || state.leaderId !== before.leaderId;
-    // The newer term deposes the old leader before it counts anything. `honest-acks` judges the index.
-    return !obeys && (matchIndex === 0 || replyTerm > term) ? harmless(text) : text;
+    // A newer term in the reply deposes the old leader before it counts anything. `honest-acks` judges the index.
+    const countsNothing = matchIndex === 0 || replyTerm > term;
+    return !obeys && countsNothing ? harmless(text) : text;
   }
   if (!matches(state, prevLogIndex, prevLogTerm)) {
     const text =

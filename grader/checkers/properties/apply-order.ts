@@ -27,14 +27,17 @@ interface Proposals {
   include(entry: LogEntry): boolean;
 }
 
-/** A command is usually applied as the very value that was proposed. Only otherwise are the commands serialized. */
+/**
+ * Collects the proposed commands. A server usually applies the very object that was proposed, so a look-up by identity
+ * finds it. Only if that fails are the commands turned into JSON texts, and compared by value.
+ */
 function watchProposals(): Proposals {
   const values = new Set<Json>();
-  const unread: Json[] = [];
+  const unserialized: Json[] = [];
   const texts = new Set<string>();
   const add = (command: Json): void => {
     values.add(command);
-    unread.push(command);
+    unserialized.push(command);
   };
   return {
     see(event) {
@@ -49,8 +52,8 @@ function watchProposals(): Proposals {
     },
     include({ payload }) {
       if (payload.kind !== 'command' || values.has(payload.command)) return true;
-      for (const command of unread) texts.add(canonical(command));
-      unread.length = 0;
+      for (const command of unserialized) texts.add(canonical(command));
+      unserialized.length = 0;
       return texts.has(canonical(payload.command));
     },
   };
@@ -88,14 +91,16 @@ export const applyOrder: Property = {
   watch() {
     const proposals = watchProposals();
     const machineOf = perServer<StateMachineNow>(() => ({ last: 0, since: 0 }));
-    const genuine: (LogEntry | undefined)[] = [];
+    /** By index, the entry that is already known to be proposed. Most servers apply the same object there. */
+    const checkedEntries: (LogEntry | undefined)[] = [];
 
+    /** Finds an applied command that no client has proposed. */
     function unproposed(server: ServerId, { index, entry }: Apply): string | null {
-      if (genuine[index] === entry) return null;
+      if (checkedEntries[index] === entry) return null;
       if (!proposals.include(entry)) {
         return `${nameOf(server)} applied ${showEntry(entry)} at index ${index}, but no client proposed it`;
       }
-      genuine[index] = entry;
+      checkedEntries[index] = entry;
       return null;
     }
 
@@ -110,7 +115,7 @@ export const applyOrder: Property = {
         let wrong: Fault | null = null;
         if (effect?.type === 'apply') {
           const machine = machineOf(server);
-          if (skipsNoCommand(event, effect, machine)) {
+          if (skipsOnlyNonCommands(event, effect, machine)) {
             skipped ??= harmless(
               `${nameOf(server)} did not apply the entry at index ${machine.last + 1}`,
             );
@@ -127,12 +132,14 @@ export const applyOrder: Property = {
         }
         if (wrong !== null) return wrong;
       }
-      return (event.before === null ? startsAhead(event, machineOf(server)) : null) ?? skipped;
+      const wrongStart = event.before === null ? startsAhead(event, machineOf(server)) : null;
+      return wrongStart ?? skipped;
     };
   },
 };
 
-function skipsNoCommand(
+/** True if an `apply` skips some entries, and all of them are no-ops or configurations. */
+function skipsOnlyNonCommands(
   { state }: StepEvent,
   { index }: Apply,
   { last }: StateMachineNow,
@@ -153,6 +160,7 @@ function startsAhead(event: StepEvent, { last }: StateMachineNow): string | null
   );
 }
 
+/** Finds an `apply` whose index is not the next one or is not committed, or whose entry is not the one in the log. */
 function outOfOrder(
   event: StepEvent,
   { index, entry }: Apply,
@@ -177,6 +185,7 @@ function outOfOrder(
   return wrong(`its log has ${showEntry(own)} there`);
 }
 
+/** Finds a `restore` that takes the state machine back to an earlier index. */
 function restoredBack(
   event: StepEvent,
   snapshot: Snapshot,

@@ -19,6 +19,7 @@ import { configurationAt, firstChange } from '../servers.ts';
 
 /** A configuration that a leader appends, and the one that it replaces. */
 interface ConfigChange extends Configuration {
+  /** The previous configuration. Its field `at` is the index of its entry. */
   readonly old: ReturnType<typeof configurationAt>;
 }
 
@@ -63,22 +64,26 @@ export const oneChangeUnderWay: Property = {
     const { before, state, server } = event;
     // In lab 2G, the same step may commit the last configuration. `commit-rule` judges that commit by its voters.
     const committed = (isExtended(run) ? state : before)?.commitIndex ?? 0;
-    const all = changesOf(event, run).filter(({ old }) => old.at > committed);
+    const earlyChanges = changesOf(event, run).filter(({ old }) => old.at > committed);
     const keepsVoters = (one: Configuration, other: Configuration): boolean =>
       sameVoters(votersOf(one, run), votersOf(other, run));
-    // `NoChangeUnderWay` in Core.tla: only two changes of the voters can give majorities that do not meet.
-    const unsafe = all.find((change) => {
-      let { old } = change;
-      while (old.at > committed && keepsVoters(old, change.old))
-        old = configurationAt(state, old.at - 1, run.initial);
-      return !keepsVoters(change, change.old) && !keepsVoters(old, change.old);
+    // An early change is unsafe only if it changes the voters while another change of the voters is uncommitted
+    // (`NoChangeUnderWay` in Core.tla). An entry that keeps the voters, such as one that adds a learner,
+    // moves no majority.
+    const unsafe = earlyChanges.find((change) => {
+      if (keepsVoters(change, change.old)) return false;
+      // Go back through the uncommitted configurations, until one has other voters.
+      let earlier = change.old;
+      while (earlier.at > committed && keepsVoters(earlier, change.old))
+        earlier = configurationAt(state, earlier.at - 1, run.initial);
+      return !keepsVoters(earlier, change.old);
     });
-    const early = unsafe ?? all[0];
+    const early = unsafe ?? earlyChanges[0];
     if (early === undefined) return null;
-    const text =
-      votersOf(early.old, run).length > 1 && votersOf(early, run).length === 1
-        ? `${nameOf(server)} left the joint configuration at index ${early.old.at}, which is not committed`
-        : `${nameOf(server)} changed the servers to ${namesOf(early.servers)}, but its last configuration, at index ${early.old.at}, is not committed`;
+    const leavesJoint = votersOf(early.old, run).length > 1 && votersOf(early, run).length === 1;
+    const text = leavesJoint
+      ? `${nameOf(server)} left the joint configuration at index ${early.old.at}, which is not committed`
+      : `${nameOf(server)} changed the servers to ${namesOf(early.servers)}, but its last configuration, at index ${early.old.at}, is not committed`;
     return unsafe === undefined ? harmless(text) : text;
   },
 };
@@ -88,7 +93,9 @@ export function changesOf(event: StepEvent, run: RunInfo): readonly ConfigChange
   const { before, state } = event;
   if (before === null) return [];
   const hasLed = before.role === 'leader' && before.currentTerm === state.currentTerm;
-  if (!hasLed && !(state.role === 'leader' && isExtended(run))) return [];
+  // In lab 2G, a candidate may win and append a configuration in the same step.
+  const mayAppend = hasLed || (state.role === 'leader' && isExtended(run));
+  if (!mayAppend) return [];
   const changes: ConfigChange[] = [];
   for (let index = firstChange(event); index <= lastIndex(state); index += 1) {
     const payload = entryAt(state, index)?.payload;

@@ -35,10 +35,11 @@ export const commitRule: Property = {
       const { before, state, server } = event;
       if (before === null || state.commitIndex <= before.commitIndex) return null;
       const past = pastOf(server);
-      // A server that is alone can return to its stored commitIndex and win an election in the same step.
-      const isRecalled = before.role !== 'leader' && wasCommitted(past, state);
+      // The only server of a cluster can win an election and, in the same step, return to the commitIndex that it had
+      // before a crash. That commits nothing new.
+      const repeatsOldCommit = before.role !== 'leader' && wasCommitted(past, state);
       noteCommit(past, state);
-      if (isRecalled || !actedAsLeader(event)) return null;
+      if (repeatsOldCommit || !actedAsLeader(event)) return null;
       const term = state.currentTerm;
       const index = state.commitIndex;
       const wrong = (why: string) =>

@@ -10,6 +10,7 @@ import type {
   InstallSnapshotRequest,
   ServerState,
 } from '../../../skeleton/contract/index.ts';
+import type { StepEvent } from '../../trace/event.ts';
 import { entryAt, matches, snapshotIndex } from '../../trace/log.ts';
 import { sameEntry } from '../entry.ts';
 
@@ -18,13 +19,26 @@ export interface Confirmed {
   /** The term in which `index` was confirmed. */
   term: number;
   index: number;
-  /** The highest commitIndex that any leader sent to the follower. */
+  /** The highest leaderCommit that any leader has sent to the follower. The last index of a snapshot counts too. */
   told: number;
 }
 
 /** The value before the first request. */
 export function nothingConfirmed(): Confirmed {
   return { term: -1, index: 0, told: 0 };
+}
+
+/** The index up to which the log is known to match that of the leader of a term. */
+export function confirmedIndexIn(known: Confirmed, term: number): number {
+  return known.term === term ? known.index : 0;
+}
+
+/** Updates `known` if the step delivers an AppendEntriesRequest or an InstallSnapshotRequest. */
+export function confirmRequest(known: Confirmed, { input, state }: StepEvent): void {
+  if (input.type !== 'deliver') return;
+  const { message } = input;
+  if (message.type === 'AppendEntriesRequest') confirmAppend(known, message, state);
+  else if (message.type === 'InstallSnapshotRequest') confirmSnapshot(known, message, state);
 }
 
 /** Adds a delivered AppendEntriesRequest. `state` is the follower's state after it. */
@@ -40,18 +54,22 @@ export function confirmAppend(
   if (prevLogIndex + entries.length <= known.index) return;
   if (!matches(state, prevLogIndex, prevLogTerm)) return;
   const base = snapshotIndex(state);
+  // The request confirms its entries as far as the follower really has them.
   let index = prevLogIndex;
   for (let at = 0; at < entries.length; at += 1) {
     const sent = entries[at];
     const own = entryAt(state, index + 1);
-    if (index >= base && (sent === undefined || own === undefined || !sameEntry(sent, own))) break;
+    const isInSnapshot = index < base;
+    const isStored =
+      isInSnapshot || (sent !== undefined && own !== undefined && sameEntry(sent, own));
+    if (!isStored) break;
     index += 1;
   }
   if (index > known.index) known.index = index;
 }
 
 /** Adds a delivered snapshot: once the follower has its last entry, the log matches up to there. */
-export function confirmSnapshot(
+function confirmSnapshot(
   known: Confirmed,
   request: InstallSnapshotRequest,
   state: ServerState,
@@ -65,6 +83,7 @@ export function confirmSnapshot(
   }
 }
 
+/** A new leader has another log, so nothing is confirmed for it yet. */
 function startTerm(known: Confirmed, term: number): void {
   if (known.term === term) return;
   known.term = term;

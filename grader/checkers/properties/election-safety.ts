@@ -23,12 +23,12 @@ export const electionSafety: Property = {
   watch() {
     /** The first leader of each term, and the event that showed it. */
     const leaders = new Map<number, { server: ServerId; since: number }>();
-    // Nearly every request comes from the same leader as the last one.
+    // The last claim. It saves a look-up, because nearly every request comes from the same leader as the one before.
     let lastTerm = -1;
     let lastLeader = '';
 
-    /** Returns the leader of a term if it is another server. */
-    function otherLeader(n: number, term: number, server: ServerId) {
+    /** Records that a server acts as the leader of a term. Returns the earlier leader if that is another server. */
+    function claimTerm(n: number, term: number, server: ServerId) {
       if (term === lastTerm && server === lastLeader) return null;
       const known = leaders.get(term);
       if (known !== undefined && known.server !== server) return known;
@@ -42,13 +42,13 @@ export const electionSafety: Property = {
       if (event.kind === 'puppet') {
         const { type, term, from } = event.message;
         const leads = type === 'AppendEntriesRequest' || type === 'InstallSnapshotRequest';
-        if (leads && event.direction === 'says') otherLeader(event.n, term, from);
+        if (leads && event.direction === 'says') claimTerm(event.n, term, from);
         return null;
       }
       if (event.kind !== 'step') return null;
       const { n, server, state, effects } = event;
       if (!event.crashed && becameLeader(event)) {
-        const other = otherLeader(n, state.currentTerm, server);
+        const other = claimTerm(n, state.currentTerm, server);
         if (other !== null) {
           const text = `${nameOf(server)} became leader of term ${state.currentTerm}, but ${nameOf(other.server)} already leads that term`;
           return { text, since: other.since };
@@ -59,7 +59,7 @@ export const electionSafety: Property = {
         if (effect?.type !== 'send') continue;
         const { type, term } = effect.message;
         if (type !== 'AppendEntriesRequest' && type !== 'InstallSnapshotRequest') continue;
-        const other = otherLeader(n, term, server);
+        const other = claimTerm(n, term, server);
         if (other !== null) {
           const text = `${nameOf(server)} sent ${showType(type)} of term ${term}, but ${nameOf(other.server)} leads that term`;
           return { text, since: other.since };

@@ -1,11 +1,16 @@
-/** The votes with which a candidate wins. Its own vote matters only if it needs that vote (`CanWin` in Core.tla). */
+/**
+ * Tracks the votes that have reached each candidate, and whether a winner needed its own vote for the majority.
+ *
+ * A candidate that wins by the votes of others alone has not used its own vote, so the rules for votes ignore that one
+ * (see `CanWin` in Core.tla).
+ */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { isStored } from '../../trace/disks.ts';
 import type { StepEvent } from '../../trace/event.ts';
 import { needs } from '../event-mask.ts';
 import { becameLeader, type Members, perServer } from '../servers.ts';
 
-interface Elections {
+export interface Elections {
   /** Must see the steps of {@link needsElections}, and so must `members`. */
   see(event: StepEvent): void;
   /** The other servers whose votes have reached the server of a step, in its term and since its last restart. */
@@ -18,8 +23,11 @@ export const needsElections: number =
   needs.restart | needs.vote | needs.role | needs.log | needs.install;
 
 /**
- * False for a step that crashes before another server or a client can learn of it. Applying an entry of an earlier
- * step reveals nothing about this one, and neither does the notice of a slow disk.
+ * True if another server or a client can learn of a step. A step without a crash is always visible.
+ *
+ * A step that crashes loses its state. It is visible only if it has sent a message, accepted a proposal, or applied an
+ * entry that it has itself added to the log. The `Stored` message of a slow disk (lab 2H) does not count, because it
+ * never leaves the machine.
  */
 export function isVisible({ crashed, effects, changedFrom }: StepEvent): boolean {
   if (!crashed) return true;
@@ -30,8 +38,21 @@ export function isVisible({ crashed, effects, changedFrom }: StepEvent): boolean
   );
 }
 
+/** The latest election of one server. */
+interface ReceivedVotes {
+  /** The term of the votes in `voters`; -1 if it has got none since its last restart. */
+  term: number;
+  readonly voters: Set<ServerId>;
+  /** The last term in which it needed its own vote to win, or -1. */
+  ownVoteTerm: number;
+}
+
 export function watchElections(members: Members): Elections {
-  const electionOf = perServer(() => ({ term: -1, voters: new Set<ServerId>(), ownVoteTerm: -1 }));
+  const electionOf = perServer<ReceivedVotes>(() => ({
+    term: -1,
+    voters: new Set<ServerId>(),
+    ownVoteTerm: -1,
+  }));
   const voters: Elections['voters'] = ({ server, state }) => {
     const election = electionOf(server);
     return election.term === state.currentTerm ? [...election.voters] : [];

@@ -5,17 +5,27 @@
  * leader. The new leader sends a heartbeat with prevLogIndex 1 and leaderCommit 3, which means index 3 of its own log.
  * A follower that commits up to the end of its own log applies x and y.
  */
+import type { StepEvent } from '../../trace/event.ts';
 import { lastIndex, snapshotIndex } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { needs } from '../event-mask.ts';
 import type { Property } from '../property.ts';
 import { actedAsLeader, perServer } from '../servers.ts';
-import { confirmAppend, confirmSnapshot, nothingConfirmed } from './confirmed.ts';
-import { noPastCommit, noteCommit, wasCommitted } from './past-commits.ts';
+import { type Confirmed, confirmedIndexIn, confirmRequest, nothingConfirmed } from './confirmed.ts';
+import { noPastCommit, noteCommit, type PastCommit, wasCommitted } from './past-commits.ts';
+
+/** The things that one server has learned about committed entries. */
+interface CommitKnowledge {
+  readonly confirmed: Confirmed;
+  /** The highest index that the rule has ever allowed it to commit. It may do so later, even in another term. */
+  mayCommit: number;
+  readonly past: PastCommit;
+}
 
 /**
- * Earlier requests of the same term still count, and so does the commitIndex of every earlier leader. A server that
- * persisted its commitIndex may return to it, in its restart or later.
+ * A follower may commit up to the lower of two indexes: the highest leaderCommit that any leader has sent it, and the
+ * index up to which its log is known to match that of the current leader. It need not commit in the step in which it
+ * learns them.
  */
 export const followerCommit: Property = {
   id: 'follower-commit',
@@ -27,54 +37,70 @@ export const followerCommit: Property = {
     "A follower that commits beyond the request is safe beside the leaders of raft.tla, RaftScope and LogCabin, which limit leaderCommit. It is not safe beside every leader of Figure 2: it can apply an old leader's entries.",
   needs: needs.append | needs.install | needs.commit,
   watch() {
-    const knownOf = perServer(() => ({
+    const knownOf = perServer<CommitKnowledge>(() => ({
       confirmed: nothingConfirmed(),
       mayCommit: 0,
       past: noPastCommit(),
     }));
-    let highest = 0;
+    let highestInCluster = 0;
 
     return (event) => {
       if (event.kind !== 'step') return null;
-      const { before, state, server, input } = event;
+      const { before, state, server } = event;
       const known = knownOf(server);
-      const { confirmed, past } = known;
-      if (input.type === 'deliver') {
-        const { message } = input;
-        if (message.type === 'AppendEntriesRequest') confirmAppend(confirmed, message, state);
-        else if (message.type === 'InstallSnapshotRequest') {
-          confirmSnapshot(confirmed, message, state);
-        }
-      }
-      const equal = confirmed.term === state.currentTerm ? confirmed.index : 0;
-      // It may commit these entries later, even in another term.
-      known.mayCommit = Math.max(known.mayCommit, Math.min(confirmed.told, equal));
-      const { commitIndex } = state;
-      if (commitIndex <= (before === null ? 0 : before.commitIndex)) return null;
+      const { confirmed } = known;
+      confirmRequest(confirmed, event);
+      const leaderCommit = confirmed.told;
+      const matching = confirmedIndexIn(confirmed, state.currentTerm);
+      known.mayCommit = Math.max(known.mayCommit, Math.min(leaderCommit, matching));
+      if (state.commitIndex <= (before === null ? 0 : before.commitIndex)) return null;
 
-      const reached = past.index;
-      const isKnown = wasCommitted(past, state);
-      noteCommit(past, state);
-      const most = highest;
-      highest = Math.max(highest, commitIndex);
-      const act = before === null ? 'restarted with' : 'moved to';
-      const wrong = (why: string) =>
-        `${nameOf(server)} ${act} commitIndex ${commitIndex} in term ${state.currentTerm}, but ${why}`;
-      if (commitIndex > lastIndex(state)) return wrong(`its log ends at index ${lastIndex(state)}`);
-      if (isKnown || actedAsLeader(event) || commitIndex <= snapshotIndex(state)) return null;
-      if (before !== null && commitIndex <= known.mayCommit) return null;
-      if (before === null) {
-        const most = Math.max(reached, snapshotIndex(state));
-        if (commitIndex > most) return wrong(`its highest commitIndex before was ${most}`);
-        return wrong('the entry on its disk at that index is not the one that it had committed');
-      }
-      // A submission may send its commitIndex in messages of its own, which only the submission understands.
-      const custom = input.type === 'deliver' && input.message.type === 'Custom';
-      const told = custom ? Math.max(confirmed.told, most) : confirmed.told;
-      if (commitIndex > told) return wrong(`the highest leaderCommit that it received is ${told}`);
-      if (commitIndex <= equal) return null;
-      const match = Math.max(equal, snapshotIndex(state));
-      return wrong(`its log is known to match the leader's only up to index ${match}`);
+      const fault = unjustifiedCommit(event, known, highestInCluster);
+      noteCommit(known.past, state);
+      highestInCluster = Math.max(highestInCluster, state.commitIndex);
+      return fault;
     };
   },
 };
+
+/**
+ * Judges a step that has raised commitIndex.
+ *
+ * @param highestInCluster - The highest commitIndex of any server before this step.
+ */
+function unjustifiedCommit(
+  event: StepEvent,
+  { confirmed, mayCommit, past }: CommitKnowledge,
+  highestInCluster: number,
+): string | null {
+  const { before, state, server, input } = event;
+  const { commitIndex } = state;
+  const act = before === null ? 'restarted with' : 'moved to';
+  const wrong = (why: string) =>
+    `${nameOf(server)} ${act} commitIndex ${commitIndex} in term ${state.currentTerm}, but ${why}`;
+  if (commitIndex > lastIndex(state)) return wrong(`its log ends at index ${lastIndex(state)}`);
+  // A server that persists its commitIndex may return to it, in its restart or later.
+  if (wasCommitted(past, state)) return null;
+  // `commit-rule` judges leaders.
+  if (actedAsLeader(event)) return null;
+  // A snapshot covers only committed entries.
+  if (commitIndex <= snapshotIndex(state)) return null;
+  // A restart has heard from no leader, so nothing else can justify its commitIndex.
+  if (before === null) {
+    const highestBefore = Math.max(past.index, snapshotIndex(state));
+    if (commitIndex > highestBefore)
+      return wrong(`its highest commitIndex before was ${highestBefore}`);
+    return wrong('the entry on its disk at that index is not the one that it had committed');
+  }
+  if (commitIndex <= mayCommit) return null;
+
+  // A leader may send its commitIndex in a `Custom` message, which the grader cannot read. So such a message counts as
+  // if it carried the highest commitIndex in the cluster.
+  const isCustom = input.type === 'deliver' && input.message.type === 'Custom';
+  const received = isCustom ? Math.max(confirmed.told, highestInCluster) : confirmed.told;
+  if (commitIndex > received)
+    return wrong(`the highest leaderCommit that it received is ${received}`);
+  const matching = Math.max(confirmedIndexIn(confirmed, state.currentTerm), snapshotIndex(state));
+  if (commitIndex <= matching) return null;
+  return wrong(`its log is known to match the leader's only up to index ${matching}`);
+}

@@ -64,18 +64,23 @@ export const logChanges: Property = {
     if (event.kind !== 'step') return null;
     const { before, input } = event;
     const message = input.type === 'deliver' ? input.message : null;
-    const installs = message?.type === 'InstallSnapshotRequest';
-    if (before === null || (event.changedFrom === null && !installs)) return null;
-    if (installs && event.changedFrom === null && sameJson(before.snapshot, event.state.snapshot)) {
-      return null;
-    }
-    if (message?.type === 'AppendEntriesRequest') return byAppend(event, before, message);
-    if (message?.type === 'InstallSnapshotRequest') return bySnapshot(event, before, message);
-    return byItself(event, before);
+    if (before === null) return null;
+    // A new snapshot is judged even if the entries after it are unchanged, because keeping them can be the mistake.
+    const hasChanged =
+      event.changedFrom !== null ||
+      (message?.type === 'InstallSnapshotRequest' &&
+        !sameJson(before.snapshot, event.state.snapshot));
+    if (!hasChanged) return null;
+    if (message?.type === 'AppendEntriesRequest')
+      return wrongChangeByAppend(event, before, message);
+    if (message?.type === 'InstallSnapshotRequest')
+      return wrongChangeBySnapshot(event, before, message);
+    return wrongOwnChange(event, before);
   },
 };
 
-function byAppend(
+/** Judges a change by an AppendEntriesRequest: it deletes only from a conflict on, and adds only the sent entries. */
+function wrongChangeByAppend(
   event: StepEvent,
   before: ServerState,
   request: AppendEntriesRequest,
@@ -93,11 +98,10 @@ function byAppend(
     );
   }
   const end = lastIndex(state);
-  if (
-    from <= end &&
-    !matches(before, prevLogIndex, prevLogTerm) &&
-    snapshotIndex(state) <= prevLogIndex
-  ) {
+  const hasAppended = from <= end;
+  const passesCheck =
+    matches(before, prevLogIndex, prevLogTerm) || snapshotIndex(state) > prevLogIndex;
+  if (hasAppended && !passesCheck) {
     return (
       `${nameOf(server)} appended an entry at index ${from} in term ${term}, but its log does not match at prevLogIndex ` +
       `${prevLogIndex}. Request: ${showTerm(prevLogTerm)}. Log: ${showTerm(termAt(before, prevLogIndex))}.`
@@ -127,7 +131,11 @@ function firstConflict(log: ServerState, request: AppendEntriesRequest): number 
   return Number.POSITIVE_INFINITY;
 }
 
-function bySnapshot(
+/**
+ * Judges a change by an InstallSnapshotRequest. If the log has the snapshot's last entry, the entries after it must
+ * stay. Otherwise they must go (Figure 13, receiver 6–7).
+ */
+function wrongChangeBySnapshot(
   event: StepEvent,
   before: ServerState,
   request: InstallSnapshotRequest,
@@ -150,7 +158,8 @@ function bySnapshot(
   return `${nameOf(server)} kept its entries after index ${lastIncludedIndex} with a snapshot in term ${request.term}, but its log did not have ${last}`;
 }
 
-function byItself(event: StepEvent, before: ServerState): string | null {
+/** Judges a change that no leader has asked for: nothing is deleted, and only a leader appends, in its own term. */
+function wrongOwnChange(event: StepEvent, before: ServerState): string | null {
   const { server, state, input } = event;
   const from = firstChange(event);
   const why = `on ${input.type === 'deliver' ? input.message.type : input.type}`;

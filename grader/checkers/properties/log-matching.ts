@@ -50,8 +50,10 @@ export const logMatching: Property = {
     'The consistency check compares only one index and term. It misses this difference, so the servers apply different commands.',
   needs: needs.log | needs.sendEntries | needs.puppet,
   watch() {
+    /** For each index, a linked list with one sighting for each term. */
     const byIndex: (Sighting | undefined)[] = [];
 
+    /** Records the first entry of each index and term, and compares every later one with it. */
     function see(place: SeenEntry): Fault | null {
       const { n, index, entry, server, previousTerm } = place;
       const first = byIndex[index];
@@ -72,7 +74,8 @@ export const logMatching: Property = {
         if (entry === undefined) continue;
         const index = prevLogIndex + 1 + at;
         const known = byIndex[index];
-        if (known?.entry !== entry || known.previousTerm !== previousTerm) {
+        const isAlreadyChecked = known?.entry === entry && known.previousTerm === previousTerm;
+        if (!isAlreadyChecked) {
           const wrong = see({ n, server: from, index, entry, previousTerm, sent: true });
           if (wrong !== null) return wrong;
         }
@@ -117,6 +120,7 @@ export const logMatching: Property = {
   },
 };
 
+/** Finds a difference between two entries of the same index and term: in the payload, or in the preceding term. */
 function differs(known: Sighting, place: SeenEntry): Fault | null {
   const { server, index, entry, previousTerm, sent } = place;
   const seen = (text: string) =>

@@ -13,8 +13,8 @@ export interface PastCommit {
   /** Its highest commitIndex. */
   index: number;
   /**
-   * Its log at that time. There are several if a server that is alone has committed an entry in memory, crashed, and
-   * given the index to another entry.
+   * The states in which it has committed the most. Usually there is one. There are several if the only server of a
+   * cluster has committed an entry in memory, crashed, and committed another entry at the same index.
    */
   logs: readonly CommittedLog[];
 }
@@ -24,19 +24,22 @@ export function noPastCommit(): PastCommit {
   return { index: 0, logs: [{ ...emptyDisk, commitIndex: 0 }] };
 }
 
-/** Adds a state of the server. */
+/** Records the commitIndex of a state, and drops the earlier states whose committed entries it includes. */
 export function noteCommit(past: PastCommit, state: ServerState): void {
   if (wasCommitted(past, state)) return;
   past.index = Math.max(past.index, state.commitIndex);
   past.logs = [...past.logs.filter((log) => !covers(state, log)), state];
 }
 
-/** True if the server has committed the entry at its commitIndex before. A crash can bring back a replaced entry. */
+/**
+ * True if the server has already committed the entry at the state's commitIndex. The index alone does not tell: after a
+ * crash, the disk can bring back an older entry at that index.
+ */
 export function wasCommitted(past: PastCommit, state: ServerState): boolean {
   return past.logs.some((log) => covers(log, state));
 }
 
-/** True if `long` has committed the last entry that `short` has committed. */
+/** True if `long` has committed the last entry that `short` has committed. An entry in its snapshot counts as equal. */
 function covers(long: CommittedLog, short: CommittedLog): boolean {
   const index = short.commitIndex;
   if (index > long.commitIndex) return false;

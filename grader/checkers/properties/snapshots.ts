@@ -25,7 +25,10 @@ export const oldLeaderInstallsNothing: Rule = {
   ...HARMLESS.misleads,
 };
 
-/** A state machine hands over only what it has applied, so a violation needs a scenario whose state machine lies. */
+/**
+ * A server must ignore a `takeSnapshot` for an index that it has not applied. A correct state machine never asks for
+ * that, so only a scenario that asks on purpose can show a violation.
+ */
 export const onlyAppliedIsTaken: Property = {
   id: 'only-applied-is-taken',
   sentence:
@@ -85,6 +88,7 @@ interface KnownSnapshots {
   readonly initial: readonly ServerId[];
 }
 
+/** Judges a step that has replaced the snapshot, with one from the leader or one from its own state machine. */
 function wrongSnapshot(event: StepEvent, before: ServerState, known: KnownSnapshots): Fault | null {
   const { server, input, state } = event;
   const old = snapshotIndex(before);
@@ -103,6 +107,9 @@ function wrongSnapshot(event: StepEvent, before: ServerState, known: KnownSnapsh
   return wrongOwn(event, before, known);
 }
 
+/**
+ * Finds an installed snapshot that differs from the one that was sent, or that comes from a leader of an older term.
+ */
 function wrongInstall(event: StepEvent, before: ServerState, sent: Snapshot): Fault | null {
   const { server, input, state } = event;
   if (state.snapshot === null || input.type !== 'deliver') return null;
@@ -123,6 +130,7 @@ function wrongInstall(event: StepEvent, before: ServerState, sent: Snapshot): Fa
   );
 }
 
+/** Finds a snapshot that differs from what the state machine handed over, or from the log that it replaces. */
 function wrongOwn(
   event: StepEvent,
   before: ServerState,
@@ -152,13 +160,14 @@ function wrongOwn(
     const named = namesOf(state.snapshot.servers);
     return wrong(`its servers are ${named} and the configuration there is ${namesOf(servers)}`);
   }
+  // The snapshot is correct, so the offers up to its index are no longer needed.
   for (const earlier of handedOver.keys()) if (earlier <= index) handedOver.delete(earlier);
   return null;
 }
 
 /**
- * The configuration at the last index of a new snapshot; `null` where it is not judged: before the first configuration
- * change, and on a server that was added later and may not know it.
+ * Returns the servers that a new snapshot must name: the configuration at its last index. Returns `null` if they are
+ * not judged: the log has no configuration entry, or the server was added later and may not know the first one.
  */
 function serversToName(
   { server, state }: StepEvent,

@@ -1,8 +1,13 @@
 /**
- * The votes that a server can replace without harm, although Figure 2 keeps `votedFor` for the whole term.
+ * Finds the changes of `votedFor` that cannot give a term two leaders.
  *
- * A vote for the term's leader elects nobody else. A candidate's own vote is counted only by itself, so it is free again
- * once the server has given up without winning (`Vote` in Core.tla).
+ * Figure 2 keeps `votedFor` for the whole term. Some Rafts change it in two cases, in which the vote is "spent": it can
+ * no longer decide an election.
+ *
+ * - A server hears from the leader of its term, and sets `votedFor` to that leader. The leader has already won, so the
+ *   new vote elects nobody else.
+ * - A candidate gives up without winning, and drops its vote for itself. Nobody else has counted that vote (see `Vote`
+ *   in Core.tla).
  */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { StepEvent } from '../../trace/event.ts';
@@ -20,7 +25,7 @@ interface VoteChange {
 export interface SpentVotes {
   /** Must see the steps of {@link needsSpentVotes}. */
   see(event: StepEvent): void;
-  /** True if the server of a step has set `votedFor` to a leader when it heard that leader. */
+  /** True if `next` is another server, and the server of the step has recognized it as the leader of `term`. */
   isForLeader(event: StepEvent, change: Omit<VoteChange, 'old'>): boolean;
   /** True if the change cannot give its term a second leader. */
   isHarmless(event: StepEvent, change: VoteChange): boolean;
@@ -29,7 +34,10 @@ export interface SpentVotes {
 export const needsSpentVotes: number = needs.votedFor | needs.term | needs.role;
 
 export function watchSpentVotes(): SpentVotes {
-  /** For each server, the leaders that it knows by term, itself included. */
+  /**
+   * For each server, the leader that it has recognized in each term. A server recognizes itself when it wins, and
+   * another server when a request of that leader makes it change its role or its vote.
+   */
   const leadersOf = perServer(() => new Map<number, ServerId>());
   const isForLeader: SpentVotes['isForLeader'] = ({ server }, { term, next }) =>
     next !== server && leadersOf(server).get(term) === next;

@@ -14,11 +14,8 @@ import { watchReigns } from './reigns.ts';
  * Paper §5.1, §5.2. A leader of term 1 gets a response with term 4 and does not step down. It goes on accepting
  * commands that it can never commit.
  *
- * Two exceptions: a server that hears from a leader may ignore a RequestVoteRequest (dissertation §4.2.3), and a server
- * that is not a member of its own configuration may ignore every message.
- *
- * To ignore another message is harmless, because the network could have lost it. It is not harmless to obey the message
- * without its term, or to take a role into a term in which nobody has voted for it.
+ * A server that only ignores the message does no harm, because the network could have lost it. Two mistakes are unsafe:
+ * to obey the message without adopting its term, and to stay candidate or leader in the adopted term.
  */
 export const stepDown: Property = {
   id: 'step-down',
@@ -49,14 +46,16 @@ export const stepDown: Property = {
       const wrong = (why: string) =>
         `${nameOf(server)} received ${showType(type)} of term ${term} from ${nameOf(from)}, but ${why}`;
       if (term === before.currentTerm) {
-        if (!isOfLeader(input.message) || before.role !== 'candidate' || state.currentTerm !== term)
-          return null;
+        const candidateHearsLeader = before.role === 'candidate' && isOfLeader(input.message);
+        if (!candidateHearsLeader || state.currentTerm !== term) return null;
         return state.role === 'follower'
           ? null
           : harmless(wrong(`is still a ${state.role} in that term`));
       }
+      // A server that is not a member of its own configuration may ignore every message.
       if (!members.of(before).includes(server)) return null;
       if (state.currentTerm < term) {
+        // A server that hears from a leader may ignore a candidate (dissertation §4.2.3).
         if (type === 'RequestVoteRequest') return null;
         const text = wrong(`is still in term ${state.currentTerm}`);
         return hasObeyed(event, from) ? text : harmless(text);
@@ -97,11 +96,15 @@ export const staleMessages: Property = {
       return null;
     }
     if (input.type !== 'deliver' || input.message.term >= before.currentTerm) return null;
-    return input.message.type === 'Custom' ? null : obeyed(event, input.message.term);
+    return input.message.type === 'Custom' ? null : describeStaleChange(event, input.message.term);
   },
 };
 
-function obeyed({ before, state, server, input }: StepEvent, term: number): string | null {
+/** Describes how a message of the older `term` has changed the role or the vote. */
+function describeStaleChange(
+  { before, state, server, input }: StepEvent,
+  term: number,
+): string | null {
   if (before === null || input.type !== 'deliver') return null;
   const vote = state.votedFor === null ? 'cleared its vote' : `voted for ${nameOf(state.votedFor)}`;
   const change = before.role === state.role ? vote : `changed from ${before.role} to ${state.role}`;
@@ -141,6 +144,7 @@ export const onlyLeadersAppend: Property = {
         const text =
           `${nameOf(server)}, a ${state.role} in term ${state.currentTerm}, sent ${nameOf(to)} ${showType(type)} ` +
           `of term ${term}`;
+        // A late request of a term that the server has really led is harmless: the network could have delayed it.
         if (reigns.endOf(event, term) === undefined) return text;
         late ??= harmless(text);
       }
