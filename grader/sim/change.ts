@@ -25,15 +25,18 @@ export function changedFrom(before: Log | null, after: Log): number | null {
   const base = Math.max(oldBase, newBase);
   const oldLast = lastIndex(old);
   const newLast = lastIndex(after);
+  // The number of indexes at which both logs have an entry. It is negative if one ends before the other begins.
   const common = Math.min(oldLast, newLast) - base;
-  const parted = firstDifference(old.log, base - oldBase, after.log, base - newBase, common);
-  if (parted < common) return base + parted + 1;
-  if (oldLast === newLast || (newLast === newBase && newBase >= oldLast)) return null;
+  const equalCount = countEqual(old.log, base - oldBase, after.log, base - newBase, common);
+  if (equalCount < common) return base + equalCount + 1;
+  const snapshotReplacedAll = newLast === newBase && newBase >= oldLast;
+  if (oldLast === newLast || snapshotReplacedAll) return null;
+  // One log is longer, so the change begins after their common part.
   return Math.max(base, base + common) + 1;
 }
 
 /** The number of consecutive equal entries starting at the two offsets, at most `count`. */
-function firstDifference(
+function countEqual(
   left: readonly LogEntry[],
   leftFrom: number,
   right: readonly LogEntry[],
@@ -44,8 +47,8 @@ function firstDifference(
     const windows = Math.ceil(count / COMPARE_SOME);
     const window = (right.length % windows) * COMPARE_SOME;
     if (
-      same(left, leftFrom, right, rightFrom, count - COMPARE_SOME, count) &&
-      same(left, leftFrom, right, rightFrom, window, Math.min(window + COMPARE_SOME, count))
+      sameInRange(left, leftFrom, right, rightFrom, count - COMPARE_SOME, count) &&
+      sameInRange(left, leftFrom, right, rightFrom, window, Math.min(window + COMPARE_SOME, count))
     ) {
       return count;
     }
@@ -59,7 +62,7 @@ function firstDifference(
   return at;
 }
 
-function same(
+function sameInRange(
   left: readonly LogEntry[],
   leftFrom: number,
   right: readonly LogEntry[],
@@ -75,7 +78,8 @@ function same(
 }
 
 /**
- * Compares two entries by value. Freezes an equal copy, because it replaces an entry that was checked and frozen.
+ * Compares two entries by value. If they are equal, it freezes `right`: that copy does not count as a change, so no
+ * later check would freeze it.
  */
 function sameEntry(left: LogEntry | undefined, right: LogEntry | undefined): boolean {
   if (typeof left !== 'object' || typeof right !== 'object' || right === null) return false;

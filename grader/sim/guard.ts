@@ -12,14 +12,15 @@ import { hasOwnFields } from './shape.ts';
 export class Guard {
   /** The state for handlers. */
   readonly state: ServerState;
+  /** A second copy, which no handler gets. It is the same object as `state` if that is frozen. */
   readonly #kept: ServerState;
 
   /** @param checked - A state whose fields are already frozen. */
   constructor(checked: ServerState) {
-    // A state that comes frozen keeps its identity, by which the host of a module knows it.
-    const isKept = !Object.isExtensible(checked) || hasOwnFields(checked);
-    this.state = isKept ? Object.freeze(checked) : copy(checked);
-    this.#kept = isKept ? this.state : copy(checked);
+    // A state that is already frozen is not copied either: `sandbox/wasm` recognizes its states by their identity.
+    const staysFrozen = !Object.isExtensible(checked) || hasOwnFields(checked);
+    this.state = staysFrozen ? Object.freeze(checked) : copy(checked);
+    this.#kept = staysFrozen ? this.state : copy(checked);
   }
 
   /** The field that a handler changed, or `null`. */

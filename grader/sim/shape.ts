@@ -94,12 +94,13 @@ export function checkState(before: ServerState | null, state: ServerState): numb
     Object.freeze(state.votesGranted);
   }
   if (before === null || state.nextIndex !== before.nextIndex) {
-    indexes('state.nextIndex', state.nextIndex);
+    checkIndexes('state.nextIndex', state.nextIndex);
   }
   if (before === null || state.matchIndex !== before.matchIndex) {
-    indexes('state.matchIndex', state.matchIndex);
+    checkIndexes('state.matchIndex', state.matchIndex);
   }
-  if (state.snapshot !== (before?.snapshot ?? null)) snapshot('state.snapshot', state.snapshot);
+  if (state.snapshot !== (before?.snapshot ?? null))
+    checkSnapshot('state.snapshot', state.snapshot);
   const changed = checkLog('state.log', before, state);
   if (hasOwnFields(state)) checkOwnFields(before, state);
   return changed;
@@ -128,7 +129,8 @@ function checkLog(path: string, before: Log | null, after: Log): number | null {
   list(path, log);
   const changed = changedFrom(before, after);
   if (changed !== null) {
-    for (let at = changed - firstIndex(after); at < log.length; at++) entry(path, at, log[at]);
+    for (let at = changed - firstIndex(after); at < log.length; at++)
+      checkEntryAt(path, at, log[at]);
   }
   Object.freeze(log);
   return changed;
@@ -155,22 +157,22 @@ export function checkEffect(
       checkPersist(effect.state, state, disk);
       break;
     case 'setTimer':
-      timer(effect.timer);
+      checkTimerName(effect.timer);
       if (typeof effect.ms !== 'number' || !(effect.ms >= 0 && effect.ms < Infinity)) {
         wrong('ms', effect.ms, 'a number of milliseconds ≥ 0');
       }
       break;
     case 'cancelTimer':
-      timer(effect.timer);
+      checkTimerName(effect.timer);
       break;
     case 'apply':
       integer('index', effect.index);
       if (effect.entry === undefined)
         wrong('entry', undefined, `the entry at index ${effect.index}`);
-      if (effect.entry !== entryAt(state, effect.index)) entry('entry', null, effect.entry);
+      if (effect.entry !== entryAt(state, effect.index)) checkEntryAt('entry', null, effect.entry);
       break;
     case 'restore':
-      snapshot('snapshot', effect.snapshot);
+      checkSnapshot('snapshot', effect.snapshot);
       if (effect.snapshot === null) wrong('snapshot', null, 'a snapshot');
       break;
     case 'accepted':
@@ -187,7 +189,7 @@ export function checkEffect(
       wrong('type', (effect as { type: unknown }).type, oneOf(EFFECT_FIELDS));
   }
   const fields = EFFECT_FIELDS[effect.type];
-  if (!hasOnly(effect, fields)) onlyFields('', effect, fields);
+  if (!hasOnly(effect, fields)) rejectUnknownFields('', effect, fields);
   Object.freeze(effect);
 }
 
@@ -203,7 +205,7 @@ function checkPersist(
   if (!isPlain(saved)) wrong('state', saved, 'a plain object');
   integer('state.currentTerm', saved.currentTerm);
   idOrNull('state.votedFor', saved.votedFor);
-  if (saved.snapshot !== state.snapshot) snapshot('state.snapshot', saved.snapshot);
+  if (saved.snapshot !== state.snapshot) checkSnapshot('state.snapshot', saved.snapshot);
   if (saved.log !== state.log) checkLog('state.log', disk, saved);
   if (!hasOnly(saved, DISK_FIELDS)) otherFields('state', saved, DISK_FIELDS);
   Object.freeze(saved);
@@ -227,7 +229,7 @@ export function checkMessage(message: Message, state: ServerState | null): void 
       integer('message.prevLogIndex', message.prevLogIndex);
       integer('message.prevLogTerm', message.prevLogTerm);
       integer('message.leaderCommit', message.leaderCommit);
-      entriesOf(message, state);
+      checkSentEntries(message, state);
       break;
     case 'AppendEntriesResponse':
       flag('message.success', message.success);
@@ -239,7 +241,7 @@ export function checkMessage(message: Message, state: ServerState | null): void 
       break;
     case 'InstallSnapshotRequest':
       if (state === null || message.snapshot !== state.snapshot) {
-        snapshot('message.snapshot', message.snapshot);
+        checkSnapshot('message.snapshot', message.snapshot);
       }
       if (message.snapshot === null) wrong('message.snapshot', null, 'a snapshot');
       break;
@@ -256,14 +258,14 @@ export function checkMessage(message: Message, state: ServerState | null): void 
   const fields = MESSAGE_FIELDS[message.type];
   if (!hasOnly(message, fields)) {
     otherFields('message', message, fields);
-    // A response may be a changed copy of its request.
-    onlyFields('message', message, fields, ANY_MESSAGE);
+    // A handler may build a response as `{ ...request, type }`, so the fields of other messages are allowed.
+    rejectUnknownFields('message', message, fields, ANY_MESSAGE);
   }
   Object.freeze(message);
 }
 
 /** Rejects unknown fields in an effect or a message, because they would be silently ignored. */
-function onlyFields(
+function rejectUnknownFields(
   path: string,
   value: { readonly type: string },
   fields: readonly string[],
@@ -285,19 +287,20 @@ function adviceFor(name: string, fields: readonly string[]): string {
   return `Its fields are ${fields.join(', ')}.`;
 }
 
-function entriesOf(message: AppendEntriesRequest, state: ServerState | null): void {
+function checkSentEntries(message: AppendEntriesRequest, state: ServerState | null): void {
   const { entries } = message;
   list('message.entries', entries);
   const offset = message.prevLogIndex - (state === null ? 0 : snapshotIndex(state));
   for (let at = 0; at < entries.length; at++) {
     // Past the end of the log, an `undefined` entry would equal `own`, so it must still be checked.
     const own = state?.log[offset + at];
-    if (own === undefined || entries[at] !== own) entry('message.entries', at, entries[at]);
+    if (own === undefined || entries[at] !== own) checkEntryAt('message.entries', at, entries[at]);
   }
   Object.freeze(entries);
 }
 
-function entry(path: string, at: number | null, value: LogEntry | undefined): void {
+/** Checks an entry. An error names it as `path[at]`, or as `path` if `at` is `null`. */
+function checkEntryAt(path: string, at: number | null, value: LogEntry | undefined): void {
   try {
     checkEntry(value);
   } catch (error) {
@@ -319,7 +322,7 @@ function checkEntry(value: LogEntry | undefined): void {
   json('', value);
 }
 
-function snapshot(path: string, value: Snapshot | null): void {
+function checkSnapshot(path: string, value: Snapshot | null): void {
   if (value === null) return;
   if (typeof value !== 'object') wrong(path, value, 'a snapshot or null');
   if (value.lastIncludedIndex === 0) wrong(`${path}.lastIncludedIndex`, 0, 'an integer ≥ 1');
@@ -330,7 +333,7 @@ function snapshot(path: string, value: Snapshot | null): void {
   json(path, value);
 }
 
-function indexes(path: string, value: Readonly<Record<string, number>>): void {
+function checkIndexes(path: string, value: Readonly<Record<string, number>>): void {
   if (!isPlain(value)) wrong(path, value, 'an object with an index for each server');
   for (const key in value) {
     const index = value[key];
@@ -346,7 +349,7 @@ function oneOf(types: object): string {
   return `one of ${Object.keys(types).join(', ')}`;
 }
 
-function timer(value: unknown): void {
+function checkTimerName(value: unknown): void {
   if (value !== 'election' && value !== 'heartbeat') {
     wrong('timer', value, "'election' or 'heartbeat'");
   }

@@ -1,4 +1,9 @@
-/** Ends runs in which the servers flood the network. It counts messages, so a run ends alike on every machine. */
+/**
+ * Ends runs in which the servers flood the network. Such a run would take very long to simulate.
+ *
+ * The limits count messages, and not real time, so a run ends alike on every computer. {@link MessageBudget} limits all
+ * messages. {@link SpinBudget} and {@link EchoBudget} recognize two common causes of a flood much earlier.
+ */
 import type { Message, SetTimer } from '../../skeleton/contract/index.ts';
 import type { StepEvent, TraceEvent } from '../trace/event.ts';
 import { sameJson } from '../trace/json.ts';
@@ -48,21 +53,27 @@ export function endsInFlood(events: readonly TraceEvent[]): boolean {
 const SPINS_MAX = 100;
 
 /**
- * Stops a timer whose time has the wrong unit. It fires every millisecond, so its runs would take a hundred times as
- * long. A timer may still spin to count time, or while a follower is behind.
+ * Stops a timer that spins: each timeout arms it again for less than 1 ms, usually because the time is in seconds. It
+ * then fires every millisecond, so its runs would take a hundred times as long.
+ *
+ * A timer may spin on purpose, to count time or while a follower is behind. So only timeouts that send needless
+ * messages count.
  */
 export class SpinBudget {
+  /** The number of such timeouts in a row, by timer and server. */
   readonly #spins = new Map<string, number>();
-  /** True once a timeout has armed its timer with a proper time. Its other times are then on purpose. */
-  readonly #rests = { election: false, heartbeat: false };
+  /**
+   * True once a timeout has armed its timer for 1 ms or more. The unit is then correct, and shorter times are meant.
+   */
+  readonly #hasHadValidTime = { election: false, heartbeat: false };
 
   see({ timer, ms }: SetTimer, event: StepEvent): void {
     const { server, input } = event;
     if (input.type !== (timer === 'election' ? 'electionTimeout' : 'heartbeatTimeout')) return;
-    if (ms >= 1) this.#rests[timer] = true;
-    if (this.#rests[timer]) return;
+    if (ms >= 1) this.#hasHadValidTime[timer] = true;
+    if (this.#hasHadValidTime[timer]) return;
     const key = `${timer} ${server}`;
-    const spins = floods(event) ? (this.#spins.get(key) ?? 0) + 1 : 0;
+    const spins = sendsNeedlessly(event) ? (this.#spins.get(key) ?? 0) + 1 : 0;
     this.#spins.set(key, spins);
     if (spins < SPINS_MAX) return;
     const problem = `set its ${timer} timer to ${ms} ms, and sent messages at each of its last ${SPINS_MAX} timeouts`;
@@ -71,7 +82,7 @@ export class SpinBudget {
 }
 
 /** True if a timeout starts an election, or makes a leader send only to followers that have its whole log. */
-function floods(event: StepEvent): boolean {
+function sendsNeedlessly(event: StepEvent): boolean {
   const { state, input, effects } = event;
   if (!sends(event)) return false;
   if (state.role !== 'leader') return input.type === 'electionTimeout';
@@ -80,12 +91,12 @@ function floods(event: StepEvent): boolean {
   );
 }
 
-/** The number of round trips without any change after which each further answer is an echo. */
+/** The number of round trips that a chain of messages may have before its further answers count as echoes. */
 const ROUND_TRIPS = 4;
 /** The maximum number of overlapping echoes between two servers. */
 const ECHOES_MAX = 200;
 
-/** A chain of messages, each sent in the step that received the one before. */
+/** A chain of messages, each sent in the step that received the one before: request, response, request, and so on. */
 interface Exchange {
   /** The number of responses in the chain that were answered. */
   readonly roundTrips: number;
@@ -94,11 +105,16 @@ interface Exchange {
 }
 
 /**
- * Limits echoes. If a leader answers each response with a new request, the exchange never ends, and each heartbeat
- * starts another one. The run would cost many normal ones before it exceeded the {@link MessageBudget}.
+ * Stops servers that answer each other endlessly. If a leader answers each response with a new request, that exchange
+ * never ends, and each heartbeat starts another one. The run would take as long as many normal ones before it exceeded
+ * the {@link MessageBudget}.
  *
- * A change of any server's state resets all counts, so a leader that catches up a follower is never stopped. Only
- * echoes that overlap count, so a leader that always keeps one request in flight is not stopped either.
+ * An echo is such an answer in an exchange that has already had {@link ROUND_TRIPS} round trips. Two kinds of
+ * correct leader also cause echoes, and are not stopped:
+ *
+ * - One catches up a follower. That changes a state, and any change of a server's state resets all counts.
+ * - One always keeps a single request in flight. An echo counts only if it overlaps, which means that another exchange
+ *   between the same two servers has had an echo since this one's last answer.
  */
 export class EchoBudget {
   /** The exchanges, by the number of the event that continued them. */
@@ -116,7 +132,7 @@ export class EchoBudget {
     const { n, input, sentAt = 0 } = event;
     const isAnswer = input.type === 'deliver' && isResponse(input.message) && sends(event);
     if (!isAnswer && this.#exchanges.size === 0) return;
-    if (changes(event)) this.#reset();
+    if (changesState(event)) this.#reset();
     else if (isAnswer) this.#answer(input.message, this.#exchanges.get(sentAt), n);
     else this.#continue(sentAt, n);
   }
@@ -127,18 +143,21 @@ export class EchoBudget {
     this.#pairs.clear();
   }
 
+  /** If the event `cause` belongs to an exchange, adds the event `n` to it. */
   #continue(cause: number, n: number): void {
     const exchange = this.#exchanges.get(cause);
     if (exchange !== undefined) this.#exchanges.set(n, exchange);
   }
 
+  /** Counts a round trip: the event `n` has received this response, and has answered it with a new message. */
   #answer({ type, from, to }: Message, exchange: Exchange | undefined, n: number): void {
     const { roundTrips = 0, answeredAt = n } = exchange ?? {};
     this.#exchanges.set(n, { roundTrips: roundTrips + 1, answeredAt: n });
     if (roundTrips < ROUND_TRIPS) return;
     const pair = JSON.stringify([from, to]);
     const { lastAt = 0, echoes = 0 } = this.#pairs.get(pair) ?? {};
-    this.#pairs.set(pair, { lastAt: n, echoes: lastAt > answeredAt ? echoes + 1 : echoes });
+    const overlaps = lastAt > answeredAt;
+    this.#pairs.set(pair, { lastAt: n, echoes: overlaps ? echoes + 1 : echoes });
     if (echoes < ECHOES_MAX) return;
     throw new OutOfBudget(
       `${nameOf(to)} and ${nameOf(from)} answer each other endlessly: ${nameOf(to)} answered more than ` +
@@ -171,8 +190,11 @@ function sends({ effects }: StepEvent): boolean {
   return effects.some(({ type }) => type === 'send');
 }
 
-/** A submission's own fields do not count, because a counter of requests would change in every step. */
-function changes({ before, state, changedFrom }: StepEvent): boolean {
+/**
+ * True if a step changes a field of Raft. A submission's own fields do not count, because a counter of requests would
+ * change in every step.
+ */
+function changesState({ before, state, changedFrom }: StepEvent): boolean {
   return (
     before === null ||
     changedFrom !== null ||

@@ -1,8 +1,9 @@
 /**
  * The writes of a slow disk (lab 2H).
  *
- * A handler's `persist` becomes a message to its own server. The step that gets this message begins with the real
- * `persist`. So in a trace, `persist` still means "is on the disk now", and a write in flight is a message in flight.
+ * A handler's `persist` only begins a write. The simulator replaces it with a notice: a `Stored` message to the same
+ * server, which arrives when the write is done. The step that gets the notice begins with the real `persist`. So in a
+ * trace, `persist` still means "is on the disk now", and a write in flight is a message in flight.
  */
 import type { Stored } from '../../skeleton/contract/disk.ts';
 import type { Effect, PersistentState, ServerId } from '../../skeleton/contract/index.ts';
@@ -17,8 +18,11 @@ export class DiskWrites {
   /** The time at which the disk is free again, in microseconds. */
   busyUntil = 0;
   readonly #id: ServerId;
+  /** The number of this start of the server, from 1. */
   readonly #start: number;
+  /** The states whose writes are in flight, oldest first. */
   readonly #pending: PersistentState[] = [];
+  /** The number of finished writes. */
   #done = 0;
   #last: Letter | null = null;
 
@@ -49,19 +53,23 @@ export class DiskWrites {
     return notice !== null && notice.start !== this.#start;
   }
 
-  /** The effects that the machine carries out in place of a handler's. */
+  /**
+   * Translates a handler's effects into those that the machine carries out. If the input is a notice, they begin with
+   * the `persist` of the newest write that it finishes. Each `persist` of the handler becomes the sending of a notice.
+   */
   carriedOut(input: Input, effects: readonly Effect[]): readonly Effect[] {
     const finished = this.#pending.splice(0, (noticeIn(input)?.write ?? 0) - this.#done);
     this.#done += finished.length;
     const landed = finished.slice(-1).map((state): Effect => ({ type: 'persist', state }));
-    return [...landed, ...effects.map((effect) => this.#begun(effect, input))];
+    return [...landed, ...effects.map((effect) => this.#replacePersist(effect, input))];
   }
 
-  #begun(effect: Effect, input: Input): Effect {
+  #replacePersist(effect: Effect, input: Input): Effect {
     if (effect.type === 'send' && isStored(effect.message))
       throw new BadStep(this.#id, handlerOf(input), 'sent Stored, which only its disk may send');
     if (effect.type !== 'persist') return effect;
-    const body = { start: this.#start, write: this.#done + this.#pending.push(effect.state) };
+    this.#pending.push(effect.state);
+    const body = { start: this.#start, write: this.#done + this.#pending.length };
     const [from, to] = [this.#id, this.#id];
     const message: Stored = { type: 'Custom', from, to, term: 0, name: 'Stored', body };
     freezeJson(message);
