@@ -1,4 +1,9 @@
-/** The administrator of labs 2F and 2G: a puppet outside the cluster, which asks for transfers and reconfigurations. */
+/**
+ * The administrator of labs 2F and 2G: a puppet outside the cluster, which asks for transfers and reconfigurations.
+ *
+ * These labs run a second Raft of the submission, which `raft.ts` exports as `extended`. By default, a run uses that
+ * Raft exactly if it has an administrator.
+ */
 import type { Named } from '../../skeleton/contract/extensions.ts';
 import type { Custom, Message, ServerId } from '../../skeleton/contract/index.ts';
 import type { RunInfo } from './event.ts';
@@ -8,8 +13,8 @@ export const ADMINISTRATOR: ServerId = 'admin';
 type RunRoles = Pick<RunInfo, 'puppets'> & Partial<RunInfo>;
 
 /**
- * True for a run that plays the export `extended` of a submission, and gives the names in `contract/extensions.ts` their
- * meaning. In other runs, a submission may use these names for its own purposes.
+ * True if a run uses the submission's export `extended`. Only then do the message names in `contract/extensions.ts`
+ * have their meaning. In other runs, a submission may use these names for its own purposes.
  */
 export function isExtended(run: RunRoles): boolean {
   return run.extended ?? hasAdministrator(run);
@@ -19,7 +24,10 @@ export function hasAdministrator({ puppets, initial }: RunRoles): boolean {
   return puppets.includes(ADMINISTRATOR) && !initial?.includes(ADMINISTRATOR);
 }
 
-/** Selects the export of a run. It leaves out a field that has its default, so that earlier kits can read the run. */
+/**
+ * Sets whether a run uses the export `extended`. It omits the field if the default is right, so that earlier releases
+ * of the kit can read the run's trace.
+ */
 export function withExport(run: RunInfo, extended: boolean | undefined): RunInfo {
   return extended === undefined || extended === isExtended(run) ? run : { ...run, extended };
 }

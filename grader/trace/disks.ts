@@ -1,10 +1,15 @@
-/** The slow disks of lab 2H, and the export that a run plays. */
+/**
+ * Chooses which of a submission's Rafts a run uses, and recognizes the notices of a slow disk.
+ *
+ * In lab 2H, `persist` only begins a write. A notice is the message `Stored`, which tells a server that the write is
+ * done.
+ */
 import type { Stored } from '../../skeleton/contract/disk.ts';
 import type { Message } from '../../skeleton/contract/index.ts';
 import { isExtended } from './administrator.ts';
 import type { Input, RunInfo } from './event.ts';
 
-/** The name of a Raft in `raft.ts`. Labs 2F and 2G play `extended`, and lab 2H plays `onSlowDisk`. */
+/** The names under which `raft.ts` can export a Raft. Labs 2F and 2G use `extended`, and lab 2H uses `onSlowDisk`. */
 export type RaftExport = 'raft' | 'extended' | 'onSlowDisk' | 'pipelined';
 
 /** The `scenario` of a run on real servers that play `pipelined`, the reference with chapter 16. */

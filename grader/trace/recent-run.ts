@@ -29,6 +29,7 @@ export class RecentRun {
   }
 
   add(line: EventLine): void {
+    // A number below 1 marks a synthetic event: the lines come from another `RecentRun`, and begin with its summary.
     if (line.n > 0) this.#lines.push(line);
     else this.#sumUp(line);
     const oldest = this.#lines.length > this.#linesMax ? this.#lines.shift() : undefined;
@@ -42,6 +43,7 @@ export class RecentRun {
     return [headerOf(this.#run), ...past, ...this.#lines];
   }
 
+  /** Adds a discarded line to the summary. */
   #sumUp(line: EventLine): void {
     this.#reader.add(line);
     for (const event of this.#reader.events.splice(0)) this.#past.add(event);
@@ -104,6 +106,7 @@ class Past {
     else if (change?.type === 'resume') this.#pauses.delete(change.server);
   }
 
+  /** A synthetic restart that gives a server its last state, its disk and its armed timers. */
   #startOf(server: ServerId, { state, disk }: PastServer): Omit<StepEvent, 'n' | 'at'> {
     const timers = Object.entries(this.#timers.of(server)) as [TimerName, number][];
     const effects: readonly Effect[] = [

@@ -3,7 +3,7 @@ import type { LogEntry } from '../../skeleton/contract/index.ts';
 import { sameJson } from './json.ts';
 import { entriesBetween, firstIndex, type Log, snapshotIndex } from './log.ts';
 
-/** A state in a trace file. With neither field, it equals the previous state. */
+/** A state as a trace file stores it: whole, or as changes. With neither field, it equals the previous state. */
 export interface StateText<State extends Log> {
   /** The whole state, if there is no previous one or a field was removed. */
   readonly state?: State;
@@ -59,12 +59,13 @@ export function textOfState<State extends Log>(
   return changes.length === 0 ? {} : { changes: Object.fromEntries(changes) as Changes<State> };
 }
 
+/** Rebuilds a state from the previous one and the stored difference. It is the inverse of {@link textOfState}. */
 export function stateOfText<State extends Log>(
   before: State | null,
   { state, changes }: StateText<State>,
   logs = new SharedLogs(),
 ): State {
-  if (state !== undefined) return before === null ? state : sharing(before, state);
+  if (state !== undefined) return before === null ? state : reuseSnapshot(before, state);
   if (before === null) throw new Error('there is no earlier `state` for the changes');
   if (changes === undefined) return before;
   const { log: change, ...fields } = changes;
@@ -72,8 +73,8 @@ export function stateOfText<State extends Log>(
   if (change === undefined && after.snapshot === before.snapshot) return after;
   if (change === undefined) return { ...after, log: entriesLeft(before, after) };
   const first = Math.max(firstIndex(before), firstIndex(after));
-  const same = change.from - firstIndex(after);
-  const kept = entriesBetween(before, first, first + same - 1);
+  const keptCount = change.from - firstIndex(after);
+  const kept = entriesBetween(before, first, first + keptCount - 1);
   return { ...after, log: logs.extended(kept, change.entries) };
 }
 
@@ -100,7 +101,10 @@ function entriesLeft(before: Log, after: Log): readonly LogEntry[] {
   return entriesBetween(before, firstIndex(after));
 }
 
-/** Uses one object for equal snapshots, as in a run, because some properties compare snapshots by identity. */
-function sharing<State extends Log>({ snapshot }: Log, state: State): State {
+/**
+ * Returns `state` with the previous state's snapshot object, if the two snapshots are equal. The simulator also keeps
+ * that object, and some properties compare snapshots by identity.
+ */
+function reuseSnapshot<State extends Log>({ snapshot }: Log, state: State): State {
   return sameJson(snapshot, state.snapshot) ? { ...state, snapshot } : state;
 }

@@ -1,4 +1,9 @@
-/** Voters, learners and joint configurations (lab 2G), as checkers, reports and pictures read them. */
+/**
+ * Reads the voters of a configuration, for checkers, reports and pictures.
+ *
+ * Usually all `servers` of a configuration vote. In lab 2G, its field `voters` has one list of voters, or, in a joint
+ * configuration, the old and the new list. A server in no list is a learner: it gets entries, but does not vote.
+ */
 import type { Configuration } from '../../skeleton/contract/extensions.ts';
 import type { ServerId } from '../../skeleton/contract/index.ts';
 import { isExtended } from './administrator.ts';
@@ -7,7 +12,10 @@ import type { RunInfo } from './event.ts';
 /** One list of voters, or the old and the new one. A decision needs a majority of each. */
 export type VoterLists = readonly (readonly ServerId[])[];
 
-/** The voters of a configuration. A submission's own field `voters`, in another run or another shape, means nothing. */
+/**
+ * Returns the lists of voters. The field `voters` counts only if it is well-formed and the run uses the export
+ * `extended`; elsewhere a submission may use that name for itself. Without it, all servers vote.
+ */
 export function votersOf(
   { servers, voters }: Configuration,
   run: Pick<RunInfo, 'puppets'>,
@@ -15,7 +23,7 @@ export function votersOf(
   return voters !== undefined && isExtended(run) && areLists(voters) ? voters : [servers];
 }
 
-/** The first list of which the supporters are no majority, if there is one. */
+/** Returns the first list of voters in which the supporters are no majority; `undefined` if they win in every list. */
 export function unconvinced(
   voters: VoterLists,
   supporters: readonly ServerId[],
@@ -25,7 +33,10 @@ export function unconvinced(
   );
 }
 
-/** The servers of a configuration by their part in it. Empty if all vote in one list, or if `voters` is malformed. */
+/**
+ * Groups the servers for display, as in `old voters`, `new voters` and `learners`. Returns no groups if all servers
+ * vote in one list, or if `voters` is malformed.
+ */
 export function partsOf({ servers, voters = [] }: Configuration): readonly ConfigurationPart[] {
   if (!areLists(voters) || voters.length > 2) return [];
   const learners = servers.filter((id) => !voters.flat().includes(id));
@@ -43,7 +54,10 @@ export function partsOf({ servers, voters = [] }: Configuration): readonly Confi
 
 type ConfigurationPart = readonly [name: string, servers: readonly ServerId[]];
 
-/** `learner`, or the only half of a joint configuration in which a server votes. `null` for any other server. */
+/**
+ * Returns a label for a member that is not an ordinary voter: it is a learner, or it votes in only one list of a joint
+ * configuration. Returns `null` for any other server.
+ */
 export function standingOf(
   server: ServerId,
   members: readonly ServerId[],
