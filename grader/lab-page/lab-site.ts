@@ -1,4 +1,4 @@
-/** The files of the lab page in a site, and the data in them. `site/labs.ts` writes them. */
+/** The files of the lab page in a site, and the data in them. `publish/site/labs.ts` writes them. */
 import type { Course } from '../grade/course/course.ts';
 import type { Lab } from '../run/lab.ts';
 

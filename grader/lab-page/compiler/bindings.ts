@@ -1,4 +1,12 @@
-/** Finds the declaration that each name in a submission refers to, across its files. */
+/**
+ * Finds the declaration that each name in a submission refers to, across its files.
+ *
+ * For example, after `import { entryAt as at } from './log.js'`, each `at` refers to the function `entryAt` in
+ * `log.ts`. That function is the target of the name. `link.ts` removes all imports, and writes the target's name in
+ * place of `at`.
+ *
+ * The syntax trees come from acorn, and the variables from eslint-scope. `scopes[0]` is the top level of a module.
+ */
 import type { AnyNode, Identifier, Literal, Node } from 'acorn';
 import { full } from 'acorn-walk';
 import type { Variable } from 'eslint-scope';
@@ -6,55 +14,65 @@ import type { CompileProblem } from '../../sandbox/compile/checked.ts';
 import { type GraphModule, refuseAll } from './module-graph.ts';
 import { problemIn } from './parse-module.ts';
 
-/** A value at the top level of a module: a variable, the expression after `export default`, or all exports. */
+/**
+ * A value that a module can export: a top-level variable, an `export default` statement whose value has no name, or a
+ * whole module, which stands for the object that `import * as` gives.
+ */
 export type TopLevel = Variable | AnyNode | GraphModule;
 
-/** An identifier, or `log.entryAt` after `import * as log`. */
+/** A place that uses a top-level value. `node` is an identifier, or `log.entryAt` after `import * as log`. */
 export interface NameUse {
   readonly node: Node;
   readonly target: TopLevel;
 }
 
-/** Returns the exports of a module by their names. A type that a module passes on is missing. */
+/** Returns the exports of a module by their names. It leaves out re-exported types, which have no value. */
 export function exportsOf(module: GraphModule): ReadonlyMap<string, TopLevel> {
   const entries = [...new Set(exportNames(module, new Set()))].sort().flatMap((name) => {
-    const target = exported(module, name, new Set());
+    const target = findExport(module, name, new Set());
     return target === undefined ? [] : [[name, target] as const];
   });
   return new Map(entries);
 }
 
+/** Lists the names that a module exports, also through `export * from`. `seen` ends a cycle of modules. */
 function exportNames(module: GraphModule, seen: Set<GraphModule>): readonly string[] {
   if (seen.has(module)) return [];
   seen.add(module);
-  const passedOn = starsOf(module).flatMap((other) => exportNames(other, seen));
+  const passedOn = starExportedModules(module).flatMap((other) => exportNames(other, seen));
   return [...namedExports(module).keys(), ...passedOn.filter((name) => name !== 'default')];
 }
 
-/** @param seen - The exports that the search has passed. Modules can export each other's names in a circle. */
-function exported(module: GraphModule, name: string, seen: Set<string>): TopLevel | undefined {
+/**
+ * Finds the value that a module exports under a name. It follows re-exports to the declaration.
+ *
+ * @param seen - The exports that were already visited. Modules can re-export each other's names in a cycle.
+ */
+function findExport(module: GraphModule, name: string, seen: Set<string>): TopLevel | undefined {
   const key = `${module.path} ${name}`;
   if (seen.has(key)) return undefined;
   seen.add(key);
   const own = namedExports(module).get(name);
   if (own !== undefined || name === 'default') return own?.(seen);
-  return starsOf(module)
-    .map((other) => exported(other, name, seen))
+  return starExportedModules(module)
+    .map((other) => findExport(other, name, seen))
     .find(Boolean);
 }
 
-/** The modules after `export * from`. */
-function starsOf(module: GraphModule): readonly GraphModule[] {
+/** The modules that a module re-exports with `export * from`. */
+function starExportedModules(module: GraphModule): readonly GraphModule[] {
   return module.program.body.flatMap((node) =>
     node.type === 'ExportAllDeclaration' && !node.exported ? importedBy(module, node.source) : [],
   );
 }
 
-type ExportSearch = (seen: Set<string>) => TopLevel | undefined;
+/** Finds the value of one export when it is needed. For `seen`, see {@link findExport}. */
+type ExportFinder = (seen: Set<string>) => TopLevel | undefined;
 
-function namedExports(module: GraphModule): ReadonlyMap<string, ExportSearch> {
-  const found = new Map<string, ExportSearch>();
-  const local = (name: string): ExportSearch => {
+/** The exports that a module names itself, which are all but those of `export * from`. */
+function namedExports(module: GraphModule): ReadonlyMap<string, ExportFinder> {
+  const found = new Map<string, ExportFinder>();
+  const local = (name: string): ExportFinder => {
     const variable = module.scopes[0]?.set.get(name);
     return (seen) => variable && targetOf(variable, module, seen);
   };
@@ -69,7 +87,7 @@ function namedExports(module: GraphModule): ReadonlyMap<string, ExportSearch> {
       for (const { name } of variablesIn(node, module)) found.set(name, local(name));
       for (const one of specifiers) {
         const name = getName(one.local);
-        const passedOn: ExportSearch = (seen) => exported(importedBy(module, source), name, seen);
+        const passedOn: ExportFinder = (seen) => findExport(importedBy(module, source), name, seen);
         found.set(getName(one.exported), source ? passedOn : local(name));
       }
     }
@@ -97,7 +115,7 @@ export function isWithin(
   return outer.start <= inner.start && inner.end <= outer.end;
 }
 
-/** The variable itself, or the value that it imports. */
+/** Returns the value that an imported variable refers to. Any other variable is its own target. */
 function targetOf(
   variable: Variable,
   module: GraphModule,
@@ -105,7 +123,7 @@ function targetOf(
 ): TopLevel | undefined {
   const imported = importOf(variable, module);
   if (imported === null) return variable;
-  return imported.name === null ? imported.from : exported(imported.from, imported.name, seen);
+  return imported.name === null ? imported.from : findExport(imported.from, imported.name, seen);
 }
 
 /** The origin of an imported variable. `name` is `null` for `import * as`. */
@@ -145,8 +163,11 @@ export function usesIn(
   return uses;
 }
 
+/** Lists the uses of a module's top-level variables and imports. Adds a problem if a used import does not exist. */
 function usesOf(module: GraphModule, problems: CompileProblem[]): readonly NameUse[] {
+  // The identifiers in `export { a, b }`. Such a statement is removed, so they need no new name.
   const inExports = new Set<unknown>();
+  // Each expression `object.name`, by the node of its object.
   const members = new Map<unknown, { readonly node: Node; readonly name: string }>();
   full(module.program, (node) => {
     if (node.type === 'ExportNamedDeclaration') {
@@ -168,13 +189,15 @@ function usesOf(module: GraphModule, problems: CompileProblem[]): readonly NameU
     if (target === undefined) return [];
     return nodes.map((node) => {
       const member = members.get(node);
-      const field = member && 'program' in target && exported(target, member.name, new Set());
+      const isModule = 'program' in target;
+      // After `import * as log`, the whole of `log.entryAt` is a use of `entryAt`.
+      const field = member && isModule && findExport(target, member.name, new Set());
       return member && field ? { node: member.node, target: field } : { node, target };
     });
   });
 }
 
-/** esbuild refuses these even in code that never runs. */
+/** Reports each assignment to a constant or an import. esbuild refuses these even in code that never runs. */
 function constantAssignments(module: GraphModule): readonly CompileProblem[] {
   const references = module.scopes.flatMap((scope) => scope.references);
   return references.flatMap((reference) => {

@@ -10,7 +10,7 @@ import { link } from './link.ts';
 import { modulesFrom } from './module-graph.ts';
 
 /**
- * The counterpart of `bundle` in `sandbox/bundle.ts`. `compile.exam.test.ts` compares the two.
+ * The counterpart of `bundle` in `sandbox/compile/bundle.ts`. `compile.exam.test.ts` compares the two.
  *
  * @param files - The files of the submission and of the contract.
  * @throws {@link SubmissionError} for a missing main file, a syntax error, and forbidden imports or names.

@@ -1,8 +1,11 @@
 /**
  * Joins modules into a script of the shape that esbuild writes: one function, with all top-level statements in it.
  *
- * The loop guard and the probes of `debug/` expect this shape. As in esbuild's script, top-level constants become `var`.
- * So a value that an import cycle reads too early is `undefined` in both.
+ * Each module is copied with a few replacements: imports and unused statements go, `export const a` becomes `var a`,
+ * and variables whose names clash are renamed. A source map leads from the script back to the student's lines.
+ *
+ * The counter that stops endless loops, and the probes of `diagnosis`, expect this shape. As in esbuild's script,
+ * top-level constants become `var`. So a value that an import cycle reads too early is `undefined` in both.
  */
 import { encodedMap, presortedDecodedMap, type SourceMapSegment } from '@jridgewell/trace-mapping';
 import type { AnyNode, Identifier } from 'acorn';
@@ -23,7 +26,11 @@ interface Replacement {
   readonly name?: string;
 }
 
-/** @param modules - In the order in which they run. The script returns the exports of the last one. */
+/**
+ * Returns the script and its source map.
+ *
+ * @param modules - In the order in which they run. The script returns the exports of the last one.
+ */
 export function link(modules: readonly GraphModule[]): { script: string; sourceMap: string } {
   const main = modules.at(-1);
   if (main === undefined) throw new Error('there is no module');
@@ -32,6 +39,8 @@ export function link(modules: readonly GraphModule[]): { script: string; sourceM
   const names = new BundleNames(modules);
   const script = new MappedScript();
   script.addLine(`var ${EXPORTS_NAME} = (() => {`);
+  // The main module, and each one that is used as an object after `import * as`, gets an object with its exports. These
+  // objects come before all declarations, so they need getters.
   for (const module of modules.filter((one) => live.has(one))) {
     const getters = [...exportsOf(module)].map(
       ([name, target]) => `get ${JSON.stringify(name)}() { return ${names.of(target)}; }`,
@@ -40,12 +49,15 @@ export function link(modules: readonly GraphModule[]): { script: string; sourceM
   }
   for (const module of modules) {
     const statements = module.program.body.flatMap((statement) =>
-      live.has(statement) ? withoutExport(statement, module.code, names) : [removal(statement)],
+      live.has(statement)
+        ? statementReplacements(statement, module.code, names)
+        : [removal(statement)],
     );
-    const inner = renamings(module, uses.get(module) ?? [], names).filter(
+    // A name inside a removed part needs no renaming.
+    const renamed = renamings(module, uses.get(module) ?? [], names).filter(
       (one) => !statements.some((outer) => isWithin(one, outer)),
     );
-    script.addModule(module, [...statements, ...inner]);
+    script.addModule(module, [...statements, ...renamed]);
     script.addLine(';');
   }
   script.addLine(`return ${names.of(main)}; })();`);
@@ -56,7 +68,8 @@ function removal({ start, end }: AnyNode): Replacement {
   return { start, end, text: ';' };
 }
 
-function withoutExport(
+/** The replacements that fit a top-level statement into the script: no `import`, no `export`, and `var` for `const`. */
+function statementReplacements(
   statement: AnyNode,
   code: string,
   names: BundleNames,
@@ -75,7 +88,7 @@ function withoutExport(
       if (!declaration) return [removal(statement)];
       return [
         { start, end: declaration.start, text: ';' },
-        ...withoutExport(declaration, code, names),
+        ...statementReplacements(declaration, code, names),
       ];
     }
     case 'ExportDefaultDeclaration': {
@@ -103,6 +116,7 @@ function renamings(
   names: BundleNames,
 ): readonly Replacement[] {
   const all = new Map<number, Replacement>();
+  // The positions of shorthand properties. If `log` is renamed, `{ log }` must become `{ log: log2 }`.
   const shorthands = new Set<number>();
   full(module.program, (node) => {
     const { start, end } = node;
@@ -121,6 +135,7 @@ function renamings(
       ),
     ),
   );
+  // `uses` comes last, so that an imported name gets the name of the value that it imports.
   for (const { node, target } of [...declared, ...uses]) {
     const { start, end } = node;
     const [name, text] = [module.code.slice(start, end), names.of(target)];
@@ -143,22 +158,26 @@ class MappedScript {
     this.#mappings.push([]);
   }
 
+  /** Appends the code of a module with the replacements applied, and maps each token to its place in the file. */
   addModule({ path, code, columns }: GraphModule, replacements: readonly Replacement[]): void {
     const source = this.#sources.push(path) - 1;
-    const first = this.#lines.length;
+    const firstLine = this.#lines.length;
+    /** Appends a text that stands for the module's code at `start`. For `name`, see {@link Replacement}. */
     const write = (text: string, start: number, name?: string): void => {
       for (const [at, part] of text.split('\n').entries()) {
         if (at > 0) this.addLine('');
         const before = this.#lines.pop() ?? '';
         const column = (at === 0 && columns.get(start)) || 0;
-        const place = [before.length, source, this.#lines.length - first, column] as const;
+        // The column in the script, and then the file, the line and the column in the submission.
+        const place = [before.length, source, this.#lines.length - firstLine, column] as const;
         this.#lines.push(before + part);
         if (part === '') continue;
-        this.#mappings
-          .at(-1)
-          ?.push(name === undefined ? [...place] : [...place, this.#names.push(name) - 1]);
+        const segment: SourceMapSegment =
+          name === undefined ? [...place] : [...place, this.#names.push(name) - 1];
+        this.#mappings.at(-1)?.push(segment);
       }
     };
+    /** Appends unchanged code. It writes one token at a time, so that each token gets its own mapping. */
     const copy = (from: number, to: number): void => {
       for (let start = from, end = from + 1; end <= to; end++) {
         if (end < to && !columns.has(end)) continue;
@@ -171,7 +190,9 @@ class MappedScript {
     const sorted = replacements.toSorted((a, b) => a.start - b.start || a.end - b.end);
     for (const { start, end, text, name } of sorted) {
       copy(done, start);
-      write(text + blank(code.slice(start, end)).replaceAll(' ', ''), start, name);
+      // The line breaks of the replaced code stay, so that all later code keeps its line.
+      const lineBreaks = blank(code.slice(start, end)).replaceAll(' ', '');
+      write(text + lineBreaks, start, name);
       done = end;
     }
     copy(done, code.length);

@@ -1,4 +1,8 @@
-/** Finds the statements of a submission that can matter. Like esbuild, it ignores a forbidden name in an unused function. */
+/**
+ * Finds the code that stays in the bundle ("tree shaking"). A statement is live if it has an effect, or if live code
+ * uses a variable that it declares. esbuild drops all other statements, and so must the page. Otherwise a forbidden
+ * name in an unused function would be refused only here.
+ */
 import type { AnyNode } from 'acorn';
 import { exportsOf, isWithin, type NameUse, type TopLevel, variablesIn } from './bindings.ts';
 import type { GraphModule } from './module-graph.ts';
@@ -9,6 +13,7 @@ export function liveCode(
   uses: ReadonlyMap<GraphModule, readonly NameUse[]>,
 ): ReadonlySet<TopLevel> {
   const live = new Set<TopLevel>([main]);
+  // A module needs its exports, a statement needs the values that it uses, and a variable needs its declarations.
   const needs = new Map<TopLevel, TopLevel[]>();
   for (const [module, used] of uses) {
     needs.set(module, [...exportsOf(module).values()]);
@@ -21,11 +26,12 @@ export function liveCode(
       if (!isPure(statement)) live.add(statement);
     }
   }
+  // The loop also visits the items that it adds, so it finds everything that is needed indirectly.
   for (const one of live) for (const needed of needs.get(one) ?? []) live.add(needed);
   return live;
 }
 
-/** True if nothing happens when the node is evaluated. */
+/** True if evaluating the node certainly has no effect. In doubt, it returns false. */
 function isPure(node: AnyNode | null | undefined): boolean {
   switch (node?.type) {
     case undefined:

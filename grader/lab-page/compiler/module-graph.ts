@@ -1,4 +1,7 @@
-/** Follows the imports of a submission whose files are in memory. The rules are those of `sandbox/resolve.ts`. */
+/**
+ * Parses the main file of a submission, and all files that it imports, directly or not. The files are in memory. The
+ * rules for imports are those of `sandbox/compile/resolve.ts`.
+ */
 import type { AnyNode } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import {
@@ -23,7 +26,7 @@ export interface GraphModule extends ParsedModule {
 }
 
 /** The modules of Node.js that students try. All others are reported as packages. */
-const OF_NODE =
+const NODE_MODULE =
   /^(node:.*|assert|buffer|child_process|crypto|events|fs|https?|net|os|path|perf_hooks|process|stream|timers|url|util|worker_threads)(\/|$)/;
 const TOP_LEVEL_AWAIT = 'Top-level await is currently not supported with the "iife" output format';
 
@@ -34,10 +37,12 @@ const TOP_LEVEL_AWAIT = 'Top-level await is currently not supported with the "ii
  * @throws SubmissionError for syntax errors, and for imports that are forbidden or not found.
  */
 export function modulesFrom(main: string, files: SourceFiles): readonly GraphModule[] {
+  // The visited files by their paths. A file that cannot be parsed has `null`.
   const known = new Map<string, GraphModule | null>();
   const ordered: GraphModule[] = [];
   const problems: CompileProblem[] = [];
   function visit(path: string): void {
+    // The result is a module, which has `code`, or a problem, which has `where`.
     const parsed = parseModule(path, files[path] ?? '');
     const module = 'code' in parsed ? { ...parsed, imported: new Map() } : null;
     known.set(path, module);
@@ -49,7 +54,7 @@ export function modulesFrom(main: string, files: SourceFiles): readonly GraphMod
       if (refusal !== null) return refuse(refusal);
       const source = sourceOf(node);
       if (source?.type !== 'Literal' || typeof source.value !== 'string') return;
-      const found = resolved(source.value, path, files);
+      const found = resolveImport(source.value, path, files);
       if ('problem' in found) return problems.push(problemIn(module, source.start, found.problem));
       if (!known.has(found.path)) visit(found.path);
       return module.imported.set(source.value, known.get(found.path));
@@ -61,13 +66,14 @@ export function modulesFrom(main: string, files: SourceFiles): readonly GraphMod
   return ordered;
 }
 
-/** @throws SubmissionError with the problems in the order of files and lines, if there are any. */
+/** Throws a `SubmissionError` that lists the problems by file and line. Does nothing if there are none. */
 export function refuseAll(problems: readonly CompileProblem[]): void {
   const { compare } = new Intl.Collator('en', { numeric: true });
   if (problems.length === 0) return;
   throw compileError(problems.toSorted((a, b) => compare(a.where ?? '', b.where ?? '')));
 }
 
+/** Returns the error message for an `import()` or a top-level `await`, and `null` for any other node. */
 function refusalOf(node: AnyNode, ancestors: readonly AnyNode[]): string | null {
   if (node.type === 'ImportExpression') {
     return node.source.type === 'Literal' ? dynamicImport(`${node.source.value}`) : COMPUTED_IMPORT;
@@ -83,12 +89,14 @@ function sourceOf(node: AnyNode): AnyNode | null | undefined {
   return isRequire ? node.arguments[0] : null;
 }
 
-function resolved(
+/** Finds the file that an import means. `specifier` is the text in its quotes, such as `./log.js`. */
+function resolveImport(
   specifier: string,
   importer: string,
   files: SourceFiles,
 ): { readonly path: string } | { readonly problem: string } {
-  if (!isRelative(specifier)) return { problem: notRelative(specifier, OF_NODE.test(specifier)) };
+  if (!isRelative(specifier))
+    return { problem: notRelative(specifier, NODE_MODULE.test(specifier)) };
   const parts = importer.split('/').slice(0, -1);
   for (const part of specifier.split('/')) {
     if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop();

@@ -1,4 +1,8 @@
-/** Reads one file of a submission in a browser: Sucrase removes the types, and keeps every token on its line. */
+/**
+ * Parses one file of a submission in a browser. Sucrase removes the types, and keeps every token on its line. Then
+ * acorn parses the JavaScript, and eslint-scope finds its variables. Errors are worded as esbuild words them, so that
+ * the page and the terminal say the same.
+ */
 import { decodedMappings, TraceMap } from '@jridgewell/trace-mapping';
 import { type Program, parse } from 'acorn';
 import { analyze, type Scope } from 'eslint-scope';
@@ -14,18 +18,19 @@ export interface SourceText {
 export interface ParsedModule extends SourceText {
   /** The JavaScript that the positions of the nodes refer to. */
   readonly code: string;
-  /** The column of each token in `text`, by its position in `code`. Only TypeScript has these. */
+  /** For the source map: a token's offset in `code` gives its column in `text`. It is empty except for TypeScript. */
   readonly columns: ReadonlyMap<number, number>;
   readonly program: Program;
   /** The scope of the module, and then all scopes in it. */
   readonly scopes: readonly Scope[];
 }
 
-/** Sucrase would drop a namespace with all its code. */
+/** A namespace is refused, because Sucrase would silently drop it with all its code. */
 const NAMESPACE = /^[ \t]*(?:export\s+)?namespace\s+[\w$.]+\s*\{/m;
 const NO_NAMESPACES =
   'this page cannot compile a namespace. Move its code into a file, and import that with `import * as`.';
 
+/** Returns the parsed file, or its first problem. `saved` is the text as the student has saved it. */
 export function parseModule(path: string, saved: string): ParsedModule | CompileProblem {
   const text = saved.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
   const file = { path, text };
@@ -67,7 +72,7 @@ function javaScriptOf({ path, text }: SourceText): Pick<ParsedModule, 'code' | '
   return { code, columns };
 }
 
-/** A JSON file exports its value, and each of its fields. */
+/** Returns the code of a module for a JSON file. It exports the value as its default, and each field by name. */
 function jsonModule(value: unknown): string {
   const fields = Object.keys(Object(value))
     .filter((key) => key !== 'default' && /^[a-z_$][\w$]*$/i.test(key))
@@ -76,7 +81,7 @@ function jsonModule(value: unknown): string {
 }
 
 /** The messages of Sucrase and acorn, and those of esbuild for the same mistakes. `$token` is the wrong token. */
-const WORDS: readonly (readonly [RegExp, string])[] = [
+const ESBUILD_MESSAGES: readonly (readonly [RegExp, string])[] = [
   [/^Unexpected token, expected (".+")$/, 'Expected $1 but found $token'],
   [/^Unexpected token$/, 'Unexpected $token'],
   [/^Unterminated (string constant|template)$/, 'Unterminated string literal'],
@@ -90,23 +95,26 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
   [/^Cannot use keyword 'await' .*/, '"await" can only be used inside an "async" function'],
 ];
 
-/** @param at - The position of the wrong token. */
+/** Rewords an error of Sucrase or acorn as esbuild would word it. `at` is the offset of the wrong token. */
 function inWordsOfEsbuild(message: string, code: string, at: number): string {
   const [token] = /[\w$]+|=>|\.\.\.|[=!]==?|&&|\|\||\S/u.exec(code.slice(at)) ?? [];
   const plain = message
     .replace(/^Error transforming .*?ts: /, '')
     .replace(/ \(\d+:\d+\)$/, '')
     .replace('expected ","', `expected "${closingBracketAfter(code.slice(0, at))}"`);
-  const [pattern, words = plain] = WORDS.find(([known]) => known.test(plain)) ?? [];
-  return (pattern === undefined ? plain : plain.replace(pattern, words)).replace('$token', () =>
-    token === undefined ? 'end of file' : JSON.stringify(token),
-  );
+  const [pattern, words = plain] = ESBUILD_MESSAGES.find(([known]) => known.test(plain)) ?? [];
+  const translated = pattern === undefined ? plain : plain.replace(pattern, words);
+  const found = token === undefined ? 'end of file' : JSON.stringify(token);
+  return translated.replace('$token', () => found);
 }
 
 const COMMENT_OR_STRING =
   /\/\/.*|\/\*[\s\S]*?\*\/|(['"])(?:\\.|(?!\1)[^\\\n])*\1|`(?:\\.|[^\\`])*`/g;
 
-/** Where a list lacks a comma, esbuild asks for the end of the list. */
+/**
+ * Returns the bracket that closes the innermost one that is open at the end of `code`, or a comma if none is open. For
+ * `f(a b)`, Sucrase says that it expected ",", but esbuild says that it expected ")".
+ */
 function closingBracketAfter(code: string): string {
   const open: string[] = [];
   for (const [bracket] of code.replace(COMMENT_OR_STRING, '').matchAll(/[([{}\])]/g)) {

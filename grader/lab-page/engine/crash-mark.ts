@@ -1,8 +1,9 @@
 /**
- * Notices that the tab has crashed during a round.
+ * Notices that the tab has crashed during a round. The page sets a mark in `sessionStorage` when a round begins, and
+ * clears it at the end. If a freshly loaded page finds the mark, the round never ended.
  *
- * Some browsers keep a sandboxed frame in the process of its page. There, code that fills the memory ends the tab. It
- * must not run again after a reload, or the student could never change it.
+ * The student's code runs in a sandboxed frame, which some browsers keep in the process of its page. There, code that
+ * fills the memory crashes the tab. It must not run again after a reload, or the student could never change it.
  */
 const KEY = `raft-lab:playing:${location.pathname}`;
 
@@ -14,12 +15,15 @@ export function markPlaying(isPlaying: boolean): boolean {
     else sessionStorage.removeItem(KEY);
     return wasPlaying;
   } catch {
-    // Without storage, the code does not outlive the crash either.
+    // Without storage, a reload loses the student's code too, so it cannot crash the tab again.
     return false;
   }
 }
 
-/** Returns whether the last page in this tab ended during a round. Leaving or hiding the page does not count. */
+/**
+ * Returns whether the previous page in this tab crashed during a round. From now on, leaving or hiding the page clears
+ * the mark: a browser may discard a hidden tab, and that is no crash.
+ */
 export function watchForCrash(): boolean {
   addEventListener('pagehide', () => markPlaying(false));
   document.addEventListener('visibilitychange', () => markPlaying(false));

@@ -1,11 +1,20 @@
-/** The script of the frame around an isolated worker. It is a text, because the page's security policy has its hash. */
+/**
+ * The script that runs in the sandboxed frame of an `IsolatedWorker`. It starts a Web Worker, and passes messages
+ * between that worker and the page. It is a string, because the page's security policy allows it by its hash.
+ */
 
-/** The import of a shared part in a built script. */
+/** Matches the path in an import of a chunk: a file with code that several of the site's scripts share. */
 export const CHUNK_IMPORT = /"\.\/(chunk-\w+\.js)"/g;
 
 /**
- * The frame has no origin, so it cannot load the site's files. It gets their texts and a port, and makes a URL for each
- * text. It answers a ping itself, and passes all other messages on. The port holds them until the worker has started.
+ * The frame has no origin, so it cannot load the site's files. The page sends it one message instead, with the texts of
+ * the worker's scripts, the name of the main one, and a port for all later messages.
+ *
+ * - `quoted` makes a blob URL for a script, and returns it in quotes. It first replaces the path of each imported chunk
+ *   by that chunk's URL.
+ * - The worker imports the main script, and then posts `null` to say that it is ready. Until then, the page's messages
+ *   wait in the port.
+ * - The frame answers a ping itself, so the answer comes even while the worker is busy.
  */
 export const FRAME_SCRIPT = `
 onmessage = ({ data: { main, scripts }, ports: [port] }) => {

@@ -6,12 +6,13 @@
  */
 import { CHUNK_IMPORT, FRAME_SCRIPT } from './frame-script.ts';
 
+/** The frame's content security policy. It allows scripts and workers from memory, and no request. */
 const POLICY =
   "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval' blob:; worker-src blob:";
 
 type FrameMessage = 'pong' | { readonly data: unknown } | { readonly error: string };
 
-/** It has those members of a `Worker` that the pages use. */
+/** Stands in for a `Worker`. It has only the members that the pages use, and a ping that tests the frame's process. */
 export class IsolatedWorker {
   onmessage: ((event: { readonly data: never }) => void) | null = null;
   onerror: ((event: { readonly message: string }) => void) | null = null;
@@ -20,7 +21,7 @@ export class IsolatedWorker {
   readonly #frame = document.createElement('iframe');
   readonly #port: MessagePort;
 
-  /** @param address - The URL of a built module. */
+  /** @param address - The URL of the worker's script in the site. */
   constructor(address: string) {
     const { port1, port2 } = new MessageChannel();
     this.#port = port1;
@@ -47,6 +48,7 @@ export class IsolatedWorker {
     this.#frame.remove();
   }
 
+  /** Creates the frame, and sends it the worker's scripts and its end of the channel. See `frame-script.ts`. */
   async #start(address: string, port: MessagePort): Promise<void> {
     const frame = this.#frame;
     frame.hidden = true;
@@ -59,11 +61,15 @@ export class IsolatedWorker {
   }
 }
 
-/** The texts of a built module and of its chunks, by the names that import them. */
+/**
+ * Downloads a script, and the chunks (files of shared code) that it imports. Returns the texts: the script's under its
+ * address, and each chunk's under its file name.
+ */
 export async function scriptsOf(address: string): Promise<Readonly<Record<string, string>>> {
   const scripts: Record<string, string> = {};
   async function add(name: string, url: URL): Promise<void> {
     if (name in scripts) return;
+    // Reserves the name, so that a second import during the download does not add it again.
     scripts[name] = '';
     const text = await textAt(url.href);
     scripts[name] = text;

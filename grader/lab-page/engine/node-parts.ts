@@ -1,7 +1,8 @@
 /**
  * The few parts of Node.js that the grader uses to load and describe a submission, for a Web Worker.
  *
- * `site/lab-scripts.ts` puts this file in the place of their modules. Any other import from Node.js fails the build.
+ * `publish/site/lab-scripts.ts` puts this file in the place of their modules. Any other import from Node.js fails the
+ * build.
  */
 import { evaluateScript } from '../../viewer/playground/evaluate.ts';
 

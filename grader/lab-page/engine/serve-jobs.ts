@@ -1,4 +1,7 @@
-/** The part that the workers for a Raft and for a service share. They compile the student's code, and do jobs on it. */
+/**
+ * The message loop of a Web Worker for a Raft or a service. It compiles the student's code, and runs jobs on it. During
+ * a job it sends signs of life, because the page ends a worker that stays silent (`watched-worker.ts`).
+ */
 
 import { compiledOnce, type SpecSource } from '../../formal/conformance/spec-query.ts';
 import { type BatchHandler, batchHandler } from '../../practice/round/batch.ts';
@@ -19,9 +22,9 @@ import type { WebAnswer, WebRequest } from './protocol.ts';
 /** The time between two signs of life, in milliseconds. */
 const SIGN_MS = 500;
 
-let signed = 0;
+let lastSignAt = 0;
 /** The seed of the last sign of life in this batch. */
-let signedSeed: number | null = null;
+let lastSignSeed: number | null = null;
 
 /** Answers the page's requests for the code that begins at `main`. */
 export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly Lab[]): void {
@@ -40,13 +43,14 @@ export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly L
       case 'jobs': {
         const { batch, bundle } = request;
         if (bundle !== undefined) {
-          // In WebKit, errors in a compartment would have no lines. Its built-ins are frozen all the same.
+          // `confined` evaluates the code in a compartment of SES. In WebKit, its errors would then have no line
+          // numbers, so the code runs unconfined there. The built-in objects are frozen in either case.
           const work = quietly(() => load(bundle, { confined: placesEvalCode(), copied: true }));
           // A specification keeps every value that it has computed, so each bundle gets a new one.
           doBatch = batchHandler(work, { labs, specification: compiledOnce(source) });
         }
         if (doBatch === null) throw new Error('there is no code yet');
-        signedSeed = null;
+        lastSignSeed = null;
         return doBatch(batch, alive);
       }
     }
@@ -61,11 +65,12 @@ export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly L
   });
 }
 
+/** Sends a sign of life if a new seed has begun, or if the last sign is older than {@link SIGN_MS}. */
 function alive(seed: number): void {
   const now = performance.now();
-  if (seed === signedSeed && now - signed < SIGN_MS) return;
-  signed = now;
-  signedSeed = seed;
+  if (seed === lastSignSeed && now - lastSignAt < SIGN_MS) return;
+  lastSignAt = now;
+  lastSignSeed = seed;
   send({ kind: 'alive', seed, isCopying: hasCopiedMuch() });
 }
 

@@ -1,4 +1,10 @@
-/** One worker of the lab page, as the page sees it. It is replaced if it hangs, dies, or works on outdated code. */
+/**
+ * One worker of the lab page, as the page sees it. It is replaced if it hangs, dies, or works on outdated code.
+ *
+ * While a request is open, a watchdog ticks four times a second. At each tick it pings the worker's frame, and compares
+ * its counters with {@link TICKS_MAX}. If one exceeds its limit, the worker is ended, and the next request starts a new
+ * one. The limits grow on a slow machine, which is recognized by the time that a worker takes to start.
+ */
 import type { JobReport } from '../../grade/jobs.ts';
 import type { JobBatch } from '../../practice/round/batch.ts';
 import { type BatchTime, KilledJob } from '../../practice/round/runner.ts';
@@ -10,7 +16,15 @@ import type { WebAnswer, WebRequest } from './protocol.ts';
 
 /** The watchdog counts its own ticks, and reads no clock. So a laptop can sleep during a job. */
 const TICK_MS = 250;
-/** The limits of a job, in ticks. A browser does not tell processor time, so they are wider than those of `lab`. */
+/**
+ * The limits of a job, in ticks. A browser does not tell processor time, so they are wider than those of
+ * `raft-lab lab`.
+ *
+ * - `outdated`: since the request was aborted, for example because the student has run newer code.
+ * - `unanswered`: since the frame last answered a ping. Its process has probably run out of memory.
+ * - `silent`: since the worker's last sign of life. The code is probably in an endless loop.
+ * - `job`: since the request was sent.
+ */
 const TICKS_MAX = { outdated: 1, unanswered: 20, silent: 40, job: 2_400 } as const;
 /** The time for each attempt to start a worker, in ticks. */
 const START_TICKS = [40, 120, 480];
@@ -34,7 +48,7 @@ export interface WorkerProgram {
   readonly address: string;
   /** True if it gives signs of life, so that silence means an endless loop. */
   readonly givesSigns: boolean;
-  /** Loads the first message. */
+  /** Returns the first message for a new worker, after downloading the data in it. */
   start(inspector?: string): Promise<unknown>;
 }
 
@@ -56,7 +70,7 @@ export const EXTENDED_PROGRAM = jobProgram(
 );
 
 interface RequestOptions extends Partial<Pick<WorkerProgram, 'givesSigns'>> {
-  /** Elapsed time stands in for processor time. */
+  /** The batch's budget of processor time. The watchdog charges it with the elapsed time. */
   readonly time?: BatchTime;
 }
 
@@ -65,9 +79,9 @@ export class WatchedWorker {
   #worker: IsolatedWorker | null = null;
   /** The bundle that the worker has loaded. */
   #bundle: Bundle | null = null;
-  /** The inspector's script, once a bundle has needed it. A worker gets it only at its start. */
+  /** The script that formats the output of `console`, once a bundle has needed it. A worker gets it at its start. */
   #inspector: string | undefined;
-  /** The factor for the limits, measured at the last start. */
+  /** The factor by which the limits are multiplied. It is measured at each start of a worker. */
   #slowness = 1;
 
   constructor(program = JOB_PROGRAM) {
@@ -98,9 +112,11 @@ export class WatchedWorker {
   ): Promise<readonly JobReport[]> {
     if (this.#inspector === undefined) {
       this.#inspector = await inspectorFor(bundle);
+      // Only a new worker can load the inspector.
       if (this.#inspector !== undefined) this.close();
     }
     const request = (): WebRequest => {
+      // The worker's bundle counts as unknown until this request has succeeded.
       const isLoaded = bundle === this.#bundle;
       this.#bundle = null;
       return isLoaded ? { kind: 'jobs', batch } : { kind: 'jobs', batch, bundle };
@@ -116,18 +132,23 @@ export class WatchedWorker {
     this.#bundle = null;
   }
 
-  /** Returns the output of any request. The message is made again for each attempt. */
+  /**
+   * Sends a request, and returns the output in the worker's answer. If the worker had to be ended, and the student's
+   * code may not be the cause, a new worker gets a second attempt.
+   *
+   * @param request - Makes the message. It is called for each attempt, because a new worker has no bundle yet.
+   */
   async request(
     request: () => unknown,
     signal: AbortSignal,
     { givesSigns = this.#program.givesSigns, time }: RequestOptions = {},
   ): Promise<unknown> {
     const ask = async (): Promise<FinalWebAnswer | WorkerEnd> => {
-      const worker = await this.#started();
+      const worker = await this.#ensureStarted();
       signal.throwIfAborted();
       time?.reset();
-      const endAt = endsFor(givesSigns, this.#slowness, signal, time);
-      const answer = await answerOf(worker, request(), endAt, time);
+      const checkLimits = limitCheck(givesSigns, this.#slowness, signal, time);
+      const answer = await sendAndWatch(worker, request(), checkLimits, time);
       if (typeof answer === 'string' || answer.kind === 'fault') this.close();
       return answer;
     };
@@ -146,12 +167,12 @@ export class WatchedWorker {
   /** Starts the next worker. True if that takes much longer than the last start. */
   async #hasSlowedDown(): Promise<boolean> {
     const before = this.#slowness;
-    await this.#started();
+    await this.#ensureStarted();
     return this.#slowness >= 2 * before;
   }
 
-  /** Starts a worker if there is none. No code of the student runs in it yet, so a failure is not a verdict. */
-  async #started(): Promise<IsolatedWorker> {
+  /** Returns the worker, and starts one if there is none. It runs no student's code yet, so a failure is no verdict. */
+  async #ensureStarted(): Promise<IsolatedWorker> {
     if (this.#worker !== null) return this.#worker;
     const { address, start } = this.#program;
     const [request] = await Promise.all([start(this.#inspector), scriptsOf(address)]);
@@ -159,7 +180,9 @@ export class WatchedWorker {
     for (const limit of START_TICKS) {
       const worker = new IsolatedWorker(address);
       let ticks = 0;
-      const answer = await answerOf(worker, request, () => (++ticks > limit ? 'job' : undefined));
+      const answer = await sendAndWatch(worker, request, () =>
+        ++ticks > limit ? 'job' : undefined,
+      );
       if (typeof answer !== 'string' && answer.kind === 'done') {
         this.#slowness = Math.min(Math.max(1, ticks / USUAL_START_TICKS), SLOWNESS_MAX);
         this.#worker = worker;
@@ -181,8 +204,14 @@ async function inspectorFor({ code }: Bundle): Promise<string | undefined> {
 /** The ticks since the last answer to a ping, the last sign of life, and the start of the job. */
 type TickCounts = Record<Exclude<WorkerEnd, 'outdated'>, number>;
 
-/** A worker reads no message while it plays. So an outdated job gets one tick to end, and then its worker is replaced. */
-function endsFor(
+/**
+ * Returns the function that the watchdog calls at each tick. It charges the tick to `time`, and returns the limit that
+ * is exceeded, if any.
+ *
+ * A busy worker reads no messages, so nobody can tell it to stop. An aborted job therefore gets one tick to finish, and
+ * then its worker is replaced.
+ */
+function limitCheck(
   givesSigns: boolean,
   slowness: number,
   signal: AbortSignal,
@@ -199,10 +228,11 @@ function endsFor(
   };
 }
 
-function answerOf(
+/** Sends a request, and starts the watchdog. Resolves to the worker's answer, or to the limit that it exceeded. */
+function sendAndWatch(
   worker: IsolatedWorker,
   request: unknown,
-  endAt: (ticks: TickCounts) => WorkerEnd | undefined,
+  checkLimits: (ticks: TickCounts) => WorkerEnd | undefined,
   time?: BatchTime,
 ): Promise<FinalWebAnswer | WorkerEnd> {
   return new Promise((resolve) => {
@@ -211,7 +241,11 @@ function answerOf(
       worker.ping();
       ticks.silent += 1;
       ticks.job += 1;
-      const end = endAt({ ...ticks, unanswered: Math.min(worker.unansweredPings, ticks.silent) });
+      // A sign of life proves that the process lives, just as the answer to a ping does.
+      const end = checkLimits({
+        ...ticks,
+        unanswered: Math.min(worker.unansweredPings, ticks.silent),
+      });
       if (end !== undefined) finish(end);
     }, TICK_MS);
     function finish(answer: FinalWebAnswer | WorkerEnd): void {
@@ -228,6 +262,7 @@ function answerOf(
   });
 }
 
+/** Returns the error, with its verdict, for a job whose worker the watchdog has ended. */
 function killedFor(end: WorkerEnd): KilledJob {
   if (end === 'silent') return KilledJob.silent();
   const text =

@@ -1,4 +1,10 @@
-/** Plays a lab in the browser, with the rounds of `raft-lab lab --watch`. */
+/**
+ * Runs a lab in the browser, with the same rounds as `raft-lab lab --watch`. The jobs go to Web Workers, and the
+ * results go into signals, which the page draws.
+ *
+ * A `Flight` is the data for the flight recorder, the picture of a failed run. A round is dropped (aborted) when the
+ * next one begins.
+ */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
 import { type LabResults, labsBefore } from '../../practice/round/results.ts';
@@ -28,7 +34,7 @@ const CRASHED =
 
 interface LabInCourse {
   readonly lab: Lab;
-  /** See `LabChoice`. */
+  /** All labs of the course. */
   readonly course: readonly Lab[];
 }
 
@@ -46,19 +52,20 @@ export class WebGrader {
   readonly results: ReadonlySignal<LabResults | null> = this.#results;
   /** The last Raft that compiled. */
   readonly bundle: ReadonlySignal<Bundle | null> = this.#bundle;
-  /** The picture of the next thing. It comes after its steps. */
+  /** The picture of the failure that the student should fix next. It arrives later than the text of its report. */
   readonly flight: ReadonlySignal<Flight | null> = this.#flight;
   /** A failure of the page or the browser. It is no verdict. */
   readonly fault: ReadonlySignal<string | null> = this.#fault;
 
   readonly #contract: SourceFiles;
   readonly #size = Math.min(navigator.hardwareConcurrency || 1, WORKERS_MAX);
-  readonly #queue = new WorkQueue({ size: this.#size, open: () => new WatchedWorker() });
+  readonly #raftQueue = new WorkQueue({ size: this.#size, open: () => new WatchedWorker() });
   /** Its workers start when lab 3 is played. */
   readonly #kvQueue = new WorkQueue({
     size: this.#size,
     open: () => new WatchedWorker(KV_PROGRAM),
   });
+  /** The workers for labs 2F to 2H. */
   readonly #extendedQueue = new WorkQueue({
     size: this.#size,
     open: () => new WatchedWorker(EXTENDED_PROGRAM),
@@ -66,24 +73,24 @@ export class WebGrader {
   #hasCrashed = watchForCrash();
   #running = new AbortController();
   #round: LabRound | null = null;
-  /** The scenario that failed last. */
-  #first: string | undefined;
+  /** The scenario that failed last. The next round runs it first. */
+  #lastFailed: string | undefined;
 
   constructor({ contract }: Pick<LabSiteData, 'contract'>) {
     this.#contract = contract;
   }
 
   /**
-   * Plays a lab, the earlier labs briefly, and more seeds if the lab has passed. It drops the round before.
+   * Runs a round: the lab, the earlier labs briefly, and more seeds if the lab has passed. It drops the round before.
    *
-   * @param tla - The judge of a lab with a module.
+   * @param tla - The judge, if the student writes TLA+ in this lab.
    */
   async play(files: SourceFiles, { lab, course }: LabInCourse, tla: TlaLab | null): Promise<void> {
     this.stop();
     const running = new AbortController();
     this.#running = running;
     const before = this.#round?.results;
-    this.#first = before?.next?.grade.id ?? this.#first;
+    this.#lastFailed = before?.next?.grade.id ?? this.#lastFailed;
     const choice = {
       labs: [lab],
       earlier: labsBefore([lab], course),
@@ -110,10 +117,10 @@ export class WebGrader {
     this.#round = round;
     this.#flight.value = null;
     this.#fault.value = null;
-    // A browser may discard a hidden tab.
+    // Sets the mark by which a reload detects a crash. A hidden tab gets none, because a browser may discard it.
     markPlaying(!document.hidden);
     try {
-      await round.play(this.#first);
+      await round.play(this.#lastFailed);
       await round.playMoreSeeds();
       if (!running.signal.aborted) markPlaying(false);
     } catch (error) {
@@ -142,6 +149,7 @@ export class WebGrader {
     if (results?.isPlaying) this.#results.value = { ...results, isPlaying: false };
   }
 
+  /** The round hands its failure to a keeper. In a terminal, that writes files. Here, it only keeps the picture. */
   readonly #keeper: FailureKeeper = {
     withPicture: async (failure, traces) => {
       this.#flight.value = flightFor(failure, traces);
@@ -150,16 +158,18 @@ export class WebGrader {
     keep: async () => null,
   };
 
+  /** Refuses the first round after a crash of the tab, because the same code would crash it again. */
   #refuseAfterCrash(): void {
     if (!this.#hasCrashed) return;
     this.#hasCrashed = false;
     throw new SubmissionError(CRASHED);
   }
 
+  /** Compiles the files, and returns a runner that gives their jobs to the right workers for the lab. */
   async #open(lab: Lab, files: SourceFiles, dropped: AbortSignal): Promise<JobRunner> {
     const all = { ...files, ...this.#contract };
     const ofRaft =
-      hasFeature(lab, 'steady') || hasFeature(lab, 'disks') ? this.#extendedQueue : this.#queue;
+      hasFeature(lab, 'steady') || hasFeature(lab, 'disks') ? this.#extendedQueue : this.#raftQueue;
     const queue = isServiceLab(lab) ? this.#kvQueue : ofRaft;
     const bundle = await queue.run((worker) => worker.compile(all, dropped), {
       urgent: true,

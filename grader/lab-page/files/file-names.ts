@@ -1,4 +1,7 @@
-/** The names that a file of the work can have. They must survive a zip file and every file system. */
+/**
+ * Rules for the names of the student's files: which are allowed, and which labs they belong to. An allowed name is
+ * valid in a zip file and on every file system.
+ */
 import { lab as lab2S } from '../../../labs/2S/lab.ts';
 import { type Feature, modulesOf, SERVICE_FILE } from '../../run/lab.ts';
 import { EXTENSIONS, isIgnored } from '../../sandbox/compile/import-rules.ts';
@@ -29,7 +32,11 @@ export function isOfService(path: string): boolean {
   return path === SERVICE_FILE || path.startsWith('service/');
 }
 
-/** The feature that needs a layer of labs 2F to 2H, or its contract; `null` for any other file. */
+/**
+ * Tells which feature a file belongs to, if only labs 2F to 2H need it. These labs add layers: functions that wrap a
+ * Raft, and replace some of its handlers. Those in `extensions/` belong to `steady` (labs 2F and 2G), and those in
+ * `disk/` to `disks` (lab 2H). Returns `null` for any other file.
+ */
 export function featureOfLayer(path: string): Feature | null {
   if (path.startsWith('disk/') || path === 'contract/disk.ts') return 'disks';
   return path.startsWith('extensions/') || path === 'contract/extensions.ts' ? 'steady' : null;
@@ -40,7 +47,10 @@ export function isTla(path: string): boolean {
   return /\.(tla|cfg)$/.test(path);
 }
 
-/** Returns the module of a lab that a file is, also if a browser or Windows has renamed it: `specify (1).tla.txt`. */
+/**
+ * Recognizes the TLA+ module of lab 2S, even if a browser or Windows has renamed it. For example, it returns
+ * `Specify.tla` for `specify (1).tla.txt`. Returns `undefined` for any other file.
+ */
 export function moduleIn(path: string): string | undefined {
   const name = originalName(path.toLowerCase().replace(/^.*\/|(?<=\.tla)\.txt$/g, ''));
   return modulesOf([lab2S]).find((module) => module.toLowerCase() === name);
@@ -50,7 +60,7 @@ export function filesWhere(files: SourceFiles, isWanted: (path: string) => boole
   return Object.fromEntries(Object.entries(files).filter(([path]) => isWanted(path)));
 }
 
-/** The first few names. */
+/** Joins the first five names for a message. An ellipsis stands for the rest. */
 export function listOf(names: readonly string[]): string {
   return [...names.slice(0, 5), ...(names.length > 5 ? ['…'] : [])].join(', ');
 }

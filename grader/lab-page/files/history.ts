@@ -1,4 +1,11 @@
-/** Decides which edits leave an earlier version, and which versions stay. */
+/**
+ * The page keeps earlier versions of the student's files, so that a mistake can be undone. This file decides which
+ * edits are worth a version, and which versions go when there are too many.
+ *
+ * A version has one of four kinds. The page keeps one by itself at each `visit`, before a large `deletion`, and after a
+ * `step` of the handout has passed. All others are of the kind `replacement`: the files from before a reset, for
+ * example. Every list of versions has the newest one first.
+ */
 import { changedPaths } from './merge.ts';
 import type { EarlierWork } from './work-store.ts';
 
@@ -9,9 +16,9 @@ export const AUTOMATIC = {
   step: 'After passing step',
 } as const;
 
-/** Each kind of version has its own limit, so that reloads do not push out the version from before a slip. */
+/** Each kind has its own limit, so that many reloads do not push out the version from before a deletion. */
 const VERSIONS_MAX = { visit: 5, deletion: 10, step: 5, replacement: 20 } as const;
-/** The characters of a large deletion, unless it takes most of a short file. */
+/** A deletion is large from this many characters on. The lower limit applies if it takes more than half the file. */
 const DELETION_MIN = { any: 200, mostOfFile: 10 } as const;
 
 function kindOf({ reason }: EarlierWork): keyof typeof VERSIONS_MAX {
@@ -19,7 +26,7 @@ function kindOf({ reason }: EarlierWork): keyof typeof VERSIONS_MAX {
   return kinds.find((kind) => reason.startsWith(AUTOMATIC[kind])) ?? 'replacement';
 }
 
-/** The first versions of each kind, each only once. */
+/** Keeps the newest versions of each kind, up to its limit. Drops one if a newer one of its kind has the same files. */
 export function newestOf(versions: readonly EarlierWork[]): readonly EarlierWork[] {
   const kept: EarlierWork[] = [];
   for (const version of versions) {
@@ -32,18 +39,24 @@ export function newestOf(versions: readonly EarlierWork[]): readonly EarlierWork
 }
 
 /**
- * The versions, and then shorter and shorter lists for a full storage. Visits go first, and then the oldest others. Work
- * that was just replaced as a whole stays, because the page has promised that.
+ * Returns the lists to try when the browser's storage is full: first all versions, and then one fewer each time. Visits
+ * are dropped first, and then the others, each beginning with the oldest.
+ *
+ * @param unstored - The versions that are new. A `replacement` among them is in every list, because the page has just
+ *   told the student that it is kept.
  */
-export function fewerAndFewer(
+export function shrinkingLists(
   versions: readonly EarlierWork[],
   unstored: readonly EarlierWork[],
 ): readonly (readonly EarlierWork[])[] {
   const isVisit = (one: EarlierWork): boolean => kindOf(one) === 'visit';
-  const spare = versions.filter((one) => kindOf(one) !== 'replacement' || !unstored.includes(one));
-  const order = [...spare.filter((one) => !isVisit(one)), ...spare.filter(isVisit)].reverse();
-  const shorter = order.map((_, at) =>
-    versions.filter((one) => !order.slice(0, at + 1).includes(one)),
+  const droppable = versions.filter(
+    (one) => kindOf(one) !== 'replacement' || !unstored.includes(one),
+  );
+  const others = droppable.filter((one) => !isVisit(one));
+  const dropOrder = [...others, ...droppable.filter(isVisit)].reverse();
+  const shorter = dropOrder.map((_, at) =>
+    versions.filter((one) => !dropOrder.slice(0, at + 1).includes(one)),
   );
   return [versions, ...shorter];
 }
@@ -51,6 +64,7 @@ export function fewerAndFewer(
 /** True if much of a text is gone, also if another text has taken its place. */
 export function isLargeDeletion(before: string, after: string): boolean {
   const shorter = Math.min(before.length, after.length);
+  // The lengths of the common prefix and the common suffix. The edit lies between them.
   let [start, end] = [0, 0];
   while (start < shorter && before[start] === after[start]) start++;
   while (start + end < shorter && before.at(-1 - end) === after.at(-1 - end)) end++;
@@ -60,10 +74,6 @@ export function isLargeDeletion(before: string, after: string): boolean {
   // A line that was only moved, indented or commented out is still there.
   const bare = (line: string): string => line.replace(/^[\s/]+/, '');
   const kept = new Set(after.split('\n').map(bare));
-  return isLarge(
-    before
-      .split('\n')
-      .filter((line) => !kept.has(bare(line)))
-      .join('\n').length,
-  );
+  const lost = before.split('\n').filter((line) => !kept.has(bare(line)));
+  return isLarge(lost.join('\n').length);
 }

@@ -1,4 +1,8 @@
-/** Reads the Raft, the service and the TLA+ module in the files that a user picks: one zip file, or single source files. */
+/**
+ * Reads the files that a student loads into the page: one zip file, or single source files. They can contain a Raft
+ * (`raft.ts` and the files beside it), a service (`kv.ts`), and the TLA+ module of lab 2S. "The work" means the files
+ * that the page has already.
+ */
 import { unzipSync } from 'fflate';
 import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import { isIgnored } from '../../sandbox/compile/import-rules.ts';
@@ -25,7 +29,8 @@ interface ZipEntry {
 }
 
 /**
- * A browser does not tell the folder of a picked file. So it replaces the only file of the work with that name.
+ * Reads single files, and returns them by their paths in the work. A browser does not tell the folder of a picked file.
+ * So if the work has exactly one file of that name, the picked file gets its path. Otherwise it goes to the top.
  *
  * @param shown - The files of the open lab. They win if the Raft and the service each have a file of that name.
  * @throws WorkError
@@ -46,15 +51,15 @@ export async function looseFiles(
         `${file.name} is not a .ts file. Pick one zip file, or only .ts files and Specify.tla.`,
       );
     if (files.has(path)) refuse(`two files are versions of ${path}. Pick one of them.`);
-    check(path, file.size);
+    checkNameAndSize(path, file.size);
     files.set(path, decodeFile(path, await bytesOf(file)));
   }
   return Object.fromEntries(files);
 }
 
 /**
- * Finds the folder with `raft.ts` or else `kv.ts`, and the module. One of them is enough. An untouched skeleton beside a
- * Raft does not count.
+ * Reads the student's code in a zip file: the folder with `raft.ts` (or else with `kv.ts`), and the TLA+ module. One of
+ * the two is enough. It refuses a zip with several different Rafts, but ignores an untouched skeleton beside a Raft.
  *
  * @throws WorkError
  */
@@ -73,23 +78,24 @@ export async function raftInZip(zip: File, skeleton: SourceFiles): Promise<Picke
     });
   const hasRaft = named(RAFT_FILE).length > 0;
   const mains = named(hasRaft ? RAFT_FILE : SERVICE_FILE);
-  const several = (some: readonly ZipEntry[]): never =>
+  const refuseSeveral = (some: readonly ZipEntry[]): never =>
     refuse(
       `${zip.name} has several ${hasRaft ? 'Rafts' : 'services'}: ${listOf(some.map(({ path }) => path))}. Zip only one folder.`,
     );
-  if (mains.length > ZIP_MAX.rafts) several(mains);
-  const rafts = mains.map((main) => ({ main, ...raftAround(main, archive, mains) }));
-  // The skeleton of lab 3 is unknown until that lab is opened.
+  if (mains.length > ZIP_MAX.rafts) refuseSeveral(mains);
+  const rafts = mains.map((main) => ({ main, ...readRaft(main, archive, mains) }));
+  // The page gets the skeleton of lab 3 only when that lab is opened. Until then, it cannot tell whether the files of a
+  // service beside a Raft were edited.
   const isComparable = (path: string): boolean =>
     !isOfService(path) || SERVICE_FILE in skeleton || !hasRaft;
-  const own = rafts.filter(({ files }) =>
+  const edited = rafts.filter(({ files }) =>
     Object.entries(files).some(([path, text]) => isComparable(path) && text !== skeleton[path]),
   );
-  if (new Set(own.map(({ files }) => JSON.stringify(Object.entries(files).sort()))).size > 1) {
-    several(own.map(({ main }) => main));
-  }
-  const raft = own[0] ?? rafts[0];
-  const module = moduleOf(archive, raft?.main);
+  // Identical copies of one Raft are no problem.
+  const contents = new Set(edited.map(({ files }) => JSON.stringify(Object.entries(files).sort())));
+  if (contents.size > 1) refuseSeveral(edited.map(({ main }) => main));
+  const raft = edited[0] ?? rafts[0];
+  const module = readModule(archive, raft?.main);
   if (raft === undefined && Object.keys(module).length === 0) {
     const found = archive.entries.map(({ path }) => path);
     const instead = found.length === 0 ? '' : ` Found instead: ${listOf(found)}.`;
@@ -100,7 +106,7 @@ export async function raftInZip(zip: File, skeleton: SourceFiles): Promise<Picke
 }
 
 /** Reads the module beside the Raft, or else the only one in the zip. */
-function moduleOf(archive: ZipArchive, main: ZipEntry | undefined): SourceFiles {
+function readModule(archive: ZipArchive, main: ZipEntry | undefined): SourceFiles {
   const all = archive.entries.filter(({ path }) => moduleIn(path) !== undefined);
   const beside = all.filter((entry) => main !== undefined && folderOf(entry) === folderOf(main));
   const found = beside.length > 0 ? beside : all;
@@ -115,14 +121,20 @@ function folderOf({ path }: ZipEntry): string {
   return path.replace(/[^/]*$/, '');
 }
 
-function raftAround(main: ZipEntry, archive: ZipArchive, mains: readonly ZipEntry[]): PickedRaft {
+/**
+ * Reads the source files in the folder of a main file, and the JSON files that they import. It skips tests, the
+ * contract, and any subfolder that has another of the `mains`.
+ */
+function readRaft(main: ZipEntry, archive: ZipArchive, mains: readonly ZipEntry[]): PickedRaft {
   const folder = folderOf(main);
-  const others = [
+  const skippedFolders = [
     ...mains.map(folderOf).filter((one) => one.length > folder.length),
     `${folder}contract/`,
   ];
   const beside = archive.entries
-    .filter(({ path }) => path.startsWith(folder) && !others.some((one) => path.startsWith(one)))
+    .filter(
+      ({ path }) => path.startsWith(folder) && !skippedFolders.some((one) => path.startsWith(one)),
+    )
     .map((entry) => ({
       ...entry,
       path: (entry === main ? entry.path.toLowerCase() : entry.path).slice(folder.length),
@@ -149,6 +161,7 @@ class ZipArchive {
   constructor(name: string, bytes: Uint8Array) {
     this.name = name;
     this.#bytes = bytes;
+    // The filter sees every entry, and wants none. So this lists the files without unpacking them.
     this.#unzip((entry, size) => {
       const path = entry.replaceAll('\\', '/').replace(/^(\.?\/)+/, '');
       const isOwn = path.split('/').every((part) => part !== '' && !isIgnored(part));
@@ -159,7 +172,7 @@ class ZipArchive {
 
   /** Unpacks these files only. */
   read(entries: readonly ZipEntry[]): SourceFiles {
-    for (const { path, size } of entries) check(path, size);
+    for (const { path, size } of entries) checkNameAndSize(path, size);
     if (entries.reduce((sum, { size }) => sum + size, 0) > ZIP_MAX.codeBytes) {
       refuse(
         `${this.name} has more than ${ZIP_MAX.codeBytes / 1e6} MB of code. Zip only your Raft.`,
@@ -185,7 +198,7 @@ class ZipArchive {
   }
 }
 
-function check(path: string, size: number): void {
+function checkNameAndSize(path: string, size: number): void {
   const ofName = moduleIn(path) === undefined ? nameProblem(path) : null;
   const problem = ofName ?? (size > FILE_MAX ? tooLarge(size) : null);
   if (problem !== null) refuse(`${path}: ${problem}`);

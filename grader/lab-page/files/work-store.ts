@@ -1,4 +1,9 @@
-/** The work in the browser's storage, and its format. */
+/**
+ * Reads and writes the student's files ("the work") in the browser's `localStorage`.
+ *
+ * Three keys hold JSON with a version number: `work` has the current files, `earlier` their earlier versions, and
+ * `downloaded` the files at the last download. The keys `lab` and `passed` hold plain text.
+ */
 import { isRecord } from '../../trace/json.ts';
 import type { SourceFiles } from '../lab-site.ts';
 
@@ -15,7 +20,7 @@ export interface StoredWork {
 export interface EarlierWork {
   /** In milliseconds since 1970. */
   readonly time: number;
-  /** `Before loading raft.zip` */
+  /** Why the version was kept, such as `Before loading raft.zip`. */
   readonly reason: string;
   readonly files: SourceFiles;
 }
@@ -65,7 +70,7 @@ export class WorkStore {
     return list ?? [];
   }
 
-  /** It is only a reminder, so one that cannot be read counts as none. */
+  /** The last download. It only serves to remind the student, so a damaged record counts as none. */
   downloaded(): DownloadedWork | null {
     const { time, files } = recordIn(this.#storage().getItem(`${this.#prefix}:downloaded`) ?? '');
     return isTime(time) && isFiles(files) ? { time, files } : null;
@@ -99,18 +104,22 @@ export class WorkStore {
   }
 
   /**
-   * Stores the work, and as many versions as fit beside it. Work that does not fit at all displaces none.
+   * Stores the work, and as many earlier versions as fit beside it. If the work does not fit at all, it throws, and
+   * stores the versions again that it had dropped to make room.
    *
-   * @param lists - Shorter and shorter lists of versions. Unless the last one fits, the stored work stays.
+   * @param lists - Shorter and shorter lists of versions. If not even the last one fits, the stored work stays.
    */
   save(work: StoredWork, lists: readonly (readonly EarlierWork[])[]): void {
     if (this.#tryWrite('earlier', { versions: lists[0] }) && this.trySaveWork(work)) return;
+    // The storage is full. The shortest list makes room for the work.
     this.#write('earlier', { versions: lists.at(-1) });
     try {
       if (this.trySaveWork(work)) return;
+      // The record of the last download is a copy of all files, so it goes next.
       this.#write('downloaded', {});
       this.#write('work', work);
     } finally {
+      // Stores the longest list that fits into the remaining room.
       lists.some((versions) => this.#tryWrite('earlier', { versions }));
     }
   }
@@ -131,6 +140,11 @@ export class WorkStore {
     );
   }
 
+  /**
+   * Reads a key. Returns `null` if it is empty or damaged, and moves damaged text to another key.
+   *
+   * @param dataIn - Checks the parsed JSON, and returns the data in it, or `null` if it is damaged.
+   */
   #read<Data>(name: string, dataIn: (stored: Record<string, unknown>) => Data | null): Data | null {
     const key = `${this.#prefix}:${name}`;
     const text = this.#storage().getItem(key);

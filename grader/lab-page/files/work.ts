@@ -1,4 +1,11 @@
-/** The student's files. Each change is stored at once, and a change that could lose work leaves an earlier version. */
+/**
+ * The student's files, called "the work". Each change is stored in the browser at once. Before a change that could lose
+ * code, the files are kept as an earlier version (`history.ts`).
+ *
+ * Two things besides the student can change the work: another tab, which shares the storage, and a new skeleton on the
+ * site. Both are merged in file by file. Every change goes through `#update`, which shows the files, merges, and
+ * stores.
+ */
 
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Feature } from '../../run/lab.ts';
@@ -15,7 +22,7 @@ import {
   moduleIn,
   nameProblem,
 } from './file-names.ts';
-import { AUTOMATIC, fewerAndFewer, isLargeDeletion, newestOf } from './history.ts';
+import { AUTOMATIC, isLargeDeletion, newestOf, shrinkingLists } from './history.ts';
 import { changedPaths, merged } from './merge.ts';
 import { WorkError } from './work-error.ts';
 import {
@@ -70,10 +77,10 @@ export class Work {
   #stored: SourceFiles;
   /** The earlier versions that are not stored yet. */
   #unstored: readonly EarlierWork[] = [];
-  /** The files before the last edits, if all of those have shortened one file. */
+  /** While the student keeps deleting in one file: that file, and all files as they were before the first deletion. */
   #deleting: { readonly path: string; readonly files: SourceFiles } | null = null;
-  /** The notice for the rest of this visit. */
-  #remark: string | null = null;
+  /** The notice that stays for the rest of this visit. A problem with the storage hides it. */
+  #lastingNotice: string | null = null;
   /** False until the stored work has been compared with this site's skeleton. */
   #isUpToDate = false;
 
@@ -82,12 +89,13 @@ export class Work {
     this.#store = new WorkStore(page);
     this.#stored = site.skeleton;
     this.#skeleton = site.skeleton;
-    this.#change(site.skeleton);
-    this.#keepOwn(this.#files.peek(), AUTOMATIC.visit);
-    this.#change(this.#files.peek());
+    // The first update merges the stored work into the skeleton. The second one stores this visit's version.
+    this.#update(site.skeleton);
+    this.#keepUnlessSkeleton(this.#files.peek(), AUTOMATIC.visit);
+    this.#update(this.#files.peek());
     // A page that comes back from the browser's history has missed the events of other tabs.
     for (const event of ['storage', 'pageshow']) {
-      page.addEventListener(event, () => this.#change(this.#files.peek(), true));
+      page.addEventListener(event, () => this.#update(this.#files.peek(), true));
     }
     page.addEventListener('beforeunload', (event) => {
       if (changedPaths(this.#stored, this.#files.peek()).length > 0) event.preventDefault();
@@ -111,35 +119,39 @@ export class Work {
     }
   }
 
-  /** Adds the skeleton of lab 3, or brings it up to date. It loads only when that lab is opened. */
+  /** Adds the skeleton of lab 3 to the work, or brings it up to date. The page loads it when that lab is opened. */
   addService(skeleton: SourceFiles): void {
-    this.#change(this.#files.peek(), true);
+    this.#update(this.#files.peek(), true);
     const mine = this.#files.peek();
     const isBegun = SERVICE_FILE in mine && SERVICE_FILE in this.#skeleton;
+    // At the first call of a visit, the next update must compare the work with this skeleton, too.
     this.#isUpToDate &&= this.#service !== null;
     this.#service = skeleton;
     this.#skeleton = { ...this.#site.skeleton, ...skeleton };
-    this.#change(isBegun ? mine : { ...mine, ...skeleton, ...mine });
+    // `mine` is spread twice, so that the student's files come first in the order, and also keep their text.
+    this.#update(isBegun ? mine : { ...mine, ...skeleton, ...mine });
   }
 
-  /** Adds the stubs of a feature to work that has none of its layers, such as a Raft from a zip file. */
+  /** Adds the stubs that labs 2F to 2H need for a feature, if the work has none of them, as after loading a zip. */
   addLayers(feature: Feature): void {
     const isOfLayers = (path: string): boolean => featureOfLayer(path) === feature;
     const mine = this.#files.peek();
     if (Object.keys(mine).some(isOfLayers)) return;
-    this.#change({ ...mine, ...filesWhere(this.#skeleton, isOfLayers) });
+    this.#update({ ...mine, ...filesWhere(this.#skeleton, isOfLayers) });
   }
 
+  /** Sets the text of a file. Before a large deletion, it keeps a version. */
   write(path: string, text: string): void {
     const files = this.#files.peek();
     if (files[path] === text) return;
-    // A key that is held down deletes as much as one slip, so deletions in a row add up.
+    // Holding a key down deletes a lot in many small edits. So deletions in a row count as one, and a version is kept
+    // at the edit that makes their sum large.
     const before = this.#deleting?.path === path ? this.#deleting.files : files;
     const isLarge = (after = ''): boolean => isLargeDeletion(before[path] ?? '', after);
     const reason = `${AUTOMATIC.deletion} in ${path}`;
-    if (isLargeDeletion(files[path] ?? '', text)) this.#keepOwn(files, reason);
-    else if (isLarge(text) && !isLarge(files[path])) this.#keepOwn(before, reason);
-    this.#change({ ...files, [path]: text });
+    if (isLargeDeletion(files[path] ?? '', text)) this.#keepUnlessSkeleton(files, reason);
+    else if (isLarge(text) && !isLarge(files[path])) this.#keepUnlessSkeleton(before, reason);
+    this.#update({ ...files, [path]: text });
     if (text.length < (files[path]?.length ?? 0)) this.#deleting = { path, files: before };
   }
 
@@ -151,8 +163,8 @@ export class Work {
       // A storage without room for this note has none for a version.
       return;
     }
-    this.#keepOwn(files, `${AUTOMATIC.step} ${step} of lab ${lab}`);
-    this.#change(this.#files.peek());
+    this.#keepUnlessSkeleton(files, `${AUTOMATIC.step} ${step} of lab ${lab}`);
+    this.#update(this.#files.peek());
   }
 
   /** @throws WorkError if the name is taken, or cannot be that of a file. */
@@ -165,7 +177,7 @@ export class Work {
     this.write(path, '');
   }
 
-  /** Removes a file. A TLA+ file then has its first text again. */
+  /** Removes a file. For a TLA+ file this is a reset, because the page then shows the lab's original text. */
   remove(path: string): void {
     const { [path]: _, ...others } = this.#files.peek();
     this.#replace(others, `Before ${isTla(path) ? 'resetting' : 'removing'} ${path}`);
@@ -180,8 +192,9 @@ export class Work {
   }
 
   /**
-   * Replaces the whole Raft with the one in a zip file, or some files with single ones. The Raft, the service and the
-   * TLA+ module each stay, unless there is a new one. Returns sentences for the user.
+   * Loads the files that the student has picked, and returns a message about the result. Single files replace those of
+   * the same name. A zip file replaces each part of the work that it contains: the Raft, the service or the TLA+
+   * module.
    *
    * @param shown - The files of the open lab.
    * @throws WorkError
@@ -189,12 +202,12 @@ export class Work {
   async load(picked: readonly File[], shown: SourceFiles = {}): Promise<string> {
     const [first] = picked;
     if (first === undefined) throw new WorkError('Nothing was loaded: no file was picked.');
-    const { looseFiles, raftInZip } = await loadReaders();
+    const { looseFiles, raftInZip } = await importPickedFiles();
     const isZip = picked.length === 1 && /\.zip$/i.test(first.name);
     const { files, leftOut } = isZip
       ? await raftInZip(first, this.#skeleton)
       : { files: await looseFiles(picked, this.#files.peek(), shown), leftOut: [] };
-    const others = isZip ? this.#beside(files) : this.#files.peek();
+    const others = isZip ? this.#filesToKeep(files) : this.#files.peek();
     const name = picked.length === 1 ? first.name : counted(picked.length, 'file');
     const isKept = this.#replace({ ...others, ...files }, `Before loading ${name}`);
     return [
@@ -219,49 +232,62 @@ export class Work {
     return zipWork({ ...mine, ...this.#site.contract });
   }
 
-  /** The files that the work has besides those of a zip file. */
-  #beside(loaded: SourceFiles): SourceFiles {
+  /**
+   * Returns the files that the work has after loading a zip, besides the zip's own: all parts that the zip lacks, and
+   * the skeleton of the parts that it has. A part is the Raft, the service or a TLA+ file, and is named by its main
+   * file.
+   */
+  #filesToKeep(loaded: SourceFiles): SourceFiles {
     const mine = this.#files.peek();
     const partOf = (path: string): string =>
       isTla(path) ? path : isOfService(path) ? SERVICE_FILE : RAFT_FILE;
     const isLoaded = (path: string): boolean => partOf(path) in loaded;
-    // `raft-lab pack` leaves out the files of the skeleton that nothing imports yet.
-    const ownLayouts = Object.keys(loaded).filter((path) => !(path in this.#skeleton));
-    const isLeftOut = (path: string): boolean =>
-      isLoaded(path) && !ownLayouts.map(partOf).includes(partOf(path));
+    // `raft-lab pack` leaves out the files of the skeleton that nothing imports yet, so they are added again. A part
+    // with a file that the skeleton lacks has a layout of its own, and gets none of them.
+    const addedPaths = Object.keys(loaded).filter((path) => !(path in this.#skeleton));
+    const partsWithOwnLayout = addedPaths.map(partOf);
+    const needsSkeleton = (path: string): boolean =>
+      isLoaded(path) && !partsWithOwnLayout.includes(partOf(path));
     return {
-      ...filesWhere(this.#skeleton, isLeftOut),
+      ...filesWhere(this.#skeleton, needsSkeleton),
       ...filesWhere(mine, (path) => !isLoaded(path)),
     };
   }
 
-  /** Returns whether there was work to keep. */
+  /** Replaces all files. Keeps the old ones as a version unless that would add nothing, and returns whether it did. */
   #replace(files: SourceFiles, reason: string): boolean {
-    this.#change(this.#files.peek(), true);
+    this.#update(this.#files.peek(), true);
     const before = this.#files.peek();
     const isWork = [files, this.#skeleton].every((one) => changedPaths(before, one).length > 0);
-    if (isWork) this.#keep(before, reason);
-    this.#change(files);
+    if (isWork) this.#keepVersion(before, reason);
+    this.#update(files);
     return isWork;
   }
 
   /** Keeps a version, unless it is only the skeleton. */
-  #keepOwn(files: SourceFiles, reason: string): void {
-    if (changedPaths(files, this.#skeleton).length > 0) this.#keep(files, reason);
+  #keepUnlessSkeleton(files: SourceFiles, reason: string): void {
+    if (changedPaths(files, this.#skeleton).length > 0) this.#keepVersion(files, reason);
   }
 
-  #keep(files: SourceFiles, reason: string): void {
+  /** Adds an earlier version to the list. The next update stores it. */
+  #keepVersion(files: SourceFiles, reason: string): void {
     this.#unstored = newestOf([{ time: Date.now(), reason, files }, ...this.#unstored]);
     this.#earlier.value = newestOf([...this.#unstored, ...this.#earlier.peek()]);
   }
 
-  /** @param readsEarlier - False for a keystroke, which must be fast. */
-  #change(files: SourceFiles, readsEarlier = !this.#isUpToDate): void {
+  /**
+   * Shows the files, and synchronizes them with the storage. A failure of the storage becomes a notice. With the
+   * current files as its argument, it only synchronizes.
+   *
+   * @param readsEarlier - Also reads the earlier versions and the last download. False for a keystroke, which must be
+   *   fast.
+   */
+  #update(files: SourceFiles, readsEarlier = !this.#isUpToDate): void {
     batch(() => {
       this.#show(files);
       try {
-        this.#exchange(readsEarlier);
-        this.#notice.value = this.#store.wasDamaged ? NOTICES.damaged : this.#remark;
+        this.#syncWithStorage(readsEarlier);
+        this.#notice.value = this.#store.wasDamaged ? NOTICES.damaged : this.#lastingNotice;
       } catch (error) {
         this.#notice.value = error instanceof NewerFormat ? NOTICES.newer : NOTICES.unsaved;
       }
@@ -275,17 +301,17 @@ export class Work {
   }
 
   /** Takes the changes of other tabs from the storage, and stores those of this tab. */
-  #exchange(readsEarlier: boolean): void {
+  #syncWithStorage(readsEarlier: boolean): void {
     const stored = this.#store.work();
     const theirs = stored?.files ?? this.#stored;
     const { files, conflicts } = merged(this.#stored, this.#files.peek(), theirs);
     if (conflicts.length > 0) {
-      this.#keep(theirs, 'From another tab');
-      this.#remark = NOTICES.conflict;
+      this.#keepVersion(theirs, 'From another tab');
+      this.#lastingNotice = NOTICES.conflict;
     }
     this.#stored = theirs;
     this.#show(files);
-    const skeleton = this.#skeletonAfterUpdate(stored?.skeleton ?? this.#site.skeleton);
+    const skeleton = this.#mergeNewSkeleton(stored?.skeleton ?? this.#site.skeleton);
     if (readsEarlier) this.#earlier.value = newestOf([...this.#unstored, ...this.#store.earlier()]);
     if (readsEarlier) this.#downloaded.value = this.#store.downloaded() ?? this.#downloaded.peek();
     const work = { files: this.#files.peek(), skeleton };
@@ -297,29 +323,34 @@ export class Work {
     this.#isUpToDate = true;
   }
 
+  /** Stores the work with its earlier versions, and drops versions if the storage is full. */
   #saveWithVersions(work: StoredWork): void {
     const versions = newestOf([...this.#unstored, ...this.#store.earlier()]);
-    this.#store.save(work, fewerAndFewer(versions, this.#unstored));
+    this.#store.save(work, shrinkingLists(versions, this.#unstored));
     this.#unstored = [];
     this.#earlier.value = this.#store.earlier();
-    if (this.#earlier.peek().length === 0 && versions.length > 0) this.#remark = NOTICES.full;
+    if (this.#earlier.peek().length === 0 && versions.length > 0)
+      this.#lastingNotice = NOTICES.full;
   }
 
-  /** Gives the files that the student has not touched their text in a changed skeleton, once in a visit. */
-  #skeletonAfterUpdate(stored: SourceFiles): SourceFiles {
+  /**
+   * Once in a visit, compares the site's skeleton with the `stored` one, on which the work is based. Files that the
+   * student has not touched get their new text. Returns the skeleton to store with the work.
+   */
+  #mergeNewSkeleton(stored: SourceFiles): SourceFiles {
     if (this.#isUpToDate) return stored;
     const service = this.#service ?? filesWhere(stored, isOfService);
-    // The first skeleton of lab 3 is no change.
+    // If the stored skeleton has no service yet, the service's files must not count as changed.
     const base = SERVICE_FILE in stored ? stored : { ...stored, ...service };
     const [mine, skeleton] = [this.#files.peek(), { ...this.#site.skeleton, ...service }];
     this.#skeleton = skeleton;
     const { files, conflicts } = merged(base, mine, skeleton);
     const updated = changedPaths(mine, files);
     this.#show(files);
-    if (changedPaths(base, mine).length === 0 || updated.length + conflicts.length === 0)
-      return skeleton;
-    if (updated.length > 0) this.#keep(mine, 'Before the skeleton changed');
-    this.#remark = [
+    const isUntouched = changedPaths(base, mine).length === 0;
+    if (isUntouched || updated.length + conflicts.length === 0) return skeleton;
+    if (updated.length > 0) this.#keepVersion(mine, 'Before the skeleton changed');
+    this.#lastingNotice = [
       'The skeleton has changed since your last visit.',
       ...(updated.length === 0 ? [] : [`Updated: ${listOf(updated)}.`]),
       ...(conflicts.length === 0 ? [] : [`Kept as you wrote it: ${listOf(conflicts)}.`]),
@@ -328,8 +359,8 @@ export class Work {
   }
 }
 
-/** @throws WorkError */
-function loadReaders(): Promise<typeof import('./picked-files.ts')> {
+/** Downloads the code that reads picked files, which the first screen does not need. Rejects with a `WorkError`. */
+function importPickedFiles(): Promise<typeof import('./picked-files.ts')> {
   return import('./picked-files.ts').catch(() => {
     throw new WorkError(
       'The part of the page for zip files cannot be loaded. Check your connection, and reload the page.',

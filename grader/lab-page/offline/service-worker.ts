@@ -1,11 +1,11 @@
 /**
- * Serves the lab page from the browser's cache.
+ * The service worker that serves the lab page from the browser's cache, so that the page works offline.
  *
- * Each build has its own worker and its own cache. The worker takes over only when it has all files, so a reload never
- * gets a mix of two builds.
+ * Each build of the site has its own worker and its own cache. The worker takes over only when it has all files, so a
+ * reload never gets a mix of two builds.
  */
 
-/** The build puts these in: a hash of all files, and the hash of each by its address. */
+/** The site's build defines this constant: `version` is a hash of all files, and `files` has each file's hash. */
 declare const LAB_BUILD: {
   readonly version: string;
   readonly files: Readonly<Record<string, string>>;
@@ -32,6 +32,7 @@ const FOLDER = new URL('.', self.registration.scope).href;
 
 self.addEventListener('install', (event) => event.waitUntil(install()));
 self.addEventListener('activate', (event) => event.waitUntil(activate()));
+// A page that was loaded without this worker sends a message to come under its control, see `keep-offline.ts`.
 self.addEventListener('message', (event) => event.waitUntil(self.clients.claim()));
 self.addEventListener('fetch', (event) => {
   const { method, url } = event.request;
@@ -43,11 +44,13 @@ self.addEventListener('fetch', (event) => {
     event.respondWith(answer(name ?? path, event.request));
 });
 
+/** Downloads all files of this build into its cache. If one fails, the previous worker stays in charge. */
 async function install(): Promise<void> {
   const isNew = !(await caches.has(CACHE));
   const cache = await caches.open(CACHE);
   const stored = Object.entries(files).map(async ([name, hash]) => {
-    // Some hosts add scripts to pages. Any other difference means that the site is being replaced.
+    // A file with another hash belongs to another build, and fails the installation. HTML is not checked, because some
+    // hosts add scripts to it.
     const integrity = name.endsWith('.html') ? '' : hash;
     const response = await fetch(name, { cache: 'no-cache', integrity });
     if (!response.ok) throw new Error(`${name} answers with status ${response.status}`);
@@ -57,25 +60,26 @@ async function install(): Promise<void> {
   try {
     await Promise.all(stored);
   } catch (error) {
-    // Otherwise the next `activate` would keep this cache instead of the one in use.
+    // `activate` keeps the newest of the other caches. That must be the one in use, and not this incomplete one.
     if (isNew) await caches.delete(CACHE);
     throw error;
   }
   await self.skipWaiting();
 }
 
-/** The cache before this one stays, because an open page may still load its parts. */
+/** Deletes the caches of older builds. The previous one stays, because an open page may still load files from it. */
 async function activate(): Promise<void> {
   const others = (await caches.keys()).filter((key) => key.startsWith(PREFIX) && key !== CACHE);
   await Promise.all(others.slice(0, -1).map((key) => caches.delete(key)));
   await self.clients.claim();
 }
 
-/** A damaged cache must not lock the student out. */
+/** Answers from the cache, or else from the network. So a damaged cache does not lock the student out. */
 async function answer(name: string, request: Request): Promise<Response> {
   return (await cached(name).catch(() => undefined)) ?? (await fetch(request));
 }
 
+/** Looks in this build's cache, and then in all others, for a page of the previous build. */
 async function cached(name: string): Promise<Response | undefined> {
   const own = await caches.match(name, { cacheName: CACHE, ignoreVary: true });
   return own ?? (await caches.match(name, { ignoreVary: true }));

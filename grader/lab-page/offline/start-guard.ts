@@ -13,12 +13,13 @@ const notice = document.createElement('div');
 notice.setAttribute('role', 'alert');
 notice.style.cssText =
   'display: grid; gap: 1rem; justify-items: start; max-width: 42rem; padding: 2rem; font-family: system-ui; overflow-wrap: anywhere';
-/** A lab without its styles starts, but is hard to use. */
+/** False if a style sheet has failed to load. The lab then starts, but is hard to use, so the notice stays. */
 let hasStyles = true;
 
 // The error of a script or a style sheet does not bubble.
 addEventListener('error', onError, { capture: true });
 setTimeout(() => notice.isConnected || show('The lab takes unusually long to load.'), START_MS);
+// Removes the notice when the lab appears after all.
 new MutationObserver(() => hasStyles && notice.remove()).observe(app, { childList: true });
 
 function onError({ target, message }: ErrorEvent): void {
@@ -29,7 +30,8 @@ function onError({ target, message }: ErrorEvent): void {
       ? message.replace(/^Uncaught \w+: |\.$/g, '')
       : 'one of its files did not arrive';
   show(`The lab cannot be loaded: ${cause}.`);
-  // The HTTP cache may mix two versions of the site, and a reload alone would use it again.
+  // Downloads the page's files again. The HTTP cache may mix two versions of the site, and a reload alone would get the
+  // same mix.
   for (const { name } of performance.getEntriesByType('resource')) {
     fetch(name, { cache: 'reload' })
       .then((response) => response.blob())
@@ -37,6 +39,7 @@ function onError({ target, message }: ErrorEvent): void {
   }
 }
 
+/** Shows the notice with buttons that download the stored work, unless the lab has appeared. */
 function show(problem: string): void {
   if (app.hasChildNodes()) return;
   const offers = storedFiles();

@@ -1,5 +1,10 @@
-/** The editor. Each file keeps its own text, cursor, scroll position and history. */
-// The build gives this file a copy of the package that knows nothing of completions, see `site/lab-plugins.ts`.
+/**
+ * The code editor, built on CodeMirror. Each file keeps its own text, cursor, scroll position and undo history.
+ *
+ * Search, completion and error marks are "the tools" (`editor-tools.ts`). They load later, so that the page starts
+ * fast.
+ */
+// This import does not pull completion into the first download, see `earlyCopies` in `publish/site/lab-plugins.ts`.
 import { closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
@@ -22,11 +27,11 @@ import { hangingIndent } from './hanging-indent.ts';
 /** The files that an editor works on. */
 export interface EditedFiles {
   readonly files: ReadonlySignal<SourceFiles>;
-  /** These, and the files without a tab that they may import. */
+  /** All files that the type checker needs: `files`, and those without a tab that they may import. */
   readonly importable: ReadonlySignal<SourceFiles>;
   isReadOnly(path: string): boolean;
   write(path: string, text: string): void;
-  /** The support for a file that is not TypeScript. */
+  /** The editor's support for the language of a file; `undefined` for TypeScript. */
   languageOf(path: string): Extension | undefined;
 }
 
@@ -45,7 +50,7 @@ const SHARED: Extension = [
   keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap]),
 ];
 
-/** The place of the extensions from `editor-tools.ts`. */
+/** The slot in the editor's configuration that gets the tools once they have loaded. */
 const TOOLS = new Compartment();
 
 export class CodeEditor {
@@ -54,10 +59,10 @@ export class CodeEditor {
   readonly errors = signal(0);
   readonly #edited: EditedFiles;
   readonly #types: TypesClient;
-  /** The files that were open earlier. */
-  readonly #left = new Map<string, { state: EditorState; scroll: StateEffect<unknown> }>();
+  /** The state of each file at the time when the student switched to another one. */
+  readonly #savedStates = new Map<string, { state: EditorState; scroll: StateEffect<unknown> }>();
   #path: string | null = null;
-  /** They load when the editor gets the focus, or when there can be errors to show. */
+  /** `null` until the tools have loaded. They load when the editor gets the focus, or when it can show errors. */
   #tools: typeof import('./editor-tools.ts') | null = null;
 
   constructor(edited: EditedFiles, types: TypesClient) {
@@ -73,9 +78,9 @@ export class CodeEditor {
     const text = this.#edited.files.peek()[path] ?? '';
     if (path !== this.#path) {
       if (this.#path !== null)
-        this.#left.set(this.#path, { state: view.state, scroll: view.scrollSnapshot() });
+        this.#savedStates.set(this.#path, { state: view.state, scroll: view.scrollSnapshot() });
       this.#path = path;
-      const earlier = this.#left.get(path);
+      const earlier = this.#savedStates.get(path);
       view.setState(earlier?.state ?? this.#newState(path, text));
       view.dispatch({ effects: earlier?.scroll ?? EditorView.scrollIntoView(0) });
       if (this.#tools === null && this.#edited.languageOf(path) !== undefined) this.#loadTools();
@@ -121,7 +126,7 @@ export class CodeEditor {
     );
   }
 
-  /** It also checks the types again, because another file may have changed. */
+  /** Installs the tools for the open file. That also checks its types again, as another file may have changed. */
   #applyTools(): void {
     const [tools, path, edited] = [this.#tools, this.#path, this.#edited];
     if (tools === null || path === null) return;

@@ -1,4 +1,7 @@
-/** The editor with its tabs, and the commands that add and remove files. */
+/**
+ * The pane with the editor, its tabs and its status line, and the commands that add and remove files. `bench` is the
+ * state of the whole page (`workbench.ts`).
+ */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { fileOf, isServiceLab } from '../../run/lab.ts';
@@ -16,6 +19,7 @@ export function CodePane({ bench, types }: BenchProps & { readonly types: TypesC
   const editor = useMemo(() => new CodeEditor(bench, types), [bench, types]);
   const panel = useRef<HTMLDivElement>(null);
   const [path, files, wanted] = [bench.path.value, bench.files.value, bench.wanted.value];
+  // The files that the handout's current step names. Their tabs come first, and are bold.
   const ofStep = bench.stepPaths.value.filter((name) => Object.hasOwn(files, name));
   useLayoutEffect(() => panel.current?.append(editor.view.dom), [editor]);
   useLayoutEffect(() => editor.show(path), [editor, path, files]);
@@ -23,7 +27,7 @@ export function CodePane({ bench, types }: BenchProps & { readonly types: TypesC
     if (wanted.line !== null) editor.goTo(wanted.line);
     if (wanted.takesFocus) editor.view.focus();
   }, [editor, wanted]);
-  // On a narrow screen, the editor could not scroll while it was hidden.
+  // A narrow screen shows one pane at a time. A hidden editor cannot scroll, so it scrolls when it appears.
   const isShown = bench.pane.value === 'code';
   useLayoutEffect(() => {
     if (isShown && wanted.line !== null) editor.showCursor();
@@ -76,12 +80,13 @@ interface TypeStatusProps extends BenchProps {
   readonly types: TypesClient;
 }
 
-/** The type errors of the open file, or else those of the first file that has some. */
+/** Shows the number of type errors in the open file, or else in the first file that has some. A click goes there. */
 function TypeStatus({ bench, editor, types }: TypeStatusProps) {
   const [status, errors] = [types.status.value, editor.errors.value];
   const other = Object.entries(types.counts.value).find(
     ([path]) => path !== bench.path.value && path in bench.files.value,
   );
+  // `path` is `null` if the count is that of the open file.
   const [path = null, count = errors] = errors === 0 && other ? other : [];
   const show = (): void =>
     path === null ? editor.showNextError() : bench.open({ path, line: null });
@@ -99,6 +104,7 @@ function TypeStatus({ bench, editor, types }: TypeStatusProps) {
   );
 }
 
+/** Shows the number of syntax errors in an open TLA+ file. */
 function SyntaxStatus({ editor }: Pick<TypeStatusProps, 'editor'>) {
   const count = editor.errors.value;
   if (count === 0) return null;
@@ -111,7 +117,7 @@ function SyntaxStatus({ editor }: Pick<TypeStatusProps, 'editor'>) {
   );
 }
 
-/** A lab in TLA+ has a fixed set of files. */
+/** Gives a TLA+ file its original text again. It replaces the file menu, as a lab in TLA+ has a fixed set of files. */
 function ResetButton({ bench }: BenchProps) {
   const isAsking = useSignal(false);
   const ask = (value: boolean) => (): void => {

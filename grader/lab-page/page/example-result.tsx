@@ -1,7 +1,14 @@
-/** The checker's report on the example that is open in the editor, such as the toy of lab 2S. */
+/**
+ * The handout of lab 2S has example modules in TLA+, such as `Toy.tla`. While one is open in the editor, "Run" checks
+ * it with the model checker, and the result pane shows the parts in this file.
+ *
+ * `bench.example` is the name of the open example. `bench.checked` is the latest check, which may be of another
+ * example.
+ */
 import { LinkedText } from './linked-text.tsx';
 import type { BenchProps } from './workbench.ts';
 
+/** The text of the status line: the example is not checked yet, has changed, is being checked, or is checked. */
 export function exampleStatus({ example, checked, work }: BenchProps['bench']): string {
   const [name, check] = [example.value, checked.value];
   if (check?.name !== name) return `Run checks ${name}.tla. It earns no points.`;

@@ -1,4 +1,7 @@
-/** The column beside the editor: the current step, all scenarios, and the rest of the handout. */
+/**
+ * The column beside the editor. It has three tabs: the current step of the handout, all scenarios, and the rest of the
+ * handout. `bench` is the state of the whole page (`workbench.ts`).
+ */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { labGradeOf, progressText } from '../../practice/round/results.ts';
@@ -18,12 +21,13 @@ export function Guide({ bench }: BenchProps) {
   const choose = (name: keyof typeof PAGES): void => {
     chosen.value = name;
   };
+  // Switches to the tab "Step" whenever the step changes.
   useLayoutEffect(() => bench.step.subscribe(() => choose('Step')), [bench]);
   const Page = PAGES[chosen.value];
   return (
     <section class="guide" aria-label="Guide">
       <Tabs label="Guide" panel="guide" names={NAMES} chosen={chosen.value} onChoose={choose} />
-      {chosen.value === 'Step' && <StepPath bench={bench} />}
+      {chosen.value === 'Step' && <StepButtons bench={bench} />}
       {/* The key makes each page begin at its top. */}
       <div
         id="guide"
@@ -39,13 +43,16 @@ export function Guide({ bench }: BenchProps) {
   );
 }
 
-function StepPath({ bench }: BenchProps) {
+/** A row with a button for each step of the handout. A step whose scenarios all pass has a check mark. */
+function StepButtons({ bench }: BenchProps) {
   const titles = bench.handout.value?.steps ?? [];
   return (
     <ol class="path" aria-label="Steps">
       {titles.map(({ title }, at) => {
-        const part = bench.steps.value.find(({ step }) => step?.number === at + 1);
-        const isPassed = part !== undefined && standingOf(part, bench.results.value) === 'passed';
+        const withScenarios = bench.steps.value.find(({ step }) => step?.number === at + 1);
+        const isPassed =
+          withScenarios !== undefined &&
+          standingOf(withScenarios, bench.results.value) === 'passed';
         const name = `Step ${at + 1}: ${title}${isPassed ? ' (passed)' : ''}`;
         return (
           <li key={title}>
@@ -69,7 +76,7 @@ function StepPath({ bench }: BenchProps) {
 function StepPage({ bench, onHandout }: BenchProps & { onHandout(): void }) {
   const number = bench.step.value;
   const { title = '', html = '' } = bench.handout.value?.steps[number - 1] ?? {};
-  const part = bench.steps.value.find(({ step }) => step?.number === number);
+  const withScenarios = bench.steps.value.find(({ step }) => step?.number === number);
   return (
     <>
       <h2>
@@ -88,7 +95,7 @@ function StepPage({ bench, onHandout }: BenchProps & { onHandout(): void }) {
       )}
       <HandoutText bench={bench} html={html} />
       <h3>Scenarios of this step</h3>
-      <ScenarioList bench={bench} scenarios={part?.scenarios ?? []} />
+      <ScenarioList bench={bench} scenarios={withScenarios?.scenarios ?? []} />
     </>
   );
 }
@@ -119,6 +126,7 @@ function ScenariosPage({ bench }: BenchProps) {
   );
 }
 
+/** The handout without its steps. It is written for a terminal, so a note says which buttons replace its commands. */
 function HandoutPage({ bench }: BenchProps) {
   const handout = bench.handout.value;
   const { id } = bench.lab.value;

@@ -1,4 +1,7 @@
-/** The labs in a browser. The address can name a lab: `lab.html#2B`. */
+/**
+ * The main script of the lab page, on which a student does the labs in a browser. It loads the site's data, and draws
+ * the three panes: the guide, the code and the result. The address can name a lab: `lab.html#2B`.
+ */
 import { computed, effect } from '@preact/signals';
 import { render } from 'preact';
 import { visible } from '../../run/report/visible.ts';
@@ -30,7 +33,10 @@ function labInAddress(): string {
   return location.hash.slice(1).toUpperCase();
 }
 
-/** Firefox asks the user, so the page asks only once, and only when there is work to keep. */
+/**
+ * The page asks the browser never to evict its storage. Firefox passes that question on to the user, so the page asks
+ * only once, and only when there is work to lose.
+ */
 let hasAskedToKeep = false;
 
 function run(): void {

@@ -6,7 +6,10 @@ import { Cited } from '../../viewer/paper.tsx';
 import { linkedParts, placeOf } from './places.ts';
 import type { BenchProps, Workbench } from './workbench.ts';
 
-/** A sentence of a report or a hint. It can quote the student's code, so it stays text. */
+/**
+ * Draws a sentence of a report or a hint. Names and lines of the student's code link to the editor, and `Cited` links
+ * citations of the paper. The sentence can quote the student's code, so it is never parsed as HTML.
+ */
 export function LinkedText({ bench, text }: BenchProps & { readonly text: string }) {
   return (
     <>
@@ -18,16 +21,20 @@ export function LinkedText({ bench, text }: BenchProps & { readonly text: string
   );
 }
 
-/** A part of a handout. Its links open beside the lab. */
+/** Draws a part of a handout, which is HTML. Its ordinary links open in a new tab. */
 export function HandoutText({ bench, html }: BenchProps & { readonly html: string }) {
   const content = useMemo(
-    () => childrenOf(new DOMParser().parseFromString(html, 'text/html').body, bench),
+    () => convertChildren(new DOMParser().parseFromString(html, 'text/html').body, bench),
     [html, bench],
   );
   return <div class="prose">{content}</div>;
 }
 
-function childrenOf({ childNodes }: Element, bench: Workbench): ComponentChildren {
+/**
+ * Converts the content of an element of a handout for Preact. Three things become links within the page: the command
+ * `play` opens the playground, a name from the student's code opens the editor, and a link to a story opens that story.
+ */
+function convertChildren({ childNodes }: Element, bench: Workbench): ComponentChildren {
   return [...childNodes].map((node) => {
     if (!(node instanceof Element)) return node instanceof Text ? withCitations(node) : null;
     const { localName, attributes, textContent } = node;
@@ -39,10 +46,11 @@ function childrenOf({ childNodes }: Element, bench: Workbench): ComponentChildre
     if (node.matches('a[href^="stories/"]'))
       return <ActionLink text={textContent} onClick={() => bench.openStory(textContent)} />;
     const props = Object.fromEntries([...attributes].map(({ name, value }) => [name, value]));
-    return h(localName, { ...props, ...ADDED[localName] }, childrenOf(node, bench));
+    return h(localName, { ...props, ...EXTRA_ATTRIBUTES[localName] }, convertChildren(node, bench));
   });
 }
 
+/** Links the citations of the paper in a text, unless the text is in a link, in code, or in a summary. */
 function withCitations({ data, parentElement }: Text): ComponentChildren {
   return parentElement?.closest('a, code, summary') ? data : <Cited text={data} />;
 }
@@ -68,15 +76,15 @@ export function ActionLink({
   );
 }
 
-/** Attributes by tag. A block that scrolls must be reachable by keyboard. */
-const ADDED: Readonly<Record<string, object>> = {
+/** The attributes that a handout's elements get, by tag. A block that scrolls must be reachable by keyboard. */
+const EXTRA_ATTRIBUTES: Readonly<Record<string, object>> = {
   a: { target: '_blank', rel: 'noopener' },
   pre: { tabIndex: 0 },
   table: { tabIndex: 0 },
   img: { loading: 'lazy' },
 };
 
-/** It looks for its place at the click, because the lines move as the student types. */
+/** A link to a name in the student's code. It finds the line only when clicked, because lines move while typing. */
 function CodeLink({ bench, name }: BenchProps & { readonly name: string }) {
   const open = (): void => {
     const place = placeOf(name, bench.files.value);

@@ -19,13 +19,19 @@ export interface LinkedPart {
 const MENTION =
   /(`[^`\n]+`|(?<![\p{L}\p{N}_./-])[\p{L}\p{N}_./-]+\.\w+(?::\d+(?:[-,:]\d+)*|(?<=\.tla|\.cfg), line \d+))/u;
 
-/** The place of `election.ts`, `skeleton/election.ts:32`, or the declaration of `electionTimeout` or `IsQuorum`. */
+/**
+ * Finds the place that a name means, or returns `null`. The name can be a file (`election.ts`), a line
+ * (`skeleton/election.ts:32` or `Toy.tla, line 3`), or something that a file declares (`electionTimeout` or
+ * `IsQuorum`).
+ */
 export function placeOf(name: string, files: SourceFiles): EditorPlace | null {
+  // Splits the name into a path without its leading folder, and the first line number, if there is one.
   const [, path = '', line] =
     /^(?:skeleton\/|labs\/\w+\/|\.\/)?(.*?)(?:(?::|, line )(\d+)|:|$)/.exec(name) ?? [];
   const file = [path, `contract/${path}`].find((one) => Object.hasOwn(files, one));
   if (file !== undefined) return { path: file, line: line === undefined ? null : Number(line) };
   if (!/^\w+$/.test(name)) return null;
+  // TypeScript declares a name with a keyword. TLA+ defines one with `Name(arguments) ==`.
   const declaration = new RegExp(`^(export )?(function|const|interface|type) ${name}\\b`);
   const definition = new RegExp(`^${name} *(\\([^)]*\\))? *==`);
   for (const [path, text] of Object.entries(files)) {
@@ -36,7 +42,10 @@ export function placeOf(name: string, files: SourceFiles): EditorPlace | null {
   return null;
 }
 
-/** The names in the task of a step. The explanation before it and the exercises after it also name other steps' code. */
+/**
+ * Returns the names in `<code>` in the task of a handout's step: the text between "Your task." and "Read:". The rest of
+ * the step is skipped, because it also names the code of other steps.
+ */
 export function namesInTask(html: string): readonly string[] {
   const task = html.replace(/^.*<strong>Your task\.|<strong>Read:.*/gs, '');
   return task.match(/(?<=<code>)[^<]+/g) ?? [];
@@ -45,6 +54,7 @@ export function namesInTask(html: string): readonly string[] {
 /** Splits a sentence at the names and places that it mentions. */
 export function linkedParts(sentence: string, files: SourceFiles): readonly LinkedPart[] {
   return sentence.split(MENTION).map((part, at) => {
+    // `split` puts the matches at the odd indexes, between the plain parts.
     const isMention = at % 2 === 1;
     const isCode = isMention && part.startsWith('`');
     const text = isCode ? part.slice(1, -1) : part;

@@ -1,4 +1,8 @@
-/** The report of the terminal, without its headline and its commands. The button "Hint" has the story. */
+/**
+ * The body of the report on a failed run, with the same text as in a terminal. It leaves out the headline, which
+ * `report.tsx` draws, and the commands. The short report also leaves out the scenario's description, which "Hint"
+ * shows.
+ */
 
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
@@ -39,7 +43,10 @@ export function ReportDetails({
   );
 }
 
-/** The steps before the faulty one are folded, so that a laptop shows it without scrolling. */
+/**
+ * Draws the steps that matter for the failure. The faulty step is the one in which the student's code went wrong. The
+ * steps before it are folded, so that a laptop shows it without scrolling.
+ */
 function KeySteps({ bench, lines }: LinesProps) {
   const faulty = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => makeRoomFor(faulty.current), [lines.join()]);
@@ -61,7 +68,10 @@ function KeySteps({ bench, lines }: LinesProps) {
   );
 }
 
-/** Makes the result as high as it must be to show a step. The height stays during the next run, so the editor does not jump. */
+/**
+ * Makes the result pane tall enough to show a step, through the CSS variable `--report`. The variable keeps its value
+ * during the next run, so that the editor does not jump.
+ */
 function makeRoomFor(step: HTMLElement | null): void {
   const [pane, text] = [step?.closest('.result'), step?.closest('.result-text')];
   if (!step || !pane || !text) return;
@@ -70,6 +80,7 @@ function makeRoomFor(step: HTMLElement | null): void {
   pane.parentElement?.style.setProperty('--report', `calc(${height}px + 1.5rem)`);
 }
 
+/** Draws a paragraph for each line. Lines that quote the student's code get no links. */
 function Lines({ bench, lines }: LinesProps) {
   return lines.map((line, at) => (
     <p key={at} class={classOfLine(line)}>
@@ -78,7 +89,7 @@ function Lines({ bench, lines }: LinesProps) {
   ));
 }
 
-/** A step wraps on a narrow screen. A row of a table does not. */
+/** The CSS classes of a line. `fixed` keeps its spaces. `columns` marks a table's row, which must not wrap. */
 function classOfLine(line: string): string {
   if (!isPreformatted(line)) return '';
   return /^ {2}\w+ {2}/.test(line) ? 'fixed columns' : 'fixed';

@@ -1,4 +1,7 @@
-/** A scenario that has not passed: its verdict, the report of a failure, its picture and its hints. */
+/**
+ * The report on a scenario that has not passed: its verdict, the details of its failed run, and buttons for the run's
+ * picture and for hints. `bench` is the state of the whole page (`workbench.ts`).
+ */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { isSafetyRule } from '../../checkers/harmless.ts';
@@ -13,14 +16,16 @@ import type { BenchProps } from './workbench.ts';
 
 interface ReportProps extends BenchProps {
   readonly grade: ScenarioGrade;
-  /** `null` if there is no failed run, or until it is described. */
+  /** The description of the failed run. `null` if there is no such run, or until a worker has described it. */
   readonly failure: FailureDetails | null;
+  /** The data for the picture of the failed run, if there is one. */
   readonly flight: Flight | null;
 }
 
 export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
   const { id, name, title, verdict } = grade;
   const [lab = '', number] = id.toLowerCase().split('.');
+  // The stages of the hint that the student has asked for. Each is a heading and its paragraphs.
   const hints = useSignal<readonly (readonly string[])[]>([]);
   const hasMoreHints = useSignal(true);
   const addHint = async (): Promise<void> => {
@@ -83,7 +88,7 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
   );
 }
 
-/** The report of a scenario that the student has chosen. The grader describes it only now. */
+/** The report on a scenario that the student has picked in the list. It asks the grader to describe the failure. */
 export function PickedReport({ bench, grade }: Pick<ReportProps, 'bench' | 'grade'>) {
   const described = useSignal<Pick<ReportProps, 'failure' | 'flight'> | null>(null);
   useLayoutEffect(() => {
@@ -100,6 +105,7 @@ export function PickedReport({ bench, grade }: Pick<ReportProps, 'bench' | 'grad
   return <ScenarioReport bench={bench} grade={grade} failure={failure} flight={flight} />;
 }
 
+/** The headline of the report. It shows at once from the grade, and is refined when `failure` has arrived. */
 function Verdict({ bench, grade, failure }: Omit<ReportProps, 'flight'>) {
   const run = failure?.run ?? grade.violation ?? grade.failure;
   if (run === null) return null;
@@ -114,6 +120,7 @@ function Verdict({ bench, grade, failure }: Omit<ReportProps, 'flight'>) {
   );
 }
 
+/** One stage of a hint, without the paragraphs that name a command for the terminal. */
 function HintStage({ bench, stage }: BenchProps & { readonly stage: readonly string[] }) {
   const [heading, ...paragraphs] = stage.filter((text) => !text.includes('npx raft-lab'));
   return (

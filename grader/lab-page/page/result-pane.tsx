@@ -1,4 +1,7 @@
-/** The one thing to do next, as in `lab --watch`. */
+/**
+ * The pane with the result of a run. Like `raft-lab lab --watch`, it shows one thing to do next: fix a failure, or go
+ * on to the next step or lab. `bench` is the state of the whole page (`workbench.ts`).
+ */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { moreSeedsText } from '../../practice/round/more-seeds.ts';
@@ -65,7 +68,7 @@ export function ResultPane({ bench }: BenchProps) {
   );
 }
 
-/** It does not count the scenarios while they play, because a screen reader says every change. */
+/** The text of the status line. It has no running count of scenarios, because a screen reader reads every change. */
 function statusOf({
   results: { value: results },
   isOutdated,
@@ -85,6 +88,7 @@ interface ResultsProps extends BenchProps {
   readonly results: LabResults;
 }
 
+/** Shows why the code cannot be loaded, or the failure that the student has picked, or else the round's outcome. */
 function NextToDo({ bench, results }: ResultsProps) {
   const { problem } = results;
   if (problem !== null) {
@@ -121,11 +125,15 @@ function NextToDo({ bench, results }: ResultsProps) {
   );
 }
 
-/** The page stays at a step that has just passed, and leads to the following one, even if that passes too. */
+/**
+ * Shows the next failure, or says that there is none. But if the step that the student is reading has passed, it says
+ * so instead, and offers the following step. It skips no step, even if the following one passes too.
+ */
 function Outcome({ bench, results }: ResultsProps) {
   const { next } = results;
   const [lab, number] = [bench.lab.value, bench.step.value];
   const shown = bench.steps.value.find(({ step }) => step?.number === number);
+  // The step of the next failure, or the last step if the lab has passed. It is 0 while that is unknown.
   const reached = next?.step?.number ?? (isPassed(lab, results) ? bench.steps.value.length : 0);
   if (shown !== undefined && isPassed(shown, results) && reached > number) {
     const goOn = (): void => {
@@ -134,6 +142,7 @@ function Outcome({ bench, results }: ResultsProps) {
       // This button can disappear, and would take the focus with it.
       requestAnimationFrame(() => document.getElementById('guide')?.focus());
     };
+    // The first sentence of the step's text.
     const goal = shown.step?.text.replace(/(?<=[.]) .*/, '') ?? '';
     return (
       <>
@@ -165,6 +174,7 @@ function Outcome({ bench, results }: ResultsProps) {
   );
 }
 
+/** Shows the progress of the round, or the points and a link to the next lab once this one has passed. */
 function NoFailure({ bench, results }: ResultsProps) {
   const lab = bench.lab.value;
   if (!isPassed(lab, results))

@@ -8,28 +8,33 @@ import type { BenchProps } from './workbench.ts';
 
 const MARKS = { passed: '✓', failed: '✗', habit: '!', open: '○' } as const;
 
-/** The state of a scenario, a step or a lab. A stub is work that lies ahead, and no failure. */
+/**
+ * Chooses the mark for a scenario, or for a step or a lab with several. `habit` means that all failures are excused
+ * runs, which broke only harmless rules. `open` means that nothing has failed, but not all has passed: a scenario has
+ * not run yet, is not judged, or has reached a function that the student has not written yet.
+ */
 export function standingOf(
   part: Pick<Lab, 'scenarios'>,
   results: LabResults | null,
 ): keyof typeof MARKS {
   if (results === null) return 'open';
   if (isPassed(part, results)) return 'passed';
-  const harmless = ['passed', 'not written yet', 'not judged'];
-  const failed = gradesOf(part, results).filter(({ verdict }) => !harmless.includes(verdict));
+  const noFailures = ['passed', 'not written yet', 'not judged'];
+  const failed = gradesOf(part, results).filter(({ verdict }) => !noFailures.includes(verdict));
   if (failed.length === 0) return 'open';
   return failed.every(({ failure }) => failure?.isExcused) ? 'habit' : 'failed';
 }
 
 export function ScenarioList({ bench, scenarios }: BenchProps & Pick<Lab, 'scenarios'>) {
   const results = bench.results.value;
-  const counted = results === null ? [] : labGradeOf(bench.lab.value, results).scenarios;
+  const scored = results === null ? [] : labGradeOf(bench.lab.value, results).scenarios;
   return (
     <ul class="scenarios">
       {scenarios.map((scenario) => {
         const { id, title, points } = scenario;
         const grade = results?.grades.get(id);
-        const { earned = 0, failedBasis } = counted.find((one) => one.id === id) ?? {};
+        // `failedBasis` is a basic scenario that this one builds on, and that has failed.
+        const { earned = 0, failedBasis } = scored.find((one) => one.id === id) ?? {};
         const standing = standingOf({ scenarios: [scenario] }, results);
         return (
           <li key={id} data-scenario={id} data-verdict={grade?.verdict}>

@@ -1,4 +1,7 @@
-/** Shows a picture, a story or the playground over the page. They are in an iframe, because the viewer has its own styles and keys. */
+/**
+ * Dialogs that show the picture of a run, a story or the playground. Their content is in an iframe, because the viewer
+ * has its own styles and keyboard shortcuts.
+ */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Bundle } from '../../sandbox/compile/bundle.ts';
 import type { Flight } from '../../viewer/recorder/flight.ts';
@@ -45,6 +48,7 @@ export function ViewerDialog({ title, content, isOpen, onClose }: ViewerDialogPr
   );
 }
 
+/** The playground on the student's Raft. It is created when it is first opened, and then only hidden and shown. */
 export function PlaygroundDialog({ bench }: BenchProps) {
   const state = bench.playground;
   const bundle = bench.grader.bundle.value;
@@ -54,7 +58,8 @@ export function PlaygroundDialog({ bench }: BenchProps) {
     state.value = 'closed';
   };
   useLayoutEffect(() => {
-    // The last code that compiled would pass for the current one.
+    // If the current code cannot be loaded, the playground closes. Otherwise it would run the last code that compiled,
+    // and the student would take that for the current code.
     if (!isBroken || state.value !== 'open') return;
     close();
     bench.message.value = 'The playground needs code that can be loaded.';

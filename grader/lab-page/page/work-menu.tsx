@@ -1,4 +1,6 @@
-/** The commands for the work as a whole: download, load, reset, and earlier versions. */
+/**
+ * The menu "My work", with the commands for all of the student's files: download, load, reset, and earlier versions.
+ */
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { visible } from '../../run/report/visible.ts';
@@ -14,8 +16,8 @@ export function WorkMenu({ bench }: BenchProps) {
   const ask = (value: boolean) => (): void => {
     isAsking.value = value;
   };
-  /** Plays the files that a change has brought, and shows the sentence that it returns. */
-  const replace = async (change: () => string | Promise<string>): Promise<void> => {
+  /** Calls `change`, which replaces files and returns a message. Then runs the lab again, and shows the message. */
+  const replaceWork = async (change: () => string | Promise<string>): Promise<void> => {
     try {
       const sentence = await change();
       await bench.begin(bench.lab.value);
@@ -28,7 +30,7 @@ export function WorkMenu({ bench }: BenchProps) {
     const picked = [...(input.files ?? [])];
     // Otherwise the same file cannot be chosen twice.
     input.value = '';
-    if (picked.length > 0) void replace(() => work.load(picked, bench.files.value));
+    if (picked.length > 0) void replaceWork(() => work.load(picked, bench.files.value));
   };
   const reset = (): string => {
     work.reset();
@@ -59,7 +61,7 @@ export function WorkMenu({ bench }: BenchProps) {
         {work.earlier.value.map((version) => (
           <MenuChoice
             key={`${version.time} ${version.reason}`}
-            onChoose={() => replace(() => restore(version))}
+            onChoose={() => replaceWork(() => restore(version))}
           >
             {visible(version.reason)} <small>{TIME.format(version.time)}</small>
             <small>
@@ -81,7 +83,7 @@ export function WorkMenu({ bench }: BenchProps) {
         <QuestionDialog
           title="Reset to the skeleton?"
           verb="Reset"
-          onConfirm={() => replace(reset)}
+          onConfirm={() => replaceWork(reset)}
           onClose={ask(false)}
         >
           <p>

@@ -1,4 +1,10 @@
-/** The state of the lab page: the lab, the step, the open file and the scenario that the student looks at. */
+/**
+ * The state of the lab page: the lab, the step, the open file and the scenario that the student looks at. The page's
+ * components get it as `bench`, and are drawn again when one of its signals changes.
+ *
+ * It joins the student's files (`Work`) with the grader (`WebGrader`). When a lab is opened, the page runs it, and
+ * "follows" the result: it goes to the step and the line of the first failure.
+ */
 import type { Extension } from '@codemirror/state';
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { labs as usualLabs } from '../../../labs/index.ts';
@@ -18,7 +24,7 @@ import { type EditorPlace, firstPlaceIn, namesInTask, placeOf } from './places.t
 
 const SERVICE_CONTRACT = 'contract/service.ts';
 
-/** A check of an example, on these files. It has no report while it runs. */
+/** A run of the model checker on a TLA+ example of the handout. `report` is `null` until it has ended. */
 interface ExampleCheck {
   readonly name: string;
   readonly files: SourceFiles;
@@ -29,20 +35,21 @@ export class Workbench {
   readonly site: LabSiteData;
   readonly work: Work;
   readonly grader: WebGrader;
-  /** It is meaningless until the first {@link begin} has ended. */
+  /** The open lab. It is a placeholder until the first {@link begin} has ended. */
   readonly lab = signal(usualLabs[0] as Lab);
-  /** See {@link LoadedLab.course}. */
+  /** The labs of the course that are loaded. They include all labs before the open one. */
   course: readonly Lab[] = [];
   /** The lab that the student has chosen, while its parts load. */
   readonly loading = signal<OfferedLab | null>(null);
-  /** The parts for TLA+, while a lab with a module is open. */
+  /** The judge and the editor's support for TLA+; `null` unless the open lab is in TLA+. */
   readonly tla = signal<TlaLab | null>(null);
+  /** The latest check of an example. */
   readonly checked = signal<ExampleCheck | null>(null);
   /** The number of the handout's step that is shown. */
   readonly step = signal(1);
   /** The files that the step's task names, in its order. They stay while the student types, so that no tab jumps. */
   readonly stepPaths = signal<readonly string[]>([]);
-  /** The id of the scenario that the student has chosen in place of the next thing. */
+  /** The id of the scenario that the student has picked in the list. Its result replaces the next failure. */
   readonly picked = signal<string | null>(null);
   /** The part of the page that a narrow screen shows. */
   readonly pane = signal<'guide' | 'code' | 'result'>('guide');
@@ -57,22 +64,25 @@ export class Workbench {
     line: null,
     takesFocus: false,
   });
-  /** The files of this lab that the student can change. The work has a TLA+ file only once it is changed. */
-  readonly #own = computed((): SourceFiles => {
-    const [work, first] = [this.work.files.value, this.#data.value?.tlaFiles ?? {}];
+  /**
+   * The files that the student can change: all TypeScript files, or in a TLA+ lab that lab's files. The work has a TLA+
+   * file only once the student has changed it. Until then, its text comes from the lab's data.
+   */
+  readonly #editable = computed((): SourceFiles => {
+    const [work, originals] = [this.work.files.value, this.#data.value?.tlaFiles ?? {}];
     return this.tla.value === null
       ? filesWhere(work, (path) => !isTla(path))
-      : { ...first, ...filesWhere(work, (path) => path in first) };
+      : { ...originals, ...filesWhere(work, (path) => path in originals) };
   });
-  /** The student's files, and then those of the contract. A service may import a file of the Raft. */
+  /** The student's files, and then those of the contract. It includes files without a tab, which can be imported. */
   readonly importable = computed(
-    (): SourceFiles => ({ ...this.#own.value, ...(this.tla.value ? {} : this.site.contract) }),
+    (): SourceFiles => ({ ...this.#editable.value, ...(this.tla.value ? {} : this.site.contract) }),
   );
   /** The files with a tab. Lab 3 hides the skeleton of the Raft, and the other labs hide that of the service. */
   readonly files = computed((): SourceFiles => {
     const isService = isServiceLab(this.lab.value);
     const given = { ...this.site.skeleton, ...this.site.contract };
-    // Outside its labs, a layer has a tab only if the student has changed it.
+    // The files that only labs 2F to 2H need have a tab in other labs only if the student has changed them.
     const shown = filesWhere(this.importable.value, (path) => {
       const feature = featureOfLayer(path);
       const isNeeded = feature === null || hasFeature(this.lab.value, feature);
@@ -82,41 +92,42 @@ export class Workbench {
       isService ? !(path in this.site.skeleton) : !isOfService(path) && path !== SERVICE_CONTRACT,
     );
   });
-  /** The open file. Another tab of the browser may have removed the wanted one. */
+  /** The open file: the wanted one, or the lab's main file if that is gone, for example removed in another tab. */
   readonly path = computed(() => {
     const paths = Object.keys(this.files.value);
-    return (
-      [this.wanted.value.path, fileOf(this.lab.value), ...paths].find((one) =>
-        paths.includes(one),
-      ) ?? ''
-    );
+    const choices = [this.wanted.value.path, fileOf(this.lab.value), ...paths];
+    return choices.find((one) => paths.includes(one)) ?? '';
   });
   /** The name of the handout's example that the open file belongs to, such as `Toy`. */
   readonly example = computed(() => {
     const path = this.path.value;
     return isTla(path) && path !== this.lab.value.file ? path.replace(/\.\w+$/, '') : null;
   });
+  /** The grader's results; `null` while they still belong to another lab. */
   readonly results = computed(() => {
     const results = this.grader.results.value;
     return results?.labs.at(-1)?.id === this.lab.value.id ? results : null;
   });
+  /** The steps of the handout that have scenarios, each with its scenarios. */
   readonly steps = computed(() => pathOf(this.lab.value, true));
   readonly handout = computed(() => this.#data.value?.handout);
   /** True if the code has changed since the scenarios were played. */
   readonly isOutdated = computed(() => {
     const module = moduleOf(this.lab.value);
-    const changed = changedPaths(this.#played.value, this.#own.value);
+    const changed = changedPaths(this.#playedFiles.value, this.#editable.value);
     return changed.some((path) => module === null || path === module);
   });
-  readonly #played = signal<SourceFiles>({});
-  /** The whole work at that time, with the files of other labs. */
+  /** The editable files at the start of the last round. */
+  readonly #playedFiles = signal<SourceFiles>({});
+  /** The whole work at the start of the last round. It is kept as a version when a step passes. */
   #playedWork: SourceFiles = {};
   readonly #data = signal<WebLabData | null>(null);
-  /** It keeps its workers while another lab is open. */
+  /** Unlike {@link tla}, this stays set while another lab is open, so that its workers are kept. */
   #tla: TlaLab | null = null;
   #checking = new AbortController();
-  /** True until the first result has said where the student is, or the student has gone somewhere. */
+  /** True while results may move the page. It ends at the first failure, or when the student navigates or types. */
   #isFollowing = true;
+  /** The failed scenario that the page has last moved to. */
   #followed: NextThing['grade'] | undefined;
 
   constructor(site: LabSiteData) {
@@ -130,7 +141,7 @@ export class Workbench {
     });
   }
 
-  /** The lab with an id. If the site has no such lab, the student continues with the last one. */
+  /** Returns the lab with an id. For an unknown id, returns the lab that was open last, or else the first one. */
   labWith(id: string): OfferedLab {
     const { labs } = this.site;
     const last = this.#data.peek() === null ? this.work.lab : this.lab.peek().id;
@@ -160,7 +171,7 @@ export class Workbench {
 
   /** Shows the result of a scenario, and the definition that it judges. */
   pick({ id, definition }: Scenario): void {
-    const place = definition === undefined ? null : placeOf(definition, this.#own.value);
+    const place = definition === undefined ? null : placeOf(definition, this.#editable.value);
     batch(() => {
       if (place !== null) this.wanted.value = { ...place, takesFocus: false };
       this.picked.value = id;
@@ -204,7 +215,7 @@ export class Workbench {
     this.work.write(path, text);
   }
 
-  /** @param part - The name of a part of the page that loads late. */
+  /** Tells the student that a part of the page could not be downloaded. `part` begins the sentence: `The hint`. */
   reportOffline(part: string): void {
     this.message.value = `${part} cannot be loaded. Check your connection, and reload the page.`;
   }
@@ -224,6 +235,7 @@ export class Workbench {
     return this.#tla;
   }
 
+  /** Opens a lab whose parts have loaded, and runs it. */
   #show({ lab, course, data, service }: LoadedLab, tla: TlaLab | null): void {
     this.work.lab = lab.id;
     this.course = course;
@@ -241,9 +253,9 @@ export class Workbench {
   }
 
   #play(): void {
-    const files = this.#own.value;
+    const files = this.#editable.value;
     this.#checking.abort();
-    this.#played.value = files;
+    this.#playedFiles.value = files;
     this.#playedWork = this.work.files.value;
     this.message.value = '';
     if (this.checked.value?.report === null) this.checked.value = null;
@@ -255,7 +267,7 @@ export class Workbench {
     this.#checking = new AbortController();
     const [{ signal: dropped }, files] = [this.#checking, this.work.files.value];
     this.checked.value = { name, files, report: null };
-    const report = await tla.check({ name, files: this.#own.value }, dropped);
+    const report = await tla.check({ name, files: this.#editable.value }, dropped);
     if (!dropped.aborted) this.checked.value = { name, files, report };
   }
 
@@ -266,13 +278,14 @@ export class Workbench {
     }
   }
 
+  /** Moves the page to the step and the line of the next failure, or to the last step if nothing fails. */
   #follow({ next, problem, isPlaying }: LabResults): void {
     if (isPlaying && (next === null || next.grade === this.#followed)) return;
     this.#followed = next?.grade;
     if (problem === null) this.showStep(next?.step?.number ?? this.steps.value.length);
-    // A habit does not say where the student is, because any other failure replaces it.
+    // An excused run has broken only a harmless rule. A real failure may still replace it, so the page keeps following.
     this.#isFollowing = isPlaying && next?.grade.failure?.isExcused === true;
-    const place = firstPlaceIn(problem ?? next?.grade.failure?.text ?? '', this.#own.value);
+    const place = firstPlaceIn(problem ?? next?.grade.failure?.text ?? '', this.#editable.value);
     if (place !== null) this.wanted.value = { ...place, takesFocus: false };
   }
 }

@@ -1,4 +1,4 @@
-/** Checks an example of the handout, such as the toy. */
+/** Runs the model checker on an example of the handout of lab 2S, such as `Toy.tla` with its `Toy.cfg`. */
 
 import { located } from '../../formal/exercises/answers.ts';
 import { compileModel } from '../../formal/tla/check/model.ts';
@@ -10,11 +10,12 @@ import { parseConfig } from '../../formal/tla/syntax/config.ts';
 import type { Parse } from '../../formal/tla/syntax/parse.ts';
 import type { ExampleReport, TlaJobs } from './protocol.ts';
 
-/** The limits of a check. A toy that is made larger must not fill the memory, or the page. */
+/** The limits of a check. A student can enlarge an example, and that must not fill the memory or the page. */
 const EXAMPLE_MAX = { states: 100_000, printedLines: 200, lineLength: 2_000 } as const;
 
 const TOO_DEEP = 'A recursion does not end, or a value is too large.';
 
+/** Checks an example. The report begins with the values that the module has printed. */
 export function checkExample(example: TlaJobs['check'][0], parse: Parse): ExampleReport {
   const printed: string[] = [];
   const { log } = console;
@@ -23,21 +24,21 @@ export function checkExample(example: TlaJobs['check'][0], parse: Parse): Exampl
     if (printed.length < EXAMPLE_MAX.printedLines) printed.push(line);
   };
   try {
-    const { lines, ...result } = checked(example, parse);
+    const { lines, ...result } = runChecker(example, parse);
     return { ...result, lines: [...printed, ...lines].map(shortened) };
   } finally {
     console.log = log;
   }
 }
 
-function checked({ name, files }: TlaJobs['check'][0], parse: Parse): ExampleReport {
+function runChecker({ name, files }: TlaJobs['check'][0], parse: Parse): ExampleReport {
   const [module, config] = [`${name}.tla`, `${name}.cfg`];
   try {
-    const root = parsed(files[module] ?? '', module, parse);
+    const root = parseExample(files[module] ?? '', module, parse);
     const model = compileModel(root, parseConfig(files[config] ?? '', config), () => null);
     const report = search(model, { stateLimit: EXAMPLE_MAX.states });
     const [headline = '', ...lines] = reportLines(report);
-    // Without variables, there are no states to count.
+    // A module without variables only prints values, like a calculator. Its numbers of states would mean nothing.
     const isCalculator = report.variables.length === 0;
     return { holds: report.outcome.kind === 'holds', headline, lines: isCalculator ? [] : lines };
   } catch (error) {
@@ -48,7 +49,8 @@ function checked({ name, files }: TlaJobs['check'][0], parse: Parse): ExampleRep
   }
 }
 
-function parsed(text: string, file: string, parse: Parse): Module {
+/** Parses a module. After a syntax error, `located` finds a more precise place for it. */
+function parseExample(text: string, file: string, parse: Parse): Module {
   try {
     return parse(text, file);
   } catch (error) {

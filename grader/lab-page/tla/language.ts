@@ -6,16 +6,16 @@ import { EditorState, type Extension } from '@codemirror/state';
 import type { Complaint } from '../../formal/tla/error.ts';
 import { diagnosticsOf, tlaHighlighting, tlaTabs } from '../../viewer/spec/tla-marks.ts';
 
-/** A prime and `<<` have no partner to add. */
+/** The marks of comments, and the brackets that the editor closes by itself. `'` is no quotation mark in TLA+. */
 const SYNTAX = {
   commentTokens: { line: '\\*', block: { open: '(*', close: '*)' } },
   closeBrackets: { brackets: ['(', '[', '{', '"'] },
 };
 
-/** The heads of the standard operators that the handout teaches. */
+/** The standard operators that the handout teaches, with their parameters. */
 const STANDARD = ['Append(seq, item)', 'Cardinality(set)', 'Len(seq)', 'SubSeq(seq, from, to)'];
 
-/** The head of a definition at the start of a line: `TermAt(s, index)`. */
+/** Matches the left side of a definition, such as `TermAt(s, index)` in `TermAt(s, index) == ...`. */
 const HEAD = /^\w+(?:\([^)\n]*\))?(?= *==)/gm;
 
 export function tlaLanguage(lint: (text: string) => Promise<readonly Complaint[]>): Extension {
@@ -29,7 +29,11 @@ export function tlaLanguage(lint: (text: string) => Promise<readonly Complaint[]
   ];
 }
 
-/** Offers the names that are defined above the cursor. Enter must end a line after a complete name, so that gets none. */
+/**
+ * Offers the standard operators, and the names that are defined above the cursor. Unless the student asks for the list,
+ * it opens only after two characters of a capitalized name, and not in comments. It does not open for a complete name
+ * either, because Enter would then pick from the list instead of ending the line.
+ */
 function completeName({ state, pos, explicit }: CompletionContext) {
   const line = state.doc.lineAt(pos);
   const before = state.sliceDoc(line.from, pos);

@@ -9,7 +9,7 @@ import { LAB_FILES, type SourceFiles } from '../lab-site.ts';
 import { tlaLanguage } from './language.ts';
 import type { ExampleReport, TlaJobs, TlaRequest } from './protocol.ts';
 
-/** The judge counts its steps, so a slow machine needs no limit of silence. */
+/** The worker for TLA+. It sends no signs of life, because the judge stops endless work by counting its steps. */
 const PROGRAM: WorkerProgram = {
   address: LAB_FILES.tlaWorker,
   givesSigns: false,
@@ -23,19 +23,23 @@ const PROGRAM: WorkerProgram = {
   },
 };
 
-/** The worker keeps the judge's preparations, so an outdated job is not worth a new worker. */
+/**
+ * A signal that never aborts. Aborting a job replaces its worker, and a new worker would have to prepare the judge
+ * again. It is cheaper to let an outdated job finish.
+ */
 const NEVER = new AbortController().signal;
 
 export class TlaLab {
   readonly #judge = new WorkQueue({ size: 1, open: () => new WatchedWorker(PROGRAM) });
-  /** An example can take any time, and must not delay the judge. */
+  /** The examples have a worker of their own, because their check can take long, and must not delay the judge. */
   readonly #checker = new WorkQueue({ size: 1, open: () => new WatchedWorker(PROGRAM) });
 
-  /** Judges the exercises on the student's module. */
+  /** Returns a runner that judges the exercises on the student's module. Once `dropped` aborts, no job starts. */
   runner(lab: Lab, files: SourceFiles, dropped: AbortSignal): JobRunner {
     const text = files[lab.file ?? ''] ?? '';
     return runnerOf(({ kind, scenario }) => {
       const { id, title, definition = '' } = scenarioIn([lab], scenario);
+      // A job of the kind `play` needs only the verdict. The others need the details for a report, and go first.
       const record = kind !== 'play';
       const input = { text, scenario: { id, title, definition }, seed: 1, record };
       const judge = (worker: WatchedWorker) => {
@@ -62,7 +66,7 @@ export class TlaLab {
     return tlaLanguage(async (text) => {
       if (!path.endsWith('.tla')) return [];
       const lint = (worker: WatchedWorker) => ask(worker, { kind: 'lint', input: text }, NEVER);
-      // A round reports a worker that fails.
+      // If the worker fails, the editor shows no errors. The student learns of the failure at the next run.
       return await this.#judge.run(lint, { urgent: true }).catch(() => []);
     });
   }
@@ -76,6 +80,7 @@ async function ask<Kind extends keyof TlaJobs>(
   return (await worker.request(() => request, signal)) as TlaJobs[Kind][1];
 }
 
+/** Downloads a file that is packed with gzip, and unpacks it. */
 async function unpacked(address: string): Promise<Uint8Array> {
   const { ok, status, body } = await fetch(address);
   if (!ok) throw new Error(`${address} answers with status ${status}`);

@@ -8,9 +8,10 @@ import type { WebAnswer } from '../engine/protocol.ts';
 import { checkExample } from './check-example.ts';
 import type { TlaJobs, TlaRequest } from './protocol.ts';
 
+/** The request `start` sets these two: the specification for the judge, and the parser. */
 let source: JudgeSource;
 let parse: Parse;
-/** All exercises of a round have the same text. */
+/** The module that was parsed last. All exercises of a round judge the same text, so it is parsed only once. */
 let last: { readonly text: string; readonly answers: Answers } | null = null;
 
 const HANDLERS: {
@@ -25,11 +26,12 @@ const HANDLERS: {
   },
   judge: ({ text, ...exercise }) =>
     describeExercise(judgeExercise(exercise, answersIn(text), source)),
-  // The judge's reader finds the error of each definition, and names the usual slips.
+  // `readAnswers` parses each definition alone. So it finds an error in each, and can name common mistakes.
   lint: (text) => answersIn(text).unreadable,
   check: (example) => checkExample(example, parse),
 };
 
+/** Parses the student's module into its answers: the definitions that the exercises ask for. */
 function answersIn(text: string): Answers {
   if (last?.text !== text) last = { text, answers: readAnswers(text, parse) };
   return last.answers;

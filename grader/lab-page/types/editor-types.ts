@@ -14,7 +14,10 @@ import type { SourceFiles } from '../lab-site.ts';
 import type { NameDescription, NameSuggestion, SourcePosition } from './protocol.ts';
 import type { TypesClient } from './types-client.ts';
 
-/** The rank of a local variable. Fields that an object lacks come before it, and globals after it. */
+/**
+ * TypeScript ranks its suggestions, and a smaller rank is better. This is the rank of a local variable. CodeMirror
+ * wants a `boost` instead, where larger is better, so a local variable gets 0, and a global gets less.
+ */
 const LOCAL_RANK = 11;
 
 /** The connection between the editor of one file and TypeScript. */
@@ -41,6 +44,7 @@ export class EditorTypes {
     return { files: { ...this.#files(), [this.#path]: doc.toString() }, path: this.#path, at };
   }
 
+  /** Returns the type errors of the file. An unknown name comes with buttons that import it. */
   async #check(state: EditorState): Promise<readonly Diagnostic[]> {
     const position = this.#position(state, 0);
     const problems = await this.#types.ask('problems', position);
@@ -66,6 +70,7 @@ export class EditorTypes {
   }
 
   async #complete(context: CompletionContext): Promise<CompletionResult | null> {
+    // Unless the student asks for it, the list opens only within a name, or after the dot of a member.
     if (!context.explicit && context.matchBefore(/(?:[A-Za-z_$][\w$]*|[\w\])?]\.)$/) === null)
       return null;
     const position = this.#position(context.state, context.pos);
@@ -78,6 +83,7 @@ export class EditorTypes {
     return { from: found.from, options, validFor };
   }
 
+  /** Turns a suggestion into an item of the list. Picking a name from another file also adds its import. */
   #option({ name, source, rank }: NameSuggestion, position: SourcePosition): Completion {
     const option: Completion = {
       label: name,
@@ -108,7 +114,7 @@ export class EditorTypes {
     const { state } = view;
     const details = await this.#types.ask('details', { ...this.#position(state, at), ...name });
     if (details === null) return;
-    // The user may have gone on typing. That is harmless behind the import.
+    // The student may have typed while TypeScript answered. The edits still fit if the text up to `end` is unchanged.
     const end = Math.max(at, ...details.edits.map(({ to }) => to));
     const isSame = view.state.sliceDoc(0, end) === state.sliceDoc(0, end);
     if (isSame) view.dispatch({ changes: details.edits, userEvent: 'input.complete' });

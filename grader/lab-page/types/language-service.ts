@@ -1,4 +1,7 @@
-/** TypeScript's language service on files in memory. */
+/**
+ * Answers the editor's questions with TypeScript's language service. The service sees a file system in memory, with one
+ * folder for the student's files and one for the declarations of the standard library.
+ */
 import ts from 'typescript';
 import type { SourceFiles } from '../lab-site.ts';
 import type {
@@ -12,9 +15,9 @@ import type {
   TypesSetup,
 } from './protocol.ts';
 
-const RAFT = '/raft/';
-const LIBRARIES = '/libraries/';
-/** There is no `package.json` and no `node_modules`, and the libraries are ordinary files. */
+const CODE_FOLDER = '/raft/';
+const LIBRARY_FOLDER = '/libraries/';
+/** Overrides the students' `tsconfig.json`: here is no `node_modules`, and the libraries are ordinary files. */
 const WITHOUT_NODE = {
   module: 'preserve',
   moduleResolution: 'bundler',
@@ -34,9 +37,12 @@ const FORMAT: ts.FormatCodeSettings = {
   indentSize: 2,
   tabSize: 2,
 };
-/** For the grader, any folder named `contract` means the contract, as `../skeleton/contract` does in the reference. */
+/**
+ * Matches the part of an import's path before `contract`, such as `../skeleton/`. The grader takes any folder of that
+ * name for the contract, so the editor must too.
+ */
 const TO_CONTRACT = /^\..*\/(?=contract(\/[^/]+)?$)/;
-/** "Cannot find name", without and with a suggestion. */
+/** The codes of the error "Cannot find name", without and with a suggestion. */
 const UNKNOWN_NAME: readonly number[] = [2304, 2552];
 
 export class RaftLanguageService implements TypeAnswers {
@@ -45,17 +51,17 @@ export class RaftLanguageService implements TypeAnswers {
   #texts: ReadonlyMap<string, string> = new Map();
 
   constructor({ libraries, compilerOptions }: TypesSetup) {
-    this.#libraries = within(LIBRARIES, libraries);
+    this.#libraries = inFolder(LIBRARY_FOLDER, libraries);
     const { options } = ts.convertCompilerOptionsFromJson(
       { ...compilerOptions, ...WITHOUT_NODE },
-      RAFT,
+      CODE_FOLDER,
     );
     const read = (path: string) => this.#texts.get(path) ?? this.#libraries.get(path);
     const host = { fileExists: (path: string) => read(path) !== undefined, readFile: read };
     this.#service = ts.createLanguageService({
       getCompilationSettings: () => options,
-      getCurrentDirectory: () => RAFT,
-      getDefaultLibFileName: () => `${LIBRARIES}lib.d.ts`,
+      getCurrentDirectory: () => CODE_FOLDER,
+      getDefaultLibFileName: () => `${LIBRARY_FOLDER}lib.d.ts`,
       getScriptFileNames: () => [...this.#libraries.keys(), ...this.#texts.keys()].filter(isScript),
       // A text is its own version: TypeScript parses a file again if that differs.
       getScriptVersion: (path) => this.#texts.get(path) ?? '',
@@ -69,7 +75,12 @@ export class RaftLanguageService implements TypeAnswers {
         names.map(({ text }) => {
           const own = ts.resolveModuleName(text, importer, options, host);
           if (own.resolvedModule !== undefined) return own;
-          return ts.resolveModuleName(text.replace(TO_CONTRACT, RAFT), importer, options, host);
+          return ts.resolveModuleName(
+            text.replace(TO_CONTRACT, CODE_FOLDER),
+            importer,
+            options,
+            host,
+          );
         }),
     });
   }
@@ -85,8 +96,11 @@ export class RaftLanguageService implements TypeAnswers {
   }
 
   counts({ files }: TypeQuestion<'counts'>): TypeAnswer<'counts'> {
-    this.#texts = within(RAFT, files);
-    const counts = Object.keys(files).map((path) => [path, this.#errorsIn(RAFT + path).length]);
+    this.#texts = inFolder(CODE_FOLDER, files);
+    const counts = Object.keys(files).map((path) => [
+      path,
+      this.#errorsIn(CODE_FOLDER + path).length,
+    ]);
     return Object.fromEntries(counts.filter(([, count]) => count !== 0));
   }
 
@@ -99,6 +113,7 @@ export class RaftLanguageService implements TypeAnswers {
         name,
         kind,
         source,
+        // `sortText` is a number, such as `11`. A deprecated name has a letter before it, and ranks last as `911`.
         rank: Number.parseInt(sortText.replace(/^\D/, '9'), 10),
       }));
     return { from: found?.optionalReplacementSpan?.start ?? at, names };
@@ -129,10 +144,10 @@ export class RaftLanguageService implements TypeAnswers {
     return found === undefined ? null : { ...descriptionOf(found), ...rangeOf(found.textSpan) };
   }
 
-  /** Takes the files of a question, and returns the name of the one that it is about. */
+  /** Makes the question's files the current ones, and returns the full path of the file that it asks about. */
   #open({ files, path }: TypeQuestion<'problems'>): string {
-    this.#texts = within(RAFT, files);
-    return RAFT + path;
+    this.#texts = inFolder(CODE_FOLDER, files);
+    return CODE_FOLDER + path;
   }
 
   #errorsIn(file: string): readonly ts.Diagnostic[] {
@@ -144,6 +159,7 @@ export class RaftLanguageService implements TypeAnswers {
     return found.filter(({ reportsUnnecessary }) => !reportsUnnecessary);
   }
 
+  /** Returns TypeScript's quick fixes that import an unknown name. */
   #imports(file: string, { from, to }: SourceRange, code: number): TypeProblem['fixes'] {
     return this.#service
       .getCodeFixesAtPosition(file, from, to, [code], FORMAT, PREFERENCES)
@@ -152,7 +168,7 @@ export class RaftLanguageService implements TypeAnswers {
   }
 }
 
-function within(folder: string, texts: SourceFiles): ReadonlyMap<string, string> {
+function inFolder(folder: string, texts: SourceFiles): ReadonlyMap<string, string> {
   return new Map(Object.entries(texts).map(([path, text]) => [folder + path, text]));
 }
 
