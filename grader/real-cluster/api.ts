@@ -5,7 +5,10 @@ import type { Operation } from '../../skeleton/contract/service.ts';
 import { isFromHere } from './from-here.ts';
 import { HttpError } from './http-error.ts';
 
-/** The headers `x-client` and `x-request`. */
+/**
+ * Identifies a request by its headers `x-client` and `x-request`: a client's name and a rising number. A client that
+ * repeats a named request sends the same two headers again, so that the request is executed only once.
+ */
 export interface RequestName {
   readonly client: string;
   readonly request: number;
@@ -13,7 +16,7 @@ export interface RequestName {
 
 export interface KeyRequest {
   readonly operation: Operation;
-  /** `null` if the caller does not repeat its requests. */
+  /** `null` for a request without these headers. */
   readonly name: RequestName | null;
 }
 
@@ -94,6 +97,10 @@ async function readRequest(request: IncomingMessage): Promise<KeyRequest> {
   return { operation: operationOf(request.method, key, value, query), name: nameOf(request) };
 }
 
+/**
+ * Maps an HTTP method to an operation. A PUT with `?was=old` writes only if the value is `old`, and a PUT with `?new`
+ * only if the key has no value. Both are a compare-and-swap.
+ */
 function operationOf(
   method: string | undefined,
   key: string,
@@ -118,7 +125,7 @@ function operationOf(
   }
 }
 
-/** A client that repeats a request sends the same two headers again. */
+/** Reads the headers `x-client` and `x-request`. Returns `null` if the request has neither. */
 function nameOf({ headers }: IncomingMessage): RequestName | null {
   const { 'x-client': client, 'x-request': number } = headers;
   if (client === undefined && number === undefined) return null;

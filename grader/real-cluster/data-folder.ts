@@ -1,8 +1,10 @@
 /**
  * The folder of `cluster --data`, which keeps a cluster's disks from one start to the next.
  *
- * It has `cluster.json`, a folder with a journal for each server, and the file of the named clients. While a cluster
- * runs, `lock` has the id of its process. A folder that is refused stays as it is.
+ * It has a journal for each server, such as `s1/journal`, and the file `clients` of `named-clients.ts`. These files
+ * consist of records, each with a sequence number `n`. The manifest, `cluster.json`, describes the cluster, and notes
+ * how far each file went at the last stop. While a cluster runs, `lock` has the id of its process. A folder that is
+ * refused stays as it is.
  */
 import fs from 'node:fs';
 import { join } from 'node:path';
@@ -45,7 +47,7 @@ export interface DataFolder {
 
 /** The number of servers that a folder belongs to; `undefined` for a new folder. */
 export function serversIn(path: string): number | undefined {
-  return explained(path, () => manifestIn(path)?.servers);
+  return withFolderErrors(path, () => readManifest(path)?.servers);
 }
 
 /**
@@ -54,11 +56,12 @@ export function serversIn(path: string): number | undefined {
  * @throws {@link DataFolderError}
  */
 export function openDataFolder(path: string, shape: ClusterShape): DataFolder {
-  return explained(path, () => {
-    const manifest = manifestIn(path);
+  return withFolderErrors(path, () => {
+    const manifest = readManifest(path);
     if (manifest !== null) requireShape(path, manifest, shape);
     fs.mkdirSync(path, { recursive: true });
-    const unlock = lock(path);
+    const unlock = takeLock(path);
+    /** Checks the files with {@link countRecords}, and writes the new counts into the manifest. */
     const noteRecords = (least: ClusterManifest['records']): ClusterManifest['records'] => {
       const records = countRecords(path, shape, least);
       const next: ClusterManifest = { format: FORMAT, version: VERSION, ...shape, records };
@@ -69,7 +72,7 @@ export function openDataFolder(path: string, shape: ClusterShape): DataFolder {
       const records = noteRecords(manifest?.records ?? {});
       const close = (): void => {
         try {
-          explained(path, () => noteRecords(records));
+          withFolderErrors(path, () => noteRecords(records));
         } finally {
           unlock();
         }
@@ -82,15 +85,15 @@ export function openDataFolder(path: string, shape: ClusterShape): DataFolder {
   });
 }
 
-/** Returns `null` for a folder that is missing or empty. */
-function manifestIn(path: string): ClusterManifest | null {
+/** Reads a folder's manifest. Returns `null` if the folder is missing or empty, and refuses one with other files. */
+function readManifest(path: string): ClusterManifest | null {
   if (path === '') throw new DataFolderError('--data is empty. Give it the name of a folder.');
   if (!fs.existsSync(path)) return null;
   if (!fs.statSync(path).isDirectory()) {
     throw new DataFolderError(`${path} is a file. Give --data a folder.`);
   }
   const names = listFolderSync(path);
-  if (names.includes(MANIFEST)) return parsedManifest(join(path, MANIFEST));
+  if (names.includes(MANIFEST)) return parseManifest(join(path, MANIFEST));
   const harmless = [LOCK, `${MANIFEST}.new`, '.gitignore', '.gitkeep', 'lost+found'];
   const other = names.find((name) => !harmless.includes(name));
   if (other === undefined) return null;
@@ -99,7 +102,7 @@ function manifestIn(path: string): ClusterManifest | null {
   );
 }
 
-function parsedManifest(file: string): ClusterManifest {
+function parseManifest(file: string): ClusterManifest {
   const text = fs.readFileSync(file, 'utf8').trim();
   let found: Partial<ClusterManifest> | null = null;
   try {
@@ -141,7 +144,11 @@ function requireShape(path: string, kept: ClusterShape, wanted: ClusterShape): v
   );
 }
 
-/** Reads all files, and returns the `n` of the last record in each. */
+/**
+ * Reads all files, and returns the `n` of the last record in each.
+ *
+ * @param least - The counts from an earlier time. A file that now ends before its count is damaged.
+ */
 function countRecords(
   path: string,
   { servers }: ClusterShape,
@@ -161,7 +168,7 @@ function countRecords(
 }
 
 /** Takes the lock, also from a process that has ended. Returns a function that releases it. */
-function lock(path: string): () => void {
+function takeLock(path: string): () => void {
   const file = join(path, LOCK);
   const busy = (owner: string): DataFolderError =>
     new DataFolderError(
@@ -183,6 +190,7 @@ function lock(path: string): () => void {
 
 function isRunning(pid: number): boolean {
   try {
+    // Signal 0 only tests whether the process exists. `EPERM` means that it belongs to another user.
     return process.kill(pid, 0);
   } catch (error) {
     return codeOf(error) === 'EPERM';
@@ -190,7 +198,7 @@ function isRunning(pid: number): boolean {
 }
 
 /** Turns damage, and errors of the file system, into a {@link DataFolderError}. */
-function explained<T>(path: string, action: () => T): T {
+function withFolderErrors<T>(path: string, action: () => T): T {
   try {
     return action();
   } catch (error) {

@@ -1,4 +1,10 @@
-/** Numbers the events of all real servers in a single sequence. */
+/**
+ * Numbers the events of all real servers in a single sequence, as a trace needs it.
+ *
+ * A real server knows only timestamps: `at` is the time of its step in microseconds, and `sentAt` that of the step that
+ * sent its message. In a trace, an event has a number `n` and a time in milliseconds since the start, and `sentAt` is
+ * the number of the sending event. This class converts the first form to the second. It must get the events in order.
+ */
 import type { EventHead, ReceiptHead } from '../trace/event.ts';
 import type { RecordedInput } from './recorder.ts';
 
@@ -7,11 +13,11 @@ export class EventOrder {
   readonly #stepsMax: number;
   #n = 0;
   #start: number | null = null;
-  /** The numbers of the newest steps, by server and time. */
+  /** The event numbers of the newest steps. A key is a server and a timestamp, such as `s1 81234567`. */
   readonly #steps = new Map<string, number>();
 
   /**
-   * @param slowness - See `SLOWNESS`. Event times are divided by this factor to match the timer durations.
+   * @param slowness - The factor by which real timers are slower than the Raft asks. Times are divided by it.
    * @param stepsMax - The number of recent steps to remember, for matching a message to the step that sent it.
    */
   constructor(slowness: number, stepsMax = Number.POSITIVE_INFINITY) {
@@ -19,7 +25,7 @@ export class EventOrder {
     this.#stepsMax = stepsMax;
   }
 
-  /** Returns the number and the time of the next event. For `at`, see `RecordedInput`. */
+  /** Returns the number and the time of the next event, whose timestamp is `at`. */
   next(at: number): EventHead {
     this.#start ??= at;
     this.#n += 1;

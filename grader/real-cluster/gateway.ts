@@ -1,11 +1,18 @@
-/** Turns the HTTP requests that reach one server into calls of clients. */
+/**
+ * Handles the key-value requests that reach one server over HTTP. A follower redirects them to the leader, and a server
+ * that knows no leader holds them until it does.
+ *
+ * The leader executes a request through a client: the service's own `Client` code, which runs in this process, and
+ * talks to the service like any other client. A named write, with the headers `x-client` and `x-request`, goes to
+ * `NamedClients` instead, which recognizes repeated requests.
+ */
 import type { Operation, RaftStatus } from '../../skeleton/contract/service.ts';
 import type { KeyRequest, Reply, RequestName } from './api.ts';
 import type { RealClient } from './real-clients.ts';
 
 /** The parts of a server that a gateway needs. */
 export interface GatewayServer {
-  /** True if a read is known to get no entry, so that nothing remains of it after a timeout. */
+  /** True if reads never enter the log. A read that times out is then certain not to be executed later. */
   readonly readsSkipLog: boolean;
   status(): RaftStatus;
   /** Starts a client in this process. */
@@ -43,8 +50,11 @@ export class Gateway {
     this.#server = server;
   }
 
+  /** Answers a request, at the latest after {@link ANSWER_MAX_MS}. */
   ask(request: KeyRequest): Promise<Reply> {
     return new Promise((resolve) => {
+      // Cleans up after a timeout, and returns the reply for it. `begin` replaces it once the request is being
+      // executed.
       let giveUp = (): Reply => {
         this.#waiting.delete(begin);
         return NOT_DONE;
@@ -64,7 +74,7 @@ export class Gateway {
     });
   }
 
-  /** Must be called after each step of the server's Raft. */
+  /** Tries the waiting requests again, as a leader may now be known. Must be called after each step of the Raft. */
   wake(): void {
     if (this.#waiting.size === 0) return;
     const waiting = [...this.#waiting];
@@ -72,9 +82,12 @@ export class Gateway {
     for (const begin of waiting) begin();
   }
 
-  /** Returns a function that stops waiting for the answer. */
+  /**
+   * Starts a request on the leader, and calls `answer` with its reply. Returns the function to call after a timeout,
+   * which abandons the request, and returns the reply to send instead.
+   */
   #execute({ operation, name }: KeyRequest, answer: (reply: Reply) => void): () => Reply {
-    // A read changes nothing, so it needs no name.
+    // Repeating a read does no harm, so even a named read uses an ordinary client.
     const isRead = operation.type === 'get';
     const failure = isRead && this.#server.readsSkipLog ? NOT_DONE : UNKNOWN;
     if (name !== null && !isRead) {
@@ -93,12 +106,14 @@ export class Gateway {
     };
   }
 
+  /** Returns the most recently used idle client, or a new one if the service may have evicted its session. */
   #takeClient(): RealClient {
     const idle = this.#idle.pop();
     if (idle === undefined) return this.#server.open();
     const { client, since, commitIndex } = idle;
-    // Only the log evicts sessions.
+    // A service evicts sessions only when it applies entries. So the session is safe if nothing was committed since.
     if (commitIndex === this.#commitIndex || performance.now() - since < IDLE_MAX_MS) return client;
+    // The other idle clients are even older.
     for (const old of [idle, ...this.#idle.splice(0)]) old.client.close();
     return this.#server.open();
   }

@@ -30,15 +30,15 @@ export interface HostOptions {
 }
 
 export interface HostServices {
-  /** Must not give the server an input. For `sentAt`, see `LinkParcel`. */
+  /** Sends a message. `sentAt` is the timestamp of the sending step. It must not start another step of this server. */
   send(message: Message, sentAt: number): void;
-  /** Called after each step but the first. The event's `n` and `sentAt` hold recording timestamps, not event numbers. */
+  /** Called after each step but the first. The event has no number yet, so its `n` and `sentAt` are timestamps. */
   stepped(event: StepEvent): void;
 }
 
 export class Host {
   readonly #options: HostOptions;
-  readonly #around: HostServices;
+  readonly #services: HostServices;
   readonly #machine: Machine;
   readonly #environment: Environment;
   readonly #timers: Readonly<Record<TimerName, RealTimer>> = {
@@ -46,11 +46,11 @@ export class Host {
     heartbeat: new RealTimer(() => this.step({ type: 'heartbeatTimeout' })),
   };
 
-  constructor(options: HostOptions, around: HostServices) {
+  constructor(options: HostOptions, services: HostServices) {
     const { run, place, subject, journal, recorder } = options;
     const id = run.servers[place] ?? '';
     this.#options = options;
-    this.#around = around;
+    this.#services = services;
     this.#machine = new Machine(id, place);
     this.#machine.booted = withoutRunBudget(subject.boot(place, exportOf(run)));
     this.#machine.disk = journal.state;
@@ -70,17 +70,19 @@ export class Host {
     return this.#machine.state as ServerState;
   }
 
+  /** Handles a message from another server. Drops a custom message if the Raft has no handler for those. */
   deliver(message: Message, sentAt: number): void {
-    const isUnknown =
+    const hasNoHandler =
       message.type === 'Custom' && this.#machine.booted?.raft.handleCustom === undefined;
-    if (!isUnknown) this.step({ type: 'deliver', message }, sentAt);
+    if (!hasNoHandler) this.step({ type: 'deliver', message }, sentAt);
   }
 
   /** Handles an input, and carries out all effects before it returns. */
   step(input: Input, sentAt?: number): void {
-    this.#around.stepped(this.#take(input, sentAt));
+    this.#services.stepped(this.#take(input, sentAt));
   }
 
+  /** Takes one step: records the input, calls the handler, and carries out its effects. */
   #take(input: Input, sentAt?: number): StepEvent {
     freezeJson(input);
     const { journal, recorder } = this.#options;
@@ -90,6 +92,7 @@ export class Host {
     });
     const result = this.#machine.call(input, this.#environment);
     for (const effect of result.effects) {
+      // An earlier `persist` must be on the disk before the next effect, such as the reply that grants a vote.
       if (!mayPrecedeSync(effect, input, result)) journal.sync();
       this.#carryOut(effect, at);
     }
@@ -105,7 +108,7 @@ export class Host {
         this.#machine.disk = effect.state;
         break;
       case 'send':
-        this.#around.send(effect.message, at);
+        this.#services.send(effect.message, at);
         break;
       case 'setTimer':
         this.#timers[effect.timer].set(effect.ms);
@@ -134,14 +137,16 @@ function mayPrecedeSync(effect: Effect, input: Input, { before, state }: StepRes
 }
 
 /**
- * Each handler call keeps its budget of loop turns. Their sum and the copies have no limit, because a real server may
- * run for days, and its log can have any length.
+ * Lifts the limits that the simulator sets for a whole run: on the sum of loop iterations, and on copied objects. A
+ * real server may run for days, and its log can have any length. Each single handler call keeps its limit on
+ * iterations.
  */
 export function withoutRunBudget<B extends Pick<Booted, 'beginCall'>>(booted: B): B {
   return {
     ...booted,
     beginCall() {
       booted.beginCall('only-ticks');
+      // The caller adds up the iterations that this function reports, so it reports none.
       return 0;
     },
   };

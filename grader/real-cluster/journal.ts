@@ -13,7 +13,7 @@ import { RecordFile } from './record-file.ts';
 /** The name of the file in a server's folder. */
 export const JOURNAL = 'journal';
 
-/** The file grows in steps of this size, see `RecordFile.append`. */
+/** The file grows by this many zeros at a time, which later records overwrite. That makes most syncs faster. */
 const SPARE_BYTES = 65_536;
 
 interface JournalRecord extends StateText<PersistentState> {
@@ -27,7 +27,7 @@ export class Journal {
   /** The number of states that were written since the server's first start. */
   persists = 0;
   readonly #file: RecordFile<JournalRecord>;
-  /** The bytes of the snapshot that this process wrote last, minus the bytes of the records after it. */
+  /** The size of the last snapshot that this process wrote, minus the size of all records since, in bytes. */
   #snapshotSurplus = 0;
 
   constructor(folder: string) {
@@ -37,7 +37,7 @@ export class Journal {
     });
   }
 
-  /** True if the log takes more space than the snapshot before it. */
+  /** True if the records since the last snapshot take at least as much space as it does. A new one then pays off. */
   get hasOutgrownSnapshot(): boolean {
     return this.#snapshotSurplus <= 0;
   }
@@ -46,6 +46,7 @@ export class Journal {
   write(state: PersistentState): void {
     const isNewFile = snapshotIndex(state) !== snapshotIndex(this.state ?? emptyDisk);
     const record = { n: this.persists + 1, ...textOfState(isNewFile ? null : this.state, state) };
+    // The previous record must be on the disk first. Otherwise a power failure could keep this one, and lose that one.
     this.sync();
     if (isNewFile) this.#snapshotSurplus = this.#file.replace([record]);
     else this.#snapshotSurplus -= this.#file.append(record, SPARE_BYTES);

@@ -1,7 +1,8 @@
 /**
  * The network between real servers: a TCP connection for each direction.
  *
- * A message that cannot be sent now is lost, as Raft expects.
+ * A message that cannot be sent now is lost, as Raft expects. That includes a message to a receiver that is far behind
+ * with reading. To tell the sender how far it has read, a receiver sends receipts back on the same connection.
  */
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { Message, ServerId } from '../../skeleton/contract/index.ts';
@@ -13,14 +14,15 @@ export type LinkParcel =
   /** `sentAt` is the time of the step that sent it, see `RecordedInput.at`. */
   { readonly message: Message; readonly sentAt: number } | { readonly packet: Packet };
 
-/** The maximum size of a parcel in bytes. A snapshot is one parcel, and Node.js has no longer strings. */
+/** The maximum size of a parcel in bytes: that of the longest string in Node.js. A whole snapshot is one parcel. */
 const PARCEL_MAX = 536_870_888;
 /**
- * A receiver that is this many bytes behind loses further parcels. The limit for a Raft is low, because a leader may
- * repeat all unacknowledged entries in each message. A slow follower would have ever more to read, and never catch up.
+ * A receiver that is this many bytes behind loses further parcels. Messages of a Raft have the low limit, because a
+ * leader may repeat all unacknowledged entries in each message. A slow follower would have ever more to read, and never
+ * catch up. Packets have the high limit.
  */
 const UNREAD_MAX = { low: 500_000, high: 16_000_000 };
-/** A receiver sends one byte back for each block of this size that it has read. */
+/** A receiver sends one byte back, a receipt, for each block of this size that it has read. */
 const RECEIPT_BYTES = 65_536;
 
 interface LinkConnection {
@@ -35,7 +37,7 @@ export class Links {
   ports: ReadonlyMap<ServerId, number> = new Map();
   /** The servers that get no messages from this one: a partition. */
   cut: readonly ServerId[] = [];
-  /** True if the Raft has a window of its own. It then gets the high limit, so that a whole window fits. */
+  /** True for a pipelined Raft, which limits its unacknowledged entries itself. Its messages get the high limit. */
   isPipelined = false;
   readonly #token: string;
   readonly #connections = new Map<ServerId, LinkConnection>();
@@ -68,7 +70,8 @@ export class Links {
       connection.unread += frame.length;
       socket.write(frame);
     };
-    // A leader may send a whole snapshot with each entry to a server that is down. That must cost nothing.
+    // A parcel is encoded only once the connection stands. A leader may send a whole snapshot with each entry to a
+    // server that is down, and encoding those would slow it down.
     if (socket.connecting) socket.once('connect', write);
     else write();
   }
@@ -87,6 +90,7 @@ export class Links {
   }
 }
 
+/** Returns the parcels that `data` completes. Closes the connection if the data is invalid, or lacks the token. */
 function parcelsIn(reader: FrameReader, data: Buffer, socket: Socket): readonly LinkParcel[] {
   try {
     return reader.read(data) as readonly LinkParcel[];

@@ -7,7 +7,7 @@ import type { EventLine } from '../trace/lines.ts';
 import type { Reply, RequestName } from './api.ts';
 import type { ServiceChoice } from './service-choice.ts';
 
-/** The home of the parent's clients, see `homeOf`. */
+/** The name of the parent process. The ids of its clients begin with `c/`, so packets for them are routed to it. */
 export const PARENT = 'c';
 
 /** The ports of a server on this machine. */
@@ -26,11 +26,11 @@ export interface ServerOptions {
   /** The folders of the journal and of the recording. */
   readonly disk: string;
   readonly recording: string;
-  /** See `Links`. */
+  /** The cluster's secret. A server closes TCP connections that lack it. */
   readonly token: string;
   readonly limits: ServiceLimits;
   readonly hasSnapshots: boolean;
-  /** Reports each step, see `Reporter`. */
+  /** True if the server sends its steps to the parent, for the page that shows the cluster. */
   readonly reports: boolean;
   /** The ports to use if they are free. 0 means any. */
   readonly ports: Ports;
@@ -50,11 +50,11 @@ export interface Neighbours {
 export type ServerMessage =
   /** The server is up. */
   | { readonly ports: Ports }
-  /** A step, see `Reporter`. */
+  /** A step of the server, as a line of a trace. */
   | { readonly line: EventLine }
   /** A packet for a client of the parent. */
   | { readonly packet: Packet }
-  /** A request for `NamedClients`. Its reply has the same ticket. */
+  /** An HTTP request with `x-client`, which the parent executes (`named-clients.ts`). The reply has the same ticket. */
   | { readonly ticket: number; readonly name: RequestName; readonly operation: Operation }
   /** A handler of the Raft or of `kv.ts` failed, and the server is exiting. The text describes the error. */
   | { readonly problem: string; readonly inService: boolean };

@@ -1,12 +1,13 @@
 /**
- * The clients of HTTP requests that have the headers `x-client` and `x-request`.
+ * Executes a write at most once, even if an HTTP caller repeats it. Such a caller names itself in the header
+ * `x-client`, and numbers its requests in `x-request`.
  *
- * Only a `Client` reducer knows how to repeat a request for its service. So each name gets one, in the process that
- * started the servers. It outlives every server, and a repeated request waits for the same call, whichever server it
- * came to.
+ * Each service has its own way to recognize repeats, which only its `Client` code knows. So each name gets such a
+ * client. It lives in the parent process, which started the servers, and survives their crashes. A repeated request
+ * waits for the call that the first one began, whichever server it came to.
  *
- * The number of each name's last request is never forgotten. Otherwise request 1 of an evicted client would look like
- * request 1 of a new one.
+ * The number of clients is limited, but the number of each name's last request is never forgotten. Otherwise a repeat
+ * of request 1 by an evicted client would look like request 1 of a new one.
  */
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
 import type { Operation } from '../../skeleton/contract/service.ts';
@@ -61,10 +62,14 @@ export class NamedClients {
       this.#last.set(last.client, last);
       this.#records = n;
     });
+    // Compacts the file to one record for each name.
     this.#file.replace([...this.#last.values()].map((last) => ({ n: this.#records, ...last })));
   }
 
-  /** Executes a request, unless its number has been used. `leader` is the server that got it. */
+  /**
+   * Executes a request with a new number. A repeat of the last request gets the same reply, if that is still known. Any
+   * other request gets status 410. `leader` is the server that got the request.
+   */
   async ask(name: RequestName, operation: Operation, leader: ServerId): Promise<Reply> {
     const last = this.#last.get(name.client);
     if (last === undefined || name.request > last.request)
@@ -110,6 +115,7 @@ export class NamedClients {
     caller.close();
   }
 
+  /** Remembers a name's last request, and appends it to the file. */
   #note(last: LastRequest): void {
     this.#last.set(last.client, last);
     this.#records += 1;

@@ -1,4 +1,7 @@
-/** The clients in one process: `Client` reducers with real timers, and a promise for each call. */
+/**
+ * Runs clients of the key-value service in one process. A client is the service's `Client` reducer with a real timer,
+ * and each of its calls returns a promise. Its id begins with its home, the name of its process: `s1/Xk3fQ9aB.7`.
+ */
 import { randomBytes } from 'node:crypto';
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
 import type { Operation, Packet } from '../../skeleton/contract/service.ts';
@@ -19,11 +22,11 @@ export interface RealClient {
 }
 
 export interface RealClientsOptions {
-  /** The name of this process, see {@link homeOf}. */
+  /** The name of this process: a server's id, or `c` for the process that started the servers. */
   readonly home: string;
   readonly servers: readonly ServerId[];
   readonly subject: ServiceSubject;
-  /** Must not give a client a packet before it returns. */
+  /** Sends a client's packet. It must not deliver a packet to a client before it has returned. */
   send(packet: Packet): void;
   /** Called if a handler fails. That client is closed. */
   fail(error: unknown): void;
@@ -47,7 +50,7 @@ export class RealClients {
     this.#prefix = `${options.home}/${randomBytes(6).toString('base64url')}.`;
   }
 
-  /** @param first - The server that comes first in the client's list, because it probably leads. */
+  /** Starts a client. The server `first` comes first in its list of servers, because it probably leads. */
   open(first?: ServerId): RealClient {
     this.#opened += 1;
     const id = `${this.#prefix}${this.#opened}`;
@@ -77,6 +80,7 @@ class RunningClient implements RealClient {
   readonly #timer = new RealTimer(() => this.take({ type: 'timeout' }));
   /** `null` once the client is closed. */
   #host: ClientHost | null;
+  /** Resolves the promise of the open call. */
   #end: (output: Json | undefined) => void = () => {};
 
   constructor(id: string, options: RealClientsOptions, onClose: () => void) {
@@ -103,6 +107,7 @@ class RunningClient implements RealClient {
     });
   }
 
+  /** Gives an input to the client's handler, and carries out the effects. A handler that fails closes the client. */
   take(input: ClientInput): void {
     freezeJson(input);
     try {

@@ -1,4 +1,9 @@
-/** A cluster of real servers: one process per server, all on this machine. */
+/**
+ * A cluster of real servers: one process per server, all on this machine.
+ *
+ * This class lives in their parent process. It starts, kills, pauses and partitions the servers, and runs clients of
+ * its own. The servers talk to each other over TCP, and to the parent with the messages of `messages.ts`.
+ */
 import { type ChildProcess, fork } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
@@ -32,7 +37,7 @@ import { type ChosenService, failureOf } from './service-choice.ts';
 export interface RealClusterOptions {
   /** The Raft. */
   readonly code: CompiledCode;
-  /** The servers run the export `pipelined`. */
+  /** True if the servers run the export `pipelined`: a Raft that sends entries without waiting for each reply. */
   readonly isPipelined?: boolean;
   readonly service: ChosenService;
   /** The number of servers. */
@@ -128,7 +133,7 @@ export class RealCluster {
     const code: ServerCode = { raft: options.code, service: options.service.choice };
     writeFileSync(join(options.folder, CODE_FILE), JSON.stringify(code));
     const cluster = new RealCluster(options);
-    const failures = await Promise.all(cluster.run.servers.map((server) => cluster.#start(server)));
+    const failures = await Promise.all(cluster.run.servers.map((server) => cluster.#spawn(server)));
     const failure = failures.find((one) => one !== null);
     if (failure === undefined) return cluster;
     await cluster.stop();
@@ -170,12 +175,15 @@ export class RealCluster {
   /** Starts a server, unless it is up. Resolves when it accepts requests. */
   async start(server: ServerId): Promise<void> {
     if (this.#processes.has(server)) return;
-    const failure = await this.#start(server);
+    const failure = await this.#spawn(server);
     if (failure !== null) this.#options.onEnd?.(server, `its program cannot start: ${failure}`);
   }
 
-  /** Returns `null`, or the reason why the program did not start. A server reports the errors of its Raft itself. */
-  async #start(server: ServerId): Promise<string | null> {
+  /**
+   * Starts a server's process, and waits until it listens or has ended. Returns the reason if the program itself could
+   * not start, and otherwise `null`. An error in the student's code is no such reason: it goes to `onEnd`.
+   */
+  async #spawn(server: ServerId): Promise<string | null> {
     const { program, showsOutput = false } = this.#options;
     const child = fork(program, [JSON.stringify(this.#serverOptions(server))], {
       execArgv: [],
@@ -188,25 +196,26 @@ export class RealCluster {
       child.on('message', (message: ServerMessage) => {
         startup.ready();
         if ('problem' in message) problem = message.problem;
-        this.#hear(server, child, message);
+        this.#handleMessage(server, child, message);
         if ('problem' in message || 'ports' in message) resolve(null);
       });
       // Records the crash on `disconnect`, because all of the server's reports have arrived by then.
       child.on('disconnect', () => this.live.add({ kind: 'crash', n: 0, at: clock(), server }));
       child.on('error', () => {}); // `close` follows
       child.on('close', (status, signal) => {
-        const isKilled = this.#processes.get(server) !== child;
-        const hasFailed = !isKilled && !startup.isReady && signal === null;
-        if (!isKilled) this.#processes.delete(server);
-        if (!isKilled && !hasFailed) this.#options.onEnd?.(server, problem);
-        resolve(hasFailed ? startup.failure({ status }) : null);
+        // `kill` removes a process from the map before it ends it.
+        const isKilledByUs = this.#processes.get(server) !== child;
+        const hasFailedToStart = !isKilledByUs && !startup.isReady && signal === null;
+        if (!isKilledByUs) this.#processes.delete(server);
+        if (!isKilledByUs && !hasFailedToStart) this.#options.onEnd?.(server, problem);
+        resolve(hasFailedToStart ? startup.failure({ status }) : null);
       });
     });
-    this.#introduce();
+    this.#sendNeighbours();
     return failure;
   }
 
-  #hear(server: ServerId, child: ChildProcess, message: ServerMessage): void {
+  #handleMessage(server: ServerId, child: ChildProcess, message: ServerMessage): void {
     if ('line' in message) {
       this.live.add(message.line);
     } else if ('packet' in message) {
@@ -222,6 +231,7 @@ export class RealCluster {
     }
   }
 
+  /** Sends a packet from a client in this process to its server. Drops it if that server is down or far behind. */
   #route(packet: Packet): void {
     const child = this.#processes.get(homeOf(packet.to));
     if (!child?.connected) return;
@@ -257,14 +267,14 @@ export class RealCluster {
   /** Partitions a server from all others. */
   isolate(server: ServerId): void {
     this.#isolated.add(server);
-    this.#introduce();
+    this.#sendNeighbours();
     this.#recordLinks(`${server} is partitioned`);
   }
 
   /** Ends all partitions. */
   heal(): void {
     this.#isolated.clear();
-    this.#introduce();
+    this.#sendNeighbours();
     this.#recordLinks('all servers are connected');
   }
 
@@ -278,6 +288,7 @@ export class RealCluster {
     return { run: this.run, folder, slowness: SLOWNESS, down, changes: this.#changes };
   }
 
+  /** Notes a pause or a change of the links, both for the recording and for those who watch. */
   #record(text: string, change: WorldChange): void {
     const recorded = { at: clock(), text, change };
     this.#changes.push(recorded);
@@ -293,7 +304,7 @@ export class RealCluster {
   }
 
   /** Tells all servers where the others are, and which of them they can reach. */
-  #introduce(): void {
+  #sendNeighbours(): void {
     const ports = Object.fromEntries(this.#ports);
     for (const [server, child] of this.#processes) {
       const cut = this.#isolated.has(server) ? this.run.servers : [...this.#isolated];
@@ -321,7 +332,10 @@ export class RealCluster {
   }
 }
 
-/** A message to a server that is down is lost. Without a callback, its `error` event would make `kill` fail. */
+/**
+ * Sends a message to a server, unless it is down. The empty callback swallows a failure to send. Without it, the
+ * failure would be an `error` event, which rejects the `once` in `kill`.
+ */
 function tell(child: ChildProcess, message: ParentMessage): void {
   if (child.connected) child.send(message, () => {});
 }

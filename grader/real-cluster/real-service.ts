@@ -1,4 +1,9 @@
-/** The service of a real server: connects its handlers to the server's Raft, a real timer and the network. */
+/**
+ * The service of a real server: connects its handlers to the server's Raft, a real timer and the network.
+ *
+ * Packets and the Raft's outputs, such as applied entries, first wait in queues. The service then handles all of them
+ * in one turn. That lets it propose many requests as one batch, which needs only one write to the disk.
+ */
 
 import type { Json, ServerId } from '../../skeleton/contract/index.ts';
 import type { Packet, RaftStatus, ServiceLimits } from '../../skeleton/contract/service.ts';
@@ -19,7 +24,7 @@ export interface RealServiceOptions {
   readonly servers: readonly ServerId[];
   readonly subject: ServiceSubject;
   readonly limits: ServiceLimits;
-  /** It has taken its first step. */
+  /** The server's Raft. It must have been started. */
   readonly raft: Host;
   readonly journal: Journal;
   /** False for a Raft without lab 2D. */
@@ -31,7 +36,7 @@ export interface RealServiceOptions {
 const LOG_GROWTH_MAX = 10;
 /** The time that slow followers get before a leader takes its snapshot, in milliseconds. */
 const SNAPSHOT_DELAY_MS = 50;
-/** A follower's service gets the entries of this many milliseconds at once, and leaves the processor to the leader. */
+/** A follower delays its turn by this many milliseconds. It then applies many entries at once, which is cheaper. */
 const FOLLOWER_LAG_MS = 10;
 
 export class RealService {
@@ -40,8 +45,8 @@ export class RealService {
   #status: RaftStatus | null = null;
   /** The packets that wait for the next turn. */
   readonly #packets: Packet[] = [];
-  #isPlanned = false;
-  #isLagging = false;
+  #isTurnScheduled = false;
+  #isTurnDelayed = false;
 
   constructor(options: RealServiceOptions) {
     const { id, servers, subject, limits, raft, send } = options;
@@ -54,13 +59,13 @@ export class RealService {
       log: {
         status: () => this.status(),
         propose: (command) => afterPromises(() => raft.step({ type: 'clientRequest', command })),
-        snapshot: (index, data) => this.#planSnapshot(index, data),
+        snapshot: (index, data) => this.#scheduleSnapshot(index, data),
       },
       outlet: { send, setTimer: (ms) => timer.set(ms) },
     });
   }
 
-  /** The replicated state after all entries that the Raft has applied. */
+  /** Lets the service handle all entries that the Raft has applied, and returns its replicated state. */
   caughtUp(): Json {
     this.#host.drain();
     return this.#host.state.replicated;
@@ -77,32 +82,32 @@ export class RealService {
 
   receive(packet: Packet): void {
     this.#packets.push(packet);
-    this.#plan();
+    this.#scheduleTurn();
   }
 
-  /** Must be called after each step of the Raft. */
+  /** Queues the outputs of a step of the Raft for the service. Must be called after each step. */
   follow(step: StepEvent): void {
     for (const output of outputsOf(step)) this.#host.enqueue(output);
     if (this.#host.queued === 0) return;
-    if (step.state.role === 'follower') this.#planLater();
-    else this.#plan();
+    if (step.state.role === 'follower') this.#scheduleTurnLater();
+    else this.#scheduleTurn();
   }
 
-  #planLater(): void {
-    if (this.#isLagging) return;
-    this.#isLagging = true;
+  #scheduleTurnLater(): void {
+    if (this.#isTurnDelayed) return;
+    this.#isTurnDelayed = true;
     setTimeout(() => {
-      this.#isLagging = false;
-      this.#plan();
+      this.#isTurnDelayed = false;
+      this.#scheduleTurn();
     }, FOLLOWER_LAG_MS);
   }
 
-  /** Plans a turn after all pending I/O. Packets come first, so that the requests in them can join the next batch. */
-  #plan(): void {
-    if (this.#isPlanned) return;
-    this.#isPlanned = true;
+  /** Schedules a turn after all pending I/O. Packets come first, so that their requests can join the next batch. */
+  #scheduleTurn(): void {
+    if (this.#isTurnScheduled) return;
+    this.#isTurnScheduled = true;
     setImmediate(() => {
-      this.#isPlanned = false;
+      this.#isTurnScheduled = false;
       for (const packet of this.#packets.splice(0)) this.#take({ type: 'receive', packet });
       this.#host.drain();
     });
@@ -113,8 +118,11 @@ export class RealService {
     this.#host.take(input);
   }
 
-  /** A leader that discarded an entry before a follower has acknowledged it would have to send the whole store. */
-  #planSnapshot(index: number, data: Json): void {
+  /**
+   * Passes a snapshot on to the Raft. A leader first waits a moment if a follower lacks entries that the snapshot would
+   * discard. Otherwise it would have to send that follower the whole store.
+   */
+  #scheduleSnapshot(index: number, data: Json): void {
     const { id, servers, raft } = this.#options;
     const { role, matchIndex } = raft.state;
     const isNeeded =
@@ -124,8 +132,8 @@ export class RealService {
   }
 
   /**
-   * A snapshot writes the whole store. So it waits until the log is as large as the previous snapshot, and its cost per
-   * write does not grow with the store (dissertation §5.1.2).
+   * Gives the Raft a snapshot, or skips it if the log is still smaller than the previous snapshot. A snapshot writes
+   * the whole store, and this rule keeps its cost per write from growing with the store (dissertation §5.1.2).
    */
   #snapshot(index: number, data: Json): void {
     const { raft, journal, limits, hasSnapshots } = this.#options;

@@ -36,10 +36,12 @@ export class RecordFile<T extends object> {
   }
 
   /**
-   * Returns the record's size in bytes. It now survives `kill -9`, and after {@link sync} also a power failure.
+   * Appends a record, and returns its size in bytes. It now survives `kill -9`, and after {@link sync} also a power
+   * failure.
    *
    * @param spare - The number of zeros to add if the file must grow. The next records overwrite them, so their `sync`
-   *   need not write a new file size. Then sync each record before the next: a disk overwrites in any order.
+   *   need not write a new file size, and is faster. With spare zeros, sync each record before you append the next.
+   *   Otherwise the disk may write the later one first, and a power failure would leave a file that looks damaged.
    */
   append(record: T, spare = 0): number {
     const bytes = bytesOf(record);
@@ -124,7 +126,10 @@ function textAt(content: Buffer, place: number): Buffer | null {
   return isWhole && crc32(text) === content.readUInt32LE(place + 4) ? text : null;
 }
 
-/** The text of each record starts with a brace, so only those places need a test. */
+/**
+ * True if a valid record follows the bad one at `place`. The text of each record starts with a brace, so it tests only
+ * the places that have one.
+ */
 function hasRecordAfter(content: Buffer, place: number): boolean {
   let brace = content.indexOf('{', place + HEAD_BYTES + 1);
   while (brace >= 0 && textAt(content, brace - HEAD_BYTES) === null) {

@@ -40,18 +40,18 @@ export interface RealRun {
 export interface RealResult extends RunResult {
   /** True if a recording reached its size limit, so that the later steps of all servers are not judged. */
   readonly isCut: boolean;
-  /** Replays the judged events. Each has its own log, so a long run does not fit in memory. */
+  /** Replays the judged events, one at a time. They are not stored, because each holds a whole log. */
   replay(): Iterable<TraceEvent>;
 }
 
 export function judgeRealRun(real: RealRun, { subject, properties }: Judged): RealResult {
   const { run } = real;
-  const { moments, isCut } = momentsOf(real);
+  const { timeline, isCut } = readTimeline(real);
   const watch = watchAll(properties, run);
   let ended = new RunEnded('passed', '');
   let last: EventHead = { n: 0, at: 0 };
   try {
-    for (const event of eventsOf(real, moments, subject)) {
+    for (const event of replayEvents(real, timeline, subject)) {
       last = event;
       const violation = watch(event);
       if (violation !== null) throw verdictOfViolation(violation);
@@ -61,7 +61,7 @@ export function judgeRealRun(real: RealRun, { subject, properties }: Judged): Re
     ended = error;
   }
   function* replay(): Generator<TraceEvent> {
-    for (const event of eventsOf(real, moments, subject)) {
+    for (const event of replayEvents(real, timeline, subject)) {
       yield event;
       if (event.n === last.n || event.kind === 'fault') return;
     }
@@ -71,18 +71,22 @@ export function judgeRealRun(real: RealRun, { subject, properties }: Judged): Re
   return { ...result, recording };
 }
 
-/** An input, and the crash that followed it, if any. */
-interface RecordedMoment extends RecordedInput {
-  /** The number of states that the server had persisted when it crashed. Absent if no crash followed this input. */
+/** A recorded input, and the crash that followed it, if any. */
+interface InputWithCrash extends RecordedInput {
+  /**
+   * The number of `persist` effects that the server had completed in its whole life when it crashed. It tells whether
+   * the crash interrupted this step. It is infinite if the server never restarted, and absent if no crash followed.
+   */
   readonly crashedWith?: number;
 }
 
-type RecordedMoments = readonly (RecordedMoment | RecordedChange)[];
+/** The inputs of all servers and the changes from outside, sorted by time. */
+type RunTimeline = readonly (InputWithCrash | RecordedChange)[];
 
-/** The events of all servers in chronological order. Throws a `RunEnded` if a handler fails. */
-function* eventsOf(
+/** Gives each input to its server again, and yields the events of the trace. Throws a `RunEnded` if a handler fails. */
+function* replayEvents(
   { run, slowness }: RealRun,
-  moments: RecordedMoments,
+  timeline: RunTimeline,
   loaded: Subject,
 ): Generator<TraceEvent> {
   const fresh = loaded.forRun?.() ?? loaded;
@@ -92,48 +96,56 @@ function* eventsOf(
   };
   const servers = new Map(run.servers.map((id, place) => [id, new RecordedServer(run, id, place)]));
   const order = new EventOrder(slowness);
-  for (const moment of moments) {
-    if ('change' in moment) {
-      const { text, change } = moment;
-      yield { kind: 'world', ...order.next(moment.at), text, change };
+  for (const item of timeline) {
+    if ('change' in item) {
+      const { text, change } = item;
+      yield { kind: 'world', ...order.next(item.at), text, change };
       continue;
     }
-    const { server, input } = moment;
-    const head = order.nextStep(moment);
-    const outcome = servers.get(server)?.step(moment, subject);
+    const { server, input } = item;
+    const head = order.nextStep(item);
+    const outcome = servers.get(server)?.step(item, subject);
     if (outcome === undefined) continue;
     if (outcome instanceof RunEnded) {
       yield { kind: 'fault', ...head, server, input };
       throw outcome;
     }
     yield { kind: 'step', ...head, server, input, ...outcome };
-    if (moment.crashedWith === undefined) continue;
-    yield { kind: 'crash', ...order.next(moment.at), server };
+    if (item.crashedWith === undefined) continue;
+    yield { kind: 'crash', ...order.next(item.at), server };
   }
 }
 
-/** All inputs and changes up to the last input of the first recording that reached its size limit. */
-function momentsOf({ run, folder, down, changes }: RealRun): {
-  readonly moments: RecordedMoments;
+/**
+ * Reads the recordings of all servers, and merges them with the changes. If a recording has reached its size limit, the
+ * timeline ends with that recording's last input, and `isCut` is true.
+ */
+function readTimeline({ run, folder, down, changes }: RealRun): {
+  readonly timeline: RunTimeline;
   readonly isCut: boolean;
 } {
   let end = Number.POSITIVE_INFINITY;
-  const moments = run.servers.flatMap((server) => {
+  const allInputs = run.servers.flatMap((server) => {
     const { inputs, isFull } = readInputs(join(folder, server));
     if (isFull) end = Math.min(end, inputs.at(-1)?.at ?? 0);
-    return inputs.map((input, place): RecordedMoment => {
+    return inputs.map((input, place): InputWithCrash => {
+      // A crash is not recorded. It shows in the next input, a restart, which alone has `persists`. Or the server has
+      // no further input, and was down at the end.
       const next = inputs[place + 1];
       const isLast = next === undefined && !isFull && down.includes(server);
       const crashedWith = isLast ? Number.POSITIVE_INFINITY : next?.persists;
       return crashedWith === undefined ? input : { ...input, crashedWith };
     });
   });
-  const kept = [...moments, ...changes].filter(({ at }) => at <= end);
-  return { moments: kept.sort((a, b) => a.at - b.at), isCut: Number.isFinite(end) };
+  const kept = [...allInputs, ...changes].filter(({ at }) => at <= end);
+  return { timeline: kept.sort((a, b) => a.at - b.at), isCut: Number.isFinite(end) };
 }
 
 type Outcome = StepResult & Pick<StepEvent, 'crashed'>;
 
+/**
+ * A server that repeats its recorded steps, and counts its `persist` effects to find where a crash cut a step short.
+ */
 class RecordedServer {
   readonly #replayed: ReplayedServer;
   #persists = 0;
@@ -142,10 +154,10 @@ class RecordedServer {
     this.#replayed = new ReplayedServer(run, id, place);
   }
 
-  step(moment: RecordedMoment, subject: Subject): Outcome | RunEnded {
-    const outcome = this.#replayed.call(moment, subject);
+  step(input: InputWithCrash, subject: Subject): Outcome | RunEnded {
+    const outcome = this.#replayed.call(input, subject);
     if (outcome instanceof RunEnded) return outcome;
-    const effects = this.#carriedOut(outcome.effects, moment.crashedWith);
+    const effects = this.#carriedOut(outcome.effects, input.crashedWith);
     this.#replayed.persist(effects);
     return { ...outcome, effects, crashed: effects.length < outcome.effects.length };
   }

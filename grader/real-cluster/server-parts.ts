@@ -48,8 +48,8 @@ export class ServerParts {
   readonly #clients: RealClients;
   readonly #gateway: Gateway;
   readonly #reporter: Reporter | null;
-  /** The named requests that wait for the parent, by their tickets. */
-  readonly #named = new Map<number, (reply: Reply) => void>();
+  /** The requests that `#askNamed` has passed to the parent. Each has a number, its ticket, which the reply repeats. */
+  readonly #waitingForParent = new Map<number, (reply: Reply) => void>();
   #tickets = 0;
   #ports: Neighbours['ports'] = {};
 
@@ -76,7 +76,7 @@ export class ServerParts {
       { run, place, subject: process.subject, journal, recorder },
       {
         send: (message, sentAt) => this.links.send(message.to, { message, sentAt }),
-        stepped: (step) => this.#follow(step),
+        stepped: (step) => this.#afterRaftStep(step),
       },
     );
     this.#raft = raft;
@@ -96,15 +96,16 @@ export class ServerParts {
       addressOf: (server) => addressOf(this.#ports[server]),
     });
     this.#service.start();
-    this.#follow(restart);
+    this.#afterRaftStep(restart);
   }
 
+  /** Handles a message of the parent process: a packet, the reply to a request, or the ports and the partitions. */
   hear(message: ParentMessage): void {
     if ('packet' in message) {
       this.#deliver(message.packet);
     } else if ('ticket' in message) {
-      this.#named.get(message.ticket)?.(message.reply);
-      this.#named.delete(message.ticket);
+      this.#waitingForParent.get(message.ticket)?.(message.reply);
+      this.#waitingForParent.delete(message.ticket);
     } else {
       this.#ports = message.ports;
       this.links.ports = new Map(Object.entries(message.ports).map(([id, { raft }]) => [id, raft]));
@@ -112,12 +113,13 @@ export class ServerParts {
     }
   }
 
-  #follow(step: StepEvent): void {
+  #afterRaftStep(step: StepEvent): void {
     this.#reporter?.add(step);
     this.#service.follow(step);
     this.#gateway.wake();
   }
 
+  /** Routes a packet to the process in which its receiver lives: this one, the parent, or another server. */
   #send(packet: Packet): void {
     const home = homeOf(packet.to);
     if (home === this.#id) this.#deliver(packet);
@@ -130,11 +132,12 @@ export class ServerParts {
     else this.#clients.deliver(packet);
   }
 
+  /** Passes a request with the header `x-client` to the parent, which recognizes repeats (`named-clients.ts`). */
   #askNamed(name: RequestName, operation: Operation): Promise<Reply> {
     this.#tickets += 1;
     const ticket = this.#tickets;
     this.#process.sendToParent({ ticket, name, operation });
-    return new Promise((resolve) => this.#named.set(ticket, resolve));
+    return new Promise((resolve) => this.#waitingForParent.set(ticket, resolve));
   }
 
   #status(): Json {

@@ -1,6 +1,6 @@
 /**
- * Shortens the steps of a real server for the page, so that their size does not depend on the values in the store.
- * A leader may repeat its whole log or snapshot in every step.
+ * Shortens the steps of a real server for the page that shows the cluster. Each step goes there as a line of a trace,
+ * and its size must not depend on the values in the store. A leader may repeat its whole log or snapshot in every step.
  */
 import type { ServerState } from '../../skeleton/contract/index.ts';
 import { STATE_FIELDS } from '../sim/shape.ts';
@@ -13,10 +13,15 @@ const VALUE_MAX = 100;
 /** The number of entries that remain of a message. `cluster-view.tsx` tells the user. */
 const ENTRIES_MAX = 64;
 
-/** The short forms of payloads and snapshots, because a leader sends each of them many times. */
-const known = new WeakMap<object, unknown>();
+/** A cache of shortened payloads and snapshots, because a leader sends each of them many times. */
+const shortForms = new WeakMap<object, unknown>();
 
-/** Shortens the fields that a Raft has added. A removed field becomes `null`, or its line would need the whole log. */
+/**
+ * Shortens the fields that the student has added to the state, beyond those of the contract.
+ *
+ * A field that `before` had, and that is now gone, becomes `null`. A line normally has only the changes of a state. It
+ * cannot express a removed field, and would have the whole state with its log instead.
+ */
 export function shortState<State extends object>(state: State, before: ServerState | null): State {
   const own = Object.keys({ ...before, ...state }).filter((name) => !STATE_FIELDS.includes(name));
   const short = own.map((name) => [name, shortValue(Reflect.get(state, name) ?? null)]);
@@ -28,7 +33,7 @@ export function shortLine(line: EventLine): EventLine {
   return shortPart(line, '') as EventLine;
 }
 
-/** @param name - The name of the field that holds the part. */
+/** Shortens a part of a line, at any depth. `name` is the field that holds the part, and decides how. */
 function shortPart(part: unknown, name: string): unknown {
   if (name === 'data' || name === 'body') return shortValue(part);
   if (name === 'command') {
@@ -38,8 +43,8 @@ function shortPart(part: unknown, name: string): unknown {
   if (Array.isArray(part)) return part.map((item) => shortPart(item, ''));
   if (!isRecord(part)) return part;
   if (name === 'payload' || name === 'snapshot') {
-    if (!known.has(part)) known.set(part, shortPart(part, ''));
-    return known.get(part);
+    if (!shortForms.has(part)) shortForms.set(part, shortPart(part, ''));
+    return shortForms.get(part);
   }
   const short: Record<string, unknown> = { ...part };
   const { entries } = part;
@@ -49,7 +54,7 @@ function shortPart(part: unknown, name: string): unknown {
   return short;
 }
 
-/** The beginning of a JSON value. An ellipsis stands for the rest. */
+/** Returns about the first {@link VALUE_MAX} characters of a JSON value. An ellipsis stands for the rest. */
 function shortValue(value: unknown): unknown {
   let room = VALUE_MAX;
   const shorten = (part: unknown): unknown => {
