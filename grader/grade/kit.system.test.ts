@@ -31,7 +31,7 @@ it('the hash covers the code that finds, compiles, plays, judges and scores a Ra
 it('the hash covers no pages, reports, commands or tests', () => {
   // Labs 2D and 2E play the reference service, so it decides grades.
   const other =
-    /^grader\/(publish|viewer|run\/report|class\/formats|mutants|practice|lab-page|real-cluster|cli\/(?!entries\/(worker|module-worker|reader)))|\.test|page|^reference\/(?!kv|service\/|assert)/;
+    /^grader\/(publish|viewer|run\/report|class\/formats|mutants|practice|lab-page|real-cluster|cli\/(?!entries\/(worker|module-worker|reader|intake-handlers)))|\.test|page|^reference\/(?!kv|service\/|assert)/;
   expect(code.files.filter((file) => other.test(file))).toEqual([]);
 });
 
