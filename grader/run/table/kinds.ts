@@ -1,4 +1,11 @@
-/** The columns of the decision table, which are the kinds of input, and the kinds of outcome in its cells. */
+/**
+ * Sorts the inputs and the outcomes of the decision table into kinds. The table tries each kind of input in each
+ * situation of a server, so these kinds are its columns.
+ *
+ * A kind is a string that leaves out the numbers, and keeps how they compare with those of the server. For example,
+ * `RequestVoteRequest 1 0-1` is a request of a newer term (1), whose last entry has the same term (0) and a lower index
+ * (-1). The strings are only compared, and nobody reads them.
+ */
 import type {
   AppendEntriesRequest,
   AppendEntriesResponse,
@@ -21,6 +28,7 @@ export function kindOfInput(situation: ServerSituation, input: Input): string {
   return `${type} ${order(term, state.currentTerm)} ${contentOf(situation, input.message)}`;
 }
 
+/** The kind of a message, apart from its type and term. A request of an old term needs less detail. */
 function contentOf(situation: ServerSituation, m: Message): string {
   const { state } = situation;
   const isOld = m.term < state.currentTerm;
@@ -48,18 +56,27 @@ function contentOf(situation: ServerSituation, m: Message): string {
   }
 }
 
-/** Whether the entries conflict, where they end, and how far the request commits. */
+/**
+ * The kind of a request that passes the consistency check: whether its entries conflict with the log, where they end,
+ * and how far it commits.
+ */
 function entriesOf(state: ServerState, m: AppendEntriesRequest): string {
   const end = m.prevLogIndex + m.entries.length;
   const conflicts = m.entries.some(({ term }, at) => {
     const index = m.prevLogIndex + 1 + at;
     return index <= lastIndex(state) && !matches(state, index, term);
   });
-  const isNews = m.leaderCommit > state.commitIndex;
-  const commit = isNews && m.leaderCommit > end ? `far ${end < state.commitIndex}` : isNews;
+  const commitsMore = m.leaderCommit > state.commitIndex;
+  // The follower may commit only up to `end`, and must not lower its commit index to it.
+  const commitsBeyondEnd = commitsMore && m.leaderCommit > end;
+  const commit = commitsBeyondEnd ? `far ${end < state.commitIndex}` : commitsMore;
   return `${conflicts} ${m.entries.length > 0} ${order(end, lastIndex(state))} ${commit}`;
 }
 
+/**
+ * The kind of a response to entries or a snapshot. For a leader, it compares the acknowledged index, or the hint of a
+ * rejection, with the highest index that this peer has acknowledged before.
+ */
 function responseOf(
   { state, acks }: ServerSituation,
   m: AppendEntriesResponse | InstallSnapshotResponse,
@@ -78,11 +95,12 @@ function responseOf(
 /** The kind of an outcome: what has changed in which direction, and the kinds of the effects in their order. */
 export function kindOfOutcome(before: ServerState, { state, effects }: Step): string {
   const changes = NUMBERS.map((read) => order(read(state), read(before))).join('');
-  const vote = state.votedFor === before.votedFor || state.votedFor !== null;
+  const keepsVote = state.votedFor === before.votedFor || state.votedFor !== null;
   const kinds = new Set(effects.map((effect) => effectOf(effect, state)));
-  return `${state.role} ${vote} ${changes} ${[...kinds]}`;
+  return `${state.role} ${keepsVote} ${changes} ${[...kinds]}`;
 }
 
+/** The numbers of a state for which an outcome tells whether they rose, fell or stayed. */
 const NUMBERS: readonly ((state: ServerState) => number)[] = [
   (state) => state.currentTerm,
   (state) => state.commitIndex,
@@ -93,6 +111,7 @@ const NUMBERS: readonly ((state: ServerState) => number)[] = [
     role === 'leader' ? Object.values(matchIndex).reduce((sum, one) => sum + one, 0) : 0,
 ];
 
+/** The kind of an effect. For a message, it includes how its term compares, and whether it says yes. */
 function effectOf(effect: Effect, state: ServerState): string {
   if (effect.type === 'setTimer' || effect.type === 'cancelTimer')
     return effect.type + effect.timer;
@@ -102,7 +121,7 @@ function effectOf(effect: Effect, state: ServerState): string {
   return `${m.type} ${order(m.term, state.currentTerm)} ${says}`;
 }
 
-/** Where an index lies among the end of the snapshot, the commit index and the end of the log. */
+/** Says where an index lies in a server's log. `base` is the end of the snapshot, and `open` is not committed. */
 function place(index: number, state: ServerState): string {
   if (index < snapshotIndex(state)) return 'compacted';
   if (index > lastIndex(state)) return 'beyond';

@@ -1,4 +1,7 @@
-/** Plays the inputs that lead to one cell of the decision table, under all rules of the lab. */
+/**
+ * Plays one path of the decision table: the list of inputs that brings a new server into one cell. The path becomes a
+ * small scenario, in which puppets send the messages, so all rules of the lab judge it.
+ */
 import type { Message, PersistentState, ServerState } from '../../../skeleton/contract/index.ts';
 import { type Excuse, withExcuse } from '../../checkers/property.ts';
 import type { Input } from '../../trace/event.ts';
@@ -8,7 +11,7 @@ import type { FindOptions } from '../scenario-search.ts';
 import type { RunResult } from '../verdict.ts';
 import { SERVER } from './situation.ts';
 
-/** Three of them are a majority without the server. */
+/** The four puppets. Three of them are a majority without the real server. */
 export const PEERS: readonly string[] = ['s2', 's3', 's4', 's5'];
 
 export const SETUP: Setup = {
@@ -28,10 +31,14 @@ export interface PlayedPath {
   } | null;
 }
 
-/** The specification judges only the last input, because shorter paths have had the others. */
+/**
+ * Gives a new server the inputs, one after another. The slow comparison with the specification (`sampledRule`) judges
+ * only the last input, because each earlier one was the last of a shorter path.
+ */
 export function playPath(inputs: readonly Input[], options: FindOptions): PlayedPath {
   const { properties, sampledRule, excuse } = options;
-  let [isLast, hasHabit] = [false, false];
+  let isLast = false;
+  let hasBrokenHarmlessRule = false;
   let end: PlayedPath['end'] = null;
   const scenario: Scenario = {
     ...{ id: options.scenario.id, name: 'table', title: '', story: '', kind: 'safety' },
@@ -45,21 +52,24 @@ export function playPath(inputs: readonly Input[], options: FindOptions): Played
       end = { state: world.state(SERVER), disk: world.disk(SERVER), sent };
     },
   };
-  // A habit that has a rule of its own is not charged again.
-  const noting: Excuse = (rule) => {
-    hasHabit = true;
+  // After an excused violation, the specification judges nothing more. It would charge the same mistake a second time.
+  const noteAndExcuse: Excuse = (rule) => {
+    hasBrokenHarmlessRule = true;
     return excuse?.(rule) ?? false;
   };
-  const specification = sampledRule?.only(({ kind }) => isLast && !hasHabit && kind === 'step');
+  const specification = sampledRule?.only(
+    ({ kind }) => isLast && !hasBrokenHarmlessRule && kind === 'step',
+  );
   const all = specification ? [...properties, specification] : properties;
   const result = playOnce({
     ...options,
     scenario,
-    properties: excuse ? withExcuse(all, noting) : all,
+    properties: excuse ? withExcuse(all, noteAndExcuse) : all,
   });
   return { result, end };
 }
 
+/** Gives the server one input, and waits until the puppets have received its messages. */
 function give(world: World, input: Input): void {
   const { currentTerm } = world.state(SERVER);
   if (input.type === 'deliver') world.puppet(input.message.from).send(input.message);
@@ -68,7 +78,7 @@ function give(world: World, input: Input): void {
   else if (input.type === 'restart') world.restart(SERVER);
   else world.goesOff(SERVER, input.type === 'electionTimeout' ? 'election' : 'heartbeat');
   world.run(1);
-  // A Raft may count the time of its elections with the other timer.
+  // No election has begun. A Raft may start its elections from the heartbeat timer instead, so that one fires too.
   if (input.type === 'electionTimeout' && world.state(SERVER).currentTerm === currentTerm)
     world.goesOff(SERVER, 'heartbeat');
   world.run(0);
