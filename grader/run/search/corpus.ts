@@ -1,4 +1,10 @@
-/** The corpus: the shortest known prefix for each coverage key, and the choice of the prefix to extend. */
+/**
+ * The corpus lets a search return to rare situations, as a coverage-guided fuzzer does.
+ *
+ * Each step of a run has a key, which names its kind, such as "a leader gets a rejection" (`keys.ts`). For each key,
+ * the corpus keeps the shortest known start of a run that ends with such a step. A new run repeats one of these
+ * prefixes, and goes on from there at random.
+ */
 import type { Stream } from '../../sim/random.ts';
 import type { RunInfo } from '../../trace/event.ts';
 import type { ScheduleStep } from '../schedule.ts';
@@ -10,15 +16,16 @@ export interface RunPrefix {
   readonly length: number;
 }
 
+/** The record of one key. */
 interface Cell {
   prefix: RunPrefix;
   /** The number of runs that have reached the key or started from it. */
   visits: number;
 }
 
-/** The number of cells that compete for the next run. */
+/** `pick` draws one random cell and this many rivals, and takes the best of them. */
 const RIVALS = 12;
-/** The steps that any run costs besides its prefix. */
+/** The estimated number of steps that a run takes after its prefix. */
 const BASE_COST = 50;
 
 export class Corpus {
@@ -42,7 +49,7 @@ export class Corpus {
     return cell.visits++;
   }
 
-  /** Picks the prefix of a key that is rare, and cheap to reach. */
+  /** Picks a prefix for the next run. It prefers keys with few visits, and short prefixes. */
   pick(random: Stream): RunPrefix {
     const price = ({ visits, prefix }: Cell): number => visits * (prefix.length + BASE_COST);
     let best = random.pick(this.#all);

@@ -1,8 +1,19 @@
 /**
- * Tries all schedules of a small world, breadth first.
+ * Tries all schedules of a small cluster, breadth first, as a model checker does. A "world" sets the limits, such as
+ * three servers, two terms and one command.
  *
- * Messages stay in the network forever, and can arrive at any time, any number of times. That covers all loss, delay,
- * duplication and reordering.
+ * A state of the cluster has three parts:
+ *
+ * - The state, the disk and the timers of each server.
+ * - All messages that were ever sent. They stay in the network, and can arrive at any time, any number of times. That
+ *   covers all loss, delay, duplication and reordering.
+ * - The facts that the rules remember of the run, such as "s1 was elected in term 2" (`remembered.ts`).
+ *
+ * A state "covers" another if they are equal, except that it has more messages. Every step of the other is possible in
+ * it too, so the search skips covered states.
+ *
+ * To save memory, each server state, message, fact and input is stored once, and is then known by its number. `place`
+ * is the position of a server in the list of servers.
  */
 
 import type { Custom, ServerId } from '../../../skeleton/contract/index.ts';
@@ -29,7 +40,7 @@ export interface SmallWorld {
 }
 
 export interface ExhaustiveOptions extends Judged {
-  /** See `past.ts`. */
+  /** The failures that the search ignores, by their names in `past.ts`. */
   readonly past?: readonly string[];
   /** Finds a shortest failure. This visits about ten times as many states. */
   readonly isShortest?: boolean;
@@ -71,11 +82,11 @@ export class ExhaustiveSearch {
   readonly #options: ExhaustiveOptions;
   readonly #run: RunInfo;
   readonly #space: StateSpace;
-  /** By server and input; `null` for an impossible step. */
+  /** The steps that are already computed, by the pair (server state, input); `null` for an impossible step. */
   readonly #transitions = new Map<number, Transition | null>();
   readonly #factSets = new Numbered<readonly number[]>();
   /** The pairs (step, facts before the step) that have already been judged. */
-  readonly #verdicts = new Set<number>();
+  readonly #judged = new Set<number>();
   /** The states that no other state covers, keyed by everything except their messages. */
   readonly #found = new Map<string, readonly ClusterPoint[]>();
   /** The current level of the search, in reverse order, and the next level. */
@@ -120,13 +131,14 @@ export class ExhaustiveSearch {
     return this.#failed;
   }
 
-  /** All servers boot before the first step. */
+  /** Starts a server in the initial state, which is the only one in `#next` at that time. */
   #boot(place: number): void {
     const at = this.#next.pop();
     const transition = at === undefined ? null : this.#transition(at, place, RESTART);
     if (at !== undefined && transition !== null) this.#follow(at, place, transition);
   }
 
+  /** Tries every input in a state. */
   #visit(at: ClusterPoint): void {
     this.states++;
     for (let place = 0; place < at.servers.length; place++) {
@@ -163,6 +175,7 @@ export class ExhaustiveSearch {
     return INPUTS[input] ?? { type: 'clientRequest', command: `c${input - COMMANDS + 1}` };
   }
 
+  /** Returns the step that a server takes for an input, or `null` if it takes none. Each is computed only once. */
   #transition(at: ClusterPoint, place: number, input: number): Transition | null {
     const from = at.servers[place] as number;
     const key = pairOf(from, input);
@@ -174,6 +187,7 @@ export class ExhaustiveSearch {
     return transition;
   }
 
+  /** A server that is down can only restart. A timer must be set to fire, and elections end with the last term. */
   #isPossible(from: number, input: number): boolean {
     const { state, timers } = this.#space.points.valueOf(from);
     if (input === RESTART) return true;
@@ -184,7 +198,7 @@ export class ExhaustiveSearch {
     );
   }
 
-  /** Returns `null` if the handler failed. */
+  /** Calls the handler. If it fails, this notes the failure and returns `null`. */
   #call(at: ClusterPoint, from: number, input: TriedInput): Transition | null {
     try {
       return this.#space.step(from, input);
@@ -197,6 +211,7 @@ export class ExhaustiveSearch {
     }
   }
 
+  /** Judges the step `last` from the state `at`, and queues the state that it leads to, if that is new. */
   #follow(at: ClusterPoint, place: number, last: Transition): void {
     if (at.restarts + last.restarts > this.world.restarts) return;
     const path = { last, before: at.path };
@@ -204,7 +219,9 @@ export class ExhaustiveSearch {
     if (this.#isTooLate(last)) return;
     const messages = withMembers(at.messages, last.messages);
     const facts = this.#factsAfter(at, last);
-    if (last.to === at.servers[place] && messages === at.messages && facts === at.facts) return;
+    const changesNothing =
+      last.to === at.servers[place] && messages === at.messages && facts === at.facts;
+    if (changesNothing) return;
     const next: ClusterPoint = {
       servers: at.servers.with(place, last.to),
       messages,
@@ -214,11 +231,15 @@ export class ExhaustiveSearch {
       path,
       isCovered: false,
     };
+    // Saturation makes paths longer. It also must wait until all servers have booted, which is before the first visit.
     if (!this.#options.isShortest && this.states > 0) this.#saturate(next, place, at.messages);
     if (this.#isNew(next)) this.#next.push(next);
   }
 
-  /** True for an election after the last term. A transfer starts one without a timer. */
+  /**
+   * True if a step goes beyond the world's last term. `#isPossible` prevents that for timeouts, but a leadership
+   * transfer starts an election without one.
+   */
   #isTooLate({ events }: Transition): boolean {
     const { requests, terms } = this.world;
     return (
@@ -234,15 +255,18 @@ export class ExhaustiveSearch {
   }
 
   /**
-   * Judges a step. The verdict depends only on the step, which includes the past of its server, and on the facts about the
-   * cluster.
+   * Checks the last step of a path against the rules, by judging the events of the whole path.
+   *
+   * That is slow, so it is done once for each step and set of facts. Nothing else can change the verdict, because a
+   * step includes the past of its server. The facts matter only to a step that adds some.
    */
   #judge({ facts }: ClusterPoint, path: Path): void {
-    const verdict = pairOf(path.last.number, path.last.facts.length === 0 ? 0 : facts);
-    if (this.#verdicts.has(verdict)) return;
-    this.#verdicts.add(verdict);
+    const key = pairOf(path.last.number, path.last.facts.length === 0 ? 0 : facts);
+    if (this.#judged.has(key)) return;
+    this.#judged.add(key);
     const events = transitionsOf(path).flatMap((transition) => transition.events);
     const isWrong = judge(this.#run, events, this.#options.properties) !== null;
+    // A message to an unknown server counts as a crash of the handler, unless the search ignores those.
     const isAddressed = path.last.sent.every(({ to }) => this.#run.servers.includes(to));
     const isExcused = [CRASHES, handlerOf(path.last.action.input)].some((name) =>
       this.#options.past?.includes(name),
@@ -251,13 +275,14 @@ export class ExhaustiveSearch {
   }
 
   /**
-   * Takes all steps that only add messages. Extra messages never disable a step, so the states without them need not be
-   * visited.
+   * Changes a new state by taking all steps that only add messages, such as a heartbeat. The result covers the states
+   * on the way, so the search need not visit them.
    *
    * @param place - The server that took the last step.
    * @param before - The messages before that step.
    */
   #saturate(at: ClusterPoint, place: number, before: readonly number[]): void {
+    // Only these messages can have a new effect: those for the server that has changed, and the new ones.
     const waiting = at.messages.filter(
       (message) => this.#receiverOf(message) === place || !before.includes(message),
     );
@@ -276,13 +301,16 @@ export class ExhaustiveSearch {
     for (const message of waiting) take(this.#receiverOf(message), this.#arrivalOf(message));
   }
 
-  /** False if another state covers this one. */
+  /**
+   * Adds a state to `#found`, and marks the states that it covers. Returns false instead if another state covers it.
+   */
   #isNew(point: ClusterPoint): boolean {
     const { servers, facts, commands, restarts, messages } = point;
     const key = `${servers.join()},${facts},${commands},${restarts}`;
     const others = this.#found.get(key) ?? [];
     if (others.some((other) => isSubset(messages, other.messages))) return false;
-    // A longer path to more messages does not replace a shorter path.
+    // A search for the shortest failure must still visit the states that this one covers, since their paths may be
+    // shorter.
     if (!this.#options.isShortest) {
       for (const other of others) other.isCovered = isSubset(other.messages, messages);
     }

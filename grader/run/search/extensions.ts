@@ -1,4 +1,7 @@
-/** The parts of a walk for labs 2F and 2G: the requests of the administrator, and a quick path through a pre-vote. */
+/**
+ * The parts of a random walk that only labs 2F and 2G need. One is the administrator, who asks servers for a leadership
+ * transfer or a new configuration. The other is a shortcut through a pre-vote, so that leaders still change often.
+ */
 import type { Bodies } from '../../../skeleton/contract/extensions.ts';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { configurationAt } from '../../checkers/servers.ts';
@@ -11,14 +14,14 @@ import type { NextStep, SearchRun } from './search-run.ts';
 
 /** The probability that the target of a transfer does not exist. */
 const UNKNOWN = 0.05;
-/** The probability that the administrator repeats its last `Reconfigure`. */
+/** The probability that the administrator repeats its last request for a configuration (`Reconfigure`). */
 const REPEAT = 0.5;
-/** The probability that it chooses only among the servers that get the log, so that none has to catch up first. */
+/** The probability that a new configuration has only servers of the current one, so that none must catch up first. */
 const PRESENT = 0.6;
-/** The shares of the servers that become voters, and of the others that become learners. */
+/** One of these is drawn as the probability that a server becomes a voter, and another one for the learners. */
 const SHARES = [0, 0.5, 0.5, 1];
 
-/** A request that reaches a server at once. Like any message, it can arrive again later. */
+/** An input of a walk: the administrator sends a request, which arrives at once. It can arrive again later. */
 export interface Asking {
   readonly does: 'ask';
   readonly server: ServerId;
@@ -29,6 +32,7 @@ export interface Asking {
 export class RandomAdministrator {
   readonly #run: SearchRun;
   readonly #random: Stream;
+  /** The configuration of the last `Reconfigure`. */
   #wanted: Bodies['Reconfigure'] | null = null;
 
   constructor(run: SearchRun, random: Stream) {
@@ -43,11 +47,12 @@ export class RandomAdministrator {
       const to = random.chance(UNKNOWN) ? 'unknown' : random.pick(this.#run.servers);
       return { name, body: { to } };
     }
-    if (this.#wanted === null || !random.chance(REPEAT)) this.#wanted = this.#cluster(receiver);
+    if (this.#wanted === null || !random.chance(REPEAT))
+      this.#wanted = this.#drawConfiguration(receiver);
     return { name, body: this.#wanted };
   }
 
-  /** Returns the messages that the request caused. */
+  /** Sends a request and delivers it. Returns the messages that it caused. */
   ask({ server, request, ...step }: Asking): SentMessage[] {
     const run = this.#run;
     run.take({ does: 'say', message: requestTo(server, request) });
@@ -56,7 +61,7 @@ export class RandomAdministrator {
     return run.fresh();
   }
 
-  #cluster({ id, state }: Machine): Bodies['Reconfigure'] {
+  #drawConfiguration({ id, state }: Machine): Bodies['Reconfigure'] {
     const { servers, info } = this.#run;
     const random = this.#random;
     const log = state ?? emptyDisk;
@@ -70,10 +75,13 @@ export class RandomAdministrator {
 }
 
 /**
- * Takes an election timeout after the leases of the other followers have ended, and delivers its pre-votes. Random steps
- * rarely do all that, so the first leader would stay for the whole walk.
+ * Lets a server time out so that its pre-vote can succeed. A follower denies pre-votes during its lease, which is the
+ * time after it has heard from a leader. So this first ends the leases of the other followers. Then it takes the
+ * timeout, and delivers the requests and the responses of the pre-vote.
  *
- * @returns The messages that have not arrived.
+ * Random steps rarely do all that, so the first leader would stay for the whole walk.
+ *
+ * @returns The other messages that were sent since the timeout. They have not arrived.
  */
 export function throughPreVote(
   run: SearchRun,
@@ -86,6 +94,7 @@ export function throughPreVote(
     if (!run.take({ does: 'heartbeatTimeout', server }))
       run.take({ does: 'electionTimeout', server });
   }
+  // Drops the messages that those timeouts caused.
   run.fresh();
   run.take(timeout);
   const others: SentMessage[] = [];

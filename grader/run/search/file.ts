@@ -1,4 +1,6 @@
-/** A schedule as a JSON file, described by schedule.schema.json. Each step is a line. */
+/**
+ * Writes a schedule as a JSON file with one line for each step, and reads it. `schedule.schema.json` has the format.
+ */
 
 import type { ValidateFunction } from 'ajv';
 import { Ajv2020 } from 'ajv/dist/2020.js';
@@ -24,7 +26,10 @@ export class ScheduleError extends Error {
   override readonly name = 'ScheduleError';
 }
 
-/** Writes the lowest version that can hold the schedule, so that earlier versions of the kit open it if they can. */
+/**
+ * Returns the text of a schedule's file. It states the lowest version of the format that can hold the schedule, so that
+ * earlier releases of the kit open it if they can.
+ */
 export function scheduleText(schedule: Schedule): string {
   const { steps, healing, ...run } = schedule;
   const version = versionOf(schedule);
@@ -37,6 +42,7 @@ export function scheduleText(schedule: Schedule): string {
   return ['{', ...head, `  "steps": [${lines === '' ? '' : `\n${lines}\n  `}]`, '}', ''].join('\n');
 }
 
+/** Returns the first version of the format that has all the fields and values which this schedule uses. */
 function versionOf({ healing, puppets, extended, slowDisks }: Schedule): number {
   if (extended !== undefined || slowDisks || healing?.links !== undefined) return 5;
   if (isExtended({ puppets })) return 4;
@@ -121,6 +127,7 @@ function referencesOf(step: ScheduleStep): readonly number[] {
   return [step.message.sentIn];
 }
 
+/** Checks that the sender of a `say` step is a puppet, and that its message is well-formed. */
 function checkSaid({ message }: PuppetStep, puppets: readonly ServerId[], where: string): void {
   if (!puppets.includes(message.from)) {
     const text = `${where} lets ${nameOf(message.from)} say something, but it is not in \`puppets\``;
@@ -134,7 +141,10 @@ function checkSaid({ message }: PuppetStep, puppets: readonly ServerId[], where:
   }
 }
 
-/** The servers that a request wants in the cluster. A malformed request would make a correct Raft crash. */
+/**
+ * Checks the body of an administrator's request, because a malformed one would crash a correct Raft. Returns the
+ * servers of the configuration that it asks for. A transfer has none, and its target may be unknown.
+ */
 function wantedBy({ name, body }: AdminRequest, where: string): readonly ServerId[] {
   const { to, voters, learners }: Record<string, unknown> = Object(body);
   if (name === 'TransferLeadership') {

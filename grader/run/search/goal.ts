@@ -1,4 +1,7 @@
-/** The progress that the servers of a liveness check must make, and the client that gives their leader commands. */
+/**
+ * The goal of a liveness check. That check connects some servers and lets time pass. They must then follow one leader,
+ * and usually apply a new command. This file tests whether they have, and acts as the client that sends the command.
+ */
 import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts';
 import { configurationAt } from '../../checkers/servers.ts';
 import type { Cluster } from '../../sim/cluster.ts';
@@ -9,7 +12,7 @@ import type { Healing } from '../schedule.ts';
 
 /** The time after which a leader gets a rejected command again, in microseconds. */
 const RETRY = 100_000;
-/** The time between two commands under load, in milliseconds. Lab 2B demands 100 entries per second. */
+/** The time between two commands during the fault `load`, in milliseconds. Lab 2B demands 100 entries per second. */
 export const LOAD_MS = 10;
 
 interface GoalOptions extends Healing {
@@ -22,10 +25,10 @@ export class Goal {
   readonly #cluster: Cluster;
   readonly #group: readonly Machine[];
   readonly #options: GoalOptions;
-  /** The first command that the latest leader accepted. Later commands are only load. */
+  /** The first command that the latest leader accepted. The group must apply this one, but not those after it. */
   #accepted = { term: -1, index: 0 };
   #nextCommandAt = Number.NEGATIVE_INFINITY;
-  /** The members according to the last log that was searched. Under load, a log gets too long to search at each event. */
+  /** A cache for `#membersOf`. Under load, a log gets too long to search for its configuration at each event. */
   #known: (Pick<ServerState, 'log' | 'snapshot'> & { servers: readonly ServerId[] }) | null = null;
 
   constructor(cluster: Cluster, group: readonly Machine[], options: GoalOptions) {
@@ -34,7 +37,7 @@ export class Goal {
     this.#options = options;
   }
 
-  /** Also gives the leader a command if one is due. */
+  /** True if the group has made the progress. It is called after each event, and also sends a command if one is due. */
   isReached(): boolean {
     const leader = leaderAmong(this.#group);
     if (leader === undefined) return false;
@@ -42,7 +45,7 @@ export class Goal {
     return !this.#needsCommand(leader) && this.#laggard(leader) === undefined;
   }
 
-  /** The missing progress, as a clause. */
+  /** Describes the progress that is missing, such as "there is still no leader". */
   missing(): string {
     const leader = leaderAmong(this.#group);
     if (leader === undefined || leader.state === null) return 'there is still no leader';
@@ -66,6 +69,7 @@ export class Goal {
     return this.#options.until === 'applied' && this.#options.despite?.includes('load') === true;
   }
 
+  /** True if the goal needs a new command, and this leader has not accepted one in its term. */
   #needsCommand({ state }: Machine): boolean {
     return this.#options.until === 'applied' && this.#accepted.term !== state?.currentTerm;
   }
@@ -86,7 +90,10 @@ export class Goal {
     return lastTerm(leader) === leader.currentTerm ? lastIndex(leader) : leader.commitIndex;
   }
 
-  /** The first member of the leader's configuration that has not caught up, and is sure to be connected to it. */
+  /**
+   * Returns the first server that should have caught up with the leader, but has not. Only connected members of the
+   * leader's configuration must catch up.
+   */
   #laggard({ id, state: leader }: Machine): Machine | undefined {
     if (leader === null) return undefined;
     const index = this.#dueIndex(leader);
@@ -95,6 +102,8 @@ export class Goal {
       one.state.role === 'candidate' ||
       appliedBy(one) < index;
     const { servers: connected } = this.#options;
+    // In labs 2F and 2G, the leader may be outside the connected servers, and may not reach them all. Then only the
+    // leader itself must apply the command.
     if (!connected.includes(id)) return this.#group.find((one) => one.id === id && isBehind(one));
     const servers = this.#membersOf(leader);
     return this.#group.find(
@@ -124,7 +133,10 @@ export function leaderAmong(machines: readonly Machine[]): Machine | undefined {
   return leader;
 }
 
-/** The last index in a server's state machine. It needs no `apply` for an entry without a command. */
+/**
+ * Returns the last index that a server's state machine has applied. A Raft may skip the effect `apply` for an entry
+ * without a command, so such entries count if `lastApplied` has passed them.
+ */
 function appliedBy({ service, state }: Machine): number {
   let index = service?.index ?? 0;
   while (state !== null && index < state.lastApplied && changesNoState(entryAt(state, index + 1)))

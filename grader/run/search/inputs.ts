@@ -1,4 +1,9 @@
-/** Random inputs other than messages: timeouts, restarts, commands, snapshots and changes of membership. */
+/**
+ * Draws the inputs of a random walk other than messages: timeouts, restarts, commands, snapshots and changes of
+ * membership.
+ *
+ * A walk can have one "burst", in which an input comes many times in a row. That makes a long log or a high term.
+ */
 
 import type { Json, ServerId } from '../../../skeleton/contract/index.ts';
 import { configurationAt } from '../../checkers/servers.ts';
@@ -24,13 +29,13 @@ const ODD_COMMANDS: readonly Json[] = [
   { kind: 'config', servers: [] },
   'x'.repeat(20_000),
 ];
-/** How far a snapshot lags behind the last applied entry. */
+/** The number of applied entries that a snapshot leaves out is drawn from this list. */
 const BEHIND = [0, 0, 0, 0, 1, 2];
 /** The probability that a request goes to a random server instead of a leader. */
 const ASTRAY = 0.05;
 /** The probability that an administrator asks for a random list of servers, which may name one twice. */
 const ODD_CHANGE = 0.1;
-/** The probability that an input becomes the burst of its walk. */
+/** The probability that the burst begins at an input of the kind that the walk's profile has chosen for it. */
 const BURST = 0.2;
 /** The probability that nothing disturbs the pre-vote after an election timeout. */
 const QUICK_PRE_VOTE = 0.7;
@@ -42,6 +47,7 @@ export class RandomInputs {
   readonly #run: SearchRun;
   readonly #profile: WalkProfile;
   readonly #random: Stream;
+  /** The sum of the frequencies of all actions. */
   readonly #sum: number;
   readonly #administrator: RandomAdministrator;
   #hasBurst = false;
@@ -54,7 +60,10 @@ export class RandomInputs {
     this.#sum = profile.actions.reduce((total, [, frequency]) => total + frequency, 0);
   }
 
-  /** Draws an input. Requests go to a leader that a random server can reach. */
+  /**
+   * Draws an input. It picks a random server, and restarts it if it is down. A request, such as a command, usually goes
+   * to a leader that this server can reach.
+   */
   draw(areLinked: (one: ServerId, other: ServerId) => boolean): NextInput {
     const random = this.#random;
     const any = random.pick(this.#run.machines);
@@ -73,9 +82,9 @@ export class RandomInputs {
   }
 
   /**
-   * Gives an input to its server. Once in a walk it may come many times in a row, which makes a long log or a high term.
+   * Gives an input to its server, or a whole burst of it.
    *
-   * @returns The messages that it caused. Of a burst, these are only the first and the last one on each link.
+   * @returns The messages that it caused. Of a burst, these are only the first and the last one for each receiver.
    */
   give(input: NextInput): SentMessage[] {
     const run = this.#run;
@@ -84,8 +93,8 @@ export class RandomInputs {
     if (hasPreVote && this.#random.chance(QUICK_PRE_VOTE)) return throughPreVote(run, input);
     run.take(input);
     const { burst } = this.#profile;
-    if (this.#hasBurst || input.does !== burst?.of || !this.#random.chance(BURST))
-      return run.fresh();
+    const canBurst = !this.#hasBurst && input.does === burst?.of;
+    if (!canBurst || !this.#random.chance(BURST)) return run.fresh();
     this.#hasBurst = true;
     for (let count = 1; count < burst.size; count++) {
       run.take(
@@ -99,6 +108,7 @@ export class RandomInputs {
     );
   }
 
+  /** Builds an input that is meant for a leader. */
   #request(does: WalkAction, machine: Machine): NextInput {
     const server = machine.id;
     if (does === 'clientRequest') return { does, server, command: this.#command() };

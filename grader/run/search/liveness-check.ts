@@ -1,12 +1,16 @@
 /**
  * The liveness check: after any trouble, servers that are connected and have a majority must make progress.
  *
- * Time passes as in a scenario, on a calm network. So a stall does not depend on any guess about the timers of a Raft.
+ * The check connects a group of servers, and cuts the others off. Then time passes as in a scenario, on a network
+ * without losses, until the group reaches its goal (`goal.ts`) or the time is up. The Raft's own timers drive it, so
+ * the check needs no guess about when a Raft resends a message.
  *
- * With pre-vote and check-quorum, other servers cannot prevent that, whichever of their links work (`links`). A leader
- * that a majority answers commits, and its followers deny all pre-votes. Any other leader steps down, the leases of its
- * followers end, and it raises no term. A server with an outdated configuration lacks a committed entry, and wins no
- * pre-vote.
+ * In labs 2F and 2G, the servers outside the group may keep some links (`links`), and can disturb it. With pre-vote and
+ * check-quorum, the group must make progress all the same:
+ *
+ * - A leader that a majority answers can commit. Its followers deny all pre-votes, so nobody deposes it.
+ * - Any other leader steps down without raising a term. Its followers then grant pre-votes again.
+ * - A server with an outdated configuration lacks a committed entry, so it wins no pre-vote.
  */
 
 import type { Configuration } from '../../../skeleton/contract/extensions.ts';
@@ -45,7 +49,7 @@ export interface LivenessCheckOptions extends Healing {
   readonly run: RunInfo;
   /** The events of the run so far. */
   readonly events: readonly TraceEvent[];
-  /** A shorter time limit in milliseconds, for a quick guess. */
+  /** A shorter time limit in milliseconds. It saves time while a failed run is shortened, but proves no stall. */
   readonly patienceMs?: number | undefined;
 }
 
@@ -70,10 +74,12 @@ export function checkLiveness(cluster: Cluster, options: LivenessCheckOptions): 
     else if (machine.writes?.awaited) cluster.write(machine, machine.writes.awaited);
   }
   const longest = Math.max(...group.map(({ state }) => (state === null ? 0 : lastIndex(state))));
+  // A log can end at a huge index, for example after a snapshot. So the number of events limits the extra time.
   const limitMs = patienceMs ?? LIMIT_MS + Math.min(longest, cluster.events) * ENTRY_MS;
   const goal = new Goal(cluster, group, { ...options, initial: run.initial });
   const faults = new OngoingFaults(cluster, group, options);
   const lastEvent = cluster.events + EVENTS_MAX;
+  /** Lets time pass until `isDone` is true. Throws if that takes too long or too many events. */
   const wait = (ms: number, isDone: () => boolean): void => {
     const until = cluster.now + ms * 1000;
     const missing = (): string =>
@@ -81,11 +87,13 @@ export function checkLiveness(cluster: Cluster, options: LivenessCheckOptions): 
     while (!isDone()) {
       const isFlooded = cluster.events > lastEvent;
       if (!isFlooded && faults.advance(until)) continue;
+      // The servers have not made it. In labs 2F and 2G, that is no failure if they have no majority any more: a leader
+      // may have acted on an earlier request, and moved on to voters outside the group.
       const connected = group.filter(({ id }) => servers.includes(id));
-      const counted = (): readonly ServerId[] =>
+      const possibleVoters = (): readonly ServerId[] =>
         isWhole || leaderAmong(group) !== undefined ? servers : electorate(connected, run);
-      // A leader may remember a request, and move on to voters outside the group.
-      if (isExtended(run) && !majorityTest(cluster.machines, run, options)(counted())) return;
+      if (isExtended(run) && !majorityTest(cluster.machines, run, options)(possibleVoters()))
+        return;
       if (isFlooded) {
         const flood = `after ${withCommas(EVENTS_MAX)} events between ${namesOf(servers)}`;
         throw new RunEnded('out of budget', `${flood}, ${missing()}`);
@@ -94,6 +102,7 @@ export function checkLiveness(cluster: Cluster, options: LivenessCheckOptions): 
       throw new RunEnded('no progress', `${calm}, ${missing()}`);
     }
   };
+  // With slow clocks, the election gets more time. Then the clocks run normally again.
   if (faults.slowClocks()) {
     wait(SLOWDOWN * (patienceMs ?? LIMIT_MS), () => leaderAmong(group) !== undefined);
     faults.resetClocks();
@@ -108,8 +117,11 @@ function describeLinks(links: readonly OneWayLink[]): string[] {
 }
 
 /**
- * The servers that can vote for somebody in the group. A learner with the newest log cannot, and starts no election
- * either. If a candidate's outdated configuration needs its vote, even a correct Raft waits for the other servers.
+ * Returns the servers that could vote for some candidate in the group, because its log is at least as up-to-date as
+ * theirs.
+ *
+ * A learner with the newest log is not among them: it denies every vote, and starts no election itself. If a
+ * candidate's outdated configuration needs that vote, even a correct Raft must wait for the servers outside the group.
  */
 function electorate(group: readonly Machine[], run: RunInfo): readonly ServerId[] {
   const up = group.flatMap(({ id, state }) => (state === null ? [] : [{ id, state }]));
@@ -121,7 +133,10 @@ function electorate(group: readonly Machine[], run: RunInfo): readonly ServerId[
     .map(({ id }) => id);
 }
 
-/** Steps take no time, but fire timers at will. So each armed timer now starts again with its whole delay. */
+/**
+ * Restarts every timer that is set, with the delay that its server asked for. A schedule ignores time, and fires timers
+ * whenever it likes. So their deadlines mean nothing when a liveness check begins.
+ */
 export function startTimers(cluster: Cluster, events: readonly TraceEvent[]): void {
   const { now, machines } = cluster;
   for (const { id, alarms } of machines) {
@@ -130,7 +145,7 @@ export function startTimers(cluster: Cluster, events: readonly TraceEvent[]): vo
         alarms[timer].set(now + timerDelay(lastDelay(events, id, timer), 1));
     }
   }
-  // Wake-ups that are overdue find their timers postponed.
+  // Removes the old deadlines that have passed from the queue of events. They fire no timer any more.
   while (cluster.advance(now));
 }
 
@@ -146,10 +161,13 @@ function lastDelay(events: readonly TraceEvent[], server: ServerId, timer: Timer
 }
 
 /**
- * Returns a test for groups of servers: whether a group has a majority of every list of voters by which a server may
- * still count. Without that, even a correct Raft may stall.
+ * Returns a function that tells whether a group of servers is large enough that it must make progress.
  *
- * With `links`, the configurations before the last committed one do not count.
+ * During a change of membership, servers can use different configurations, and fall back to an older one if their log
+ * is truncated. So the group needs a majority in every configuration that is in any log or snapshot. Without that, even
+ * a correct Raft may stall.
+ *
+ * With `links` (labs 2F and 2G), the configurations before the last committed one do not count.
  */
 export function majorityTest(
   machines: readonly Machine[],
@@ -160,6 +178,7 @@ export function majorityTest(
   const committed = links === undefined ? undefined : mostCommitted(machines);
   if (committed !== undefined)
     configurations.add(configurationAt(committed, committed.commitIndex, run.initial));
+  // The configurations up to this index are outdated, except the one that was just added.
   const outdated = committed?.commitIndex ?? -1;
   for (const { id, booted, state, disk } of machines) {
     if (run.puppets.includes(id)) continue;

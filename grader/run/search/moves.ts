@@ -1,7 +1,10 @@
 /**
- * A coarse walk. Each move is one input, the servers that its messages reach, and the number of hops that they travel.
+ * A random walk in large steps, called moves. It reaches deep states sooner than `walk.ts`, which delivers one message
+ * at a time. A story such as Figure 8 of the paper has fifty steps, but only eight moves.
  *
- * A story such as Figure 8 has fifty steps, but only eight moves.
+ * A move gives one server an input, and then delivers the resulting messages to some of the servers, for some hops. For
+ * example: s1 times out, and its messages reach only s2 and s3, for two hops. So they get its requests, and it gets
+ * their votes, but its first heartbeats do not arrive.
  */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Stream } from '../../sim/random.ts';
@@ -18,11 +21,14 @@ const ALL_HOPS = 12;
 const CUT_SHORT = 0.3;
 /** The probability of an election timeout instead of the drawn input, so that leaders change often. */
 const ELECTION = 0.1;
-/** The shares of the servers that a move reaches. The more partitions a profile has, the more it drops from the start. */
+/**
+ * The probability that a move reaches a server is drawn from this list. A profile with many partitions leaves out the
+ * first values, so that its moves reach fewer servers.
+ */
 const SHARES = [1, 1, 0.7, 0.4];
-/** A move has about this many steps, so a crash in it is that much more likely. */
+/** A move has about this many steps. It turns the profile's probability of a crash per step into one per move. */
 const STEPS_PER_MOVE = 10;
-/** An old message is one of this many newest ones. */
+/** A late message is drawn from the newest 4, 12 or 100 messages of the run. */
 const AGES = [4, 12, 100];
 /** The most messages of one hop. The others are lost. */
 const HOP_MAX = 50;
@@ -32,8 +38,9 @@ export function makeMoves(run: SearchRun, profile: WalkProfile, random: Stream):
   const inputs = new RandomInputs(run, profile, random);
   const { servers } = run;
   const shares = SHARES.slice(Math.ceil((SHARES.length - 1) * profile.partition));
-  // A walk that is in a hurry leaves many messages behind. Some moves begin with one of those.
+  // `hurry` says how often inputs overtake messages. The higher it is, the more moves begin with a late message.
   const late = profile.hurry / 2;
+  /** Takes the first step of a move, and returns the messages that it caused. */
   const start = (): readonly SentMessage[] => {
     if (run.sent.length > 0 && random.chance(late)) {
       const { origin } = random.pick(run.sent.slice(-random.pick(AGES)));
@@ -59,6 +66,7 @@ export function makeMoves(run: SearchRun, profile: WalkProfile, random: Stream):
 }
 
 interface Move {
+  /** The servers that get messages. */
   readonly reach: readonly ServerId[];
   readonly hops: number;
   /** The first receiver of the last hop crashes after this number of effects. */

@@ -6,7 +6,8 @@
  * - `slow-clock`: until there is a leader, the servers that cannot win time out before those that can.
  * - `old-requests`: while there is no leader, requests of older terms arrive again and again.
  *
- * No rule says when a server may restart a timer. So a habit that a pre-vote makes harmless passes.
+ * The check looks only at progress, and has no rule about when a server may restart a timer. So a Raft that restarts
+ * its timer too often passes if that does no harm, for example because it has a pre-vote.
  */
 import type { Message } from '../../../skeleton/contract/index.ts';
 import type { Cluster } from '../../sim/cluster.ts';
@@ -21,7 +22,10 @@ import { LOAD_MS, leaderAmong } from './goal.ts';
 
 /** A slow clock runs this many times slower than the others. */
 export const SLOWDOWN = 4;
-/** The interval of inputs to servers without a leader, in milliseconds: less than any election timeout. */
+/**
+ * While there is no leader, the servers get "noise": old requests and commands. This is its interval in milliseconds.
+ * It is less than any election timeout, so a server that restarts its timer for noise never times out.
+ */
 const NOISE_MS = 100;
 /** The slower half of the calm delays. A round trip then takes longer than {@link LOAD_MS}. */
 const LOAD_DELAY = [6, CALM.delay[1]] as const;
@@ -49,7 +53,10 @@ export class OngoingFaults {
     if (this.#has('load')) controlOf(cluster).weather({ delay: LOAD_DELAY });
   }
 
-  /** Slows the clocks of the servers with the newest log, if there is no leader and another log is older. */
+  /**
+   * Slows the clocks of the servers with the newest log, if there is no leader and another log is older. Returns true
+   * if it has done so.
+   */
   slowClocks(): boolean {
     if (!this.#has('slow-clock') || leaderAmong(this.#group) !== undefined) return false;
     const newest = this.#group.filter((one) => !this.#group.some((other) => isNewer(other, one)));
@@ -105,7 +112,7 @@ export class OngoingFaults {
     const cluster = this.#cluster;
     this.#noiseAt = cluster.now + NOISE_MS * 1000;
     for (const letter of this.#oldRequests()) {
-      // The replies are lost. A right server may rely on getting only as many replies as it sends requests.
+      // The replies are lost, because a correct server may rely on getting only as many replies as it sends requests.
       const stopLosing = controlOf(cluster).lose((message) => message !== letter.message);
       cluster.deliver(letter);
       stopLosing();

@@ -1,4 +1,9 @@
-/** The names by which a search goes past a failure that breaks no rule: its handler, `crashes` or `stalls`. */
+/**
+ * Lets a user tell a search to ignore a known failure, with the option `--past`, so that it can find others.
+ *
+ * A broken rule is named by its id. This file is about the failures that break no rule. Their names are that of the
+ * handler that fails, `crashes` or `stalls`.
+ */
 import type { RunEnded } from '../verdict.ts';
 
 /** The errors of all handlers. */
@@ -6,6 +11,7 @@ export const CRASHES = 'crashes';
 /** Missing progress, and floods of messages. */
 export const STALLS = 'stalls';
 
+/** True if a run has failed without breaking a rule, and `past` has a name for that failure. */
 export function isPast(
   { blame: { rule, handler } }: RunEnded,
   past: readonly string[] = [],

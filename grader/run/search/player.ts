@@ -27,15 +27,19 @@ import { checkLiveness, majorityTest, startTimers } from './liveness-check.ts';
 export type { Judged };
 
 /**
- * The judge of a run that has failed. If the failure is worse than a harmless violation, none ends the run before. If the
- * sampled rule was broken, it now judges every step of that handler.
+ * Chooses the rules with which a failed run is played again, so that it can reach the same failure.
+ *
+ * If the run broke a safety rule, or failed after it went on past harmless rules, only the safety rules are checked. A
+ * harmless one could end it too early. If it broke the sampled rule, that rule now judges every step of the handler
+ * that broke it.
  */
 export function judgeOf(
   judged: Judged,
   { rule, handler, harmless, isExcused }: Partial<RunResult>,
 ): Judged {
   const { sampledRule, properties } = judged;
-  if (isSafetyRule(rule) || (harmless && !isExcused))
+  const failedAfterHarmless = harmless && !isExcused;
+  if (isSafetyRule(rule) || failedAfterHarmless)
     return { ...judged, properties: safetyRulesOf(properties) };
   if (sampledRule === undefined || sampledRule.id !== rule?.id) return judged;
   const own = sampledRule.only((event) => 'input' in event && handlerOf(event.input) === handler);
@@ -77,7 +81,7 @@ const register: StateMachine = {
 
 /** The time between two steps in milliseconds. It only keeps them apart in a picture. */
 const STEP_TIME = 1;
-/** The id under which messages are kept that no step sent. No step can name them. */
+/** The step id for messages that are sent outside any step, such as in a liveness check. No step can deliver them. */
 const NO_STEP = -1;
 
 /** A cluster in which only the given steps happen, except in a liveness check. */
@@ -164,7 +168,8 @@ export class Player {
       const until = Math.max(cluster.now + CALM.delay[1] * 1000, ...writes);
       while (cluster.advance(until));
     });
-    // Other failures need no time, so steps can repeat them.
+    // A stall or a flood can be repeated only with the liveness check. Any other failure can be repeated by steps
+    // alone.
     const needsTime = ended?.verdict === 'no progress' || ended?.verdict === 'out of budget';
     if (needsTime) this.stall = { healing, after };
   }
@@ -174,6 +179,10 @@ export class Player {
     if (violation !== null) throw verdictOfViolation(violation);
   }
 
+  /**
+   * Runs `happen`, and turns an error into the failure of the run, which it returns. The messages that are sent
+   * meanwhile count as those of the step `id`.
+   */
   #try(id: number, happen: () => void): RunEnded | null {
     // The times of steps are made up, so the limit of messages per second applies to each step alone.
     for (const machine of this.machines) machine.sentLately = 0;

@@ -1,4 +1,7 @@
-/** Extracts the schedule from a recorded run. */
+/**
+ * Turns a recorded run into a schedule: the same inputs in the same order, but without times. Steps can be left out of
+ * a schedule, so this is how a failed run of a scenario gets shortened.
+ */
 import type { Message, ServerId } from '../../../skeleton/contract/index.ts';
 import type { FaultEvent, PuppetEvent, StepEvent, TraceEvent } from '../../trace/event.ts';
 import { canonical } from '../../trace/json.ts';
@@ -29,6 +32,7 @@ function withoutLostCopies(steps: readonly ScheduleStep[]): readonly ScheduleSte
   return kept.reverse();
 }
 
+/** Turns events into steps. It must get all events of a run, in order. */
 class ScheduleReader {
   readonly #sent = new SentMessages();
   /** The last index that the state machine of each server has applied. */
@@ -51,26 +55,27 @@ class ScheduleReader {
       case 'crash':
         return isRepeated ? null : { id: event.n, does: 'crash', server: event.server };
       case 'puppet':
-        return event.direction === 'says' ? this.#said(event) : this.#heardStep(event);
+        return event.direction === 'says' ? this.#puppetSends(event) : this.#puppetReceives(event);
       default:
         return this.#serverStep(event);
     }
   }
 
-  #said(event: PuppetEvent): ScheduleStep {
+  #puppetSends(event: PuppetEvent): ScheduleStep {
     const { n: id, server, message } = event;
     this.#sent.add(id, [event]);
     const after = this.#heard.get(server);
     return { id, does: 'say', message, ...(after === undefined ? {} : { after }) };
   }
 
-  #heardStep({ n: id, server, message }: PuppetEvent): ScheduleStep {
+  #puppetReceives({ n: id, server, message }: PuppetEvent): ScheduleStep {
     this.#heard.set(server, id);
     return { id, does: 'deliver', message: this.#sent.originOf(message) };
   }
 
   #serverStep(event: StepEvent | FaultEvent): ScheduleStep | null {
     const applied = this.#applied.get(event.server);
+    // A server's first event is its boot, which is no step of a schedule. Messages from a boot have the step id 0.
     const step = applied === undefined ? null : this.#inputOf(event, applied);
     if (event.kind === 'fault') return step;
     this.#sent.add(

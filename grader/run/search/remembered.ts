@@ -1,8 +1,11 @@
 /**
- * Everything that the properties remember of a run.
+ * The history of a run that the exhaustive search must keep in its states, because the rules depend on it.
  *
- * Two runs can lead to the same cluster state, although in one of them a server cast a vote and then forgot it. Another
- * vote breaks a rule only in that run. So the exhaustive search tells such runs apart.
+ * Two runs can lead to the same server states, although in one of them a server cast a vote and then forgot it. Another
+ * vote breaks a rule only in that run. So the search must not treat the two as one state.
+ *
+ * The history has two parts: the past of each server, and facts about the whole cluster, such as "s1 was elected in
+ * term 2". The search only compares them. The properties still give the verdicts.
  */
 import type { Effect, Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
 import {
@@ -26,6 +29,7 @@ export interface ServerPast {
   readonly preVotes: readonly ServerId[];
   /** The highest index that each server acknowledged in its term. */
   readonly acks: Readonly<Record<ServerId, number>>;
+  /** The part of its log that is known to match the leader's. */
   readonly confirmed: Readonly<Confirmed>;
   /** Its highest commitIndex so far. */
   readonly committed: number;
@@ -66,6 +70,7 @@ export function pastAfter(past: ServerPast, event: StepEvent, isExtended: boolea
   };
 }
 
+/** Replaces the list of votes once a server has won, so that it does not matter who voted for it. */
 const ELECTED = ['a majority'];
 
 /** Once a server has won, further votes make no difference. */
@@ -92,6 +97,7 @@ function withAll(list: readonly string[], more: readonly string[]): readonly str
   return more.length === 0 ? list : [...new Set([...list, ...more])].sort();
 }
 
+/** The vote that an effect casts, if any. A candidate that asks for votes has voted for itself. */
 function votesIn(effect: Effect): readonly string[] {
   if (effect.type !== 'send') return [];
   const { message } = effect;
@@ -123,7 +129,10 @@ function confirmedAfter(
   return confirmed;
 }
 
-/** The facts about the whole cluster that a step adds: leaders, entries, and commits. */
+/**
+ * Returns the facts about the whole cluster that a step adds: who leads a term, and which entries exist, are committed
+ * or are applied. Each is a tuple, such as `['leads', 's1', 2]`.
+ */
 export function factsOf(event: StepEvent): readonly unknown[] {
   const { before, state, server, effects, crashed } = event;
   const { currentTerm, log, commitIndex } = state;

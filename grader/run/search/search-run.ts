@@ -1,4 +1,7 @@
-/** One run of a search: a player, the steps that it has taken, and the messages that can still arrive. */
+/**
+ * One run of a search, while it is being made up. A walk takes steps through this class, which numbers them, and keeps
+ * them so that a later run can repeat them. It also keeps the messages that the steps have sent.
+ */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import { handlerOfMessage } from '../../sim/fault.ts';
 import type { Machine } from '../../sim/machine.ts';
@@ -57,7 +60,7 @@ export class SearchRun {
     return true;
   }
 
-  /** Takes the steps of an earlier run again. Their messages are no longer fresh, except those of the last step. */
+  /** Takes the steps of an earlier run again. Afterwards, {@link fresh} returns only the messages of the last one. */
   repeat(steps: readonly ScheduleStep[]): void {
     for (const step of steps) {
       this.#seen = this.sent.length;
@@ -65,7 +68,7 @@ export class SearchRun {
     }
   }
 
-  /** Returns the messages that were sent since the last call. */
+  /** Returns the "fresh" messages: those that were sent since the last call of this method. */
   fresh(): SentMessage[] {
     const fresh = this.sent.slice(this.#seen);
     this.#seen = this.sent.length;
@@ -79,6 +82,7 @@ export class SearchRun {
     );
   }
 
+  /** Keeps the messages of the last step, except those whose handler must not be called. */
   #collect(): void {
     for (const sent of this.player.sent) {
       const isAvoided =

@@ -1,6 +1,9 @@
 /**
- * The transitions of individual servers. A handler is a pure function, so it is called only once for each state and
- * input of a server, even if many states of the cluster contain them.
+ * Computes the steps of single servers for the exhaustive search (`exhaustive.ts`).
+ *
+ * A "point" is the whole state of one server, and a "transition" leads from one point to another. Handlers are pure
+ * functions, so the search needs each transition only once, even if many states of the cluster contain its point.
+ * Points, messages and facts are stored once, and are then known by their numbers.
  */
 
 import type {
@@ -30,9 +33,11 @@ export interface ServerPoint {
   readonly state: ServerState | null;
   readonly disk: PersistentState | null;
   readonly timers: readonly TimerName[];
+  /** The part of its history that the rules depend on, such as the votes that it has cast. */
   readonly past: ServerPast;
 }
 
+/** The inputs that the exhaustive search tries. */
 export type TriedInput = Exclude<Input, { type: 'takeSnapshot' | 'changeServers' }>;
 
 export interface TriedAction {
@@ -49,12 +54,13 @@ export interface Transition {
   readonly events: readonly TraceEvent[];
   /** The messages that it sends, in order. */
   readonly sent: readonly Message[];
+  /** The number of the point that it leads to. */
   readonly to: number;
   /** The numbers of the sent messages that can arrive. */
   readonly messages: readonly number[];
   /** The number of running servers that it restarts or crashes. */
   readonly restarts: number;
-  /** The facts about the cluster that it adds. */
+  /** The facts about the cluster that it adds, such as "s1 was elected in term 2". See `remembered.ts`. */
   readonly facts: readonly number[];
   /** The same step with a crash in the middle. */
   readonly crashes: readonly Transition[];
@@ -95,12 +101,16 @@ export class StateSpace {
     );
   }
 
-  /** A server before its first start. */
+  /** Returns the number of the point of a server before its first start. */
   blank(server: ServerId): number {
     return this.points.numberOf({ server, state: null, disk: null, timers: [], past: noPast });
   }
 
-  /** @throws the error of the handler. */
+  /**
+   * Calls the handler for an input, at the point with the number `from`.
+   *
+   * @throws the error of the handler.
+   */
   step(from: number, input: TriedInput): Transition {
     const point = this.points.valueOf(from);
     const { server, state, disk } = point;
@@ -117,7 +127,7 @@ export class StateSpace {
     return { ...this.#transition(point, { server, input }, result), crashes };
   }
 
-  /** Servers without a handler for `Custom` messages never get them. */
+  /** True if a message's receiver runs the submission and has a handler for it. That for `Custom` is optional. */
   canArrive({ to, type }: Message): boolean {
     const booted = this.#machines.get(to)?.booted;
     return booted != null && (type !== 'Custom' || booted.raft.handleCustom !== undefined);
@@ -171,7 +181,10 @@ const NOWHERE = { n: 0, at: 0 } as const;
 /** The effects that a crash does not undo. */
 const LASTING: ReadonlySet<Effect['type']> = new Set(['persist', 'send', 'apply', 'restore']);
 
-/** The crash points that make a difference, each as the number of effects carried out before the crash. */
+/**
+ * Returns the places at which a crash within a step makes a difference, each as the number of effects before it. They
+ * lie after each lasting effect but the last. A crash after that one equals a crash after the whole step.
+ */
 function crashPoints(effects: readonly Effect[]): readonly number[] {
   const points = effects.flatMap(({ type }, place) => (LASTING.has(type) ? [place + 1] : []));
   return points.slice(0, -1);

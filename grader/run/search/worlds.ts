@@ -1,4 +1,8 @@
-/** Tries all schedules of small worlds, one world after another. */
+/**
+ * Runs the exhaustive search (`exhaustive.ts`) on larger and larger "worlds". A world is a set of limits, such as three
+ * servers, two terms and one command. If no schedule within these limits fails, the Raft is proved correct for that
+ * world.
+ */
 
 import { requestTo } from '../../trace/administrator.ts';
 import type { Feature } from '../lab.ts';
@@ -58,7 +62,7 @@ export class WorldSearch implements Search {
   constructor(options: BugSearchOptions) {
     this.#options = options;
     this.#worlds = worldsOf(options.features);
-    this.#begin();
+    this.#beginNextWorld();
   }
 
   get progress(): string {
@@ -75,6 +79,7 @@ export class WorldSearch implements Search {
     const search = this.#search;
     if (search === null) return null;
     const failed = search.advance();
+    // The second search of this world is under way. If it gives up, the failure of the first one is the result.
     if (this.#failed !== null) {
       const isOver = search.isDone || search.states > SHORTEST_STATES_MAX;
       return failed ?? (isOver ? this.#failed : null);
@@ -83,18 +88,19 @@ export class WorldSearch implements Search {
       this.#failed = shrink(failed.schedule, this.#options) ?? failed;
       this.#search = new ExhaustiveSearch(search.world, { ...this.#options, isShortest: true });
     } else if (search.isDone) {
-      this.#prove(search);
-      this.#begin();
+      this.#recordProof(search);
+      this.#beginNextWorld();
     }
     return null;
   }
 
-  #begin(): void {
+  #beginNextWorld(): void {
     const world = this.#worlds.shift();
     this.#search = world === undefined ? null : new ExhaustiveSearch(world, this.#options);
   }
 
-  #prove({ world, states, unwritten, isRepeatable }: ExhaustiveSearch): void {
+  /** Adds a sentence to `proved` about a world that was searched to its end without a failure. */
+  #recordProof({ world, states, unwritten, isRepeatable }: ExhaustiveSearch): void {
     for (const handler of unwritten) this.unwritten.add(handler);
     if (states === 0) return; // No server can start.
     const limits = limitsOf(world);
@@ -111,7 +117,7 @@ export class WorldSearch implements Search {
   }
 }
 
-/** The worlds without the steps of other features. */
+/** Returns the worlds for a Raft with these features. For example, they have no restarts before lab 2C. */
 function worldsOf(features: readonly Feature[]): SmallWorld[] {
   if (features.includes('joint')) return [...EXTENDED_WORLDS];
   if (features.includes('steady'))
@@ -121,6 +127,7 @@ function worldsOf(features: readonly Feature[]): SmallWorld[] {
     commands: features.includes('replication') ? world.commands : 0,
     restarts: features.includes('crashes') ? world.restarts : 0,
   }));
+  // Some worlds are now equal, and each is needed only once.
   return [...new Map(worlds.map((world) => [limitsOf(world), world])).values()];
 }
 
