@@ -11,6 +11,11 @@ import type { Subject } from './subject.ts';
 import type { RunResult } from './verdict.ts';
 
 /**
+ * Replays a recorded run, and compares each step with the recording.
+ *
+ * A WebAssembly module is replayed with its servers spread over several instances (`Subject.apart`). Code that depends
+ * on a global variable then behaves differently.
+ *
  * @param result - The result of a run, with its recording.
  * @returns The result without the recording. Its verdict is "nondeterministic" if a step differs the second time.
  */
@@ -30,7 +35,10 @@ export function checkDeterminism(
   return { ...failed, text, virtualMs: event.at, events: event.n };
 }
 
-/** Cuts the passed run of a module after the first step that differs the second time, so that a report shows that step. */
+/**
+ * Cuts the recording of a passed run after the first step that differs in a replay, so that a report ends with that
+ * step. Only the run of a WebAssembly module is cut. Any other result is returned as it is.
+ */
 export function upToDifference(
   result: RunResult,
   subject: Subject,
@@ -51,7 +59,7 @@ interface DifferingCall extends Pick<Divergence, 'seen'> {
   readonly handler: string;
 }
 
-/** Replaces the verdict of a run. */
+/** Gives a result the verdict "nondeterministic", with a text that describes the call that differed. */
 export function nondeterministic(result: RunResult, call: DifferingCall): RunResult {
   const { server, handler } = call;
   const text = describeDifferingCall(call);

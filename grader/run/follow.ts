@@ -7,17 +7,22 @@ import type { Cluster } from '../sim/cluster.ts';
 import type { NetworkStep, ScheduleStep } from './schedule.ts';
 import { ScheduledCluster } from './scheduled-cluster.ts';
 
-/** Plays the steps and returns how many took place. `Custom` messages arrive immediately. */
+/** Plays the steps, and returns how many took place. `Custom` messages need no step, and arrive immediately. */
 export function follow(cluster: Cluster, steps: readonly ScheduleStep[]): number {
   const scheduled = new ScheduledCluster(cluster, ({ type }) => type !== 'Custom');
   const { inFlight } = scheduled;
   const take = (step: ScheduleStep): boolean => {
     const tookPlace = scheduled.take(step);
+    // Handles all events that are due now, without letting time pass.
     while (cluster.advance(cluster.now));
     scheduled.collect(step.id);
     return tookPlace;
   };
-  /** Chooses the message that is most like the one in the schedule. */
+  /**
+   * Changes a delivery so that it names a message which this Raft has sent. If the Raft did not send it in the expected
+   * step, the newest waiting message of that type on that link replaces it. If none waits, the sender first gets a
+   * heartbeat timeout, which may make it send one.
+   */
   const adapted = (step: NetworkStep): NetworkStep => {
     const { id, message } = step;
     if (inFlight.find(message) !== undefined) return step;

@@ -1,4 +1,9 @@
-/** The messages of a run by their origin. */
+/**
+ * Keeps the messages that servers have sent, so that a step of a schedule can deliver or lose one of them.
+ *
+ * A schedule names a message by its origin, such as "the RequestVoteRequest that s1 sent to s2 in step 4". Unlike the
+ * content, the origin stays the same if other steps are left out.
+ */
 import type { Message } from '../../skeleton/contract/index.ts';
 import type { Letter } from '../sim/network.ts';
 import type { MessageOrigin } from './schedule.ts';
@@ -8,7 +13,11 @@ export interface SentMessage extends Letter {
   readonly origin: MessageOrigin;
 }
 
-/** Adds the origins to the messages that one step sent, in order. */
+/**
+ * Adds the origins to the messages that one step sent, in order.
+ *
+ * @param sentIn - The id of that step.
+ */
 export function withOrigins<Sent extends { readonly message: Message }>(
   sentIn: number,
   all: readonly Sent[],
@@ -55,7 +64,11 @@ export class InFlight {
     });
   }
 
-  /** The newest message of a type between two servers, among those that have arrived or those that have not. */
+  /**
+   * Returns the newest message of a type from one server to another.
+   *
+   * @param hasArrived - True to choose among the messages that have arrived. By default, it chooses among the others.
+   */
   newest(
     { type, from, to }: Pick<Message, 'type' | 'from' | 'to'>,
     hasArrived = false,

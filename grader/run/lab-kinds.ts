@@ -1,8 +1,9 @@
 /**
- * The kinds of lab. A row says which file a lab judges, how the kit finds and reads it, and what the kit offers for it.
+ * The table of the three kinds of lab: those that judge a Raft, a TLA+ module, or a service. A row says which file the
+ * student hands in, how the kit reads it, and which commands work for it.
  *
- * Trusted code imports this table, so it runs no submission. A row of the form `code` therefore has a second half in
- * `worker/loaders.ts`, which loads the file and does jobs on it. The compiler insists on that half.
+ * The grader's trusted code imports this table, so the table cannot contain code that runs a submission. That code is
+ * in `worker/loaders.ts`, which must have a loader for each row of the form `code`. Otherwise it does not compile.
  */
 
 /** A command or an option that not every kind of lab has. `schedules` and `private` are saved and private scenarios. */
@@ -41,6 +42,7 @@ export interface LabKind {
   readonly commands: readonly LabCommand[];
 }
 
+/** The commands and options that work for every lab whose code is run. */
 const ON_RUNS = ['--coverage', '--trace', 'debug', 'mutants', 'search'] as const;
 
 const ROWS = [
@@ -75,7 +77,7 @@ export const MAIN_CODE: readonly MainFile[] = ROWS.flatMap((row) =>
   row.form === 'code' ? [row.file] : [],
 );
 
-/** The row for a file. A module of any name has the row of modules. */
+/** Returns the kind of lab that judges a file. All `.tla` files share one kind. */
 export function kindOfFile(file: string): LabKind {
   const kind = LAB_KINDS.find((row) =>
     file.endsWith('.tla') ? row.form === 'module' : row.file === file,

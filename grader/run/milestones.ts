@@ -1,6 +1,6 @@
 /**
- * The milestones that a run has reached. A run that misses a milestone of its scenario has not passed, because a
- * cluster without a leader, for example, breaks no rule.
+ * Notes the milestones that a run reaches, such as "a server became leader". A run that misses a milestone of its
+ * scenario has not passed, because it has tested nothing. For example, a cluster without a leader breaks no rule.
  */
 import type { StepEvent, TraceEvent } from '../trace/event.ts';
 import { lastIndex, snapshotIndex } from '../trace/log.ts';
@@ -9,16 +9,18 @@ import type { Milestone } from './scenario.ts';
 export class Milestones {
   readonly reached = new Set<Milestone>();
   elections = 0;
+  /** The terms that have had a leader. */
   readonly #terms = new Set<number>();
 
   observe(event: TraceEvent): void {
-    if (event.kind === 'step') this.#step(event);
+    if (event.kind === 'step') this.#observeStep(event);
     else if (event.kind === 'crash') this.reached.add('crashed');
     else if (event.kind === 'lost') this.reached.add('lost');
   }
 
-  #step(event: StepEvent): void {
+  #observeStep(event: StepEvent): void {
     const { before, state } = event;
+    // A server has no earlier state when it starts.
     if (before === null) {
       if (event.n > 1 && this.reached.has('crashed')) this.reached.add('restarted');
       return;
@@ -31,19 +33,14 @@ export class Milestones {
     }
     if (state.role === 'leader' && state.commitIndex > before.commitIndex)
       this.reached.add('committed');
-    if (
-      event.changedFrom !== null &&
-      state.role !== 'leader' &&
-      event.changedFrom <= lastIndex(before)
-    ) {
-      this.reached.add('truncated');
-    }
-    if (snapshotIndex(state) !== snapshotIndex(before) && !installs(event))
+    const changesOldEntry = event.changedFrom !== null && event.changedFrom <= lastIndex(before);
+    if (changesOldEntry && state.role !== 'leader') this.reached.add('truncated');
+    if (snapshotIndex(state) !== snapshotIndex(before) && !receivesSnapshot(event))
       this.reached.add('snapshotted');
-    this.#effects(event);
+    this.#observeEffects(event);
   }
 
-  #effects(event: StepEvent): void {
+  #observeEffects(event: StepEvent): void {
     for (const effect of event.effects) {
       if (effect.type === 'apply' && effect.entry.payload.kind === 'command')
         this.reached.add('applied');
@@ -57,10 +54,11 @@ export class Milestones {
   }
 }
 
-function installs({ input }: StepEvent): boolean {
+function receivesSnapshot({ input }: StepEvent): boolean {
   return input.type === 'deliver' && input.message.type === 'InstallSnapshotRequest';
 }
 
+/** Each milestone in words, to complete the sentence "expected that …". */
 export const milestoneClauses: Readonly<Record<Milestone, string>> = {
   elected: 'some server becomes leader',
   reelected: 'leaders of two terms are elected',

@@ -7,7 +7,11 @@ export type TimerRanges = Readonly<
   Partial<Record<TimerName, readonly [least: number, most: number]>>
 >;
 
-/** @throws RangeError if a range is none. */
+/**
+ * Returns a submission that behaves like the given one, but sets its timers to random durations from these ranges.
+ *
+ * @throws RangeError unless 0 < least ≤ most, and both are finite.
+ */
 export function withTimers(subject: Subject, ranges: TimerRanges): Subject {
   for (const [timer, [least, most]] of Object.entries(ranges)) {
     if (least > 0 && least <= most && most < Infinity) continue;
@@ -18,6 +22,7 @@ export function withTimers(subject: Subject, ranges: TimerRanges): Subject {
   return {
     boot(...start) {
       const booted = subject.boot(...start);
+      // Wraps each handler. The last argument of every handler is its environment.
       const handlers = Object.entries(booted.raft).map(([name, handler]) => [
         name,
         handler &&
@@ -30,7 +35,10 @@ export function withTimers(subject: Subject, ranges: TimerRanges): Subject {
   };
 }
 
-/** The step is not checked yet. An invalid one stays as it is, and gets its verdict from the machine. */
+/**
+ * Replaces the durations in the `setTimer` effects of a step. The simulator has not checked the step yet, so it may be
+ * malformed. It then stays as it is, and the simulator reports it.
+ */
 function retimed(step: Step, ranges: TimerRanges, env: Environment): Step {
   if (!Array.isArray(step?.effects)) return step;
   const effects = (step.effects as Step['effects']).map((effect) => {

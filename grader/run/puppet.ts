@@ -1,9 +1,13 @@
 /**
- * A server that the scenario controls.
+ * A puppet: a server that the scenario controls. The scenario reads the messages that it has received, and sends
+ * messages in its name.
  *
- * In labs 2F and 2G, it handles the messages of `contract/extensions.ts` as the handout says. Only the submission knows
- * the meaning of any other `Custom` message, so its code answers these, as a fresh follower. Otherwise puppets would never
- * elect a Raft with a pre-vote of its own. The administrator answers nothing.
+ * A puppet answers `Custom` messages by itself. Students may invent such messages, for example for a pre-vote of their
+ * own, and a scenario cannot know them. Without an answer, such a Raft would never be elected. So the puppet borrows
+ * the submission's code: it starts a fresh follower, gives it the message, and sends its answers.
+ *
+ * In labs 2F and 2G, the handout defines some `Custom` messages (`contract/extensions.ts`). Of these, a puppet answers
+ * only the request for a pre-vote. The administrator answers nothing.
  */
 
 import type { Bodies, Named } from '../../skeleton/contract/extensions.ts';
@@ -23,7 +27,10 @@ import { runAs } from './past-failures.ts';
 import type { ScriptedServer, Unsent } from './scenario.ts';
 import type { Subject } from './subject.ts';
 
-/** Twice the longest election timeout, in microseconds. A server that waits for an answer asks again in this time. */
+/**
+ * The time for which a borrowed answer may explain a stall, in microseconds. It is twice the longest election timeout,
+ * so a server that still waits for an answer has asked again by then.
+ */
 const RECENT = 2_000_000;
 /** The most writes that the submission's code may wait for before it answers. */
 const WRITES_MAX = 8;
@@ -34,11 +41,13 @@ export class PuppetServer implements ScriptedServer {
   readonly #cluster: Cluster;
   readonly #subject: Subject;
   readonly #env: Environment;
+  /** The scenario's listener. */
   #answer: (message: Message) => void = () => {};
   /** The highest term that the puppet has sent, or has received in a message other than `Custom`. */
   #term = 0;
   /** The last message that needed the submission's code, and the time of its arrival. */
   #borrowed: { readonly message: Custom; readonly at: number } | null = null;
+  /** True once the submission's code has failed in `#responseOfSubmission`, which then does not call it again. */
   #hasCodeFailed = false;
 
   constructor(cluster: Cluster, env: Environment, subject: Subject) {
@@ -48,7 +57,10 @@ export class PuppetServer implements ScriptedServer {
     this.#subject = subject;
   }
 
-  /** For the verdict of a stalled run: says whose code has answered, if the puppet's last input needed the submission. */
+  /**
+   * A sentence for the verdict "no progress", which tells the student that their own code has answered for the puppet.
+   * It is `null` unless that happened recently, and for the last message that the puppet received.
+   */
   get borrowedText(): string | null {
     if (this.#borrowed === null) return null;
     const { message, at } = this.#borrowed;
@@ -83,9 +95,10 @@ export class PuppetServer implements ScriptedServer {
       return;
     }
     const answers = this.#answersOfSubmission(message);
-    // One Raft can serve all labs, as in Go. Its lease after a restart must not deny a pre-vote in the others either.
-    const isDue = hasName(message, 'PreVoteRequest') && message.term >= this.#term;
-    if (isDue && answers.every(isDenial)) {
+    // A Raft with the lease of lab 2F denies pre-votes just after a restart, and it may be handed in for the other labs
+    // too. A puppet always runs it freshly restarted, so the puppet grants the pre-vote itself.
+    const deservesPreVote = hasName(message, 'PreVoteRequest') && message.term >= this.#term;
+    if (deservesPreVote && answers.every(isDenial)) {
       this.#answerPreVote(message);
       return;
     }
@@ -94,8 +107,12 @@ export class PuppetServer implements ScriptedServer {
   }
 
   /**
-   * Answers as a follower without a lease and without a log. A body may have further fields, such as the number of a
-   * round. They come from the submission's response. If that is missing or decides otherwise, the request fills the gaps.
+   * Answers a request for a pre-vote as a follower without a lease and without a log: it grants it unless the term is
+   * old.
+   *
+   * A student may add fields to these messages, such as the number of a round, and expect them in the response. So the
+   * puppet uses the body of the submission's own response, if that makes the same decision. Otherwise it builds a body
+   * from the fields of the request and of that response.
    */
   #answerPreVote(request: Named<'PreVoteRequest'>): void {
     const granted = request.term >= this.#term;
@@ -108,7 +125,10 @@ export class PuppetServer implements ScriptedServer {
     this.send({ ...own, type: 'Custom', to: request.from, term, name: 'PreVoteResponse', body });
   }
 
-  /** Correct code can fail here, for example because the disk lacks a field that it always persists. */
+  /**
+   * Returns the submission's response to a request for a pre-vote, if it gives one. An error of its code is no verdict,
+   * because even correct code can fail here. For example, the made-up disk may lack a field that it always persists.
+   */
   #responseOfSubmission(request: Custom): Named<'PreVoteResponse'> | undefined {
     try {
       const answers = this.#hasCodeFailed ? [] : this.#answersOfSubmission(request);
@@ -120,12 +140,17 @@ export class PuppetServer implements ScriptedServer {
     }
   }
 
-  /** The `Custom` messages with which the submission answers after a restart. On a slow disk, its writes end at once. */
+  /**
+   * Starts the submission with the puppet's term and an empty log, gives it a message, and returns the `Custom`
+   * messages that it sends.
+   */
   #answersOfSubmission(message: Custom): readonly Custom[] {
     const machine = new Machine(this.id, 0);
     machine.boot(this.#cluster.run, this.#subject);
     if (machine.booted?.raft.handleCustom === undefined) return [];
     if (this.#term > 0) machine.disk = { ...emptyDisk, currentTerm: this.#term };
+    // On a slow disk (lab 2H), a server may answer only after the notice `Stored` says that its write is done. Each
+    // such notice is delivered at once, as a further input.
     const answersTo = (first: Input): readonly Custom[] => {
       const [inputs, answers]: [Input[], Custom[]] = [[first], []];
       for (const input of inputs) {

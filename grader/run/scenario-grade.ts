@@ -35,13 +35,17 @@ export interface ScenarioGrade {
   /** The measurement of the first run, if the scenario has one and all runs have passed. */
   readonly measured?: string;
   /**
-   * Set if a service in Go fails with today's conversions to JSON, and so ran with those of version 0.7.0. It is the
-   * first such failure that breaks a safety rule, or else the first of all.
+   * Only for a service in Go. Release 0.7.0 converted Go's values to JSON in another way. If a service does better with
+   * those conversions, that result counts, and this field keeps the failure with today's. It is the first such failure
+   * that breaks a safety rule, or else the first of all.
    */
   readonly as070?: ConversionFailure;
-  /** The first run that failed, by seed. An excused run counts only if no other has failed, also for `violation`. */
+  /** The first run that lost its points, in the order of the seeds. If there is none, the first excused run. */
   readonly failure: RunVerdict | null;
-  /** The first run that broke a safety rule, by seed; otherwise the first with the verdict "wrong". */
+  /**
+   * The first run that broke a safety rule, or else the first that broke any rule. As for `failure`, an excused run
+   * counts only if no run lost its points.
+   */
   readonly violation: RunVerdict | null;
   /** The first failed run of a scenario that is "not judged". Its `failure` only names the basic scenario. */
   readonly ownFailure?: RunVerdict;
@@ -64,9 +68,11 @@ export function gradeScenario(
     nondeterministic === undefined ? runs : runs.map(({ seed }) => ({ ...nondeterministic, seed }));
   const failed = results.filter(({ verdict }) => verdict !== 'passed');
   const lost = failed.filter((run) => !earnsPoints(run));
+  // The grade shows a run that lost its points. Only if there is none does it show an excused one.
   const worst = lost.length > 0 ? lost : failed;
   const wrong = worst.filter(({ verdict }) => verdict === 'wrong');
-  const [passed, excused] = [results.length - failed.length, failed.length - lost.length];
+  const passed = results.length - failed.length;
+  const excused = failed.length - lost.length;
   const harmless = harmlessRulesOf(failed);
   const measured = failed.length === 0 && results[0]?.text;
   const conversionFailure = worstConversionFailure(results)?.as070;
@@ -97,7 +103,7 @@ export function gradeScenario(
   };
 }
 
-/** The same grade for a scenario with other points. */
+/** Rescales a grade to a scenario that is worth this many points. It earns the same share of them. */
 export function worth(points: number, grade: ScenarioGrade): ScenarioGrade {
   const earned = isJudged(grade) ? share(points, earningSeeds(grade), grade.seeds) : 0;
   return { ...grade, points, earned };
@@ -107,7 +113,11 @@ function isJudged({ verdict, failedBasis }: ScenarioGrade): boolean {
   return verdict !== 'not judged' && failedBasis === undefined;
 }
 
-/** @hidden */
+/**
+ * The number of seeds that earn points.
+ *
+ * @hidden
+ */
 export function earningSeeds({ passed, excused = 0 }: ScenarioGrade): number {
   return passed + excused;
 }
@@ -117,11 +127,12 @@ export function harmlessRulesOf(all: readonly Pick<RunResult, 'harmless'>[]): re
   return [...new Set(all.flatMap(({ harmless = [] }) => harmless))];
 }
 
-/** The scenarios whose harmless rules cost points. */
+/** Returns the scenarios whose harmless violations count for the deduction: those that have points and are judged. */
 export function chargedIn(scenarios: readonly ScenarioGrade[]): readonly ScenarioGrade[] {
   return scenarios.filter((one) => one.points > 0 && isJudged(one));
 }
 
+/** Returns the fraction `passed / of` of the points, rounded down to a tenth. */
 function share(points: number, passed: number, of: number): number {
   return Math.floor((Math.round(points * 10) * passed) / of) / 10;
 }

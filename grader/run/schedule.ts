@@ -14,19 +14,23 @@ export interface Schedule extends RunInfo {
   readonly healing?: Healing;
 }
 
-/** Some servers are connected, and time passes on a calm network. If they have a majority, they must make progress. */
+/**
+ * A liveness check. It connects some servers, and lets time pass on a network without losses. If the servers are a
+ * majority, they must make progress.
+ */
 export interface Healing {
   readonly servers: readonly ServerId[];
   /**
-   * The progress. `elected`: they follow one leader. `caught-up`: they also apply its entries, without a new command.
-   * `applied`: they also apply a new command.
+   * The progress that they must make. `elected`: they follow one leader. `caught-up`: they also apply its entries,
+   * without a new command. `applied`: they also apply a new command.
    */
   readonly until: 'elected' | 'caught-up' | 'applied';
-  /** By default none. */
+  /** The faults that continue during the check. By default there are none. */
   readonly despite?: readonly Hindrance[];
   /**
-   * The other links that work. With this field, even if it is empty, the check demands what pre-vote and check-quorum
-   * promise: the servers need no majority of an outdated configuration, and a server outside them may be the leader.
+   * The links that work besides those between `servers`. Only labs 2F and 2G set this field. Even an empty list changes
+   * the check to what pre-vote and check-quorum promise: `servers` must make progress even if they are no majority of
+   * an outdated configuration. A server outside them may be the leader.
    */
   readonly links?: readonly OneWayLink[];
 }

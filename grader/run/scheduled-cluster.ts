@@ -1,4 +1,8 @@
-/** Plays the steps of schedules on a simulated cluster. */
+/**
+ * Plays the steps of a schedule on a simulated cluster. A step is one thing that happens, such as "this message
+ * arrives" or "s2 times out". A schedule may come from another Raft, so a step can be impossible here. It is then
+ * skipped.
+ */
 
 import type { Message } from '../../skeleton/contract/index.ts';
 import type { Cluster } from '../sim/cluster.ts';
@@ -25,6 +29,7 @@ export class ScheduledCluster {
   readonly #hold: Hold;
   /** The messages that puppets received, by step. */
   readonly #received = new Map<number, Message>();
+  /** The messages that puppets have sent, as JSON. */
   readonly #said = new Set<string>();
 
   /** @param isHeld - Returns false for messages that arrive without a step. */
@@ -50,11 +55,11 @@ export class ScheduledCluster {
     const machine = this.#cluster.machines[this.#cluster.place(serverOf(step))] as Machine;
     const { crashAfter } = step;
     if (crashAfter !== undefined) machine.crashAfter = { effects: crashAfter, handler: null };
-    if ('server' in step) this.#input(machine, step);
-    else this.#pass(machine, step);
+    if ('server' in step) this.#takeServerStep(machine, step);
+    else this.#deliverOrLose(machine, step);
     machine.crashAfter = null;
     const happened = this.#cluster.events > before;
-    // Another Raft may have fewer effects in this step.
+    // In another Raft, the step may have too few effects to reach its crash. The server then crashes after the step.
     if (crashAfter !== undefined && happened) this.#crash(machine);
     return happened;
   }
@@ -65,16 +70,21 @@ export class ScheduledCluster {
     for (const sent of this.inFlight.waiting) this.#cluster.lose(sent, 'scenario');
   }
 
+  /** Lets a puppet send a message. A response is skipped if the puppet has not received a request that fits it. */
   #say({ message, after }: PuppetStep): void {
     const text = canonical(message);
     // A message that the puppet has already sent can arrive again at any time.
-    if (after !== undefined && !this.#said.has(text) && !this.#couldAnswer(after, message)) return;
+    const needsRequest = after !== undefined && !this.#said.has(text);
+    if (needsRequest && !this.#couldAnswer(after, message)) return;
     this.#said.add(text);
     freezeJson(message);
     this.#cluster.puppetSays(message);
   }
 
-  /** Puppets are honest: none acknowledges entries that it did not receive. */
+  /**
+   * True if a correct server could send this answer to the message that the puppet received in the step `after`. It
+   * must have received one, and must not acknowledge entries beyond that request.
+   */
   #couldAnswer(after: number, answer: Message): boolean {
     const request = this.#received.get(after);
     if (request?.type !== 'AppendEntriesRequest') return request !== undefined;
@@ -82,7 +92,7 @@ export class ScheduledCluster {
     return answer.matchIndex <= request.prevLogIndex + request.entries.length;
   }
 
-  #pass({ booted, index }: Machine, { id, does, message: origin }: NetworkStep): void {
+  #deliverOrLose({ booted, index }: Machine, { id, does, message: origin }: NetworkStep): void {
     const sent = this.inFlight.find(origin);
     if (sent === undefined) return;
     const isPuppet = this.#cluster.isPuppet(index);
@@ -96,7 +106,7 @@ export class ScheduledCluster {
     }
   }
 
-  #input(machine: Machine, step: ServerStep): void {
+  #takeServerStep(machine: Machine, step: ServerStep): void {
     const cluster = this.#cluster;
     switch (step.does) {
       case 'crash':
@@ -128,6 +138,7 @@ export class ScheduledCluster {
     }
   }
 
+  /** Moves a server to the other side of the partition: cuts its links that work, and restores those that are cut. */
   #changeSides({ index, id }: Machine): void {
     const { network } = this.#cluster;
     // The administrator reaches both sides.
@@ -147,6 +158,7 @@ export class ScheduledCluster {
     this.#cluster.record(`${nameOf(id)} can reach ${names}`, { type: 'links', cut });
   }
 
+  /** Gives a server a snapshot that ends `behind` entries before the last one that it has applied. */
   #takeSnapshot(machine: Machine, behind: number): void {
     const { index: lastApplied = 0, state = null } = machine.service ?? {};
     const index = lastApplied - behind;

@@ -20,13 +20,14 @@ export function seedsOf(
   scenario: { readonly id: string; readonly seeds: number; readonly definition?: string },
   { firstSeed, seeds = scenario.seeds, salt }: SeedChoice,
 ): readonly number[] {
-  // An exercise has the same verdict with every seed.
+  // An exercise in TLA+ has the same verdict with every seed.
   if (scenario.definition !== undefined) return [firstSeed];
   if (salt === undefined) return Array.from({ length: seeds }, (_, at) => firstSeed + at);
   const stream = new Stream(JSON.stringify([salt, scenario.id]), 'seeds');
   const chosen = new Set<number>();
-  // Some scenarios cycle through their cases: one per seed, or 2, 3 or 5 cluster sizes. Hidden seeds are congruent to
-  // 1, 2, 3, … modulo `period`, so they cover the same cases.
+  // Some scenarios choose their case by the remainder of the seed: modulo their number of seeds, or modulo 2, 3 or 5
+  // for the size of the cluster. So the nth salted seed is n plus a random multiple of `period`. It has the same
+  // remainders as the seed n, and the salted seeds cover the same cases as 1, 2, 3 and so on.
   const period = scenario.seeds * 2 * 3 * 5;
   const turns = Math.floor(SEED_MAX / period);
   while (chosen.size < seeds) {
