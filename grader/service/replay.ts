@@ -42,7 +42,7 @@ export function kindOfNode(event: NodeCallEvent): NodeKind {
   return event.kind === 'client' || event.raft === null ? 'client' : 'service';
 }
 
-/** `service.apply` */
+/** The name of the handler, such as `service.apply`. */
 export function handlerOfCall(event: NodeCallEvent): string {
   return handlerName(kindOfNode(event), event.input);
 }
@@ -59,6 +59,7 @@ export class ReplayedNodes {
   readonly #run: ServiceRun;
   readonly #hosts = new Map<string, ServiceHost | ClientHost>();
   readonly #starts = new Map<string, number>();
+  /** The recorded `env.raft` of the call that is being repeated; `null` for a client. */
   #raft: RaftStatus | null = null;
   #effects: ReplayedStep['effects'] = [];
 
@@ -84,6 +85,7 @@ export class ReplayedNodes {
     }
   }
 
+  /** Creates a host with the same random numbers as in the recorded run. Its outlet and its log do nothing. */
   #start(node: string, subject: ServiceSubject): ServiceHost | ClientHost {
     const starts = (this.#starts.get(node) ?? 0) + 1;
     this.#starts.set(node, starts);
@@ -93,9 +95,9 @@ export class ReplayedNodes {
       this.#effects = effects;
     };
     const outlet = { send: ignore, setTimer: ignore, end: ignore, stepped };
-    const first = this.#raft;
-    if (first === null) return new ClientHost({ booted, env, outlet });
-    const log = { status: () => this.#raft ?? first, propose: ignore, snapshot: ignore };
+    const statusAtStart = this.#raft;
+    if (statusAtStart === null) return new ClientHost({ booted, env, outlet });
+    const log = { status: () => this.#raft ?? statusAtStart, propose: ignore, snapshot: ignore };
     return new ServiceHost({ booted, env: { ...env, limits: this.#run.limits }, log, outlet });
   }
 }
@@ -107,7 +109,11 @@ export interface NodeDivergence {
   readonly seen: JsonDifference | RunEnded | null;
 }
 
-/** @param calling - Called before every handler call, for a watchdog. */
+/**
+ * Repeats all recorded handler calls, and returns the first whose result differs; `null` if none does.
+ *
+ * @param calling - Called before every handler call, for a watchdog.
+ */
 export function firstNodeDivergence(
   { run, events }: ServiceRecording,
   subject: ServiceSubject,

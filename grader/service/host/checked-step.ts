@@ -16,7 +16,11 @@ const EFFECT_TYPES: Readonly<Record<NodeKind, readonly string[]>> = {
   client: ['send', 'setTimer', 'note', 'return', 'giveUp'],
 };
 
-/** @throws `WrongShape` */
+/**
+ * Checks and freezes the state that a handler has returned. Parts that it shares with `before` are skipped.
+ *
+ * @throws `WrongShape`
+ */
 export function checkNodeState(kind: NodeKind, state: unknown, before: unknown): void {
   if (kind === 'service') {
     if (!isRecord(state)) wrong('state', state, 'an object with replicated and lastApplied');
@@ -33,7 +37,11 @@ interface EffectSource {
   readonly state: unknown;
 }
 
-/** @throws `WrongShape`, with a path inside the effect. */
+/**
+ * Checks and freezes one effect.
+ *
+ * @throws `WrongShape`, with a path inside the effect.
+ */
 export function checkNodeEffect(effect: NodeEffect, { kind, id, state }: EffectSource): void {
   if (Array.isArray(effect)) wrong('', effect, 'one effect. To insert a list, write `...list`');
   if (typeof effect !== 'object' || effect === null) wrong('', effect, 'an effect');
@@ -58,6 +66,7 @@ export function checkNodeEffect(effect: NodeEffect, { kind, id, state }: EffectS
     case 'snapshot':
       integer('index', effect.index);
       given('data', effect.data);
+      // The data is large, and usually the replicated state, which is checked already. Skip what the two share.
       freezeChanges('', effect, { data: (state as ServiceState).replicated });
       return;
     case 'giveUp':
@@ -74,7 +83,11 @@ function checkPacket(packet: unknown, sender: string): void {
   given('packet.body', body);
 }
 
-/** Completes the sentence "service.apply on s1 …". `effectAt` is -1 for the state. */
+/**
+ * Describes an invalid result. The text completes the sentence "service.apply on s1 …".
+ *
+ * @param effectAt - The index of the invalid effect, or -1 if the state is invalid.
+ */
 export function problemOf(error: WrongShape, effectAt: number): string {
   if (effectAt < 0) return `returned an invalid state: ${error.message}`;
   return `returned an invalid effect: ${error.within(`effects[${effectAt}]`).message}`;

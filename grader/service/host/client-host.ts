@@ -1,4 +1,7 @@
-/** Runs one client: in a simulated run, or behind the HTTP interface of a real server. */
+/**
+ * The host of one client: it calls the student's client handlers, and passes their effects to an outlet. The outlet is
+ * a simulated machine, or the HTTP interface of a real server.
+ */
 import type { Environment, Json } from '../../../skeleton/contract/index.ts';
 import type { ClientEffect, ClientStep } from '../../../skeleton/contract/service.ts';
 import type { ClientInput } from '../event.ts';
@@ -9,7 +12,7 @@ import { NodeHost, type NodeOutlet } from './node-host.ts';
 export type CallEnding = Extract<ClientEffect, { readonly type: 'return' | 'giveUp' }>;
 
 export interface ClientOutlet extends NodeOutlet<ClientInput, ClientEffect> {
-  /** A wrong client may also end an operation when none is open. */
+  /** Reports that the client has returned or given up. A buggy client may do so although no operation is open. */
   end(ending: CallEnding): void;
 }
 
@@ -19,7 +22,7 @@ interface ClientHostParts {
   readonly outlet: ClientOutlet;
 }
 
-/** Give it `start` first. */
+/** The first input for `take` must be `start`, which creates the state. */
 export class ClientHost extends NodeHost<Json, ClientInput, ClientEffect> {
   readonly #env: Environment;
   readonly #outlet: ClientOutlet;

@@ -1,4 +1,10 @@
-/** The common part of the hosts of a service and of a client: one checked call of a handler. */
+/**
+ * The base class of the hosts of a service and of a client.
+ *
+ * A host keeps the state of one node, calls the student's handlers, and checks their results. It passes the effects to
+ * an outlet, which has the node's network and timer. So the simulator and a real server use the same hosts, with
+ * different outlets.
+ */
 import type { Packet } from '../../../skeleton/contract/service.ts';
 import { BadStep, HandlerThrew } from '../../sim/fault.ts';
 import { WrongShape } from '../../sim/field.ts';
@@ -12,10 +18,10 @@ import {
   problemOf,
 } from './checked-step.ts';
 
-/** The machine of a node, simulated or real. None of its functions may give the node an input before it returns. */
+/** Carries out a node's effects. None of these functions may give the node another input before it returns. */
 export interface NodeOutlet<I, E> {
   send(packet: Packet): void;
-  /** Replaces the earlier setting. When it fires, give the host a `timeout`. */
+  /** Sets the node's only timer. When it fires, the outlet must give the host the input `timeout`. */
   setTimer(ms: number): void;
   /** Called before each handler call. */
   calling?(input: I): void;
@@ -48,6 +54,7 @@ export abstract class NodeHost<S, I extends ServiceInput | ClientInput, E extend
     this.booted = booted;
   }
 
+  /** Calls the student's handler for this type of input. */
   protected abstract dispatch(input: I): NodeStep<S, E>;
 
   /**
@@ -69,8 +76,9 @@ export abstract class NodeHost<S, I extends ServiceInput | ClientInput, E extend
       throw new BadStep(this.id, handlerName(this.kind, input), problem);
     }
     const { state } = step;
-    // The host keeps a copy. `slice` is slow for a frozen array.
+    // Copy the list, so that the submission cannot change it later. `slice` would be slow for a frozen array.
     const effects: readonly E[] = [...step.effects];
+    // The index of the effect that is being checked; -1 while the state is checked.
     let at = -1;
     try {
       checkNodeState(this.kind, state, this.state);

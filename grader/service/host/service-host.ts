@@ -1,4 +1,10 @@
-/** Runs one service from its start to its crash: on the ideal log, on a simulated Raft, or on a real server. */
+/**
+ * The host of one service, from its start to its crash: it calls the student's handlers, and carries out their effects.
+ * Proposals and snapshots go to the log. Packets and timers go to the outlet, a simulated or real machine.
+ *
+ * The log can answer in the middle of a step, for example when it rejects a proposal. Steps must not nest, so the log's
+ * outputs wait in a queue until `process` or `drain` is called.
+ */
 import type {
   RaftStatus,
   ServiceEffect,
@@ -23,12 +29,14 @@ interface ServiceHostParts {
   readonly outlet: ServiceOutlet;
 }
 
-/** Give it `start` first. After each `take` and each step of the log, call `drain`, now or later. */
+/**
+ * The first input must be `start`. Each `take` and each step of the log can fill the queue, so call `drain` afterwards.
+ */
 export class ServiceHost extends NodeHost<ServiceState, ServiceInput, ServiceEffect> {
   readonly #log: ReplicatedLog;
   readonly #outlet: ServiceOutlet;
   readonly #queue: LogOutput[] = [];
-  /** The place of the first input that still waits. */
+  /** The index in `#queue` of the first input that still waits. */
   #next = 0;
   #isBusy = false;
   #env: ServiceEnvironment;

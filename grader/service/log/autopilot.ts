@@ -1,4 +1,10 @@
-/** Chooses the actions of the ideal log while time passes, as a healthy Raft would. An idle log costs nothing. */
+/**
+ * Chooses the actions of the ideal log while time passes, as a healthy Raft would.
+ *
+ * It works in rounds, a few milliseconds apart. In a round, each leader commits entries or updates its followers. If no
+ * leader reaches a majority for an election timeout, a new one is elected. A round is scheduled only after a change or
+ * for an election, so an idle log costs nothing.
+ */
 import type { Stream } from '../../sim/random.ts';
 import type { LogAction } from '../schedule.ts';
 import type { IdealLog } from './ideal-log.ts';
@@ -15,7 +21,7 @@ export class Autopilot {
   readonly #log: IdealLog;
   readonly #random: Stream;
   readonly #take: (action: LogAction) => boolean;
-  #hasNews = true;
+  #mayHaveWork = true;
   #roundAt = NEVER;
   #electionAt = NEVER;
 
@@ -27,27 +33,29 @@ export class Autopilot {
 
   /** The log, a link or a server has changed, so there may be work. */
   wake(): void {
-    this.#hasNews = true;
+    this.#mayHaveWork = true;
   }
 
-  /** The time of the next round. */
+  /** Returns the time of the next round, and schedules one if there may be work. */
   dueAt(now: number): number {
-    if (this.#hasNews && this.#roundAt === NEVER) this.#roundAt = now + this.#draw(ROUND);
+    if (this.#mayHaveWork && this.#roundAt === NEVER) this.#roundAt = now + this.#draw(ROUND);
     return Math.max(now, Math.min(this.#roundAt, this.#electionAt));
   }
 
+  /** Lets each leader work. Without a leader that reaches a majority, it starts the election timer, or elects one. */
   round(now: number): void {
-    this.#hasNews = false;
+    this.#mayHaveWork = false;
     this.#roundAt = NEVER;
-    let isLed = false;
+    let hasLeader = false;
     for (const { reign } of this.#log.replicas) {
-      if (reign !== undefined && this.#lead(reign)) isLed = true;
+      if (reign !== undefined && this.#lead(reign)) hasLeader = true;
     }
-    if (isLed) this.#electionAt = NEVER;
+    if (hasLeader) this.#electionAt = NEVER;
     else if (this.#electionAt === NEVER) this.#electionAt = now + this.#draw(ELECTION);
     else if (this.#electionAt <= now) this.#elect();
   }
 
+  /** Tries the servers in a random order until one wins. */
   #elect(): void {
     this.#electionAt = NEVER;
     for (const { id } of this.#random.shuffle(this.#log.replicas)) {
@@ -65,13 +73,14 @@ export class Autopilot {
       return false;
     }
     // Followers learn of a commit one round later, so that a crash can come in between.
-    const isOpen = reign.commitIndex < reign.entries.length;
-    if (!isOpen || !this.#take({ does: 'commit', leader: leader.id })) {
+    const hasUncommitted = reign.commitIndex < reign.entries.length;
+    if (!hasUncommitted || !this.#take({ does: 'commit', leader: leader.id })) {
       for (const follower of followers) this.#update(follower, reign);
     }
     return followers.length + 1 >= this.#log.majority;
   }
 
+  /** Gives a follower the entries and the commit index that it lacks, unless it misses this round. */
   #update(follower: Replica, reign: LedTerm): void {
     const leader = reign.leader.id;
     const lacksEntries =
@@ -79,6 +88,7 @@ export class Autopilot {
       follower.leaderId !== leader ||
       (reign.matched.get(follower) ?? 0) < reign.entries.length;
     if (!lacksEntries && follower.commitIndex >= reign.commitIndex) return;
+    // Ask for another round, in case the follower misses this one.
     this.wake();
     if (this.#random.chance(LAG)) return;
     if (lacksEntries) this.#take({ does: 'copy', leader, follower: follower.id });

@@ -1,8 +1,15 @@
 /**
- * The ideal log: everything that a service can see of a correct Raft, without messages and timers.
+ * The ideal log: a stand-in for a correct Raft, on which a student's service runs. It has terms, leaders, entries and
+ * commits, but no messages and no timers. One action replaces a whole exchange of messages. With three servers:
  *
- * Each action has a condition, and does nothing unless it holds. Any order of actions keeps the committed entries the
- * same on all servers. The log chooses no action itself: a scenario, a search or the autopilot does.
+ *     { does: 'elect', server: 's1' }                  s1 leads, and its service can propose commands
+ *     { does: 'copy', leader: 's1', follower: 's2' }   s2 gets the entries of s1
+ *     { does: 'commit', leader: 's1' }                 s1 commits them, and its service gets `apply` for each
+ *
+ * An action does nothing unless Raft's rules allow it. So any order of actions keeps the committed entries the same on
+ * all servers. The log chooses no action itself: a scenario, a search or the autopilot does.
+ *
+ * A server's `reign` is the record of the term that it leads, or `undefined` if it is not a leader.
  */
 import type { Json, LogEntry, Payload, Role, ServerId } from '../../../skeleton/contract/index.ts';
 import type { ProposalResult } from '../../../skeleton/contract/service.ts';
@@ -24,6 +31,7 @@ export interface IdealLogParts {
 }
 
 type ActionOf<Does> = LogAction & { readonly does: Does };
+/** An action that stands for a message from a leader to a follower. */
 type Transfer = ActionOf<'copy' | 'install' | 'learnCommit'>;
 
 const NOOP: Payload = Object.freeze({ kind: 'noop' });
@@ -50,7 +58,7 @@ export class IdealLog {
     return other !== one && other.isUp && this.#parts.areLinked(one.id, other.id);
   }
 
-  /** Returns false if the action is not possible. */
+  /** Carries out an action. Returns false if it is not possible. */
   take(action: LogAction): boolean {
     switch (action.does) {
       case 'elect':
@@ -81,7 +89,7 @@ export class IdealLog {
     this.#parts.changed(server.id, { does: 'restart' });
   }
 
-  /** Any leader accepts a command, even one that has been replaced. */
+  /** Appends a command if the server leads, even if it has been replaced without knowing. Otherwise rejects it. */
   propose(server: Replica, command: Json): void {
     const { reign, leaderId } = server;
     let result: ProposalResult = { accepted: false, leaderId };
@@ -93,6 +101,7 @@ export class IdealLog {
     this.#parts.output(server.id, { type: 'proposed', command, result: Object.freeze(result) });
   }
 
+  /** Stores a service's snapshot, unless it is no newer than the last one, or covers uncommitted entries. */
   snapshot(server: Replica, index: number, data: Json): void {
     if (index <= server.snapshot.index || index > server.commitIndex) return;
     server.snapshot = { index, data };
@@ -101,12 +110,18 @@ export class IdealLog {
     this.#parts.changed(server.id, { does: 'snapshot' });
   }
 
-  /** Any two majorities share a server. So the new term has no other leader, and its log has all committed entries. */
+  /**
+   * Makes a server the leader. A candidate that has a majority from `vote` actions wins its present term. Any other
+   * server holds a whole election at once, in a term above those of its voters.
+   *
+   * Any two majorities share a server. So the term has no other leader, and this one has all committed entries.
+   */
   #elect(action: ActionOf<'elect'>): boolean {
     const server = this.replica(action.server);
     if (!server.isUp) return false;
     let term = server.currentTerm;
-    if (server.role !== 'candidate' || server.votes < this.majority) {
+    const hasWon = server.role === 'candidate' && server.votes >= this.majority;
+    if (!hasWon) {
       const voters = this.replicas.filter(
         (voter) =>
           this.reaches(server, voter) &&
@@ -141,10 +156,10 @@ export class IdealLog {
   #vote(action: ActionOf<'vote'>): boolean {
     const [voter, candidate] = [this.replica(action.server), this.replica(action.candidate)];
     const term = candidate.currentTerm;
-    const isFree =
+    const hasVoteLeft =
       voter.currentTerm < term || (voter.currentTerm === term && voter.votedFor === null);
     if (candidate.role !== 'candidate' || !this.reaches(candidate, voter)) return false;
-    if (!isFree || !voter.wouldVoteFor(candidate)) return false;
+    if (!hasVoteLeft || !voter.wouldVoteFor(candidate)) return false;
     this.#become(voter, 'follower', term);
     voter.votedFor = candidate.id;
     candidate.votes++;
@@ -152,12 +167,16 @@ export class IdealLog {
     return true;
   }
 
+  /**
+   * Makes a server a follower: in a newer term that some server has reached, or in its own if the action names that.
+   */
   #learnTerm(action: ActionOf<'learnTerm'>): boolean {
     const server = this.replica(action.server);
     const newest = Math.max(...this.replicas.map(({ currentTerm }) => currentTerm));
     const { term = newest } = action;
+    if (!server.isUp || term > newest) return false;
     const stepsDown = action.term === server.currentTerm && server.role !== 'follower';
-    if (!server.isUp || term > newest || (term <= server.currentTerm && !stepsDown)) return false;
+    if (term <= server.currentTerm && !stepsDown) return false;
     this.#become(server, 'follower', term);
     this.#parts.changed(server.id, action);
     return true;
@@ -171,7 +190,7 @@ export class IdealLog {
     return true;
   }
 
-  /** A majority has acknowledged an entry of the leader's term, in that term (§5.4.2). */
+  /** Commits up to the highest entry that a majority has, if that entry is from the leader's term (§5.4.2). */
   #commit(action: ActionOf<'commit'>): boolean {
     const { reign } = this.replica(action.leader);
     if (reign === undefined) return false;
@@ -184,16 +203,20 @@ export class IdealLog {
     return true;
   }
 
-  /** A follower hears from the leader of a term that is not older than its own. */
+  /**
+   * Lets a follower hear from a leader: it gets entries (`copy`), a snapshot (`install`) or the commit index
+   * (`learnCommit`). The message can be from an earlier reign of that leader. Returns false if the follower has a newer
+   * term, cannot be reached, or would learn nothing.
+   */
   #transfer(action: Transfer): boolean {
     const [leader, follower] = [this.replica(action.leader), this.replica(action.follower)];
     const { does, term } = action;
     const reign =
       term === undefined ? leader.reigns.at(-1) : leader.reigns.find((one) => one.term === term);
     // After a restart, a server may even get a message that it sent to itself as the leader.
-    const isOwn =
+    const isOwnOldMessage =
       term !== undefined && leader === follower && leader.isUp && leader.role !== 'leader';
-    const arrives = isOwn || this.reaches(leader, follower);
+    const arrives = isOwnOldMessage || this.reaches(leader, follower);
     if (reign === undefined || reign.term < follower.currentTerm || !arrives) return false;
     const upTo = Math.min(action.upTo ?? Number.POSITIVE_INFINITY, reign.entries.length);
     const matched = reign.matched.get(follower) ?? 0;
@@ -211,6 +234,7 @@ export class IdealLog {
       if (follows && upTo <= matched) return false;
       this.#follow(follower, reign);
       const shared = reign.sharedWith(follower.entries);
+      // The leader has discarded entries that the follower lacks, so the snapshot comes first.
       if (shared < upTo && shared < reign.snapshot.index) this.#install(follower, reign);
       copy(reign, follower, upTo);
     }
@@ -257,7 +281,7 @@ function append(reign: LedTerm, payload: Payload): void {
 /** Gives a follower a prefix of the leader's log. Only a conflict inside that prefix removes entries (§5.3). */
 function copy(reign: LedTerm, follower: Replica, upTo: number): void {
   const shared = reign.sharedWith(follower.entries);
-  // Recorded states share the array, so it only grows.
+  // Recorded events share the array (see `shared-entries.ts`), so removing entries needs a new one.
   if (shared < Math.min(upTo, follower.entries.length))
     follower.entries = follower.entries.slice(0, shared);
   for (let at = shared; at < upTo; at++) follower.entries.push(reign.entries[at] as LogEntry);

@@ -1,4 +1,7 @@
-/** The logs of all servers of a simulated run: the ideal log, or a Raft. */
+/**
+ * The interface of the layer below the services of a simulated run. A layer holds the logs of all servers. It is the
+ * ideal log (`ideal-layer.ts`) or a simulated Raft (`raft-layer.ts`).
+ */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Stream } from '../../sim/random.ts';
 import type { Weather } from '../../trace/event.ts';
@@ -14,6 +17,7 @@ export interface LayerParts {
   isCut(from: ServerId, to: ServerId): boolean;
   /** Queues an input for a server's service. */
   output(server: ServerId, output: LogOutput): void;
+  /** Reports that a server's log or status has changed, so that the run can record an event. */
   changed(server: ServerId, cause: LogChangeEvent['cause']): void;
   /** Takes an action as a step of the run's schedule. */
   take(action: LogAction): boolean;
@@ -21,17 +25,20 @@ export interface LayerParts {
 
 export interface LogLayer {
   readonly isIdeal: boolean;
+  /** The interface through which a server's service uses its log. */
   logOf(server: ServerId): ReplicatedLog;
+  /** The present status and entries of a server. */
   stateOf(server: ServerId): ServerLog;
   restart(server: ServerId): void;
   crash(server: ServerId): void;
   linksChanged(): void;
   setWeather(weather: Weather): void;
+  /** Takes an action of the ideal log, such as `commit`. Returns false if it is not possible. */
   take(action: LogAction): boolean;
   /** Lets the log act by itself, with these random numbers; with `null`, it no longer does. */
   setAutopilot(random: Stream | null): void;
   /** Runs the layer's next event if it is due by `until`. Otherwise returns false. */
   advance(until: number): boolean;
-  /** Called when calls have stalled. Ends the run if the log is to blame. */
+  /** Called when a client's call does not return. Throws if the log is to blame, and not the service. */
   requireProgress(hasLeader: boolean): void;
 }

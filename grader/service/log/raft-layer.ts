@@ -1,4 +1,10 @@
-/** A simulated Raft as the layer under the services of a run. All properties of lab 2 judge it. */
+/**
+ * Runs the services of lab 3 on a simulated Raft, in place of the ideal log. Proposals become inputs of the Raft, and
+ * its effects become inputs of the services.
+ *
+ * The safety rules of lab 2 judge the Raft meanwhile. If it fails, the run ends with `RaftFailed`, so that the service
+ * is not blamed.
+ */
 import type { ServerId, ServerState } from '../../../skeleton/contract/index.ts';
 import type { RaftStatus } from '../../../skeleton/contract/service.ts';
 import { durability, safetyProperties, type Violation, watchAll } from '../../checkers/index.ts';
@@ -17,7 +23,9 @@ import { outputsOf, type ReplicatedLog, statusOf } from '../host/log.ts';
 import type { ServiceOptions } from '../scenario.ts';
 import type { LayerParts, LogLayer } from './layer.ts';
 
-/** The rules for a Raft under a service. Its habits are left to lab 2, so that they hide no bug of the service. */
+/**
+ * Only the safety rules. A harmless mistake of the Raft would end the run early, and could hide a bug of the service.
+ */
 export const RAFT_RULES: readonly Property[] = safetyRulesOf([...safetyProperties, durability]);
 
 /** A Raft that applies nothing for this many microseconds after it has accepted a command is stuck. */
@@ -40,7 +48,7 @@ export class RaftFailed extends RunEnded {
   readonly recording: Recording;
 
   constructor({ verdict, message, blame }: RunEnded, recording: Recording) {
-    // The text of a stub is only its name.
+    // For "not written yet", the message is only the name of the stub, so it gets no prefix.
     super(verdict, verdict === 'not written yet' ? message : inTheRaft(message), blame);
     this.recording = recording;
   }
@@ -54,9 +62,9 @@ export class RaftLayer implements LogLayer {
   readonly #run: RunInfo;
   readonly #events: TraceEvent[] = [];
   readonly #judge: (event: TraceEvent) => Violation | null;
-  /** The time of the first command that was accepted after a leader last applied an entry. */
+  /** Since when an accepted command has waited for a leader to apply any entry; infinite if none waits. */
   #waitingSince = Number.POSITIVE_INFINITY;
-  /** True if the last command that a leader got had no answer. That breaks no safety rule, but can stall a service. */
+  /** True if a leader neither accepted nor rejected the last command. That is safe, but can stall a service. */
   #owesAnswer = false;
 
   constructor(parts: LayerParts, raft: Subject, { record, calling }: ServiceOptions) {
@@ -131,6 +139,7 @@ export class RaftLayer implements LogLayer {
     );
   }
 
+  /** A Raft always acts by itself. A scenario that turns this off is refused, like one that calls `take`. */
   setAutopilot(random: Stream | null): void {
     if (random === null) this.take();
   }
@@ -150,7 +159,7 @@ export class RaftLayer implements LogLayer {
       throw stall('its leader does not apply the commands that it accepts');
   }
 
-  /** No handler of a service runs in here, so every error is the Raft's. */
+  /** Runs an action on the Raft's cluster at the present time. No service runs in here, so any error is the Raft's. */
   #act<T>(action: (cluster: Cluster) => T): T {
     this.#cluster.now = this.#parts.clock.now;
     try {
@@ -164,6 +173,9 @@ export class RaftLayer implements LogLayer {
     return new RaftFailed(ended, { run: this.#run, events: this.#events });
   }
 
+  /**
+   * Queues the outputs of a Raft's step for its service, notes whether the Raft makes progress, and reports changes.
+   */
   #passOn(event: StepEvent): void {
     const { server, before, state } = event;
     const { now } = this.#cluster;
@@ -179,8 +191,9 @@ export class RaftLayer implements LogLayer {
       }
       this.#parts.output(server, output);
     }
+    const hasChangedEntries = event.changedFrom !== null;
     if (before === null) this.#parts.changed(server, { does: 'restart' });
-    else if (event.changedFrom !== null || differ(before, state))
+    else if (hasChangedEntries || differInStatusOrSnapshot(before, state))
       this.#parts.changed(server, { does: 'raft' });
   }
 
@@ -189,6 +202,6 @@ export class RaftLayer implements LogLayer {
   }
 }
 
-function differ(before: ServerState, state: ServerState): boolean {
+function differInStatusOrSnapshot(before: ServerState, state: ServerState): boolean {
   return statusOf(state, before) !== before || snapshotIndex(state) !== snapshotIndex(before);
 }

@@ -1,4 +1,7 @@
-/** One server of the ideal log, and the record of one leader's term. */
+/**
+ * The data of the ideal log (`ideal-log.ts`). A `Replica` is the Raft state of one server. A `LedTerm`, or reign, is
+ * the state of a leader during one term.
+ */
 import type { Json, LogEntry, Role, ServerId } from '../../../skeleton/contract/index.ts';
 
 export interface IdealSnapshot {
@@ -28,7 +31,7 @@ export class Replica {
     this.id = id;
   }
 
-  /** The present term, if the server leads it. */
+  /** The record of its present term, if it runs and leads. */
   get reign(): LedTerm | undefined {
     return this.isUp && this.role === 'leader' ? this.reigns.at(-1) : undefined;
   }
@@ -40,7 +43,10 @@ export class Replica {
   }
 }
 
-/** Everything that the leader of a term may have sent. It outlives the leader, as its messages do. */
+/**
+ * The log, snapshot and commit index of a leader in one term. They are kept after the leader has stepped down or
+ * crashed, because its messages can still arrive then.
+ */
 export class LedTerm {
   readonly leader: Replica;
   readonly term: number;
@@ -65,7 +71,7 @@ export class LedTerm {
     return length;
   }
 
-  /** The number of servers that are known to have the entry at an index. */
+  /** The number of servers that are known to have the entry at an index, including the leader. */
   holders(index: number): number {
     let holders = 1;
     for (const length of this.matched.values()) if (length >= index) holders++;

@@ -1,4 +1,4 @@
-/** The rules for the end of a call. */
+/** The rules for the end of a call. A client ends its open call with the effect `return` or `giveUp`. */
 import type { ClientEffect } from '../../../skeleton/contract/service.ts';
 import { HARMLESS } from '../../checkers/harmless.ts';
 import { type Fault, harmless } from '../../checkers/property.ts';
@@ -20,12 +20,12 @@ export const oneReturn: ServiceProperty = {
   },
   watch() {
     const open = new Set<string>();
-    /** The last end of a call of each client, and its event. */
+    /** For each client, the effect that ended its last call, and the number of that event. */
     const ends = new Map<string, { readonly effect: ClientEffect; readonly since: number }>();
     return {
       client({ n, node, input, effects }) {
         if (input.type === 'call') open.add(node);
-        let needless: Fault | null = null;
+        let harmlessFault: Fault | null = null;
         for (const effect of effects) {
           if (effect.type !== 'return' && effect.type !== 'giveUp') continue;
           if (open.delete(node)) {
@@ -35,10 +35,12 @@ export const oneReturn: ServiceProperty = {
           const verb = effect.type === 'return' ? 'returns' : 'gives up';
           const text = `${nameOf(node)} ${verb}, but it has no open call`;
           const { effect: last, since = n } = ends.get(node) ?? {};
-          if (effect.type === 'return' && !sameJson(effect, last)) return { text, since };
-          needless ??= harmless(text);
+          // A new output is unsafe. To repeat the last one, or to give up, is harmless.
+          const isNewOutput = effect.type === 'return' && !sameJson(effect, last);
+          if (isNewOutput) return { text, since };
+          harmlessFault ??= harmless(text);
         }
-        return needless;
+        return harmlessFault;
       },
     };
   },
@@ -54,8 +56,8 @@ export const givesUpOnlyIfEvicted: ServiceProperty = {
     return {
       client({ node, input, effects }) {
         if (input.type === 'start') clients++;
-        if (clients > limits.sessions || !effects.some(({ type }) => type === 'giveUp'))
-          return null;
+        const mayBeEvicted = clients > limits.sessions;
+        if (mayBeEvicted || !effects.some(({ type }) => type === 'giveUp')) return null;
         return `${nameOf(node)} gives up, but env.limits.sessions has room for every client so far`;
       },
     };

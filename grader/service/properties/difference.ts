@@ -16,9 +16,10 @@ export interface StateDifference {
 type JsonFields = Readonly<Record<string, unknown>>;
 
 /**
- * Returns `null` if the values are equal.
+ * Returns the first difference of two values, or `null` if they are equal.
  *
- * @param equal - Two values that are known to be equal. Parts that `one` and `other` share with them are skipped.
+ * @param equal - Earlier versions of `one` and `other` that are known to be equal. This saves time: a part that has
+ *   changed in neither value is skipped.
  */
 export function differenceOf(
   one: unknown,
@@ -30,24 +31,30 @@ export function differenceOf(
     return byKey(one, other) ?? { path: '', one: inShort(one), other: inShort(other) };
   }
   const [keys, otherKeys] = [Object.keys(one), Object.keys(other)];
+  // One list of keys is enough: if the keys differ, the longer list has one that the other value lacks.
   const all = otherKeys.length > keys.length ? otherKeys : keys;
   for (const key of all) {
     const [part, otherPart] = [partOf(one, key), partOf(other, key)];
     if (part === otherPart) continue;
     const found = differenceOf(part, otherPart, [partOf(equal[0], key), partOf(equal[1], key)]);
     if (found === null) continue;
-    return byKey(one, other) ?? { ...found, path: stepTo(key, Array.isArray(one)) + found.path };
+    return (
+      byKey(one, other) ?? { ...found, path: pathSegment(key, Array.isArray(one)) + found.path }
+    );
   }
   return null;
 }
 
-/** The same difference in JSON that leaves out zero fields. It cannot tell such a field from a key that a map lacks. */
+/** Rewords a difference for Go, whose JSON leaves out fields that are zero: "missing" becomes "missing or zero". */
 export function withZeros({ path, one, other }: StateDifference): StateDifference {
   const side = (text: string): string => (text === MISSING ? 'missing or zero' : text);
   return { path, one: side(one), other: side(other) };
 }
 
-/** The difference of two maps of the skeleton, with a key in its path instead of the place of a pair. */
+/**
+ * Compares two `JsonMap`s of the skeleton, which are stored as lists of pairs. The path then names the key, `.x`, and
+ * not the place of its pair, `[3][1]`. Returns `null` if they are equal, or are not both such maps.
+ */
 function byKey(one: unknown, other: unknown): StateDifference | null {
   const [pairs, otherPairs] = [pairsIn(one), pairsIn(other)];
   if (pairs === null || otherPairs === null) return null;
@@ -62,7 +69,7 @@ function partOf(value: unknown, key: string): unknown {
   return hasParts(value) && Object.hasOwn(value, key) ? value[key] : undefined;
 }
 
-function stepTo(key: string, isIndex: boolean): string {
+function pathSegment(key: string, isIndex: boolean): string {
   if (isIndex) return `[${key}]`;
   return /^[a-z_]\w*$/i.test(key) ? `.${key}` : `[${inShort(key)}]`;
 }

@@ -56,7 +56,7 @@ export interface JudgedEnd {
   readonly event: ServiceEvent;
 }
 
-/** All properties in one run. */
+/** Checks all properties in one run. A violation of a rule for which `excuse` returns true is ignored. */
 export class ServiceJudge {
   readonly #watches: readonly { readonly rule: ServiceProperty; readonly watch: ServiceWatch }[];
   readonly #excuse: Excuse;
@@ -66,22 +66,27 @@ export class ServiceJudge {
     this.#excuse = excuse;
   }
 
-  /** Returns the verdict if the event breaks a rule. Give it no further events then. */
+  /** Judges the next event. If it breaks a rule, returns the verdict, and must get no further events. */
   see(event: ServiceEvent): RunEnded | null {
     if (event.kind !== 'service' && event.kind !== 'client') return null;
     let first: RunEnded | null = null;
     for (const { rule, watch } of this.#watches) {
       const fault = event.kind === 'service' ? watch.service?.(event) : watch.client?.(event);
       if (fault === undefined || fault === null) continue;
-      const part = (isHarmless(fault) && rule.harmless) || rule;
-      if (this.#excuse(part)) continue;
-      if (part.caps) return broken(part, event, fault);
-      first ??= broken(part, event, fault);
+      // A harmless fault breaks only the harmless part of its rule.
+      const broken = (isHarmless(fault) && rule.harmless) || rule;
+      if (this.#excuse(broken)) continue;
+      // A safety rule, which caps the points, counts before any other.
+      if (broken.caps) return wrongVerdict(broken, event, fault);
+      first ??= wrongVerdict(broken, event, fault);
     }
     return first;
   }
 
-  /** Call this however the run has ended: it may find a fault before that end. */
+  /**
+   * Runs the checks that need the whole run, such as linearizability. Call it even if the run has failed, because it
+   * may find an earlier fault.
+   */
   end(): JudgedEnd | null {
     for (const { rule, watch } of this.#watches) {
       const fault = watch.end?.() ?? null;
@@ -89,7 +94,7 @@ export class ServiceJudge {
       const { verdict, event, text } = fault;
       return {
         event,
-        ended: verdict === 'wrong' ? broken(rule, event, text) : new RunEnded(verdict, text),
+        ended: verdict === 'wrong' ? wrongVerdict(rule, event, text) : new RunEnded(verdict, text),
       };
     }
     return null;
@@ -105,10 +110,15 @@ export function judgeRecording(
   let ended: RunEnded | null = null;
   for (const event of events) ended ??= judge.see(event);
   const late = judge.end()?.ended ?? null;
+  // A violation that `end` finds has happened first. An inconclusive check counts only if nothing else has failed.
   return late?.verdict === 'wrong' ? late : (ended ?? late);
 }
 
-function broken(rule: Rule, event: ServiceStepEvent | ClientStepEvent, fault: Fault): RunEnded {
+function wrongVerdict(
+  rule: Rule,
+  event: ServiceStepEvent | ClientStepEvent,
+  fault: Fault,
+): RunEnded {
   const { text, since } = {
     since: event.n,
     ...(typeof fault === 'string' ? { text: fault } : fault),

@@ -21,6 +21,10 @@ export interface ServiceWatch {
 export interface ServiceProperty extends Rule {
   /** The part of this rule whose violation gives no wrong result. */
   readonly harmless?: Rule;
-  /** @param omitsZeros - See `ServiceSubject`. */
+  /**
+   * Starts to watch a run.
+   *
+   * @param omitsZeros - True if the submission's JSON leaves out fields that are zero, as in Go.
+   */
   watch(run: ServiceRun, omitsZeros?: boolean): ServiceWatch;
 }

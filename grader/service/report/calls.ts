@@ -1,4 +1,4 @@
-/** The calls of a run, and those that its failure is about. */
+/** Collects the clients' calls from the events of a run, and finds the call that the run's failure is about. */
 import type { Json } from '../../../skeleton/contract/index.ts';
 import type { RunEnding } from '../../trace/event.ts';
 import type { ServiceEvent } from '../event.ts';
@@ -53,7 +53,7 @@ export function callsIn(events: readonly ServiceEvent[]): readonly RecordedCall[
   return calls;
 }
 
-/** `null` if the failure is not about one call. A run ends with its impossible reply. */
+/** Finds the call that never returned, or that returned an impossible reply. Returns `null` for any other failure. */
 export function failedCallOf(
   moments: readonly ServiceMoment[],
   calls: readonly RecordedCall[],
@@ -61,12 +61,14 @@ export function failedCallOf(
 ): FailedCall | null {
   if (ended.verdict === 'no progress') {
     const open = calls.filter(({ answer, abandonedAt }) => !answer && abandonedAt === undefined);
+    // `since` is the event that began the call. Old traces lack it, and name the client in their text.
     const call = open.find(
       ({ client, calledAt }) => calledAt === ended.since || isNamedInText(client, ended),
     );
     return call === undefined ? null : { call, explanation: null };
   }
   if (ended.rule?.id !== 'linearizability') return null;
+  // A run is cut off after its first impossible reply, so that is the last reply.
   const last = Math.max(...calls.map(({ answer }) => answer?.at ?? 0));
   const call = calls.find(({ answer }) => answer?.at === last);
   if (call === undefined) return null;
@@ -74,7 +76,7 @@ export function failedCallOf(
   return { call, explanation: { possible: possibleOutputs(calls, call), cause } };
 }
 
-/** The calls on the key of the failed call, since no others decide its reply, and the call whose reply it got. */
+/** The calls to show with a failed one: those on its key, and the call that caused the failure, whatever its key. */
 export function relatedCalls(
   calls: readonly RecordedCall[],
   { call, explanation }: FailedCall,

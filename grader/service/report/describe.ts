@@ -1,4 +1,10 @@
-/** A failed run of lab 3 as the lines of a report: its steps, the calls as lanes, and the servers at its end. */
+/**
+ * Writes the part of a report that tells a failed run of lab 3: its steps, a picture of the clients' calls, and a table
+ * of the servers at the end.
+ *
+ * `describeServiceKeySteps` gives the short form, with a few steps. `describeServiceRun` gives the long form. Both work
+ * on moments, which are events with their context (`moments.ts`). A stall is a call that never returns.
+ */
 
 import { clipped } from '../../run/report/columns.ts';
 import { type ConsoleLines, linesUnder } from '../../run/report/console-lines.ts';
@@ -27,10 +33,12 @@ import { stepsOfStaleRead } from './stale-read.ts';
 import { type ServiceStall, stallIn } from './stall.ts';
 import { textLanes } from './text-lanes.ts';
 
-/** The maximum number of steps of a shortest run, a stale read and any other run, and of the changes of one step. */
+/**
+ * The most steps to show of a shortened run, of a stale read and of any other run; and the most changes of one step.
+ */
 const SHOWN = { shortest: 40, stale: 20, last: 12, changes: 4 } as const;
 
-/** The columns for a step in one row. */
+/** The most columns for a step that is told in one row. */
 const SENTENCE_MAX = 88;
 
 export interface ServiceReportOptions {
@@ -43,22 +51,24 @@ export interface ServiceReportOptions {
 type FailedServiceRun = Pick<ServiceRecording, 'events' | 'ended'>;
 
 interface ServiceAnalysis {
+  /** A moment for each event. */
   readonly all: readonly ServiceMoment[];
   readonly calls: readonly RecordedCall[];
   readonly failed: FailedCall | null;
   readonly stall: ServiceStall | null;
   readonly cause: ReplyCause | null;
-  /** The steps that the sentences on the stall or the cause name. */
+  /** The steps that must be shown, because they explain the failure or a sentence of the report names them. */
   readonly named: readonly ServiceMoment[];
   /** The steps that change or print something. */
   readonly steps: readonly ServiceMoment[];
-  /** Those steps without the repetitions of a stall. */
-  readonly news: readonly ServiceMoment[];
+  /** `steps` without those that only repeat earlier ones during a stall. */
+  readonly withoutRepeats: readonly ServiceMoment[];
 }
 
 function analyse({ events, ended }: FailedServiceRun, output: ConsoleLines): ServiceAnalysis {
   const [all, calls] = [momentsIn(events), callsIn(events)];
   const failed = failedCallOf(all, calls, ended);
+  // A failed call without an explanation is one that never returned.
   const stall = failed?.explanation === null ? stallIn(all, failed.call) : null;
   const cause = failed?.explanation?.cause ?? null;
   const named = [
@@ -68,79 +78,91 @@ function analyse({ events, ended }: FailedServiceRun, output: ConsoleLines): Ser
     sourceOfRestore(all),
   ].flatMap((moment) => moment ?? []);
   const steps = all.filter(({ isQuiet, event }) => !isQuiet || output.has(event.n));
-  const news = steps.filter((moment) => !stall?.repetitions.has(moment));
-  return { all, calls, failed, stall, cause, named, steps, news };
+  const withoutRepeats = steps.filter((moment) => !stall?.repetitions.has(moment));
+  return { all, calls, failed, stall, cause, named, steps, withoutRepeats };
 }
 
+/** True if the failure may come from a wrong timer, so that the report should show when timers are set. */
 function isAboutTimers({ ended }: FailedServiceRun): boolean {
   return ended.verdict === 'no progress' || ended.rule?.id === 'message-budget';
 }
 
-/** The `keySteps` of `FailureDetails`. The steps of the faulty node and the new leaders come first. */
+/**
+ * Returns the few steps that matter most, for `FailureDetails.keySteps`. Besides the steps that the report names, it
+ * prefers crashes, lost packets, new leaders, steps that print, and steps of the faulty server that have effects.
+ */
 export function describeServiceKeySteps(
   recording: FailedServiceRun,
   { faulty, code = [], output = new Map() }: KeyStepOptions,
 ): string[] {
-  const { all, calls, failed, stall, named, news } = analyse(recording, output);
-  const centre = all.find(({ event }) => event.n === faulty)?.event;
-  const numbers = [
+  const { all, calls, failed, stall, named, withoutRepeats } = analyse(recording, output);
+  const faultyEvent = all.find(({ event }) => event.n === faulty)?.event;
+  const requiredEvents = [
     ...eventsNamedIn(code),
     ...named.map(({ event }) => event.n),
     ...[faulty, failed?.call.calledAt, stall ? null : all.at(-1)?.event.n].flatMap((n) => n ?? []),
   ];
-  const shown = new Set(news);
+  const shown = new Set(withoutRepeats);
   const steps = all
-    .filter((moment) => shown.has(moment) || numbers.includes(moment.event.n))
+    .filter((moment) => shown.has(moment) || requiredEvents.includes(moment.event.n))
     .map((moment): ReportedStep => {
       const { event } = moment;
       const { head, effects } = wordsOf(moment);
       const printed = linesUnder(event, output);
-      const isOwn =
-        event.kind === 'service' && centre?.kind === 'service' && event.node === centre.node;
-      const isTurn = ['crash', 'lost'].includes(event.kind) || head.includes('becomes the leader');
+      const isOnFaultyServer =
+        event.kind === 'service' &&
+        faultyEvent?.kind === 'service' &&
+        event.node === faultyEvent.node;
+      const isTurningPoint =
+        ['crash', 'lost'].includes(event.kind) || head.includes('becomes the leader');
       return {
         n: event.n,
         label: `#${event.n}`,
         text: clipped([head, ...effects].join('; '), SENTENCE_MAX),
         shape: head.replace(/\b\d+/g, ''),
-        relevance: isTurn || printed.length > 0 || (isOwn && effects.length > 0) ? 1 : 0,
+        relevance:
+          isTurningPoint || printed.length > 0 || (isOnFaultyServer && effects.length > 0) ? 1 : 0,
         output: printed,
         details: () => [...stepLines(moment, isAboutTimers(recording), false), ...printed],
       };
     });
   const hasOtherCalls = failed !== null && relatedCalls(calls, failed).length > 1;
   return [
-    ...keyStepLines(steps, { faulty, named: numbers }),
+    ...keyStepLines(steps, { faulty, named: requiredEvents }),
     ...stallLines(stall).map((line) => `  ${line}`),
-    ...(hasOtherCalls ? lanesOf(calls, failed) : []),
+    ...(hasOtherCalls ? drawCalls(calls, failed) : []),
   ];
 }
 
-/** The `steps` of `FailureDetails`. Each part has a heading. */
+/** Returns the steps, the calls and the servers, each under a heading, for `FailureDetails.steps`. */
 export function describeServiceRun(
   recording: FailedServiceRun,
   { name, output = new Map() }: ServiceReportOptions = {},
 ): string[] {
   const { events, ended } = recording;
   if (events.length === 0) return [];
-  const { all, calls, failed, stall, cause, named, steps, news } = analyse(recording, output);
-  const told =
-    failed !== null && cause?.kind === 'stale' && news.length > SHOWN.stale
-      ? stepsOfStaleRead(failed.call, cause.call, all)
-      : news.slice(-SHOWN[name === undefined ? 'last' : 'shortest']);
+  const { all, calls, failed, stall, cause, named, steps, withoutRepeats } = analyse(
+    recording,
+    output,
+  );
+  const isLongStaleRead =
+    failed !== null && cause?.kind === 'stale' && withoutRepeats.length > SHOWN.stale;
+  const told = isLongStaleRead
+    ? stepsOfStaleRead(failed.call, cause.call, all)
+    : withoutRepeats.slice(-SHOWN[name === undefined ? 'last' : 'shortest']);
   const isKept = (moment: ServiceMoment): boolean =>
     told.includes(moment) ||
     named.includes(moment) ||
     (stall === null && moment.event.n === ended.since);
-  const describe = (moment: ServiceMoment): readonly string[] => [
-    ...stepLines(
-      moment,
-      isAboutTimers(recording),
-      // A small screen may leave out every step before the last one.
-      moment !== all.at(-1) && told.some(({ event }) => event.n === moment.origin),
-    ),
-    ...linesUnder(moment.event, output),
-  ];
+  const describe = (moment: ServiceMoment): readonly string[] => {
+    // The last step always shows its input, because a small screen may leave out every step before it.
+    const isInputKnown =
+      moment !== all.at(-1) && told.some(({ event }) => event.n === moment.origin);
+    return [
+      ...stepLines(moment, isAboutTimers(recording), isInputKnown),
+      ...linesUnder(moment.event, output),
+    ];
+  };
   const what =
     ended.verdict === 'no progress'
       ? 'stalls'
@@ -154,9 +176,11 @@ export function describeServiceRun(
     ...stallLines(stall),
   ];
   return [
-    name === undefined ? 'Last steps:' : `${name} that ${what}: ${counted(news.length, 'step')}`,
+    name === undefined
+      ? 'Last steps:'
+      : `${name} that ${what}: ${counted(withoutRepeats.length, 'step')}`,
     ...lines.map((line) => `  ${line}`),
-    ...(failed === null ? [] : lanesOf(calls, failed)),
+    ...(failed === null ? [] : drawCalls(calls, failed)),
     ...serverTable(serversAt(all, all.length)),
   ];
 }
@@ -181,17 +205,17 @@ export function causeLines(recording: FailedServiceRun): readonly string[] {
   return cause === null ? [] : [cause.text];
 }
 
-/** The stalled client's view. The report has already named the step behind it. */
+/** Returns the first sentence on a stall, which is about the client. The report has named the suspect step already. */
 function stallLines(stall: ServiceStall | null): readonly string[] {
-  return stall?.sentences.slice(0, 1).flatMap(hanging) ?? [];
+  return stall?.sentences.slice(0, 1).flatMap(wrapWithIndent) ?? [];
 }
 
-/** Breaks a sentence as `wrap` breaks a step, but at any space. */
-function hanging(sentence: string): readonly string[] {
+/** Breaks a sentence into lines, and indents all but the first like the later lines of a step. */
+function wrapWithIndent(sentence: string): readonly string[] {
   return wrapText(sentence, 88).map((line, at) => (at === 0 ? line : `        ${line}`));
 }
 
-/** The steps that are kept. A line replaces each stretch of the others. */
+/** Returns the steps that are kept, with a line such as `… 5 steps` for each stretch of the others. */
 function withGaps(
   steps: readonly ServiceMoment[],
   isKept: (moment: ServiceMoment) => boolean,
@@ -212,7 +236,11 @@ function withGaps(
   return parts;
 }
 
-/** @param isKnown - True if an earlier step shows the packet or the command that this one gets. */
+/**
+ * Describes one step: its input, the changes of its state, and its effects.
+ *
+ * @param isKnown - True if an earlier step shows the packet or the command that this one gets.
+ */
 function stepLines(moment: ServiceMoment, hasTimers: boolean, isKnown: boolean): readonly string[] {
   const { head, received, changes, effects, timer } = wordsOf(moment);
   const more = changes.length > SHOWN.changes ? ['…'] : [];
@@ -225,7 +253,7 @@ function stepLines(moment: ServiceMoment, hasTimers: boolean, isKnown: boolean):
   ]);
 }
 
-function lanesOf(calls: readonly RecordedCall[], failed: FailedCall): string[] {
+function drawCalls(calls: readonly RecordedCall[], failed: FailedCall): string[] {
   const marks = { failed: failed.call, needed: [failed.explanation?.cause?.call] };
   return textLanes(relatedCalls(calls, failed), marks);
 }

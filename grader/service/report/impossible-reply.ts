@@ -38,9 +38,11 @@ export function returnOf({ answer }: ClientCall): number {
   return answer?.at ?? Number.POSITIVE_INFINITY;
 }
 
-/** The failing search tries the call in every state that it can meet. Each output there is then checked on its own. */
+/** Returns the outputs with which the call `last` would have been linearizable; none if the search is too long. */
 export function possibleOutputs(calls: readonly ClientCall[], last: ClientCall): readonly Json[] {
   const others = calls.filter((call) => call !== last && call.input.key === last.input.key);
+  // Collect candidates first. The search for an order fails, so it tries the call in every state that it can reach. We
+  // note the model's output each time, and recognize the call by this copy of its operation.
   const input = { ...last.input };
   const outputs = new Map<string, Json>();
   const step: typeof storeModel.step = (state, operation) => {
@@ -50,6 +52,7 @@ export function possibleOutputs(calls: readonly ClientCall[], last: ClientCall):
   };
   const search = findOrder({ ...storeModel, step }, [...others, { ...last, input }], STEPS_MAX);
   if (search.verdict === 'unknown') return [];
+  // Keep the candidates with which the other calls still fit.
   return [...outputs.values()].filter((output) => {
     const answered = { ...last, answer: { at: returnOf(last), output } };
     return findOrder(storeModel, [...others, answered], STEPS_MAX).verdict !== 'illegal';

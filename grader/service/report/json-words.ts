@@ -17,7 +17,7 @@ export function dataText(value: unknown, most = DATA_MAX): string {
   return shortened(startOf(value, most), most);
 }
 
-/** The text of a value. It may end anywhere after `room` characters, because a state can be large. */
+/** Formats a value, but may stop after `room` characters, because a state can be large. */
 function startOf(value: unknown, room: number): string {
   if (typeof value === 'string') return valueText(value);
   if (isOperation(value)) return operationText(value);
@@ -32,7 +32,7 @@ function startOf(value: unknown, room: number): string {
   return isList ? `[${text}]` : `{${text}}`;
 }
 
-/** True only for the fields of the contract, so that no field of the submission is hidden. */
+/** True for an operation without further fields. Printing one as `get("x")` would hide those fields. */
 function isOperation(value: unknown): value is Operation {
   if (!isRecord(value)) return false;
   const { type, key, value: written, expected, ...others } = value;
@@ -59,8 +59,8 @@ export function stateChanges(before: unknown, after: unknown, path = ''): readon
   if (sameJson(before, after)) return [];
   const [old, now] = [fieldsOf(before), fieldsOf(after)];
   if (old === null || now === null) {
-    const isCut = [before, after].some((side) => sideText(side).endsWith('…'));
-    if (isCut && Array.isArray(before) && Array.isArray(after)) {
+    const isShortened = [before, after].some((side) => sideText(side).endsWith('…'));
+    if (isShortened && Array.isArray(before) && Array.isArray(after)) {
       return listChanges(before, after, path || 'state');
     }
     return [`${path || 'state'}: ${sideText(before)} → ${sideText(after)}`];
@@ -72,7 +72,10 @@ export function stateChanges(before: unknown, after: unknown, path = ''): readon
   return changes.length > 0 ? changes : [`${path || 'state'}: the same pairs, in another order`];
 }
 
-/** The changes of a list that is too long to show: inside its only changed item, or the items that come and go. */
+/**
+ * Describes the changes of a list that is too long to show. If one item was replaced in its place, it describes the
+ * changes inside that item. Otherwise it names the items that were removed and added.
+ */
 function listChanges(
   before: readonly unknown[],
   after: readonly unknown[],
@@ -112,7 +115,10 @@ function fieldsOf(value: unknown): ReadonlyMap<string, unknown> | null {
   return map.size === pairs.length ? map : null;
 }
 
-/** The pairs of the skeleton's `JsonMap`; `null` for other values. */
+/**
+ * Returns the `[key, value]` pairs of a `JsonMap` from the skeleton; `null` for other values. A small map is a list of
+ * pairs. A large one is a branch, `{ size, parts }`, whose parts are maps again.
+ */
 export function pairsIn(value: unknown): readonly (readonly [string, unknown])[] | null {
   if (Array.isArray(value)) return value.every(isPair) ? value : null;
   if (!isRecord(value) || !isBranch(value)) return null;

@@ -1,4 +1,7 @@
-/** One event of a run in words. */
+/**
+ * Puts one event of a run of lab 3 into words, for reports and pictures. A moment is an event with its context, such as
+ * the state before it (`moments.ts`).
+ */
 import type { LogEntry } from '../../../skeleton/contract/index.ts';
 import type { ClientEffect, ServiceEffect } from '../../../skeleton/contract/service.ts';
 import { sameJson } from '../../trace/json.ts';
@@ -122,10 +125,12 @@ function changesOf(
   return [...changes.filter(isReplicated), ...changes.filter((text) => !isReplicated(text))];
 }
 
+/** Describes the effects of a step. Packets with equal bodies share one text, which names all receivers. */
 function effectTexts(
   effects: readonly (ServiceEffect | ClientEffect)[],
   { parts }: ServiceMoment,
 ): readonly string[] {
+  // The log indexes of the proposals that were accepted, in order.
   const indexes = parts
     .filter(({ cause }) => cause.does === 'propose')
     .map(({ state }) => lastIndexOf(state));

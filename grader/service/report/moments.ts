@@ -1,4 +1,9 @@
-/** The events of a run with their context. Both the report and the picture tell a run from these. */
+/**
+ * Turns the events of a run into moments, from which the report and the picture tell the run.
+ *
+ * A moment is an event with the context that a reader needs: the state before it, the earlier event that caused it, and
+ * whether it is worth showing.
+ */
 import type { Json } from '../../../skeleton/contract/index.ts';
 import type { Packet, ServiceState } from '../../../skeleton/contract/service.ts';
 import { sameJson } from '../../trace/json.ts';
@@ -12,13 +17,13 @@ export interface ServiceMoment {
   readonly before: ServiceState | Json | undefined;
   /** The log of a server before the event. */
   readonly log: ServerLog;
-  /** The changes of logs that are told as a part of this event: its proposals, or the voters of an election. */
+  /** The log events that are told together with this one: a step's proposals and snapshots, or an election's votes. */
   readonly parts: readonly LogChangeEvent[];
   /** The number of the event that sent the packet, or proposed the entry that is applied. */
   readonly origin: number | undefined;
   /** True if the packet of this event has arrived before. */
   readonly isDuplicate: boolean;
-  /** True if the event is a part of another one, or changes nothing. */
+  /** True if a report can leave the event out: it is in the `parts` of another one, or changes nothing. */
   readonly isQuiet: boolean;
 }
 
@@ -31,44 +36,53 @@ export const EMPTY_LOG: ServerLog = {
   entries: [],
 };
 
-/** A moment for each event. */
+/** Returns a moment for each event. */
 export function momentsIn(events: readonly ServiceEvent[]): readonly ServiceMoment[] {
-  const states = new Map<string | null, ServiceMoment['before']>();
-  const logs = new Map<string | null, ServerLog>();
-  const proposers = new Map<string, number>();
-  let isConnected = true;
-  const arrived = new Set<string>();
   const owners = ownersOf(events);
   const parts = new Map<ServiceEvent, LogChangeEvent[]>();
+  /** For the index and the term of each entry, the number of the event that proposed it. */
+  const proposers = new Map<string, number>();
   for (const [part, owner] of owners) {
     parts.set(owner, [...(parts.get(owner) ?? []), part]);
     const { cause, state } = part;
     if (cause.does === 'propose')
       proposers.set(`${lastIndexOf(state)} ${state.currentTerm}`, owner.n);
   }
+
+  // These four describe the run just before the event at hand.
+  const states = new Map<string | null, ServiceMoment['before']>();
+  const logs = new Map<string | null, ServerLog>();
+  const arrived = new Set<string>();
+  let isConnected = true;
   return events.map((event) => {
     const node = 'node' in event ? event.node : null;
-    const [before, log = EMPTY_LOG] = [states.get(node), logs.get(node)];
+    const before = states.get(node);
+    const log = logs.get(node) ?? EMPTY_LOG;
+
     const packet = event.kind === 'lost' ? undefined : packetOf(event);
-    const name = packet && JSON.stringify([senderOf(event), packet]);
-    const isDuplicate = name !== undefined && arrived.has(name);
-    if (name !== undefined) arrived.add(name);
+    const packetKey = packet && JSON.stringify([senderOf(event), packet]);
+    const isDuplicate = packetKey !== undefined && arrived.has(packetKey);
+
     const input = event.kind === 'service' ? event.input : null;
     const origin =
       input?.type === 'apply'
         ? proposers.get(`${input.index} ${input.entry.term}`)
         : senderOf(event);
+
     const does = event.kind === 'world' ? event.action.does : null;
-    const isNeedless =
-      (event.kind === 'log' && !logs.has(node) && before === undefined) ||
-      (does === 'mend' && isConnected);
+    const isPart = event.kind === 'log' && owners.has(event);
+    const isFirstStart = event.kind === 'log' && !logs.has(node) && before === undefined;
+    const mendsNothing = does === 'mend' && isConnected;
+    // The last event is where the run failed, so it is always shown.
+    const isQuiet =
+      event !== events.at(-1) &&
+      (isPart || isFirstStart || mendsNothing || changesNothing(event, before, log));
+
+    if (packetKey !== undefined) arrived.add(packetKey);
     if (does === 'mend' || does === 'link' || does === 'partition') isConnected = does === 'mend';
     if (event.kind === 'log') logs.set(node, event.state);
     if (event.kind === 'crash') states.delete(node);
     if (event.kind === 'service' || event.kind === 'client') states.set(node, event.state);
-    const isPart = event.kind === 'log' && owners.has(event);
-    const isQuiet =
-      event !== events.at(-1) && (isPart || isNeedless || changesNothing(event, before, log));
     return {
       event,
       node,
@@ -97,7 +111,10 @@ export function lastIndexOf({ snapshotIndex, entries }: ServerLog): number {
   return snapshotIndex + entries.length;
 }
 
-/** The event that tells each change of a log which is not told on its own. */
+/**
+ * Maps each log event that is told as a part of another event to that event, its owner. A proposal or a snapshot
+ * belongs to the service's step that asked for it. A vote belongs to the event in which the winner becomes leader.
+ */
 function ownersOf(events: readonly ServiceEvent[]): ReadonlyMap<LogChangeEvent, ServiceEvent> {
   const owners = new Map<LogChangeEvent, ServiceEvent>();
   const elections = new Map<number, ServiceEvent>();
@@ -118,6 +135,10 @@ function ownersOf(events: readonly ServiceEvent[]): ReadonlyMap<LogChangeEvent, 
   return owners;
 }
 
+/**
+ * True if a reader learns nothing from an event: a log only hears who leads, a node merely starts, or a service ignores
+ * a new status or an accepted proposal. Setting a timer does not count as a change.
+ */
 function changesNothing(
   event: ServiceEvent,
   before: ServiceMoment['before'],

@@ -1,14 +1,19 @@
-/** The few steps of a long run that explain a stale read. */
+/**
+ * Chooses the few steps of a long run that explain a stale read: a read that missed a write that had already returned.
+ */
 import type { ClientCall } from './call-words.ts';
 import { replyStepOf } from './cause.ts';
 import type { ServiceMoment } from './moments.ts';
 
 /** The number of the replying server's last steps that are told. */
-const DECISIONS_MAX = 5;
+const LAST_STEPS_MAX = 5;
 
 /**
- * The write, the read, and how the server came to reply: its steps since the read began, and the steps that sent what it
- * got in them. Also the last election and that server's last crash, because either makes its knowledge old.
+ * Returns these steps, in the order of the run:
+ *
+ * - the start and the end of the write and of the read;
+ * - the last steps of the server that replied, since the read began, and the steps that caused them;
+ * - the last election and that server's last crash, because either can make its knowledge old.
  */
 export function stepsOfStaleRead(
   read: ClientCall,
@@ -17,18 +22,18 @@ export function stepsOfStaleRead(
 ): readonly ServiceMoment[] {
   const reply = replyStepOf(read, all);
   const before = all.slice(0, reply && all.indexOf(reply) + 1);
-  const own = before.filter(({ node, isQuiet }) => node === reply?.node && !isQuiet);
-  const decisions = own
+  const ofServer = before.filter(({ node, isQuiet }) => node === reply?.node && !isQuiet);
+  const lastSteps = ofServer
     .filter(({ event }) => event.kind === 'service' && event.n > read.calledAt)
-    .slice(-DECISIONS_MAX);
+    .slice(-LAST_STEPS_MAX);
   const election = before.findLast(
     ({ event, isQuiet }) => event.kind === 'log' && event.cause.does === 'elect' && !isQuiet,
   );
   const numbers = [
     ...[write, read].flatMap(({ calledAt, answer }) => [calledAt, answer?.at]),
-    ...decisions.flatMap(({ event, origin }) => [event.n, origin]),
+    ...lastSteps.flatMap(({ event, origin }) => [event.n, origin]),
     election?.event.n,
-    own.findLast(({ event }) => event.kind === 'crash')?.event.n,
+    ofServer.findLast(({ event }) => event.kind === 'crash')?.event.n,
   ];
   return all.filter(({ event }) => numbers.includes(event.n));
 }

@@ -1,4 +1,9 @@
-/** The end of a run in which a call never returns. Clients repeat the same few steps for seconds. */
+/**
+ * Explains a stall: a run in which a client's call never returns.
+ *
+ * Such a run ends with seconds of retries that all look alike. This file marks those repetitions, so that a report can
+ * leave them out, and finds the step at which a retry gets stuck. A moment is an event with its context.
+ */
 import { counted } from '../../run/report/words.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import type { RecordedCall } from './calls.ts';
@@ -11,7 +16,7 @@ const ROUNDS_SHOWN = 2;
 export interface ServiceStall {
   /** The step to look at first. */
   readonly moment: ServiceMoment;
-  /** The oddity of that step, if it has one. Completes "In #7, …". */
+  /** What is odd about that step, if anything. It completes the sentence "In #7, …". */
   readonly remark: string | null;
   /** The observations for a report. */
   readonly sentences: readonly string[];
@@ -19,31 +24,36 @@ export interface ServiceStall {
   readonly repetitions: ReadonlySet<ServiceMoment>;
 }
 
-/** `null` if the moments do not have the call. */
+/**
+ * Explains why a call never returned: its client has no timer, or its retries get stuck. Returns `null` if the client
+ * took no step.
+ */
 export function stallIn(
   moments: readonly ServiceMoment[],
   call: RecordedCall,
 ): ServiceStall | null {
-  const own = moments.filter(({ node }) => node === call.client);
-  const [moment, name] = [own.at(-1), nameOf(call.client)];
+  const clientSteps = moments.filter(({ node }) => node === call.client);
+  const [moment, name] = [clientSteps.at(-1), nameOf(call.client)];
   if (moment === undefined) return null;
+  // The action `heal` ends all faults. After it, nothing should keep the call from returning.
   const healed = moments.findLast(
     ({ event }) => event.kind === 'world' && event.action.does === 'heal',
   );
   const from = Math.max(call.calledAt, healed?.event.n ?? 0);
-  const calm = moments.filter(({ event }) => event.n > from);
-  const repetitions = repetitionsIn(calm);
-  const waiting = own.filter(({ event }) => event.n >= call.calledAt);
-  if (!hasTimer(own)) {
-    const asleep = waiting.findLast(({ event }) => isTimeout(event)) ?? waiting[0] ?? moment;
+  const afterFaults = moments.filter(({ event }) => event.n > from);
+  const repetitions = repetitionsIn(afterFaults);
+  const duringCall = clientSteps.filter(({ event }) => event.n >= call.calledAt);
+  if (!hasTimer(clientSteps)) {
+    // The step that should have set the timer: the last timeout, or else the start of the call.
+    const asleep = duringCall.findLast(({ event }) => isTimeout(event)) ?? duringCall[0] ?? moment;
     repetitions.delete(asleep);
     const text = `After #${asleep.event.n}, ${name} has no timer, so it never retries on its own.`;
     const remark = `${name} still had an open call, but was left without a timer`;
     return { moment: asleep, remark, sentences: [text], repetitions };
   }
-  const shown = waiting.findLast((one) => !repetitions.has(one)) ?? moment;
-  const traffic = trafficText(waiting, call);
-  const end = deadEndOf(calm, call.client, leaderAfter(moments), repetitions);
+  const shown = duringCall.findLast((one) => !repetitions.has(one)) ?? moment;
+  const traffic = trafficText(duringCall, call);
+  const end = findDeadEnd(afterFaults, call.client, leaderAfter(moments), repetitions);
   if (end === null) return { moment: shown, remark: null, sentences: [traffic], repetitions };
   repetitions.delete(end.moment);
   const sentences = [traffic, `In #${end.moment.event.n}, ${end.remark}.`];
@@ -57,20 +67,23 @@ function leaderAfter(moments: readonly ServiceMoment[]): string | undefined {
   return servers.find(({ log }) => log.role === 'leader' && log.currentTerm === term)?.id;
 }
 
-/** Follows one retry from the leader on, through the packets and entries that it causes, to its last step. */
-function deadEndOf(
-  calm: readonly ServiceMoment[],
+/**
+ * Finds the step at which a retry gets stuck. Either it does not reach the leader, or the leader does not answer, or
+ * the client ignores the answer. Returns `null` if the run shows none of these.
+ */
+function findDeadEnd(
+  afterFaults: readonly ServiceMoment[],
   client: string,
   leader: string | undefined,
   repetitions: ReadonlySet<ServiceMoment>,
 ): { readonly moment: ServiceMoment; readonly remark: string } | null {
   if (leader === undefined) return null;
   const [name, leaderName] = [nameOf(client), `the leader ${nameOf(leader)}`];
-  const arrivals = calm.filter(
+  const arrivals = afterFaults.filter(
     ({ node, event }) => node === leader && packetOf(event)?.from === client,
   );
   if (arrivals.length === 0) {
-    const moment = calm.findLast(
+    const moment = afterFaults.findLast(
       (one) => one.node === client && isTimeout(one.event) && !repetitions.has(one),
     );
     if (moment === undefined) return null;
@@ -79,10 +92,10 @@ function deadEndOf(
       remark: `${name} had a timeout, but its retries do not reach ${leaderName}`,
     };
   }
-  // The end of the run may cut the last retry short.
+  // Follow the retry before the last one, because the end of the run may have cut the last one short.
   const start = arrivals.at(-2);
   if (start === undefined) return null;
-  const caused = stepsCausedBy(start, calm);
+  const caused = stepsCausedBy(start, afterFaults);
   const answer = caused.findLast(({ node }) => node === client);
   if (answer !== undefined)
     return {
@@ -110,21 +123,22 @@ function isTimeout(event: ServiceMoment['event']): boolean {
   return event.kind === 'client' && event.input.type === 'timeout';
 }
 
-function hasTimer(own: readonly ServiceMoment[]): boolean {
-  const set = own.findLastIndex(
+/** True if the client has set its timer in or after its last timeout. */
+function hasTimer(clientSteps: readonly ServiceMoment[]): boolean {
+  const set = clientSteps.findLastIndex(
     ({ event }) => event.kind === 'client' && event.effects.some(({ type }) => type === 'setTimer'),
   );
-  return set >= 0 && set >= own.findLastIndex(({ event }) => isTimeout(event));
+  return set >= 0 && set >= clientSteps.findLastIndex(({ event }) => isTimeout(event));
 }
 
 /** `During this call, c1 sent 40 packets to s1. It got nothing.` */
-function trafficText(waiting: readonly ServiceMoment[], call: RecordedCall): string {
-  const sent = waiting.flatMap(({ event }) =>
+function trafficText(duringCall: readonly ServiceMoment[], call: RecordedCall): string {
+  const sent = duringCall.flatMap(({ event }) =>
     event.kind === 'client'
       ? event.effects.flatMap((effect) => (effect.type === 'send' ? [effect.packet.to] : []))
       : [],
   );
-  const got = waiting.flatMap(({ event }) => packetOf(event)?.from ?? []);
+  const got = duringCall.flatMap(({ event }) => packetOf(event)?.from ?? []);
   const tally = (nodes: readonly string[], word: string): string =>
     [...new Set(nodes)]
       .sort()
@@ -136,6 +150,10 @@ function trafficText(waiting: readonly ServiceMoment[], call: RecordedCall): str
   return `During this call, ${nameOf(call.client)} sent ${tally(sent, 'to')}. It got ${tally(got, 'from')}.`;
 }
 
+/**
+ * Returns the steps whose kind has already occurred `ROUNDS_SHOWN` times. If there are any, the run's last step is
+ * among them too, because the time limit chose it and it means nothing.
+ */
 function repetitionsIn(moments: readonly ServiceMoment[]): Set<ServiceMoment> {
   const counts = new Map<string, number>();
   const repeated = moments.slice(0, -1).filter((moment) => {

@@ -27,16 +27,17 @@ export interface LaneMarks {
 /** A heading and the lanes. If they are too wide, the earliest calls are left out. */
 export function textLanes(calls: readonly ClientCall[], marks: LaneMarks = {}): string[] {
   const { failed, needed = [] } = marks;
-  const spare = [
+  const inOrderOfRemoval = [
     ...calls.filter((call) => call !== failed && !needed.includes(call)),
     ...calls.filter((call) => call !== failed && needed.includes(call)),
   ];
   const [key = '', ...otherKeys] = new Set(calls.map(({ input }) => input.key));
   const hasKeys = otherKeys.length > 0;
+  // Leave out more and more calls, until the picture fits.
   for (let count = Math.max(0, calls.length - CALLS_MAX); count < calls.length; count += 1) {
-    const missing = new Set(spare.slice(0, count));
+    const missing = new Set(inOrderOfRemoval.slice(0, count));
     const shown = calls.filter((call) => !missing.has(call));
-    const lines = drawn(shown, failed, hasKeys);
+    const lines = drawLanes(shown, failed, hasKeys);
     if (lines.some((line) => widthOf(line) > WIDTH_MAX)) continue;
     const which =
       count === 0 ? 'The calls' : `${shown.length} of the ${counted(calls.length, 'call')}`;
@@ -46,7 +47,7 @@ export function textLanes(calls: readonly ClientCall[], marks: LaneMarks = {}): 
   return [];
 }
 
-function drawn(
+function drawLanes(
   calls: readonly ClientCall[],
   failed: ClientCall | undefined,
   hasKeys: boolean,
@@ -59,22 +60,22 @@ function drawn(
   const lanes = new Map<string, string>();
   for (const call of calls) {
     const name = nameOf(call.client);
-    const start = filled(lanes.get(name) ?? '', columnOf(call.calledAt)) + labelOf(call);
-    // A client that has given up makes further calls.
+    const start = padTo(lanes.get(name) ?? '', columnOf(call.calledAt)) + labelOf(call);
+    // The bar of a call without a return runs to the right edge, unless its client gave up and made another call.
     const next = calls.find((one) => one.client === call.client && one.calledAt > call.calledAt);
     const bar =
       call.answer === null
-        ? `${filled(start, next === undefined ? edge : 0, '─')} no return`
-        : `${filled(start, columnOf(call.answer.at), '─')}┤`;
+        ? `${padTo(start, next === undefined ? edge : 0, '─')} no return`
+        : `${padTo(start, columnOf(call.answer.at), '─')}┤`;
     lanes.set(name, call === failed ? `${bar} ✗` : bar);
   }
-  const ruler = [...columns].reduce((line, [step, at]) => `${filled(line, at)}#${step}`, '');
+  const ruler = [...columns].reduce((line, [step, at]) => `${padTo(line, at)}#${step}`, '');
   const rows = [...[...lanes].sort(), [RULER, ruler] as const];
   const margin = Math.max(...rows.map(([name]) => widthOf(name))) + 2;
-  return rows.map(([name, line]) => filled(name, margin) + line);
+  return rows.map(([name, line]) => padTo(name, margin) + line);
 }
 
-/** The column of each step that begins or ends a call, as far left as the labels allow. */
+/** Assigns a column to each step that begins or ends a call, as far left as the labels allow. */
 function columnsOf(
   calls: readonly ClientCall[],
   widthOfLabel: (call: ClientCall) => number,
@@ -83,9 +84,11 @@ function columnsOf(
     calls.flatMap(({ calledAt, answer }) => [calledAt, answer?.at ?? calledAt]),
   );
   const columns = new Map<number, number>();
+  // The first column after the previous step's number on the ruler.
   let free = 0;
   for (const step of [...steps].sort((one, other) => one - other)) {
     const client = calls.find(({ calledAt }) => calledAt === step)?.client;
+    // A return must come after the label of its call. A new call must come after the earlier calls of its client.
     const ends = calls.map((call) => {
       const end = (columns.get(call.calledAt) ?? Number.NEGATIVE_INFINITY) + widthOfLabel(call);
       if (call.answer?.at === step) return end;
@@ -98,6 +101,6 @@ function columnsOf(
   return columns;
 }
 
-function filled(line: string, width: number, character = ' '): string {
+function padTo(line: string, width: number, character = ' '): string {
   return line + character.repeat(Math.max(0, width - widthOf(line)));
 }

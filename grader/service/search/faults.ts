@@ -1,24 +1,32 @@
-/** The faults of a walk. None knows what a packet or a command contains. */
+/**
+ * The single faults from which `moves.ts` builds the moves of a walk, which is a random run of the search. Some happen
+ * at once. Others are obstacles, which last for a few moves.
+ *
+ * No fault looks into a packet or a command, because each submission has its own formats.
+ */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { PacketOrigin } from '../schedule.ts';
 import type { Flow } from './flow.ts';
 import type { LogContact, Obstacle } from './obstacles.ts';
 
-/** The most old packets that arrive in one move. */
+/** The most packets that `echo` delivers. */
 const ECHOES_MAX = 12;
+/** The most packets that `replay` delivers. */
 const REPLAYED_MAX = 4;
 
-/** Mostly a leader, old or new, because most of a service's state is there. */
+/** Picks a random server. It is usually a leader, old or new, because most of a service's state is there. */
 export function aServer(flow: Flow): ServerId {
   const leaders = flow.leaders();
   const isLeader = leaders.length > 0 && flow.random.chance(0.7);
   return flow.random.pick(isLeader ? leaders : flow.world.servers);
 }
 
+/** Picks a random server or client. */
 export function aNode(flow: Flow): string {
   return flow.random.chance(0.5) ? aServer(flow) : flow.random.pick(flow.clients);
 }
 
+/** Adds an obstacle for a random number of moves. It replaces an earlier one of the same kind. */
 function obstruct(flow: Flow, kind: string, begin: () => Obstacle): void {
   flow.obstacles.add(kind, flow.random.pick([0, 1, 2, 4, 8]), begin);
 }
@@ -38,14 +46,18 @@ export function drop(flow: Flow, isLost: (packet: PacketOrigin) => boolean): voi
   }
 }
 
-/** Packets to a node arrive late, or arrive again, whatever the obstacles: the newest ones, or any. */
+/**
+ * Delivers some earlier packets to a node, late or for a second time, in a random order. Obstacles do not stop them.
+ */
 export function echo(flow: Flow, node: string): void {
   const { world, random } = flow;
-  const senders = world.servers.includes(node) && random.chance(0.3) ? world.servers : null;
+  const onlyFromServers = world.servers.includes(node) && random.chance(0.3);
   const sent = world.packets.filter(({ origin: { from, to }, fate }) => {
-    return to === node && fate !== 'lost' && senders?.includes(from) !== false;
+    return to === node && fate !== 'lost' && (!onlyFromServers || world.servers.includes(from));
   });
-  const some = (random.chance(0.5) ? sent : random.shuffle(sent)).slice(-random.int(1, ECHOES_MAX));
+  // Take the newest packets, or any.
+  const ordered = random.chance(0.5) ? sent : random.shuffle(sent);
+  const some = ordered.slice(-random.int(1, ECHOES_MAX));
   for (const packet of random.shuffle(some)) flow.deliver(packet);
 }
 
@@ -72,8 +84,9 @@ export function hurry(flow: Flow, node: string): void {
 export function partition(flow: Flow, server: ServerId): void {
   const { world, random } = flow;
   const others = random.shuffle(world.servers.filter((id) => id !== server));
-  const company = random.chance(0.7) ? Math.max(0, Math.ceil(world.servers.length / 2) - 2) : 0;
-  const majority = others.slice(company);
+  // The number of other servers on its side: as many as a minority can have, or none.
+  const companions = random.chance(0.7) ? Math.max(0, Math.ceil(world.servers.length / 2) - 2) : 0;
+  const majority = others.slice(companions);
   const sides = new Map(world.servers.map((id) => [id, majority.includes(id)]));
   for (const client of flow.clients) if (random.chance(0.3)) sides.set(client, random.chance(0.5));
   const isAcross = (one: string, other: string): boolean =>
@@ -90,7 +103,7 @@ export function partition(flow: Flow, server: ServerId): void {
   if (flow.leaders().includes(server) || random.chance(0.3)) flow.elect(majority);
 }
 
-/** One kind of the log's steps stops, perhaps except for one server. */
+/** Stops one kind of step of the log, such as `commit`, for some moves. Sometimes one server is spared. */
 export function slowLog(flow: Flow, step: LogContact['does']): void {
   const spared = flow.random.chance(0.3) ? flow.random.pick(flow.world.servers) : null;
   obstruct(flow, 'slow log', () => ({
@@ -132,7 +145,7 @@ export function replaceClient(flow: Flow): void {
   }
 }
 
-/** New clients write once, and push sessions out. Each has its own key, which keeps the history easy to check. */
+/** Lets new clients write once, so that older sessions are evicted. Each has its own key, which is easy to check. */
 export function crowd(flow: Flow): void {
   for (let left = flow.random.int(1, 3); left > 0; left--) {
     const client = flow.newClient();

@@ -1,8 +1,9 @@
 /**
- * The ordinary work of a cluster, one step at a time and without a clock: calls, packets, the log, and retries.
+ * Does the ordinary work of a cluster in a walk, which is a random run of the search. It takes one step at a time,
+ * without a clock: a client calls, a packet arrives, the log copies or commits, or a timer fires.
  *
- * Steps that are all equally likely would rarely finish an operation. So the flow makes progress wherever no obstacle
- * prevents it, and a timer fires only when nothing else can happen.
+ * If all steps were equally likely, an operation would rarely finish. So a `Flow` prefers steps that make progress, and
+ * fires a timer only when nothing else can happen. The faults of the walk are obstacles, which hold steps back.
  */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Operation } from '../../../skeleton/contract/service.ts';
@@ -23,6 +24,7 @@ export class Flow {
   readonly obstacles = new Obstacles();
   /** The clients that make calls. They start at their first one. */
   readonly clients: string[] = [];
+  /** The number of clients that have been given a name. */
   #named = 0;
   #flying: SentPacket[] = [];
   #packetsSeen = 0;
@@ -69,7 +71,7 @@ export class Flow {
       .map(({ id }) => id);
   }
 
-  /** Takes one step. */
+  /** Takes one step: sometimes a new call, otherwise pending work, and if there is none, an election or a timeout. */
   step(): void {
     if (this.random.chance(this.profile.eagerness) && this.call(this.random.pick(this.clients))) {
       return;
@@ -84,27 +86,34 @@ export class Flow {
       : this.#moveLog() || this.#movePacket();
   }
 
-  /** Works until the condition holds or nothing is left to do. The limit is for packets that cause each other. */
+  /**
+   * Works until the condition holds or nothing is left to do. It stops after 60 steps, since packets can cause more.
+   */
   settle(isDone: () => boolean = () => false): void {
     for (let steps = 0; steps < 60 && !isDone() && this.work(); steps++);
   }
 
-  /** Lets a waiting client retry until it sends to this server, and delivers that packet. The others are lost. */
+  /**
+   * Gets a client's request to this server. The client has timeouts until it sends there, and that packet is delivered.
+   * The packets that it sends to other servers meanwhile are dropped.
+   */
   steer(client: string, server: ServerId): void {
     for (let attempt = 0; attempt < ATTEMPTS && this.isWaiting(client); attempt++) {
       const sent = this.flying().filter(({ origin }) => origin.from === client);
-      const hit = sent.findLast(({ origin }) => origin.to === server);
+      const toServer = sent.findLast(({ origin }) => origin.to === server);
       const newest = sent.at(-1)?.origin.sentIn;
       for (const { origin } of sent) {
         const isDetour = origin.sentIn === newest && origin.to !== server;
         if (isDetour) this.world.take({ does: 'drop', packet: origin });
       }
-      if (hit !== undefined && this.deliver(hit)) return;
+      if (toServer !== undefined && this.deliver(toServer)) return;
       this.world.take({ does: 'timeout', node: client });
     }
   }
 
-  /** Tries to finish a client's call at the newest leader. Two turns allow for a registration. */
+  /**
+   * Tries to finish a client's call at the newest leader. It takes two turns if the client first registers a session.
+   */
   serve(client: string): void {
     for (let turn = 0; turn < 2 && this.isWaiting(client); turn++) {
       this.steer(client, this.leaders().at(-1) ?? this.random.pick(this.world.servers));
@@ -159,7 +168,7 @@ export class Flow {
     return contacts.filter((contact) => !this.obstacles.holdsLog(contact));
   }
 
-  /** One step in five stops at the next index, so that logs and commits also end between two entries. */
+  /** Takes a step of the log. One in five covers only the next entry, so that copies and commits also stop halfway. */
   #takeLogStep({ does, leader, follower }: LogContact): boolean {
     const action =
       does === 'copy' || does === 'learnCommit'
@@ -178,6 +187,7 @@ export class Flow {
     const { world, random } = this;
     if (!this.#hasLeader() && random.chance(0.5) && this.elect(random.shuffle(world.servers)))
       return;
+    // A random node has a timeout. Unless that was a client's retry, a client then calls, or a server takes an input.
     const node = random.pick(random.chance(0.2) ? world.servers : this.clients);
     if (world.take({ does: 'timeout', node }) && this.isWaiting(node)) return;
     if (this.clients.includes(node)) this.call(node);

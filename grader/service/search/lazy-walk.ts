@@ -1,7 +1,11 @@
 /**
- * A walk in which nothing happens unless the open call needs it. In each round a write returns, and then a call goes to
- * a minority that knows as little as possible. If the service can answer from old knowledge, it does, and
- * `linearizability` sees it. The walk demands no progress.
+ * A random run that tries to get a stale answer from a service.
+ *
+ * In each round, a write returns with the help of a bare majority. Then a client calls the other servers, the minority,
+ * which have heard as little as possible. If the service can answer from old knowledge, it does, and the property
+ * `linearizability` notices. The walk is lazy: a step happens only if an open call needs it. It demands no progress.
+ *
+ * `Lanes` ranks the servers. The first ones are the majority, and the "last" server lags the most.
  */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Random } from '../../run/scenario.ts';
@@ -11,10 +15,19 @@ import { Lanes } from './lanes.ts';
 import { SERVERS, type ServiceFeature, type ServiceProfile } from './profile.ts';
 
 const ROUNDS = 10;
-/** The check of a history takes time that grows exponentially with the writes that have not returned. */
-const UNKNOWN_MAX = 6;
+/**
+ * The walk ends at this number of writes without a reply. The time to check a history grows exponentially with them.
+ */
+const UNANSWERED_MAX = 6;
 
-/** How far a call to the minority gets before the walk leaves it. */
+/**
+ * How far a call to the minority gets. The last server may ask the others before it replies, as in ReadIndex.
+ *
+ * - `no answer`: its questions arrive, but it gets no answers.
+ * - `one answer`: it gets the answer of one server.
+ * - `packets`: all packets between servers arrive, and old ones arrive again.
+ * - `all`: the services also work off their queues, and then the logs catch up.
+ */
 type Help = 'no answer' | 'one answer' | 'packets' | 'all';
 
 export function drawLazyProfile(
@@ -38,33 +51,34 @@ export function playLazyWalk(world: ServiceWorld, profile: ServiceProfile): void
   const flow = new Flow(world, profile);
   const walk = new LazyWalk(flow);
   const writer = flow.newClient();
-  // The probabilities of this run.
-  const unrest = random.pick([0.2, 0.7, 1]);
-  const calm = random.pick([0, 0.7]);
-  const sameClient = random.pick([0.1, 0.9]);
-  const replays = random.pick(profile.features.includes('reads') ? [0, 0, 0, 0.3] : [0.3, 1]);
+  // Each walk draws its own probabilities, so that the walks differ more.
+  const disturbChance = random.pick([0.2, 0.7, 1]);
+  const catchUpChance = random.pick([0, 0.7]);
+  const sameClientChance = random.pick([0.1, 0.9]);
+  const replayChance = random.pick(profile.features.includes('reads') ? [0, 0, 0, 0.3] : [0.3, 1]);
   const unfinished: readonly Help[] =
     world.servers.length > 3
       ? random.pick([['no answer', 'packets'], ['one answer'], ['one answer']])
       : ['no answer', 'no answer', 'packets'];
 
   walk.elect(random.chance(0.6));
-  for (let left = ROUNDS; left > 0 && world.calls.filter(isUnknown).length < UNKNOWN_MAX; left--) {
-    const moment = random.chance(unrest) ? random.pick(['before', 'after']) : 'never';
+  for (let left = ROUNDS; left > 0; left--) {
+    if (world.calls.filter(isUnansweredWrite).length >= UNANSWERED_MAX) return;
+    const moment = random.chance(disturbChance) ? random.pick(['before', 'after']) : 'never';
     if (moment === 'before') walk.disturb();
-    const client = walk.idleClient(random.chance(sameClient));
+    const client = walk.idleClient(random.chance(sameClientChance));
     flow.call(writer, flow.operations.write());
     walk.finish(writer);
     if (moment === 'after') walk.disturb();
-    if (random.chance(replays)) walk.replay(random.pick([writer, ...flow.clients]));
+    if (random.chance(replayChance)) walk.replay(random.pick([writer, ...flow.clients]));
     walk.askMinority(client, random.pick(['no answer', 'packets', 'all', 'all', 'all']));
-    if (random.chance(calm)) walk.catchUp();
-    // Unfinished work is left for the next round to meet.
+    if (random.chance(catchUpChance)) walk.catchUp();
+    // Start another call and leave it half done. Its late packets may confuse the next round.
     if (random.chance(0.7)) walk.askMinority(walk.idleClient(false), random.pick(unfinished));
   }
 }
 
-function isUnknown({ operation, outcome }: CallRecord): boolean {
+function isUnansweredWrite({ operation, outcome }: CallRecord): boolean {
   return operation.type !== 'get' && outcome !== 'returned';
 }
 
@@ -88,7 +102,10 @@ class LazyWalk {
     }
   }
 
-  /** Returns the same client as last time, or another, and lets its open call end. */
+  /**
+   * Chooses the client for the next call, and tries to finish its open call first. It is the same one as last time, or
+   * else the idle one that was used longest ago. The list of clients is kept in the order of use.
+   */
   idleClient(isSame: boolean): string {
     const { clients } = this.#flow;
     const idle = clients.findIndex((client) => !this.#flow.isWaiting(client));
@@ -98,6 +115,7 @@ class LazyWalk {
     return client;
   }
 
+  /** Lets a client make a call, delivers it to the servers of the minority, and helps it as far as `help` says. */
   askMinority(client: string, help: Help): void {
     const [flow, lanes] = [this.#flow, this.#lanes];
     const { ranks, last, packets, queues, logs } = lanes;
@@ -105,14 +123,15 @@ class LazyWalk {
     for (const id of flow.random.shuffle(ranks.slice(this.#majority))) flow.steer(client, id);
     if (help === 'no answer' || help === 'one answer') {
       lanes.work(packets.slice(0, -1), client);
-      // Among five servers, this leaves a round of confirmations half done.
+      // Among five servers, one answer is not enough for a majority, so a ReadIndex stays half done.
       const answer = this.#answersAmong(flow.flying()).findLast(
         ({ origin }) => origin.from === ranks[0],
       );
       if (help === 'one answer' && answer !== undefined) flow.deliver(answer);
       return;
     }
-    // A timer and old packets bring no news, so they come first. For the same reason, a retry comes before the log.
+    // The steps that tell the server the least come first: its timer and old packets, then new packets and its queue,
+    // then a retry of the client, and only then the log.
     flow.world.take({ does: 'timeout', node: last });
     for (const old of this.#answersAmong(flow.world.packets).slice(-8).reverse()) flow.deliver(old);
     lanes.work(help === 'packets' ? packets : [...packets, ...queues], client);
@@ -121,12 +140,16 @@ class LazyWalk {
     lanes.work([...packets, ...queues, ...logs], client);
   }
 
+  /** Lets all servers and clients get everything that waits for them. */
   catchUp(): void {
     const toClients = this.#flow.clients.map((client) => this.#lanes.packetsTo(client));
     this.#lanes.work([...this.#lanes.byRank, ...toClients]);
   }
 
-  /** The winner gets the entries that it needs, but not the news that they are committed. The highest ranks vote. */
+  /**
+   * Elects a server of the majority, or the last server if it is preferred and can win. The winner first gets the
+   * leader's entries, but does not learn that they are committed. The first servers in `ranks` vote.
+   */
   elect(prefersLast: boolean): void {
     const { world, random } = this.#flow;
     const { ranks, last, leader } = this.#lanes;
@@ -167,6 +190,7 @@ class LazyWalk {
     return packets.filter(({ origin }) => origin.to === last && ranks.includes(origin.from));
   }
 
+  /** If the call is still open, fires the server's timer, and lets the client send to that server again. */
   #retry(client: string, server: ServerId): void {
     if (this.#flow.isWaiting(client)) this.#flow.world.take({ does: 'timeout', node: server });
     this.#flow.steer(client, server);

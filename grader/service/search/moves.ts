@@ -1,9 +1,14 @@
 /**
- * The moves of a walk: single faults, and three fault sequences.
+ * The moves of a walk, which is a random run of the search. A move is a single fault from `faults.ts`, or one of three
+ * fault sequences.
  *
- * A mistake of a service reaches a client in few ways: a write runs twice, a request is left behind, or a read misses a
- * write. A fault sequence is the outline of one of these, with random faults in its gaps. It aims at no
- * particular mistake.
+ * A bug in a service reaches a client in few ways, and each sequence sets the scene for one of them:
+ *
+ * - `repeatWrite`: a write runs twice.
+ * - `strandRequest`: a request is left behind at an old leader.
+ * - `readBehind`: a read misses a write.
+ *
+ * The details of a sequence are random, so that it aims at no particular bug.
  */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Operation } from '../../../skeleton/contract/service.ts';
@@ -35,11 +40,11 @@ export interface ServiceMove {
   play(flow: Flow): void;
 }
 
-/** The check of a history takes time that grows exponentially with the calls that overlap. */
+/** The limit on clients. The time to check a history grows exponentially with the calls that overlap. */
 const CLIENTS_MAX = 6;
 
 /** Lets an idle client call, and returns it. A new one joins if all are waiting. */
-function begin(flow: Flow, operation: Operation): string {
+function startCall(flow: Flow, operation: Operation): string {
   const { clients } = flow;
   const isIdle = (client: string): boolean => !flow.isWaiting(client);
   if (!clients.some(isIdle) && clients.length < CLIENTS_MAX) clients.push(flow.newClient());
@@ -49,16 +54,17 @@ function begin(flow: Flow, operation: Operation): string {
 }
 
 function write(flow: Flow): void {
-  flow.serve(begin(flow, flow.operations.write()));
+  flow.serve(startCall(flow, flow.operations.write()));
 }
 
+/** Starts a call, delivers its request to this server, and returns the client. */
 function askAt(flow: Flow, server: ServerId, operation: Operation): string {
-  const client = begin(flow, operation);
+  const client = startCall(flow, operation);
   flow.steer(client, server);
   return client;
 }
 
-/** A write takes effect, and its client does not learn that. Something happens, and the request arrives again. */
+/** A write takes effect, but the reply is held back. After some random faults, the client sends the request again. */
 function repeatWrite(flow: Flow): void {
   const { random, profile } = flow;
   const server = aServer(flow);
@@ -83,7 +89,7 @@ function repeatWrite(flow: Flow): void {
   flow.settle();
 }
 
-/** A leader takes a request and is replaced. Others go on, and then the old leader comes back, perhaps into office. */
+/** A leader takes a request and is partitioned. The others go on. Then the old leader is back, and may lead again. */
 function strandRequest(flow: Flow): void {
   const { random } = flow;
   const old = aServer(flow);
@@ -100,15 +106,18 @@ function strandRequest(flow: Flow): void {
   if (random.chance(0.5) && flow.elect([old])) flow.serve(client);
 }
 
-/** A server leads again after another one, or after a restart. Its notes and packets of the earlier term remain. */
-function returnToOffice(flow: Flow, server: ServerId): void {
+/** Lets a server lose the lead, and win it again. State and packets from its earlier term may still be around. */
+function reelect(flow: Flow, server: ServerId): void {
   if (flow.random.chance(0.5)) restart(flow, server);
   else changeLeader(flow);
   flow.settle();
   flow.elect([server]);
 }
 
-/** A server falls behind, a write returns, and a read goes to that server. It may get old answers to its questions. */
+/**
+ * A server falls behind, a write returns, and then a read goes to that server. If the server asks the others whether it
+ * still leads, it may get their answers to an earlier read.
+ */
 function readBehind(flow: Flow): void {
   const { random, world } = flow;
   const server = aServer(flow);
@@ -118,10 +127,12 @@ function readBehind(flow: Flow): void {
       hold(flow, 'peers', ({ from, to }) => to === server && world.servers.includes(from));
     flow.settle();
     if (random.chance(0.3)) {
-      returnToOffice(flow, server);
+      reelect(flow, server);
       write(flow);
     }
   }
+  // The server falls behind in one of three ways: another leader replaces it, its service is paused, or it is a slow
+  // follower and is then promoted to leader.
   const way = random.pick(['replaced', 'replaced', 'replaced', 'paused', 'promoted']);
   if (way === 'replaced') partition(flow, server);
   else if (way === 'paused') pause(flow, server);

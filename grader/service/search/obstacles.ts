@@ -1,4 +1,8 @@
-/** The faults of a walk that last for a while. They only postpone steps, so a schedule does not mention them. */
+/**
+ * The faults that last for several moves of a random walk, such as a partition. An obstacle tells the walk which
+ * packets and which steps of the log it must not choose for now. Holding a step back is no action, so it does not
+ * appear in the schedule.
+ */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { PacketOrigin } from '../schedule.ts';
 
@@ -18,9 +22,12 @@ export interface Obstacle {
 
 export class Obstacles {
   #all: { readonly kind: string; readonly obstacle: Obstacle; readonly endsAt: number }[] = [];
+  /** The number of the present move. */
   #now = 0;
 
-  /** Adds an obstacle for a number of moves. It replaces the one of the same kind. */
+  /**
+   * Ends the obstacle of the same kind. Then calls `begin`, and keeps its obstacle for this number of further moves.
+   */
   add(kind: string, moves: number, begin: () => Obstacle): void {
     this.end(kind);
     this.#all.push({ kind, obstacle: begin(), endsAt: this.#now + moves });

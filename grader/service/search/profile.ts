@@ -1,6 +1,6 @@
 /**
- * The habits of one walk. A walk with a little of everything rarely does one thing often enough, so each walk draws its
- * own cluster, workload and few kinds of faults (Groce and others, "Swarm testing", 2012).
+ * The settings of one random run, or walk. A walk with a little of everything rarely does one thing often enough. So
+ * each walk draws its own cluster, workload and few kinds of faults (Groce and others, "Swarm testing", 2012).
  */
 import type { Random } from '../../run/scenario.ts';
 import type { ServiceSetup } from '../scenario.ts';

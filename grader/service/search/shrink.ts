@@ -12,16 +12,16 @@ import type { ServiceAction, ServiceSchedule, TakenAction } from '../schedule.ts
 
 /** The budget in handler calls. A time limit would give different reports on different machines. */
 const CALLS_MAX = 150_000;
-/** A module starts a new instance for each run, which costs as much as this number of calls. */
+/** Go starts a new WebAssembly instance for each run, which costs as much as this number of handler calls. */
 const CALLS_PER_INSTANCE = 100;
-/** A module also encodes its state in each step. This length of JSON costs as much as one call. */
+/** Go also encodes its state as JSON in each step. This number of characters costs as much as one call. */
 const CHARACTERS_PER_CALL = 200;
-/** The budget would allow only a few tries of a longer run, such as a flood of packets. */
+/** A run with more steps, such as a flood of packets, is not shortened. The budget would allow only a few tries. */
 const STEPS_MAX = 10_000;
 
 /**
- * Returns the recorded run, or `null` if the run is too long, or if no schedule reproduces the failure: it happened on a
- * real Raft, or it broke a limit that its scenario measures.
+ * Shortens a failed run, and returns the result with its trace. Returns `null` if the run is too long, or if no
+ * schedule reproduces the failure: it happened on a real Raft, or broke a limit that only its scenario measures.
  *
  * @param alive - Called before each attempt, for a watchdog.
  */
@@ -38,10 +38,11 @@ export function shortestServiceRun(
     raft: undefined,
     record: false,
     onlySafety: isSafetyRule(result.rule),
+    // If the run went on past harmless violations to reach its failure, the shorter runs must do so too.
     excuse: result.harmless && !result.isExcused ? excusing(result.harmless) : undefined,
   };
-  // A stall needs its liveness check. Any other failure gets the check's single steps, so that they can be left
-  // out too.
+  // Only the action `heal` can find a stall, so a stalled run keeps it. For any other failure, `heal` is replaced by
+  // its single steps, so that those can be left out too.
   const unfolds = result.verdict !== 'no progress';
   const first = playSchedule({ ...judged, unfolds }, result.schedule);
   if (first.schedule === null || !isSameFailure(first, result)) return null;
@@ -54,7 +55,7 @@ export function shortestServiceRun(
   return isSameFailure(shortest, result) ? shortest : null;
 }
 
-/** The cost is in handler calls. */
+/** Plays a schedule, and estimates its cost in handler calls. */
 function playWithCost(
   options: ServiceOptions,
   schedule: ServiceSchedule,
@@ -92,7 +93,7 @@ class ServiceShrinker {
   shrink(): ServiceSchedule {
     for (let length = Number.POSITIVE_INFINITY; this.#best.steps.length < length; ) {
       length = this.#best.steps.length;
-      this.#leaveOutNodes();
+      this.#leaveOutClients();
       this.#leaveOutSteps();
       this.#skipDetours();
     }
@@ -103,6 +104,7 @@ class ServiceShrinker {
     return this.#spent < CALLS_MAX;
   }
 
+  /** Plays these steps. If they fail in the same way, they become the best schedule, and the result is true. */
   #try(steps: readonly TakenAction[]): boolean {
     if (!this.#hasBudget || steps.length >= this.#best.steps.length) return false;
     const { cost, taken } = this.#play({ ...this.#best, steps });
@@ -112,7 +114,7 @@ class ServiceShrinker {
   }
 
   /** Leaves out all calls of one client at a time. The steps that follow from them are then impossible. */
-  #leaveOutNodes(): void {
+  #leaveOutClients(): void {
     for (const client of new Set(this.#best.steps.map(({ action }) => callerIn(action)))) {
       if (client === null) continue;
       this.#try(this.#best.steps.filter(({ action }) => callerIn(action) !== client));
@@ -155,6 +157,7 @@ function actorIn(action: ServiceAction): string | null {
   return action.does === 'timeout' ? action.node : callerIn(action);
 }
 
+/** If the step delivers a packet that step `old` sent, lets it deliver the matching packet of step `sentIn`. */
 function withOrigin(step: TakenAction, old: number, sentIn: number): TakenAction {
   const { action } = step;
   if (action.does !== 'deliver' || action.packet.sentIn !== old) return step;

@@ -1,4 +1,7 @@
-/** One random run: moves with ordinary work between them, then a liveness check and final reads. */
+/**
+ * One random run of the search, called a walk. It plays a few moves, which inject faults, with ordinary work between
+ * them. Then it checks that all calls end, and reads every key.
+ */
 import type { ServiceWorld } from '../scenario.ts';
 import { readEveryKey } from './ending.ts';
 import { echo } from './faults.ts';
@@ -28,14 +31,18 @@ export function playWalk(world: ServiceWorld, profile: ServiceProfile): void {
   end(flow);
 }
 
-/** Leaves out some of the moves. Those of the lab's newest feature are left out less often, and count double. */
+/**
+ * Chooses a random subset of the moves for this walk. Each is repeated in the list in proportion to its weight. The
+ * moves of the lab's newest feature are twice as likely to be chosen, and have twice the weight.
+ */
 function drawMoves({ random, profile: { features } }: Flow): readonly ServiceMove[] {
   const fair = SERVICE_MOVES.filter(({ needs }) => needs === undefined || features.includes(needs));
   const share = random.pick([0.3, 0.6, 1]);
   const moves = fair.flatMap((move) => {
     const emphasis = move.needs !== undefined && move.needs === features.at(-1) ? 2 : 1;
-    const length = random.chance(share * emphasis) ? 2 * move.weight * emphasis : 0;
-    return Array.from({ length }, () => move);
+    // Weights are multiples of 0.5, so twice a weight is a whole number.
+    const copies = random.chance(share * emphasis) ? 2 * move.weight * emphasis : 0;
+    return Array.from({ length: copies }, () => move);
   });
   return moves.length > 0 ? moves : fair;
 }
@@ -48,7 +55,7 @@ function end(flow: Flow): void {
   for (const client of flow.clients) if (random.chance(0.5)) flow.call(client);
   world.take({ does: 'heal' });
   for (const server of flow.leaders()) echo(flow, server);
-  // A server that comes back into office meets whatever it has left behind.
+  // A server that leads again may still have requests from its earlier term.
   if (flow.profile.features.includes('replication') && random.chance(0.5)) {
     flow.elect(random.shuffle(world.servers));
     flow.call(random.pick(flow.clients), flow.operations.write());

@@ -1,4 +1,7 @@
-/** The clock of a run, its steps and its events. Each event is judged as it happens. */
+/**
+ * The clock of a run, and the record of its steps and events. A step is one action of the schedule, such as "deliver
+ * this packet". It causes events, such as handler calls. Each event is judged as it happens.
+ */
 
 import type { Excuse } from '../../checkers/property.ts';
 import { runAs } from '../../run/past-failures.ts';
@@ -40,7 +43,10 @@ export class EventLog {
     return this.now / 1000;
   }
 
-  /** Returns the number of a new event. An event that no property needs may stay at that, unless it is recorded. */
+  /**
+   * Counts a new event, and returns its number. If no property needs the event and the run is not recorded, the caller
+   * can skip `add`. The numbers are the same either way.
+   */
   nextNumber(): number {
     if (this.count >= EVENTS_MAX) {
       throw new OutOfBudget(`the run has more than ${withCommas(EVENTS_MAX)} events`);
@@ -48,7 +54,11 @@ export class EventLog {
     return ++this.count;
   }
 
-  /** @throws `RunEnded` if the event breaks a property. */
+  /**
+   * Records an event, and judges it.
+   *
+   * @throws `RunEnded` if the event breaks a property.
+   */
   add(event: ServiceEvent): void {
     if (this.isRecording) this.events.push(event);
     const ended = runAs('kit', () => this.judge.see(event));

@@ -13,6 +13,7 @@ import type { Packets, Parcel } from './packets.ts';
 /** One copy of a packet on its way. */
 interface PacketCopy {
   readonly parcel: Parcel;
+  /** A `doomed` packet was chosen to be lost. It is dropped when its turn comes. */
   readonly role: 'original' | 'duplicate' | 'doomed';
 }
 
@@ -29,8 +30,9 @@ export class PacketNetwork {
   readonly #flights = new Queue<PacketCopy>();
   /** The packets that wait on held links. */
   readonly #held: Parcel[] = [];
+  /** The packets that were held until the links changed. They are sent on their way again, or held again. */
   readonly #released: Parcel[] = [];
-  /** The number of packets that have been looked at. */
+  /** The number of packets of the run that `dueAt` has already sent on their way or skipped. */
   #seen: number;
 
   constructor(parts: TransitParts, weather: Weather) {
@@ -48,7 +50,7 @@ export class PacketNetwork {
     return this.#flights.nextAt;
   }
 
-  /** The next copy reaches the end of its link. */
+  /** Delivers or drops the copy that is due next. On a held link, the packet waits instead. */
   arrive(): void {
     const { parcel, role } = this.#flights.pop();
     const { take } = this.#parts;
@@ -70,6 +72,7 @@ export class PacketNetwork {
     return this.#parts.links.stateOf(origin.from, origin.to) === 'held';
   }
 
+  /** Decides at random whether a packet is lost or duplicated, and schedules its arrival. */
   #launch(parcel: Parcel, now: number): void {
     if (parcel.fate !== 'flying') return;
     const { random } = this.#parts;
@@ -87,7 +90,7 @@ export class PacketNetwork {
     }
   }
 
-  /** In whole microseconds. */
+  /** Draws a delay, in whole microseconds. */
   #delay(): number {
     const { random } = this.#parts;
     const { late, lateDelay, delay } = this.weather;

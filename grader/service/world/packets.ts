@@ -1,4 +1,7 @@
-/** All packets of a run, and their fates. `network.ts` chooses these fates while time passes. */
+/**
+ * The list of all packets of a run, and whether each is flying, has arrived or is lost. `network.ts` decides that while
+ * time passes.
+ */
 
 import type { Packet } from '../../../skeleton/contract/service.ts';
 import { withCommas } from '../../run/with-commas.ts';
@@ -14,6 +17,7 @@ import type { NodeLinks } from './links.ts';
 const PACKETS_PER_SECOND = 10_000;
 const SECOND = 1_000_000;
 
+/** A packet with the simulator's notes on it. */
 export interface Parcel extends SentPacket {
   readonly packet: Packet;
   /** The number of the event that sent it. */
@@ -25,7 +29,7 @@ export class Packets {
   readonly parcels: Parcel[] = [];
   readonly #eventLog: EventLog;
   readonly #links: NodeLinks;
-  /** For each step that has sent packets, the place of its first one. */
+  /** For the id of each step that has sent packets, the index of its first one in `parcels`. */
   readonly #firstOfStep = new Map<number, number>();
   /** The start of the present second, and the number of packets that each node has sent in it. */
   #second = 0;
@@ -37,7 +41,7 @@ export class Packets {
     this.#links = links;
   }
 
-  /** The place of the oldest packet that is still on its way. */
+  /** The index in `parcels` of the oldest packet that is still on its way. */
   firstFlying(): number {
     while ((this.parcels[this.#firstFlying]?.fate ?? 'flying') !== 'flying') this.#firstFlying++;
     return this.#firstFlying;
@@ -55,6 +59,7 @@ export class Packets {
     if (this.#links.stateOf(from, to) === 'cut') this.lose(parcel, 'partition');
   }
 
+  /** Finds a packet among those of the step that sent it, which lie next to each other in `parcels`. */
   find({ sentIn, from, to, nth }: PacketOrigin): Parcel | undefined {
     for (let at = this.#firstOfStep.get(sentIn) ?? this.parcels.length; ; at++) {
       const parcel = this.parcels[at];

@@ -12,7 +12,7 @@ import { ServiceHost } from '../host/service-host.ts';
 import type { ServiceView } from '../scenario.ts';
 import { type NodeParts, SimulatedNode } from './node.ts';
 
-/** The limit on the inputs that a service causes itself without a pause, as by proposing again when it is rejected. */
+/** A service can keep its own queue full, for example by proposing again after each rejection. This limit ends that. */
 const CHAIN_MAX = 10_000;
 
 export class ServerNode extends SimulatedNode implements ServiceView {
