@@ -1,4 +1,10 @@
-/** Plays the chapters of a primer, once for each choice of the reader, and records what they say. */
+/**
+ * Records a primer: a story in which the reader clicks and predicts, such as "Raft in ten minutes".
+ *
+ * A chapter is a function that takes steps on a cluster, the stage, and gives sentences to a `Narrator`. Each sentence
+ * becomes a scene. If the reader has a choice, such as which server to crash, the chapter is played once for each
+ * choice. Each of these plays is a branch.
+ */
 import type { ServerId } from '../../../skeleton/contract/index.ts';
 import type { Judged } from '../../run/search/player.ts';
 import { traceText } from '../../trace/file.ts';
@@ -33,7 +39,7 @@ export interface PrimerChapter {
   play(stage: ChapterStage, narrator: Narrator): void;
 }
 
-/** The detail of the picture that each word explains. */
+/** When a sentence defines one of these words, as in `*term*`, the picture begins to show this detail. */
 const EXPLAINS: Readonly<Record<string, RingDetail>> = {
   client: 'client',
   log: 'logs',
@@ -44,24 +50,33 @@ const EXPLAINS: Readonly<Record<string, RingDetail>> = {
   disk: 'disks',
 };
 
-/** Each sentence appears after the steps that the stage has taken before it. */
+/** Collects the scenes of one branch. Each sentence appears after the steps that the stage has taken before it. */
 export class Narrator {
   readonly scenes: PrimerScene[] = [];
-  /** The choices that lead to the branches that this one has passed by. */
+  /**
+   * The branches still to be played. Each is a list of clicks that ends with one that this branch did not
+   * make.
+   */
   readonly forks: (readonly ServerId[])[] = [];
   readonly #stage: ChapterStage;
   readonly #wanted: readonly ServerId[];
   readonly #chosen: ServerId[] = [];
   #shows: readonly RingDetail[];
 
-  /** @param wanted - The first choices of the reader. After them, the reader takes the first target. */
+  /**
+   * @param wanted - The targets of the first clicks in this branch. Each later click takes the first of its targets.
+   */
   constructor(stage: ChapterStage, shows: readonly RingDetail[], wanted: readonly ServerId[]) {
     this.#stage = stage;
     this.#shows = shows;
     this.#wanted = wanted;
   }
 
-  /** @param during - Takes the steps that the sentence describes. They play while it is on the screen. */
+  /**
+   * Adds a scene with this sentence.
+   *
+   * @param during - Takes the steps that the sentence describes. They play while it is on the screen.
+   */
   say(text: string, during?: () => void): void {
     const textAt = this.#stage.events.length;
     during?.();
@@ -102,12 +117,17 @@ export class Narrator {
     this.#amend({ outcome });
   }
 
+  /** Adds fields to the last scene. */
   #amend(more: Partial<PrimerScene>): void {
     this.scenes.push({ ...(this.scenes.pop() as PrimerScene), ...more });
   }
 }
 
-/** @throws Error if the Raft breaks a rule, or does not do what a chapter waits for. */
+/**
+ * Plays all branches of all chapters. A detail that one chapter has explained stays visible in the later ones.
+ *
+ * @throws Error if the Raft breaks a rule, or does not do what a chapter waits for.
+ */
 export function recordPrimer({ id, title, shows, chapters }: Primer, raft: Judged): RecordedPrimer {
   let explained = shows;
   const recorded = chapters.map((chapter): RecordedChapter => {

@@ -1,4 +1,6 @@
-/** A primer: one sentence, the cluster, and what the reader can do next. */
+/**
+ * The page of a primer, a story in which the reader acts: one sentence, the cluster, and buttons for what comes next.
+ */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { everyFrame } from '../drawing/frames.ts';
 import { useKeys } from '../drawing/keys.ts';
@@ -6,11 +8,12 @@ import type { RingAction } from '../ring/actions.ts';
 import { RingView } from '../ring/ring-view.tsx';
 import { FullScreen, sceneStepOf } from '../stories/presenter.tsx';
 import { SceneText } from '../stories/scene-text.tsx';
+import type { PrimerScene } from './primer.ts';
 import type { Reading } from './reading.ts';
 
 interface PrimerProps {
   readonly reading: Reading;
-  /** The next steps after the last scene, the best one first. Without any, the primer offers to start again. */
+  /** The buttons after the last scene, the best one first. Without any, the primer offers to start again. */
   readonly exits: readonly RingAction[];
 }
 
@@ -29,8 +32,8 @@ export function PrimerView({ reading, exits }: PrimerProps) {
       .filter((move) => move.target === target)
       .slice(0, 1)
       .map((move) => ({ name: move.name, run: () => reading.make(move) }));
-  // The words of a scene appear with the details that they explain.
-  const { shows } = reading.scenes[reading.place.value - Number(reading.isBeforeText)] ?? {};
+  // A detail of the picture appears together with the sentence that explains it.
+  const { shows } = sceneOnScreen(reading) ?? {};
   const { script } = reading;
   return (
     <main class="story primer" aria-label={reading.primer.title}>
@@ -51,6 +54,11 @@ export function PrimerView({ reading, exits }: PrimerProps) {
       />
     </main>
   );
+}
+
+/** The scene whose sentence is on the screen. The previous one stays until the steps in between have been shown. */
+function sceneOnScreen({ scenes, place, isBeforeText }: Reading): PrimerScene | undefined {
+  return scenes[isBeforeText ? place.value - 1 : place.value];
 }
 
 /** The reader's place, and a menu of the chapters. */
@@ -75,10 +83,10 @@ function Chapters({ reading }: Pick<PrimerProps, 'reading'>) {
   );
 }
 
-/** The sentence of the scene. The previous one stays until the steps in between have been shown. */
+/** The sentence of the scene. After a question, it also shows the reader's guess, and then whether it was correct. */
 function Sentence({ reading }: Pick<PrimerProps, 'reading'>) {
-  const { isBeforeText, scenes, place } = reading;
-  const { text = '', outcome } = scenes[place.value - Number(isBeforeText)] ?? {};
+  const { isBeforeText } = reading;
+  const { text = '', outcome } = sceneOnScreen(reading) ?? {};
   const guess = reading.guess.value;
   return (
     <p class="story-text" aria-live="polite">
@@ -128,6 +136,7 @@ function Replies({ reading, exits }: PrimerProps) {
   );
 }
 
+/** The buttons after "Back": a move, the answers to a question, or a way to go on. */
 function repliesOf(reading: Reading, exits: PrimerProps['exits']): readonly RingAction[] {
   const [move] = reading.moves;
   const { answers } = reading.scene.value;

@@ -1,4 +1,9 @@
-/** A reader's path through a primer: the scene, the choices so far, and the time on the screen. */
+/**
+ * The state of the page while someone reads a primer, which is a recorded story with choices (`primer.ts`).
+ *
+ * A chapter has a branch for each choice of the reader. A branch is a list of scenes, and the events of a run. A scene
+ * first plays the events that lead to its text, then shows the text, and then plays the events that the text describes.
+ */
 import { batch, computed, signal } from '@preact/signals';
 import type { TraceEvent } from '../../trace/event.ts';
 import { readRecording } from '../../trace/lines.ts';
@@ -18,8 +23,12 @@ import {
   type RecordedPrimer,
 } from './primer.ts';
 
-/** Real milliseconds: the flight of a message, the longest wait for a timer, and the wait for a crash or a command. */
-const [FLIGHT, WAIT_MAX, PROMPT] = [800, 2_500, 150];
+/** The real milliseconds for the flight of a message. */
+const FLIGHT = 800;
+/** The most real milliseconds between two events. */
+const WAIT_MAX = 2_500;
+/** The real milliseconds before an event from outside, such as a crash or a command. */
+const PROMPT = 150;
 /** Real milliseconds per virtual millisecond while only timers run. */
 const IDLE = 12;
 
@@ -109,7 +118,7 @@ export class Reading {
     });
   }
 
-  /** Lets real time pass, in milliseconds. */
+  /** Lets real milliseconds pass. When the virtual time reaches the next event, shows all events of that time. */
   pass(ms: number): void {
     if (!this.isPlaying) return;
     const shown = this.#shown.value;
@@ -121,7 +130,10 @@ export class Reading {
     this.#show(shown + rest.filter(({ event }) => event.at === next.at).length);
   }
 
-  /** Skips the remaining steps, and begins the next scene if this one's text was on the screen. A question waits. */
+  /**
+   * Skips to the end of the scene. If its text was already on the screen, also begins the next scene, unless this one
+   * is a question that waits for an answer.
+   */
   next(): void {
     const { isBeforeText } = this;
     this.#show(this.scene.value.events);
@@ -130,7 +142,7 @@ export class Reading {
     else this.open(this.chapter.value + 1);
   }
 
-  /** Goes on, also past a question: a presenter's remote cannot answer. */
+  /** Like `next`, but also goes past a question, because a presenter's remote cannot answer. */
   present(): void {
     if (this.scene.value.answers === undefined || this.isBeforeText) this.next();
     else this.answer(null);
@@ -162,6 +174,7 @@ export class Reading {
     });
   }
 
+  /** Notes the answer to a question, and begins the scene that shows the outcome. */
   answer(guess: string | null): void {
     batch(() => {
       this.#begin(this.place.value + 1);
@@ -181,6 +194,7 @@ export class Reading {
     );
   }
 
+  /** Begins a scene of this chapter, with the events of the previous scene on the screen. */
   #begin(place: number): void {
     batch(() => {
       this.place.value = place;
@@ -202,7 +216,10 @@ export class Reading {
   }
 }
 
-/** The real milliseconds that stand for the virtual ones before an event. Time runs faster while no message travels. */
+/**
+ * Returns the real milliseconds to spend on the `gap` of virtual milliseconds before an event. The first `DELAY` of
+ * them are slow, so that a message can be seen to travel. The rest is a wait for a timer, and passes faster.
+ */
 function realTimeBefore(event: TraceEvent, gap: number): number {
   const input = 'input' in event ? event.input.type : event.kind;
   if (['clientRequest', 'crash', 'restart', 'world'].includes(input)) return PROMPT;

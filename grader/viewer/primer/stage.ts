@@ -1,4 +1,7 @@
-/** The cluster on which a chapter plays. The chapter decides when time passes, and the servers decide the rest. */
+/**
+ * The simulated cluster on which a chapter of a primer plays. The chapter takes steps, such as a crash, and decides
+ * when messages arrive and timers fire. Every message takes `DELAY` milliseconds.
+ */
 import type { Role, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
 import type { ScheduleStep } from '../../run/schedule.ts';
 import { type Judged, Player } from '../../run/search/player.ts';
@@ -8,7 +11,7 @@ import type { NewStep } from '../playground/protocol.ts';
 import { valueAfter } from './calculator.ts';
 import { DELAY } from './primer.ts';
 
-/** The longest wait, in milliseconds. */
+/** The longest time that `waitUntil` waits, in virtual milliseconds. */
 const PATIENCE = 5_000;
 
 interface DueStep {
@@ -77,7 +80,7 @@ export class ChapterStage {
     return new Set(this.running.map((server) => this.valueOn(server))).size === 1;
   }
 
-  /** Takes steps, all at the same time. */
+  /** Takes steps, all at the same time: now if messages are on their way, and otherwise after a short pause. */
   take(...steps: readonly NewStep[]): this {
     const at = this.#player.now + (this.#arrivals.length === 0 ? DELAY : 0);
     for (const step of steps) this.#take({ step, at });
@@ -123,7 +126,11 @@ export class ChapterStage {
     ]);
   }
 
-  /** @throws Error if the step is impossible, or breaks a rule. */
+  /**
+   * Takes one step, and schedules the arrival of the messages that it sends. A message to a crashed server is lost.
+   *
+   * @throws Error if the step is impossible, or breaks a rule.
+   */
   #take({ step, at }: DueStep): void {
     const player = this.#player;
     const isLost = step.does === 'deliver' && this.stateOf(step.message.to) === null;

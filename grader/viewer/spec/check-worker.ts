@@ -1,4 +1,7 @@
-/** Checks a model of the specification. It is a worker, so that the page can terminate it. */
+/**
+ * The Web Worker that runs the model checker on the user's version of `Raft.tla`. It gets one request, reports its
+ * progress, and sends the result. The page stops a check by terminating the worker.
+ */
 import { traceOf } from '../../formal/conformance/counterexample.ts';
 import { specStates } from '../../formal/conformance/spec-state.ts';
 import { compileModel, type Model } from '../../formal/tla/check/model.ts';
@@ -17,8 +20,9 @@ type Modules = Readonly<Record<string, Module>>;
 
 addEventListener('message', async ({ data }: MessageEvent<CheckRequest>) => {
   try {
-    const modules: Modules = await (await beside('modules.json')).json();
-    sendToPage({ does: 'end', ...checked(await compiled(data, modules), modules) });
+    const modules: Modules = await (await fetchBeside('modules.json')).json();
+    const model = await compileRequest(data, modules);
+    sendToPage({ does: 'end', ...checkModel(model, modules) });
   } catch (error) {
     if (error instanceof SpecError) sendToPage({ does: 'refuse', complaints: error.complaints });
     else if (error instanceof ValueError) {
@@ -32,13 +36,13 @@ function sendToPage(response: CheckResponse): void {
 }
 
 /** Loads a file from the folder of this script. */
-function beside(file: string): Promise<Response> {
+function fetchBeside(file: string): Promise<Response> {
   return fetch(new URL(file, import.meta.url));
 }
 
-async function compiled({ raft, model }: CheckRequest, modules: Modules): Promise<Model> {
+async function compileRequest({ raft, model }: CheckRequest, modules: Modules): Promise<Model> {
   const { Raft: original } = modules;
-  const changed = raft === original?.text ? original : await parsed(raft);
+  const changed = raft === original?.text ? original : await parseRaft(raft);
   const library = (name: string) => (name === 'Raft' ? changed : modules[name]) ?? null;
   const root = library(model.root);
   if (root === null) throw new Error(`there is no module ${model.root}`);
@@ -46,14 +50,14 @@ async function compiled({ raft, model }: CheckRequest, modules: Modules): Promis
 }
 
 /** Loads the parser, which is the largest part of the playground, and parses the user's text. */
-async function parsed(raft: string): Promise<Module> {
-  const packed = (await beside('grammar.bin')).body;
+async function parseRaft(raft: string): Promise<Module> {
+  const packed = (await fetchBeside('grammar.bin')).body;
   const grammar = new Response(packed?.pipeThrough(new DecompressionStream('gzip')));
   const parse = await openParser(new Uint8Array(await grammar.arrayBuffer()));
   return parse(raft, 'Raft.tla');
 }
 
-function checked(model: Model, modules: Modules): CheckedSpec {
+function checkModel(model: Model, modules: Modules): CheckedSpec {
   const { outcome, variables, counts } = search(model, {
     progress: ({ distinct }) => sendToPage({ does: 'search', distinct }),
   });
@@ -69,7 +73,7 @@ function checked(model: Model, modules: Modules): CheckedSpec {
   };
 }
 
-/** Returns `null` if there is no counterexample, or if it has messages or states that the viewer cannot draw. */
+/** Converts a counterexample into a run that the viewer can draw. Returns `null` if there is none, or if that fails. */
 function runOf(outcome: CheckResult, variables: readonly string[]): ModelRun | null {
   if (!('trace' in outcome)) return null;
   try {

@@ -1,4 +1,6 @@
-/** The definitions in the text of a module. */
+/**
+ * Finds and replaces the definitions in the text of a TLA+ module, such as `Name(a, b) == …`, without a parser.
+ */
 
 export interface DefinitionText {
   /** The preceding comment, as one paragraph without comment markers. */
@@ -10,7 +12,10 @@ export interface DefinitionText {
 
 export type Definitions = ReadonlyMap<string, DefinitionText>;
 
-/** A definition begins in the first column. Its continuation lines are indented. */
+/**
+ * Matches the comment lines above a definition, its whole text, and its name. A definition begins in the first column,
+ * and its further lines are indented.
+ */
 const DEFINITION = /^((?:\\\*.*\n)*)((\w+)(?:\(.*?\))? *==.*(?:\n[ \t].*)*)/gm;
 
 export function definitionsIn(module: string): Definitions {
@@ -36,9 +41,9 @@ export function changedText(module: string, texts: Readonly<Record<string, strin
 }
 
 /**
- * Returns a weakening's definitions, each renamed to the definition that it replaces and keyed by that name.
+ * Returns the texts with which a weakening replaces definitions of `Raft.tla`, for `changedText`. If `breaks` is `{
+ * Rule: 'WrongRule' }`, the result has the text of `WrongRule`, renamed to `Rule`, under the key `Rule`.
  *
- * @param breaks - See `Weakening`.
  * @param mistakes - The definitions of `Weakenings.tla`.
  */
 export function replacements(

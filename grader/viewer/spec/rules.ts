@@ -1,4 +1,7 @@
-/** The definitions of `Raft.tla` that a step used: its action, and the ones that were changed. */
+/**
+ * Chooses the definitions of `Raft.tla` to show beside a step of a counterexample: the step's action, and the changed
+ * definitions that this action uses.
+ */
 import { actionOf } from '../../formal/conformance/recorded-values.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { changedIn, definitionsIn, neededBy } from './definitions.ts';
@@ -17,7 +20,11 @@ export interface StepRule {
   readonly text: string;
 }
 
-/** Returns no rules for events that are not actions, such as a crash. */
+/**
+ * Returns the definitions to show for an event; none if it is no action of the specification, such as a crash.
+ *
+ * @param newAction - The name of the step's action, if the changed specification has added that action.
+ */
 export function rulesOf(
   event: TraceEvent,
   { original, checked, read }: TextsOfRaft,
@@ -26,7 +33,8 @@ export function rulesOf(
   if (event.kind !== 'step' && event.kind !== 'lost') return [];
   const definitions = definitionsIn(checked);
   const named = event.kind === 'lost' ? 'Lose' : (newAction ?? actionOf(event));
-  const action = named ?? 'Handle'; // It leads to the handler for a new type of message.
+  // A custom message has no action of its own. `Handle` chooses the handler for any message, so it stands in.
+  const action = named ?? 'Handle';
   if (!definitions.has(action)) return [];
   const needed = neededBy(action, definitions);
   const changed = changedIn(definitions, definitionsIn(original));

@@ -29,6 +29,7 @@ export interface RecordedScene extends Omit<Scene, 'steps'> {
   readonly events: number;
 }
 
+/** Gives one server the story's bug, if it has one. The run is then not judged, since it is meant to break a rule. */
 function withBugOf({ bug, servers }: Story, judged: Judged): Judged {
   if (bug === undefined) return judged;
   const { subject } = judged;
@@ -40,12 +41,16 @@ function withBugOf({ bug, servers }: Story, judged: Judged): Judged {
   return { subject: { boot, explain: (thrown) => subject.explain(thrown) }, properties: [] };
 }
 
-/** @throws Error if the Raft does not do what the story describes. */
+/**
+ * Takes the steps of all scenes on a Raft, and returns the trace with the place of each scene in it.
+ *
+ * @throws Error if the Raft does not do what the story describes.
+ */
 export function recordStory(story: Story, judged: Judged): RecordedStory {
   const { id, title, paper, focus = 'ring', alsoShows = [], servers, initial = servers } = story;
   const plain = { scenario: id, seed: 1, attempt: 1, servers, puppets: [], initial };
-  const usual = story.slowDisks ? { ...plain, slowDisks: true } : plain;
-  const run = story.isExtended ? withAdministrator(plain) : usual;
+  const withDisks = story.slowDisks ? { ...plain, slowDisks: true } : plain;
+  const run = story.isExtended ? withAdministrator(plain) : withDisks;
   const player = new Player(run, withBugOf(story, judged));
   const steps: ScheduleStep[] = [];
   const starts: number[] = [];

@@ -1,8 +1,12 @@
-/** The messages that a scene's text is about. Readers see mostly the end of a scene, so its picture has exactly these. */
+/**
+ * Chooses the messages that stay in the picture at the end of a story's scene. If the text says "s2 votes for s1", the
+ * reader should see that vote and no other message, even though it has arrived already.
+ */
 import type { Message } from '../../../skeleton/contract/index.ts';
 import type { Picture } from '../drawing/picture.ts';
 import { type Journey, journeysBetween } from '../ring/journeys.ts';
 
+/** Selects messages by their type, and optionally by sender and receiver. */
 export type Spotlight = Pick<Message, 'type'> & Partial<Pick<Message, 'from' | 'to'>>;
 
 export const VOTE_REQUESTS: Spotlight = { type: 'RequestVoteRequest' };
@@ -17,8 +21,9 @@ interface LitScene {
 }
 
 /**
- * Returns the newest message on each route among those that arrive in a scene. If none arrives, it chooses among those
- * that are sent. A scene without steps continues the one before it.
+ * Returns the messages that match a scene's spotlight, `about`: those that arrive during the scene, or if none does,
+ * those that it sends. For each sender and receiver, only the newest is kept. A journey is a message from its sending
+ * to its end.
  */
 export function spotlitIn(
   picture: Picture,
@@ -26,6 +31,7 @@ export function spotlitIn(
   { events, about }: LitScene,
 ): readonly Journey[] {
   if (about === undefined) return [];
+  // The number of events before the scene. A scene without steps shares the events of the one before it.
   const since = scenes.findLast((scene) => scene.events < events)?.events ?? 0;
   const matches = journeysBetween(picture, since + 1, events).filter(
     ({ message: { type, from, to } }) =>

@@ -1,5 +1,8 @@
 /**
- * Guided tours through Raft: a schedule in scenes, each with its text.
+ * The types and the helper functions with which stories are written. A story is a prepared run of Raft, divided into
+ * scenes that each have a text and some steps:
+ *
+ *     { text: 's1 wins with the vote of s2.', steps: elects('s1', 's2') }
  *
  * A story names a message by its type, sender and receiver, so that the same story runs on every correct Raft.
  */
@@ -44,15 +47,17 @@ export interface Scene {
   readonly isDecisive?: boolean;
 }
 
-/** A step, or something that happens to the newest message of a kind. */
+/** A step as a story writes it. `stepFor` turns it into a step of a schedule. */
 export type Gesture = NewStep | Passage;
 
+/** Delivers or loses the newest message with this type, sender and receiver. */
 interface Passage {
   /** `again` redelivers a message that has already arrived. */
   readonly does: 'arrives' | 'getsLost' | 'again';
   readonly type: Message['type'];
   readonly from: ServerId;
   readonly to: ServerId;
+  /** The receiver crashes after this number of effects. */
   readonly crashAfter?: number;
 }
 

@@ -1,4 +1,4 @@
-/** A guided tour: the text of the scene above the picture. */
+/** The page of a story that plays itself (`tour.ts`): the text of the scene and the controls, above the picture. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useCallback, useLayoutEffect } from 'preact/hooks';
@@ -50,7 +50,7 @@ export function TourView({ tour, onTakeOver, onEnd }: TourProps) {
         </small>
       </h1>
       <div class="story-words">
-        <Place tour={tour}>
+        <ProgressBar tour={tour}>
           <ViewSwitch view={view} />
           {onTakeOver !== null && (
             <button type="button" onClick={() => onTakeOver(tour.soFar())}>
@@ -62,9 +62,9 @@ export function TourView({ tour, onTakeOver, onEnd }: TourProps) {
               All stories
             </button>
           )}
-        </Place>
+        </ProgressBar>
         <Paragraph tour={tour} />
-        <Pace tour={tour} onEnd={onEnd} />
+        <SceneButtons tour={tour} onEnd={onEnd} />
       </div>
       {view.value === 'ring' ? (
         <TourRing tour={tour} />
@@ -83,7 +83,7 @@ export function TourView({ tour, onTakeOver, onEnd }: TourProps) {
 
 function TourRing({ tour }: Pick<TourProps, 'tour'>) {
   const { runView, story, longest } = tour;
-  // A scene without steps changes the messages, but not the event.
+  // A new function makes the ring draw its messages again. A scene without steps needs that, as its event is the same.
   const script = useCallback((n: number) => tour.scriptAt(n), [tour.scene.value]);
   return (
     <RingView
@@ -109,8 +109,12 @@ function Paragraph({ tour }: Pick<TourProps, 'tour'>) {
   );
 }
 
-/** @param children - The items of the menu "More". */
-function Place({
+/**
+ * The number of the scene, and the buttons for pausing, the menu and the full screen.
+ *
+ * @param children - The items of the menu "More".
+ */
+function ProgressBar({
   tour,
   children,
 }: Pick<TourProps, 'tour'> & { readonly children: ComponentChildren }) {
@@ -131,7 +135,7 @@ function Place({
   );
 }
 
-function Pace({ tour, onEnd }: Omit<TourProps, 'onTakeOver'>) {
+function SceneButtons({ tour, onEnd }: Omit<TourProps, 'onTakeOver'>) {
   const next = { name: 'Next', run: () => tour.next() };
   const last =
     onEnd === null

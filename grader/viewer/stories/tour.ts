@@ -1,4 +1,7 @@
-/** A guided tour that plays itself: the scene, and how much of it is on the screen. */
+/**
+ * Plays a recorded story on the screen, like a video. A story has scenes, each with a text and some events of a run.
+ * The tour shows the events one by one, slowly enough that the user can read the text.
+ */
 import { computed, signal } from '@preact/signals';
 import type { Schedule } from '../../run/schedule.ts';
 import { readRecording } from '../../trace/lines.ts';
@@ -13,9 +16,10 @@ import { spotlitIn } from './spotlight.ts';
 
 /** The shortest time between two events, in milliseconds. */
 const PACE = 750;
-/** The time to notice a new text, and the reading time per character (200 words per minute), in milliseconds. */
-const FINDING = 1_000;
-const READING = 50;
+/** The time that a user needs to notice a new text. */
+const NOTICE_MS = 1_000;
+/** The speed of reading: 200 words per minute. */
+const MS_PER_CHARACTER = 50;
 
 export class Tour {
   readonly story: RecordedStory;
@@ -24,6 +28,7 @@ export class Tour {
   readonly isPlaying = signal(!prefersStill());
   /** The length of the longest log in the story. */
   readonly longest: number;
+  /** The picture of the whole run, including the events that are not on the screen yet. */
   readonly #whole: Picture;
   /** The number of events on the screen. */
   readonly #shown = signal(0);
@@ -43,6 +48,7 @@ export class Tour {
   );
   /** The time between two events of this scene, chosen so that the user has time to read the scene's text. */
   #pace = PACE;
+  /** The milliseconds since the last event appeared. */
   #waited = 0;
   /** True if the scene plays to its end, although the tour is paused. */
   #isFinishing = false;
@@ -66,11 +72,14 @@ export class Tour {
 
   /** Lets time pass, in milliseconds. The tour pauses when the user looks at an earlier event. */
   pass(ms: number): void {
-    if (this.#isBehind()) this.isPlaying.value = this.#isFinishing = false;
+    if (this.#isBehind()) {
+      this.#isFinishing = false;
+      this.isPlaying.value = false;
+    }
     if (this.#shown.value >= this.scene.value.events) this.#isFinishing = false;
     if (!this.isPlaying.value && !this.#isFinishing) return;
     this.#waited += ms;
-    if (this.#waited < this.#pace + READING * (this.result.value?.length ?? 0)) return;
+    if (this.#waited < this.#pace + MS_PER_CHARACTER * (this.result.value?.length ?? 0)) return;
     if (this.#shown.value < this.scene.value.events) this.#show(this.#shown.value + 1);
     else this.#begin(this.place.value + 1);
   }
@@ -88,13 +97,15 @@ export class Tour {
     else this.#begin(this.place.value + 1, !this.isPlaying.value);
   }
 
-  /** Pauses after the steps of the scene. */
+  /** Lets the present scene play to its end, and then pauses. */
   hold(): void {
     this.#isFinishing ||= this.isPlaying.value;
     this.isPlaying.value = false;
   }
 
-  /** Plays the next scene and pauses, for a presenter. While a scene plays, it shows the rest immediately. */
+  /**
+   * Handles a presenter's "next": skips to the end of a scene that is playing, or else plays the next one and pauses.
+   */
   present(): void {
     const { events } = this.scene.value;
     this.isPlaying.value = false;
@@ -104,7 +115,10 @@ export class Tour {
     this.#pace = PACE;
   }
 
-  /** The messages after event `n`: those that its scene delivers, and at the scene's end those that its text is about. */
+  /**
+   * Returns the messages to draw after event `n`. During a scene, these are the messages on their way that arrive or
+   * are lost in it, or that its text is about. At its end, only those that its text is about remain.
+   */
   scriptAt(n: number): MessageScript {
     const { scenes } = this.story;
     const scene =
@@ -137,17 +151,22 @@ export class Tour {
     return { ...schedule, steps: schedule.steps.slice(0, count) };
   }
 
+  /** True if the user has gone back, and looks at an earlier event than the newest one on the screen. */
   #isBehind(): boolean {
     const { current, selection } = this.runView;
     return current.value !== (selection.value.moments.at(-1) ?? null);
   }
 
+  /** Goes to a scene, and shows its first event, or with `isWhole` all of them. */
   #begin(place: number, isWhole = false): void {
     const scene = this.story.scenes[place];
     if (scene === undefined) return;
     const { text, events, isQuick = false } = scene;
     const shown = isWhole || isQuick ? events : Math.min(this.#shown.value + 1, events);
-    this.#pace = Math.max(PACE, (FINDING + READING * text.length) / (events - shown + 1));
+    this.#pace = Math.max(
+      PACE,
+      (NOTICE_MS + MS_PER_CHARACTER * text.length) / (events - shown + 1),
+    );
     this.place.value = place;
     this.#show(shown);
   }
