@@ -1,11 +1,17 @@
-/** Chooses among the attempts of a grading with `--attempt best`, after the course's weights and the late penalty. */
+/**
+ * Chooses which of a student's attempts counts, if the class was graded with `--attempt best`.
+ *
+ * The grading has stored a grade for each attempt, and has put the one with the most points into grades.csv. But a late
+ * attempt with 100 points can keep fewer than a punctual one with 90. So the gradebook chooses again, after the
+ * course's weights and the late penalty.
+ */
 import { printable } from '../intake/unreadable.ts';
 import { warnOfLostAttempts } from './compat.ts';
 import type { Lateness } from './late.ts';
 import type { Remarks } from './remarks.ts';
 import { attemptsOf, fileOf, type Student, type StudentWork } from './students.ts';
 
-/** See `LabAccount`. */
+/** The fields of a `LabAccount` that the choice needs. */
 interface LabOutcome {
   readonly work: StudentWork | null;
   readonly points: number | null;
@@ -14,8 +20,10 @@ interface LabOutcome {
 }
 
 /**
- * Returns a student's labs, each with the attempt that keeps the most points. In a tie, fewer late days win. The gradings
- * take turns in order of due date, so a later lab never changes an earlier one.
+ * Returns a student's labs, each with the attempt that keeps the most points. In a tie, fewer late days win.
+ *
+ * A student has one work, with its attempts, in each results folder. The choice is made for one work at a time, in
+ * order of due date, so a later lab never changes an earlier one.
  *
  * @param labsOf - Returns all labs of a student who has handed in these works.
  */
@@ -37,6 +45,7 @@ export function withBestAttempts<Outcome extends LabOutcome>(
       const chosen = works.map((work) => (work === stored ? attempt : work));
       const labs = labsOf(chosen).filter(({ work }) => work === attempt);
       const points = labs.reduce((tenths, lab) => tenths + Math.round(10 * (lab.points ?? 0)), 0);
+      // Among attempts without points, the late days decide nothing.
       const days = points === 0 ? 0 : labs.reduce((sum, lab) => sum + lab.days, 0);
       return { chosen, points, days };
     });
@@ -53,7 +62,8 @@ export function withBestAttempts<Outcome extends LabOutcome>(
     if (!student.works.includes(work))
       remarks.note('Another attempt counts than in grades.csv', [`${name} (${fileOf(work, '')})`]);
     if (percent < 100) warnOfLostAttempts(work.submission, name, remarks);
-    if (attempt !== attempts && work.submission.submitted === null && percent < 100)
+    const isEarlierAttempt = attempt !== attempts;
+    if (isEarlierAttempt && work.submission.submitted === null && percent < 100)
       remarks.warn(WITHOUT_TIME, [name]);
   }
   return labs;

@@ -1,8 +1,11 @@
 /**
- * Spends one student's budget of late days.
+ * Spends one student's budget of late days. The budget is a number of days without penalty, which all labs share.
  *
  * The required labs come first, in order of due date. Extra credit gets the days that remain, so handing it in never
- * costs a required lab anything. An upload pays once for all its labs. Its time identifies it, also in several gradings.
+ * costs a required lab anything.
+ *
+ * The budget pays for uploads, not for labs: an upload for 2A and 2B that is two days late takes two days, not four.
+ * Labs with the same time of submission count as one upload, even if they were graded separately.
  */
 import type { Lateness } from './late.ts';
 import { type LatePolicy, percentKept, pointsKept } from './late-policy.ts';
@@ -64,6 +67,7 @@ function payForExtraCredit(
   paid: Payments,
   policy: LatePolicy,
 ): Payments {
+  // Lists every way to divide the days. Each upload extends each earlier choice by each number of days that it can get.
   let choices = [paid];
   for (const time of new Set(claims.map(({ lateness }) => lateness.time))) {
     const ofUpload = claims.filter(({ lateness }) => lateness.time === time);
@@ -76,6 +80,7 @@ function payForExtraCredit(
       return [...larger, payments];
     });
   }
+  // Points are added up in tenths, so that rounding cannot break a tie.
   const tenthsKept = (payments: Payments): number =>
     claims.reduce((tenths, claim) => {
       const percent = percentKept(policy, claim.lateness.days, daysUsed(claim, payments, policy));
@@ -90,6 +95,7 @@ function daysNeeded({ lateness: { days }, points }: BudgetClaim, policy: LatePol
   return Math.max(0, days - policy.freeDays);
 }
 
+/** The late days of a lab that the payment for its upload covers. */
 function daysUsed(claim: BudgetClaim, payments: Payments, policy: LatePolicy): number {
   return Math.min(daysNeeded(claim, policy), payments.get(claim.lateness.time) ?? 0);
 }

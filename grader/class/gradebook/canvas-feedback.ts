@@ -1,9 +1,12 @@
 /**
- * The zip for Canvas's "Re-Upload Submissions", see `infer_comment_context_from_filename` in its abstract_assignment.rb.
+ * Packs the feedback into a zip for Canvas's "Re-Upload Submissions".
  *
- * Canvas finds an upload by the ids of the user and the attachment in a file's name. It shows the file under the name of
- * that upload, and to the user's whole group. Groups can change between assignments, so each upload gets the feedback
- * on its own labs.
+ * Each file in the zip has the name of a student's upload, such as `lovelaceada_4101_9001_raft.zip`. Canvas finds the
+ * upload by the two ids in that name, the user's and the attachment's (`infer_comment_context_from_filename` in its
+ * abstract_assignment.rb).
+ *
+ * Canvas shows the file to the user's whole group. So a file is left out if it would show a student somebody else's
+ * feedback. Groups can change between assignments, so each upload gets only the feedback on its own labs.
  */
 import { strToU8, zipSync } from 'fflate';
 import { ClassError } from '../class-error.ts';
@@ -26,6 +29,8 @@ interface HandIn extends Feedback {
 }
 
 /**
+ * Returns the zip, and warns of each student who must get the feedback by hand.
+ *
  * @param ids - The labs that the feedback covers.
  * @throws ClassError if no submission is from Canvas.
  */
@@ -69,7 +74,8 @@ export async function canvasFeedbackZip(
         'Canvas names the feedback like the upload; tell these students to open it as text',
         name,
       );
-    // Canvas takes a name such as `links.ts` for a web address, and ignores the file.
+    // Canvas takes a name such as `links.ts` for a web address, and ignores the file. A `-` before the name prevents
+    // that.
     files[upload.replace(/_(?=link[^_]*$)/, '_-')] = isZip
       ? zipSync({ 'raft-labs.txt': strToU8(text) })
       : strToU8(text);
@@ -77,7 +83,10 @@ export async function canvasFeedbackZip(
   return zipSync(files);
 }
 
-/** One upload can be graded into several folders, and still has one feedback. */
+/**
+ * Writes the feedback on each upload of a student. An upload that was graded into several results folders gets one
+ * feedback for all its labs.
+ */
 async function handInsOf(
   account: Account,
   ids: readonly string[],
@@ -100,11 +109,18 @@ async function handInsOf(
   return handIns;
 }
 
-/** True if everybody to whom Canvas may show the feedback has the same. */
+/**
+ * True if the feedback may go to Canvas, because everybody who may see it there has the same text.
+ *
+ * @param authors - The hand-ins with the same upload.
+ * @param group - The hand-ins of the student's group on the class list.
+ */
 function mayShare(handIn: HandIn, authors: readonly HandIn[], group: readonly HandIn[]): boolean {
-  // Platforms also call a tutorial section a group.
+  // A large group is a tutorial section, whose members share no submission.
   const members = group.length > GROUP_MAX ? [] : group;
   if ([...authors, ...members].some(({ text }) => text !== handIn.text)) return false;
+  // An upload under another name than the student's can be from a group whose members we do not know. They may see the
+  // feedback on the code, but nothing personal, such as a correction.
   const { group: _, ...alone } = handIn.account.person;
   const records = handIn.work.submission.exported ?? [];
   const hasUnknownPartners =
@@ -117,11 +133,13 @@ function groupKey({ work: { person, grading } }: HandIn): string {
   return person.group === undefined ? '' : `${grading.path}\n${person.group}`;
 }
 
+/** The name of a work's file on Canvas; empty if there is none. */
 function uploadOf(work: StudentWork | null): string {
   if (work === null || !('results' in work.submission)) return '';
   return work.submission.canvasFile ?? '';
 }
 
+/** True if the name of a file has the student's Canvas id, or if that id is unknown. */
 function mayHaveUploaded({ person: { canvas } }: Account, name: string): boolean {
   return canvas === undefined || name.includes(`_${canvas}_`);
 }

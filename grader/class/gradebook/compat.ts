@@ -22,7 +22,10 @@ export const OLD_LOSSES =
 export const OLD_LOADING_ERROR =
   /(This submission|Labs? [\w, ]+?) cannot be graded: nothing was handed in\./;
 
-/** Kits up to 0.7.0 gave the submission of a Moodle group to the participant with the group's number. */
+/**
+ * Warns of submissions that may count for the wrong student. Kits up to 0.7.0 gave the submission of a Moodle group to
+ * the participant with the group's number.
+ */
 export function warnOfGroupNumbers(
   path: string,
   all: readonly StoredSubmission[],
@@ -44,7 +47,9 @@ export function warnOfGroupNumbers(
 const ONLY_ONE =
   'an older kit chose the best attempt before the late penalty, and kept no other. Run `class regrade` with all uploads of these students';
 
-/** For a late submission: another attempt might have kept more points, but the folder does not have it. */
+/**
+ * Warns of a late submission whose other attempts an older kit has not kept. One of them might have kept more points.
+ */
 export function warnOfLostAttempts(
   submission: StoredSubmission,
   name: string,
@@ -53,7 +58,10 @@ export function warnOfLostAttempts(
   if (hasLostAttempts(submission)) remarks.warn(ONLY_ONE, [name]);
 }
 
-/** Folders of release 0.6.0 list only the names of ungraded submissions. Another grading may know who is behind one. */
+/**
+ * Adds the authors to ungraded submissions that lack them, from a graded submission of the same name. Results folders
+ * of release 0.6.0 list only the names of ungraded submissions.
+ */
 export function withKnownPeople(
   ungraded: readonly UngradedSubmission[],
   gradings: readonly { readonly submissions: readonly StoredSubmission[] }[],

@@ -1,4 +1,14 @@
-/** Computes the accounts from the stored results, the course and the late policy. Corrections come afterwards. */
+/**
+ * Computes the account of each student: the steps from the stored results to the points in each lab.
+ *
+ * 1. `studentsOf` joins the submissions of each student across the results folders ("gradings").
+ * 2. `gradedLab` applies the course's weights and the cap, and explains each loss. `withoutGrade` covers the other
+ * labs.
+ * 3. `afterLateDays` spends the budget of late days, and subtracts the penalty.
+ * 4. `withBestAttempts` repeats steps 2 and 3 for each attempt of a student, and keeps the best.
+ *
+ * The instructor's corrections come afterwards, in `corrections.ts`.
+ */
 import type { AppliedCourse } from '../../grade/course/applied-course.ts';
 import { beforeCap, capped, chargedIn, harmlessRulesOf, lostByKind } from '../../run/points.ts';
 import { type Loss, lateLoss, lossesOf } from '../../run/report/losses.ts';
@@ -64,40 +74,41 @@ export function accountsOf(book: Gradebook, remarks: Remarks): readonly Account[
   const possible = new Map(graded.flat().flatMap((lab) => (lab ? [[lab.id, lab.possible]] : [])));
   const doublesOf = possibleDoubles(students);
   const extraCredit = book.course?.course.columns.flatMap((one) => one.extraCredit ?? []) ?? [];
-  const marked = (lab: LabAccount): LabAccount =>
+  const markExtraCredit = (lab: LabAccount): LabAccount =>
     extraCredit.includes(lab.id) ? { ...lab, isExtraCredit: true } : lab;
+  // The late days of the attempts that count, for the warnings at the end.
   const chosen: Lateness[] = [];
   const accounts = students.map((student, at) => {
     const latenessIn = (works: readonly (StudentWork | null)[]): readonly Lateness[] =>
       latenessBy(student).filter((one) =>
         works.some((work) => work?.submission === one.submission),
       );
+    /** Returns the student's labs if these works count. Only another attempt than the stored one is computed anew. */
     const labsOf = (works: readonly StudentWork[]): readonly LabAccount[] => {
-      const own = labs.map(
-        (id, column) =>
-          (works === student.works
-            ? graded[at]?.[column]
-            : gradedLab({ ...student, works }, id, book)) ?? {
-            ...withoutGrade(student, id, gradings, doublesOf(student)),
-            possible: possible.get(id) ?? 0,
-          },
-      );
-      const all = own.map(marked);
+      const results =
+        works === student.works
+          ? graded[at]
+          : labs.map((id) => gradedLab({ ...student, works }, id, book));
+      const ungraded = (id: string): LabAccount => ({
+        ...withoutGrade(student, id, gradings, doublesOf(student)),
+        possible: possible.get(id) ?? 0,
+      });
+      const all = labs.map((id, column) => markExtraCredit(results?.[column] ?? ungraded(id)));
       return late === null ? all : afterLateDays(all, latenessIn(works), late.policy);
     };
-    const counting = withBestAttempts(student, latenessBy(student), labsOf, remarks);
-    const own = latenessIn(counting.map(({ work }) => work));
+    const best = withBestAttempts(student, latenessBy(student), labsOf, remarks);
+    const own = latenessIn(best.map(({ work }) => work));
     chosen.push(...own);
     if (late?.policy.budgetDays)
-      warnOfOpenBudget({ labs: counting, lateness: own, extraCredit }, late, remarks);
-    return { id: student.id, person: student.person, labs: counting };
+      warnOfOpenBudget({ labs: best, lateness: own, extraCredit }, late, remarks);
+    return { id: student.id, person: student.person, labs: best };
   });
   if (late !== null) for (const one of chosen) warnOfOtherDays(one, late.policy, remarks);
   warnOfUnequalPartners(chosen, remarks);
   return accounts;
 }
 
-/** Returns `null` if no grading has results of this student for the lab. */
+/** Returns the account of one lab before late days, or `null` if no grading has results of this student for it. */
 function gradedLab(student: Student, id: string, book: Gradebook): LabAccount | null {
   const works = student.works.filter(({ grading }) => grading.labs.includes(id));
   const [first, second] = works.flatMap((work) =>
@@ -112,15 +123,17 @@ function gradedLab(student: Student, id: string, book: Gradebook): LabAccount | 
       ),
     );
   }
-  // A submission that waits for its grade outweighs the record of a missing one.
+  // One grading says that nothing was handed in, but another has a submission that still waits for its grade.
   if (isMissing(work) && works.length > 1) return null;
   const stored = labOf(submission.results, id);
   if (stored === undefined) return null;
+  // The lab goes through three stages: `stored` by the grading, `scored` by the course file, and `final` after the cap
+  // of the command line.
   const results = { ...submission.results, labs: [stored] };
   const [scored = stored] =
     book.course?.rescore(results, work.grading.path, work.grading.kit).labs ?? [];
   const final = book.safetyCap === null ? scored : capped(scored, book.safetyCap);
-  const counting = { ...results, labs: [final] };
+  const finalResults = { ...results, labs: [final] };
 
   const steps = submissionSteps(work, submission);
   if (scored.earned !== stored.earned || scored.points !== stored.points) {
@@ -131,8 +144,8 @@ function gradedLab(student: Student, id: string, book: Gradebook): LabAccount | 
     const text = `The cap for a broken safety rule is ${book.safetyCap} %.`;
     steps.push({ kind: 'cap', text, source: '--safety-cap' });
   }
-  // A student can get this account before the due date.
-  const losses = redactFor('student', counting).labs.flatMap(lossesOf);
+  // The texts of the steps must name no hidden scenario, because a student can get them before the due date.
+  const losses = redactFor('student', finalResults).labs.flatMap(lossesOf);
   const reasons = (kind: Loss['kind']): string[] =>
     losses.flatMap((loss) => (loss.kind === kind ? loss.text : []));
   const file = fileOf(work, 'result.json');
@@ -144,10 +157,12 @@ function gradedLab(student: Student, id: string, book: Gradebook): LabAccount | 
   }
   if (lostByKind(final).cap > 0) {
     const source = `${file}, scenario ${(final.forfeit ?? final.cap)?.scenario}`;
-    // The sum of hidden tests includes a forfeit.
+    // Version 0.1.0 had a forfeit in place of a cap. A sum of hidden tests does not list it, so it needs a text here.
     const [text = 'A run broke a safety rule.'] = reasons('cap');
     steps.push({ kind: 'cap', text, source, points: final.earned });
   }
+  // The student has no submission, but one with an unclear owner may be theirs. So the lab gets no grade, rather than
+  // 0.
   if (submission.match === 'contested') {
     const text = 'A submission may be from this student, but its owner is not known yet.';
     const step = { kind: 'not graded', text, source: fileOf(work, 'submission.json') } as const;
@@ -161,7 +176,7 @@ function gradedLab(student: Student, id: string, book: Gradebook): LabAccount | 
       ...ON_TIME,
     };
   }
-  const [grade = null] = redactFor(book.audience, counting).labs;
+  const [grade = null] = redactFor(book.audience, finalResults).labs;
   return {
     id,
     possible: final.points,
@@ -175,6 +190,7 @@ function gradedLab(student: Student, id: string, book: Gradebook): LabAccount | 
 
 const ON_TIME = { days: 0, percent: 100 } as const;
 
+/** The steps that say which submission counts, or why there is none to grade. They change no points. */
 function submissionSteps(
   work: StudentWork,
   { people, unreadable, attempt, attempts }: StoredSubmission,
@@ -200,7 +216,12 @@ function submissionSteps(
   return steps;
 }
 
-/** A lab without results is missing only if its gradings are complete. Otherwise it is not graded yet. */
+/**
+ * Returns the account of a lab in which a student has no results. It has 0 points only if the student has certainly
+ * handed in nothing. In any doubt, it is "not graded".
+ *
+ * @param doubles - The students of the same name whom no id tells from this one.
+ */
 function withoutGrade(
   { works }: Student,
   id: string,
@@ -211,7 +232,7 @@ function withoutGrade(
   const work =
     works.find((one) => gradings.includes(one.grading) && !('results' in one.submission)) ?? null;
   // An ungraded submission of unknown people may be this student's.
-  const open = gradings.find(
+  const incomplete = gradings.find(
     ({ isWhole, ungraded }) => !isWhole || ungraded.some(({ people }) => people.length === 0),
   );
   const lab = (points: number | null, step: AccountStep) =>
@@ -220,13 +241,15 @@ function withoutGrade(
     const text = 'The submission is not graded yet, because its grading failed or was interrupted.';
     return lab(null, { kind: 'not graded', text, source: `${work.grading.path}/${UNGRADED}` });
   }
-  if (open !== undefined) {
+  if (incomplete !== undefined) {
     const text = 'No submission was found so far, but the grading is not complete.';
-    return lab(null, { kind: 'not graded', text, source: open.path });
+    return lab(null, { kind: 'not graded', text, source: incomplete.path });
   }
-  // A namesake who also appears in one of the student's gradings is somebody else.
+  // A namesake's submission may be this student's. But if one grading has both of them, they are two people.
+  const sharesGrading = (other: Student): boolean =>
+    other.works.some(({ grading }) => works.some((own) => own.grading === grading));
   const doubt = doubles
-    .filter((one) => !one.works.some(({ grading }) => works.some((own) => own.grading === grading)))
+    .filter((one) => !sharesGrading(one))
     .flatMap((one) => one.works)
     .find((one) => gradings.includes(one.grading) && !isMissing(one));
   if (doubt !== undefined) {

@@ -1,4 +1,10 @@
-/** Finds the students for whom each correction counts: one student, or all members of a group. */
+/**
+ * Finds the students for whom each correction counts: one student, or all members of a group.
+ *
+ * A correction is a row of the instructor's list, such as `ada,2A,5,regrade`. Its first cell names a student, or a
+ * submission such as `team-1`, which stands for all its authors. A row must have a whole id or name, and any doubt is
+ * an error, because a wrong match changes a grade.
+ */
 import { ClassError } from '../class-error.ts';
 import { idKey } from '../intake/people.ts';
 import { printable } from '../intake/unreadable.ts';
@@ -11,7 +17,11 @@ import type { Remarks } from './remarks.ts';
 
 type Owners = ReadonlyMap<Correction, readonly Account[]>;
 
-/** @throws ClassError if a row names nobody in full, or can mean several students who are no group. */
+/**
+ * Returns the owners of each row.
+ *
+ * @throws ClassError if a row names nobody in full, or can mean several students who are no group.
+ */
 export function assignCorrections(
   rows: readonly Correction[],
   all: readonly Account[],
@@ -24,7 +34,7 @@ export function assignCorrections(
   );
   const owners = new Map(
     rows.map((row) => {
-      // A row with several fields describes a person.
+      // Only a row with a single text can name a submission. A row with several fields describes a person.
       const isOneText = Object.keys(row.person).length < 2;
       const members = isOneText ? authors(submissionKey(row.lab, row.id)) : [];
       return [row, ownersOf(row, { named: namedBy(row), members }, remarks)];
@@ -42,7 +52,7 @@ interface NamedAccount extends NamedPerson {
   readonly account: Account;
 }
 
-/** A student also goes by the name of each submission that they handed in alone. */
+/** Adds the names of the submissions that a student handed in alone, because a row can use them for the student. */
 function withAliases(account: Account): NamedAccount {
   const submissions = account.labs.flatMap(({ work }) => work?.submission ?? []);
   const aliases = submissions.filter(({ people }) => people.length < 2).map(({ id }) => id);
@@ -57,22 +67,30 @@ interface Candidates {
   readonly members: readonly Account[];
 }
 
+/**
+ * Chooses the owners of a row among its candidates. Refuses a text that names both a student and somebody else's
+ * submission.
+ */
 function ownersOf(
   row: Correction,
   { named, members }: Candidates,
   remarks: Remarks,
 ): readonly Account[] {
   const matched = members.length > 0 ? members : [matchOne(row, named, remarks)];
-  const inPerson = named.flatMap(({ person, account }) =>
+  // The students whom the row names by their own id or name, and not through a submission.
+  const namedDirectly = named.flatMap(({ person, account }) =>
     namesInFull(row, person) ? account : [],
   );
-  if (inPerson.length === 0) return matched;
+  if (namedDirectly.length === 0) return matched;
   // A submission can be named after one of its members. The row then means that member.
-  const both = matched.filter((one) => inPerson.includes(one));
-  return both.length > 0 ? [onlyOne(row, both)] : refuse(row, [...inPerson, ...matched]);
+  const both = matched.filter((one) => namedDirectly.includes(one));
+  return both.length > 0 ? [onlyOne(row, both)] : refuse(row, [...namedDirectly, ...matched]);
 }
 
-/** Matches each row by itself, because a student can have several, under different ids. */
+/**
+ * Returns the one student whom a row names. `matchRows` gets this row alone, because a student can have several rows,
+ * under different ids.
+ */
 function matchOne(row: Correction, named: readonly NamedAccount[], remarks: Remarks): Account {
   const { students = [], isByName = false } = matchRows([row], named)[0] ?? {};
   const owner = onlyOne(

@@ -6,8 +6,10 @@ import { readDue } from '../times.ts';
 export type Deadline = (days: number) => number;
 
 /**
- * In a named zone, a day ends at the clock time of the due date, so it can have 23 or 25 hours. With only an offset,
- * every day has 24.
+ * Reads a due date, and returns the function that gives the end of each day after it.
+ *
+ * In a named zone, such as `Europe/Berlin`, each day ends at the same time of day as the due date, so it can have 23 or
+ * 25 hours. With only an offset, such as `+01:00`, every day has 24.
  *
  * @throws ClassError if the text is not one certain time.
  */
@@ -16,7 +18,11 @@ export function deadlineOf(due: string): Deadline {
   const { name } = splitZone(due);
   if (name === undefined) return (days) => time + days * DAY_MS;
   const clock = clockIn(name, time);
-  // An extension can be longer than any calendar.
-  return (days) =>
-    days === 0 ? time : Math.max(...timesOf(name, clock + Math.min(days, 1e6) * DAY_MS));
+  return (days) => {
+    if (days === 0) return time;
+    // An extension can have any number of days, but a date has a limit.
+    const endOfDay = clock + Math.min(days, 1e6) * DAY_MS;
+    // If a change of the clocks repeats or skips that time of day, the student gets the later of the two times.
+    return Math.max(...timesOf(name, endOfDay));
+  };
 }

@@ -1,8 +1,8 @@
 /**
- * The feedback file of one student: the tests, the failures, the points of each lab, and last the grade.
+ * Writes the feedback file of one student: the tests, the failures, the points of each lab, and last the grade.
  *
- * A stored feedback text has the points before late days, corrections and extra credit. So all points come from the
- * account, and the stored text gives only its failure reports and notes.
+ * The grading has already stored a feedback text, but with the points before late days, corrections and extra credit.
+ * So this file takes only the failure reports and the notes from that text. All points come from the student's account.
  */
 import type { LabGrade } from '../../run/points.ts';
 import { lossLines } from '../../run/report/losses.ts';
@@ -53,8 +53,8 @@ export interface Feedback {
 }
 
 /**
- * Writes the feedback on some labs. It also has the points of the other labs in their columns, but nothing about the
- * tests of those.
+ * Writes the feedback on the labs in `ids`. If a column of the gradebook adds up one of them and other labs, the
+ * feedback also states the points of those other labs, but nothing about their tests.
  */
 export async function writeFeedback(
   account: Account,
@@ -65,6 +65,7 @@ export async function writeFeedback(
     .columnsOf(account)
     .filter(({ labs }) => labs.some((id) => ids.includes(id)));
   const covered = account.labs.filter(({ id }) => ids.includes(id));
+  // The labs whose points the feedback states.
   const counting = withoutExcused(account, columns).labs.filter(
     (lab) => covered.includes(lab) || columns.some(({ labs }) => labs.includes(lab.id)),
   );
@@ -136,7 +137,10 @@ function scenarioTable(grade: LabGrade, submission: string, isExtraCredit: boole
   return [...labHeading(title, submission, plain), ...rows].join('\n');
 }
 
-/** True if the student sees only the sum of a lab's hidden tests. As a table, it would be a second total. */
+/**
+ * True if a lab's tests are hidden. `redact.ts` has then replaced them by one scenario with the id of the lab. Such a
+ * lab gets no table, which would only repeat its total.
+ */
 function isOnlySum({ id, scenarios }: LabGrade): boolean {
   return scenarios.some((scenario) => scenario.id === id);
 }
@@ -154,6 +158,7 @@ function explainPoints(lab: LabAccount, account: Account): readonly string[] {
   return [labLine(lab), ...lines.map((line) => `  ${line}`)];
 }
 
+/** Returns the sentences that explain why a lab has lost points, or has no grade. */
 function reasonsFor(lab: LabAccount, account: Account): readonly string[] {
   if (isUnattempted(lab, account)) return [NOTHING_LOST];
   const grade = labOf(resultsOf(account), lab.id);
@@ -170,10 +175,11 @@ function reasonsFor(lab: LabAccount, account: Account): readonly string[] {
 }
 
 /**
- * The gradings whose feedback is about these labs.
+ * Returns the results folders that have one of the labs in `ids`.
  *
- * @param extraCredit - The extra credit of their columns. The feedback has only its points, so a grading can cover it.
- * @throws ClassError if one of them also covers another lab: the feedback would reveal that lab's hidden seeds.
+ * @param extraCredit - Further labs that these folders may have. The feedback states only their points, so it reveals
+ * nothing.
+ * @throws ClassError if a folder also has any other lab. Its stored feedback would reveal that lab's hidden seeds.
  */
 export function gradingsOf<Grading extends { readonly manifest: Pick<Manifest, 'labs'> }>(
   ids: readonly string[],

@@ -1,4 +1,6 @@
-/** The words for a student's grade. Every kind of feedback ends with them. */
+/**
+ * Puts a student's final grade into words, such as `Your grade: 16 of 20 points`. Every kind of feedback ends with it.
+ */
 import { counted } from '../../run/report/words.ts';
 import { type Account, type LabAccount, scaledPoints, totalOf } from './account.ts';
 import { isExempt } from './marks.ts';
@@ -11,14 +13,14 @@ export interface ScaledColumn {
   readonly points: number | null;
   /** Set if the column takes no more than its points. */
   readonly isCapped?: true;
-  /** The student's entry in the export, if it stays. */
+  /** The entry that the student already has in the platform's gradebook, such as `EX`, if no grade replaces it. */
   readonly kept?: string | undefined;
 }
 
 /** The title of a column that is an assignment of unknown name. */
 export const UNNAMED_COLUMN = 'The assignment';
 
-/** Replaces the losses of extra credit that a student has left out. */
+/** The feedback on extra credit that a student has left out. It stands in place of the lost points. */
 export const NOTHING_LOST = 'Extra credit is optional, so you lose nothing.';
 
 /** Returns a line such as `Raft (lab 2A + 2B): 16 of 20 points`. */
@@ -41,7 +43,7 @@ export function outcomeText({ points, possible, isExtraCredit }: PointsEarned): 
   return `${points} of ${counted(possible, 'point')}${isExtraCredit ? ' of extra credit' : ''}`;
 }
 
-/** Leaves out the labs from which the export excuses the student. */
+/** Leaves out each lab from which the student is excused, by a mark such as `EX` in all its columns. */
 export function withoutExcused(account: Account, columns: readonly ScaledColumn[]): Account {
   const isExcused = ({ id }: LabAccount): boolean => {
     const own = columns.filter(({ labs }) => labs.includes(id));

@@ -60,6 +60,8 @@ const isPolicy = new Ajv2020({ ...OWN_SCHEMA, allowUnionTypes: true }).compile<P
 });
 
 /**
+ * Reads the file of `--late`.
+ *
  * @param labs - The ids of all labs of the kit.
  * @throws ClassError if the content is no policy, or if a part of it could have no effect.
  */
@@ -69,6 +71,8 @@ export function readPolicy(
   labs: readonly string[],
 ): LatePolicy {
   const policy = validPolicy(content);
+  // The schema sees neither repeated keys nor line numbers. So a second pass visits the syntax tree. It refuses
+  // repeated keys and unknown labs, and notes the line of each extension.
   const places = new Map<string, string>();
   const { body } = parse(jsonTextOf(content), { mode: 'jsonc', allowTrailingCommas: true });
   const visit = (node: ValueNode, path: readonly string[]): void => {
@@ -79,6 +83,7 @@ export function readPolicy(
       if (seen.has(key))
         throw new ClassError(`${place}: "${printable(key)}" appears twice; keep one`);
       seen.add(key);
+      // The keys directly in `extensions` are students. All other nested keys are labs.
       if (path.join() === 'extensions') places.set(key, place);
       else if (path.length > 0 && !labs.includes(key)) {
         throw new ClassError(`${place}: there is no lab "${key}"; write one of ${labs.join(', ')}`);
@@ -130,7 +135,11 @@ export function policyOf(
 
 export const MINUTE_MS = 60_000;
 
-/** Returns the number of started late days, free days included. By default, the time counts from the due date. */
+/**
+ * Returns the number of started late days, free days included.
+ *
+ * @param deadline - Gives the end of each day after the due date. Without it, `time` is the delay in milliseconds.
+ */
 export function daysLate(
   policy: LatePolicy,
   time: number,
@@ -138,7 +147,7 @@ export function daysLate(
 ): number {
   const lateMs = time - deadline(0);
   if (lateMs <= policy.graceMinutes * MINUTE_MS) return 0;
-  // A change of the clocks moves the end of a day by less than a day.
+  // A day can have 23 or 25 hours. So the count begins one day below the estimate, and goes up from there.
   let days = Math.max(1, Math.ceil(lateMs / DAY_MS) - 1);
   while (deadline(days) < time) days += 1;
   return days;
@@ -154,7 +163,7 @@ export function percentKept(policy: LatePolicy, days: number, budget = 0): numbe
   return Math.max(0, 100 - Math.max(0, days - policy.freeDays - budget) * policy.percentPerDay);
 }
 
-/** Rounds down to a tenth, like all points. */
+/** Returns a percentage of the points, rounded down to a tenth like all points. */
 export function pointsKept(earned: number, percent: number): number {
   return Math.floor(Math.round(earned * 10 * percent) / 100) / 10;
 }
@@ -164,15 +173,20 @@ export function pointsLost(points: number, percent: number): number {
   return Math.round(10 * (points - pointsKept(points, percent))) / 10;
 }
 
-/** @param used - The days that the budget pays for. */
+/**
+ * Returns a sentence such as `Penalty: 1 day free, 10 % off for each of 2 days.`
+ *
+ * @param used - The days that the budget pays for.
+ */
 export function penaltyText(policy: LatePolicy, days: number, used: number): string {
   if (days > policy.daysMax) return `After ${counted(policy.daysMax, 'day')}, no points are left.`;
   const free = Math.min(days, policy.freeDays);
+  const charged = days - free - used;
   const parts = [
     free > 0 && `${counted(free, 'day')} free`,
     used > 0 && `${counted(used, 'day')} from the budget of late days`,
-    days > free + used &&
-      `${policy.percentPerDay} % off for ${days - free - used === 1 ? '1 day' : `each of ${days - free - used} days`}`,
+    charged > 0 &&
+      `${policy.percentPerDay} % off for ${charged === 1 ? '1 day' : `each of ${charged} days`}`,
   ];
   return `Penalty: ${parts.filter(Boolean).join(', ')}.`;
 }

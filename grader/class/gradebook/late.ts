@@ -1,4 +1,9 @@
-/** Counts the late days of each student, with the time and the extension that they rest on. */
+/**
+ * Counts the late days of each student in each lab. `late-policy.ts` and `budget.ts` then turn the days into points.
+ *
+ * The count needs three facts: the lab's due date, the student's extension, and the time of the submission. That time
+ * comes from the instructor's list (`listed-times.ts`), or else from the platform's export of the uploads.
+ */
 import type { Course } from '../../grade/course/course.ts';
 import { DAY_MS, offsetIn, splitZone } from '../../grade/course/zones.ts';
 import { ClassError } from '../class-error.ts';
@@ -39,9 +44,11 @@ export interface Lateness {
 
 interface DueDate {
   readonly text: string;
+  /** `deadline(0)` is the due date in milliseconds, and `deadline(n)` the end of the nth day after it. */
   readonly deadline: Deadline;
 }
 
+/** An extension. Its source is the file and the line that grant it. */
 interface GrantedDays {
   readonly days: number;
   readonly source: string;
@@ -58,7 +65,7 @@ export function latenessOf(
   remarks: Remarks,
 ): readonly Lateness[] {
   const extensions = extensionsOf(students, rules.policy, remarks);
-  const missing = new Set<string>();
+  const withoutTime = new Set<string>();
   const all = gradings.flatMap((grading) => {
     const dates = grading.labs.map((lab) => [lab, dueDateOf(lab, rules, remarks)] as const);
     if (new Set(dates.map(([, due]) => due.deadline(0))).size > 1)
@@ -71,36 +78,37 @@ export function latenessOf(
           attemptsOf(first).map((work) => ({ student, work, time: listed.get(first) })),
         ),
     );
-    return works.flatMap(({ student, work, time: last }) => {
+    return works.flatMap(({ student, work, time: inList }) => {
       const { submission } = work;
       if (!('results' in submission) || isMissing(work)) return [];
-      // A list has the time of the last attempt. An earlier one needs it only if nothing else dates it.
-      const isDated = submission.submitted !== null || submission.isLate === false;
-      const own = submission.attempt !== submission.attempts && isDated ? undefined : last;
-      const stored = submission.submitted && {
-        time: submission.submitted,
-        source: fileOf(work, 'submission.json'),
-      };
-      const submitted = own ?? (stored || null);
+      // A list has the time of the last attempt. An earlier attempt gets that time only if the export says nothing.
+      const isEarlierAttempt = submission.attempt !== submission.attempts;
+      const isDatedByExport = submission.submitted !== null || submission.isLate === false;
+      const fromList = isEarlierAttempt && isDatedByExport ? undefined : inList;
+      const fromExport = submission.submitted
+        ? { time: submission.submitted, source: fileOf(work, 'submission.json') }
+        : null;
+      const submitted = fromList ?? fromExport;
+      // A submission that the platform marks as on time needs no time.
       if (submitted === null && submission.isLate !== false) {
         if (submission.hasSkippedUpload && grading.times?.isWorksheet)
           remarks.warn(WITHOUT_TIME, [printable(student.id)]);
-        else missing.add(student.id);
+        else withoutTime.add(student.id);
       }
       return dates.map(([lab, due]): Lateness => {
         const extension = extensions.get(student)?.(lab) ?? null;
         const facts = { student, submission, lab, due, submitted, extension, days: 0 };
         if (submitted === null) return facts;
-        if (own !== undefined) refuseFarTime(own, facts);
+        if (fromList !== undefined) refuseFarTime(fromList, facts);
         const deadline: Deadline = (days) => due.deadline((extension?.days ?? 0) + days);
         const time = readTime(submitted.time, zoneOf(due.text));
         return { ...facts, time, days: daysLate(rules.policy, time, deadline) };
       });
     });
   });
-  if (missing.size > 0) {
+  if (withoutTime.size > 0) {
     throw new ClassError(
-      `no submission time found for ${quoted([...missing])}; add --submitted with Canvas's report "Late Assignments", Moodle's grading worksheet, or your own list of times with the names from the first column of grades.csv`,
+      `no submission time found for ${quoted([...withoutTime])}; add --submitted with Canvas's report "Late Assignments", Moodle's grading worksheet, or your own list of times with the names from the first column of grades.csv`,
     );
   }
   return all;
@@ -109,7 +117,11 @@ export function latenessOf(
 const WITHOUT_TIME =
   'an earlier upload was graded, and the worksheet has only the time of the last one. Unless your own list of times says otherwise, these students are on time';
 
-/** Also says which offset a named zone has, because an old Node.js can have outdated rules for it. */
+/**
+ * Returns the due date of a lab: that of the policy, or else that of `--due`. Warns if the sources disagree.
+ *
+ * For a named zone, it also prints the offset, because an old Node.js can have outdated rules for the zone.
+ */
 function dueDateOf(lab: string, { policy, due, course }: LateRules, remarks: Remarks): DueDate {
   const text = policy.due?.[lab] ?? due;
   if (text === null) {
@@ -138,14 +150,16 @@ function dueDateOf(lab: string, { policy, due, course }: LateRules, remarks: Rem
   return { text, deadline };
 }
 
+/** The warning for a results folder whose labs have different due dates. */
 function oneUploadText({ path, labs }: GradedClass): string {
   const folders = labs.map((lab) => `results-${lab}`);
   return `${path} has one upload of each student for labs ${labs.join(' and ')}, which have different due dates. An upload for the later date counts as late for the earlier one. Grade the uploads of each date by themselves, as with \`class grade <uploads> --lab ${labs[0]} --out ${folders[0]}\`, and then run \`class gradebook ${folders.join(' ')}\`.`;
 }
 
-/** Longer than a course, and short enough to notice a wrong year. */
+/** The most days between a listed time and its due date: longer than a course, but less than a year. */
 const DISTANCE_DAYS_MAX = 300;
 
+/** Refuses a listed time so far from the due date that one of the two probably has the wrong year. */
 function refuseFarTime({ time, source }: ListedTime, { student, due, extension }: Lateness): void {
   const days = Math.round((readTime(time, zoneOf(due.text)) - due.deadline(0)) / DAY_MS);
   if (-DISTANCE_DAYS_MAX <= days && days <= DISTANCE_DAYS_MAX + (extension?.days ?? 0)) return;
@@ -167,7 +181,7 @@ function extensionsOf(
 ): ReadonlyMap<Student, (lab: string) => GrantedDays | null> {
   const found = new Map<Student, (lab: string) => GrantedDays | null>();
   const entries = Object.entries(extensions);
-  const numbered = byPlatformId(students);
+  const withPlatformId = byPlatformId(students);
   const matches = matchRows(
     entries.map(([id]) => ({ id, person: {} })),
     students,
@@ -186,7 +200,7 @@ function extensionsOf(
         `${printable(name)} = ${printable(student.id)} (${source})`,
       ]);
     }
-    if (numbered(name).includes(student)) {
+    if (withPlatformId(name).includes(student)) {
       remarks.warn('these extensions match by a Canvas id or a participant number', [
         `${printable(name)} = ${printable(student.id)} (${source})`,
       ]);

@@ -1,4 +1,15 @@
-/** Matches a list of submission times to the students of one grading, and names each row that is not used. */
+/**
+ * Finds the time at which each student handed in, in the list of times that the instructor gives with `--submitted`.
+ *
+ * The list is Moodle's grading worksheet, Canvas's report of late work, or the instructor's own table. It belongs to
+ * one grading, which here means one results folder. A student's "work" is their submission in that grading. The members
+ * of a group share a submission, but each has a work of their own.
+ *
+ * 1. `rowsOfLabs` leaves out the rows about other assignments.
+ * 2. `matchTimes` finds the student or the group that each row names.
+ * 3. `latestTimes` takes the latest time of each, and tells the instructor why another row is not used.
+ * 4. A member of a group who has no row gets the time of the group, or of a partner.
+ */
 import { ClassError } from '../class-error.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { NOTHING } from '../intake/open-submission.ts';
@@ -23,13 +34,14 @@ export interface ListedTime {
   readonly time: string;
   /** The file and the line. */
   readonly source: string;
-  /** See `TimeRow`. */
+  /** The cells of the row that can be the student's due date on the platform. They serve only for a warning. */
   readonly dues?: readonly string[] | undefined;
 }
 
 /**
- * Returns the latest time in each student's own rows, or else that of the group or of a partner.
+ * Returns the listed time of each work that has one.
  *
+ * @param columns - The gradebook's columns in the course file. They say which labs an assignment has.
  * @throws ClassError if a row with a time names two students.
  */
 export function listedTimes(
@@ -46,70 +58,120 @@ export function listedTimes(
   const rows = rowsOfLabs(grading.times, grading, columns, remarks);
   const entries = entriesOf(grading, students);
   const works = entries.flatMap(({ work }) => work ?? []);
-  const partners = grouped(works, ({ submission }) => [submission]);
-  // The row of a whole group is filed under a copy of one member's work.
+  const membersOf = grouped(works, ({ submission }) => [submission]);
+  // A row can name a whole group, by the name of its submission. The group's time needs a key of its own in `times`,
+  // so each group gets a copy of one member's work.
   const groups = new Map(
     works
-      .filter(({ submission }) => partners(submission).length > 1)
+      .filter(({ submission }) => membersOf(submission).length > 1)
       .map((work) => [work.submission.id, { ...work }]),
   );
-  const matchOf = matchTimes(rows, entries, groups);
+  const times = latestTimes(rows, {
+    file,
+    isWorksheet,
+    folder: grading.path,
+    matchOf: matchTimes(rows, entries, groups),
+    withPlatformId: byPlatformId(entries),
+    remarks,
+  });
 
-  const numbered = byPlatformId(entries);
-  const own = new Map<StudentWork, ListedTime>();
+  const result = new Map<StudentWork, ListedTime>();
+  for (const work of works) {
+    const group = groups.get(work.submission.id);
+    const groupTime = group && times.get(group);
+    const partnerTimes = membersOf(work.submission).flatMap((member) => times.get(member) ?? []);
+    const time = times.get(work) ?? groupTime ?? partnerTimes[0];
+    if (time === undefined) continue;
+    if (!times.has(work))
+      remarks.note(`With the time of their group in ${file}`, [printable(nameOf(work))]);
+    result.set(work, time);
+  }
+  return result;
+}
+
+/** The facts that `latestTimes` needs besides the rows. */
+interface TimeMatching {
+  /** The path of the list. */
+  readonly file: string;
+  readonly isWorksheet: boolean;
+  /** The path of the results folder. */
+  readonly folder: string;
+  readonly matchOf: (row: TimeRow) => RowMatch<StudentEntry> | undefined;
+  /** Finds the students for whom a text is their Canvas id, or their participant number in Moodle. */
+  readonly withPlatformId: (text: string) => readonly StudentEntry[];
+  readonly remarks: Remarks;
+}
+
+/** Returns the latest time in the rows of each work. Every row that is not used gets a note or a warning. */
+function latestTimes(
+  rows: readonly TimeRow[],
+  matching: TimeMatching,
+): ReadonlyMap<StudentWork, ListedTime> {
+  const { file, isWorksheet, folder, matchOf, remarks } = matching;
+  const times = new Map<StudentWork, ListedTime>();
   const timeOf = ({ submitted }: TimeRow): number => (submitted ? readTime(submitted, 'Z') : 0);
-  for (const row of [...rows].sort((one, other) => timeOf(other) - timeOf(one))) {
+  const latestFirst = rows.toSorted((one, other) => timeOf(other) - timeOf(one));
+  for (const row of latestFirst) {
     const { students: named = [], isByName = false } = matchOf(row) ?? {};
     const [student] = named;
     const source = `${file}, line ${row.line}`;
     const item = [`${row.line} ("${printable(labelOf(row))}")`];
     const note = (text: string): void => remarks.note(`Lines of ${file} that ${text}`, item);
     const warn = (text: string): void => remarks.warn(`lines of ${file} that ${text}`, item);
-    if (row.submitted === null) note('have no time');
-    else if (named.length > 1) {
+    if (row.submitted === null) {
+      note('have no time');
+    } else if (named.length > 1) {
       throw new ClassError(
         `${source} names more than one student: ${named.map(({ id }) => printable(id)).join(' and ')}; correct the row, or add an id that only one of them has`,
       );
-    } else if (student === undefined) warn('match nobody, and are not used');
-    else if (student.work === undefined || isMissing(student.work)) {
-      warn(`have a time, but ${grading.path} has no submission of their student`);
+    } else if (student === undefined) {
+      warn('match nobody, and are not used');
+    } else if (student.work === undefined || isMissing(student.work)) {
+      warn(`have a time, but ${folder} has no submission of their student`);
     } else if (!('results' in student.work.submission)) {
       note('are not used, because the submission is not graded yet');
     } else if (isOfLaterUpload(student.work.submission, isWorksheet)) {
       note('are not used, because an earlier upload was graded');
-    } else if (own.has(student.work)) note('give way to a later time of the same student');
-    else {
-      own.set(student.work, { time: row.submitted, source, dues: row.dues });
+    } else if (times.has(student.work)) {
+      note('give way to a later time of the same student');
+    } else {
+      times.set(student.work, { time: row.submitted, source, dues: row.dues });
       if (isByName) warn('match by name only');
-      const { canvas, moodle } = row.person;
-      for (const other of (canvas ?? moodle) === undefined ? numbered(labelOf(row)) : []) {
-        const owner = other === student ? '' : `, but count for ${printable(student.id)}`;
-        remarks.warn(`lines of ${file} whose number is a Canvas id or a participant number`, [
-          `${row.line} (of ${printable(other.id)}${owner})`,
-        ]);
-      }
-      if (hasOtherNumber(student, { id: '', ...row })) {
+      warnOfPlatformId(row, student, matching);
+      if (hasOtherNumber(student, { id: '', ...row }))
         warn('have another student number than the results');
-      }
     }
   }
-  return new Map(
-    works.flatMap((work) => {
-      const sources = [work, groups.get(work.submission.id) ?? work, ...partners(work.submission)];
-      const time = sources.map((one) => own.get(one)).find(Boolean);
-      if (time === undefined) return [];
-      if (!own.has(work))
-        remarks.note(`With the time of their group in ${file}`, [printable(nameOf(work))]);
-      return [[work, time] as const];
-    }),
-  );
+  return times;
 }
 
 /**
- * Returns the rows that are about the graded labs, if the list has a column of assignments.
+ * Warns of a row whose number is somebody's id on a platform, although its column does not say so. The same number
+ * can be one student's Canvas id and another's student number, so the row may count for the wrong one.
+ */
+function warnOfPlatformId(
+  row: TimeRow,
+  student: StudentEntry,
+  { file, withPlatformId, remarks }: TimeMatching,
+): void {
+  if (row.person.canvas !== undefined || row.person.moodle !== undefined) return;
+  for (const holder of withPlatformId(labelOf(row))) {
+    const countsFor = holder === student ? '' : `, but count for ${printable(student.id)}`;
+    remarks.warn(`lines of ${file} whose number is a Canvas id or a participant number`, [
+      `${row.line} (of ${printable(holder.id)}${countsFor})`,
+    ]);
+  }
+}
+
+/**
+ * Returns the rows that are about the graded labs. One list can cover several assignments, and then has a column with
+ * their names. A row without an assignment always counts.
  *
- * @param columns - The course's names of its assignments.
- * @throws ClassError if it has several assignments, and their names do not decide.
+ * An assignment is "known" if its name has the id of a lab, as `Raft 2A` does, or if the course file has a column of
+ * that name. If none is known, a list with one assignment is taken to be about the graded labs.
+ *
+ * @throws ClassError if several assignments can be the graded labs, or if times are needed and none of several is
+ * known.
  */
 function rowsOfLabs(
   { file, rows, assignments }: TimeList,
@@ -121,15 +183,18 @@ function rowsOfLabs(
   const labsIn = (name: string): readonly string[] =>
     columns.flatMap((one) => (folded(one.column) === folded(name) ? one.labs : []));
   const isKnown = (name: string): boolean => namesAnyLab(name) || labsIn(name).length > 0;
-  const [chosen, other] = all.some(isKnown)
-    ? all.filter((name) => labs.some((lab) => namesLab(name, lab) || labsIn(name).includes(lab)))
-    : all;
+  const isOfGradedLab = (name: string): boolean =>
+    labs.some((lab) => namesLab(name, lab) || labsIn(name).includes(lab));
+  const hasKnown = all.some(isKnown);
+  const [chosen, other] = hasKnown ? all.filter(isOfGradedLab) : all;
   const about = `lab ${labs.join(' + ')}`;
-  // A report of late work has no row for a lab in which nobody is late.
-  const needsNone = submissions.every((one) => one.isLate === false || one.unreadable === NOTHING);
-  if (other !== undefined && !all.some(isKnown)) {
+  // A report of late work has no row for a lab in which nobody is late. So missing rows need not be a mistake.
+  const isNobodyLate = submissions.every(
+    (one) => one.isLate === false || one.unreadable === NOTHING,
+  );
+  if (other !== undefined && !hasKnown) {
     const text = `${file} has no row for ${about}, only for ${all.map(inQuotes).join(', ')}`;
-    if (!needsNone)
+    if (!isNobodyLate)
       throw new ClassError(
         `${text}; download it again, or write the lab into the name of its assignment`,
       );
@@ -142,8 +207,8 @@ function rowsOfLabs(
     );
   }
   const others = all.filter((name) => name !== chosen).map(inQuotes);
-  if (chosen === undefined ? needsNone : isKnown(chosen))
-    remarks.note(`Assignments in ${file} that are not ${about}`, others);
+  const isCertain = chosen === undefined ? isNobodyLate : isKnown(chosen);
+  if (isCertain) remarks.note(`Assignments in ${file} that are not ${about}`, others);
   else if (chosen !== undefined)
     remarks.warn(`the rows of ${inQuotes(chosen)} in ${file} count for ${about}.`);
   else remarks.warn(`${file} has no row for ${about}, only for`, others);
@@ -155,7 +220,9 @@ function rowsOfLabs(
   return rows.filter(({ assignment = chosen }) => assignment === chosen);
 }
 
+/** A student, with all the names and ids by which a row can mean them. */
 interface StudentEntry extends NamedPerson {
+  /** `undefined` if the student appears only in other gradings. */
   readonly work: StudentWork | undefined;
 }
 
@@ -164,17 +231,25 @@ function entriesOf(grading: GradedClass, students: readonly Student[]): readonly
   return students.map(({ id, person, works }) => {
     const work = works.find((one) => one.grading === grading);
     const own = work?.submission;
+    // The id can be the name of a submission in an earlier grading, such as `team-1`. If somebody else's submission has
+    // that name in this grading, a row with the name means them.
+    const isIdTaken = names.has(id) && own?.id !== id;
+    const isAlone = own !== undefined && own.people.length < 2;
     return {
-      // The name of the student's earlier submission can be somebody else's in this grading.
-      id: names.has(id) && own?.id !== id ? `${id} (earlier)` : id,
+      id: isIdTaken ? `${id} (earlier)` : id,
       person: { ...person, ...work?.person },
-      aliases: own !== undefined && own.people.length < 2 ? [own.id] : [],
+      aliases: isAlone ? [own.id] : [],
       work,
     };
   });
 }
 
-/** Returns a function that finds the students of a row. A student can have several rows, as for several attempts. */
+/**
+ * Returns a function that finds the students whom a row names. A match by an id counts first, then the name of a
+ * group's submission, and last a person's name. A student can have several rows, such as one for each attempt.
+ *
+ * @param groups - The work that stands for each group, by the name of its submission.
+ */
 function matchTimes(
   rows: readonly TimeRow[],
   entries: readonly StudentEntry[],
@@ -188,20 +263,30 @@ function matchTimes(
     person: row.person,
   }));
   const first = match(distinct);
-  // A further row can name a student by another id.
+  // Once `matchRows` has found a student by one kind of id, it gives them no row with a weaker kind. But one row can have
+  // their login, and another the name of their submission. So the rows without a student get a second pass.
   const second = match(distinct.filter((row) => first.get(keyOf(row))?.students.length === 0));
   return (row) => {
-    const id = labelOf(row);
-    const [found, work] = [first.get(keyOf(row)), groups.get(id)];
+    const found = first.get(keyOf(row));
     const byId = [found, second.get(keyOf(row))].find((one) => one?.students[0] && !one.isByName);
-    return byId ?? (work ? { students: [{ id, person: {}, work }], isByName: false } : found);
+    if (byId !== undefined) return byId;
+    const id = labelOf(row);
+    const work = groups.get(id);
+    return work === undefined ? found : { students: [{ id, person: {}, work }], isByName: false };
   };
 }
 
-/** A list has the time of the last upload. Only the instructor's own list can date an earlier one that has no time. */
+/**
+ * True if the listed time belongs to a later upload than the graded one, and so must not count.
+ *
+ * The grader takes an earlier upload if the last one has no Raft. A worksheet has only the time of the last upload.
+ * Another list may have the time of the earlier one, so it counts, unless the export already says when that upload
+ * came.
+ */
 function isOfLaterUpload(submission: StoredSubmission, isWorksheet: boolean): boolean {
   const { hasSkippedUpload = false, submitted, isLate } = submission;
-  return hasSkippedUpload && (isWorksheet || submitted !== null || isLate === false);
+  const isDatedByExport = submitted !== null || isLate === false;
+  return hasSkippedUpload && (isWorksheet || isDatedByExport);
 }
 
 /** The text that names the person in a row. In a list without headings, it can be any id. */

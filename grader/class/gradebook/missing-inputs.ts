@@ -1,4 +1,7 @@
-/** Names the inputs without which a late submission loses fewer points than it may have to. */
+/**
+ * Warns that grades may be too high because an input is missing: the late policy, or the results of a lab that shares
+ * the budget of late days.
+ */
 import type { Course } from '../../grade/course/course.ts';
 import { printable } from '../intake/unreadable.ts';
 import { readTime, zoneOf } from '../times.ts';
@@ -7,6 +10,7 @@ import type { Lateness, LateRules } from './late.ts';
 import type { Remarks } from './remarks.ts';
 import type { Student, StudentWork } from './students.ts';
 
+/** Says that there is no late policy, and warns of the students who were late. */
 export function remarkOnNoPolicy(
   students: readonly Student[],
   course: Course | undefined,
@@ -39,10 +43,13 @@ interface StudentLabs {
   readonly extraCredit: readonly string[];
 }
 
-/** Warns if a student's late days come from the budget, and a lab without a grade may have used them. */
+/**
+ * Warns if a student's late lab may lose its days from the budget. For example, 2B is late and gets two days from the
+ * budget, but 2A has no grade yet. If 2A turns out to be late too, it takes those days first.
+ */
 export function warnOfOpenBudget(
   { labs, lateness, extraCredit }: StudentLabs,
-  { policy, labs: sharing }: LateRules,
+  { policy, labs: budgetLabs }: LateRules,
   remarks: Remarks,
 ): void {
   for (const { student, lab, due } of lateness.filter(({ days }) => days > policy.freeDays)) {
@@ -55,7 +62,7 @@ export function warnOfOpenBudget(
     const competes = (id: string): boolean => isExtraCredit || !extraCredit.includes(id);
     const open = labs.find(({ id, points }) => points === null && competes(id));
     if (open !== undefined) warn(`lab ${open.id} is not graded yet`);
-    const withoutResults = sharing.filter((id) => labs.every((one) => one.id !== id));
+    const withoutResults = budgetLabs.filter((id) => labs.every((one) => one.id !== id));
     for (const other of withoutResults.filter(competes)) {
       const text = policy.due?.[other];
       const isEarlier = text === undefined ? other < lab : deadlineOf(text)(0) <= due.deadline(0);

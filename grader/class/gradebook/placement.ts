@@ -1,4 +1,10 @@
-/** Finds the row of each student in a platform's gradebook. A student in doubt gets no row. */
+/**
+ * Finds the row of each student in the export of a platform's gradebook. A student whose row is in doubt gets none, and
+ * the instructor enters that grade by hand.
+ *
+ * A student can have several rows, such as one for each section. The first one gets the grade, and the others are its
+ * "repeats".
+ */
 import { repeatedIn } from '../intake/list-match.ts';
 import { isSamePerson, namesakesOf } from '../intake/people.ts';
 import { PeopleIndex } from '../intake/people-index.ts';
@@ -12,12 +18,13 @@ import type { Remarks } from './remarks.ts';
 
 export interface RowPlacement {
   readonly students: ReadonlyMap<ListedRow, Account>;
+  /** The students without a certain row. */
   readonly unplaced: readonly Account[];
-  /** The rows that may belong to an unplaced student. */
+  /** The rows with the name of an unplaced student who has handed something in. */
   readonly doubtful: ReadonlySet<ListedRow>;
-  /** The further rows of each student who has several, by the first row. */
+  /** Returns the repeats of a student's first row. */
   readonly repeats: (row: ListedRow) => readonly ListedRow[];
-  /** The rows without those further ones. */
+  /** All rows except the repeats. */
   readonly rows: readonly ListedRow[];
 }
 
@@ -26,7 +33,7 @@ export function placeStudents(
   list: ClassList,
   remarks: Remarks,
 ): RowPlacement {
-  // A student in two sections has two rows.
+  // Rows with the same name and a shared id are repeats. They take no part in the matching.
   const firsts = repeatedIn(list.students.map(({ person }) => person));
   const repeats = grouped(list.students, ({ person }) => [firsts.get(person)]);
   const rows = list.students.filter(({ person }) => !firsts.has(person));
@@ -35,14 +42,15 @@ export function placeStudents(
     all,
   );
   const matches = rows.map((row, at) => ({ row, students: [], isByName: false, ...found[at] }));
-  const claims = grouped(matches, ({ students }) => (students.length === 1 ? students : []));
-  const won = all.flatMap((student) => {
-    const [first, ...others] = claims(student);
+  const matchesOf = grouped(matches, ({ students }) => (students.length === 1 ? students : []));
+  // Several rows can still match one student. The student is placed only if their ids show that they are one person.
+  const certain = all.flatMap((student) => {
+    const [first, ...others] = matchesOf(student);
     const isCertain =
       first && others.every(({ row }) => isSamePerson(row.person, first.row.person));
     return isCertain ? { ...first, student, others: others.map(({ row }) => row) } : [];
   });
-  const placed = new Set(won.map(({ student }) => student));
+  const placed = new Set(certain.map(({ student }) => student));
   const unplaced = all.filter((student) => !placed.has(student));
   const index = new PeopleIndex(rows.map(({ person }) => person));
   const namesakes = new Set(
@@ -58,12 +66,14 @@ export function placeStudents(
     else if (students.some((one) => hasOtherNumber(one, { id: '', person: row.person })))
       remarks.warn(`lines of ${file} that have another student number than the results`, item);
   }
-  const byName = won.filter(({ isByName }) => isByName).map(({ student }) => printable(student.id));
+  const byName = certain
+    .filter(({ isByName }) => isByName)
+    .map(({ student }) => printable(student.id));
   remarks.warn(`these students match a row of ${list.layout.file} by name only`, byName);
-  const others = new Map(won.map((one) => [one.row, one.others]));
+  const others = new Map(certain.map((one) => [one.row, one.others]));
   const further = new Set([...others.values()].flat());
   return {
-    students: new Map(won.map(({ row, student }) => [row, student])),
+    students: new Map(certain.map(({ row, student }) => [row, student])),
     unplaced,
     doubtful: new Set(rows.filter(({ person }) => namesakes.has(person))),
     repeats: (row) => [...repeats(row.person), ...(others.get(row) ?? [])],

@@ -21,7 +21,7 @@ export interface GradeColumn extends ListColumn {
 export interface StatedPoints {
   /** Empty if the file does not state them. */
   readonly text: string;
-  /** See `numbersIn`. */
+  /** The numbers that the text can mean: none, one, or two as for `1,000`. */
   readonly values: readonly number[];
 }
 
@@ -34,14 +34,17 @@ export interface Platform {
   readonly notPoints: RegExp;
   /** True if an export is from this platform. */
   isSource(all: readonly ListColumn[]): boolean;
-  /** The columns that the import needs before and after the grades. */
+  /**
+   * Returns the columns that an import needs before the grades, to identify the student, and those that it needs after
+   * them. The first list is empty if the export lacks the necessary ones.
+   */
   frame(
     list: ClassList,
     all: readonly ListColumn[],
   ): readonly [readonly ListColumn[], readonly ListColumn[]];
 }
 
-/** `Raft lab 2A (98765)`. The points are in a row of their own. */
+/** A heading is like `Raft lab 2A (98765)`. The points are in a row of their own. */
 const CANVAS: Platform = {
   name: 'canvas',
   heading: /^(?<title>.+) \((?<id>\d+)\)$/s,
@@ -68,7 +71,7 @@ const CANVAS_OWN = [
   'Section',
 ];
 
-/** `Raft lab 2A Points Grade <Numeric MaxPoints:20 Weight:10>` */
+/** A heading is like `Raft lab 2A Points Grade <Numeric MaxPoints:20 Weight:10>`. */
 const BRIGHTSPACE: Platform = {
   name: 'brightspace',
   heading: new RegExp(
@@ -81,13 +84,14 @@ const BRIGHTSPACE: Platform = {
   frame: (list, all) => [columnsFor(['student', 'login'], list, all), all.filter(isLineEnd)],
 };
 
+/** True for the last column of Brightspace's files, which its import demands. */
 function isLineEnd({ heading }: ListColumn): boolean {
   return /^(End-of-Line Indicator|Indica.*(fin|final) de li.*)$/i.test(
     heading.normalize('NFD').replace(/\p{M}/gu, ''),
   );
 }
 
-/** `Raft lab 2A [Total Pts: 20 Score] |98765`. A calculated column has `up to` before its points. */
+/** A heading is like `Raft lab 2A [Total Pts: 20 Score] |98765`. A calculated column has `up to` before its points. */
 const BLACKBOARD: Platform = {
   name: 'blackboard',
   heading: new RegExp(
@@ -99,7 +103,7 @@ const BLACKBOARD: Platform = {
   frame: (list, all) => [columnsFor(PERSON, list, all), []],
 };
 
-/** `Assignment: Raft lab 2A (Real)`. The export does not state the points. */
+/** A heading is like `Assignment: Raft lab 2A (Real)`. The export does not state the points. */
 const MOODLE: Platform = {
   name: 'moodle',
   heading: /^(?:[^:]+: ?)?(?<title>.+) \([^()\d]+\)$/s,
@@ -113,7 +117,8 @@ const MOODLE: Platform = {
     const others = all.filter((column) => !people.includes(column));
     const guard =
       others.find(({ heading }) => folded(heading) === folded(MOODLE_GUARD)) ??
-      // The heading is in the language of the site. A phone number would stand before the grades.
+      // In another language, the column is known by its cells. A phone number can look like such a time, so only the
+      // columns after the last grade count.
       others
         .slice(others.findLastIndex(({ heading }) => heading.endsWith(')')) + 1)
         .find(hasSeconds);
@@ -143,6 +148,8 @@ function columnsFor(
 const PLATFORMS = [CANVAS, BRIGHTSPACE, BLACKBOARD, MOODLE];
 
 /**
+ * Recognizes the platform of an export by its headings.
+ *
  * @param named - The platform that the user named, if any.
  * @throws ClassError if the export is from another platform, or from an unknown one.
  */
@@ -187,7 +194,10 @@ export function gradeColumnsOf(list: ClassList, platform: Platform): readonly Gr
   });
 }
 
-/** Returns the decimal mark of an export's grades. A section such as `2.1` says nothing about it. */
+/**
+ * Returns the decimal mark of an export. Only the columns of grades count, because a section such as `2.1` is no
+ * decimal.
+ */
 export function decimalMarkOfExport({ layout }: ClassList): DecimalMark | null {
   const possible = layout.notes.find(isPointsRow);
   const cells = columnsOf(layout)
@@ -196,7 +206,10 @@ export function decimalMarkOfExport({ layout }: ClassList): DecimalMark | null {
   return decimalMarkOf(cells);
 }
 
-/** A heading pads no decimals with zeros, so its `1,000` is a thousand, unless the grades have a decimal comma. */
+/**
+ * Returns the numbers that the points in a heading can mean. Headings have no zeros at the end of their decimals. So
+ * `1,000` is a thousand there, unless the export's grades have a decimal comma.
+ */
 function pointsInHeading(text: string, mark: DecimalMark | null): readonly number[] {
   const isWhole = text.endsWith('0') && (mark === null || !text.includes(mark));
   return numbersIn(text).slice(0, isWhole ? 1 : 2);

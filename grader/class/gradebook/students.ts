@@ -1,4 +1,10 @@
-/** The submissions of each student, from one or several gradings. */
+/**
+ * Finds the students in one or several results folders, and the submissions of each.
+ *
+ * A "grading" is here one results folder, usually for one due date. A "work" is one student's submission in one
+ * grading. The members of a group share a submission, but each has a work of their own. Ada's works for labs 2A and 2B
+ * can have different names, so they are joined by her ids, or else by her name.
+ */
 import { ClassError } from '../class-error.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person, PersonField } from '../formats/person.ts';
@@ -46,7 +52,11 @@ interface GrowingStudent extends Student {
   readonly works: StudentWork[];
 }
 
-/** @throws ClassError if a submission can belong to two students, or a student has two in one grading. */
+/**
+ * Joins the works of all gradings into students. A work that matches no earlier student begins a new one.
+ *
+ * @throws ClassError if a submission can belong to two students, or a student has two in one grading.
+ */
 export function studentsOf(gradings: readonly GradedClass[], remarks: Remarks): readonly Student[] {
   const students = new Map<string, GrowingStudent>();
   const byName: string[] = [];
@@ -57,7 +67,7 @@ export function studentsOf(gradings: readonly GradedClass[], remarks: Remarks): 
   ];
   for (const works of parts) {
     const matches = matchRows(works, [...students.values()]);
-    refuseTwice(works);
+    refuseSecondSubmission(works);
     for (const [at, work] of works.entries()) {
       const { students: found = [], isByName = false } = matches[at] ?? {};
       if (found.length > 1 && !isByName) {
@@ -65,7 +75,8 @@ export function studentsOf(gradings: readonly GradedClass[], remarks: Remarks): 
           `the submission "${printable(work.submission.id)}" in ${work.grading.path} has the ids of ${found.map(({ id }) => printable(id)).join(' and ')}; correct the class list, and run \`npx raft-lab class regrade\` with it`,
         );
       }
-      const known = found.length === 1 ? found.find((one) => !isOther(one, work)) : undefined;
+      const known = found.length === 1 ? found.find((one) => !areTwoPeople(one, work)) : undefined;
+      // A new student needs an id that nobody has yet.
       let id = work.id || nameOf(work);
       if (students.has(id)) id = nameOf(work);
       while (students.has(id)) id += ` (${work.submission.id})`;
@@ -82,28 +93,34 @@ export function studentsOf(gradings: readonly GradedClass[], remarks: Remarks): 
   return [...students.values()];
 }
 
-/** True if the ids show two people. The name of a submission, such as `team-1`, can pass from one to another. */
-function isOther(one: NamedPerson, other: NamedPerson): boolean {
+/**
+ * True if the ids of two records show that they are different people. The name of a submission proves nothing: `team-1`
+ * can be Ada's in one lab, and Bob's in the next.
+ */
+function areTwoPeople(one: NamedPerson, other: NamedPerson): boolean {
   const differs = (field: PersonField): boolean => {
     const [first, second] = [one.person[field], other.person[field]];
     return first !== undefined && second !== undefined && idKey(first) !== idKey(second);
   };
-  // Participant numbers say nothing across assignments.
+  // Moodle numbers the participants of each assignment anew, so equal numbers prove nothing.
   const { moodle: _, ...ids } = one.person;
   if (isSamePerson(ids, other.person)) return false;
   if (hasOtherNumber(one, other) || differs('canvas')) return true;
-  // Logins and addresses can differ between platforms.
+  // One student can have another login or address on another platform. So these decide only if the names differ too.
   const isNamesake = namesakesOf(one.person.name ?? '', [other.person]).length > 0;
   return (differs('login') || differs('email')) && !isNamesake;
 }
 
-/** Returns a function that finds the namesakes whom no id tells from a student. */
+/**
+ * Returns a function that finds the students who may be the same person as a given one: they have the same name, and no
+ * id tells them apart.
+ */
 export function possibleDoubles(all: readonly Student[]): (student: Student) => readonly Student[] {
   const named = grouped(all, ({ person }) => keysOf(person).names);
   return (student) =>
     keysOf(student.person)
       .names.flatMap(named)
-      .filter((one) => !isOther(one, student));
+      .filter((one) => !areTwoPeople(one, student));
 }
 
 /** True if the student is on the class list, and handed in nothing. */
@@ -125,6 +142,7 @@ export function fileOf({ grading, submission }: StudentWork, name: string): stri
 
 type NamedWork = StudentWork & NamedPerson;
 
+/** Returns a work for each author of each submission. A submission without known authors gives one work. */
 function worksOf(
   grading: GradedClass,
   submissions: readonly StudentWork['submission'][],
@@ -132,7 +150,8 @@ function worksOf(
   const listed = submissions.flatMap(({ match, people }) => (match === 'none' ? [] : people));
   return submissions.flatMap((submission) => {
     const { id, match } = submission;
-    // A record that names two students of the class list belongs to neither.
+    // `match` is `none` if the class list gave the submission no owner. If its ids then point to two listed students,
+    // it belongs to neither.
     const people = submission.people.filter(
       (one) => match !== 'none' || identifiedBy(one, listed).length < 2,
     );
@@ -146,7 +165,8 @@ export function nameOf({ person, submission }: StudentWork): string {
   return person.name ?? person.email ?? person.login ?? person.student ?? submission.id;
 }
 
-function refuseTwice(works: readonly NamedWork[]): void {
+/** Refuses two works of one grading whose authors share an id. */
+function refuseSecondSubmission(works: readonly NamedWork[]): void {
   const withId = grouped(works, ({ person }) => idKeysOf(person));
   for (const { person } of works) {
     const [first, second] =
@@ -160,6 +180,10 @@ function refuseTwice(works: readonly NamedWork[]): void {
   }
 }
 
+/**
+ * Returns a key for each id of a person. It begins with the number of the field, so that a login never equals a student
+ * number.
+ */
 function idKeysOf(person: Person): readonly string[] {
   return keysOf(person).ids.flatMap((id, field) => (id ? `${field} ${id}` : []));
 }

@@ -1,4 +1,10 @@
-/** Decides which labs go into which column of a platform's gradebook, and on which scale. */
+/**
+ * Decides which labs go into which column of a platform's gradebook, and on which scale. A column with its labs and its
+ * points is a "target".
+ *
+ * The instructor names the columns in the course file, or as in `--into 2A+2B=Raft`. Otherwise each lab goes into the
+ * column that has the lab's id in its name.
+ */
 import { ClassError } from '../class-error.ts';
 import { contains } from '../intake/people.ts';
 import { folded } from '../lists/headings.ts';
@@ -37,7 +43,11 @@ export interface TargetSource {
   readonly graded: readonly string[];
 }
 
-/** @throws ClassError if a column or its scale is missing or ambiguous. */
+/**
+ * Finds the export's columns that get grades.
+ *
+ * @throws ClassError if a column or its scale is missing or ambiguous.
+ */
 export function targetsOf(
   source: TargetSource,
   { wanted, outOf }: TargetChoice,
@@ -97,6 +107,7 @@ export function namesLab(title: string, lab: string): boolean {
   return contains(title.replace(/(?<=lab)(?=\d)/i, ' '), lab);
 }
 
+/** True if a name has a word that looks like the id of a lab, such as `2B` or `lab3A`. */
 export function namesAnyLab(title: string): boolean {
   return /(\b|lab)[23][A-Z]\b/i.test(title);
 }
@@ -108,11 +119,11 @@ function columnsByLab({ file, columns, graded }: TargetSource): readonly WantedC
   const fitting = columns.filter((column) => labsIn(column).length > 0);
   const labs = fitting.flatMap(labsIn);
   const unclear = graded.find((lab) => labs.filter((one) => one === lab).length !== 1);
-  // A name such as `Labs 2A-2D` stands for more labs than it spells out.
-  const isRange = (one: GradeColumn): boolean =>
+  // A column can need labs that have no results: its name has a range, as in `Labs 2A-2D`, or the id of such a lab.
+  const coversMore = (one: GradeColumn): boolean =>
     /\d[A-Z]\s*[-–]\s*\d?[A-Z]\b/i.test(one.title) ||
     (one.title.match(/\b\d[A-Z]\b/gi) ?? []).length > labsIn(one).length;
-  if (unclear === undefined && !fitting.some(isRange)) {
+  if (unclear === undefined && !fitting.some(coversMore)) {
     return fitting.map((one) => ({ column: one.heading, points: null, labs: labsIn(one) }));
   }
   const lab = unclear ?? graded[0];

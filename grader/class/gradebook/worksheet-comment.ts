@@ -1,4 +1,11 @@
-/** The feedback comment in Moodle's worksheet. The kit replaces its own earlier comments, and keeps those of tutors. */
+/**
+ * Writes the feedback comment in Moodle's worksheet, such as `Lab 2A: 80 of 100 points. [−20 points: …] Your grade: 16
+ * of 20 points.`
+ *
+ * The cell can already have a comment. The kit replaces its own earlier comments, and keeps any to which a tutor has
+ * added words. To tell them apart, it removes every sentence that it could have written, and checks whether anything is
+ * left.
+ */
 import { lossLines } from '../../run/report/losses.ts';
 import { counted } from '../../run/report/words.ts';
 import { labOf } from '../formats/results.ts';
@@ -19,13 +26,13 @@ const LAB_OUTCOME =
   /Lab \w+: (no submission|[\d.]+ of [\d,.]+ points?( of extra credit)?(, \d+ days? late)?)\./;
 const LOSSES = / \[[−+][\d.,]+ points?: [^\]]*\]/;
 
-/** The sentences of `describeLabs` about one lab. */
+/** Matches the sentences that `describeLabs` writes about one lab. */
 const LAB_TEXT = new RegExp(`${LAB_OUTCOME.source}(${LOSSES.source}|${OLD_LOSSES.source})?`, 'g');
 
 const LOADING_ERROR =
   /\[(This submission|Labs? [\w, ]+?) (cannot be graded|has an error): [^\]]*\]/;
 
-/** Its sentences about code that cannot run. */
+/** Matches the sentences about code that cannot run. */
 const ERROR_TEXT = new RegExp(`${LOADING_ERROR.source}|${OLD_LOADING_ERROR.source}`, 'g');
 
 /** The last sentence. A comment can lack it, see `compat.ts`. */
