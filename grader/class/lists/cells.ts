@@ -65,6 +65,7 @@ const SUMMARY =
 /** True for a row with sums or averages. A student can be called `Sum`, but has more than numbers in the row. */
 export function isSummary(row: TableRow): boolean {
   const [label = '', ...others] = filledCells(row);
+  // A lone word in lower case, such as `sum`, is a login.
   const isLogin = others.length === 0 && /^[a-z]+$/.test(label);
   return SUMMARY.test(label) && !isLogin && !others.some((cell) => /^\p{L}|@/u.test(cell));
 }

@@ -43,7 +43,13 @@ export interface SkippedRow {
   readonly reason: string;
 }
 
-/** @throws ClassError if the list names nobody, or can be read in several ways. */
+/**
+ * Reads the people in a table: finds the headings, gives each field its column, and skips the rows that are no
+ * students.
+ *
+ * @param choice - The columns that the user named with `--columns`.
+ * @throws ClassError if the list names nobody, or can be read in several ways.
+ */
 export function classListOf(table: CsvTable, choice: ColumnChoice = new Map()): ClassList {
   const layout = layoutOf(table, namedColumns(choice));
   const fields = fieldsOf(layout, choice);
@@ -81,9 +87,11 @@ const TEST_STUDENT =
 const NO_GROUP =
   /^(no groups?|no team|default group|keine?( gruppen?)?|standardgruppe|(aucun|pas de|sans) groupes?|(sin|no hay|sem|nenhum) grupos?|nessun gruppo|geen groep(en)?)$/i;
 
+/** Reads the student in a row, or says why the row is skipped. */
 function studentIn(row: TableRow, fields: FieldColumns): ListedRow | SkippedRow {
   const cell = (field: ListField): string | undefined =>
     valueAt(row, fields.get(field)?.at ?? -1) || undefined;
+  // A particle is the `van der` of `van der Berg`. The last name may include it already.
   const particle = cell('last')?.startsWith(`${cell('particle')} `) ? undefined : cell('particle');
   const parts =
     [cell('first'), particle, cell('last'), cell('last2')].filter(Boolean).join(' ') || undefined;
@@ -95,6 +103,7 @@ function studentIn(row: TableRow, fields: FieldColumns): ListedRow | SkippedRow 
     canvas: cell('canvas')?.replace(/[.,]00?$/, ''),
     moodle: cell('moodle')?.replace(/^\D+/, ''),
   });
+  // Canvas's test student has 40 hex digits as its login, and Blackboard's ends with `_previewuser`.
   const isTest =
     TEST_STUDENT.test(ids.name ?? '') || /^[\da-f]{40}$|_previewuser$/.test(ids.login ?? '');
   const isStaff = (cell('role') ?? '').split(/, ?/).every((role) => STAFF.test(role));
@@ -109,7 +118,10 @@ function studentIn(row: TableRow, fields: FieldColumns): ListedRow | SkippedRow 
   };
 }
 
-/** A spreadsheet may take an id for a number. Points and spaces between thousands stay, because real ids have them. */
+/**
+ * Undoes a spreadsheet's formatting of an id as a number: `1,234,567` and `1234567.00` become `1234567`. Dots and
+ * spaces between thousands stay, because real ids have them.
+ */
 function plainId(id: string | undefined): string | undefined {
   if (id !== undefined && /^\d{1,3}(,\d{3})+$/.test(id)) return id.replace(/\D/g, '');
   return id?.replace(/(?<=^\d+)[.,]00?$/, '');
@@ -119,6 +131,8 @@ function plainId(id: string | undefined): string | undefined {
 function checkUncalculated(layout: ListLayout, fields: FieldColumns, choice: ColumnChoice): void {
   const { file, head, body, notes } = layout;
   refuseUncalculated(file, head === null ? [...notes, ...body] : [head]);
+  // An empty formula can be the reason why a column got no field. So a column with a known heading counts too, unless
+  // its field is settled: the user has named a column for it, or it is not needed.
   const settled = new Set<string>(['other', ...choice.keys()]);
   if (fields.has('first') && fields.has('last')) settled.add('name');
   if (choice.has('student')) settled.add('id');
@@ -156,6 +170,7 @@ function checkAddresses({ layout, fields, students }: ClassList): void {
 
 /** Refuses ids that would make two people one. */
 function checkIds({ layout, fields, students }: ClassList): void {
+  // Two rows have the same name if they have the same letters, in any order.
   const letters = ({ person }: ListedRow): string => [...folded(person.name ?? '')].sort().join('');
   for (const field of ID_FIELDS) {
     const owners = new Map<string, ListedRow>();

@@ -1,4 +1,7 @@
-/** Joins the date and the time of day of a submission, if a list has them in two columns. */
+/**
+ * Joins the date and the time of day of a submission, if a list has them in two columns. A "clock" is here a time of
+ * day, such as `22:15`.
+ */
 import { mostMatch } from './cells.ts';
 import { folded, meaningOf } from './headings.ts';
 import type { ListColumn } from './layout.ts';
@@ -13,7 +16,10 @@ const CLOCK_IN_DATE = /\d:\d\d|\s\d\d?[.h]\d\d(?![\d.])/;
 /** Programs write this after a date that has no time of day. */
 const MIDNIGHT = /[T ](0?0:00(:00(\.0+)?)?|12:00(:00)? ?AM)$/i;
 
-/** These are not among the known headings, because some are also last names. */
+/**
+ * Further headings of a column of clocks. They are not in `headings.ts`, because some are also last names, so that a
+ * student's row could look like headings.
+ */
 const CLOCK_HEADING =
   /^(hour|clock|heure(deremise)?|hora(deentrega|deenvio)?|ora(rio)?|tijd(stip)?|tid|aika|godzina|czas|cas|saat|время|时间|時間|時刻|시간|(time|hour)submitted)$/;
 
@@ -22,11 +28,16 @@ export function isClockColumn({ values }: ListColumn): boolean {
   return mostMatch(times, CLOCK_ALONE);
 }
 
+/** True if a date includes a time of day. Midnight does not count. */
 export function hasOwnClock(date: string): boolean {
   return CLOCK_IN_DATE.test(date.replace(MIDNIGHT, ''));
 }
 
-/** Returns the column with the times of day of these dates, unless it is in doubt. */
+/**
+ * Returns the column with the times of day of these dates, unless it is in doubt.
+ *
+ * @param free - The columns to choose from.
+ */
 export function clockColumnOf(
   dates: ListColumn,
   free: readonly ListColumn[],
@@ -50,7 +61,10 @@ export function isHeadedAsClock({ heading, values }: ListColumn): boolean {
   );
 }
 
-/** A date with a time of its own stays as it is, and so does a remark such as `not submitted`. */
+/**
+ * Appends the time of day to a date. A date with a time of its own stays as it is, and so does a remark such as `not
+ * submitted`.
+ */
 export function withClock(date = '', clock = ''): string {
   if (!/\d/.test(clock) || /^\D+$/.test(date) || hasOwnClock(date)) return date;
   return `${date.replace(MIDNIGHT, '')} ${clock}`.trim();

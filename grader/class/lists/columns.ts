@@ -1,4 +1,10 @@
-/** Finds the column of each field: by the user's choice, by its heading or, in a list without headings, by its cells. */
+/**
+ * Decides which column of a list has which field, such as the name, the login or the time of the submission.
+ *
+ * The user's choice with `--columns` counts first. The other columns are "free". Each of them makes "claims" to the
+ * fields that it may have, by its heading or, in a list without headings, by its cells. The claims are granted in
+ * order, so that each field gets at most one column, and each column at most one field.
+ */
 import { ClassError } from '../class-error.ts';
 import {
   allMatch,
@@ -43,7 +49,11 @@ export function columnName({ at, heading }: ListColumn): string {
   return heading === '' ? `column ${at + 1}` : inQuotes(heading);
 }
 
-/** @throws ClassError if a column does not exist, or its meaning is in doubt. */
+/**
+ * Returns the column of each field that the list has.
+ *
+ * @throws ClassError if a column does not exist, or its meaning is in doubt.
+ */
 export function fieldsOf(layout: ListLayout, choice: ColumnChoice): FieldColumns {
   const all = columnsOf(layout);
   const chosen = [...choice]
@@ -58,20 +68,24 @@ export function fieldsOf(layout: ListLayout, choice: ColumnChoice): FieldColumns
   const fields = new Map(chosen);
   for (const [field, column] of found) {
     if (choice.has(field) || [...fields.values()].includes(column)) continue;
+    // A time of day without a date is not the time of a submission. It is joined to its date below.
     if (field === 'submitted' && isClockColumn(column)) continue;
     const rival = fields.get(field);
     if (rival === undefined) fields.set(field, column);
-    else refuseTwins(layout.file, [field, rival], column);
+    else refuseSameHeading(layout.file, [field, rival], column);
   }
   const dates = fields.get('submitted');
   const clocks = dates && clockColumnOf(dates, free);
   if (clocks !== undefined && !choice.has('clock')) fields.set('clock', clocks);
-  if (!choice.has('name')) completeName(fields, layout);
+  if (!choice.has('name')) resolveNameBesidePart(fields, layout);
   if (!choice.has('name') && !choice.has('last')) refuseHalfName(fields, free, layout.file);
   return fields;
 }
 
-/** `de` in every row is a language, and `al` can be a login. */
+/**
+ * True for a column with the words before last names, such as `van der`. The cells alone are not proof: `de` can be a
+ * language, and `al` a login. So the heading must say `prefix`, or a cell must have `van` or `von`.
+ */
 function hasParticles({ heading, values }: ListColumn): boolean {
   const isCertain = /prefix/i.test(heading) || values.some((value) => /^v[ao]n\b/.test(value));
   return isCertain && allMatch(values, PARTICLES);
@@ -87,7 +101,7 @@ function namedColumn(text: string, all: readonly ListColumn[], file: string): Li
   );
 }
 
-/** Returns the claims of the known headings, the best first. */
+/** Returns the claims of the known headings, the best first. A lower rank is better. */
 function claimsByHeading(
   free: readonly ListColumn[],
   all: readonly ListColumn[],
@@ -96,7 +110,8 @@ function claimsByHeading(
     const { kind = 'other', rank = 0 } = meaningOf(column.heading) ?? {};
     if (kind === 'other' || kind === 'clock') return [];
     if (kind === 'id') {
-      // In a roster of GitHub Classroom, `identifier` has the real names, and `name` has those of the profiles.
+      // A vague heading such as `ID` ranks after all exact ones. The exception is a roster of GitHub Classroom:
+      // `identifier` has the real names there, and `name` only those of the profiles.
       const isRoster = /identifier$/i.test(column.heading);
       return idFields(column, all).map((field) => ({
         field,
@@ -141,7 +156,10 @@ export function isCanvas(all: readonly ListColumn[]): boolean {
   return headings.startsWith('student,id') && mostMatch(all[0]?.values ?? [], /, /);
 }
 
-/** Moodle's worksheet has its columns in the same order in every language. */
+/**
+ * Returns the claims of the columns of Moodle's worksheet. It has them in the same order in every language, so their
+ * places decide.
+ */
 function claimsOfWorksheet(
   { file, head, body }: ListLayout,
   free: readonly ListColumn[],
@@ -159,12 +177,15 @@ function claimsOfWorksheet(
   });
 }
 
+/** True if most values differ, as names and ids do. Groups and courses repeat. */
 export function areDistinct(values: readonly string[]): boolean {
   return new Set(values).size > 0.6 * values.length;
 }
 
+/** Guesses the fields of a list without headings from the look of its cells. */
 function claimsByContent(free: readonly ListColumn[]): readonly Claim[] {
   const [first, last] = free.filter(({ values }) => allMatch(values, NAME_WORDS));
+  // Two neighbouring columns with single words of names are the first and the last name.
   const isSplit =
     first !== undefined &&
     last !== undefined &&
@@ -185,7 +206,8 @@ function claimsByContent(free: readonly ListColumn[]): readonly Claim[] {
   });
 }
 
-function refuseTwins(file: string, [field, one]: Claim, other: ListColumn): void {
+/** Refuses two columns that claim one field with the same heading, but have different cells. */
+function refuseSameHeading(file: string, [field, one]: Claim, other: ListColumn): void {
   const isSameHeading = one.heading !== '' && folded(one.heading) === folded(other.heading);
   if (!isSameHeading || `${one.values}` === `${other.values}`) return;
   throw new ClassError(
@@ -193,8 +215,13 @@ function refuseTwins(file: string, [field, one]: Claim, other: ListColumn): void
   );
 }
 
-/** Beside `Vorname`, `Name` is the last name. Beside `Apellidos`, `Nombre` is the first name. */
-function completeName(fields: Map<ListField, ListColumn>, { body }: ListLayout): void {
+/**
+ * Decides what a column such as `Name` means if the list also has a column for a part of the name. Beside both parts,
+ * it is not needed. Beside one part, it is the other part, unless its cells include the first.
+ *
+ * For example, `Name` is the last name beside `Vorname`, and `Nombre` is the first name beside `Apellidos`.
+ */
+function resolveNameBesidePart(fields: Map<ListField, ListColumn>, { body }: ListLayout): void {
   const name = fields.get('name');
   const part = fields.get('first') ?? fields.get('last');
   if (name === undefined || part === undefined) return;

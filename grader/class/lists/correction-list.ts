@@ -30,7 +30,8 @@ export function readCorrections(table: CsvTable, labs: readonly string[]): reado
   const layout = layoutOf(table, Object.values(HEADINGS).flat());
   const [labAt, pointsAt] = [columnAt('lab', layout), columnAt('points', layout)];
   const reasonAt = columnAt('reason', layout);
-  // A row with another separator looks like a footer.
+  // A row with another separator, such as `ada; 2A; 5; typo` below headings with commas, is one cell. It would be
+  // skipped as a footer. A lab with a number after it gives it away.
   const unsplit = layout.notes.find(
     ({ line, cells }) => line > (layout.head?.line ?? 0) && /\d[A-Z]\W+\d/i.test(`${cells}`),
   );
@@ -61,6 +62,8 @@ export function readCorrections(table: CsvTable, labs: readonly string[]): reado
     if (other !== undefined)
       refuse(`${inQuotes(number)} can mean ${points} or ${other}; write at most two decimals`);
     if (reason === '') refuse('the reason is missing; add one that the student may read');
+    // If the row has only a text from a mixed column, its kind is unknown. So it goes into `id`, which can match any
+    // field.
     const [first = '', second] = Object.values(person);
     const student = { id: person.login ?? first, person: isMixed && !second ? {} : person };
     return { ...student, lab, points, reason: reason.replace(/\s+/g, ' '), source };

@@ -13,7 +13,10 @@ import { refuseUncalculated } from './uncalculated.ts';
 const SHOWN_MAX = 12;
 
 /**
- * @param isExport - True for a gradebook that gets grades, whose other columns are not ignored.
+ * Returns the lines that say which columns were used, which rows were skipped, and who the first student is.
+ *
+ * @param isExport - True for a platform's gradebook that gets grades. Its other columns are not listed as ignored.
+ * @param alsoUsed - Columns that the caller reads itself, and that are therefore not ignored.
  * @throws ClassError if such a gradebook has a formula without a result.
  */
 export function describeList(
@@ -58,7 +61,10 @@ export function describeRepeats({ students }: ClassList): readonly string[] {
   return detail('Skipped lines (repeated student)', repeats, Number.POSITIVE_INFINITY);
 }
 
-/** A first row of capitalized words can have headings in an unknown language. */
+/**
+ * Returns a hint if the first student of a list without headings may be headings in an unknown language: all cells are
+ * capitalized words.
+ */
 function doubtAbout(row: TableRow | undefined, field = 'name'): readonly string[] {
   if (row === undefined || !allMatch(filledCells(row), NAME_WORDS)) return [];
   const option = `--columns ${field}=${inQuotes(filledCells(row)[0] ?? '')}`;

@@ -1,6 +1,8 @@
 /**
- * Tells a student's whole name from a part of it. `matchRows` also finds a login inside a longer text, such as
- * `lab-2a-bob`. So it takes `Bob Jones` for the login `bob`, which is not enough to change a grade by hand.
+ * Strict matching of names, for places where the instructor names a student by hand, such as a correction.
+ *
+ * `matchRows` is generous: it finds the login `bob` inside a longer text, such as `lab-2a-bob`. So it would also take
+ * `Bob Jones` for Bob Marsh, who has that login. The functions here demand a whole id or a whole name.
  */
 import type { Person } from '../formats/person.ts';
 import { idKey, isWeakMatch, keysOf, otherWordsIn, wordsOf } from '../intake/people.ts';
@@ -14,6 +16,7 @@ export function indexByFullNames<Student extends NamedPerson>(
   return (row) => {
     const byKey = fullKeysOf(row).flatMap(withKey);
     if (byKey.length > 0) return [...new Set(byKey)];
+    // Otherwise the text may have an id among other words, as `Chen Wei (wchen1)` and `ada@example.edu` do.
     const parts = row.id.split(/[\s,()<>@]+/);
     const candidates = new Set(parts.map(idKey).flatMap(withKey));
     return [...candidates].filter(
@@ -43,8 +46,9 @@ export function namesInFull(row: NamedPerson, person: Person): boolean {
 }
 
 /**
- * True for a name that shares only one word with the student's, as `Bob Jones` and `bob.jones@example.edu` do with Bob
- * Marsh. `Bob M.` fits him, and a text such as `lab-2a-bob` is no name.
+ * True if a text seems to be the name of somebody else, who shares only one word with the student. For Bob Marsh, `Bob
+ * Jones` and `bob.jones@example.edu` are other names. `Bob M.` is not, because the initial fits. Nor is `lab-2a-bob`,
+ * which is no name at all.
  */
 export function isOtherName(text: string, { id, person }: NamedPerson): boolean {
   const name = text.replace(/@.*/, '');

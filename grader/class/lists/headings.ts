@@ -15,7 +15,10 @@ export const LIST_FIELDS = [
 
 export type ListField = (typeof LIST_FIELDS)[number];
 
-/** The cells decide the field of an `id` column. An `other` column is known to describe no student. */
+/**
+ * A field, or one of two more kinds. `id` is a vague heading such as `Student`, whose cells decide the field. `other`
+ * is a known heading that says nothing about who the student is, such as `Grade`.
+ */
 type HeadingKind = ListField | 'id' | 'other';
 
 export interface HeadingMeaning {
@@ -129,7 +132,10 @@ const FOREIGN =
 const HEADING_LENGTH_MAX = 80;
 const LOW_RANK = 1_000;
 
-/** Returns `null` for an unknown heading. */
+/**
+ * Looks up a heading: first exactly, then without words such as `Student`, and last by a part. Each later try has a
+ * worse rank. Returns `null` for an unknown heading.
+ */
 export function meaningOf(heading: string): HeadingMeaning | null {
   if (heading.length > HEADING_LENGTH_MAX || heading.includes('@')) return null;
   const exact = MEANINGS.get(folded(heading));

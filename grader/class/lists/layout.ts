@@ -1,4 +1,10 @@
-/** Divides a table into its title, its headings and the rows of people. */
+/**
+ * Divides a table into its row of headings (`head`), the rows of people (`body`), and all other rows (`notes`).
+ *
+ * Instructors' lists vary: a list can have a title above the headings, a total below the people, or no headings at all.
+ * The headings are the row with the most words that `headings.ts` knows. A row is "wide" if it has more than one filled
+ * cell; titles and footers usually are not.
+ */
 import { ClassError } from '../class-error.ts';
 import {
   allMatch,
@@ -34,6 +40,8 @@ export interface ListLayout {
 }
 
 /**
+ * Finds the headings and the rows of people in a table.
+ *
  * @param named - The columns that the user named, by heading or by number.
  * @throws ClassError if the headings are unknown, or a row has more cells than there are headings.
  */
@@ -47,8 +55,12 @@ export function layoutOf(table: CsvTable, named: readonly string[]): ListLayout 
   const notes = rows.filter((row) => !used.has(row));
   const layout = withWholeNames({ file, head, body, notes });
   if (head === null) return layout;
-  if (isWide(head) || body.length === 0 || !layout.body.every(isWide)) return checked(layout, head);
-  // A single word above a wider table is its title.
+  const isTitle = !isWide(head) && body.length > 0 && layout.body.every(isWide);
+  if (!isTitle) {
+    refuseExtraCells(layout, head);
+    return layout;
+  }
+  // A single word above a wider table is its title, so the search begins again below it.
   const inner = layoutOf({ file, rows: body }, named);
   return { ...inner, notes: [...notes, head, ...inner.notes] };
 }
@@ -68,19 +80,24 @@ function knownHead(rows: readonly TableRow[], named: readonly string[]): TableRo
     if (row.cells.some((cell) => EMAIL.test(cell))) return 0;
     if (known.length !== 1) return known.length;
     if (isSentence(row) || isAmongPeople(row, top.slice(0, at))) return 0;
-    // A lone word can be a title, above all `Students`.
-    return isWide(row) ? 1 : meaningOf(known[0] ?? '')?.kind === 'id' ? 0.25 : 0.5;
+    if (isWide(row)) return 1;
+    // A word that is alone in its row can be a title, so it scores less. A vague one such as `Students` scores least.
+    return meaningOf(known[0] ?? '')?.kind === 'id' ? 0.25 : 0.5;
   });
   const best = Math.max(0, ...scores);
   return best === 0 ? null : (top[scores.indexOf(best)] ?? null);
 }
 
-/** True if a row with one known word is a student, such as one with the login `sid`. */
+/**
+ * True if a row with one known word is a student, such as one with the login `sid`. The signs are a student number in
+ * the row, or rows of people directly above it.
+ */
 function isAmongPeople(row: TableRow, above: readonly TableRow[]): boolean {
   if (row.cells.some((cell) => /^\d{4,}$/.test(cell))) return true;
   const people = above.filter((one) => !isSentence(one) && isWide(one) === isWide(row));
   const last = people.at(-1);
   if (last?.line !== row.line - 1) return false;
+  // One row with a single cell can be a title, unless that cell looks like a login.
   return people.length > 1 || isWide(last) || /^\P{Lu}\S*$/u.test(last.cells[0] ?? '');
 }
 
@@ -91,7 +108,13 @@ function isWide(row: TableRow): boolean {
 /** The contents that no heading has. */
 const DATA = [EMAIL, DATE_OR_TIME, /^\d+$/];
 
-/** Returns the first row if it differs from the rows below it as headings do. Only the user can say what they mean. */
+/**
+ * Looks for headings that the kit does not know. The first row is such headings if it differs from the rows below it,
+ * as a word above a column of addresses does. Only the user can say what they mean, so they are returned only if
+ * `hasNamed` is set. Returns `null` if the list seems to have no headings.
+ *
+ * @throws ClassError if the list seems to have headings, and the user has named no column.
+ */
 function unknownHead({ file, rows }: CsvTable, hasNamed: boolean): TableRow | null {
   const rest = withoutTitle(rows);
   const wide = rest.filter(isWide);
@@ -100,6 +123,7 @@ function unknownHead({ file, rows }: CsvTable, hasNamed: boolean): TableRow | nu
   const columns = first.cells
     .map((_, at) => ({ top: valueAt(first, at), below: valuesAt(others, at) }))
     .filter(({ top }) => top !== '');
+  // A first row with data, or with an id such as `s1234`, is a student.
   if (columns.some(({ top }) => [...DATA, /^\D{1,3}\d+$/].some((data) => data.test(top))))
     return null;
   const isCertain = columns.some(({ below }) => DATA.some((data) => allMatch(below, data)));
@@ -125,7 +149,10 @@ function standsOut(top: string, below: readonly string[]): boolean {
     : !/\s/.test(top) && allMatch(below, /\s/);
 }
 
-/** Leaves out the first rows if they are sentences, or single texts above a wider table that cannot be a student. */
+/**
+ * Leaves out the title at the top of a list. A title row is a sentence, or a single cell above a wider table. That cell
+ * could also be a student, so it must be followed by an empty line, or end with a word in lower case.
+ */
 function withoutTitle(rows: readonly TableRow[]): readonly TableRow[] {
   const start = rows.findIndex((row, at) => {
     const [text = ''] = filledCells(row);
@@ -165,7 +192,7 @@ export function reasonForNote(row: TableRow, head: TableRow | null): string {
   return `${row.cells}` === `${head?.cells}` ? 'repeated headings' : 'title or note';
 }
 
-/** In a list with one column, the comma of `Lovelace, Ada` separates no cells. */
+/** Joins the cells of `Lovelace, Ada` again in a list with one heading. The comma is part of the name there. */
 function withWholeNames(layout: ListLayout): ListLayout {
   const { head, body } = layout;
   const areNames = body.every(({ cells }) => cells.length <= 2 && allMatch(cells, NAME_WORDS));
@@ -173,10 +200,9 @@ function withWholeNames(layout: ListLayout): ListLayout {
   return { ...layout, body: body.map(({ line, cells }) => ({ line, cells: [cells.join(', ')] })) };
 }
 
-function checked(layout: ListLayout, head: TableRow): ListLayout {
-  const { file, body } = layout;
+function refuseExtraCells({ file, body }: ListLayout, head: TableRow): void {
   const row = body.find(({ cells }) => cells.slice(head.cells.length).some(Boolean));
-  if (row === undefined) return layout;
+  if (row === undefined) return;
   throw new ClassError(
     `${file}, line ${row.line} has ${row.cells.length} cells, but line ${head.line} has only ${head.cells.length} headings; add a heading, or put quotation marks around a cell that contains the separator`,
   );

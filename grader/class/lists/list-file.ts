@@ -12,14 +12,21 @@ export interface ListFileOptions {
   readonly print?: (line: string) => void;
 }
 
-/** @throws ClassError if a workbook cannot be read, or a text is not in the encoding. */
+/**
+ * Returns the content of a file as `readTable` can read it. An Excel workbook becomes text with tabs between its cells.
+ *
+ * @throws ClassError if a workbook cannot be read, or a text is not in the encoding.
+ */
 export async function asCsv(
   bytes: Buffer,
   file: string,
   { encoding, print }: ListFileOptions = {},
 ): Promise<Buffer> {
+  // `readTable` refuses such a file.
   if (bytes.length > TABLE_BYTES_MAX) return bytes;
-  if (bytes.toString('hex', 0, 4) !== '504b0304') {
+  // A workbook is a zip file.
+  const isZip = bytes.toString('hex', 0, 4) === '504b0304';
+  if (!isZip) {
     if (encoding === undefined) return bytes;
     const text = decoded(bytes, file, encoding);
     if (isUtf8(bytes) && !text.equals(bytes)) {
@@ -55,7 +62,7 @@ function decoded(bytes: Buffer, file: string, encoding: string): Buffer {
   }
 }
 
-/** The names of Windows that the standard lacks. */
+/** The standard's names for the Windows code pages that it does not know by their numbers. */
 const CODE_PAGES: ReadonlyMap<string, string> = new Map(
   Object.entries({ 874: 'windows-874', 932: 'sjis', 936: 'gbk', 949: 'euc-kr', 950: 'big5' }),
 );

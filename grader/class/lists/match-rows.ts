@@ -30,12 +30,23 @@ export interface RowMatch<Student> {
   readonly isByName: boolean;
 }
 
-/** Returns a match for each row. An id counts before a text, and a text before a name. */
+/**
+ * Returns a match for each row. Four rules are tried in order, from the most certain to the least:
+ *
+ * 1. The row and the student share an id of the same kind, such as a login.
+ * 2. The row's text is exactly the name of the student's submission.
+ * 3. The row's text is any id of the student, or one of the row's ids is the name of the submission.
+ * 4. They have the same name, or a text such as `lab-2a-ada` contains the other's name or id.
+ *
+ * A row keeps its first match. A rule does not match if an earlier rule has already given all its students to other
+ * rows.
+ */
 export function matchRows<Student extends NamedPerson>(
   rows: readonly NamedPerson[],
   students: readonly Student[],
 ): readonly RowMatch<Student>[] {
   const peopleOf = (all: readonly NamedPerson[]): Person[] => all.map(({ person }) => person);
+  // The Moodle numbers that have another name among the students than in the rows. They identify nobody.
   const foreign = foreignNumbers(peopleOf(students), peopleOf(rows));
   const graded = new NamedIndex(students, foreign);
   const listed = new NamedIndex(rows, foreign);
@@ -43,10 +54,12 @@ export function matchRows<Student extends NamedPerson>(
   const byAnyId = grouped(students, ({ id, person }) => [id, ...idsOf(person)].map(idKey));
   const unknown = students.filter(({ person }) => Object.keys(person).length === 0);
   const byOnlyId = grouped(unknown, ({ id }) => [idKey(id)]);
+  // For each row, the students whose fields or whose submission's name lead to that row.
   const inText = grouped(students, (student) => listed.find(student));
 
   const byName = (row: NamedPerson): readonly Student[] => {
     const namesakes = graded.namesakesOf(row);
+    // A name decides only if one student and one row have it. Several students are all returned, as an ambiguous match.
     if (namesakes.length > 1) return namesakes;
     return listed.namesakesOf(row).length > 1 ? [] : [...graded.find(row), ...inText(row)];
   };
@@ -55,7 +68,7 @@ export function matchRows<Student extends NamedPerson>(
     ({ id }) => exact(id),
     (row) =>
       [
-        // A number of a platform is known as such, and matches no id of another kind.
+        // If the text is from a column of Canvas ids or Moodle numbers, it must not match an id of another kind.
         ...(idsOf(row.person, PLATFORM_IDS).includes(row.id) ? [] : byAnyId(idKey(row.id))),
         // If nothing is known about a student, the name of the submission can be any id of the university.
         ...idsOf(row.person, ['login', 'email', 'student']).flatMap((id) => byOnlyId(idKey(id))),
@@ -115,7 +128,10 @@ export function grouped<Item, Key>(
   return (key) => (key === '' ? [] : (groups.get(key) ?? []));
 }
 
-/** The searches of `people.ts` among students or rows. */
+/**
+ * Runs the searches of `intake/people.ts`, which work on a `Person`, on students or rows. `identifiedBy` searches by
+ * id, `namesakesOf` by name, and `find` returns the one entry that fits by any means.
+ */
 class NamedIndex<Entry extends NamedPerson> {
   readonly #entries: ReadonlyMap<Person, Entry>;
   readonly #people: PeopleIndex;

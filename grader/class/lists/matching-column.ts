@@ -1,4 +1,9 @@
-/** Finds the column of a class list that has the names of the submissions, whatever its heading. */
+/**
+ * Finds the column of a class list that has the names of the submissions, whatever its heading.
+ *
+ * For example, the folders are named after GitHub logins, and the list has these under the unknown heading `Repo`. Each
+ * unused column is tried as a field, and the reading that gives the most submissions a student wins.
+ */
 import { ClassError } from '../class-error.ts';
 import { tidied, withClassList } from '../intake/list-match.ts';
 import type { ClassSubmission } from '../intake/submissions.ts';
@@ -23,9 +28,10 @@ export async function listMatching(
   choice: ColumnChoice,
   submissions: () => Promise<readonly ClassSubmission[]>,
 ): Promise<ClassList> {
-  const plain = attempt(table, choice);
+  const plain = tryReading(table, choice);
   const used = new Set([...(plain?.fields.values() ?? [])].map(({ at }) => at));
-  // A list can be refused only because all its headings are unknown.
+  // If the list was refused, its headings may just be unknown. Naming any column, here the first, makes `layoutOf`
+  // accept them.
   const columns = columnsOf(plain?.layout ?? layoutOf(table, [...choice.values(), '1']))
     .filter(({ at, heading }) => (plain === null ? heading !== '' : !used.has(at)))
     .filter(canIdentify)
@@ -35,9 +41,10 @@ export async function listMatching(
   let best = { list: plain, count: matchCount(all, plain) };
   for (const column of columns) {
     const fields = fieldsFor(column).filter((field) => !choice.has(field));
+    // Fields that have no column yet are tried first.
     for (const field of fields.sort((one, other) => isTaken(one) - isTaken(other))) {
       if (best.count === all.length) break;
-      const list = attempt(table, new Map([...choice, [field, `${column.at + 1}`]]));
+      const list = tryReading(table, new Map([...choice, [field, `${column.at + 1}`]]));
       const count = matchCount(all, list);
       if (count > best.count) best = { list, count };
     }
@@ -45,7 +52,7 @@ export async function listMatching(
   return best.list ?? classListOf(table, choice);
 }
 
-function attempt(table: CsvTable, choice: ColumnChoice): ClassList | null {
+function tryReading(table: CsvTable, choice: ColumnChoice): ClassList | null {
   try {
     return classListOf(table, choice);
   } catch (error) {
@@ -54,12 +61,16 @@ function attempt(table: CsvTable, choice: ColumnChoice): ClassList | null {
   }
 }
 
-/** False for points and row numbers, which occur in the names of files by chance. */
+/**
+ * True if a column can have ids or names. Points and row numbers cannot, although they occur in the names of files by
+ * chance.
+ */
 function canIdentify({ values }: ListColumn): boolean {
   const hasSmall = values.some((value) => /^(.|\d\d|\d+[.,]\d*[1-9]\d*)$/.test(value));
   return !hasSmall && areDistinct(values) && !mostMatch(values, DATE_OR_TIME);
 }
 
+/** The fields that a column can have, by the look of its cells. */
 function fieldsFor({ values }: ListColumn): readonly ListField[] {
   if (allMatch(values, EMAIL)) return ['email'];
   if (mostMatch(values, /\d{4}|^\P{L}+$/u)) return ['student', 'login'];

@@ -4,10 +4,13 @@ const DECIMAL_MARKS = ['.', ','] as const;
 
 export type DecimalMark = (typeof DECIMAL_MARKS)[number];
 
-/** Finds a number in a longer text, with all its separators, even unknown ones: half a number is a wrong one. */
+/**
+ * A pattern for a number in a longer text. It includes even unknown separators, so that `1·000` is refused later, and
+ * not read as 1.
+ */
 export const NUMBER_IN_TEXT = String.raw`\d(?:[^\w[\]<>]{0,2}\d)*`;
 
-/** Thousands have one separator throughout. India groups the digits above them in pairs. */
+/** The part before the decimal mark: plain digits, thousands with one separator throughout, or India's `1,00,000`. */
 const WHOLE = /^(\d*|[1-9]\d{0,2}([., '])(\d{3}\2)*\d{3}|[1-9]\d?(,\d\d)+,\d{3})$/;
 
 /** Returns the value of a text with this decimal mark; `null` if it has none. */

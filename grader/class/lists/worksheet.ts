@@ -1,4 +1,9 @@
-/** The columns of Moodle's grading worksheet. Its headings depend on the language of the site, but its cells do not. */
+/**
+ * Recognizes Moodle's grading worksheet, and finds its columns. The headings depend on the language of the site, so the
+ * cells decide. A row looks like this, with the identifier first, and the grade directly before the maximum grade:
+ *
+ *     Participant 1234501,Ada Lovelace,Submitted for grading,80.00,100.00,Yes,"30 November 2026, 10:15 PM"
+ */
 import { ClassError } from '../class-error.ts';
 import { areParticipants, filledCells, isSummary, mostMatch, widthOf } from './cells.ts';
 import { numbersIn } from './numbers.ts';
@@ -59,7 +64,8 @@ function examine({ file, rows: all }: CsvTable): Worksheet | string {
   if (stray !== undefined) {
     return `${cellName(file, stray, identifier)}: ${inQuotes(stray.cells[identifier] ?? '')} is not an identifier such as "Participant 1234501"`;
   }
-  // Spreadsheets save `100.00` as `100`.
+  // The maximum grade is a column that mostly has numbers above 0. Without a known heading, it is the last such column
+  // that follows a column of grades. Any number counts, because spreadsheets save `100.00` as `100`.
   const numbers = columns.map((cells) => cells.map((cell) => numbersIn(cell)[0]));
   const filled = numbers.flatMap((cells, at) =>
     cells.filter(Boolean).length >= cells.length / 2 ? at : [],
@@ -73,6 +79,7 @@ function examine({ file, rows: all }: CsvTable): Worksheet | string {
   if (maximum === -1 || !mostMatch(columns[grade] ?? [], GRADE_CELL)) {
     return `${file}, line ${head.line}: no column has the maximum grade, directly right of the grades`;
   }
+  // All rows must have the same maximum grade.
   const most = columns[maximum]?.find((cell) => numbersIn(cell).some(Boolean)) ?? '';
   const isMost = (cell: string): boolean =>
     numbersIn(cell).some((value) => numbersIn(most).includes(value));
@@ -80,6 +87,7 @@ function examine({ file, rows: all }: CsvTable): Worksheet | string {
   if (odd !== undefined) {
     return `${cellName(file, odd, maximum)}: ${inQuotes(odd.cells[maximum] ?? '')} is not the maximum grade ${most}`;
   }
+  // The time of the submission is the first column of times after it. Moodle writes `-` for no submission.
   const submitted = columns.findIndex(
     (cells, at) => at > maximum && mostMatch(cells, /^-$|\d[:.]\d\d/),
   );

@@ -17,6 +17,10 @@ export interface CellContext {
 
 const DAYS_TO_1904 = 1462;
 
+/**
+ * Returns the text of a cell. In the XML, a cell has its value in `v`, its formula in `f`, or an inline string in `is`.
+ * Its type is `n` (number), `s` (index of a shared string), `str` (text from a formula), `b` (Boolean) or `d` (date).
+ */
 export function cellText(
   cell: XmlElement,
   { strings, formats, is1904, isUncalculated }: CellContext,
@@ -33,6 +37,7 @@ export function cellText(
   if (isMissing) return '';
   if (type === 's') return strings[Number(value)] ?? refuse('refers to a text that is missing');
   if (type === 'b') return /^(1|true)$/i.test(value) ? 'TRUE' : 'FALSE';
+  // A time of day without a date is stored on the calendar's day zero, at the end of 1899.
   if (type === 'd') return value.replace(/(?<=\d)T/, ' ').replace(/^1899-12-3\d |Z$/g, '');
   if (type !== 'n' || !Number.isFinite(Number(value))) return unescaped(value);
   return numberText(Number(value), formats[Number(style)] ?? 'General', is1904);
@@ -45,6 +50,7 @@ export function stringOf(item: XmlElement): string {
     .join('');
 }
 
+/** Decodes the escapes of characters, such as `_x000D_`. */
 function unescaped(text: string): string {
   return text.replace(/_x([\dA-Fa-f]{4})_/g, (_, code) => String.fromCharCode(Number(`0x${code}`)));
 }
@@ -62,6 +68,7 @@ const REGIONAL_FORMATS: Readonly<Record<number, string>> = {
   81: 'd/m/yy',
 };
 
+/** Returns the number format of each style, such as `yyyy-mm-dd`. A cell refers to its style by index. */
 export function formatsOf(styles: XmlElement | null): readonly string[] {
   const own = below(styles, 'numFmts', 'numFmt').map(({ attributes }) => attributes);
   const codes = new Map(own.map(({ numFmtId, formatCode }) => [numFmtId, formatCode]));
@@ -72,7 +79,10 @@ export function formatsOf(styles: XmlElement | null): readonly string[] {
   });
 }
 
-/** Unlike a sheet, writes all dates in one notation and rounds no number, because that could change a grade. */
+/**
+ * Writes a number as the date, time, percentage or id that its format makes of it. Unlike a spreadsheet, it writes all
+ * dates in one notation and rounds no number, because that could change a grade.
+ */
 function numberText(value: number, code: string, is1904: boolean): string {
   const { type, isDate, maxDecimals } = getFormatInfo(code);
   if (isDate && /\[(h+|m+|s+)\]/i.test(code)) return format('[h]:mm:ss', value);

@@ -50,13 +50,16 @@ export function gridOf(
   return { rows, hidden: [...hidden] };
 }
 
-/** Gives the text of a merged cell, such as `A2:B3`, to each of its rows that has other cells, in its first column. */
+/**
+ * Copies the text of a merged cell, such as `A2:B3`, into each row that it spans. So a group's name that spans its
+ * members counts for each of them. The text goes into the first column, and otherwise empty rows stay empty.
+ */
 function fillMerged(rows: readonly string[][], range: string): void {
   const [first, last] = range.split(':').map(placeOf);
   if (!first || !last) return;
   const [[top, left], [bottom, right]] = [first, last];
   const text = rows[top]?.[left] ?? '';
-  // A heading that is two rows high would become a student.
+  // A heading that is two rows high is not copied, because its second row would become a student.
   const isHeading =
     rows.slice(0, TITLE_ROWS_MAX + 1).findIndex((cells) => meaningOf(cells[left] ?? '')) === top;
   for (const [at, cells] of rows.slice(top, bottom + 1).entries()) {
@@ -70,6 +73,7 @@ function fillMerged(rows: readonly string[][], range: string): void {
 function placeOf(address = ''): readonly [row: number, column: number] | null {
   const [, letters, digits] = /^\$?([a-z]{1,3})\$?([1-9]\d*)$/i.exec(address) ?? [];
   if (letters === undefined) return null;
+  // In base 36, `A` is 10. Minus 9, the letters count from 1.
   const column = [...letters].reduce((sum, one) => 26 * sum + Number.parseInt(one, 36) - 9, 0);
   return [Number(digits) - 1, column - 1];
 }
