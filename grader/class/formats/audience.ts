@@ -1,4 +1,4 @@
-/** The audience of results. */
+/** Names the readers of results. Each of them may see a different amount of the hidden tests. */
 import type { Results } from './results.ts';
 
 /** A student before the due date, a student after it, and the staff; see `redact.ts`. */

@@ -109,7 +109,10 @@ function columnOf({ id, title }: LabGrade): string {
   return `Lab ${id} ${title}`;
 }
 
-/** One line each: the note, the losses, the failures, the number of scenarios that were not judged, and the closing. */
+/**
+ * Returns the text of a lab's feedback cell. Each of these gets a line: the note to the student, each loss of points,
+ * each failure, the number of scenarios that were not judged, and the closing lines with the grade.
+ */
 function feedbackOf(lab: LabGrade, submission: string, context: FormatContext): string {
   const tests = testResultsOfLab(lab, context);
   const failed = tests.filter(({ status }) => status === 'failed');

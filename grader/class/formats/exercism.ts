@@ -11,8 +11,9 @@ import {
 import { atMost, jsonDocument } from './text.ts';
 
 const BYTES_MAX = 500_000;
+/** The maximum size of the document's own message, in bytes. */
 const MESSAGE_LENGTH_MAX = 65_535;
-/** The maximum length of a message, in characters. */
+/** The maximum length of a test's message in characters, without and with a report. */
 const TEST_MESSAGE_LENGTH_MAX = 2_000;
 const REPORT_LENGTH_MAX = 10_000;
 /** The maximum size of a character in UTF-8, in bytes. */
@@ -31,6 +32,7 @@ export function exercism(results: Results, context: FormatContext): string {
       version: 3,
       status: first === undefined ? 'pass' : 'fail',
       message: null,
+      // Exercism shows only the first failure, so that one keeps its text even if `fitInto` has cut it.
       tests: shown.map((test) => testOf(test.scenario === first?.scenario ? first : test, results)),
     }),
   );

@@ -20,7 +20,10 @@ import {
 /** The reporter reads an environment variable, which Linux limits to 131,072 bytes with its name. */
 const BYTES_MAX = 130_000;
 
-/** GitHub's runner reads `::` and `##[` in a log as commands, and a report quotes the submission. */
+/**
+ * GitHub's runner reads `::` and `##[` in a log as commands. A report quotes the submission, so a space is put into
+ * these.
+ */
 const COMMAND_START = /:(?=:)|#(?=#\[)/g;
 
 export function githubClassroom(results: Results, context: FormatContext): string {
@@ -57,7 +60,9 @@ function write(results: Results, tests: readonly TestResult[]): string {
   return `${base64(JSON.stringify(document))}\n`;
 }
 
-/** A test without points for the note on older conversions. */
+/**
+ * Returns a test without points that carries the note for a service in Go that needs the conversions of an older kit.
+ */
 function noteOf({ id, scenarios }: LabGrade): readonly object[] {
   const message = conversionsNote(scenarios).join('\n');
   if (message === '') return [];

@@ -27,11 +27,11 @@ export function gradescope(results: Results, context: FormatContext): string {
   return jsonDocument({
     score: results.earned,
     output: [
-      ...sums(redactFor('student', results)),
+      ...pointLines(redactFor('student', results)),
       ...loadingErrorTexts(results),
       interruptionText(results),
       withoutEscapes(context.notes?.get(results.submission) ?? ''),
-      ...before(context),
+      ...bestEarlierLine(context),
     ]
       .filter((line) => line !== '')
       .join('\n'),
@@ -60,7 +60,7 @@ const VISIBILITY: Readonly<Record<Audience, string>> = {
   staff: 'hidden',
 };
 
-function sums({ earned, points, labs }: Results): string[] {
+function pointLines({ earned, points, labs }: Results): string[] {
   return [
     `${earned} of ${points} points`,
     ...labs.flatMap((lab) => {
@@ -74,8 +74,8 @@ function sums({ earned, points, labs }: Results): string[] {
   ];
 }
 
-/** The best earlier score, because students can choose on the platform which submission counts. */
-function before({ earlier = [] }: FormatContext): string[] {
+/** States the best earlier score, because students can choose on the platform which submission counts. */
+function bestEarlierLine({ earlier = [] }: FormatContext): string[] {
   const [first, ...others] = earlier;
   if (first === undefined) return [];
   const best = others.reduce((one, other) => (other.score >= one.score ? other : one), first);

@@ -11,7 +11,7 @@ import { jsonDocument, withoutEscapes } from './text.ts';
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/os/schemas/sarif-schema-2.1.0.json';
 
-/** Results do not say which file a lab judges. */
+/** The ids of the labs that judge the service's file. The results do not name the file, so the id must tell. */
 const SERVICE_LAB = /^3[A-Z]$/;
 
 const RULES = {
@@ -49,7 +49,7 @@ function findingsOf(
   });
   const byText = new Map(errors.map((error) => [withoutEscapes(error.text), error]));
   const findings = [...byText].flatMap(([text, { verdict, main }]) =>
-    found(text, main).map((finding) => ({ ...finding, verdict })),
+    parseFindings(text, main).map((finding) => ({ ...finding, verdict })),
   );
   return findings.map(({ file, line, message, verdict }) => ({
     ruleId: verdict === 'forbidden' ? 'forbidden' : 'crashed',
@@ -73,9 +73,10 @@ interface SarifFinding {
 }
 
 /**
- * Parses the loader's text. A line without a file belongs to the finding before it, or else to the main file that it is about.
+ * Splits the loader's text into findings. A line such as `raft.ts:12: message` begins one, and other lines continue it.
+ * If the first line has no such place, it is about `main`, unless it names `kv.ts` or a TLA+ module.
  */
-function found(text: string, main: string): readonly SarifFinding[] {
+function parseFindings(text: string, main: string): readonly SarifFinding[] {
   const findings: SarifFinding[] = [];
   for (const line of text.split('\n')) {
     const place = /^(\S+\.(?:[mc]?[jt]s|json|tla|go)):(\d+): (.*)$/.exec(line);
@@ -94,7 +95,7 @@ function found(text: string, main: string): readonly SarifFinding[] {
 
 /** Returns a relative reference, or a `file:` URI if the folder is absolute. */
 function uriOf(folder: string, name: string): string {
-  // The place of a ready module can be its file.
+  // A submission can be a single WebAssembly module. `folder` is then the path of that file.
   const file = folder.endsWith('.wasm') ? '' : name;
   const [root = '', drive] = /^(?:([a-z]:)?[\\/])?/i.exec(folder) ?? [];
   const path = withoutEscapes(`${folder.slice(root.length)}/${file}`)

@@ -11,6 +11,7 @@ export function worstFirst(tests: readonly TestResult[]): TestResult[] {
   const scenarios = failed.map(({ scenario }) => scenario);
   const ranked = failed.map((test) => {
     const { id } = test.scenario;
+    // A basic scenario also costs the points of those that were not judged because of it.
     const cost = lostBy(scenarios.filter((one) => one.id === id || one.failedBasis === id));
     const unsafe = Number(test.lab.cap !== null && isSafetyRule(test.run?.rule));
     return { test, cost, unsafe, reported: Number(test.hasReport) };
