@@ -36,13 +36,15 @@ export function asCurrentVersion(document: unknown): unknown {
 export function withLaterFields(document: Results, stored: unknown): Results {
   const version = isRecord(stored) ? Number(stored['version']) : 6;
   const results = version < 4 ? withFields(document) : document;
-  // Version 2 does not tell the release. Results without a Node.js were played before 0.4.0, and only rescored later.
+  // The `base` of a lab is looked up by the release that graded it, so that release must be known. Two releases wrote
+  // version 2. Results without a Node.js were graded before 0.4.0, and only got a later version when they were
+  // rescored.
   return (version === 3 || version === 4) && results.node !== null
     ? withBases(results, version)
     : results;
 }
 
-/** Adds the field of version 5, from the release that wrote this version. */
+/** Adds each lab's `base`, which version 5 introduced. It is taken from the release that wrote this version. */
 function withBases(results: Results, version: number): Results {
   const labs = results.labs.map((lab): LabGrade => {
     const [base] = releasedBases(lab, version);
@@ -67,6 +69,7 @@ function withFields(results: Results): Results {
   return { ...results, labs };
 }
 
+/** Recovers `unfinished` and `file` from the text of a verdict. Only a run without events can have them. */
 function runWithFields(run: RunVerdict): RunVerdict {
   const { events, verdict, text } = run;
   if (events > 0) return run;
