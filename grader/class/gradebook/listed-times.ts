@@ -263,8 +263,8 @@ function matchTimes(
     person: row.person,
   }));
   const first = match(distinct);
-  // Once `matchRows` has found a student by one kind of id, it gives them no row with a weaker kind. But one row can have
-  // their login, and another the name of their submission. So the rows without a student get a second pass.
+  // Once `matchRows` has found a student by one kind of id, it gives them no row with a weaker kind. But one row can
+  // have their login, and another the name of their submission. So the rows without a student get a second pass.
   const second = match(distinct.filter((row) => first.get(keyOf(row))?.students.length === 0));
   return (row) => {
     const found = first.get(keyOf(row));

@@ -217,7 +217,7 @@ function refuseSameHeading(file: string, [field, one]: Claim, other: ListColumn)
 
 /**
  * Decides what a column such as `Name` means if the list also has a column for a part of the name. Beside both parts,
- * it is not needed. Beside one part, it is the other part, unless its cells include the first.
+ * it is not needed. Beside one part, it is the whole name if its cells contain that part, and otherwise the other part.
  *
  * For example, `Name` is the last name beside `Vorname`, and `Nombre` is the first name beside `Apellidos`.
  */
