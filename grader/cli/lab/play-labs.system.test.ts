@@ -28,10 +28,10 @@ describe('a lab', () => {
       2B.14 new-term-deletes-nothing: A new term alone deletes no entry
         s1 voted for s3 in term 3, but the log of s3 is older. Last entries: s3 (none), s1 (index 3, term
         1).
-        Look at skeleton/log.ts:144 (isUpToDate) and skeleton/election.ts:93, where #5 computed
+        Look at skeleton/log.ts:146 (isUpToDate) and skeleton/election.ts:100, where #5 computed
         voteGranted.
-         144 │ return true;
-          93 │ const grant = thisTerm && voteFree && logOk;
+         146 │ return true;
+         100 │ const grant = thisTerm && voteFree && logOk;
              │   thisTerm = true; voteFree = true; logOk = true
         Rule: A vote goes only to a candidate whose log is at least as up to date as the voter's. (§5.4.1,
         Figure 2 "RequestVote RPC, receiver 2")
@@ -163,8 +163,8 @@ describe('saved schedules', () => {
 
       schedules/two-votes.json saved-run: A run that failed before must not fail again
         s1 voted for s3 in term 1, but had already voted for s2 in that term.
-        Look at election.ts:93, where #5 computed voteGranted.
-          93 │ const grant = thisTerm && voteFree && logOk;
+        Look at election.ts:100, where #5 computed voteGranted.
+         100 │ const grant = thisTerm && voteFree && logOk;
              │   thisTerm = true; voteFree = true; logOk = true
         Rule: Each server votes for at most one candidate in a given term. (§5.2)
 
@@ -184,56 +184,56 @@ describe('saved schedules', () => {
           s1      follower  1     s3    0            election  empty
 
         Your code in #5 (▌ ran, · skipped, ← values):
-          handleRequestVoteRequest, election.ts:81
-            81   export function handleRequestVoteRequest(
-            82     state: ServerState,
-            83     m: RequestVoteRequest,
-            84     env: Environment,
-            85   ): Step {
-            86 ▌   const s = updateTerm(state, m);
-            87 ▌   assert(m.term <= s.currentTerm, 'updateTerm runs first');
+          handleRequestVoteRequest, election.ts:88
+            88   export function handleRequestVoteRequest(
+            89     state: ServerState,
+            90     m: RequestVoteRequest,
+            91     env: Environment,
+            92   ): Step {
+            93 ▌   const s = updateTerm(state, m);
+            94 ▌   assert(m.term <= s.currentTerm, 'updateTerm runs first');
                ← m.term = 1; s.currentTerm = 1
-            88 ▌   if (isDisregarded(state, m, env)) · return { state, effects: [] }; // lab 2E
+            95 ▌   if (isDisregarded(state, m, env)) · return { state, effects: [] }; // lab 2E
                ← isDisregarded(state, m, env) = false
-            89
-            90 ▌   const thisTerm = m.term === s.currentTerm;  ← m.term = 1; s.currentTerm = 1
-            91 ▌   const voteFree = true;
-            92 ▌   const logOk = isUpToDate({ term: m.lastLogTerm, index: m.lastLogIndex }, s);
+            96
+            97 ▌   const thisTerm = m.term === s.currentTerm;  ← m.term = 1; s.currentTerm = 1
+            98 ▌   const voteFree = true;
+            99 ▌   const logOk = isUpToDate({ term: m.lastLogTerm, index: m.lastLogIndex }, s);
                ← m.lastLogTerm = 0; m.lastLogIndex = 0; isUpToDate(…) = true
-            93 ▌   const grant = thisTerm && voteFree && logOk;
+           100 ▌   const grant = thisTerm && voteFree && logOk;
                ← thisTerm = true; voteFree = true; logOk = true
-            94
-            95 ▌   const next = grant && s.votedFor !== m.from ? { ...s, votedFor: m.from } : s;
+           101
+           102 ▌   const next = grant && s.votedFor !== m.from ? { ...s, votedFor: m.from } : s;
                ← grant = true; s.votedFor = "s2"; m.from = "s3"
-            96 ▌   return {
-            97 ▌     state: next,
-            98 ▌     effects: [
-            99 ▌       ...persistIfChanged(state, next),  ← persistIfChanged(state, next) = [1 item]
-           100 ▌       ...timersAfter(state, next, { restart: grant }, env),
+           103 ▌   return {
+           104 ▌     state: next,
+           105 ▌     effects: [
+           106 ▌       ...persistIfChanged(state, next),  ← persistIfChanged(state, next) = [1 item]
+           107 ▌       ...timersAfter(state, next, { restart: grant }, env),
                ← grant = true; timersAfter(…) = [1 item]
-           101 ▌       send({
-           102 ▌         type: 'RequestVoteResponse',
-           103 ▌         from: env.id,  ← env.id = "s1"
-           104 ▌         to: m.from,  ← m.from = "s3"
-           105 ▌         term: next.currentTerm,  ← next.currentTerm = 1
-           106 ▌         voteGranted: grant,  ← grant = true
-           107         }),
-           108       ],
-           109     };
-           110   }
-          timersAfter, term.ts:86
-            86   export function timersAfter(
-            87     before: ServerState,
-            88     after: ServerState,
-            89     rule: TimerRule,
-            90     env: Environment,
-            91   ): readonly Effect[] {
-            92 ▌   const lostLead = before.role === 'leader' && after.role !== 'leader';
+           108 ▌       send({
+           109 ▌         type: 'RequestVoteResponse',
+           110 ▌         from: env.id,  ← env.id = "s1"
+           111 ▌         to: m.from,  ← m.from = "s3"
+           112 ▌         term: next.currentTerm,  ← next.currentTerm = 1
+           113 ▌         voteGranted: grant,  ← grant = true
+           114         }),
+           115       ],
+           116     };
+           117   }
+          timersAfter, term.ts:90
+            90   export function timersAfter(
+            91     before: ServerState,
+            92     after: ServerState,
+            93     rule: TimerRule,
+            94     env: Environment,
+            95   ): readonly Effect[] {
+            96 ▌   const lostLead = before.role === 'leader' && after.role !== 'leader';
                ← before.role = "follower"
-            93 ▌   if (lostLead) · return [cancelTimer('heartbeat'), armElectionTimer(env)];
+            97 ▌   if (lostLead) · return [cancelTimer('heartbeat'), armElectionTimer(env)];
                ← lostLead = false
-            94 ▌   return rule.restart ? [armElectionTimer(env)] : nothing;  ← rule.restart = true
-            95   }
+            98 ▌   return rule.restart ? [armElectionTimer(env)] : nothing;  ← rule.restart = true
+            99   }
 
         Verdict: wrong (one-vote-per-term). This is unsafe, so it caps your points.
         Two candidates can both count this server and win the term. They then commit different commands at
