@@ -7,7 +7,7 @@ export interface WasmBundle {
   readonly name: string;
   /** The module, in base 64. */
   readonly wasm: string;
-  /** Only if the kit has built the module from Go. It then has probes. */
+  /** Only if the kit has built the module from Go. The module then has probes, which record the blocks that run. */
   readonly source?: GoSource;
 }
 
@@ -17,21 +17,21 @@ export function isWasm(code: CompiledCode): code is WasmBundle {
   return 'wasm' in code;
 }
 
-/** Statements that run together. */
+/** Consecutive statements of Go that always run together. Each block has one probe. */
 export interface GoBlock {
   readonly file: string;
   readonly line: number;
-  /** Without comments and strings. */
+  /** The text of the block, without comments and strings. */
   readonly code: string;
   readonly statements: number;
 }
 
 /** The source of a module, for reports. */
 export interface GoSource {
-  /** Without comments and strings. */
+  /** The text of each file by its name, without comments and strings. */
   readonly files: Readonly<Record<string, string>>;
   /** The same files as the student wrote them. */
   readonly texts: GoSource['files'];
-  /** By the numbers of their probes. */
+  /** The index of a block is the number of its probe. */
   readonly blocks: readonly GoBlock[];
 }

@@ -1,7 +1,9 @@
 /**
  * Bundles a submission's folder into one piece of code, without running any of it.
  *
- * The result is plain data, which can be sent to another process. `load` (load.ts) turns it into servers.
+ * esbuild joins the files into one script. Then `checked.ts` refuses forbidden names, and inserts the loop guard: a
+ * counter that stops endless loops. The result is plain data, which can be sent to another process. `load` (load.ts)
+ * turns it into servers.
  */
 import { readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
@@ -75,6 +77,8 @@ export interface BundleOptions {
 export class UnusedEdit extends Error {}
 
 /**
+ * Compiles a folder into checked code with the loop guard.
+ *
  * @throws {@link SubmissionError} for a missing main file, a syntax error, and forbidden imports or names.
  * @throws InstallationError if the compiler cannot start.
  * @throws Error if an edit cannot be applied.
@@ -88,7 +92,8 @@ export async function bundle(folder: string, options: BundleOptions = {}): Promi
 }
 
 /**
- * Bundles a folder without the loop guard, for code comparison. The source map is in JSON.
+ * Joins the files of a folder into one script, without the loop guard. This is the first half of `bundle`. The search
+ * for copied code uses it alone.
  *
  * @throws The same errors as `bundle`, except that forbidden names are not checked.
  */
@@ -106,7 +111,7 @@ export async function scriptOf(
   const result = await runEsbuild({ root, main, plugin, minify }).catch((error: unknown) => {
     if (!isBuildFailure(error)) throw error;
     for (const { detail } of error.errors) if (isDenial(detail)) blameMachine(detail);
-    // An error in any other file could quote a secret.
+    // Report only the errors in files that the plugin has loaded. An error in any other file could quote a secret.
     const isOwn = ({ location }: Message): boolean =>
       location === null || loaded.has(resolve(root, location.file));
     throw compileError(error.errors.filter(isOwn).map(problemOf));
@@ -115,7 +120,7 @@ export async function scriptOf(
     if (!loaded.has(path))
       throw new UnusedEdit(`an edit names ${file}, but ${main} never imports it`);
   }
-  // The files load in any order.
+  // Keep the student's own files, without the contract. Sort them, because esbuild loads them in any order.
   const own = Object.entries(sources)
     .filter(([file]) => !/^(\.\.|contract)\//.test(file))
     .sort();
@@ -234,7 +239,11 @@ function refusal(file: string, text: string): OnLoadResult {
   return { errors: [{ text, location: { file, line: 1 } }] };
 }
 
-/** @param file - The name of the file in errors. */
+/**
+ * Returns the text of a file for esbuild, or its errors: a computed import, or invalid syntax.
+ *
+ * @param file - The name of the file in errors.
+ */
 async function loadSource(path: string, file: string, text: string): Promise<OnLoadResult> {
   try {
     const input = await bundlerInput(path, text, extname(path).replace(/^\.m?/, '') as Loader);
@@ -295,7 +304,7 @@ function isBuildFailure(error: unknown): error is BuildFailure {
   return error instanceof Error && 'errors' in error && Array.isArray(error.errors);
 }
 
-/** Files outside the submission are never quoted. */
+/** Converts an error of esbuild. It quotes the faulty line only if the file belongs to the submission. */
 function problemOf({ text, location }: Message): CompileProblem {
   if (location === null) return { text, where: null, lineText: '' };
   const { file, line, lineText } = location;

@@ -13,7 +13,10 @@ import { type Loader, transform } from 'esbuild';
 /** The options that decide how esbuild reads a file. The submission's tsconfig.json must not change them. */
 export const LANGUAGE = { target: 'es2023', tsconfigRaw: '{}', logLevel: 'silent' } as const;
 
-/** Each pattern matches one letter of a word that can be a part of a computed import. */
+/**
+ * The words that a computed import needs. Each pattern matches only one letter of its word, so that `bundlerInput` can
+ * replace that letter: `require` becomes `§equire`.
+ */
 const SUSPECTS: readonly RegExp[] = [
   // `import` as a function, except with a plain path
   /\bi(?=mport\s*[^\s\w{*'"])(?!mport\(['"][\w./-]*['"]\))/,
@@ -34,17 +37,19 @@ export async function bundlerInput(
   text: string,
   loader: Loader,
 ): Promise<{ readonly contents: string; readonly loader: Loader } | null> {
-  // The text keeps its length, so that positions in it stay correct.
+  // esbuild ignores the comment with this spelling. The text keeps its length, so that positions in it stay correct.
   const contents = text.replace(/([#@]) sourceMappingURL=/g, '$1 sourceMappingUrl=');
   const options = { ...LANGUAGE, loader, sourcefile: basename(path) };
-  // `§` is a syntax error, except in comments and strings. If the marked text compiles, no suspect word is in the code.
+  // A quick test comes first: put `§` into each suspect word. `§` is a syntax error, except in comments and strings. So
+  // if the marked text still compiles, no suspect word is in the code.
   const marked = contents.replace(SUSPECT, '§');
   const isHarmless =
     loader === 'json' ||
     marked === contents ||
     (await transform(marked, options).catch(() => null)) !== null;
   if (isHarmless) return { contents, loader };
-  // The bundler gets the code that was checked, because `transform` removes dead code that the bundler would resolve.
+  // Otherwise compile the file to JavaScript, and search its syntax tree. The bundler then gets this JavaScript and not
+  // the original, because `transform` removes dead code, whose imports the bundler would still resolve.
   const { code } = await transform(contents, { ...options, sourcemap: 'inline' });
   return hasComputedImport(code) ? null : { contents: code, loader: 'js' };
 }

@@ -14,7 +14,7 @@ export const TOO_LARGE = 'the code is too large, or has too deeply nested statem
 export const COMPUTED_IMPORT =
   '`import()` and `require()` must not compute their paths. Use `import ... from` at the top of the file.';
 
-/** Refuses forbidden names and inserts the loop guard. */
+/** Refuses forbidden names in a bundled script, and inserts the loop guard, the counter that stops endless loops. */
 export function checked(script: string, sourceMap: string): Instrumented {
   let forbidden: readonly ForbiddenUse[];
   let instrumented: Instrumented;

@@ -1,6 +1,9 @@
 /**
- * The expressions that copy data, and their costs. Such an expression can take as long as thousands of ticks, so a loop
- * around it would meet a limit of time or memory before that of the ticks.
+ * Finds the expressions that copy data, such as `[...log]`, and estimates their costs.
+ *
+ * The loop guard (`instrument.ts`) stops an endless loop by counting ticks: one for each iteration and each call. But
+ * one copy can take as long as thousands of ticks. So an endless loop that copies would run out of time or memory
+ * before it runs out of ticks. The guard therefore also adds up the costs of the copies in each call of a handler.
  */
 import type { AnyNode, CallExpression, NewExpression, Node, Program } from 'acorn';
 import { simple } from 'acorn-walk';
@@ -11,9 +14,11 @@ export const COPY_COST_MAX = 20_000_000;
 export const FREE_COPIES = 16;
 
 /**
- * The code of an object with a cost function for each kind of copy. Small objects are cheap, because correct code may
- * copy each entry of a long log many times. A collection that grows is copied too; `push` and `unshift` get its new
- * length. The built-ins are parameters, because a compartment reads global names slowly.
+ * JavaScript that the guard puts in front of a submission. It creates an object with a cost function for each {@link
+ * CopyKind}. Each function gets the value of the copying expression, and returns its cost.
+ *
+ * Small objects are cheap, because correct code may copy each entry of a long log many times. The built-ins are
+ * parameters, because global names are slow to read in the sandbox.
  */
 export const COSTS = `((Array, Map, Math, Object, Set) => {
   const isObject = (value) => typeof value === "object" && value !== null;
@@ -44,6 +49,15 @@ export const COSTS = `((Array, Map, Math, Object, Set) => {
   };
 })(Array, Map, Math, Object, Set)`.replace(/\n */g, '');
 
+/**
+ * The kinds of copies:
+ *
+ * - `elements`: a shallow copy of an array.
+ * - `fields`: a shallow copy of an object, a `Map` or a `Set`.
+ * - `nested`: a deep copy, or a conversion from or to a string.
+ * - `push`, `add` and `unshift`: a collection grows, for which V8 sometimes copies it. The value of a call of `push` or
+ *   `unshift` is the new length.
+ */
 type CopyKind = 'elements' | 'fields' | 'nested' | 'push' | 'add' | 'unshift';
 
 /** The built-ins that copy. Those with a callback, such as `map`, already count a tick for each element. */
@@ -58,19 +72,20 @@ const CALLEES: readonly (readonly [CopyKind, RegExp])[] = [
   ['unshift', /\.unshift$/],
 ];
 
+/** A place in the code that copies data. */
 export interface CopySite {
-  /** An expression whose value decides the cost, or the declaration of `rest`. */
+  /** The expression whose value decides the cost. For `const [first, ...rest] = log`, it is the declaration. */
   readonly node: Node;
   readonly kind: CopyKind;
-  /** The last name in a pattern such as `[first, ...rest]`. */
+  /** Only for such a declaration: the name of the variable that gets the copy. */
   readonly rest?: string;
 }
 
-/** Returns inner copies before outer ones. */
+/** Returns all places in a script that copy data. Of two nested ones, the inner one comes first. */
 export function copiesIn(program: Program): readonly CopySite[] {
   const sites: CopySite[] = [];
   const isSpread = (node: AnyNode | null): boolean => node?.type === 'SpreadElement';
-  const call = (node: CallExpression | NewExpression): void => {
+  const addIfCopying = (node: CallExpression | NewExpression): void => {
     const name = nameOf(node.callee);
     const [kind] = CALLEES.find(([, names]) => names.test(name)) ?? [];
     if (kind) sites.push({ node, kind });
@@ -88,11 +103,11 @@ export function copiesIn(program: Program): readonly CopySite[] {
         else if (at > 0 && nameOf(node.callee) === 'Object.assign')
           sites.push({ node: one, kind: 'fields' });
       }
-      if (!isOptional(node)) call(node);
+      if (!isOptional(node)) addIfCopying(node);
     },
-    NewExpression: call,
+    NewExpression: addIfCopying,
     ChainExpression({ expression }) {
-      if (expression.type === 'CallExpression') call(expression);
+      if (expression.type === 'CallExpression') addIfCopying(expression);
     },
     VariableDeclarator(node) {
       const { id, init } = node;
@@ -106,14 +121,17 @@ export function copiesIn(program: Program): readonly CopySite[] {
   return sites;
 }
 
-/** Such as `JSON.parse`, or `.slice` for `f().slice`. */
+/** Returns the name of a called function, such as `JSON.parse`. For `f().slice`, it is `.slice`. */
 function nameOf(node: AnyNode): string {
   if (node.type === 'Identifier') return node.name;
   const isNamed = node.type === 'MemberExpression' && !node.computed;
   return isNamed ? `${nameOf(node.object)}.${nameOf(node.property)}` : '';
 }
 
-/** True if a `?.` can skip the node. Brackets around it would keep that `?.` from skipping the rest of the chain. */
+/**
+ * True if the node follows a `?.`, as `log?.slice()` does in `log?.slice().length`. The guard must not wrap such a
+ * call, because `(log?.slice()).length` throws if `log` is undefined.
+ */
 function isOptional(node: AnyNode): boolean {
   if (node.type === 'CallExpression') return node.optional || isOptional(node.callee);
   return node.type === 'MemberExpression' && (node.optional || isOptional(node.object));

@@ -1,29 +1,37 @@
-/** The texts that the loop guard inserted into the code. `instrument.ts` inserts them. */
+/**
+ * Records the texts that `instrument.ts` inserts into a script to stop endless loops (the "loop guard").
+ *
+ * With this record, a position in a stack trace can be mapped back to the original script, and the guard can be
+ * removed.
+ */
 
 /** An offset in the code and the text to insert there. */
 export interface Patch {
   readonly at: number;
   readonly text: string;
-  /** The shorter text at that offset whose place it takes. */
+  /** If the patch replaces text: the original text at that offset. It is shorter than `text`. */
   readonly replaced?: string;
 }
 
 /** An applied patch: 1-based line, 0-based column in the original code, added length. */
 export type Insertion = readonly [line: number, column: number, length: number, replaced?: string];
 
-/** Maps a column in the instrumented code back to the original column. */
+/**
+ * Maps a column in the instrumented code back to the original column. A column inside an inserted text becomes the
+ * place of that insertion.
+ */
 export function columnBefore(
   position: { readonly line: number; readonly column: number },
   insertions: readonly Insertion[],
 ): number {
-  let moved = 0;
+  let addedSoFar = 0;
   for (const [line, column, length] of insertions) {
     if (line !== position.line) continue;
-    if (position.column < column + moved) break;
-    if (position.column < column + moved + length) return column;
-    moved += length;
+    if (position.column < column + addedSoFar) break;
+    if (position.column < column + addedSoFar + length) return column;
+    addedSoFar += length;
   }
-  return position.column - moved;
+  return position.column - addedSoFar;
 }
 
 /** Returns the script from which `instrument` made this code. */

@@ -4,7 +4,11 @@
  * A time limit would depend on the speed of the machine. So the bundled code counts a tick for each loop iteration and
  * each function call. After `TICKS_PER_CALL_MAX` ticks in one handler call, it throws an error named `EndlessLoop`. If
  * the code catches it, the next tick throws it again, because only `beginCall` resets the counter. Copies have
- * a limit of their own (`limits/copy-costs.ts`). Beyond it, the next tick throws the same error.
+ * a limit of their own (`copy-costs.ts`). Beyond it, the next tick throws the same error.
+ *
+ * The inserted code is called the loop guard. In essence, it changes a loop like this:
+ *
+ *     while (x) { f(); }    becomes    while (x) { ++$$ticks > $$limit && $$stop(); f(); }
  *
  * The code cannot suppress a stack overflow either. The maximum call depth depends on what V8 has compiled, so code
  * that caught that error could behave differently each time. `endCall` throws it again.
@@ -34,7 +38,7 @@ import { declaredVariables, topStatements } from './top-level.ts';
  * The maximum number of ticks in one call of a handler. Long logs take thousands. Ten million take well under a second.
  */
 const TICKS_PER_CALL_MAX = 10_000_000;
-/** The short limits are the usual ones, divided by this number. */
+/** `beginCall('short')` divides both limits by this number, so that an endless loop ends sooner. */
 const SHORT_DIVISOR = 100;
 
 /** The variable to which a bundled script assigns its exports. */
@@ -49,6 +53,7 @@ export interface Instrumented {
   readonly insertions: readonly Insertion[];
 }
 
+/** One evaluation of an instrumented script: its exports, and the controls of its guard. */
 export interface Guarded {
   /** The value of the variable `exportsName`. */
   readonly exports: unknown;
@@ -74,21 +79,26 @@ export function instrument(
   exportsName: string,
   program: Program = parse(script, { ecmaVersion: 'latest' }),
 ): Instrumented {
+  // Each of these constants holds the name of a variable in the generated code. All names begin with `own`.
   const own = unusedStart(script);
   const [ticks, stop, thrown] = [`${own}ticks`, `${own}stop`, `${own}thrown`];
-  /** The stack-overflow error, and a function that recognizes it. */
+  /** The variable for a stack overflow that the script has caught, and the function that recognizes such an error. */
   const [full, isFull] = [`${own}full`, `${own}isFull`];
   const variables = `${own}variables`;
   const [limit, costs, copied] = [`${own}limit`, `${own}costs`, `${own}copied`];
   /** The free copies, and the cost, that are left in this call. */
   const [free, left] = [`${own}free`, `${own}left`];
   const tick = `++${ticks}>${limit}&&${stop}()`;
-  // The call to `isFull` can itself overflow the stack. The original error then counts as a stack overflow.
+  // This code stores the exception `thrown` in `full` if it is a stack overflow. It stores first and tests afterwards,
+  // because the call to `isFull` can itself overflow the stack. The exception then counts as a stack overflow.
   const note = `const before=${full};${full}=${thrown};if(!${isFull}(${thrown}))${full}=before`;
-  // Each start has a console of its own. So `console.log = …` works, and servers share nothing through it.
+  // Each evaluation gets a copy of the console. So `console.log = …` works, and servers share nothing through it.
   const [shared, copy] = /\bconsole\b/.test(script)
     ? [`const ${own}console=console;`, `let console={...${own}console};`]
     : ['', ''];
+  // The head defines the guard's helpers, and opens the function that runs the script. `copied(cost, value)` charges
+  // the cost of a copy and returns the value. If the budget is used up, it sets the limit to 0, so the next tick
+  // throws.
   const head: Patch = {
     at: 0,
     // The functions are outside of the script, whose own `Error` could replace the built-in one.
@@ -100,21 +110,27 @@ export function instrument(
       `${limit}=${TICKS_PER_CALL_MAX},${left}=${COPY_COST_MAX},${free}=${FREE_COPIES};` +
       `const ${copied}=(cost,value)=>{if(--${free}<0&&(${left}-=cost(value))<0)${limit}=0;return value};`,
   };
+  // Each copy is wrapped in a call of `copied`. A declaration `[a, ...rest] = x` gets `, {} = copied(…, rest)`
+  // appended.
   const copies = copiesIn(program).map(({ node, kind, rest }) => {
     const open = ` ${copied}(${costs}.${kind},(`;
     return rest ? [{ at: node.end, text: `,{}=${open}${rest}))` }] : around(node, open, '))');
   });
+  // The calls of `copied` must lie inside the brackets of a tick. So they close before those, and open after them.
+  const copyClosings = copies.flatMap((copy) => copy.slice(-1));
+  const copyOpenings = copies.flatMap((copy) => copy.slice(0, -1)).reverse();
   const patches = [
     head,
-    ...copies.flatMap((copy) => copy.slice(-1)),
+    ...copyClosings,
     ...tickPatches(program, tick),
-    ...copies.flatMap((copy) => copy.slice(0, -1)).reverse(),
+    ...copyOpenings,
     ...catchPatches(program, `catch(${thrown}){${note};throw ${thrown}}`),
     ...readerPatches(program, variables),
     ...escapePatches(script, program),
   ];
   // The sort is stable. At equal offsets, inner nodes come first, so closing brackets nest correctly.
   patches.sort((a, b) => a.at - b.at);
+  // The foot returns the `Guarded`, and closes the functions that the head has opened.
   const foot =
     `\nreturn{exports:${exportsName},moduleVariables:${variables},` +
     `beginCall(limits){const before=${ticks},divisor=limits==="short"?${SHORT_DIVISOR}:1;` +
@@ -134,9 +150,9 @@ function endlessLoopText(): string {
 const FULL_STACK_TEXT = 'Maximum call stack size exceeded';
 
 /**
- * Inspects every exception before the script can catch it.
+ * Wraps each `try` block in another `try`, so that the guard sees every exception before the script can catch it.
  *
- * @param look - A `catch` clause that throws the exception again.
+ * @param look - The guard's `catch` clause, which throws the exception again.
  */
 function catchPatches(program: Program, look: string): Patch[] {
   const patches: Patch[] = [];
@@ -150,7 +166,10 @@ function catchPatches(program: Program, look: string): Patch[] {
   return patches;
 }
 
-/** Assigns a function that reads the module variables, just before the script returns its exports. */
+/**
+ * Inserts `reader = () => ({ a, b })` just before the script returns its exports. `a` and `b` stand for its top-level
+ * variables. This function becomes `Guarded.moduleVariables`.
+ */
 function readerPatches(program: Program, reader: string): Patch[] {
   const statements = topStatements(program) ?? [];
   const last = statements.at(-1);

@@ -55,14 +55,16 @@ export type Resolution =
   | { readonly path: string; readonly problem?: never }
   | { readonly path?: never; readonly problem: string };
 
+/** Finds the file that an import means, or says why the submission may not import it. */
 export function resolveImport(request: ImportRequest): Resolution {
   const { folder, from, specifier, contract } = request;
   if (!isRelative(specifier)) return { problem: notRelative(specifier, isBuiltin(specifier)) };
 
   const wanted = resolve(from, specifier);
-  const original = contractFile(wanted, contract);
-  // A submission may have its own copy of the contract, as the skeleton does.
-  if (original !== null && isInside(join(folder, 'contract'), wanted)) return { path: original };
+  const kitContractFile = contractFile(wanted, contract);
+  // A submission may have its own copy of the contract, as the skeleton does. The kit's file replaces that copy.
+  if (kitContractFile !== null && isInside(join(folder, 'contract'), wanted))
+    return { path: kitContractFile };
   const isAllowed = [folder, contract].some((allowed) => isInside(allowed, wanted));
   const found = isAllowed ? findFile(wanted) : null;
   if (found !== null && isInside(contract, found)) return { path: found };
@@ -74,7 +76,9 @@ export function resolveImport(request: ImportRequest): Resolution {
       problem: `"${specifier}" is not a TypeScript, JavaScript or JSON file. Remove the import.`,
     };
   }
-  if (original !== null) return { path: original };
+  // An import of the contract works even if its path leads nowhere, as after a student has moved the folder.
+  if (kitContractFile !== null) return { path: kitContractFile };
+  // If a file was found here, a symbolic link has led out of the folder.
   if (found !== null || !isAllowed) return { problem: outside(specifier) };
   return { problem: noSuchFile(specifier) };
 }

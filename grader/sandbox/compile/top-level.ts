@@ -1,4 +1,9 @@
-/** The top level of a bundle's files: its statements, its variables, and the sizes of their values. */
+/**
+ * Finds the global variables of a bundled submission, and estimates the sizes of their values.
+ *
+ * Lab 3 checks that a service's memory does not grow without bound. It measures the global variables too, because a
+ * service could keep its data there instead of in its state.
+ */
 import type { Identifier, Node, Program, Statement } from 'acorn';
 import { full } from 'acorn-walk';
 
@@ -6,7 +11,7 @@ import { full } from 'acorn-walk';
 const VALUES_MAX = 200_000;
 /** In a collection with more parts, a sample of at most this size stands for all. */
 const SAMPLE = 1_000;
-/** Its multiples spread a sample evenly, also over parts that repeat a pattern. */
+/** The fractions of its multiples are irregular. So a sample that uses them does not follow a pattern in the data. */
 const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
 
 /** The statements in `var $submission = (() => { ... })();`; `null` for a script of another shape. */
@@ -35,7 +40,10 @@ export function declaredVariables(statement: Statement): readonly Identifier[] {
   return found;
 }
 
-/** Returns a function that measures variables. It reads a huge or unreadable one only once, and then repeats that size. */
+/**
+ * Returns a function that lists the name and the current size of each variable. If a variable is too large to read
+ * whole, or reading it throws, the function keeps that size and does not measure the variable again.
+ */
 export function measurerOf(variables: () => object): () => readonly (readonly [string, number])[] {
   const final = new Map<string, number>();
   return () =>
@@ -47,7 +55,12 @@ export function measurerOf(variables: () => object): () => readonly (readonly [s
     });
 }
 
-/** Estimates the length of a value's JSON, as `sizeOf` in Go's contract does. It accepts cycles, and calls no getter. */
+/**
+ * Estimates the length of a value's JSON, as `sizeOf` in Go's contract does. It accepts cycles, and calls no getter.
+ *
+ * Each part of an object counts two characters, and a string also counts its length. Of a large collection, it visits
+ * only a sample. The `weight` of a visited value is the number of values that it stands for.
+ */
 function sizeOf(root: unknown): { readonly size: number; readonly isWhole?: boolean } {
   const [values, seen] = [[{ value: root, weight: 1 }], new Set<unknown>()];
   let [size, read] = ['0,'.length, 0];
@@ -62,6 +75,7 @@ function sizeOf(root: unknown): { readonly size: number; readonly isWhole?: bool
         if (++read > VALUES_MAX) return { size };
         parts.push(part);
       }
+      // Divide the parts into groups of `step`, and visit one part of each group. The outer loop reaches them later.
       const step = Math.ceil(parts.length / SAMPLE);
       for (let nth = 0; nth * step < parts.length; nth++) {
         const at = Math.floor((nth + ((nth * GOLDEN_RATIO) % 1)) * step);
@@ -75,6 +89,7 @@ function sizeOf(root: unknown): { readonly size: number; readonly isWhole?: bool
   }
 }
 
+/** Yields the elements, keys and values that an object contains. */
 function* partsOf(value: object): Generator<unknown> {
   if (value instanceof Map) yield* Map.prototype.keys.call(value);
   if (value instanceof Map) yield* Map.prototype.values.call(value);

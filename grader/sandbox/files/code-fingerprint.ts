@@ -4,6 +4,9 @@
  * The code is minified, so that two copies have the same syntax tree. The tree becomes a list of its nodes. The list
  * contains operators, field names and strings. It omits variable names and numbers, because people who copy code change
  * them.
+ *
+ * A "run" is a window of consecutive nodes in that list. If two texts have a run in common, one probably has code from
+ * the other.
  */
 import { hash } from 'node:crypto';
 import { SourceMap } from 'node:module';
@@ -90,7 +93,7 @@ async function minified(
   const attempt = (code: string): Promise<TransformResult | null> =>
     transform(code, { ...options, sourcemap, ignoreAnnotations: true }).catch(() => null);
   if (MODULE_START.test(text)) return attempt(text);
-  // A minifier drops a lone expression, because it has no effect.
+  // The text may be a single expression, which the minifier would drop because it has no effect. So try to export it.
   return (await attempt(`export default (${text})`)) ?? (await attempt(text));
 }
 
@@ -103,6 +106,7 @@ interface Details {
   readonly property: Node & { readonly name?: string };
 }
 
+/** Returns the text that stands for a node in the list: its type, and its operator, field name or string. */
 function labelOf(node: Node & Partial<Details>): string {
   const { type, operator = '', computed = false, value, key, property } = node;
   const field = computed ? '' : (property?.name ?? key?.name ?? '');

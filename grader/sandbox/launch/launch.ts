@@ -1,4 +1,9 @@
-/** The commands that start the grader's processes at each sandbox level. */
+/**
+ * Builds the command line that starts a process of the grader at a sandbox level.
+ *
+ * At the levels `none` and `ses`, it is plain Node.js. The level `process` adds Node's permission flags, and empties
+ * the environment. The level `os` also runs Node inside bubblewrap (`bwrap`), a sandbox of Linux.
+ */
 import { spawnSync } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -79,12 +84,12 @@ export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
     args: [...flags, program],
     env: atLeast(level, 'process') ? env : { ...process.env, ...WITHHELD, ...env },
   };
-  return level === 'os' ? confined(node, { files, memoryMb }) : node;
+  return level === 'os' ? confineNode(node, { files, memoryMb }) : node;
 }
 
 /**
- * Node reads `*` in a path as a wildcard for the whole rest, and has no way to escape it. It aborts if two permissions
- * are then the same.
+ * Returns the flags that let Node read these files. Node takes a `*` in a path as a wildcard for the whole rest, and
+ * aborts if two permissions are then the same. So we cut each path after its `*`, and remove the duplicates.
  */
 function readPermissions(files: readonly string[]): readonly string[] {
   return [...new Set(files.map((file) => `--allow-fs-read=${file.replace(/\*.*/s, '*')}`))];
@@ -116,14 +121,14 @@ function librariesOfNode(): readonly string[] {
 }
 
 /** Hides all files from Node but its own and `files`, and lets it write none. */
-function confined(
+function confineNode(
   node: Launch,
   { files, memoryMb }: { readonly files: readonly string[]; readonly memoryMb: number },
 ): Launch {
   const command = realpathSync(node.command);
   const bytes = Math.min((memoryMb + RESERVED_MB) * 1_048_576, userLimit('address space'));
   const limits = [`--as=${bytes}`, '--fsize=0'];
-  return wrapped(
+  return withBubblewrap(
     { ...node, command },
     { reads: [command, ...librariesOfNode(), ...files], writes: [] },
     limits,
@@ -140,13 +145,13 @@ const BUILT_FILE_MAX = 100_000_000;
 
 /** Confines a compiler that must write files. */
 export function confinedBuild(compiler: Launch, visible: Visible): Launch {
-  return wrapped(compiler, visible, [
+  return withBubblewrap(compiler, visible, [
     `--fsize=${Math.min(BUILT_FILE_MAX, userLimit('file size'))}`,
   ]);
 }
 
 /** Adds bubblewrap, which hides the network, other processes, and all files but the system's libraries and these. */
-function wrapped(
+function withBubblewrap(
   { command, args, env }: Launch,
   { reads, writes }: Visible,
   limits: readonly string[],
@@ -184,6 +189,7 @@ export function whyNot(level: SandboxLevel): string | null {
     return `${missing.join(' and ')} cannot be run; install ${missing.map((name) => PACKAGES[name]).join(' and ')}, or use --sandbox process`;
   }
   const { command, args, env } = launch('os', { program: process.execPath, memoryMb: 64 });
+  // Replace Node's arguments with `--version`. The last `--` is followed by the path of Node.
   const version = [...args.slice(0, args.lastIndexOf('--') + 2), '--version'];
   const ran = spawnSync(command, version, { env, encoding: 'utf8' });
   if (ran.status === 0) return null;

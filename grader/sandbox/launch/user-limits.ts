@@ -48,8 +48,10 @@ export function lowLimits(names: readonly UserLimit[]): readonly string[] {
 }
 
 /**
- * A limit can be enough for a test Raft, and too low for a whole one.
+ * Blames a failure on the machine if one of these limits is too low. The grader's test of the machine cannot show that:
+ * it runs a small Raft, for which a low limit can be enough.
  *
+ * @param cause - The failure, as the start of the error message.
  * @throws {@link MachineError} if one of these limits is too low.
  */
 export function checkUserLimits(names: readonly UserLimit[], cause = 'a process failed'): void {

@@ -20,7 +20,7 @@ interface Member {
   readonly descriptor: PropertyDescriptor;
 }
 
-/** The parts of core-js. */
+/** The polyfills that core-js has provided. */
 interface Provided {
   /** The properties that were added to built-in objects. */
   readonly members: readonly Member[];
@@ -38,19 +38,25 @@ interface RawJson extends Pick<JSON, 'parse' | 'stringify'> {
 /** core-js loads once in a process, even if this module loads several times. So the global object keeps the result. */
 const PROVIDED = Symbol.for('raft-lab.built-ins');
 
-/** Changes the built-in objects of this process for good. Further calls do nothing. */
+/**
+ * Replaces the newer built-ins of this process with those of core-js, for good. Further calls only return the result.
+ */
 export function fixBuiltIns(): Provided {
-  if (!(PROVIDED in globalThis)) Object.defineProperty(globalThis, PROVIDED, { value: provide() });
+  if (!(PROVIDED in globalThis))
+    Object.defineProperty(globalThis, PROVIDED, { value: installPolyfills() });
   return Reflect.get(globalThis, PROVIDED);
 }
 
-function provide(): Provided {
+function installPolyfills(): Provided {
+  // Delete the newer native functions first, so that core-js installs its own in every version.
   for (const { path, key } of newerMembers()) Reflect.deleteProperty(ownerAt(path), key);
   Reflect.deleteProperty(globalThis, 'Iterator');
-  const putBack = [
-    borrow(globalThis, { DisposableStack: undefined, SuppressedError: undefined }),
-    borrow(globalThis, { JSON: { parse: JSON.parse, stringify: JSON.stringify } }),
-    borrow(Function.prototype, { toString: Function.prototype.toString }),
+  // core-js would also change these properties, but the rest of the process must keep the native ones. So core-js works
+  // on stand-ins. We collect its results, and then put the originals back.
+  const undos = [
+    overrideTemporarily(globalThis, { DisposableStack: undefined, SuppressedError: undefined }),
+    overrideTemporarily(globalThis, { JSON: { parse: JSON.parse, stringify: JSON.stringify } }),
+    overrideTemporarily(Function.prototype, { toString: Function.prototype.toString }),
   ];
   loadPolyfills();
   const provided: Provided = {
@@ -59,12 +65,12 @@ function provide(): Provided {
     SuppressedError: Reflect.get(globalThis, 'SuppressedError'),
     json: Reflect.get(globalThis, 'JSON') as JSON & RawJson,
   };
-  for (const undo of putBack) undo();
+  for (const undo of undos) undo();
   return provided;
 }
 
 /** Sets properties that core-js will overwrite. Returns a function that restores the originals. */
-function borrow(owner: object, values: object): () => void {
+function overrideTemporarily(owner: object, values: object): () => void {
   const originals = Object.getOwnPropertyDescriptors(owner);
   Object.assign(owner, values);
   return () => {
@@ -96,6 +102,7 @@ const UNNAMED: Readonly<Record<string, object>> = {
   '%Generator%': Object.getPrototypeOf(function* () {}).prototype,
 };
 
+/** Returns the built-in object at a path such as `Array.prototype`. */
 function ownerAt(path: string, global: object = globalThis): object {
   return UNNAMED[path] ?? path.split('.').reduce((owner, key) => Reflect.get(owner, key), global);
 }
@@ -127,7 +134,13 @@ export function ownGlobals({ code }: Bundle): Readonly<Record<string, unknown>> 
   return { DisposableStack, SuppressedError, JSON: own };
 }
 
-/** A script whose value is a function. Its `this` holds the values of some global names, and it returns the bundle's value. */
+/**
+ * A bundle inside a wrapper that sets its global names:
+ *
+ *     (function () { const { JSON, console } = this; return <the code of the bundle> })
+ *
+ * The caller evaluates `source`, and calls the result with an object of globals as `this`.
+ */
 export interface Scoped {
   readonly source: string;
   /** The bundle, with `insertions` adjusted to match `source`. */
@@ -143,8 +156,8 @@ export function scoped(bundle: Bundle, names: readonly string[]): Scoped {
 }
 
 /**
- * Prepares a bundle that runs without a compartment. The other globals of the process, such as `TextEncoder`, are
- * `undefined` for it, as they are in a compartment. This is no protection.
+ * Prepares a bundle that runs without a compartment, the isolated global scope of `compartment.ts`. The other globals
+ * of the process, such as `TextEncoder`, are `undefined` for it, as they are in a compartment. This is no protection.
  */
 export function unconfined(bundle: Bundle): Scoped & { readonly globals: object } {
   const own = { ...ownGlobals(bundle), console: consoleWith(printCall), structuredClone: clone };

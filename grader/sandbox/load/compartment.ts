@@ -6,8 +6,8 @@
  * servers or to the machine.
  *
  * Hardened JavaScript (SES) does not stop endless loops, memory bombs or stack overflows. The counter in
- * `instrument.ts` and the process limits handle those. Also, no host code with its own state runs on a submission's
- * stack.
+ * `instrument.ts` and the process limits handle those. The engine processes a step only after the handler has returned,
+ * so a submission's stack overflow cannot interrupt that work halfway.
  */
 
 import type { Bundle } from '../compile/bundle.ts';
@@ -46,9 +46,10 @@ export async function lockDown(globals: OwnGlobals = {}): Promise<void> {
     unhandledRejectionTrapping: 'none',
     reporting: 'none',
   });
+  // SES has removed the polyfills that it does not know. Restore them, also in the built-ins that compartments share.
   const shared = new Compartment().globalThis;
   for (const global of [globalThis, shared]) restoreProvided(global);
-  // It inherits from the real `Error`, through which code could read all stacks.
+  // The polyfill `SuppressedError` inherits from the real `Error`, through which code could read all stacks.
   Object.setPrototypeOf(SuppressedError, shared['Error']);
   hardenIntrinsics();
   RealError.prepareStackTrace = ownStack;

@@ -100,7 +100,7 @@ const RAFT: WantedExport = {
   optional: ['handleCustom'],
 };
 
-/** No other export can stand in for it: a Raft that expects an instant disk would lose data. */
+/** The export for lab 2H. `raft` cannot stand in for it: a Raft that expects an instant disk would lose data. */
 const ON_SLOW_DISK: WantedExport = {
   ...RAFT,
   name: 'onSlowDisk',
@@ -111,8 +111,8 @@ const ON_SLOW_DISK: WantedExport = {
 /**
  * Returns the exported Raft, without calling it.
  *
- * @param name - The export. A submission without `extended` or `pipelined` plays `raft` in its place, and one
- *   without `onSlowDisk` gets a stub.
+ * @param name - The export that the lab wants; `true` means `extended`. If `extended` or `pipelined` is missing, `raft`
+ *   is used instead. If `onSlowDisk` is missing, the result is a stub that reports "not written yet".
  * @throws SubmissionError if there is none, or if it lacks a handler.
  */
 export function checkedRaft(exported: unknown, name: ExportChoice = 'raft'): Raft {

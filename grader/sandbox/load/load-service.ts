@@ -1,8 +1,9 @@
 /**
  * Turns a bundle of `kv.ts` into services and clients. `load.ts` describes the protection.
  *
- * Their states have no fixed fields, so the membrane is simpler than a Raft's: all arguments are frozen, and all results
- * are frozen copies. A part that a handler has not changed is a copy already, and costs nothing.
+ * A "membrane" wraps each handler, so that only frozen data goes in and only copies come out. The states of a service
+ * have no fixed fields, so its membrane is simpler than a Raft's: it freezes all arguments, and copies the whole
+ * result. A part that a handler has not changed is already a copy, and costs nothing.
  */
 import type { Client, Service } from '../../../skeleton/contract/service.ts';
 import { SERVICE_FILE } from '../../run/lab.ts';

@@ -23,14 +23,18 @@ import { fixPowers } from './powers.ts';
 
 /** Code that can start servers or clients, which all run the same code. */
 export interface CodeSubject<Handlers> extends Pick<Subject, 'explain'> {
+  /** Evaluates the code afresh, and returns the handlers of the export `name` with the controls of the loop guard. */
   boot(server?: unknown, name?: ExportChoice): Handlers & Pick<Guarded, 'beginCall' | 'endCall'>;
 }
 
 /** A bundle in memory. */
 export interface LoadedCode<Handlers> extends CodeSubject<Handlers> {
-  /** Returns the handlers of another evaluation of the code, behind a membrane. */
+  /**
+   * Checks and wraps the handlers of code that the caller has evaluated itself, such as a version for the debugger.
+   * Only copies of data go in and out.
+   */
   handlersIn(guarded: Guarded, name?: ExportChoice): Handlers;
-  /** The code and its protection, for loading it again with probes. */
+  /** The code and its protection. The diagnosis needs both to load a version that records the lines that run. */
   readonly bundle: Bundle;
   readonly confined: boolean;
 }
@@ -121,6 +125,7 @@ function run(factory: () => Guarded, bundle: Bundle): Guarded {
   });
 }
 
+/** Runs an action, and turns any exception into a `SubmissionError` that says that the code cannot be loaded. */
 function whileLoading<T>(bundle: Bundle, action: () => T): T {
   try {
     return action();

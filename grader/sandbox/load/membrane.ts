@@ -53,7 +53,11 @@ function callerOf(handler: Handler, raft: Raft, count: 2 | 3 | 4): Handler {
   }
 }
 
-/** If a handler modified its copy, modifies the engine's state too, so that the engine reports the mutation. */
+/**
+ * Passes on the fact that a handler has modified its copy of the state. The engine detects such a mutation by
+ * inspecting the state that it handed over (`sim/guard.ts`). So this function spoils that state in the same place: it
+ * clears the changed field, or adds a field. It never stores a value of the submission.
+ */
 function repeatChanges(given: AnyState, before: AnyState): void {
   let fields = 0;
   for (const _ in given) fields++;

@@ -1,7 +1,7 @@
-/** The error of a call in which a module did not return a step. */
+/** Explains why a call into a WebAssembly module has failed: it panicked, trapped, exited, or broke the protocol. */
 import { MEMORY_MB } from './module.ts';
 
-/** Its name completes "the handler on S1 …", as in `panics` or `exits with code 2`. */
+/** A failed call. Its name completes "the handler on S1 …", as in `panics` or `exits with code 2`. */
 export class Abort extends Error {
   /** The place in the source, such as `log.go:17`. */
   readonly where: string | null;
@@ -25,7 +25,7 @@ export class Exit extends Error {}
 /** Many languages trap if the memory cannot grow. A trap with this much memory counts as that. */
 const NEARLY_FULL = (MEMORY_MB - 64) * 2 ** 20;
 
-/** The last words of each language's runtime. */
+/** The messages that each language's runtime prints when it panics. The groups are the reason and its place. */
 const PANICS = [
   // Go: a reason that no code can recover from, and then a stack.
   /^(?:fatal error|panic): (?<reason>.*)(?:[\s\S]*?^\traft\/(?!contract\/)(?<file>\S+):(?<line>\d+))?/m,

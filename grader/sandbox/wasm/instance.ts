@@ -1,4 +1,10 @@
-/** One instance of a module, in Node.js or in a browser. Everything that it does is checked, because it may be hostile. */
+/**
+ * Runs one instance of a WebAssembly module, in Node.js or in a browser. The module may be hostile, so everything that
+ * it does is checked.
+ *
+ * A call is one line of JSON. We call the module's `step`. The module fetches the line with the import `input`, and
+ * hands over its reply with `output`. See `docs/look-up/wasm-protocol.md`.
+ */
 import { TERMINAL_ESCAPE } from '../../run/report/visible.ts';
 import { Abort, abortOf, protocolViolation } from './abort.ts';
 import { byteLength, WasmMemory } from './memory.ts';
@@ -18,7 +24,7 @@ export interface InstanceOptions {
 
 export class WasmInstance {
   readonly #exports: WasmExports;
-  // A start function runs before the exports are known.
+  // A module can call an import while it is instantiated. `#exports` is not set at that time.
   readonly #memory = new WasmMemory(() => this.#exports?.memory.buffer ?? new ArrayBuffer(0));
   /** Keeps the first bytes of a character until the next write brings the rest. */
   readonly #printDecoder = new TextDecoder();
@@ -34,7 +40,7 @@ export class WasmInstance {
   constructor({ instantiate, seed }: InstanceOptions) {
     const wasi = new Wasi(this.#memory, seed, (bytes) => this.#print(bytes));
     try {
-      this.#exports = instantiate(this.#own(), (name) => wasi.functionOf(name));
+      this.#exports = instantiate(this.#raftImports(), (name) => wasi.functionOf(name));
       this.#exports._initialize?.();
     } catch (error) {
       throw this.#abortOf(error);
@@ -42,8 +48,10 @@ export class WasmInstance {
   }
 
   /**
-   * Sends a line, and returns the reply.
+   * Sends a line to one server of the instance, and returns the reply.
    *
+   * @param slot - The number of that server in the module.
+   * @param random - Gives the numbers that the module draws during the call.
    * @throws {@link Abort}. The instance is then broken.
    */
   ask(slot: number, line: string, random: () => number): string {
@@ -62,7 +70,8 @@ export class WasmInstance {
     return this.#reply;
   }
 
-  #own(): HostFunctions {
+  /** The functions that the module imports from `raft`. */
+  #raftImports(): HostFunctions {
     return {
       input: (to: number) => {
         this.#memory.write(to, this.#lineBytes, this.#line);
@@ -90,7 +99,7 @@ export class WasmInstance {
   #abortOf(error: unknown): Abort {
     if (error instanceof Abort) return error;
     const printed = this.printed.replace(TERMINAL_ESCAPE, '');
-    // The stacks that follow have addresses, which depend on earlier calls.
+    // Hide Go's stack traces from the output. They contain addresses, which depend on earlier calls.
     this.printed = printed.replace(/^(?:runtime|fatal error|panic): [\s\S]*/m, '');
     return abortOf(error, { printed, memoryBytes: this.#exports?.memory.buffer.byteLength ?? 0 });
   }

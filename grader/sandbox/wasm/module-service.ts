@@ -1,4 +1,11 @@
-/** Turns a module into services and clients. `docs/look-up/wasm-protocol.md` describes the calls. */
+/**
+ * Lets lab 3 run a service that is a WebAssembly module. Each handler of a server or a client sends one line of JSON to
+ * the module, and reads the step from the reply (`docs/look-up/wasm-protocol.md`).
+ *
+ * One instance of the module holds all servers and clients of a run, each in a numbered slot. So they could share a
+ * global variable, which they must not do. To detect that, the grader repeats a run "apart": with the nodes spread over
+ * two other instances. `module-subject.ts` does the same for a Raft.
+ */
 import type { Environment } from '../../../skeleton/contract/index.ts';
 import type { Packet, ServiceEnvironment } from '../../../skeleton/contract/service.ts';
 import { RunEnded } from '../../run/verdict.ts';
@@ -20,13 +27,15 @@ import {
 import { checkedStep, parseReply } from './reply.ts';
 import { NO_SLOT, type PastCall, Slots } from './slots.ts';
 
+/** The names of the handlers of a server, and of a client. */
 const SERVICE = ['start', 'receive', 'proposed', 'apply', 'restore', 'statusChanged'];
 const CLIENT = ['start', 'call', 'receive', 'timeout'];
-/** The call in place of `start` that selects the older conversions, see `worker/compat.ts`. */
+/** A call in place of `start`. After it, Go converts values to JSON as an earlier release did (`worker/compat.ts`). */
 const START_WITH_OLDER_CONVERSIONS = 'start070';
 const MAP_LOOP =
   'The cause is a loop over a map, whose order is random. Sort the keys, or make the result independent of their order.';
 
+/** A service in one instance of a module, ready for a run. */
 export interface PlayedModule extends ServiceSubject {
   apart(): ApartService;
   readonly withOlderConversions?: () => PlayedModule;
@@ -36,17 +45,25 @@ export type ModuleService = PlayedModule & WatchedModule<ServiceSubject>;
 type AfterCall = (slots: Slots) => void;
 type ApartService = ReturnType<NonNullable<ServiceSubject['apart']>>;
 
-/** @throws SubmissionError if the code cannot be loaded. */
+/**
+ * Compiles a module, and returns it as a service that a run can start.
+ *
+ * @throws SubmissionError if the code cannot be loaded.
+ */
 export function moduleService(code: WasmBundle, options: ModuleSubjectOptions = {}): ModuleService {
   const instantiate = compileModule(fromBase64(code.wasm));
   const slotsOf = (seed: number, isHeard = false): Slots =>
     new Slots({ instantiate, seed }, isHeard);
   const optional = optionalHandlers(instantiate);
-  const ofService = optional.includes('timeout') ? [...SERVICE, 'timeout'] : SERVICE;
+  const serviceHandlers = optional.includes('timeout') ? [...SERVICE, 'timeout'] : SERVICE;
   let last: PastCall | null = null;
   let characters = 0;
 
-  /** The starts take turns in the instances. Each has its own slot, because lab 3 never goes back to a state. */
+  /**
+   * Returns a `boot` that spreads the nodes over these instances. Each start of a node gets a slot of its own.
+   *
+   * @param start - The name of the call that starts a node.
+   */
   const bootIn = (instances: readonly Slots[], start: string, afterCall?: AfterCall) => {
     let starts = 0;
     // A new start in the slot of a closed client replaces that client in the module.
@@ -55,7 +72,7 @@ export function moduleService(code: WasmBundle, options: ModuleSubjectOptions = 
       const slot = free.pop() ?? starts++;
       const slots = instances[slot % instances.length] as Slots;
       let before: PastCall | null = null;
-      const handlers = booted(ofService, start, (line, random) => {
+      const handlers = booted(serviceHandlers, start, (line, random) => {
         if (options.forgets && before !== null) before.before = null;
         last = { line, drawn: [], before };
         const reply = slots.ask(slot, last, random);
@@ -67,10 +84,13 @@ export function moduleService(code: WasmBundle, options: ModuleSubjectOptions = 
       return { ...handlers, close: () => free.push(slot) };
     };
   };
+  // Explains why the last step differs between two instances.
   const cause = (): string => (last !== null && varies(last, slotsOf) ? MAP_LOOP : GLOBAL);
+  // Creates an instance for one run. `afterCall` lets the diagnosis inspect it, at once and after each call.
   const watched = (afterCall?: AfterCall, start = 'start'): PlayedModule => {
     const slots = slotsOf(0, !options.confined);
-    // A real server needs no state, and the cost of encoding it grows with the store.
+    // After "brief", the replies leave out most of the state. A real server does not need it, and the cost of encoding
+    // it grows with the store.
     if (options.forgets && optional.includes('brief')) {
       slots.ask(NO_SLOT, { line: '["brief"]', drawn: [], before: null });
     }
@@ -94,8 +114,12 @@ export function moduleService(code: WasmBundle, options: ModuleSubjectOptions = 
   return { ...watched(), watched, slotsOf, lastCall: () => last };
 }
 
+/**
+ * Returns the handlers of one start of a node. Each sends its arguments to the module with `ask`. The module keeps the
+ * node's state, so a handler does not send its first argument.
+ */
 function booted(
-  ofService: readonly string[],
+  serviceHandlers: readonly string[],
   start: string,
   ask: (line: string, random: () => number) => string,
 ): BootedService {
@@ -112,13 +136,14 @@ function booted(
       state = { ...state, ...step.state };
       return { state, effects: step.effects };
     };
-  const [service, client] = [ofService, CLIENT].map((names) =>
+  const [service, client] = [serviceHandlers, CLIENT].map((names) =>
     Object.fromEntries(names.map((name) => [name, handler(name)])),
   );
   // The node's host checks each field of a step, as it does for TypeScript.
   return { service, client, beginCall, endCall() {} } as unknown as BootedService;
 }
 
+/** Returns the arguments of a call in the protocol's order. On a server, they include the status of its Raft. */
 function argumentsOf(
   name: string,
   inputs: readonly unknown[],
@@ -132,6 +157,7 @@ function argumentsOf(
   return [...status, from, body];
 }
 
+/** Asks the module for the size of each global variable. A failure ends the run as "crashed". */
 function globalSizesIn(slots: Slots): GlobalSizes {
   const call = { line: '["globals"]', drawn: [], before: null };
   try {

@@ -1,4 +1,13 @@
-/** Turns a module into a subject, also in a browser. Each handler is one call of `docs/look-up/wasm-protocol.md`. */
+/**
+ * Lets the simulator run a Raft that is a WebAssembly module, in Node.js or in a browser.
+ *
+ * The result is a `Subject`: the interface through which a run starts servers. Each handler sends one line of JSON to
+ * the module, and reads the step from the reply (`docs/look-up/wasm-protocol.md`).
+ *
+ * One instance of the module holds all servers of a run, each in a numbered slot. So the servers could share a global
+ * variable, which a Raft must not do. To detect that, the grader repeats a run "apart": with the servers spread over
+ * two other instances. If a step then differs, the module is nondeterministic.
+ */
 
 import type {
   Environment,
@@ -21,7 +30,10 @@ import { type PastCall, Slots } from './slots.ts';
 import { StateWithPast } from './state-with-past.ts';
 
 const PROTOCOL = 1;
-/** The starts of one server take turns in this many slots. A search plays several clusters at once. */
+/**
+ * The number of slots of each server. Each start of the server takes the next one in rotation, because a search runs
+ * several clusters at once.
+ */
 const SLOTS_PER_SERVER = 4;
 /** The number of seeds that must give the same reply, before a difference is blamed on a global variable. */
 const SEEDS = 32;
@@ -46,9 +58,9 @@ export interface ModuleSubject extends Subject, WatchedModule<Subject> {
   apart(): ApartSubject;
 }
 
-/** The access to the instances behind a Raft or a service. */
+/** Gives the diagnosis access to the instances behind a Raft or a service. It asks them which lines have run. */
 export interface WatchedModule<S> {
-  /** Returns a subject that shows its instance to a listener at the start, and after each call. */
+  /** Returns a subject with a new instance. It calls `afterCall` with that instance at once, and after each call. */
   watched(afterCall: (slots: Slots) => void): S;
   /** The last call of any server, in any run. */
   lastCall(): PastCall | null;
@@ -56,18 +68,23 @@ export interface WatchedModule<S> {
   slotsOf(seed: number): Slots;
 }
 
-/** @throws {@link SubmissionError} if the code cannot be loaded. */
+/**
+ * Compiles a module, and returns it as a subject.
+ *
+ * @throws {@link SubmissionError} if the code cannot be loaded.
+ */
 export function moduleSubject(code: WasmBundle, options: ModuleSubjectOptions = {}): ModuleSubject {
   const instantiate = compileModule(fromBase64(code.wasm));
   const slotsOf = (seed: number, isHeard = false): Slots =>
     new Slots({ instantiate, seed }, isHeard);
   const hasCustom = optionalHandlers(instantiate).includes('handleCustom');
   let last: PastCall | null = null;
-  /** The servers, and the starts of each, take turns in the instances. */
+  /** Returns a `boot` that spreads the servers over these instances. A server that restarts moves to the next one. */
   const bootIn = (
     instances: readonly Slots[],
     afterCall?: (slots: Slots) => void,
   ): Subject['boot'] => {
+    // The number of the latest start of each server, from 0.
     const starts: number[] = [];
     return (server, name) => {
       if (name === 'onSlowDisk') throw new RunEnded('not judged', NO_SLOW_DISK);
@@ -77,6 +94,7 @@ export function moduleSubject(code: WasmBundle, options: ModuleSubjectOptions = 
       const slot = server * SLOTS_PER_SERVER + (start % SLOTS_PER_SERVER);
       return booted(hasCustom, (call, random) => {
         last = call;
+        // Cut the chain of earlier calls, so that their memory is freed.
         if (options.forgets && call.before !== null) call.before.before = null;
         const reply = slots.ask(slot, call, random);
         afterCall?.(slots);
@@ -84,6 +102,7 @@ export function moduleSubject(code: WasmBundle, options: ModuleSubjectOptions = 
       });
     };
   };
+  // Explains why the last step differs between two instances.
   const cause = (): string => (last !== null && varies(last, slotsOf) ? MAP_LOOP : GLOBAL);
   const apart = (): ApartSubject => ({ boot: bootIn([slotsOf(1), slotsOf(2)]), explain, cause });
   const watched = (afterCall?: (slots: Slots) => void): Subject => {
@@ -95,6 +114,11 @@ export function moduleSubject(code: WasmBundle, options: ModuleSubjectOptions = 
   return { ...watched(), apart, watched, slotsOf, lastCall: () => last };
 }
 
+/**
+ * Sends "hello" to a new instance, and returns the names of the optional handlers that the module has.
+ *
+ * @throws {@link SubmissionError} if the module fails, or speaks another version of the protocol.
+ */
 export function optionalHandlers(instantiate: Instantiate): readonly unknown[] {
   const hello = { line: JSON.stringify(['hello', PROTOCOL]), drawn: [], before: null };
   try {
@@ -128,7 +152,12 @@ export function varies(call: PastCall, slotsOf: (seed: number) => Slots): boolea
   return false;
 }
 
-/** Go's counter gives a call the short limit if its line ends with a space, which means nothing in JSON. */
+/**
+ * Returns `lineOf`, which encodes a call as a line, and `beginCall`, which sets the limits of the following calls.
+ *
+ * The counter that stops endless loops in Go is inside the module. To ask for its short limit, the line ends with a
+ * space. JSON ignores that space, so other modules are not affected.
+ */
 export function callLines(): Pick<Booted, 'beginCall'> & { lineOf(call: unknown[]): string } {
   let end = '';
   return {
@@ -140,10 +169,15 @@ export function callLines(): Pick<Booted, 'beginCall'> & { lineOf(call: unknown[
   };
 }
 
+/**
+ * Returns the handlers of one start of a server. Each sends its arguments to the module with `ask`, and returns the
+ * reply as a step. The new state remembers the call that led to it, so that a search can go back to that state.
+ */
 function booted(hasCustom: boolean, ask: (call: PastCall, random: () => number) => string): Booted {
   const { beginCall, lineOf } = callLines();
   const step = (call: PastCall, known: PersistentState | null, env: Environment): Step => {
     const result = stepOf(parseReply(ask(call, env.random)), known);
+    // The constructor attaches the call to `result.state` itself, and returns that object.
     Object.freeze(new StateWithPast(result.state, call));
     return result;
   };
@@ -165,6 +199,7 @@ function booted(hasCustom: boolean, ask: (call: PastCall, random: () => number) 
   return { raft: raft as unknown as Raft, beginCall, endCall() {} };
 }
 
+/** Classifies the error of a failed call: an endless loop, a stub that is not written yet, or any other abort. */
 export function explain(thrown: unknown): Explanation {
   if (!(thrown instanceof Abort))
     return { kind: 'exception', name: 'Error', message: `${thrown}`, where: null };

@@ -1,8 +1,12 @@
-/** Compiles a module, limits its memory, and checks its imports and exports. See `docs/look-up/wasm-protocol.md`. */
+/**
+ * Compiles a WebAssembly module, limits its memory, and checks its imports and exports. See
+ * `docs/look-up/wasm-protocol.md`.
+ */
 import { SubmissionError } from '../../run/submission-error.ts';
 
 /** The memory of an instance, in megabytes. */
 export const MEMORY_MB = 512;
+/** A page of memory has 64 KB. */
 const PAGES_MAX = MEMORY_MB * 16;
 const MEMORY_SECTION = 5;
 const HEADER_LENGTH = 8;
@@ -79,12 +83,16 @@ function compiled(bytes: Uint8Array): object {
 }
 
 /**
- * Gives the module's memory a maximum, which only the module itself can declare. Then a full memory has the same
- * verdict on every machine. Invalid bytes stay as they are.
+ * Rewrites a module so that its memory has a maximum, which only the module itself can declare. Then a full memory has
+ * the same verdict on every machine. Invalid bytes stay as they are.
+ *
+ * After its header, a module is a list of sections. Each has an id, a length and its content. This function finds the
+ * memory section, and replaces it.
  */
 function withMemoryLimit(bytes: Uint8Array): Uint8Array {
   let at = HEADER_LENGTH;
-  const number = (): number => {
+  // Reads a number in LEB128: seven bits in each byte, lowest first. The eighth bit says that another byte follows.
+  const readNumber = (): number => {
     let [value, byte] = [0, 128];
     for (let shift = 0; byte >= 128 && shift < 35; shift += 7) {
       byte = bytes[at++] ?? 0;
@@ -93,15 +101,16 @@ function withMemoryLimit(bytes: Uint8Array): Uint8Array {
     return value;
   };
   while (at < bytes.length && String.fromCharCode(...bytes.subarray(1, 4)) === 'asm') {
-    const [begin, id, length] = [at, number(), number()];
+    const [begin, id, length] = [at, readNumber(), readNumber()];
     const end = at + length;
     if (id === MEMORY_SECTION) {
-      const [count, hasMaximum, least] = [number(), number(), number()];
+      const [count, hasMaximum, least] = [readNumber(), readNumber(), readNumber()];
       if (count !== 1 || hasMaximum > 1 || least > PAGES_MAX) {
         const text = `the module must have one memory of 32 bits, not shared, with at most ${MEMORY_MB} MB.`;
         throw new SubmissionError(text);
       }
-      const most = Math.min(hasMaximum === 1 ? number() : PAGES_MAX, PAGES_MAX);
+      const most = Math.min(hasMaximum === 1 ? readNumber() : PAGES_MAX, PAGES_MAX);
+      // One memory, the flag "has a maximum", and both sizes in two bytes of LEB128 each.
       const section = [
         1,
         1,

@@ -1,4 +1,12 @@
-/** Turns the reply of a module into a step. The simulator then checks its fields, as it does for every Raft. */
+/**
+ * Turns the reply of a WebAssembly module into a step. The simulator then checks its fields, as it does for every Raft.
+ *
+ * To keep replies short, a module may refer to the log that the kit already knows. This file expands these short forms:
+ *
+ * - A state without `log` or `snapshot` has the known one.
+ * - `log: { drop: 2, keep: 5, add: [...] }` drops the first 2 known entries, keeps the next 5, and appends the others.
+ * - `entries: 3` in a message means the 3 entries after `prevLogIndex`.
+ */
 import type {
   LogEntry,
   PersistentState,
@@ -45,16 +53,21 @@ export function checkedStep({ state, effects }: ReplyFields): {
   return { state, effects };
 }
 
-/** @param before - The state before the call, or the disk at a restart. */
+/**
+ * Returns the step in a reply, with all short forms expanded.
+ *
+ * @param before - The state before the call, or the disk at a restart.
+ */
 export function stepOf(reply: ReplyFields, before: ServerState | PersistentState | null): Step {
   const { state, effects } = checkedStep(reply);
+  // Each `persist` changes the known log for the effects after it, and for the state.
   let known: Log = before ?? emptyDisk;
   for (const effect of effects) {
     const { type, state: disk, message } = isRecord(effect) ? effect : ({} as ReplyFields);
-    if (type === 'persist' && isRecord(disk)) known = completed(disk, known);
-    if (type === 'send' && isRecord(message)) addEntries(message, known);
+    if (type === 'persist' && isRecord(disk)) known = expandState(disk, known);
+    if (type === 'send' && isRecord(message)) expandEntries(message, known);
   }
-  const whole = completed(state, known) as ServerState;
+  const whole = expandState(state, known) as ServerState;
   if (before !== null && 'role' in before) {
     for (const name of KEPT) {
       if (sameJson(before[name], whole[name])) state[name] = before[name];
@@ -64,15 +77,15 @@ export function stepOf(reply: ReplyFields, before: ServerState | PersistentState
 }
 
 /** Gives a state its whole log and its snapshot. */
-function completed(state: ReplyFields, known: Log): Log {
+function expandState(state: ReplyFields, known: Log): Log {
   const { log = known.log, snapshot = known.snapshot } = state;
-  state['log'] = Array.isArray(log) ? log : changed(known.log, log);
+  state['log'] = Array.isArray(log) ? log : applyLogChange(known.log, log);
   state['snapshot'] = snapshot;
   return state as unknown as Log;
 }
 
-/** Replaces a number of entries by those of the log. */
-function addEntries(message: ReplyFields, known: Log): void {
+/** If `entries` of a message is a number, replaces it with that many entries of the known log. */
+function expandEntries(message: ReplyFields, known: Log): void {
   const { entries: count, prevLogIndex } = message;
   if (!isCount(count) || !isCount(prevLogIndex)) return;
   const from = prevLogIndex - (known.snapshot?.lastIncludedIndex ?? 0);
@@ -86,7 +99,7 @@ function addEntries(message: ReplyFields, known: Log): void {
   message['entries'] = entries;
 }
 
-function changed(log: readonly LogEntry[], change: unknown): readonly LogEntry[] {
+function applyLogChange(log: readonly LogEntry[], change: unknown): readonly LogEntry[] {
   const { drop, keep, add } = isRecord(change) ? change : ({} as ReplyFields);
   if (!isCount(drop) || !isCount(keep) || !Array.isArray(add) || drop + keep > log.length) {
     throw protocolViolation(

@@ -1,8 +1,9 @@
 /**
- * The servers in one instance of a module.
+ * Calls the servers in one instance of a WebAssembly module.
  *
- * Their states are opaque: each stays in a slot of the module. A search also goes back to earlier states. If a slot
- * does not hold the state that a call needs, the calls that led to that state are repeated.
+ * The module keeps each server's state in a numbered slot. The kit can neither read nor set that state, but a search
+ * must go back to earlier states. So each call remembers the calls before it. If a slot does not hold the state that a
+ * call needs, we rebuild that state: we repeat the earlier calls, with the same random numbers.
  */
 import { type InstanceOptions, WasmInstance } from './instance.ts';
 
@@ -31,10 +32,10 @@ export class Slots {
   }
 
   /**
-   * Makes a call, and returns the reply.
+   * Makes a call, and returns the reply. First it rebuilds the slot's state, if that is needed.
    *
-   * @param random - Gives the numbers of a new call. Without it, the call is repeated.
-   * @throws Abort
+   * @param random - Gives the random numbers of a new call. Without it, the call gets the numbers that it drew before.
+   * @throws Abort. The next call then gets a new instance.
    */
   ask(slot: number, call: PastCall, random?: () => number): string {
     this.#instance ??= new WasmInstance(this.#options);
@@ -42,9 +43,13 @@ export class Slots {
     try {
       if (call.before !== null && this.#held[slot] !== call.before) {
         for (const earlier of callsUpTo(call.before))
-          instance.ask(slot, earlier.line, again(earlier));
+          instance.ask(slot, earlier.line, replayingRandom(earlier));
       }
-      const reply = instance.ask(slot, call.line, random ? recorded(call, random) : again(call));
+      const reply = instance.ask(
+        slot,
+        call.line,
+        random ? recordingRandom(call, random) : replayingRandom(call),
+      );
       this.#held[slot] = call;
       return reply;
     } catch (error) {
@@ -64,7 +69,7 @@ export function callsUpTo(last: PastCall): readonly PastCall[] {
   return calls.reverse();
 }
 
-function recorded({ drawn }: PastCall, random: () => number): () => number {
+function recordingRandom({ drawn }: PastCall, random: () => number): () => number {
   return () => {
     const number = random();
     drawn.push(number);
@@ -72,7 +77,7 @@ function recorded({ drawn }: PastCall, random: () => number): () => number {
   };
 }
 
-function again({ drawn }: PastCall): () => number {
+function replayingRandom({ drawn }: PastCall): () => number {
   let at = 0;
   return () => drawn[at++] ?? 0;
 }

@@ -1,4 +1,10 @@
-/** Ties a state to the calls that led to it. The simulator hands a frozen state back as it is. */
+/**
+ * Attaches to a server's state the call that produced it.
+ *
+ * The real state of a Raft in WebAssembly stays in the module. When a handler gets a state, it looks up this call, from
+ * which `slots.ts` can rebuild the real state. The state must be frozen, because the simulator copies other states, and
+ * a copy would lack the call.
+ */
 import type { PastCall } from './slots.ts';
 
 /** This constructor returns the state itself, so a subclass adds its private fields to that state. */

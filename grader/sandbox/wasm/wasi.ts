@@ -1,5 +1,7 @@
 /**
- * WASI preview 1 for one instance. It has a counter as its clock, random bytes from a seed, and no files.
+ * The operating system as a WebAssembly module sees it: the system calls of WASI preview 1, for one instance.
+ *
+ * Every run must be repeatable. So the clock is a counter, the random bytes come from a seed, and there are no files.
  * The numbers and the layouts are those of `wasi/api.h` in wasi-libc.
  */
 import { Exit } from './abort.ts';
@@ -43,7 +45,7 @@ export class Wasi {
     this.#print = print;
   }
 
-  /** Returns the function for an import. The descriptors lack the rights for most. */
+  /** Returns the function for an import. A system call that is not implemented here returns a fitting error number. */
   functionOf(name: string): HostFunctions[string] {
     const known = Object.hasOwn(this.#functions, name) ? this.#functions[name] : undefined;
     if (known !== undefined) return known;
@@ -52,7 +54,10 @@ export class Wasi {
     return (fd: number) => this.#denial(fd) || errno;
   }
 
-  /** Each returns 0 or an error number. */
+  /**
+   * The system calls. Each returns 0 or an error number, and writes its results to addresses in the module's memory.
+   * The helpers also return 0 on success, so `a() || b()` stops at the first error.
+   */
   readonly #functions: HostFunctions = {
     args_sizes_get: (count: number, size: number) => this.#put(count, 0) || this.#put(size, 0),
     environ_sizes_get: (count: number, size: number) => this.#put(count, 0) || this.#put(size, 0),
@@ -75,6 +80,7 @@ export class Wasi {
     random_get: (to: number, length: number) => {
       const bytes = this.#memory.bytes(to, length);
       for (let at = 0; at < length; at++) {
+        // A linear congruential generator.
         this.#seed = (Math.imul(this.#seed, 1_664_525) + 1_013_904_223) | 0;
         bytes[at] = this.#seed >>> 24;
       }
@@ -102,7 +108,7 @@ export class Wasi {
       this.#denial(fd) || ERRNO.notcapable,
   };
 
-  /** Returns 0 if the descriptor is open and has these rights. */
+  /** Returns 0 if the descriptor is open and has these rights, and otherwise the error number. */
   #denial(fd: number, needed = 0n): number {
     const rights = this.#rights.get(fd);
     if (rights === undefined) return ERRNO.badf;
@@ -118,7 +124,7 @@ export class Wasi {
     return this.#rights.delete(fd) ? 0 : ERRNO.badf;
   }
 
-  /** Returns the number of bytes in the parts, which are pairs of a pointer and a length. */
+  /** Prints the parts, which are pairs of a pointer and a length. Returns the number of bytes. */
   #write(parts: number, count: number): number {
     const view = this.#memory.view(parts, count * 8);
     let total = 0;
@@ -130,7 +136,10 @@ export class Wasi {
     return total;
   }
 
-  /** Moves the clock to the earliest subscription, and returns the number of events then. */
+  /**
+   * Implements `poll_oneoff`, with which a module sleeps. Each "subscription" at `from` is something to wait for. The
+   * clock jumps to the earliest one. Writes the events that are due then to `to`, and returns their number.
+   */
   #poll(from: number, to: number, count: number): number {
     let earliest = this.#eventOf(from).due;
     for (let at = 1; at < count; at++) {
@@ -161,6 +170,7 @@ export class Wasi {
     return due > this.#now ? { ...event, due } : event;
   }
 
+  /** Writes a number of 32 bits. */
   #put(at: number, value: number): 0 {
     this.#memory.view(at, 4).setUint32(at, value, true);
     return 0;

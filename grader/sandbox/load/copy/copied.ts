@@ -1,5 +1,6 @@
 /**
- * The mark of an object that the copier made.
+ * Marks the objects that the copier (`copy-out.ts`) has made. They are frozen and already checked, so the copier can
+ * reuse them when a handler returns them again.
  *
  * The mark is a private field, so a submission can neither see nor forge it. A `WeakSet` would do the same, but adding
  * to it and collecting its garbage took a tenth of the time of a search.

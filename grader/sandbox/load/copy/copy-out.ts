@@ -8,6 +8,9 @@
  * compares the tick counter (`instrument.ts`) before and after. If the counter has changed, submission code has run.
  * Only then does a slow search look for the getter or proxy. The copier freezes and marks its copies, and reuses
  * them when a handler returns them again. So an append to a log of 10,000 entries copies only the new entry.
+ *
+ * Each `#copyOrRefuse…` method copies one kind of part. Its `depth` is the nesting level in the result: 1 for the state, 2 for
+ * `state.log`. Its `old` is the same part before the step, which is reused if it has not changed.
  */
 
 import { Copied } from './copied.ts';
@@ -22,14 +25,14 @@ const { concat } = arrayPrototype;
 
 type Fields = Record<string, unknown>;
 
-/** Ends the fast copy. The slow search finds the reason. */
+/** Thrown when the data is invalid or too large. It ends the fast copy, and the slow search then finds the reason. */
 const STOP: unique symbol = Symbol('stop');
 
 export class Copier {
   /** The copies made in this step. A log that is in both the state and a `persist` effect is copied only once. */
   #copies = new Map<object, object>();
-  #values = 0;
-  #text = 0;
+  #valueCount = 0;
+  #characterCount = 0;
   readonly #takesAnyName: boolean;
 
   /** @param options - `takesAnyName` allows a field named `__proto__`: the keys of a store can be field names. */
@@ -50,7 +53,9 @@ export class Copier {
     { before, given }: { readonly before: object | null; readonly given: object | null },
     ticks: () => number,
   ): unknown {
-    return this.#copy(returned, ticks, () => this.#step(returned, before as Fields | null, given));
+    return this.#copyOrRefuse(returned, ticks, () =>
+      this.#copyStep(returned, before as Fields | null, given),
+    );
   }
 
   /**
@@ -59,13 +64,14 @@ export class Copier {
    * @throws Refused, which names the field.
    */
   copyData(returned: unknown, ticks: () => number): unknown {
-    return this.#copy(returned, ticks, () => this.#value(returned, 0));
+    return this.#copyOrRefuse(returned, ticks, () => this.#copyValue(returned, 0));
   }
 
-  #copy(returned: unknown, ticks: () => number, makeCopy: () => unknown): unknown {
+  /** Runs `makeCopy`. Refuses the result if the copy has stopped, or if submission code has run meanwhile. */
+  #copyOrRefuse(returned: unknown, ticks: () => number, makeCopy: () => unknown): unknown {
     const start = ticks();
-    this.#values = 0;
-    this.#text = 0;
+    this.#valueCount = 0;
+    this.#characterCount = 0;
     if (this.#copies.size > 0) this.#copies = new Map();
     try {
       const copy = makeCopy();
@@ -76,58 +82,66 @@ export class Copier {
     throw refusalOf(returned, this.#takesAnyName);
   }
 
-  #step(returned: unknown, before: Fields | null, given: object | null): unknown {
-    if (!isFields(returned)) return this.#value(returned, 0);
+  #copyStep(returned: unknown, before: Fields | null, given: object | null): unknown {
+    if (!isFields(returned)) return this.#copyValue(returned, 0);
     const { state, effects } = returned;
     const isSame = state === given && before !== null;
-    const after = isSame ? before : this.#state(state, before);
+    const after = isSame ? before : this.#copyState(state, before);
     const copy = {
       state: after,
-      effects: this.#effects(effects, isFields(after) ? after : NOTHING),
+      effects: this.#copyEffects(effects, isFields(after) ? after : NOTHING),
     };
+    // Other fields are dropped, but they must be plain data too.
     for (const key in returned) {
-      if (key !== 'state' && key !== 'effects') this.#value(returned[key], 1);
+      if (key !== 'state' && key !== 'effects') this.#copyValue(returned[key], 1);
     }
     return copy;
   }
 
-  /** Copies a state and shares its unchanged parts. The state itself is not frozen, see `guard.ts`. */
-  #state(state: unknown, before: Fields | null): unknown {
-    if (!isFields(state)) return this.#value(state, 1);
+  /** Copies a state and shares its unchanged parts. The state itself is not frozen, see `sim/guard.ts`. */
+  #copyState(state: unknown, before: Fields | null): unknown {
+    if (!isFields(state)) return this.#copyValue(state, 1);
     const old = before ?? NOTHING;
     return hasStateFields(state)
-      ? stateOf(state, old, this.#contractField)
-      : this.#otherState(state, old);
+      ? stateOf(state, old, this.#copyContractField)
+      : this.#copyAnyState(state, old);
   }
 
-  /** Copies the log and the snapshot last, so that parts which other fields refer to are already in `#copies`. */
-  #otherState(fields: Fields, old: Fields): Fields {
+  /**
+   * Copies a state that has other fields than those of the contract. The log and the snapshot come last. So if another
+   * field refers to a part of them, that part is already in `#copies`, and stays shared.
+   */
+  #copyAnyState(fields: Fields, old: Fields): Fields {
     const copy: Fields = {};
     for (const key in fields) {
-      define(copy, key, LARGE.includes(key) ? null : this.#field(fields[key], old[key]));
+      define(copy, key, LARGE.includes(key) ? null : this.#copyField(fields[key], old[key]));
     }
     for (const key of LARGE)
-      if (key in copy) copy[key] = this.#contractField(fields[key], old[key]);
+      if (key in copy) copy[key] = this.#copyContractField(fields[key], old[key]);
     return copy;
   }
 
-  #field(value: unknown, old: unknown): unknown {
+  /** Copies a field of a state, unless it is unchanged. */
+  #copyField(value: unknown, old: unknown): unknown {
     if (value === old && typeof value !== 'function' && typeof value !== 'symbol') return old;
-    if (isArray(value) && isArray(old)) return this.#array(value, 2, old);
-    return this.#value(value, 2);
+    if (isArray(value) && isArray(old)) return this.#copyArrayOnce(value, 2, old);
+    return this.#copyValue(value, 2);
   }
 
-  /** Many students clone the whole state in each handler. Comparing a clone is much faster than copying it. */
-  readonly #contractField = (value: unknown, old: unknown): unknown => {
+  /**
+   * Like `#copyField`, but it also reuses `old` if the value is a clone of it. Many students clone the whole state in
+   * each handler, and comparing a clone is much faster than copying it.
+   */
+  readonly #copyContractField = (value: unknown, old: unknown): unknown => {
     if (value === old) return old;
-    if (isArray(value) && isArray(old)) return this.#array(value, 2, old, true);
-    return this.#isCloneOf(value, old) ? old : this.#value(value, 2);
+    if (isArray(value) && isArray(old)) return this.#copyArrayOnce(value, 2, old, true);
+    return this.#isCloneOf(value, old) ? old : this.#copyValue(value, 2);
   };
 
   /** True if a new value equals an old copy, with the fields in the same order, and no part of it was copied yet. */
   #isCloneOf(value: unknown, old: unknown): boolean {
     if (value === old || typeof value !== 'object' || value === null) return Object.is(value, old);
-    if (++this.#values > VALUES_MAX) throw STOP;
+    if (++this.#valueCount > VALUES_MAX) throw STOP;
     if (Copied.has(value) || this.#copies.has(value)) return false;
     if (isArray(value) && isArray(old)) {
       return (
@@ -144,63 +158,66 @@ export class Copier {
     return count === names.length;
   }
 
-  #effects(effects: unknown, state: Fields): unknown {
-    if (!isArray(effects)) return this.#value(effects, 1);
+  #copyEffects(effects: unknown, state: Fields): unknown {
+    if (!isArray(effects)) return this.#copyValue(effects, 1);
     const { length } = effects;
-    this.#values += length;
-    if (this.#values > VALUES_MAX) throw STOP;
+    this.#valueCount += length;
+    if (this.#valueCount > VALUES_MAX) throw STOP;
     const copy: unknown[] = [];
-    for (let at = 0; at < length; at++) copy.push(this.#effect(effects[at], state));
+    for (let at = 0; at < length; at++) copy.push(this.#copyEffect(effects[at], state));
     return copy;
   }
 
-  #effect(effect: unknown, state: Fields): unknown {
-    if (!isFields(effect)) return this.#value(effect, 2);
+  /** Copies an effect. The three most frequent kinds have faster code of their own. */
+  #copyEffect(effect: unknown, state: Fields): unknown {
+    if (!isFields(effect)) return this.#copyValue(effect, 2);
     if (effect['type'] === 'setTimer' && countOf(effect) === 3) {
       const { timer, ms } = effect;
-      return { type: 'setTimer', timer: this.#value(timer, 3), ms: this.#value(ms, 3) };
+      return { type: 'setTimer', timer: this.#copyValue(timer, 3), ms: this.#copyValue(ms, 3) };
     }
     if (effect['type'] === 'send' && countOf(effect) === 2) {
-      return { type: 'send', message: this.#message(effect['message']) };
+      return { type: 'send', message: this.#copyMessage(effect['message']) };
     }
     if (effect['type'] === 'persist' && countOf(effect) === 2) {
-      return { type: 'persist', state: this.#disk(effect['state'], state) };
+      return { type: 'persist', state: this.#copyDisk(effect['state'], state) };
     }
-    return this.#object(effect, 2);
+    return this.#copyFields(effect, 2);
   }
 
-  #message(message: unknown): unknown {
-    if (!isFields(message)) return this.#value(message, 3);
+  #copyMessage(message: unknown): unknown {
+    if (!isFields(message)) return this.#copyValue(message, 3);
     const copy: Fields = {};
     for (const key in message) {
-      if (++this.#values > VALUES_MAX) throw STOP;
+      if (++this.#valueCount > VALUES_MAX) throw STOP;
       const value = message[key];
-      define(copy, key, key === 'entries' ? this.#entries(value) : this.#value(value, 4));
+      define(copy, key, key === 'entries' ? this.#copyEntries(value) : this.#copyValue(value, 4));
     }
     return freeze(copy);
   }
 
-  /** The list is not marked, because the receiver keeps only the entries. */
-  #entries(value: unknown): unknown {
-    if (!isArray(value) || Copied.has(value)) return this.#value(value, 4);
-    return freeze(this.#list(value, 4, NO_ELEMENTS));
+  /**
+   * Copies the entries of a message. The list is not marked for reuse, because the receiver keeps only its elements.
+   */
+  #copyEntries(value: unknown): unknown {
+    if (!isArray(value) || Copied.has(value)) return this.#copyValue(value, 4);
+    return freeze(this.#copyElements(value, 4, NO_ELEMENTS));
   }
 
   /** Copies a persisted state. It usually has the same log and snapshot as the state after the step. */
-  #disk(disk: unknown, state: Fields): unknown {
-    if (!isFields(disk)) return this.#value(disk, 3);
-    this.#values += countOf(disk);
-    if (this.#values > VALUES_MAX) throw STOP;
-    return freeze(this.#otherState(disk, state));
+  #copyDisk(disk: unknown, state: Fields): unknown {
+    if (!isFields(disk)) return this.#copyValue(disk, 3);
+    this.#valueCount += countOf(disk);
+    if (this.#valueCount > VALUES_MAX) throw STOP;
+    return freeze(this.#copyAnyState(disk, state));
   }
 
-  #value(value: unknown, depth: number): unknown {
+  #copyValue(value: unknown, depth: number): unknown {
     switch (typeof value) {
       case 'object':
-        return value === null ? null : this.#part(value, depth);
+        return value === null ? null : this.#copyOnce(value, depth);
       case 'string':
-        this.#text += value.length;
-        if (this.#text > TEXT_MAX) throw STOP;
+        this.#characterCount += value.length;
+        if (this.#characterCount > TEXT_MAX) throw STOP;
         return value;
       case 'function':
       case 'symbol':
@@ -210,29 +227,30 @@ export class Copier {
     }
   }
 
-  #part(value: object, depth: number): object {
+  /** Returns a frozen copy of an object or an array. If a copy already exists, it returns that one. */
+  #copyOnce(value: object, depth: number): object {
     if (Copied.has(value)) return value;
     const copied = this.#copies.get(value);
     if (copied !== undefined) return copied;
-    if (isArray(value)) return this.#array(value, depth, NO_ELEMENTS);
+    if (isArray(value)) return this.#copyArrayOnce(value, depth, NO_ELEMENTS);
     if (!isFields(value)) throw STOP;
-    return this.#keep(value, this.#object(value, depth));
+    return this.#freezeAndRemember(value, this.#copyFields(value, depth));
   }
 
-  #keep(original: object, copy: object): object {
+  #freezeAndRemember(original: object, copy: object): object {
     Copied.mark(copy);
     freeze(copy);
     this.#copies.set(original, copy);
     return copy;
   }
 
-  #object(fields: Fields, depth: number): Fields {
+  #copyFields(fields: Fields, depth: number): Fields {
     if (depth > DEEPEST) throw STOP;
     const copy: Fields = {};
     for (const key in fields) {
-      if (++this.#values > VALUES_MAX) throw STOP;
+      if (++this.#valueCount > VALUES_MAX) throw STOP;
       const value = fields[key];
-      const part = typeof value === 'number' ? value : this.#value(value, depth + 1);
+      const part = typeof value === 'number' ? value : this.#copyValue(value, depth + 1);
       if (this.#takesAnyName && key === '__proto__') {
         Object.defineProperty(copy, key, { value: part, enumerable: true });
       } else define(copy, key, part);
@@ -240,7 +258,7 @@ export class Copier {
     return copy;
   }
 
-  #array(
+  #copyArrayOnce(
     source: readonly unknown[],
     depth: number,
     old: readonly unknown[],
@@ -249,35 +267,44 @@ export class Copier {
     const copied = this.#copies.get(source);
     if (copied !== undefined) return copied;
     if (Copied.has(source)) return source;
-    return this.#keep(source, this.#list(source, depth, old, findsClones));
+    return this.#freezeAndRemember(source, this.#copyElements(source, depth, old, findsClones));
   }
 
-  #list(
+  /**
+   * Copies an array, and each element that differs from the one in `old`.
+   *
+   * @param findsClones - Also reuses an old element if the new one is a clone of it.
+   */
+  #copyElements(
     source: readonly unknown[],
     depth: number,
     old: readonly unknown[],
     findsClones = false,
   ): unknown[] {
     if (depth > DEEPEST) throw STOP;
-    const copy = this.#elements(source);
+    const copy = this.#shallowCopy(source);
     for (let at = 0; at < copy.length; at++) {
       const element = copy[at];
       if (element !== old[at] || typeof element === 'function' || typeof element === 'symbol') {
         copy[at] =
           findsClones && this.#isCloneOf(element, old[at])
             ? old[at]
-            : this.#value(element, depth + 1);
+            : this.#copyValue(element, depth + 1);
       }
     }
     return copy;
   }
 
-  /** Copies an array. The submission cannot influence the type of the copy. */
-  #elements(source: readonly unknown[]): unknown[] {
+  /**
+   * Copies an array without its elements. It uses `[].concat`, because `slice` would let the submission choose the
+   * class of the copy.
+   */
+  #shallowCopy(source: readonly unknown[]): unknown[] {
     const { length } = source;
-    this.#values += length;
-    if (this.#values > VALUES_MAX) throw STOP;
+    this.#valueCount += length;
+    if (this.#valueCount > VALUES_MAX) throw STOP;
     const copy: unknown[] = apply(concat, [], [source]);
+    // `Symbol.isConcatSpreadable` can make `concat` append the array itself instead of its elements.
     if (copy.length !== length || copy[0] === source) throw STOP;
     return copy;
   }
@@ -287,13 +314,14 @@ const LARGE: readonly string[] = ['log', 'snapshot'];
 const NOTHING: Fields = freeze({ __proto__: null });
 const NO_ELEMENTS: readonly unknown[] = freeze([]);
 
+/** True for a plain object: no array, and no instance of a class. */
 function isFields(value: unknown): value is Fields {
   if (typeof value !== 'object' || value === null) return false;
   const prototype: unknown = getPrototypeOf(value);
   return prototype === Object.prototype || prototype === null;
 }
 
-/** Assigning a field named `__proto__` would change the prototype. */
+/** Sets a field of a copy. It refuses the name `__proto__`, because that assignment would change the prototype. */
 function define(copy: Fields, key: string, value: unknown): void {
   if (key === '__proto__') throw STOP;
   copy[key] = value;

@@ -1,6 +1,10 @@
-/** Counts a submission's deep copies, so that the report of a run that is too slow can name them. */
+/**
+ * Counts the objects that a submission clones. If a run is too slow, its report can then name deep copies as the cause.
+ *
+ * A worker regularly tells the grader that it is alive, and sends the result of `hasCopiedMuch` along.
+ */
 
-/** With fewer objects between two signs of life, the copies take no time worth a word. */
+/** Copying fewer objects between two of these messages takes too little time to mention. */
 const OBJECTS_MIN = 50_000;
 
 let objects = 0;
