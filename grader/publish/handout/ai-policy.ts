@@ -1,4 +1,9 @@
-/** The files of the students' folder for a course's policy on AI. An instructor can edit or delete them. */
+/**
+ * The files of the students' folder for a course's policy on AI: instructions for assistants, and settings that turn
+ * off generated suggestions in VS Code.
+ *
+ * An instructor can edit or delete them. So the kit writes each only once, and an update leaves them alone.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ENGINE } from './engine.ts';
@@ -7,7 +12,7 @@ import { kitText } from './kit-files.ts';
 
 const AGENTS = 'AGENTS.md';
 const SETTINGS = '.vscode/settings.json';
-/** A folder with this file has had both files. So if one is missing, somebody has deleted it. */
+/** Records that the kit has written both files. If one is missing later, somebody has deleted it on purpose. */
 const MARK = `${ENGINE}/ai-policy.txt`;
 
 /** See https://code.visualstudio.com/docs/copilot/ai-powered-suggestions. The list of ordinary completions stays. */
@@ -33,7 +38,10 @@ export function keptPolicyFiles(out: string): readonly string[] {
   return [AGENTS, SETTINGS].filter((path) => has(MARK) || has(path));
 }
 
-/** Says once what to add to settings that a folder already has. They can have comments, so the kit does not edit them. */
+/**
+ * Returns the notes of an update for a folder that has its own `settings.json`: the settings to add by hand. The kit
+ * does not edit that file, because it can have comments. Only the first update gives these notes.
+ */
 export function policyNotes(out: string): readonly string[] {
   const path = join(out, SETTINGS);
   if (existsSync(join(out, MARK)) || !existsSync(path)) return [];

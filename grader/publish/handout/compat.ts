@@ -23,7 +23,10 @@ export function isReleasedConfig(text: string): boolean {
 /** An older folder has these pages directly in `docs/`. */
 const MOVED_PAGES = ['glossary', 'real-cluster', 'service-trace-format', 'trace-format'];
 
-/** The files of an older folder. Go compiles every file of a folder, so a file of an earlier contract would break the new one. */
+/**
+ * Returns the files that an update deletes, unless it writes them again: the moved pages, and the contract in Go. Go
+ * compiles every file of a folder, so a leftover file of an earlier contract would break the new one.
+ */
 export async function obsoleteFiles(out: string): Promise<readonly string[]> {
   const folder = 'skeleton/contract';
   const names = existsSync(join(out, folder)) ? await listFolder(join(out, folder)) : [];
@@ -35,7 +38,10 @@ export async function obsoleteFiles(out: string): Promise<readonly string[]> {
 
 const GO_SERVICE_EXAMPLE = 'skeleton/kv/example_test.go';
 
-/** After an update, says how to renew each file that still has the one test for all labs of 0.13.0. */
+/**
+ * Returns the notes of an update for test files that it could not replace, because a student has edited them. Such a
+ * file is from release 0.13.0, which had one test for all labs instead of one for each.
+ */
 export function goTestNotes(out: string): readonly string[] {
   return GO_LAB_TESTS.map((path) => join(out, path))
     .filter((file) => textOf(file).includes('func TestRaftLab('))
@@ -46,7 +52,10 @@ export function goTestNotes(out: string): readonly string[] {
     ]);
 }
 
-/** The tests that an older folder lacks. The example of lab 3 needs the two functions that it calls. */
+/**
+ * Returns the paths of the tests that an update must add to an older folder. The example of lab 3 is added only if
+ * `kv.go` has the two functions that it calls. Otherwise it would not compile.
+ */
 export function lackingGoTests(out: string): readonly string[] {
   const has = (path: string): boolean => existsSync(join(out, path));
   const main = textOf(join(out, 'skeleton/kv/kv.go'));

@@ -1,6 +1,6 @@
 /**
- * The fingerprints of the reference, and of the solution in Go. They are a sample of short hashes, so they find copies
- * and give no code away.
+ * The fingerprints of the reference, and of the solution in Go. With them, `raft-lab class` finds submissions that copy
+ * a solution. A fingerprint is a short hash of a piece of code, so the package can contain them and give no code away.
  */
 import { join } from 'node:path';
 import { fingerprintsOfKnown, skeletonRuns } from '../../class/similar/fingerprints.ts';

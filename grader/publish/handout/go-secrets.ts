@@ -1,4 +1,9 @@
-/** Recognizes the solutions in Go: as renamed or reformatted code, and as a built program. */
+/**
+ * Recognizes the solutions in Go in a handout: as renamed or reformatted code, and as a built program.
+ *
+ * A text shares code with a solution if both have the same "run": a sequence of consecutive tokens. Most names do not
+ * count in this comparison, so renaming does not hide a copy.
+ */
 import { goLabels } from '../../class/similar/go-runs.ts';
 import { RunIndex } from './run-index.ts';
 
@@ -7,14 +12,16 @@ const TOKENS = 48;
 /** Go's linker keeps the name of each function, such as `main.(*Server).lastIndex`, for stack traces. */
 const BUILT_FUNCTION = /\0main\.(?:\(\*\w+\)\.)?(\w+)/g;
 const BUILT_CONTRACT = '\0raft/contract.';
-/** The kit passes modules around in this form. */
+/** A WebAssembly module in base 64, the form in which the kit passes modules around. */
 const BASE_64_MODULE = /AGFzbQ[A-Za-z\d+/]+/g;
 
 export class GoSecrets {
   readonly #runs = new RunIndex(TOKENS);
-  /** The exported names of the skeleton, most of which nobody can change. Without them, runs match by chance. */
-  readonly #fixed: ReadonlySet<string>;
-  readonly #given: ReadonlySet<string>;
+  /**
+   * The names that do count: the skeleton's exported ones, which a copy must keep. Without them, runs match by chance.
+   */
+  readonly #keptNames: ReadonlySet<string>;
+  readonly #skeletonWords: ReadonlySet<string>;
 
   /**
    * @param secrets - The path and the text of each secret file.
@@ -22,17 +29,17 @@ export class GoSecrets {
    */
   constructor(secrets: readonly { path: string; text: string }[], skeleton: readonly string[]) {
     const code = skeleton.join('\n').replace(/\/\/.*/g, '');
-    this.#given = new Set(code.match(/\w+/g));
-    this.#fixed = new Set(code.match(/\b[A-Z]\w+/g));
-    for (const { path, text } of secrets) this.#runs.add(path, goLabels(text, this.#fixed));
-    for (const text of skeleton) this.#runs.remove(goLabels(text, this.#fixed));
+    this.#skeletonWords = new Set(code.match(/\w+/g));
+    this.#keptNames = new Set(code.match(/\b[A-Z]\w+/g));
+    for (const { path, text } of secrets) this.#runs.add(path, goLabels(text, this.#keptNames));
+    for (const text of skeleton) this.#runs.remove(goLabels(text, this.#keptNames));
   }
 
   /** Names each secret file that shares code with a text. */
   filesSharing(text: string): readonly string[] {
     if (text.includes('\0') || !/\bfunc\b| := /.test(text)) return [];
     // Go would read the fence around code in Markdown as the start of a string.
-    return this.#runs.filesSharing(goLabels(text.replaceAll('`', ' '), this.#fixed));
+    return this.#runs.filesSharing(goLabels(text.replaceAll('`', ' '), this.#keptNames));
   }
 
   /** True for a module or a program with Go's contract, and with a function that the skeleton lacks. */
@@ -43,7 +50,7 @@ export class GoSecrets {
     return [content, ...decoded]
       .filter((bytes) => bytes.includes(BUILT_CONTRACT))
       .some((bytes) =>
-        [...bytes.matchAll(BUILT_FUNCTION)].some(([, name = '']) => !this.#given.has(name)),
+        [...bytes.matchAll(BUILT_FUNCTION)].some(([, name = '']) => !this.#skeletonWords.has(name)),
       );
   }
 }

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 
 /** The tests with which `go test -run 2A` plays a lab. */
 export const GO_LAB_TESTS = ['skeleton/raft_lab_test.go', 'skeleton/kv/raft_lab_test.go'];
+/** Matches a test, a benchmark or an example that the kit has not written. */
 const OWN_TEST = /^func (Test(?!RaftLab(\d[A-G])?\()|Benchmark|Example|Fuzz)/m;
 
 /** The text of a file, which is empty if the file is missing. */

@@ -49,7 +49,7 @@ export async function packageFiles(folder: FolderPackage): Promise<FileMap> {
   const { name, packages, scripts, tools } = folder;
   const kit: PackageFile = JSON.parse(await kitText('package.json'));
   const lock: LockFile = JSON.parse(await kitText('package-lock.json'));
-  const { archive, locked } = await launcher();
+  const { archive, locked: launcherEntry } = await launcher();
   const all = { ...kit.dependencies, ...kit.devDependencies };
   const { version, license, engines } = kit;
   const versionsOf = (names: readonly string[]): Record<string, string> =>
@@ -61,11 +61,13 @@ export async function packageFiles(folder: FolderPackage): Promise<FileMap> {
     ...tools?.scripts,
     ...Object.fromEntries(scripts.map((one) => [one, `node ${COMMAND} ${one}`])),
   };
+  // The entries of the lock file, by their "places" such as `node_modules/esbuild`.
   const places = new Map<string, object>([
-    // These are development packages in the kit, too.
+    // The tools keep their flag `dev`, because they are development packages in the kit, too.
     ...lockedPackages(lock, tools?.packages ?? []),
+    // The other packages lose that flag, so that `npm ci --omit=dev` installs them.
     ...lockedPackages(lock, packages).map(([place, { dev: _, ...kept }]) => [place, kept] as const),
-    ['node_modules/raft-lab', locked],
+    ['node_modules/raft-lab', launcherEntry],
   ]);
   const sorted = [...places].sort(([a], [b]) => a.localeCompare(b, 'en'));
   const entries = { '': root, ...Object.fromEntries(sorted) };

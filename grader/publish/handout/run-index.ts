@@ -1,4 +1,9 @@
-/** Finds the files that share a run of consecutive parts, such as lines, with another text. */
+/**
+ * Finds the files from which a text has copied a piece.
+ *
+ * A text is a list of parts, such as lines or tokens. A "run" is a fixed number of consecutive parts. With a length of
+ * 2, the text `a b c` has the runs `a b` and `b c`. The index maps each run to a file that contains it.
+ */
 
 /** The runs of one length in some files. */
 export class RunIndex {
@@ -42,7 +47,9 @@ export class RunIndex {
     return [...files];
   }
 
-  /** Skips the runs with a part that no file has, which are most runs of a foreign text. */
+  /**
+   * Yields the key of each run. It skips the runs with a part that no file has, which are most runs of a foreign text.
+   */
   *#runsOf(parts: readonly string[]): Generator<string> {
     let run: number[] = [];
     for (const part of parts) {

@@ -1,7 +1,15 @@
 /**
- * Reads the scripts of the scenarios, and the helpers that they use, from the sources. Only a clone can do that.
+ * Extracts the code of each scenario from `labs/` as Markdown, for the page on which students read the scenarios. Only
+ * a clone of the kit has these sources.
  *
- * A function keeps its body only if its file has scenarios. Other files contain parts of a solution, such as the code
+ * A lab defines its scenarios in a table, with a "row" for each:
+ *
+ *     scenarios(defaults, { '2A.1': { name, title, setup, play }, … })
+ *
+ * The "script" of a scenario is its `setup` and its `play`. The "helpers" are the functions, constants and methods that
+ * a script uses, directly or through other helpers.
+ *
+ * A helper keeps its body only if its file has scenarios. Other files contain parts of a solution, such as the code
  * with which a puppet votes.
  */
 import { join, relative, sep } from 'node:path';
@@ -24,23 +32,33 @@ export function readScripts(): Readonly<Record<string, LabScripts>> {
     .flatMap(nodesIn)
     .filter(ts.isPropertyAssignment);
   const rowsOf = (lab: string) => rows.filter(({ name }) => name.getText().startsWith(`'${lab}.`));
-  return Object.fromEntries(allLabs.map(({ id }) => [id, scriptsOf(rowsOf(id), checker)]));
+  return Object.fromEntries(allLabs.map(({ id }) => [id, formatScripts(rowsOf(id), checker)]));
 }
 
-function scriptsOf(rows: readonly ts.PropertyAssignment[], checker: ts.TypeChecker): LabScripts {
-  const all = new Set<ts.Declaration>();
+/** Formats the scripts of one lab's rows, and all helpers that they use. */
+function formatScripts(
+  rows: readonly ts.PropertyAssignment[],
+  checker: ts.TypeChecker,
+): LabScripts {
+  const usedHelpers = new Set<ts.Declaration>();
+  /**
+   * Returns a code block with links to the helpers that it uses, and adds those to `usedHelpers`.
+   *
+   * @param end - The position at which to cut the code, to hide a body. Cut code gets no links.
+   */
   const format = (nodes: readonly ts.Node[], end?: number): string => {
     const named = end === undefined ? nodes.flatMap(nodesIn) : [];
     const used = named
       .flatMap((node) => helperAt(node, checker) ?? [])
       .filter((one) => !nodes.includes(one));
-    for (const helper of used) all.add(helper);
+    for (const helper of used) usedHelpers.add(helper);
     const links = [...new Set(used.map(nameOf))].map((name) => `[${name}](#${anchorOf(name)})`);
     const code = nodes.map((node) => codeOf(node, end)).join(',\n');
     return `\`\`\`ts\n${code}\n\`\`\`${links.length === 0 ? '' : `\n\nUses ${links.join(', ')}.`}`;
   };
   const scripts = rows.map(({ name, initializer: row, parent: table }) => {
     const [defaults = row] = ts.isCallExpression(table.parent) ? table.parent.arguments : [];
+    // The last definition of a field counts, so a row overrides the defaults of its table.
     const fields = ['setup', 'play'].flatMap((field) =>
       [defaults, row].flatMap((one) => fieldsIn(one, field, checker)).slice(-1),
     );
@@ -48,7 +66,7 @@ function scriptsOf(rows: readonly ts.PropertyAssignment[], checker: ts.TypeCheck
   });
   const helpers: string[] = [];
   // The loop also visits the helpers that it adds.
-  for (const helper of all) {
+  for (const helper of usedHelpers) {
     const isWhole = rows.some((row) => row.getSourceFile() === helper.getSourceFile());
     helpers.push(
       `### ${nameOf(helper)}\n\n${format([helper], isWhole ? undefined : bodyStart(helper))}`,
@@ -58,7 +76,10 @@ function scriptsOf(rows: readonly ts.PropertyAssignment[], checker: ts.TypeCheck
   return { scripts: Object.fromEntries(scripts), helpers };
 }
 
-/** The definitions of a field in an object and in those that it spreads. A call that returns the field stands for it. */
+/**
+ * Returns the definitions of a field in an object, and in the objects that it spreads. If an expression is no object
+ * literal but has the field, such as a call, the whole expression counts as the definition.
+ */
 function fieldsIn(node: ts.Node, name: string, checker: ts.TypeChecker): readonly ts.Node[] {
   const helper = helperAt(node, checker);
   const value = (helper && ts.isVariableDeclaration(helper) && helper.initializer) || node;
@@ -70,7 +91,7 @@ function fieldsIn(node: ts.Node, name: string, checker: ts.TypeChecker): readonl
   });
 }
 
-/** The top-level function, constant or class, or the method, that a name refers to. */
+/** If a node is the name of a helper, returns its declaration: a top-level function, constant or class, or a method. */
 function helperAt(node: ts.Node, checker: ts.TypeChecker): ts.Declaration | undefined {
   if (!ts.isIdentifier(node)) return undefined;
   const symbol =

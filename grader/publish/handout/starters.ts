@@ -1,6 +1,11 @@
 /**
- * The starters: the files with which a student begins an optional lab. A students' folder has a copy of them in one file.
- * So `skeleton/` needs them only once the student wants the lab, and `pack` can tell them from work.
+ * The starters: the files with which a student begins an optional lab, such as `kv.ts` and `service/` for lab 3.
+ *
+ * A students' folder has a copy of them in one compressed file. So `skeleton/` needs them only once the student wants
+ * the lab, and `raft-lab pack` can tell untouched starters from the student's work.
+ *
+ * The starters come in groups, and each group is identified by its "first file". For example, `kv.ts` stands for itself
+ * and all of `service/`. If the first file exists, the student has that group.
  */
 
 import { existsSync, lstatSync, readFileSync } from 'node:fs';
@@ -29,9 +34,9 @@ const TYPESCRIPT_CONTRACT = /^skeleton\/contract\/.*\.ts$/;
 const GO_CONTRACT = /^skeleton\/contract\/.*\.go$/;
 
 /**
- * The language of the service in a folder. Until there is one, it is that of the Raft.
+ * Returns the language of the service in a folder. Until there is a service, it is the language of the Raft.
  *
- * @param raft - The file of a Raft that the folder is about to get.
+ * @param raft - The name of a file, such as `raft.go`, that counts as present because it is about to be written.
  */
 export function serviceLanguageIn(folder: string, raft = ''): SkeletonLanguage {
   const has = (file: string): boolean => file === raft || existsSync(join(folder, file));
@@ -46,14 +51,17 @@ export function firstFilesOf(lab: Lab, raft: SkeletonLanguage, service = raft): 
   return raft === 'go' ? goLayersOf(lab) : [LAYERS_FILE];
 }
 
-/** For a starter such as `skeleton/service/map.ts`, returns the first file of its labs, such as `kv.ts`. */
+/**
+ * Returns the first file of a starter's group: `kv.ts` for `skeleton/service/map.ts`. Returns `undefined` if the path
+ * is not a starter.
+ */
 export function starterOf(path: string): string | undefined {
   const name = /^skeleton\/([^/]+)/.exec(path)?.[1];
   if (name === 'service') return SERVICE_FILE;
   return [...FIRST_FILES, ...otherFilesOf(optionalLabs)].find((one) => one.split('/')[0] === name);
 }
 
-/** Returns the file with the copy of a skeleton. */
+/** Packs a skeleton into the compressed file from which {@link readStarters} reads. */
 export function startersFile(skeleton: FileMap): FileMap {
   const texts = [...skeleton].map(([path, content]) => [path, Buffer.from(content).toString()]);
   return new Map([[STARTERS_FILE, gzipSync(jsonText(Object.fromEntries(texts)))]]);
@@ -67,8 +75,10 @@ export async function readStarters(project: string): Promise<FileMap> {
 }
 
 /**
- * Writes the starters of the labs whose file a students' folder lacks, and returns their paths. It replaces only a
- * contract in Go that differs: one from an older release lacks names that these labs need.
+ * Writes the starters of these labs that a students' folder lacks, and returns their paths.
+ *
+ * It overwrites nothing, with one exception: a contract in Go that differs from the kit's. A contract from an older
+ * release lacks names that these labs need.
  */
 export async function addStarters(
   project: string,
@@ -77,26 +87,33 @@ export async function addStarters(
   const lacks = (path: string): boolean => !existsSync(join(project, path));
   const service = serviceLanguageIn(join(project, 'skeleton'));
   const raft = lacks('skeleton/raft.ts') ? 'go' : 'typescript';
-  const files = labs.flatMap((lab) => firstFilesOf(lab, raft, service));
-  const wanted = files.filter((file) => lacks(`skeleton/${file}`));
-  const needsContract = files.includes(GO_SERVICE_FILE) || files.includes(GO_JOINT_FILE);
-  const isOld = (path: string, text: unknown): boolean =>
+  const firstFiles = labs.flatMap((lab) => firstFilesOf(lab, raft, service));
+  const missingGroups = firstFiles.filter((file) => lacks(`skeleton/${file}`));
+  const needsGoContract =
+    firstFiles.includes(GO_SERVICE_FILE) || firstFiles.includes(GO_JOINT_FILE);
+  const needsTypeScriptContract = firstFiles.some((file) => file.endsWith('.ts'));
+  const isOutdated = (path: string, text: unknown): boolean =>
     lacks(path) || readFileSync(join(project, path), 'utf8').replaceAll('\r\n', '\n') !== text;
   const isWanted = (path: string): boolean =>
-    wanted.includes(starterOf(path) ?? '') ||
-    (TYPESCRIPT_CONTRACT.test(path) && files.some((file) => file.endsWith('.ts'))) ||
-    (path === 'skeleton/assert.ts' && wanted.includes(SERVICE_FILE)) ||
+    missingGroups.includes(starterOf(path) ?? '') ||
+    (TYPESCRIPT_CONTRACT.test(path) && needsTypeScriptContract) ||
+    (path === 'skeleton/assert.ts' && missingGroups.includes(SERVICE_FILE)) ||
     isOldStarter(path, labs);
   const added = [...(await readStarters(project))]
     .filter(([path, text]) =>
-      GO_CONTRACT.test(path) ? needsContract && isOld(path, text) : isWanted(path) && lacks(path),
+      GO_CONTRACT.test(path)
+        ? needsGoContract && isOutdated(path, text)
+        : isWanted(path) && lacks(path),
     )
     .filter(([path]) => staysIn(project, path));
   await writeFiles(project, new Map(added));
   return added.map(([path]) => path);
 }
 
-/** False for `..` or a link below `skeleton/`: an instructor may run a command in a folder that a student has handed in. */
+/**
+ * True if writing to a path cannot leave `skeleton/` or `labs/`, through `..` or a symbolic link. An instructor may run
+ * a command in a folder that a student has handed in, so its list of starters is not trusted.
+ */
 function staysIn(project: string, path: string): boolean {
   if (path === 'skeleton' || path === 'labs') return true;
   if (!/^(skeleton|labs)(\/\w[\w.-]*)+$/.test(path)) return false;

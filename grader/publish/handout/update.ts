@@ -8,7 +8,14 @@ import { isRecord } from '../../trace/json.ts';
 import { JsonError, readJson } from '../../trace/saved-json.ts';
 import { type FileMap, jsonText, writeFiles, zipped } from './files.ts';
 
-/** Also deletes the `obsolete` files that `files` lacks. Returns notes for the user. */
+/**
+ * Writes `files` into the folder `out`, and returns notes for the user.
+ *
+ * Git's files and `package.json` are merged with the existing ones. The old content of each file that changes or is
+ * deleted goes into a zip archive, in the subfolder named `out/`.
+ *
+ * @param obsolete - The paths to delete, unless `files` has them.
+ */
 export async function updateFiles(
   out: string,
   files: FileMap,
@@ -45,7 +52,10 @@ export async function updateFiles(
   return notes;
 }
 
-/** The new lines go first, because a later line wins in Git. Latin-1 keeps the bytes of any encoding. */
+/**
+ * Adds the kit's lines that a `.gitignore` or `.gitattributes` lacks. They go first, because a later line wins in Git.
+ * Latin-1 keeps the bytes of any encoding.
+ */
 function withNewLines(old: Buffer, ofKit: Buffer): Buffer {
   const text = old.toString('latin1').replace(/^\xEF\xBB\xBF/, '');
   const known = new Set(['', ...text.split(/\r?\n/)]);
@@ -56,7 +66,10 @@ function withNewLines(old: Buffer, ofKit: Buffer): Buffer {
   return Buffer.from([...added, text].join('\n'), 'latin1');
 }
 
-/** Adds the fields, scripts and packages that only the old `package.json` has. One that is not JSON is replaced. */
+/**
+ * Returns the kit's `package.json`, plus the fields, scripts and packages that only the old one has. If the old one is
+ * not JSON, nothing of it is kept.
+ */
 function withOwnEntries(old: Buffer, ofKit: Buffer): string {
   const merge = (own: unknown, kit: unknown): unknown => {
     if (!isRecord(own) || !isRecord(kit)) return kit ?? own;

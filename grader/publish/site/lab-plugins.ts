@@ -22,7 +22,10 @@ export const typeScriptOnly: Plugin = {
   },
 };
 
-/** Joins the lines of each story, as `labs/scenarios.ts` does when it runs. Prose compresses better without line breaks. */
+/**
+ * Joins the lines of each scenario's `story`, because prose compresses better without line breaks. The text that users
+ * see stays the same: `labs/scenarios.ts` joins these lines anyway.
+ */
 export const joinedStories: Plugin = {
   name: 'joined-stories',
   setup({ onLoad }) {
@@ -45,8 +48,12 @@ export const withoutGo: Plugin = {
 };
 
 /**
- * Gives the first screen its own copies of two packages, of which only `closeBrackets` and `zipSync` remain. Each package
- * is one file, so a shared copy would bring the completion and the reader of zip files along. The copies share no state.
+ * Makes the first download smaller, by bundling two packages twice.
+ *
+ * The first screen needs only one function of each: `closeBrackets` and `zipSync`. Code that loads later needs the
+ * rest. Each package is one file, which esbuild cannot split between chunks, so a shared copy would load whole at the
+ * start. With the suffix, the first screen imports a separate module, whose unused code is dropped. The copies share no
+ * state.
  */
 export const earlyCopies: Plugin = {
   name: 'early-copies',

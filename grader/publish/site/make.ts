@@ -1,4 +1,13 @@
-/** Makes the site on all cores: whole, or as a draft whose slow parts follow when a browser asks for them. */
+/**
+ * Makes the site on all cores. The work is divided into tasks (`slow/tasks.ts`), which run in a pool of processes.
+ *
+ * - A whole site does all tasks.
+ * - A "draft" is for `--serve`. It begins with the quick pages, and does a slow task when a browser asks for its
+ *   result.
+ *
+ * Some tasks write files. Others also return "findings": the HTML that says what goes wrong with a mutant or a weakened
+ * specification. The pages have placeholders for the findings, which `finish` fills.
+ */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -22,7 +31,7 @@ export interface SiteOptions extends Partial<Omit<SitePlan, 'audience'>> {
 
 /** An address of a draft that needs a task. */
 export interface SlowAddress {
-  /** The name of the task in "Making …". */
+  /** The name of the task, for the message "Making …" that a visitor sees while it runs. */
   readonly title: string;
   /** True once the task has ended, also with an error. */
   readonly isReady: boolean;
@@ -79,16 +88,17 @@ export class SiteMaker {
    * {@link close}.
    */
   async draft(): Promise<void> {
-    await this.#start(HOME);
-    void this.#start(DRAFT);
+    await this.#startUrgently(HOME);
+    void this.#startUrgently(DRAFT);
   }
 
   /** Starts the task that a path of a draft needs. Returns `null` if it needs none. */
   demand(path: string): SlowAddress | null {
     const own = this.#tasks.find((one) => makesPath(one, path));
     if (own === undefined && existsSync(join(this.#out, path))) return null;
+    // Any other missing file may be a page that the draft has not written yet.
     const task = own ?? DRAFT;
-    const done = this.#start(task);
+    const done = this.#startUrgently(task);
     const content = async (): Promise<string | null> =>
       Object.entries(await done).find(([name]) => findingAddress(name) === path)?.[1] ?? null;
     return { title: task.title, isReady: this.#ended.has(task), content };
@@ -102,7 +112,7 @@ export class SiteMaker {
     let done = 0;
     const all = await this.#queue
       .all(this.#tasks, async (task, worker) => {
-        const findings = await this.#perform(task, worker);
+        const findings = await this.#performOnce(task, worker);
         onProgress?.(++done, this.#tasks.length);
         return findings;
       })
@@ -115,25 +125,26 @@ export class SiteMaker {
     return this.#queue.close();
   }
 
-  /** Runs a task ahead of all that wait. */
-  #start(task: SiteTask): Promise<Findings> {
+  /** Queues a task ahead of all that wait, unless it has already started. */
+  #startUrgently(task: SiteTask): Promise<Findings> {
     const done =
       this.#started.get(task) ??
-      this.#queue.run((worker) => this.#perform(task, worker), { urgent: true });
+      this.#queue.run((worker) => this.#performOnce(task, worker), { urgent: true });
     // An error is reported to those who wait for the task.
     done.catch(() => {});
     return done;
   }
 
-  /** Does each task only once. */
-  #perform(task: SiteTask, worker: SiteProcess): Promise<Findings> {
+  /** Does a task in a worker. If the task has already started, it returns that result instead. */
+  #performOnce(task: SiteTask, worker: SiteProcess): Promise<Findings> {
     // The final pages replace those of a draft, so they must come second.
     const before = task.work.makes === 'pages' ? this.#started.get(DRAFT) : null;
     const started =
       this.#started.get(task) ??
       Promise.resolve(before)
         .then(() => {
-          // The counterexamples depend on everything that the checker has seen in its process, see `record.ts`.
+          // The counterexamples depend on everything that the checker has seen in its process (`slow/record.ts`). So
+          // end the process, and `ask` starts a new one.
           if (task.work.makes === 'weakenings') worker.close();
           return worker.ask({ out: this.#out, plan: this.#plan, work: task.work });
         })
@@ -143,6 +154,7 @@ export class SiteMaker {
   }
 }
 
+/** Fills the placeholders in all pages of the site. */
 async function addFindings(out: string, findings: Findings): Promise<void> {
   for (const path of await filesOf(out)) {
     if (!path.endsWith('.html')) continue;

@@ -1,6 +1,8 @@
 /**
- * Finds the counterexamples of the weakenings. `labs/counterexamples.json` already has the order of their steps, so the
- * checker follows that order instead of searching all states.
+ * Finds a counterexample for each weakening: the specification with one rule broken on purpose.
+ *
+ * `labs/counterexamples.json` already has the order of the steps. So the model checker first follows only that order,
+ * which is fast. It searches all states only if that order violates nothing.
  */
 import { allCounterexamples } from '../../../labs/counterexamples.ts';
 import { messageOf } from '../../formal/conformance/messages.ts';
@@ -35,14 +37,14 @@ export async function counterexampleFor(
   const model = await loadJob(SPEC, await weakeningJob(SPEC, weakening), { kept });
   if (model.unchecked.includes(violates)) return null;
   const steps = allCounterexamples.find((one) => one.name === name)?.schedule.steps ?? [];
-  const known = search(model, {
+  const guided = search(model, {
     allows(values, step) {
       const [state = {}] = specStates([{ values }], model.machine.variables);
       return isSameStep(lastStepOf(state), steps[step - 1]);
     },
   });
-  const wasKnown = 'trace' in known.outcome;
-  const { outcome, variables } = wasKnown ? known : search(model, { stateLimit: STATES_MAX });
+  const wasKnown = 'trace' in guided.outcome;
+  const { outcome, variables } = wasKnown ? guided : search(model, { stateLimit: STATES_MAX });
   if (outcome.kind === 'error') throw outcome.error;
   if (!('trace' in outcome)) throw new Error(`${name} breaks nothing in ${STATES_MAX} states`);
   const states = specStates(outcome.trace, variables);

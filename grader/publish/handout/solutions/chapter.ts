@@ -1,7 +1,9 @@
 /**
- * A file of a skeleton, in TypeScript or Go, as a list of declarations, so that a solution can replace single functions.
+ * Splits a file of a skeleton (a "chapter") into its declarations, so that a model solution can replace single
+ * functions. It works for TypeScript and for Go.
  *
- * The files are formatted: a blank line before an unindented line always separates two declarations.
+ * It needs no parser, because the files are formatted: a blank line before an unindented line always separates two
+ * declarations.
  */
 
 /** A top-level function, constant or type. */
@@ -39,7 +41,12 @@ export function declarationsIn(text: string): readonly ChapterDeclaration[] {
   return blocks.filter((block) => !block.startsWith('import ')).map(parseDeclaration);
 }
 
-/** Returns the chapter with the declarations of a file in `labs/solutions/`. Its README has the rules. */
+/**
+ * Applies the declarations of a file in `labs/solutions/` to a chapter.
+ *
+ * Each replaces the declaration of the same name. A new one follows the change before it. New ones at the top come
+ * before the first declaration that is replaced, or at the end if there is none.
+ */
 export function withChanges(
   chapter: SkeletonChapter,
   changed: readonly ChapterDeclaration[],
@@ -58,7 +65,7 @@ export function withChanges(
   return { ...chapter, declarations };
 }
 
-/** Returns the declarations as text, without the pointers to the solved labs. */
+/** Returns the declarations as text. It leaves out each line such as `Lab 2C: persist.` whose lab is solved. */
 export function bodyOf(
   { declarations }: SkeletonChapter,
   solved: readonly string[],
@@ -71,6 +78,10 @@ export function bodyOf(
   return texts.join('\n');
 }
 
+/**
+ * Returns the changed declaration, with the old comment in front of its own. The old comment loses the stub's task.
+ * Lines such as `Lab 2C: persist.` move to `pointers`.
+ */
 function merged(change: ChapterDeclaration, old?: ChapterDeclaration): ChapterDeclaration {
   return {
     ...change,

@@ -1,4 +1,7 @@
-/** The model solutions of labs 2E to 2H in TypeScript: the chapters of the reference, without the later labs. */
+/**
+ * Makes the model solutions of labs 2E to 2H in TypeScript. It copies the files of the reference that the solved labs
+ * need. Then it edits them, so that they contain nothing of an unsolved lab.
+ */
 import { join } from 'node:path';
 import type { LabId } from '../../../../skeleton/contract/index.ts';
 import { ROOT } from '../../../sandbox/root.ts';
@@ -15,6 +18,7 @@ const CHAPTERS: Readonly<Record<LabId, RegExp>> = {
 
 export const LATE_LABS: readonly LabId[] = Object.keys(CHAPTERS);
 
+/** Replaces the end of `configuration.ts` before lab 2G, which brings joint configurations with two majorities. */
 const PLAIN_MAJORITIES = `/** True if the supporters are a majority of the cluster. */
 export function hasQuorum(supporters: readonly ServerId[], s: Log, env: Environment): boolean {
   return isQuorum(supporters, configuration(s, env));
@@ -32,6 +36,7 @@ export async function referenceChapters(solved: readonly LabId[]): Promise<Map<s
   for (const name of await filesOf(join(ROOT, 'reference'))) {
     if (!solved.some((lab) => CHAPTERS[lab]?.test(name))) continue;
     const text = await kitText(`reference/${name}`);
+    // The file moves into the skeleton, so the path to the contract changes.
     const moved = text.replaceAll('../skeleton/', name.includes('/') ? '' : './');
     files.set(name, moved.replace(/(^import [^;]*;\n)+/m, tidied));
   }
@@ -48,6 +53,7 @@ export async function referenceChapters(solved: readonly LabId[]): Promise<Map<s
       '\n/** Lab 2H runs this. */\nexport const onSlowDisk = withSlowDisk(raft);\n',
     );
   } else {
+    // Without a slow disk, the leader counts its whole log as stored.
     edit('commit.ts', /\n.*\ntype Counting .*\n/, '');
     edit('commit.ts', /s: Counting/, 's: ServerState');
     edit('commit.ts', /^ {2}const own = .*\n/m, '');
@@ -66,6 +72,7 @@ export async function referenceChapters(solved: readonly LabId[]): Promise<Map<s
     );
   }
   if (solved.includes('2G')) return files;
+  // Lab 2G is not solved, so remove joint configurations and learners.
   edit('configuration.ts', /^import type \{ Configuration \}.*\n/m, '');
   edit('configuration.ts', /^.*\nexport function hasQuorum[\s\S]*/m, PLAIN_MAJORITIES);
   if (solved.includes('2F')) {

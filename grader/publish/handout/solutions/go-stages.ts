@@ -1,4 +1,10 @@
-/** The model solutions in Go, in the skeleton's files. Up to lab 2F, each is the complete Raft without the later labs. */
+/**
+ * Makes the model solution of each lab in Go, in the files of the skeleton. `labs/solutions/README.md` has the rules.
+ *
+ * - Up to lab 2F, the solutions come from one complete Raft, in `labs/solutions/go/`. A statement that a later lab adds
+ *   has a mark: the comment `// lab 2C` at the end of its line. It is removed while that lab is not solved.
+ * - Lab 2G and lab 3 have files with only the declarations that they change.
+ */
 import { posix } from 'node:path';
 import type { LabId } from '../../../../skeleton/contract/index.ts';
 import { GO_JOINT_FILE, GO_STEADY_FILE } from '../../../grade/go/layers.ts';
@@ -21,16 +27,20 @@ type ChapterTexts = ReadonlyMap<string, string>;
 
 /** The mark of a statement that a later lab adds. */
 const MARK = / +\/\/ lab (\w+)$/gm;
+/** The body of a stub in the skeleton. The group is the stub's lab. */
 const STUB = /contract\.NotWrittenYet\("\w+", "(\w+)"\)/;
 /** The files with functions of the labs. */
 const CHAPTER = /^(?!raft\.go$)[a-z]+\.go$/;
+/** The declaration of the type `Server`, which gets more fields in lab 2E. */
 const SERVER = /^type Server struct .*?^}/ms;
 
-/** A count of one majority. From lab 2G on, a decision can need two. */
+/**
+ * A call that checks for one majority. Lab 2G replaces it with `hasQuorum`, because a joint configuration needs two.
+ */
 const ONE_QUORUM = /isQuorum\((.*), (?:s\.configuration\(\)|members)\)/g;
 
 /**
- * Returns the skeleton's files that change if these labs are solved. `labs/solutions/README.md` has the rules.
+ * Returns the skeleton's files that change if these labs are solved.
  *
  * @param solutions - The files of {@link SOLUTIONS_FOLDER}.
  */
@@ -39,22 +49,31 @@ export function goChapters(
   solutions: ChapterTexts,
   solved: readonly LabId[],
 ): ChapterTexts {
-  if (solved.includes('3A')) {
-    const folders = solved.map((lab) => (lab === '3D' ? 'go/kv/' : `${lab}/kv/`));
-    const changes = folders
-      .flatMap((folder) => [...textsIn(folder, solutions)])
-      .filter(([name]) => name !== 'kv.go');
-    return withFiles(
-      skeleton,
-      changes.map(([name, text]) => [`kv/${name}`, text]),
-      solved,
-    );
-  }
+  if (solved.includes('3A')) return serviceChapters(skeleton, solutions, solved);
   const files = raftChapters(skeleton, textsIn('go/', solutions), solved);
   if (!solved.includes('2G')) return files;
   for (const [name, text] of files) files.set(name, text.replace(ONE_QUORUM, 's.hasQuorum($1)'));
-  const joint = new Map([...files, [GO_JOINT_FILE, switchedOn(skeleton.get(GO_JOINT_FILE))]]);
-  return new Map([...files, ...withFiles(joint, [...textsIn('2G/', solutions)], solved)]);
+  const jointStubs = withoutBuildIgnore(skeleton.get(GO_JOINT_FILE));
+  const before2G = new Map([...files, [GO_JOINT_FILE, jointStubs]]);
+  const changedBy2G = applyChanges(before2G, [...textsIn('2G/', solutions)], solved);
+  return new Map([...files, ...changedBy2G]);
+}
+
+/** Applies the changes of the solved parts of lab 3 to `kv/`. Lab 3D takes them from the complete service. */
+function serviceChapters(
+  skeleton: ChapterTexts,
+  solutions: ChapterTexts,
+  solved: readonly LabId[],
+): ChapterTexts {
+  const folders = solved.map((lab) => (lab === '3D' ? 'go/kv/' : `${lab}/kv/`));
+  const changes = folders
+    .flatMap((folder) => [...textsIn(folder, solutions)])
+    .filter(([name]) => name !== 'kv.go');
+  return applyChanges(
+    skeleton,
+    changes.map(([name, text]) => [`kv/${name}`, text]),
+    solved,
+  );
 }
 
 /** Returns the files of a folder, by their paths in it. */
@@ -64,7 +83,7 @@ export function textsIn(folder: string, files: ChapterTexts): ChapterTexts {
 }
 
 /** Applies the declarations of each change to the given file of the same name, and returns the changed files. */
-function withFiles(
+function applyChanges(
   given: ChapterTexts,
   changes: readonly (readonly [name: string, text: string])[],
   solved: readonly LabId[],
@@ -82,10 +101,14 @@ function fileText(chapter: SkeletonChapter, solved: readonly LabId[]): string {
   return `${chapter.header}\n${importsFor(body)}${body}`;
 }
 
-function switchedOn(text = ''): string {
+/** Removes the line that makes Go ignore the file of an optional lab, and the comment about that line. */
+function withoutBuildIgnore(text = ''): string {
   return text.replace('//go:build ignore\n\n', '').replace(/^\/\/\n\/\/ Go ignores this.*\n/m, '');
 }
 
+/**
+ * Replaces the stubs of the solved labs with the functions of the complete Raft, and adds the helpers that those use.
+ */
 function raftChapters(
   skeleton: ChapterTexts,
   solution: ChapterTexts,
@@ -96,7 +119,7 @@ function raftChapters(
     .map(([name, text]) => ({
       name,
       given: parseChapter(skeleton.get(name) ?? ''),
-      written: parseChapter(upTo(solved, text)).declarations,
+      written: parseChapter(withoutUnsolved(solved, text)).declarations,
     }));
   const needed = neededNames(
     chapters.flatMap(({ given }) => given.declarations),
@@ -113,12 +136,13 @@ function raftChapters(
     const [server = ''] = SERVER.exec(solution.get('raft.go') ?? '') ?? [];
     files.set('raft.go', (skeleton.get('raft.go') ?? '').replace(SERVER, server));
   }
-  if (solved.includes('2F')) files.set(GO_STEADY_FILE, switchedOn(solution.get(GO_STEADY_FILE)));
+  if (solved.includes('2F'))
+    files.set(GO_STEADY_FILE, withoutBuildIgnore(solution.get(GO_STEADY_FILE)));
   return files;
 }
 
 /** Removes all marks, and each statement of an unsolved lab with its block and the comment above it. */
-function upTo(solved: readonly LabId[], text: string): string {
+function withoutUnsolved(solved: readonly LabId[], text: string): string {
   const statement = new RegExp(
     `^(?:\\t+//.*\\n)*(\\t+)\\S.* // lab (?!(?:${solved.join('|')})$)\\w+\\n(?:\\1[\\t}].*\\n)*`,
     'gm',
@@ -135,7 +159,9 @@ function neededNames(
   const stubs = given.filter(({ code }) => solved.includes(STUB.exec(code)?.[1] ?? ''));
   const helpers = written.filter(({ name }) => !given.some((one) => one.name === name));
   const needed = new Set(stubs.map(({ name }) => name));
+  // The skeleton's `configuration` is no stub, but lab 2E replaces it.
   if (solved.includes('2E')) needed.add('configuration');
+  // The loop also visits the names that it adds.
   for (const name of needed) {
     const words = wordsIn(written.find((one) => one.name === name)?.code ?? '');
     for (const helper of helpers) if (words.includes(helper.name)) needed.add(helper.name);

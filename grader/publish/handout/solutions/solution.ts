@@ -1,4 +1,9 @@
-/** The model solutions: the skeleton with the changes in `labs/solutions/`, lab by lab. */
+/**
+ * Makes the model solutions: the skeleton with the changes in `labs/solutions/`, lab by lab.
+ *
+ * A "track" is a sequence of labs in which each builds on those before it. The solution of a lab also solves the
+ * earlier labs of its track, and reveals nothing of another track.
+ */
 import { join, posix } from 'node:path';
 import { optionalLabs } from '../../../../labs/optional.ts';
 import type { LabId } from '../../../../skeleton/contract/index.ts';
@@ -20,7 +25,6 @@ import { LATE_LABS, referenceChapters } from './from-reference.ts';
 import { goChapters, SOLUTIONS_FOLDER } from './go-stages.ts';
 import { importsFor } from './imports.ts';
 
-/** Each lab builds on those before it in its track. A solution of one track reveals nothing of the other. */
 export const RAFT_TRACK: readonly LabId[] = ['2A', '2B', '2C', '2D', ...LATE_LABS];
 /** Lab 2H does not combine with labs 2F and 2G. */
 const DISK_TRACK = RAFT_TRACK.filter((lab) => lab !== '2F' && lab !== '2G');
@@ -29,14 +33,14 @@ const SERVICE_TRACK: readonly LabId[] = ['3A', '3B', '3C', '3D'];
 /** The labs that have a model solution, in their order. */
 export const solvedLabs: readonly LabId[] = [...RAFT_TRACK, ...SERVICE_TRACK];
 
-/** The labs of {@link solvedLabs} that belong together with this one. */
+/** Returns the track that contains a lab. */
 export function trackOf(lab: LabId): readonly LabId[] {
   if (lab === '2H') return DISK_TRACK;
   return SERVICE_TRACK.includes(lab) ? SERVICE_TRACK : RAFT_TRACK;
 }
 
 /**
- * Returns the files of `skeleton/`, with one of {@link solvedLabs} and its track before it solved, and a README.
+ * Returns the model solution of one of {@link solvedLabs}: the files of `skeleton/`, and a README.
  *
  * @param course - The labs of the course. Other optional labs have no files, unless they are solved.
  */
@@ -48,6 +52,8 @@ export async function solutionFiles(
   const track = trackOf(lab);
   const solved = track.slice(0, track.indexOf(lab) + 1);
   const files = await (language === 'go' ? inGo(solved) : inTypeScript(solved));
+  // Drop the files of the optional labs that are not wanted. A lab's first file stands for all its files
+  // (`starters.ts`).
   const included = optionalLabs
     .filter(({ id }) => solved.includes(id) || course.includes(id))
     .flatMap((one) => firstFilesOf(one, language));
@@ -82,7 +88,7 @@ async function inTypeScript(solved: readonly LabId[]): Promise<Map<string, strin
   }
   if (solved.includes('2E')) return new Map([...files, ...(await referenceChapters(solved))]);
   const chapters = await solvedChapters(solved);
-  // A chapter can import what a solution has added to another one.
+  // Two passes, because a file can import what a solution has added to another one: first all bodies, then the imports.
   for (const [name, chapter] of chapters) files.set(name, bodyOf(chapter, solved));
   for (const [name, chapter] of chapters) {
     const body = bodyOf(chapter, solved);

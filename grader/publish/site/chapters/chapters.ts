@@ -29,7 +29,9 @@ export async function readReference(): Promise<ReadonlyMap<string, string>> {
   return new Map((await Promise.all(texts)) as [string, string][]);
 }
 
-/** Builds the chapter pages. The findings of the mutants are added later. */
+/**
+ * Builds the chapter pages. The text about each mutant's runs is slow to make, so the pages get a placeholder for it.
+ */
 export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
   const texts = await readReference();
   const plain = await definitionsOf('Raft');
@@ -59,7 +61,12 @@ async function definitionsOf(...modules: readonly string[]): Promise<Definitions
   return definitionsIn(texts.join(''));
 }
 
-/** A mutant appears at its first change. For labs 2F to 2H, that must not be one in chapters 1 to 7. */
+/**
+ * Returns a mutant's changes, beginning with the one at which the page shows the mutant.
+ *
+ * A mutant of labs 2F to 2H can also change the basic chapters, whose readers do not know those labs yet. So its change
+ * in the most advanced chapter comes first.
+ */
 export function shownChanges(
   mutant: Mutant,
   texts: ReadonlyMap<string, string>,
@@ -83,6 +90,7 @@ export function isSource(name: string): boolean {
 /** `raft.ts` or `kv.ts` is the introduction. Helper files have no chapter number and come last. */
 function inOrder(one: Chapter, other: Chapter): number {
   const keyOf = ({ file, place }: Chapter): string => {
+    // This file introduces the extensions and has no number. Its key sorts between chapters 9 and 10.
     if (file === `${EXTENSIONS}index.ts`) return 'Chapter 9, and then';
     return /^(raft|kv)\.ts$/.test(file) ? '' : place || `Helper ${file}`;
   };

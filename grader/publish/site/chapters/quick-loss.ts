@@ -1,9 +1,14 @@
 /**
- * A short search for a run in which a mutant loses data.
+ * Searches quickly for a run in which a mutant loses committed data. The site shows that run to say why a rule matters.
  *
- * The other rules exist to prevent a loss, so every loss begins with a broken rule. The search first plays known
- * counterexamples. Then it continues the runs that have broken a rule, and prefers new combinations of broken rules.
- * Such a run ends with the elections that turn a missing entry into a lost one.
+ * Every loss begins with a broken rule, such as a vote for an outdated log. So the search aims at such runs:
+ *
+ * 1. It plays known counterexamples.
+ * 2. It then picks the beginning of an earlier run (a "prefix"), and continues it with random steps. It prefers
+ *    prefixes that have broken a rule, and rare combinations of broken rules.
+ * 3. If a run has broken a rule, the servers with outdated logs start elections. If one wins, an entry can be lost.
+ *
+ * A `Corpus` stores the prefixes. It keeps the shortest one for each key, and a key describes a kind of step.
  */
 import { judge, type Violation } from '../../../checkers/index.ts';
 import type { Feature } from '../../../run/lab.ts';
@@ -31,12 +36,15 @@ export interface QuickLossOptions extends Judged {
 }
 
 const STEPS_MAX = 25_000;
-/** The probability that a run goes on from a broken rule, and that another one goes on from a rare step. */
+/**
+ * The probability of taking a prefix from a corpus. The search tries `#violations` first, then `#others`, and otherwise
+ * starts a new cluster.
+ */
 const AIMED = 0.8;
-/** The lengths of a walk that goes on from an earlier run, and of a new one. */
+/** The number of random steps after a prefix (one of these), and in a new cluster. */
 const LENGTHS = { continued: [0, 10, 20, 40], fresh: 60 } as const;
 
-/** Returns a short run with a loss, or `null` if its steps show none. */
+/** Returns a shortened run with a loss, or `null` if the search finds none within its limit of steps. */
 export function quickLoss(options: QuickLossOptions): FailedSchedule | null {
   const judged = { subject: options.subject, properties: losses };
   const search = new LossSearch(options);
@@ -55,6 +63,7 @@ class LossSearch {
   readonly #random = new Stream('search/1', 'search');
   /** The prefixes that end with steps that break a rule, or that commit or elect after one was broken. */
   readonly #violations = new Corpus();
+  /** The prefixes that end with any other step. */
   readonly #others = new Corpus();
   #runs = 0;
 
@@ -62,34 +71,38 @@ class LossSearch {
     this.#options = options;
   }
 
+  /** Plays the next run: an opening while there are any, and then a prefix with random steps after it. */
   next(): SearchRun {
     const { subject, properties, features, openings } = this.#options;
     const random = this.#random;
     const opening = openings[this.#runs++];
-    const prefix = opening === undefined ? this.#prefix() : this.#start(opening);
+    const prefix = opening === undefined ? this.#pickPrefix() : this.#emptyPrefix(opening);
     const run = new SearchRun(prefix.info, { subject, properties: losses }, new Set());
     if (opening === undefined) {
       run.repeat(prefix.steps.slice(0, prefix.length));
       const length = prefix.length === 0 ? LENGTHS.fresh : random.pick(LENGTHS.continued);
       const profile = { ...walkProfileOf(features, random), burst: null, length };
-      (this.#runs % 3 === 0 ? walk : makeMoves)(run, profile, random);
+      // A walk takes single steps. A move is a group of steps, such as an election.
+      const takeRandomSteps = this.#runs % 3 === 0 ? walk : makeMoves;
+      takeRandomSteps(run, profile, random);
     } else follow(run, opening);
     if (run.hasFailed) return run;
+    // The run itself checks only for losses, so that it goes on after a broken rule. Check the other rules now.
     const broken = properties.flatMap((one) => judge(run.info, run.player.events, [one]) ?? []);
-    this.#learn(run, prefix.length, broken);
+    this.#storePrefixes(run, prefix.length, broken);
     if (broken.length > 0) electLaggards(run, features.includes('crashes') && random.chance(0.5));
     return run;
   }
 
-  #prefix(): RunPrefix {
+  #pickPrefix(): RunPrefix {
     const random = this.#random;
     const corpus = [this.#violations, this.#others].find(
       ({ size }) => size > 0 && random.chance(AIMED),
     );
-    return corpus?.pick(random) ?? this.#start(clusterOf(this.#options.features, random));
+    return corpus?.pick(random) ?? this.#emptyPrefix(clusterOf(this.#options.features, random));
   }
 
-  #start({ servers, initial }: Pick<RunInfo, 'servers' | 'initial'>): RunPrefix {
+  #emptyPrefix({ servers, initial }: Pick<RunInfo, 'servers' | 'initial'>): RunPrefix {
     const info = {
       scenario: 'search',
       seed: 1,
@@ -101,8 +114,15 @@ class LossSearch {
     return { info, steps: [], length: 0 };
   }
 
-  /** Puts the steps from a place on into the corpora. */
-  #learn({ info, steps, calls }: SearchRun, from: number, broken: readonly Violation[]): void {
+  /**
+   * Offers the corpora each prefix of a run that has at least `from` steps. Of those with one key, only the first
+   * counts.
+   */
+  #storePrefixes(
+    { info, steps, calls }: SearchRun,
+    from: number,
+    broken: readonly Violation[],
+  ): void {
     const reached = new Set<string>();
     for (const [at, event] of calls.entries()) {
       if (event === undefined || at + 1 < from) continue;
@@ -119,7 +139,10 @@ class LossSearch {
   }
 }
 
-/** The rules that are broken so far, and the kind of the step; `null` if the step brings a loss no closer. */
+/**
+ * Returns the key of a step that brings a loss closer: it breaks a rule, or it commits or elects after a rule was
+ * broken. The key lists the rules that are broken so far, and the kind of the step. Returns `null` for any other step.
+ */
 function violationKey(
   event: StepEvent,
   info: RunInfo,
@@ -135,7 +158,10 @@ function violationKey(
   return `${head} ${commits} ${isElected} ${Math.min(3, state.commitIndex)}`;
 }
 
-/** Takes the possible steps of a schedule. A search numbers its steps anew, so messages get other origins. */
+/**
+ * Plays a schedule, and skips the steps that are not possible. A schedule names a message by the step that sent it. The
+ * run gives the steps other numbers, so `ids` maps the schedule's numbers to the run's.
+ */
 function follow(run: SearchRun, { steps }: Schedule): void {
   const ids = new Map<number, number>();
   for (const { id, ...step } of steps) {
@@ -165,8 +191,11 @@ function electLaggards(run: SearchRun, restartsAll: boolean): void {
   }
 }
 
-/** Delivers only the requests for votes and their replies, so that no log is repaired. */
+/**
+ * Lets a server start an election. Delivers only the requests for votes and their replies, so that no log is repaired.
+ */
 function elect(run: SearchRun, { id }: Machine): void {
+  // `fresh` returns the messages since its last call. This call skips the older ones.
   run.fresh();
   run.take({ does: 'electionTimeout', server: id });
   for (const type of ['RequestVoteRequest', 'RequestVoteResponse']) {

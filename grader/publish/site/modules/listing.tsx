@@ -42,7 +42,10 @@ function Declarations({ code, addresses }: ListingProps) {
 /** The white space that is different on a phone, by its offset in the code. */
 type PhoneGaps = ReadonlyMap<number, string>;
 
-/** `narrowTla` changes only white space. So one listing has both layouts, and the style sheet chooses. */
+/**
+ * Compares the code with its layout for a phone. `narrowTla` changes only white space, so the gaps between words
+ * correspond one to one. One listing can thus contain both layouts, and the style sheet chooses.
+ */
 function phoneGaps(code: string): PhoneGaps {
   const narrow = narrowTla(code, PHONE_COLUMNS).match(/\s+/g) ?? [];
   const gaps = new Map<number, string>();
@@ -53,6 +56,7 @@ function phoneGaps(code: string): PhoneGaps {
   return gaps;
 }
 
+/** Renders code with a colour for tokens such as keywords and comments. The names between those tokens get links. */
 function coloured(code: string, addresses: Addresses, gaps: PhoneGaps): ComponentChildren {
   const plain = (from: number, to: number): ComponentChildren =>
     [...code.slice(from, to).matchAll(WORD)].map(({ 0: word, index }) => {
@@ -79,6 +83,7 @@ function coloured(code: string, addresses: Addresses, gaps: PhoneGaps): Componen
   return [parts, plain(tokens.at(-1)?.to ?? 0, code.length)];
 }
 
+/** White space with two forms. On a phone, the style sheet hides `wide` and shows `narrow`. */
 function Gap({ wide, narrow }: { readonly wide: string; readonly narrow: string }) {
   return (
     <span data-narrow={narrow}>

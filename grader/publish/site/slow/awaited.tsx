@@ -1,6 +1,9 @@
 /**
- * The place of a finding in a page. Pages are written without waiting for the runs. A build then puts each finding into
- * its place. Under `--serve`, the page fetches it instead (`viewer/site.ts`).
+ * Placeholders for findings. A "finding" is the HTML that says what goes wrong with a mutant or a weakened
+ * specification, with links to the recorded runs.
+ *
+ * Recording takes long, so pages are written with placeholders. A build then replaces each with its finding. Under
+ * `--serve`, the page fetches the finding instead (`viewer/site.ts`).
  */
 import type { VNode } from 'preact';
 
@@ -13,7 +16,7 @@ export function findingAddress(name: string): string {
   return `findings/${name}.html`;
 }
 
-/** For a page one folder below the site's root. */
+/** Returns the placeholder of a finding. Its page must lie one folder below the site's root. */
 export function awaitedFinding(name: string): VNode {
   return (
     <div class="finding" data-awaited={`../${findingAddress(name)}`}>

@@ -7,7 +7,7 @@ import type { SitePlan } from '../plan.ts';
 import { addWhole } from '../whole-files.ts';
 
 export interface SiteBundle {
-  /** Its name in "Making …". */
+  /** The name of the application, for the message "Making …" that a visitor sees while it is built. */
   readonly title: string;
   /** Its files, and its folders with a `/` at the end. */
   readonly paths: readonly string[];

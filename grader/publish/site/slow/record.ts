@@ -1,4 +1,9 @@
-/** Records the runs of mistakes, writes their pages, and returns their findings. The runs are cached. */
+/**
+ * Records the runs in which mutants and weakenings of the specification fail, and writes a page for each run.
+ *
+ * Both exports return "findings": the HTML that describes the failure and links to these pages. The runs are cached
+ * until one of the sources listed below changes.
+ */
 import type { VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Weakening } from '../../../formal/tla/tlc/models.ts';

@@ -1,4 +1,9 @@
-/** Divides a site into tasks. They are independent, so they can run in any order, or only when they are needed. */
+/**
+ * Divides the making of a site into tasks. They are independent, so they can run in any order.
+ *
+ * A whole site does all of `tasksOf`. A "draft", which `--serve` shows, begins with `HOME` and `DRAFT`. It does another
+ * task only when a browser asks for one of that task's paths.
+ */
 import { mutantsIn, type SitePlan, weakeningsIn } from '../plan.ts';
 import type { PagesExtent } from '../site.ts';
 import { findingAddress } from './awaited.tsx';
@@ -12,7 +17,7 @@ export type SiteWork =
 
 export interface SiteTask {
   readonly work: SiteWork;
-  /** Its name in "Making …". */
+  /** The name of the task, for the message "Making …" that a visitor sees while it runs. */
   readonly title: string;
   /** The files that a draft of the site lacks until this task is done. A folder has a `/` at the end. */
   readonly paths: readonly string[];
@@ -56,6 +61,7 @@ export async function tasksOf(plan: SitePlan): Promise<readonly SiteTask[]> {
   return [weakenings, pages, ...bundles, ...mutants];
 }
 
+/** Returns the paths for a mutant or a weakening: the text about its failure, and the page of its run. */
 function pathsOf(mistake: string): readonly string[] {
   return [findingAddress(mistake), `runs/${mistake}.html`];
 }
