@@ -9,7 +9,7 @@
  * Only then does a slow search look for the getter or proxy. The copier freezes and marks its copies, and reuses
  * them when a handler returns them again. So an append to a log of 10,000 entries copies only the new entry.
  *
- * Each `#copyOrRefuse…` method copies one kind of part. Its `depth` is the nesting level in the result: 1 for the state, 2 for
+ * Each `#copy…` method copies one kind of part. Its `depth` is the nesting level in the result: 1 for the state, 2 for
  * `state.log`. Its `old` is the same part before the step, which is reused if it has not changed.
  */
 
