@@ -51,9 +51,12 @@ export function changesOf(event: StepEvent): string[] {
 /** The maximum number of changes that are shown inside one field. */
 const INNER_MAX = 6;
 
-/** Lists nested changes, such as `progress.s2.next: 4 → 5`, because the object's truncated JSON could hide them. */
+/**
+ * Describes the change of one field. For an object, it lists the changes inside, such as `progress.s2.next: 4 → 5`,
+ * because the object's truncated JSON could hide them.
+ */
 function valueChanges(name: string, old: unknown, now: unknown): string[] {
-  const [was, is] = [waitingText(old), waitingText(now)];
+  const [was, is] = [pendingDataText(old), pendingDataText(now)];
   if (was !== null && was === is) return [`${name} changes`];
   if (!isRecord(old) || !isRecord(now)) {
     return [`${name}: ${was ?? valueText(name, old)} → ${is ?? valueText(name, now)}`];
@@ -64,20 +67,27 @@ function valueChanges(name: string, old: unknown, now: unknown): string[] {
   return changes.length > INNER_MAX ? [...changes.slice(0, INNER_MAX), '…'] : changes;
 }
 
-/** Names a write or messages that wait in the state. Their truncated JSON would say nothing. */
-function waitingText(value: unknown): string | null {
+/**
+ * In lab 2H, a state can contain a pending write or held messages, whose truncated JSON would say nothing. Returns `a
+ * state to write` or `3 messages` for such a value, and `null` for any other.
+ */
+function pendingDataText(value: unknown): string | null {
   if (isRecord(value) && (value['type'] === 'persist' || ('log' in value && 'votedFor' in value)))
     return 'a state to write';
   const { length } = Array.isArray(value) ? messagesIn(value) : [];
   return length === 0 ? null : counted(length, 'message');
 }
 
-/** A vote belongs to its term, so this is a new vote, although the field keeps its value. */
+/**
+ * True if a server votes for the same candidate again in a new term. That is a new vote, although `votedFor` keeps its
+ * value.
+ */
 function isSameVoteInOtherTerm(before: ServerState, after: ServerState): boolean {
   const isSameVote = after.votedFor !== null && after.votedFor === before.votedFor;
   return isSameVote && before.currentTerm !== after.currentTerm;
 }
 
+/** True if an `apply` effect already shows the new `lastApplied`. */
 function isShownByApply({ state, effects }: StepEvent): boolean {
   return effects.some((effect) => effect.type === 'apply' && effect.index === state.lastApplied);
 }

@@ -1,4 +1,8 @@
-/** The steps that a run without progress repeats until its end. */
+/**
+ * Finds the steps that a run without progress repeats until its end, such as one failed election after the other.
+ *
+ * Times, terms and indexes differ in each round. So events are compared by their shape: a text that leaves those out.
+ */
 import type { Message } from '../../../skeleton/contract/index.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { messageName } from './words.ts';
@@ -25,13 +29,18 @@ const EVENTS_MAX = 300;
  */
 export function cycleAtEnd(events: readonly TraceEvent[]): Cycle | null {
   const shapes = events.map(shapeOf);
-  const last = new Set<string>();
+  // Try each size of a round. The last two rounds must consist of the same shapes.
+  const lastRound = new Set<string>();
   const { length } = events;
   for (let size = 1; size <= EVENTS_MAX && size * TIMES_MIN <= length; size += 1) {
-    last.add(shapes[length - size] ?? '');
-    const before = new Set(shapes.slice(length - 2 * size, length - size));
-    if (before.size !== last.size || ![...before].every((shape) => last.has(shape))) continue;
-    const start = shapes.findLastIndex((shape) => !last.has(shape)) + 1;
+    lastRound.add(shapes[length - size] ?? '');
+    const roundBefore = new Set(shapes.slice(length - 2 * size, length - size));
+    const isRepeated =
+      roundBefore.size === lastRound.size &&
+      [...roundBefore].every((shape) => lastRound.has(shape));
+    if (!isRepeated) continue;
+    // The cycle begins after the last event of another shape.
+    const start = shapes.findLastIndex((shape) => !lastRound.has(shape)) + 1;
     const counts = new Map<string, number>();
     for (const shape of shapes.slice(start)) counts.set(shape, (counts.get(shape) ?? 0) + 1);
     const times = Math.min(...counts.values());
@@ -60,7 +69,11 @@ export function shapeOf(event: TraceEvent): string {
   return `${server} ${shapeOfAny(event, ({ from, to }) => `${from} ${to}`)}`;
 }
 
-/** Returns the same text as {@link shapeOf}, but without the names of servers. */
+/**
+ * Returns the shape of an event without the names of servers, so that the same step on any server has the same shape.
+ *
+ * @param namesIn - Adds the names of a message again, for {@link shapeOf}.
+ */
 export function shapeOfAny(
   event: TraceEvent,
   namesIn: (message: Message) => string = () => '',

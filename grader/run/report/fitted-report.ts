@@ -1,4 +1,10 @@
-/** The report of a failure for a terminal of any size. The headline, the place to look and the faulty step are cut last. */
+/**
+ * Fits the report of a failure into a terminal of any size.
+ *
+ * Each line of the report is folded into rows. The rows of the terminal then go to the lines in the order of their
+ * importance: first to the headline, the place to look and the faulty step, and last to the other steps and the
+ * closing.
+ */
 
 import { firstRows, folded, type TerminalSize, widthOf } from './columns.ts';
 import { type FailureDetails, headlineOf, reportParts } from './failure-text.ts';
@@ -38,34 +44,37 @@ export function fittedReport(
   const steps = groupByIndent(unwrapped(parts.steps)).map(fold);
   const closing = groupByIndent(parts.closing, '  ').map(fold);
   const faulty = steps.find(([head]) => head?.text.startsWith(FAULTY_MARK)) ?? [];
+  // Of the quoted lines of code, the first matters most. Each begins with its line number, and its values follow.
   const quoted = lead.filter(({ text }) => isQuotedRow(text));
-  const second = quoted.findIndex(({ text }, at) => at > 0 && /^ +\d/.test(text));
-  const laterQuotes = second < 0 ? [] : quoted.slice(second);
-  // After "no progress", the cause comes first and the headline last.
+  const secondQuote = quoted.findIndex(({ text }, at) => at > 0 && /^ +\d/.test(text));
+  const laterQuotes = secondQuote < 0 ? [] : quoted.slice(secondQuote);
+  // The headline is not always the first line: the report of "no progress" begins with the cause.
   const needed = [failed.focus?.place, headlineOf(failed.run)];
-  const core = [
+  const essential = [
     ...lead.slice(0, 1),
     ...faulty.slice(0, 1),
     ...lead.filter((_, at) => needed.includes(parts.lead[at])),
   ];
-  const gaps = steps.filter(([head]) => head?.text === '');
-  const told = steps.filter((step) => !gaps.includes(step));
+  const blankLines = steps.filter(([head]) => head?.text === '');
+  const stepTexts = steps.filter((step) => !blankLines.includes(step));
+  // If there is a faulty step, the late steps matter more than the early ones.
+  const stepsByImportance = faulty.length > 0 ? stepTexts.toReversed() : stepTexts;
   const granted = shareRows(size.rows, {
-    begun: [...core, ...heading, ...quoted.slice(0, 1)],
-    cut: [
-      ...core,
+    firstRowOnly: [...essential, ...heading, ...quoted.slice(0, 1)],
+    asFarAsFits: [
+      ...essential,
       ...lead.filter((line) => !laterQuotes.includes(line)),
       ...faulty,
       ...heading,
       ...laterQuotes,
     ],
-    whole: [...(faulty.length > 0 ? told.toReversed() : told), ...closing, ...gaps],
+    allOrNothing: [...stepsByImportance, ...closing, ...blankLines],
   });
   const lastShown = faulty.findLast((line) => granted.get(line));
   return [heading, lead, ...steps, ...closing].flat().flatMap((line) => {
-    // An ellipsis also stands for the rest of the faulty step.
-    const rest = line === lastShown && line !== faulty.at(-1) ? [''] : [];
-    const rows = firstRows([...line.rows, ...rest], { ...size, rows: granted.get(line) ?? 0 });
+    // If later lines of the faulty step are left out, an extra row makes `firstRows` end this line with an ellipsis.
+    const extraRow = line === lastShown && line !== faulty.at(-1) ? [''] : [];
+    const rows = firstRows([...line.rows, ...extraRow], { ...size, rows: granted.get(line) ?? 0 });
     if (keepsCommands && rows.length > 0 && line.text.startsWith('  npx ')) return [line.text];
     if (line === heading[0] || line === faulty[0]) return rows.map((row) => paint('bold', row));
     if (isSkippedRow(line.text)) return rows.map((row) => paint('dim', row));
@@ -73,7 +82,7 @@ export function fittedReport(
   });
 }
 
-/** The faulty step breaks like the other steps, although its mark takes the place of their indent. */
+/** Folds a line. The faulty step begins with a mark in place of its indent, and is folded as if it had the indent. */
 function foldLine(text: string, columns: number): readonly string[] {
   if (!text.startsWith(FAULTY_MARK)) return folded(text, columns);
   const [first = '', ...rest] = folded(text.replace(FAULTY_MARK, '  '), columns);
@@ -94,14 +103,18 @@ function groupByIndent(lines: readonly string[], indent = '    '): readonly (rea
 /** The lines of a report, in the order in which they get rows. */
 interface RowClaims {
   /** Each gets its first row. */
-  readonly begun: readonly FoldedLine[];
+  readonly firstRowOnly: readonly FoldedLine[];
   /** Each gets as many of its rows as are left. */
-  readonly cut: readonly FoldedLine[];
+  readonly asFarAsFits: readonly FoldedLine[];
   /** Each group gets all its rows, or none. */
-  readonly whole: readonly (readonly FoldedLine[])[];
+  readonly allOrNothing: readonly (readonly FoldedLine[])[];
 }
 
-function shareRows(rows: number, { begun, cut, whole }: RowClaims): Map<FoldedLine, number> {
+/** Hands out the rows of the terminal. Returns the number of rows that each line gets. */
+function shareRows(
+  rows: number,
+  { firstRowOnly, asFarAsFits, allOrNothing }: RowClaims,
+): Map<FoldedLine, number> {
   const granted = new Map<FoldedLine, number>();
   let left = rows;
   const missing = (line: FoldedLine): number => line.rows.length - (granted.get(line) ?? 0);
@@ -110,9 +123,9 @@ function shareRows(rows: number, { begun, cut, whole }: RowClaims): Map<FoldedLi
     granted.set(line, (granted.get(line) ?? 0) + more);
     left -= more;
   };
-  for (const line of begun) grant(line, 1);
-  for (const line of cut) grant(line);
-  for (const group of whole) {
+  for (const line of firstRowOnly) grant(line, 1);
+  for (const line of asFarAsFits) grant(line);
+  for (const group of allOrNothing) {
     if (group.reduce((sum, line) => sum + missing(line), 0) > left) continue;
     for (const line of group) grant(line);
   }

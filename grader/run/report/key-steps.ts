@@ -1,4 +1,9 @@
-/** The few steps of a failed run that its report shows, for a Raft and for a service. */
+/**
+ * Chooses and prints the few steps of a failed run that its report shows, for a Raft and for a service.
+ *
+ * The faulty step, in which the mistake probably lies, is marked with `>` and shown in detail. Each other step gets one
+ * sentence.
+ */
 import { unwrapped, wrap } from './story.ts';
 
 /** Begins the row of the faulty step, in place of the indent. */
@@ -15,7 +20,7 @@ export interface ReportedStep {
   readonly label: string;
   /** The step in one plain sentence. */
   readonly text: string;
-  /** Neighbours with the same shape are repetitions. */
+  /** The kind of the step, without times and other numbers. Consecutive steps of the same shape are shown as one. */
   readonly shape: string;
   /** Steps with a higher relevance are chosen first, and then the later ones. */
   readonly relevance: number;
@@ -42,7 +47,10 @@ export function eventsNamedIn(sentences: readonly string[]): number[] {
   return [...sentences.join(' ').matchAll(/#(\d+)/g)].map(([, n]) => Number(n));
 }
 
-/** The events in the rows of {@link keyStepLines}, each with the rows below it. A page breaks long rows by itself. */
+/**
+ * Splits the rows of {@link keyStepLines} into events again, for a web page. It joins wrapped rows, because a page
+ * wraps them by itself.
+ */
 export function eventsOfRows(rows: readonly string[]): { n: number; text: string }[] {
   return unwrapped(rows)
     .join('\n')
@@ -95,6 +103,7 @@ export function withFaultyStep(steps: readonly string[], keySteps: readonly stri
 
 type Repetitions = [ReportedStep, ...ReportedStep[]];
 
+/** Groups consecutive steps of the same shape. Every other step is a group of its own. */
 function groupRepetitions(
   steps: readonly ReportedStep[],
   standsAlone: (step: ReportedStep) => boolean,

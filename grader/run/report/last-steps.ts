@@ -12,7 +12,7 @@ import { describeEvent, isIdle, lastSteps, lostWriteLines } from './story.ts';
 import { type RunEvents, sleepers } from './timers.ts';
 
 const STEPS_SHOWN = 12;
-/** The steps before the cycle, if the report has already shown the steps that caused it. */
+/** The number of steps to show before the cycle, if the report has already shown the start of the run. */
 const STEPS_BETWEEN = 2;
 /** The maximum number of cycle steps that a report shows. The rest of the screen is for other steps. */
 const CYCLE_SHOWN = 8;
@@ -20,7 +20,8 @@ const CYCLE_SHOWN = 8;
 /**
  * A heading and the last steps of a failed run.
  *
- * @param from - The number of events at the start that are not shown, except for the step that goes wrong.
+ * @param from - The number of events at the start that the report has already shown. They are left out, unless one of
+ *   them is the step that caused a stall.
  */
 export function describeLastSteps(
   verdict: Verdict,
@@ -63,7 +64,7 @@ function stalledEnd(all: readonly TraceEvent[], from: number): StalledEnd {
   const cycle = cycleAtEnd(events);
   const repeated = new Set(cycle?.steps.map(shapeOf));
   const others = events.filter((event) => !repeated.has(shapeOf(event)));
-  const shown = cycle === null ? [] : shownOf(cycle);
+  const shown = cycle === null ? [] : roundToShow(cycle);
   const room = from > 0 && cycle !== null ? STEPS_BETWEEN : STEPS_SHOWN - shown.length;
   const before = lastSteps(newestOf(others, shapeOf), room).flatMap((event) =>
     event.kind === 'skipped' ? [] : [event],
@@ -72,8 +73,8 @@ function stalledEnd(all: readonly TraceEvent[], from: number): StalledEnd {
 }
 
 /**
- * Describes the steps that led to the final cycle, one round of it, the servers without a timer, and the first
- * neglected duty.
+ * Describes the end of a stalled run: the steps that led to the final cycle, one round of it, the servers without a
+ * timer, and the first step in which a server failed to do its work (`stall/neglected-duties.ts`).
  */
 function withoutRepetitions(
   recording: RunEvents,
@@ -84,14 +85,14 @@ function withoutRepetitions(
   const isShown = (event: TraceEvent): boolean => [...before, ...shown].includes(event);
   const asleep = sleepers(recording);
   const first = firstNeglectedDuty(recording)?.step;
-  const isTold =
+  const isFirstShown =
     first === undefined || isShown(first) || asleep.some(({ since }) => since === first);
   return [
     ...before.flatMap(describe),
     ...(cycle === null ? [] : [cycleText(cycle, events)]),
     ...shown.flatMap(describe),
     ...asleep.flatMap(({ text, since }) => [text, ...(isShown(since) ? [] : describe(since))]),
-    ...(isTold ? [] : ['The first step that leaves something undone:', ...describe(first)]),
+    ...(isFirstShown ? [] : ['The first step that leaves something undone:', ...describe(first)]),
   ];
 }
 
@@ -136,7 +137,7 @@ export function repetitionText(
 }
 
 /** The steps of a cycle, or one of each kind if many servers do the same. */
-function shownOf({ steps }: Cycle): readonly TraceEvent[] {
+function roundToShow({ steps }: Cycle): readonly TraceEvent[] {
   const shown = steps.length <= CYCLE_SHOWN ? steps : newestOf(steps, shapeOfAny);
   return shown.slice(-CYCLE_SHOWN);
 }

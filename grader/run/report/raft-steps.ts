@@ -1,4 +1,9 @@
-/** Rates the events of a Raft's failed run by how much they tell about its faulty step. */
+/**
+ * Prepares the events of a Raft's failed run for `key-steps.ts`, which shows the few that matter.
+ *
+ * Each event gets a sentence and a relevance. The relevance says how much the event tells about the faulty step, in
+ * which the mistake probably lies.
+ */
 import type { TraceEvent } from '../../trace/event.ts';
 import type { Recorded } from '../../trace/lines.ts';
 import { nameOf } from '../../trace/server-name.ts';
@@ -20,25 +25,27 @@ export interface KeyStepOptions {
   /** The report's sentences about the code. */
   readonly code?: readonly string[];
   readonly output?: ConsoleLines | undefined;
-  /** The number of events before time began to pass. */
+  /** The number of events at the start that have no meaningful time, because they come from a schedule. */
   readonly untimed?: number;
 }
 
-/** The `keySteps` of `FailureDetails`. */
+/** Returns the lines of a short report on the steps of a run: the `keySteps` of `FailureDetails`. */
 export function describeKeySteps(
   recorded: Recorded,
   { faulty, code = [], output = new Map(), untimed = 0 }: KeyStepOptions,
 ): string[] {
   const { events, ended } = recorded;
-  const centre = events.find(({ n }) => n === faulty) ?? events.findLast(isOfHandler);
+  // The report is about the faulty step, or else about the last call of a handler.
+  const centre = events.find(({ n }) => n === faulty) ?? events.findLast(isHandlerCall);
   if (centre === undefined || ended === null) return [];
   const isStall = ended.verdict === 'no progress';
-  const end = isStall ? centre : (events.findLast(isOfHandler) ?? centre);
+  const end = isStall ? centre : (events.findLast(isHandlerCall) ?? centre);
+  // Always shown: the events that the report's sentences name, the one that the last step contradicts, and the end.
   const named = [...eventsNamedIn([ended.text, ...code]), ended.since ?? end.n, end.n];
   const isNear = ({ n }: TraceEvent): boolean =>
     [centre, end].some((last) => n <= last.n && n > last.n - EVENTS_RATED);
   const steps = events.flatMap((event): ReportedStep[] => {
-    // A first start matters only for its timer.
+    // A server's first start only sets its timer, and timers do not matter in a schedule.
     const isSilent = event.n <= untimed && isFirstStart(event) && !output.has(event.n);
     const relevance = isNear(event) && !isSilent ? relevanceOf(event, centre) : 0;
     if (relevance === 0 && !named.includes(event.n)) return [];
@@ -56,16 +63,15 @@ export function describeKeySteps(
     };
     return [step];
   });
+  // After a violation or a stall, the last step may be innocent. After a crash, it is the one to mark.
+  const marked = isStall || ended.verdict === 'wrong' ? faulty : centre.n;
   return [
-    ...keyStepLines(steps, {
-      faulty: isStall || ended.verdict === 'wrong' ? faulty : centre.n,
-      named,
-    }),
+    ...keyStepLines(steps, { faulty: marked, named }),
     ...(isStall ? stallLines(recorded, faulty).map((line) => `  ${line}`) : []),
   ];
 }
 
-function isOfHandler({ kind }: TraceEvent): boolean {
+function isHandlerCall({ kind }: TraceEvent): boolean {
   return kind === 'step' || kind === 'fault';
 }
 
@@ -73,18 +79,20 @@ function isFirstStart(event: TraceEvent): boolean {
   return event.kind === 'step' && event.before === null && event.state.currentTerm === 0;
 }
 
-/** From 0, which is never shown, to 4. The step that gets a scripted peer's message also tells of that message. */
+/** Rates how much an event tells about the faulty step, from 0 (not shown) to 4. */
 function relevanceOf(event: TraceEvent, faulty: TraceEvent): number {
+  // A puppet's message needs no row of its own, because the step that receives it describes it.
   if (event.kind === 'puppet' || event.kind === 'lost') return 0;
   if (event.kind !== 'step') return event.kind === 'crash' ? 4 : 2;
   const { before, state } = event;
-  const isOwn = 'server' in faulty && event.server === faulty.server;
-  const isSender = 'sentAt' in faulty && event.n === faulty.sentAt;
+  const isOnFaultyServer = 'server' in faulty && event.server === faulty.server;
+  const sentFaultyInput = 'sentAt' in faulty && event.n === faulty.sentAt;
   const wins = state.role === 'leader' && before?.role !== 'leader';
-  if (isSender || wins) return 4;
-  if (isIdle(event) || isFirstStart(event)) return isOwn ? 1 : 0;
-  if (!isOwn || event.n > faulty.n) return 2;
-  return event.changedFrom === null && before !== null ? 3 : 4;
+  if (sentFaultyInput || wins) return 4;
+  if (isIdle(event) || isFirstStart(event)) return isOnFaultyServer ? 1 : 0;
+  if (!isOnFaultyServer || event.n > faulty.n) return 2;
+  const changesLogOrRestarts = event.changedFrom !== null || before === null;
+  return changesLogOrRestarts ? 4 : 3;
 }
 
 function sentenceOf(event: TraceEvent): string {
@@ -99,7 +107,10 @@ function notesOf(event: TraceEvent): readonly string[] {
   return event.effects.flatMap((one) => (one.type === 'note' ? `    ${effectText(one)}` : []));
 }
 
-/** The end of a stalled run. Without a faulty step, a server without a timer is the best lead. */
+/**
+ * Describes the end of a stalled run: stalled disks, and the steps that repeat. If no faulty step is known, it also
+ * names the servers without a timer, which are then the best clue.
+ */
 function stallLines(recorded: Recorded, faulty: number | undefined): readonly string[] {
   const events = recorded.events.filter(({ kind }) => kind !== 'lost');
   const cycle = cycleAtEnd(events);

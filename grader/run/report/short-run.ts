@@ -1,4 +1,9 @@
-/** The shortest run that fails in a certain way, as text. */
+/**
+ * Describes a failed run that was shortened to a few steps.
+ *
+ * Such a run follows a schedule: a list of steps without times. So its events are "untimed". If it shows a stall, a
+ * timed part follows, in which the servers get time to make progress.
+ */
 import { durability } from '../../checkers/properties/durability.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { handlerOf } from '../../trace/handler.ts';
@@ -20,9 +25,9 @@ import { earlierStepOf } from './writes.ts';
  */
 const EVENTS_SHOWN = 40;
 
-/** A run whose steps have no times. */
+/** A run that follows a schedule. */
 export interface ShortRun extends RunEvents {
-  /** `The shortest run`, or another name for it. */
+  /** The start of the heading. Default: `The shortest run`. */
   readonly name?: string;
   /** The number of steps after the start of all servers. */
   readonly steps: number;
@@ -55,9 +60,10 @@ export function describeShortRun(
 }
 
 /**
- * The steps of a run without times.
+ * Describes the steps of a run without times. The starts of the servers share one line, and a burst of equal inputs is
+ * cut to its first and last step.
  *
- * @param since - The number of an event that is never folded into a burst.
+ * @param since - The number of an event that must not be cut from a burst.
  */
 export function untimedLines(
   events: readonly TraceEvent[],
@@ -65,37 +71,42 @@ export function untimedLines(
   since?: number,
 ): string[] {
   // The last event is the failure, and is described even if it is a start.
-  const place = events.findIndex(
+  const afterStarts = events.findIndex(
     (event) => event === events.at(-1) || !isPlainStart(event) || output.has(event.n),
   );
   const isKept = ({ n }: TraceEvent): boolean => output.has(n) || n === since;
-  const folded = foldBursts(events.slice(place), isKept);
+  const folded = foldBursts(events.slice(afterStarts), isKept);
   const shown = lastSteps(folded.events, EVENTS_SHOWN).flatMap((event) => {
     if (event.kind === 'skipped') return describeUntimed(event);
     const burst = folded.lines.get(event) ?? [];
     const under = [...lostWriteLines(event, events), ...linesUnder(event, output)];
     return [...describeUntimed(withoutTimers(event)), ...under].concat(burst);
   });
-  return [...startLines(events.slice(0, place)), ...shown];
+  return [...startLines(events.slice(0, afterStarts)), ...shown];
 }
 
-/** The earlier step that is to blame or that the last one contradicts. */
+/**
+ * Points to an earlier step: the one that changed a field without a `persist`, or else the one that the last step
+ * contradicts. Returns no line if the verdict already mentions that step.
+ */
 function earlierStepLines(
   { run, events }: RunEvents,
   { message, blame: { rule, wrong } }: RunEnded,
   since: number | undefined,
 ): readonly string[] {
   const steps = events.filter((event) => event.kind === 'step');
-  const told = [...eventsNamedIn([message]), steps.at(-1)?.n];
-  // On a slow disk, a change may be missing although its step has persisted it.
+  const mentioned = [...eventsNamedIn([message]), steps.at(-1)?.n];
+  // Data that is not on the disk need not mean a missing `persist`. The write may be in flight on a slow disk, or the
+  // `persist` may be there, but store wrong data (`persist.type`).
   const lacksPersist =
     rule?.id === durability.id && !run.slowDisks && wrong?.part !== 'persist.type';
-  const { field, event } = (lacksPersist && unpersistedChange(steps)) || {};
-  if (event?.before && !told.includes(event.n)) {
+  const unpersisted = lacksPersist ? unpersistedChange(steps) : undefined;
+  const { field, event } = unpersisted ?? {};
+  if (event?.before && !mentioned.includes(event.n)) {
     const change = `changed the ${field} of ${nameOf(event.server)} in #${event.n}`;
     return [`\`${handlerOf(event.input)}\` ${change}, but did not persist it.`];
   }
-  return since && !told.includes(since) ? [`Compare the last step with #${since}.`] : [];
+  return since && !mentioned.includes(since) ? [`Compare the last step with #${since}.`] : [];
 }
 
 /** Leaves out timer effects, unless the step has no others. In a schedule, timers fire only when a step says so. */

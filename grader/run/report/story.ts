@@ -1,4 +1,9 @@
-/** Events of a trace as text without colours, 100 columns wide. */
+/**
+ * Describes the events of a trace in detail, as plain text that is 100 columns wide.
+ *
+ * An event's first line names the server and its input. Indented lines follow with the changes of the state, and with
+ * the effects. This file also chooses the last events of a run that are worth showing.
+ */
 
 import type {
   Effect,
@@ -137,13 +142,13 @@ function skippedText({ count, why }: Skipped): string {
 
 function describeStep(event: StepEvent, head: string): string[] {
   const changes = event.before === null ? [startText(event.state)] : changesOf(event);
-  // The machine puts the write that is done before the effects of the handler.
+  // When a write to a slow disk is done, the simulator records it as a `persist` before the handler's own effects.
   const [first, ...others] = event.effects;
-  const isDone = writeDoneBy(event.input) !== null && first?.type === 'persist';
+  const hasFinishedWrite = writeDoneBy(event.input) !== null && first?.type === 'persist';
   const body = [
-    ...(isDone ? [`its disk now has ${diskText(first.state)}`] : []),
+    ...(hasFinishedWrite ? [`its disk now has ${diskText(first.state)}`] : []),
     ...(changes.length === 0 ? [] : [changes.join('; ')]),
-    ...effectLines(isDone ? others : event.effects),
+    ...effectLines(hasFinishedWrite ? others : event.effects),
     ...joinShort(newlyHeld(event).map((message) => `holds ${heldText(message)}`)),
     ...(event.crashed ? ['crashes here: later effects and the state in memory are lost'] : []),
   ];
@@ -229,7 +234,7 @@ function firstLine(effects: readonly Effect[]): readonly [line: string, length: 
     return [`sends ${text.replace(' (', ` to ${namesOf(receivers)} (`)}`, receivers.length];
   }
   if (first.type === 'apply') {
-    const indexes = appliedInOrder(effects);
+    const indexes = countConsecutiveApplies(effects);
     const last = first.index + indexes - 1;
     if (indexes > 1) return [`applies ${first.index}–${last}`, indexes];
   }
@@ -241,6 +246,7 @@ function sentText(message: Message): string {
   return `${messageName(message)} (${messageText(message)})`;
 }
 
+/** The receivers of the first effects, as long as these all send a message with this text. */
 function receiversOfSame(effects: readonly Effect[], text: string): ServerId[] {
   const receivers: ServerId[] = [];
   for (const effect of effects) {
@@ -250,7 +256,7 @@ function receiversOfSame(effects: readonly Effect[], text: string): ServerId[] {
   return receivers;
 }
 
-function appliedInOrder(effects: readonly Effect[]): number {
+function countConsecutiveApplies(effects: readonly Effect[]): number {
   let next: number | null = null;
   let count = 0;
   for (const effect of effects) {

@@ -1,4 +1,8 @@
-/** The timers that are armed at the end of a run. */
+/**
+ * Finds the timers that are armed at the end of a run, and the servers that lack one.
+ *
+ * A server is "asleep" if it has no timer that would make it act again. That is a common cause of a stall.
+ */
 
 import type { Configuration } from '../../../skeleton/contract/extensions.ts';
 import type { ServerId } from '../../../skeleton/contract/index.ts';
@@ -27,6 +31,11 @@ interface ArmedTimers {
   readonly asleepSince: StepEvent | null;
 }
 
+/**
+ * Returns the timers of each server that is running after these events.
+ *
+ * @param needsTimer - False for a step after which its server may do without a timer.
+ */
 export function timersAfter(
   events: readonly TraceEvent[],
   needsTimer: (step: StepEvent) => boolean = () => true,
@@ -54,11 +63,11 @@ interface Sleeper {
   readonly since: StepEvent;
 }
 
-/** The servers that never act again on their own, which is a common reason for a stalled run. */
+/** The servers that are asleep at the end of a run. */
 export function sleepers({ run, events }: RunEvents): readonly Sleeper[] {
   const timers = timersAfter(events, (step) => needsTimer(step, run));
   return [...timers].flatMap(([server, { armed, last, asleepSince: since }]) => {
-    // A follower may use its heartbeat timer to put off an election.
+    // A follower may wait on its heartbeat timer for a while, and set the election timer only after that.
     if (since === null || (armed.length > 0 && last.at - since.at <= TIMEOUT_MAX_MS)) return [];
     const { role, currentTerm } = last.state;
     const missing = role === 'leader' ? 'no timer' : 'no election timer';
@@ -76,7 +85,10 @@ function needsTimer(step: StepEvent, run: RunEvents['run']): boolean {
   return configurationAt(state, lastIndex(state), run.initial).servers.length > 1;
 }
 
-/** True for a voter, and for a server whose removal is not committed (dissertation §4.2.2). */
+/**
+ * True if the cluster may need this server to start an election: it is a voter, or its removal is not committed yet
+ * (dissertation §4.2.2).
+ */
 export function mayBeNeeded({ server, state }: StepEvent, run: RunEvents['run']): boolean {
   const { commitIndex } = state;
   const votesIn = (c: Configuration): boolean => votersOf(c, run).flat().includes(server);

@@ -1,4 +1,10 @@
-/** The writes of a slow disk (lab 2H), and the messages that wait for them. */
+/**
+ * Follows the writes of a slow disk (lab 2H), and the messages that wait for them.
+ *
+ * In that lab, `persist` only begins a write, which is then "in flight". Writes are numbered. The trace shows the start
+ * of one as a message that the server sends to itself: the notice `Stored`. The write is done when the notice arrives.
+ * Until then, the server "holds" the messages that depend on the write: it keeps them somewhere in its state.
+ */
 import type { Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
 import { isStored } from '../../trace/disks.ts';
 import type { Input, StepEvent, TraceEvent } from '../../trace/event.ts';
@@ -18,12 +24,14 @@ export function writeDoneBy(input: Input): number | null {
 }
 
 /**
- * The newest write in flight after an event of its server. After a crash, this is the write that is lost.
+ * Returns the number of a server's newest write in flight after one of its events; `null` if there is none. After a
+ * crash, this is the write that is lost.
  *
- * @param before - The same for the server's previous event.
+ * @param before - The result for the server's previous event.
  */
 export function writeAfter(event: TraceEvent, before: number | null): number | null {
   if (event.kind !== 'step') return before;
+  // A restart ends all writes, and a notice ends those up to its number.
   const isOver = event.before === null || (writeDoneBy(event.input) ?? 0) >= (before ?? 0);
   let write = isOver ? null : before;
   for (const one of event.effects) if (one.type === 'send') write = writeIn(one.message) ?? write;
@@ -58,7 +66,7 @@ export function isCrash(event: TraceEvent): boolean {
   return event.kind === 'crash' || (event.kind === 'step' && event.crashed);
 }
 
-/** The write that an event of a run loses. */
+/** The number of the write that a crash loses; `null` if none was in flight, or if the event is no crash. */
 export function writeLostIn(event: TraceEvent, events: readonly TraceEvent[]): number | null {
   if (!isCrash(event) || !('server' in event)) return null;
   return lastWriteOf(
@@ -70,7 +78,10 @@ export function writeLostIn(event: TraceEvent, events: readonly TraceEvent[]): n
 /** The depth up to which a value is searched for messages. */
 const DEPTH_MAX = 5;
 
-/** The messages in a value of the state. The contract has no field for them, so their form must tell. */
+/**
+ * Finds the messages in a value of the state. The contract has no field for held messages, so they are recognized by
+ * their shape.
+ */
 export function messagesIn(value: unknown, depth = DEPTH_MAX): readonly Message[] {
   if (isMessage(value)) return [value];
   if (typeof value !== 'object' || value === null || depth === 0) return [];
@@ -98,9 +109,10 @@ export function newlyHeld({ server, before, state, effects }: StepEvent): readon
   const held = heldBy(server, state);
   const isIn = (some: readonly Message[], message: Message): boolean =>
     some.some((one) => sameJson(one, message));
-  // A second reply can equal the first one.
-  if (sent.length === 0 && known.length > 0 && sameJson(known, held.slice(0, known.length)))
-    return held.slice(known.length);
+  // If the step has only appended messages, all of those are new, even one that equals an older one.
+  const hasOnlyAppended =
+    sent.length === 0 && known.length > 0 && sameJson(known, held.slice(0, known.length));
+  if (hasOnlyAppended) return held.slice(known.length);
   return held.filter((one) => !isIn(known, one) && !isIn(sent, one));
 }
 
@@ -108,7 +120,7 @@ function copiesIn(state: ServerState | null, message: Message): number {
   return heldBy(message.from, state).filter((one) => sameJson(one, message)).length;
 }
 
-/** The step since which the sender has held a message, up to this step. */
+/** Returns the step that put a held message into the state. It searches backwards from `last`. */
 export function holderOf(
   message: Message,
   last: StepEvent,
@@ -122,7 +134,7 @@ export function holderOf(
     );
 }
 
-/** True if a step sends a message that was held. A new message can equal one that stays held. */
+/** True if a step takes a held message out of the state. It counts copies, because equal messages can be held. */
 export function isReleased(message: Message, { before, state }: StepEvent): boolean {
   return copiesIn(before, message) > copiesIn(state, message);
 }
@@ -133,7 +145,10 @@ export function fieldWith(message: Message, state: ServerState): string {
   return Object.entries(state).find(([, value]) => has(value))?.[0] ?? '';
 }
 
-/** The number of the event to compare a run's last step with. For a message that left too early, the step that held it. */
+/**
+ * Returns the number of the earlier event that a report compares with the last step. Usually the violation names it. If
+ * a held message was sent before its write was done, it is the step that held the message.
+ */
 export function earlierStepOf(events: readonly TraceEvent[], blame: Blame): number | undefined {
   const [last, message] = [events.at(-1), blame.wrong?.message];
   const isEarly = blame.rule?.id === 'durability' && last?.kind === 'step' && message !== undefined;

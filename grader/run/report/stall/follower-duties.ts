@@ -1,4 +1,9 @@
-/** The duties of a server that gets entries and snapshots (Figures 2 and 13). */
+/**
+ * The duties of a server that gets entries and snapshots (Figures 2 and 13).
+ *
+ * Each duty judges one step. It returns a description if the step neglects it, `met` if it is fulfilled or no longer
+ * applies, and `null` if the step says nothing about it. See `duty.ts`.
+ */
 
 import { configurationAt } from '../../../checkers/servers.ts';
 import { matches, snapshotIndex } from '../../../trace/log.ts';
@@ -14,17 +19,18 @@ import {
 } from './duty.ts';
 
 export const followerDuties: readonly Duty[] = [
-  releases,
+  sendsHeldMessages,
   acceptsEntries,
   rejectsEntries,
   acknowledgesAll,
-  pointsBack,
+  hintsAtEarlierIndex,
   acceptsSnapshot,
   followsCommit,
-  applies,
+  appliesCommitted,
   takesSnapshot,
 ];
 
+/** A follower must answer its leader's request, and must accept it if it matches the log. */
 function acceptsEntries(step: DutyStep): DutyOutcome {
   const { got, before, hearsLeader } = step;
   const response = sentIn(step, 'AppendEntriesResponse');
@@ -36,6 +42,7 @@ function acceptsEntries(step: DutyStep): DutyOutcome {
   return { text, effect: response.effect, field: 'success' };
 }
 
+/** A follower must reject a request that does not match its log, so that the leader tries an earlier index. */
 function rejectsEntries(step: DutyStep): DutyOutcome {
   const { got, before, hearsLeader } = step;
   const response = sentIn(step, 'AppendEntriesResponse');
@@ -45,6 +52,7 @@ function rejectsEntries(step: DutyStep): DutyOutcome {
   return matches(before, got.prevLogIndex, got.prevLogTerm) ? null : { text, isPartial: true };
 }
 
+/** A follower that accepts a request must acknowledge all its entries. */
 function acknowledgesAll(step: DutyStep): DutyOutcome {
   const { got } = step;
   const response = sentIn(step, 'AppendEntriesResponse');
@@ -56,7 +64,8 @@ function acknowledgesAll(step: DutyStep): DutyOutcome {
   return { text, effect, field: 'matchIndex', waitMs: DELAY_MAX_MS, kind: matchIndex };
 }
 
-function pointsBack(step: DutyStep): DutyOutcome {
+/** The `conflictIndex` of a rejection must not lie beyond `prevLogIndex`. Otherwise the leader never backs up. */
+function hintsAtEarlierIndex(step: DutyStep): DutyOutcome {
   const { got, hearsLeader } = step;
   const response = sentIn(step, 'AppendEntriesResponse');
   if (got?.type !== 'AppendEntriesRequest' || !hearsLeader || response === null) return null;
@@ -79,6 +88,7 @@ function acceptsSnapshot(step: DutyStep): DutyOutcome {
   return { text, effect, field: 'matchIndex' };
 }
 
+/** A follower must raise `commitIndex` as far as an accepted request allows. */
 function followsCommit(step: DutyStep): DutyOutcome {
   const { got, state } = step;
   if (state.role === 'leader') return 'met';
@@ -90,22 +100,27 @@ function followsCommit(step: DutyStep): DutyOutcome {
   return { text, field: 'commitIndex', waitMs: DELAY_MAX_MS, kind: state.commitIndex };
 }
 
-function applies({ before, state: { commitIndex, lastApplied } }: DutyStep): DutyOutcome {
+function appliesCommitted({ before, state: { commitIndex, lastApplied } }: DutyStep): DutyOutcome {
   if (lastApplied >= commitIndex) return 'met';
   const text = `${setOrLeft('lastApplied', before.lastApplied, lastApplied)}, below commitIndex ${commitIndex}`;
   return { text, field: 'lastApplied', waitMs: DELAY_MAX_MS, kind: lastApplied };
 }
 
-function releases({ server, input, state, run }: DutyStep): DutyOutcome {
+/**
+ * In lab 2H, a server keeps messages in its state until a write is done, and must then send them. The caller ignores
+ * this shortfall while a write is in flight.
+ */
+function sendsHeldMessages({ server, input, state, run }: DutyStep): DutyOutcome {
   const held = heldBy(server, state).find(({ term }) => term === state.currentTerm);
   if (held === undefined || !run.slowDisks) return 'met';
   const text = `held its ${held.type} to ${nameOf(held.to)}, although no write was in flight`;
-  // A server may put off a write.
+  // A server may wait before it begins a write. But once a write is done, it must send at once.
   const waitMs = writeDoneBy(input) === null ? DELAY_MAX_MS : 0;
   const [field, kind] = [fieldWith(held, state), JSON.stringify(held)];
   return { text, held, field, kind, waitMs, hasNoDecision: true };
 }
 
+/** A server must take a snapshot that its state machine offers, if the index is applied and newer than its snapshot. */
 function takesSnapshot({ server, input, before, state, run: { initial } }: DutyStep): DutyOutcome {
   if (snapshotIndex(state) > snapshotIndex(before)) return 'met';
   if (input.type !== 'takeSnapshot') return null;
