@@ -1,6 +1,7 @@
 /**
- * A service in Go that was written for release 0.7.0 can need that release's conversions to JSON, see `worker/compat.ts`.
- * Its runs and grades then store the failure with today's conversions in the field `as070`.
+ * Values of a service in Go are converted to JSON and back, and release 0.7.0 did that differently. If a run fails with
+ * today's conversions, it is repeated with the old ones (`worker/compat.ts`). The result then keeps the first failure
+ * in the field `as070`, so that the report can warn the student.
  */
 import type { RunResult } from '../verdict.ts';
 

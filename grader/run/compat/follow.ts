@@ -34,22 +34,25 @@ export function follow(world: World, { name, story, steps }: OldSchedule): numbe
   return took;
 }
 
+/** True if the steps have today's form, which names a message by its id. */
 function areCurrent(steps: OldSchedule['steps']): steps is readonly ScheduleStep[] {
   return steps.some((step) => 'id' in step);
 }
 
+/** Holds back all messages of Raft, so that only the steps deliver them. Returns how many steps took place. */
 function followOld(world: World, steps: readonly OldStep[]): number {
   const held = world.network.hold(({ type }) => type !== 'Custom');
   let took = 0;
   for (const step of steps) {
-    if (takes(world, held, step)) took += 1;
+    if (tryStep(world, held, step)) took += 1;
     world.run(0);
   }
   held.drop();
   return took;
 }
 
-function takes(world: World, held: HeldMessages, step: OldStep): boolean {
+/** Carries out a step. Returns false if that was not possible in the current state. */
+function tryStep(world: World, held: HeldMessages, step: OldStep): boolean {
   switch (step.does) {
     case 'electionTimeout':
       return world.goesOff(step.server, 'election');
@@ -63,20 +66,24 @@ function takes(world: World, held: HeldMessages, step: OldStep): boolean {
     case 'changeServers':
       return world.changeServers(step.server, step.servers) !== null;
     case 'takeSnapshot':
-      return takesSnapshot(world, step.server, step.index);
+      return tryTakeSnapshot(world, step.server, step.index);
     case 'deliver':
-      return arrives(world, held, step);
+      return tryDeliver(world, held, step);
   }
 }
 
-function takesSnapshot(world: World, server: ServerId, index: number): boolean {
+function tryTakeSnapshot(world: World, server: ServerId, index: number): boolean {
   const { lastApplied, commitIndex } = world.state(server);
   if (index <= lastApplied) world.takeSnapshot(server, index);
   else if (index > commitIndex) world.takeSnapshot(server, index, 'not committed');
   return world.state(server).snapshot?.lastIncludedIndex === index;
 }
 
-function arrives(
+/**
+ * Delivers the held message that is most like the step's. If a leader has not sent such a request yet, its heartbeat
+ * timer fires first.
+ */
+function tryDeliver(
   world: World,
   held: HeldMessages,
   { message, copy }: Extract<OldStep, { does: 'deliver' }>,
@@ -97,22 +104,26 @@ const SENT_WITH_HEARTBEATS: readonly Message['type'][] = [
   'InstallSnapshotRequest',
 ];
 
-/** Returns the message with the same type, servers and term that has the most fields of the wanted one. */
+/**
+ * Among the messages with the same type, servers and term as the wanted one, returns the one that agrees with it in
+ * most fields.
+ */
 function closest(messages: readonly Message[], wanted: Message): Message | undefined {
-  const says = facts(wanted);
+  const wantedFields = fieldTexts(wanted);
   let best: { readonly message: Message; readonly score: number } | undefined;
   for (const message of messages) {
     const { type, from, to, term } = message;
     if (type !== wanted.type || from !== wanted.from || to !== wanted.to || term !== wanted.term) {
       continue;
     }
-    const score = facts(message).filter((fact) => says.includes(fact)).length;
+    const score = fieldTexts(message).filter((field) => wantedFields.includes(field)).length;
     if (best === undefined || score > best.score) best = { message, score };
   }
   return best?.message;
 }
 
-function facts(message: Message): readonly string[] {
+/** Each field of a message as a text, such as `term 3`. Of a snapshot, only the index counts. */
+function fieldTexts(message: Message): readonly string[] {
   const { lastIncludedIndex } = message.type === 'InstallSnapshotRequest' ? message.snapshot : {};
   const all = { ...message, snapshot: lastIncludedIndex };
   return Object.entries(all).map(([name, value]) => `${name} ${JSON.stringify(value)}`);
