@@ -1,4 +1,7 @@
-/** Writes a page of `catalogues/` and its JSON, after a test of all mutants or of some. */
+/**
+ * Writes a catalogue after a mutation test: a page in `catalogues/` that lists each mutant with the scenarios that kill
+ * it, and the same record as JSON.
+ */
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { allLabs } from '../../labs/optional.ts';
@@ -8,13 +11,14 @@ import type { MutationResult } from './mutation-test.ts';
 import { measurement, page, rowsOf } from './report.ts';
 import { isService, wrongServices } from './services.ts';
 
-/** The figures of the last test of all mutants. */
+/** Finds the paragraph "Measured with …" in a page. It has the figures of the last test of all mutants. */
 export function measurementIn(text: string): readonly string[] {
   return /^Measured with .+(\n.+)*/m.exec(text)?.slice(0, 1) ?? [];
 }
 
 /**
- * The mutants and scenarios that were not played keep the kit's record.
+ * Writes the page to `file`, and the JSON beside it. A test may have played only some mutants, or `only` some
+ * scenarios. The others then keep their recorded kills, and the page keeps its old figures.
  *
  * @returns The ids of the tested mutants that have no killer in the new record.
  */

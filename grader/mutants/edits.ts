@@ -1,4 +1,9 @@
-/** Finds edits that no longer fit the reference, without bundling. */
+/**
+ * Finds the edits of mutants and variants that no longer fit the reference.
+ *
+ * An edit replaces a text in a file. After a change to the reference, that text may be gone, or the replacement may use
+ * a name that no longer exists. This check only parses the edited files, which is much faster than bundling each Raft.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { runInNewContext } from 'node:vm';
@@ -8,19 +13,20 @@ import { applyEdit, type Edit } from '../sandbox/compile/bundle.ts';
 import type { Habit, TestedRaft } from './mutant.ts';
 import { allEditsOf, folderOf } from './mutation-test.ts';
 
-/** The names of the language, without those of Node.js. */
+/** An object with the global names of JavaScript, without those of Node.js. */
 const GLOBALS: object = runInNewContext('globalThis');
 
 interface CheckedModule {
   /** The syntax error, or the names without a declaration. */
   readonly problems: readonly string[];
   readonly imports: readonly (readonly [from: string, name: string])[];
-  /** `null` if they are unknown. */
+  /** `null` if they are unknown, after a syntax error or with `export *`. */
   readonly exports: readonly string[] | null;
 }
 
+/** A cache of the unedited files, by path. */
 const originals = new Map<string, string>();
-/** By text. Many Rafts share an edit. */
+/** A cache of the checked modules, by their text. Many Rafts share an edit. */
 const checked = new Map<string, CheckedModule>();
 
 /** Returns a line for each edit that does not apply, each syntax error and each undeclared name, with its Raft. */
@@ -84,6 +90,7 @@ function analyze(file: string, text: string): CheckedModule {
     return { problems: [`${file}: ${module.text}`], imports: [], exports: null };
   }
   const [top] = module.scopes;
+  // `through` has the references that no declaration in the module resolves.
   const free = new Set(top?.through.map(({ identifier }) => identifier.name));
   return {
     problems: [...free].flatMap((name) =>

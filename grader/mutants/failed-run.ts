@@ -29,10 +29,16 @@ export async function failedRun(
   kills = recordedKills(mutant),
 ): Promise<FailedRun | null> {
   const failed = await clearestRun(mutant, kills);
-  return failed !== null && isBroken(failed) ? failed : null;
+  return failed !== null && crashedOrBrokeProperty(failed) ? failed : null;
 }
 
-/** Like `failedRun`, but falls back to any other failed run. Prefers runs with short logs. */
+/**
+ * Returns the failed run of a mutant that is easiest to explain; `null` if no scenario fails.
+ *
+ * The best run crashes or breaks a property, has short logs, and can be shortened well. The first such run is returned
+ * at once. The other failed runs are kept as fallbacks. The mutant's recorded kills only save work: they tell which
+ * scenarios to try first, and which ones will probably give nothing better.
+ */
 export async function clearestRun(
   mutant: Mutant,
   kills = recordedKills(mutant),
@@ -40,28 +46,35 @@ export async function clearestRun(
   const { properties } = labOf(mutant);
   const subject = load(await codeOf(mutant));
   const { causes, killers } = kills;
+  // Without a record, assume that the mutant can crash or break a property.
   const breaksProperty =
     causes.length === 0 ||
     causes.includes('crashed') ||
     causes.some((cause) => properties.some(({ id }) => id === wholeRuleOf(cause)));
-  const others: FailedRun[] = [];
+  const fallbacks: FailedRun[] = [];
+  // A search takes seconds, so it is the last resort, unless the mutant has only one killer.
   const isSlow = ({ search }: Scenario) => search !== undefined && killers.length !== 1;
   const ordered = killersFirst(mutant, kills);
-  // A search takes seconds, so it is the last resort.
   for (const scenario of [...ordered.filter((one) => !isSlow(one)), ...ordered.filter(isSlow)]) {
-    if (isSlow(scenario) && others.some(shrinksWell)) break;
-    // The other scenarios are played if the killers do not fail as recorded.
-    const isAsRecorded = breaksProperty ? others.some(isBroken) : others.length > 0;
+    if (isSlow(scenario) && fallbacks.some(shrinksWell)) break;
+    // Once a run has failed as the record says, trust the record, and skip the scenarios that are no killers.
+    const isAsRecorded = breaksProperty
+      ? fallbacks.some(crashedOrBrokeProperty)
+      : fallbacks.length > 0;
     if (isAsRecorded && killers.length > 0 && !killers.includes(scenario.id)) continue;
-    // The record lists the broken properties of all scenarios but those that only the specification judges.
+    // If the record has no broken property, a fallback with short logs is good enough. But the record does not cover
+    // a scenario that only the specification judges, so that one may still break a property.
     const mayBeBroken = breaksProperty || scenario.isSpecified === true;
-    if (!mayBeBroken && others.some(hasShortLogs)) continue;
+    if (!mayBeBroken && fallbacks.some(hasShortLogs)) continue;
     const failed = firstFailedRun(scenario, { subject, properties });
     if (failed === null) continue;
-    if (isBroken(failed) && hasShortLogs(failed) && shrinksWell(failed)) return failed;
-    others.push(failed);
+    if (crashedOrBrokeProperty(failed) && hasShortLogs(failed) && shrinksWell(failed))
+      return failed;
+    fallbacks.push(failed);
   }
-  return others.find(isBroken) ?? others.find(hasShortLogs) ?? others[0] ?? null;
+  return (
+    fallbacks.find(crashedOrBrokeProperty) ?? fallbacks.find(hasShortLogs) ?? fallbacks[0] ?? null
+  );
 }
 
 function firstFailedRun(
@@ -76,8 +89,11 @@ function firstFailedRun(
   return null;
 }
 
-/** True for a crash or a broken property. Only properties blame a handler; a scenario's rule may share their ids. */
-function isBroken({ result: { rule, handler, verdict } }: FailedRun): boolean {
+/**
+ * True if a handler crashed or a property was broken, and false for a scenario's own rule. The id of the rule cannot
+ * tell the two apart, but only a property blames a handler.
+ */
+function crashedOrBrokeProperty({ result: { rule, handler, verdict } }: FailedRun): boolean {
   return (rule !== null && handler !== null) || verdict === 'crashed';
 }
 
@@ -86,7 +102,10 @@ function hasShortLogs({ recording }: FailedRun): boolean {
   return recording.events.every((event) => event.kind !== 'step' || event.state.log.length < 100);
 }
 
-/** False for a long run with puppets. Each of their messages depends on an earlier one, so few steps can be left out. */
+/**
+ * True if the run can probably be shortened to a few steps. A long run with puppets cannot, because each of their
+ * messages depends on an earlier one.
+ */
 function shrinksWell({ recording: { run, events } }: FailedRun): boolean {
   return run.puppets.length === 0 || events.length < 2_000;
 }

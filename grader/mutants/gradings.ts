@@ -1,4 +1,9 @@
-/** Grades one mutant or variant. */
+/**
+ * Grades one mutant or variant, possibly several times with other seeds.
+ *
+ * Each grading has a base, which is its first seed: with the base 101, a scenario with three seeds plays 101, 102 and
+ * 103. Several gradings show whether the labs kill a mutant reliably, or only with lucky seeds.
+ */
 import type { LabId } from '../../skeleton/contract/index.ts';
 import type { OpenSpecification } from '../formal/conformance/spec-query.ts';
 import { type Lab, mainFilesOf, RAFT_FILE } from '../run/lab.ts';
@@ -16,6 +21,7 @@ export interface GradingPlan {
   readonly bases: readonly number[];
   /** The number of seeds. Default: each scenario has its own. */
   readonly seeds?: number;
+  /** How many of the scenarios are played. */
   readonly extent: Extent;
   /** Only these scenarios are played. Default: all scenarios of the labs. */
   readonly only?: readonly string[];
@@ -30,7 +36,7 @@ export interface GradingPlan {
  *
  * - `whole`: every scenario in every grading.
  * - `first-base`: every scenario in the first grading. The other gradings begin with the scenarios that failed in it,
- *   and end when two have failed. One is enough if it fails with several seeds and no other is known.
+ *   and end when two have failed. Once those are used up, one scenario that failed with several seeds is enough.
  * - `brief`: every grading ends at the first failure.
  */
 export type Extent = 'whole' | 'first-base' | 'brief';
@@ -47,7 +53,7 @@ export interface ScenarioFailure {
   readonly events: number;
 }
 
-/** A run, and the number of tries that its setup took. */
+/** A run, and the number of tries that it took to reach its scenario's milestones. */
 export interface SetupTries {
   readonly scenario: string;
   readonly seed: number;
@@ -58,7 +64,10 @@ export interface GradingResult {
   /** The first seed. */
   readonly base: number;
   readonly failures: readonly ScenarioFailure[];
-  /** The number of seeds with which the first of these scenarios failed, counted up to {@link SEEDS_MIN}; infinite for a search. */
+  /**
+   * The number of seeds with which the first failed scenario fails, counted up to {@link SEEDS_MIN}; infinite for a
+   * search. Only the extent `first-base` counts them; otherwise this is 0.
+   */
   readonly seeds: number;
   /** The passed run with the most tries; `null` if no run passed. */
   readonly hardestSetup: SetupTries | null;
@@ -69,7 +78,7 @@ export interface GradingResult {
 /** The verdicts of code that does not run to the end of a step. */
 const CRASHES: readonly Verdict[] = ['crashed', 'endless loop', 'forbidden', 'not written yet'];
 
-/** True if a run counts as a failure. */
+/** True if a run counts as a failure. An ignored crash still counts if the run broke a harmless rule before it. */
 function isFailure({ verdict, harmless }: RunResult, ignoresCrashes: boolean): boolean {
   return verdict !== 'passed' && !(ignoresCrashes && CRASHES.includes(verdict) && !harmless);
 }
@@ -85,6 +94,7 @@ export function isFirmlyFound({
   return failures.length > 1 || seeds >= SEEDS_MIN;
 }
 
+/** Plays one grading for each base of the plan. */
 export function playGradings(
   plan: GradingPlan,
   labs: readonly Lab[],
@@ -97,17 +107,19 @@ export function playGradings(
   );
   const results: GradingResult[] = [];
   for (const base of bases) {
-    const known = killersOf(results[0]?.failures ?? [], parts);
-    const enough = extent === 'brief' || (extent === 'first-base' && known.length > 0);
-    const ordered = enough ? startingWith([...known, ...first], parts) : parts;
+    // The scenarios that failed in the first grading.
+    const knownKillers = killersOf(results[0]?.failures ?? [], parts);
+    const mayEndEarly = extent === 'brief' || (extent === 'first-base' && knownKillers.length > 0);
+    const ordered = mayEndEarly ? startingWith([...knownKillers, ...first], parts) : parts;
     const failures: ScenarioFailure[] = [];
     let hardestSetup: SetupTries | null = null;
     let ignoredCrash: ScenarioFailure | null = null;
     let seeds = 0;
     for (const [place, part] of ordered.entries()) {
-      const isFound =
-        place < known.length ? failures.length > 1 : isFirmlyFound({ failures, seeds });
-      if (enough && isFound) break;
+      // While known killers are left, go on until a second scenario has failed.
+      const hasEnoughFailures =
+        place < knownKillers.length ? failures.length > 1 : isFirmlyFound({ failures, seeds });
+      if (mayEndEarly && hasEnoughFailures) break;
       const run = { ...part, base, seeds: plan.seeds, ignoresCrashes };
       const { failure, setup, crash } = playSeeds(run);
       ignoredCrash ??= crash;
@@ -115,7 +127,7 @@ export function playGradings(
       if (failure === null) continue;
       failures.push(failure);
       if (extent === 'brief') break;
-      if (extent === 'first-base' && seeds === 0) seeds = failedSeeds(run, failure.seed);
+      if (extent === 'first-base' && seeds === 0) seeds = countFailingSeeds(run, failure.seed);
     }
     results.push({ base, failures, seeds, hardestSetup, ignoredCrash });
   }
@@ -128,6 +140,7 @@ interface PlayableScenario {
   playSeed(seed: number): RunResult;
 }
 
+/** Ignores a job's reports of progress. Only the grader needs them, to notice a worker that hangs. */
 export const UNWATCHED: JobWatch = { calling() {}, alive() {}, keepTrace() {} };
 
 function playableScenarios(
@@ -140,7 +153,7 @@ function playableScenarios(
   return labs
     .flatMap((lab) => lab.scenarios)
     .map((scenario) => {
-      // A search must find a mutant with the plain rules.
+      // A search must kill a mutant by the properties alone, so it gets no specification. A variant's search does.
       const isPlain = scenario.search !== undefined && extent !== 'whole';
       const doJob = work({ labs, specification: isPlain ? () => null : specification });
       const job = { kind: 'play', scenario: scenario.id, checkDeterminism: false } as const;
@@ -189,7 +202,7 @@ interface ScenarioRuns extends PlayableScenario {
 }
 
 /** Counts the failing seeds, starting at `first`. Stops counting at {@link SEEDS_MIN}. */
-function failedSeeds(part: ScenarioRuns, first: number): number {
+function countFailingSeeds(part: ScenarioRuns, first: number): number {
   const { scenario, playSeed, base, seeds, ignoresCrashes } = part;
   if (scenario.search !== undefined) return Number.POSITIVE_INFINITY;
   let failed = 1;

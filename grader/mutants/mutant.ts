@@ -73,11 +73,15 @@ export interface Habit extends EditedRaft {
 /** A Raft that the labs must kill, or must pass. */
 export type TestedRaft = Mutant | Variant;
 
-/** A row of a table. Its key is the id, a single edit needs no list, and line breaks in the story count as spaces. */
+/**
+ * A mutant, variant or habit as a table lists it. The key of the row is the id, a single edit needs no list, and line
+ * breaks in the story count as spaces.
+ */
 type RaftRow<Raft extends TestedRaft | Habit> = Omit<Raft, 'id' | 'kind' | 'lab' | 'edits'> & {
   readonly edits: Edit | readonly Edit[];
 };
 
+/** Puts the story of a row on one line, and makes its edits a list. */
 function normalized<Raft extends TestedRaft | Habit>(row: RaftRow<Raft>) {
   return { ...row, story: row.story.replace(/\s+/g, ' '), edits: [row.edits].flat() };
 }
@@ -155,7 +159,7 @@ export const newerTermRestartsTheTimer = change.term(
   'return rule.restart || after.currentTerm > before.currentTerm ?',
 );
 
-/** Takes the extensions out of the reference. */
+/** Takes the extensions of the later labs out of the reference, so that only plain Raft is bundled. */
 export const PLAIN: readonly Edit[] = [
   editsOf('raft.ts')("import { extend } from './extensions/index.ts';", ''),
   editsOf('raft.ts')('export const extended: Raft = extend(raft);', ''),
@@ -165,7 +169,7 @@ export const PLAIN: readonly Edit[] = [
   editsOf('raft.ts')('export const pipelined: Raft = withFlowControl(raft);', ''),
 ];
 
-/** Adds an import to a chapter, for the code of another edit. */
+/** An edit that adds `import { names }` to a file of the reference, for the code of another edit. */
 export function importing(
   chapter: keyof typeof change,
   names: string,

@@ -18,8 +18,14 @@ export interface SpecVerdict {
   readonly failure: ScenarioFailure;
   /** The last event of the run, at which the rule is broken. */
   readonly brokenAt: number;
+  /**
+   * - `explained`: the specification forbids a step of the run.
+   * - `beyond`: the last step does something that the specification does not describe.
+   * - `unspecified`: the specification does not have the broken rule.
+   * - `not explained`: none of these; it allows every step.
+   */
   readonly kind: 'explained' | 'beyond' | 'unspecified' | 'not explained';
-  /** The step and its operators, or why there is no such step. */
+  /** The step, its action and the operators or fields that it disagrees with; or why there is no such step. */
   readonly reason: string;
 }
 
@@ -34,13 +40,13 @@ export async function specVerdict(
   const subject = load(await codeOf(raft));
   const { recording } = play({ scenario, subject, seed: failure.seed, properties, record: true });
   if (recording === null) throw new Error(`${scenario.id} was not recorded`);
-  const why = unspecified({ rule: failure.rule ?? '', kind: scenario.kind });
+  const whyUnspecified = unspecified({ rule: failure.rule ?? '', kind: scenario.kind });
   const brokenAt = recording.events.at(-1)?.n ?? 0;
   return {
     id: raft.id,
     failure,
     brokenAt,
-    ...verdictOf(checkTrace(spec, recording, { labs }), why),
+    ...verdictOf(checkTrace(spec, recording, { labs }), whyUnspecified),
   };
 }
 
@@ -62,7 +68,7 @@ function chosenRun(failures: readonly ScenarioFailure[], labs: readonly Lab[]) {
 
 function verdictOf(
   { forbidden, last }: TraceFindings,
-  why: string | null,
+  whyUnspecified: string | null,
 ): Pick<SpecVerdict, 'kind' | 'reason'> {
   if (forbidden !== null) {
     const { event, action, overrides, differences } = forbidden;
@@ -81,7 +87,7 @@ function verdictOf(
     );
     return { kind: 'beyond', reason: `${text}: ${what.join('; ')}` };
   }
-  if (why !== null) return { kind: 'unspecified', reason: why };
+  if (whyUnspecified !== null) return { kind: 'unspecified', reason: whyUnspecified };
   return { kind: 'not explained', reason: 'the specification allows every step' };
 }
 

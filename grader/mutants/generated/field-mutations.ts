@@ -1,8 +1,19 @@
 /**
- * Lists mistakes in the life of a state field. Unlike Stryker's changes, they need the types.
+ * Generates mutants that write or read a field of the state wrongly. Unlike Stryker's changes, these need the types.
  *
- * Each passes the value of one expression through a function without side effects. So the expression is still evaluated
- * exactly once, and a probe can call the same function to see whether it would change the value (`probes.ts`).
+ * For example, the write `commitIndex: n` has these mutants, each named by its operator:
+ *
+ *     omit      commitIndex: s.commitIndex               the field keeps its old value
+ *     rise      commitIndex: Math.max(s.commitIndex, n)  it can only rise
+ *     fall      commitIndex: Math.min(s.commitIndex, n)  it can only fall
+ *     initial   commitIndex: 0                           it gets the initial value of its type
+ *     sibling   commitIndex: s.lastApplied               it gets another field of the same type
+ *
+ * A wrong value is written as code in which `$` stands for the correct one, such as `Math.max(s.commitIndex, $)`. The
+ * edit passes the original expression through the function `($) => code`. So the expression is still evaluated exactly
+ * once, and a probe can call the same function to see whether it would change the value (`probes.ts`).
+ *
+ * A "record" is an object type that is part of the state (`state-records.ts`).
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +21,10 @@ import ts from 'typescript';
 import { editOf, type FieldOperator, type Mutation } from './mutations.ts';
 import { isPath, StateRecords } from './state-records.ts';
 
-/** A wrong value as code, in which `$` is the correct value. */
+/**
+ * A wrong value as code, in which `$` is the correct value. `chosen` is the sibling, or the field of a spread that is
+ * omitted.
+ */
 type FieldMistake = readonly [operator: FieldOperator, code: string, chosen?: string];
 
 /** An expression whose value is written to a field, or read from one. */
@@ -46,6 +60,7 @@ export function fieldMutator(
   };
 }
 
+/** Turns each wrong value of a site into a mutation. */
 function mutationsAt({ node, target, wrong }: Site, file: string): readonly Mutation[] {
   const [source, start, end, value] = [
     node.getSourceFile(),
@@ -54,17 +69,14 @@ function mutationsAt({ node, target, wrong }: Site, file: string): readonly Muta
     node.getText(),
   ];
   const { line, character } = source.getLineAndCharacterOfPosition(start);
+  // The shorthand `{ role }` needs `role: ` before another value.
   const lead = ts.isShorthandPropertyAssignment(node) ? target : '';
   return wrong.map(([operator, code, chosen = ''], at) => ({
     line: line + 1,
     column: character + 1,
     number: at + 1,
     old: target + value,
-    new:
-      target +
-      code
-        .replaceAll(/\([^\s(]+ === undefined \? \S+ : (\S+?)\)/g, '$1')
-        .replaceAll('$', () => value),
+    new: target + withoutGuards(code).replaceAll('$', () => value),
     edit: editOf(
       { file, text: source.text },
       { start, end },
@@ -74,6 +86,7 @@ function mutationsAt({ node, target, wrong }: Site, file: string): readonly Muta
   }));
 }
 
+/** Finds all writes and reads of state fields below a node, except in assertions. */
 function sitesIn(node: ts.Node, records: StateRecords): readonly Site[] {
   if (ts.isCallExpression(node) && node.expression.getText() === 'assert') return [];
   const sites = ts.isObjectLiteralExpression(node) ? literalSites(node, records) : [];
@@ -92,10 +105,11 @@ function literalSites(literal: ts.ObjectLiteralExpression, records: StateRecords
   return literal.properties.flatMap((one): Site[] => {
     if (ts.isSpreadAssignment(one)) {
       const fields = records.typeAt(one.expression).getProperties();
+      // Only a spread of a literal, such as `...noVotes`, writes fields. A spread of the old record just copies them.
       const isGroup = fields.every(({ valueDeclaration: at }) => at && ts.isPropertyAssignment(at));
       if (!isGroup || base === undefined || base === one.expression.getText()) return [];
       const kept = (name: string): string =>
-        `{ ...$, ${name}: ${before(base, name, `$.${name}`)} }`;
+        `{ ...$, ${name}: ${oldValue(base, name, `$.${name}`)} }`;
       return [
         {
           node: one.expression,
@@ -122,14 +136,15 @@ function accessSites(access: ts.AccessExpression, records: StateRecords): readon
   const field = record.getProperty(name);
   const isState = field ? records.ownerOf(field) : record.getStringIndexType();
   if (!isState || !isPath(access.getText())) return [];
-  const sign =
+  const operator =
     ts.isBinaryExpression(parent) && parent.left === access ? parent.operatorToken.getText() : '';
-  if (sign === '=' && ts.isBinaryExpression(parent)) {
+  if (operator === '=' && ts.isBinaryExpression(parent)) {
     const wrong = wrongWrites({ record, base, name, node: parent.right }, records);
     return [{ node: parent.right, target: `${access.getText()} = `, wrong }];
   }
+  // In `s.x += 1`, `s.x++` or `delete s.x`, the access is no plain read, and no call can replace it.
   const isUpdated =
-    /^[-+|&?]+=$/.test(sign) || /^(\+\+|--|delete )|(\+\+|--)$/.test(parent.getText());
+    /^[-+|&?]+=$/.test(operator) || /^(\+\+|--|delete )|(\+\+|--)$/.test(parent.getText());
   // A call around `a?.b` in `a?.b.c` would end the optional chain.
   const isInChain = ts.isOptionalChain(access) && ts.isOptionalChain(parent);
   if (field === undefined || isUpdated || isInChain) return [];
@@ -152,6 +167,7 @@ interface Write {
   readonly node: ts.Node;
 }
 
+/** Lists the wrong values for one write. */
 function wrongWrites(
   { record, base, name, node }: Write,
   records: StateRecords,
@@ -160,7 +176,7 @@ function wrongWrites(
   const type = field ? records.typeOf(field) : record.getStringIndexType();
   if (type === undefined || !isPath(name)) return [];
   const value = node.getText();
-  const old = before(
+  const old = oldValue(
     base ?? '',
     name,
     field && field.flags & ts.SymbolFlags.Optional ? 'null' : '$',
@@ -170,22 +186,31 @@ function wrongWrites(
   const isEnd = value === initial || value === 'true';
   const wrong: FieldMistake[] =
     initial === undefined || value === initial ? [] : [['initial', initial]];
+  // The other mistakes need the old record.
   if (base === undefined) return wrong;
   wrong.push(['omit', old]);
   if (rise !== undefined && !isEnd) wrong.push(['rise', rise]);
   if (fall !== undefined && !isEnd) wrong.push(['fall', fall]);
   for (const other of field ? records.siblingsOf(field) : []) {
-    if (value !== `${base}.${other}`) wrong.push(['sibling', before(base, other, '$'), other]);
+    if (value !== `${base}.${other}`) wrong.push(['sibling', oldValue(base, other, '$'), other]);
   }
   return wrong;
 }
 
-/** Code for a field's value before a write. A state must not contain `undefined`. */
-function before(base: string, name: string, otherwise: string): string {
+/** Removes the tests for `undefined` that {@link oldValue} adds, so that people can read the code. */
+function withoutGuards(code: string): string {
+  return code.replaceAll(/\([^\s(]+ === undefined \? \S+ : (\S+?)\)/g, '$1');
+}
+
+/** Code for a field's value before a write. It falls back to `otherwise`, as a state must not contain `undefined`. */
+function oldValue(base: string, name: string, otherwise: string): string {
   return `(${base}?.${name} === undefined ? ${otherwise} : ${base}${name.startsWith('[') ? '' : '.'}${name})`;
 }
 
-/** The initial value of a type, and the larger and the smaller of the values `old` and `$`. */
+/**
+ * Returns code for three values of a type: its initial value, the larger of `old` and `$`, and the smaller. For a
+ * nullable type or a map, "larger" keeps what is already set, and there is no smaller. Other types get an empty list.
+ */
 function boundsOf(type: ts.Type, old: string): readonly string[] {
   const has = (flags: ts.TypeFlags): boolean =>
     (type.isUnion() ? type.types : [type]).some((one) => one.flags & flags);
@@ -193,6 +218,7 @@ function boundsOf(type: ts.Type, old: string): readonly string[] {
   if (has(ts.TypeFlags.Null | ts.TypeFlags.Undefined)) return ['null', `${old} ?? $`];
   if (has(ts.TypeFlags.Number)) return ['0', `Math.max(${old}, $)`, `Math.min(${old}, $)`];
   if (has(ts.TypeFlags.BooleanLike)) return ['false', `${old} || $`, `${old} && $`];
-  if (type.getProperty('findLast')) return ['[]', longer('>'), longer('<')];
+  const isArray = type.getProperty('findLast') !== undefined;
+  if (isArray) return ['[]', longer('>'), longer('<')];
   return type.getStringIndexType() ? ['{}', `{ ...$, ...${old} }`] : [];
 }

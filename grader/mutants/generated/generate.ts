@@ -1,4 +1,7 @@
-/** Generated mutants: all small changes to the reference and to the correct code that is written from scratch. */
+/**
+ * Generates mutants: all small changes to a host, which is the reference or a correct Raft or service that is written
+ * from scratch. The changes come from the mutation tester Stryker (`mutations.ts`) and from `field-mutations.ts`.
+ */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { listFolder } from '../../sandbox/files/list-folder.ts';
@@ -18,7 +21,10 @@ export interface GeneratedMutant extends Mutation {
   readonly host: Variant;
   /** The text of the unchanged file. */
   readonly source: string;
-  /** Like the id, but with the text of the line for its number, so that it outlasts changes to other lines. */
+  /**
+   * Decides whether it is in a sample. It is like the id, but has the text of the line in place of the line number. So
+   * it stays the same when other lines change.
+   */
   readonly key: string;
   /** Its name in `verdicts.json`: the file, the function and the change, without any position. */
   readonly name: string;
@@ -70,6 +76,7 @@ export function named(
 ): readonly GeneratedMutant[] {
   const lines = source.split('\n');
   const counts = new Map<string, number>();
+  // Returns 1 the first time it gets a text, 2 the second time, and so on.
   const count = (text: string): number => {
     counts.set(text, (counts.get(text) ?? 0) + 1);
     return counts.get(text) ?? 1;
@@ -77,9 +84,10 @@ export function named(
   return mutations.map((mutation) => {
     const { line, column, edit, field } = mutation;
     const [file, code, above] = [`${host.id}/${edit.file}`, lines[line - 1], lines.slice(0, line)];
-    // A read can begin in the same column as a write of its value.
+    // Changes to fields get new numbers here, because a write and a read can begin at the same place, as in `a: s.b`.
     const number = field ? `f${count(`${line}:${column}`)}` : mutation.number;
     const at = (place: string): string => `${file}:${place}:${column}:${number}`;
+    // Tells equal lines of a file apart.
     const repeats = above.filter((other) => other === code).length;
     const change = `${file} ${declarationAt(above)}: ${short(mutation.old)} → ${field?.label ?? short(mutation.new)}`;
     const nth = count(change);
@@ -104,15 +112,16 @@ function short(code: string): string {
 }
 
 /**
- * Draws a sample, and keeps its order. Each mutant gets a lot that depends only on the seed and its key. So a larger
- * sample contains a smaller one, and a change to a host leaves the rest of the sample as it is.
+ * Draws a sample, and keeps its order. Each mutant gets a random number that depends only on the seed and its key, and
+ * the lowest numbers are drawn. So a larger sample contains a smaller one, and a change to a host leaves the rest of
+ * the sample as it is.
  */
 export function sampleOf<Item extends { readonly key: string }>(
   all: readonly Item[],
   { count, seed }: { readonly count: number; readonly seed: number },
 ): readonly Item[] {
-  const lots = all.map((item) => ({ item, lot: new Stream(`${seed}`, item.key).next() }));
-  const drawn = lots.sort((one, other) => one.lot - other.lot).slice(0, count);
+  const numbered = all.map((item) => ({ item, random: new Stream(`${seed}`, item.key).next() }));
+  const drawn = numbered.sort((one, other) => one.random - other.random).slice(0, count);
   const chosen = new Set(drawn.map(({ item }) => item));
   return all.filter((item) => chosen.has(item));
 }

@@ -1,4 +1,10 @@
-/** Decides for each generated mutant whether the grade catches it, and whether a survivor is wrong. */
+/**
+ * Decides for each generated mutant whether the grade catches it, and whether a survivor is wrong.
+ *
+ * A mutant is a small change to correct code, its host. It goes through stages of trials, which are single tests such
+ * as one run (`trials.ts`). The first trial that it fails decides its outcome. A survivor can have a verdict in
+ * `verdicts.json`, which says whether its change is harmless.
+ */
 
 import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
@@ -18,8 +24,11 @@ import { type MutantTrial, stagesOf, type TrialOutcome, type TrialStage } from '
 import { verdictOn } from './verdicts.ts';
 
 /**
- * A mutant is `cleared` if it survives the grade and has a verdict, `unrefuted` if it has none and passes all trials, and
- * `unjudged` after a fault of the kit or the machine.
+ * The outcome of the stage in which a mutant fails, or else:
+ *
+ * - `cleared`: it survives the grade, and its verdict says that it is equivalent or harmless.
+ * - `unrefuted`: it passes all trials, and no verdict clears it.
+ * - `unjudged`: the kit or the machine had a fault, or the host fails the same trial.
  */
 export type MutantOutcome = TrialOutcome | 'cleared' | 'unrefuted' | 'unjudged';
 
@@ -61,8 +70,11 @@ export async function outcomesOf(
 }
 
 /**
- * Plays the grade of one host with the probes of its mutants. Returns the stages of a mutant, without the runs in which
- * it changes no value. The runs with the same seed are sorted by their cost.
+ * Saves runs for the mutants of state fields. It plays the grade of their host once, with a probe for each mutant. The
+ * probe tells whether the mutant would have changed a value in that run. If not, the mutant need not play the run.
+ *
+ * Returns a function that gives the stages of a mutant without those runs. The rest are sorted by seed, and then the
+ * cheapest come first.
  */
 async function probedStages(
   mutants: readonly GeneratedMutant[],
@@ -80,7 +92,7 @@ async function probedStages(
   >();
   const probe = async (run: MutantTrial, player: TrialProcess): Promise<void> => {
     const result = await player.play(code, run);
-    // If the run fails, each mutant plays it.
+    // If the host fails the run, the probes tell nothing. Without `hits`, each mutant plays it.
     seen.set(run, result.kind === 'passed' ? result : {});
     options.onProbed?.(host, seen.size, runs.length);
   };
@@ -118,6 +130,7 @@ async function outcomeOf(
   }
   const isCleared = (verdictOn(mutant)?.verdict ?? 'harmful') !== 'harmful';
   for (const { outcome, trials } of stages) {
+    // The grade ends before the stage `earlier`. A survivor that is known to be harmless skips the rest.
     if (outcome === 'earlier' && isCleared) return { outcome: 'cleared', text: '' };
     for (const trial of trials) {
       const result = await player.play(code, trial);
@@ -144,7 +157,8 @@ function gradeOf(stages: readonly TrialStage[]): readonly MutantTrial[] {
 
 async function changedCode(host: Variant, edits: readonly Edit[]): Promise<Bundle> {
   const [folder, main] = [folderOf(host), isService(host) ? SERVICE_FILE : RAFT_FILE] as const;
-  // A change can leave no import of `assert.ts`. The bundler then refuses the edit that switches assertions off.
+  // A change can remove the last use of `assert.ts`. The bundler then refuses the host's edit that switches assertions
+  // off, because that file is not bundled. So try again without it.
   return bundle(folder, { main, edits: [...host.edits, ...edits] }).catch((error: unknown) => {
     if (!(error instanceof UnusedEdit)) throw error;
     return bundle(folder, { main, edits });

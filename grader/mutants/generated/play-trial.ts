@@ -1,4 +1,8 @@
-/** Plays trials. This code runs in a process of its own, because a mutant may use up the memory. */
+/**
+ * Plays trials. A trial is one test of a generated mutant, such as a run or a search (`trials.ts`).
+ *
+ * This code runs in a process of its own, because a mutant may use up the memory.
+ */
 
 import { allLabs } from '../../../labs/optional.ts';
 import type { Property } from '../../checkers/property.ts';
@@ -69,6 +73,11 @@ export async function serveTrials(): Promise<void> {
   });
 }
 
+/**
+ * Plays a scenario with each seed, until one fails.
+ *
+ * @param hits - The set to which probes add their numbers during a run, see `probes.ts`.
+ */
 function playSeeds(
   { scenario, seeds }: TrialOf<'scenario'>,
   code: CodeOnTrial,
@@ -103,6 +112,7 @@ async function failureOf(
   }
 }
 
+/** Runs the search of a scenario with a multiple of its budget, and describes the first failure. */
 function searchFinding(trial: TrialOf<'search'>, raft: CodeOnTrial): string | null {
   const part = judgedById(labs, trial.scenario, () => raft.specification);
   const { search } = part.scenario;
@@ -116,6 +126,7 @@ function searchFinding(trial: TrialOf<'search'>, raft: CodeOnTrial): string | nu
   return null;
 }
 
+/** Lets the specification judge the start of one run of each scenario, and describes the first step that it forbids. */
 function forbiddenStep(trial: TrialOf<'steps'>, raft: CodeOnTrial): string | null {
   const { subject, specification } = raft;
   for (const lab of labs.filter(({ id }) => trial.labs.includes(id))) {
@@ -133,7 +144,10 @@ function forbiddenStep(trial: TrialOf<'steps'>, raft: CodeOnTrial): string | nul
   return null;
 }
 
-/** Ends a run early. The run still passes if only the specification judges it. */
+/**
+ * A property that is "broken" after this many events, to end a run early. That does not fail the run, because only the
+ * specification judges it.
+ */
 function endsAfter(events: number): Property {
   return {
     id: 'short-run',
@@ -143,6 +157,7 @@ function endsAfter(events: number): Property {
   };
 }
 
+/** Compares the Raft with the specification in the first states of a model, and describes the first difference. */
 async function modelDifference(
   { model, states }: TrialOf<'model'>,
   { subject }: CodeOnTrial,

@@ -1,22 +1,31 @@
 /**
- * Finds the runs in which a mutant of a state field changes a value. All its other runs equal those of its host, so it
- * need not play them. The host plays each run once, with a probe for each mutant.
+ * Finds the runs in which a mutant of a state field changes a value. All its other runs equal those of its host, the
+ * correct code, so it need not play them.
+ *
+ * The host plays each run once, with a probe for each mutant. A probe wraps the expression that the mutant would
+ * change. It computes the mutant's wrong value, and notes a "hit" if that differs from the correct one. It always
+ * returns the correct value, so the run stays the same.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Edit } from '../../sandbox/compile/bundle.ts';
 import { fixBuiltIns } from '../../sandbox/load/built-ins.ts';
 import type { GeneratedMutant } from './generate.ts';
 
-/** The edits that put the probes of these mutants into their host. A probe's number is its mutant's place. */
+/**
+ * The edits that put the probes of these mutants into their host. Each replaces a whole file. A probe's number is the
+ * index of its mutant in the list.
+ */
 export function probeEdits(mutants: readonly GeneratedMutant[]): readonly Edit[] {
   const texts = new Map(mutants.map(({ edit, source }) => [edit.file, source]));
   return [...texts].map(([file, find]) => {
+    // The text to insert before each position of the file.
     const inserted = new Map<number, string>();
     const fields = mutants.flatMap(({ edit, field }, id) =>
       field && edit.file === file ? [{ ...field, id }] : [],
     );
+    // Longer expressions come first, so that their probes enclose those that begin at the same place.
     for (const { id, operator, code, start, end, lead } of fields.sort((a, b) => b.end - a.end)) {
-      // A sibling's equal array is still another one, if the host changes arrays in place.
+      // If a mutant uses another field, compare by identity. Two equal arrays differ later if the host changes one.
       const probe = `Array.probe(${id}, ${operator === 'sibling'}, ($) => (${code}), `;
       inserted.set(start, (inserted.get(start) ?? lead) + probe);
       inserted.set(end, `)${inserted.get(end) ?? ''}`);
@@ -26,7 +35,10 @@ export function probeEdits(mutants: readonly GeneratedMutant[]): readonly Edit[]
   });
 }
 
-/** Lets probes report to the returned set. They use `Array`, because bundled code sees only built-in names. */
+/**
+ * Defines the function that probes call, and returns the set of the probes with a hit. The function is a member of
+ * `Array`, because bundled code sees only built-in names.
+ */
 export function installProbes(): Set<number> {
   const hits = new Set<number>();
   function probe<Value>(
@@ -43,7 +55,8 @@ export function installProbes(): Set<number> {
     }
     return value;
   }
-  fixBuiltIns(); // It removes unknown members, once.
+  // The first call of `fixBuiltIns` removes unknown members, so it must come before `probe` is added.
+  fixBuiltIns();
   Object.assign(Array, { probe });
   return hits;
 }

@@ -1,4 +1,7 @@
-/** The records that make up the state of a Raft or a service, as the type checker sees them. */
+/**
+ * Asks the TypeScript checker which object types make up the state of a Raft or a service. These are called records
+ * here. `field-mutations.ts` needs them to tell a field of the state from any other property.
+ */
 import ts from 'typescript';
 
 export class StateRecords {
@@ -6,7 +9,7 @@ export class StateRecords {
   readonly #records: ts.Type[] = [];
   readonly #seen = new Set<ts.Type>();
 
-  /** The state is all that a type contains whose name ends in `State` or `Server`. */
+  /** Collects the types whose names end in `State` or `Server`, and all object types inside them. */
   constructor(program: ts.Program) {
     this.#checker = program.getTypeChecker();
     for (const node of program.getSourceFiles().flatMap((file) => file.statements)) {
@@ -15,6 +18,10 @@ export class StateRecords {
     }
   }
 
+  /**
+   * Adds a type if it is an object, and then its parts. A type with a field `type` or `kind` is a message, and is left
+   * out.
+   */
   #add(type: ts.Type): void {
     const isMessage = type.getProperty('type') ?? type.getProperty('kind');
     if (isMessage || this.#seen.has(type)) return;
@@ -50,7 +57,10 @@ export class StateRecords {
     return all.flatMap((one) => (one.name !== field.name && isLike(one) ? [one.name] : []));
   }
 
-  /** The record, or the map of numbers, of which a literal writes some fields. */
+  /**
+   * Returns the record, or the map of numbers, of which an object literal writes some fields; `undefined` for any other
+   * literal.
+   */
   writtenBy(literal: ts.ObjectLiteralExpression): ts.Type | undefined {
     const type = this.typeAt(literal);
     if (type.getStringIndexType() === this.#checker.getNumberType()) return type;
@@ -58,18 +68,26 @@ export class StateRecords {
     const expected = this.#checker.getContextualType(literal)?.getNonNullableType();
     const first = expected?.getProperty(names[0] ?? '');
     const isDeclared = first?.valueDeclaration && ts.isPropertySignature(first.valueDeclaration);
-    if (isDeclared && !this.ownerOf(first)) return undefined; // It only looks like a record.
+    // The literal is declared as another type, and only shares the names of its fields with a record.
+    if (isDeclared && !this.ownerOf(first)) return undefined;
     return this.#records.find((one) => names.every((name) => one.getProperty(name)));
   }
 
-  /** Code for the record that a literal replaces: its spread, its target, a variable of its type, or a field of a variable. */
+  /**
+   * Returns code for the old value of the record that a literal writes. It tries, in this order:
+   *
+   * - the spread: `s` in `{ ...s, role }`;
+   * - the target of a call: `s` in `Object.assign(s, { role })`, and `draft.state` in `draft.set({ role })`;
+   * - a local variable or parameter of the record's type, or a field of one.
+   */
   replacedBy(literal: ts.ObjectLiteralExpression, record: ts.Type): string | undefined {
     const spread = literal.properties.find(ts.isSpreadAssignment)?.expression.getText();
     if (spread !== undefined && isPath(spread)) return spread;
     const call = ts.isCallExpression(literal.parent) ? literal.parent : undefined;
     const callee = call?.expression.getText() ?? '';
     if (callee === 'Object.assign') return call?.arguments[0]?.getText();
-    if (callee.endsWith('.set')) return callee.replace(/set$/, 'state'); // See `Draft` in `unlayered`.
+    // The variant `unlayered` changes its state with `Draft.set`.
+    if (callee.endsWith('.set')) return callee.replace(/set$/, 'state');
     for (const variable of this.#checker.getSymbolsInScope(literal, ts.SymbolFlags.Variable)) {
       const place = variable.valueDeclaration;
       if (!place || place.end > literal.pos || !ts.findAncestor(place, ts.isFunctionLike)) continue;

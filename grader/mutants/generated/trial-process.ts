@@ -1,4 +1,7 @@
-/** A process that plays one trial after the other. If a mutant ends or blocks it, a new one takes over. */
+/**
+ * A child process that plays one trial after the other. A trial is one test of a generated mutant (`trials.ts`). If a
+ * mutant ends or blocks the process, a new one takes over.
+ */
 import { defaultJobs } from '../../grade/process/capacity.ts';
 import { TaskEnd, TaskProcess } from '../../grade/process/task-process.ts';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
@@ -8,13 +11,16 @@ import type { MutantTrial } from './trials.ts';
 
 export interface TrialRequest {
   readonly trial: MutantTrial;
-  /** Default: the Raft of the last request, which passed. */
+  /**
+   * The code to test. It is left out if the process has just passed a trial with the same code, and still has it
+   * loaded.
+   */
   readonly bundle?: Bundle;
 }
 
 /** A `fault` lies with the kit or the machine, and says nothing about the Raft. */
 export type TrialResult =
-  /** A scenario also tells its cost, and the probes that saw another value. */
+  /** A scenario also reports its number of events, and the probes whose mutants would have changed it (`probes.ts`). */
   | { readonly kind: 'passed'; readonly events?: number; readonly hits?: readonly number[] }
   | { readonly kind: 'failed' | 'fault'; readonly text: string };
 
@@ -58,7 +64,7 @@ export class TrialProcess extends TaskProcess<TrialRequest, TrialResult> {
     this.#limits = limits;
   }
 
-  /** A Raft that exceeds a limit fails, as it does in a grade. */
+  /** Plays a trial in the process. A Raft that exceeds a limit fails, as it does in a grade. */
   async play(bundle: Bundle, trial: MutantTrial): Promise<TrialResult> {
     const request = this.isRunning && bundle === this.#loaded ? { trial } : { trial, bundle };
     const result = await this.ask(request).catch((error: unknown): TrialResult => {

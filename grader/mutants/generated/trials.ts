@@ -1,4 +1,10 @@
-/** The trials of a generated mutant, in the order in which they are played. The first failure decides its outcome. */
+/**
+ * Lists the trials of a generated mutant. A trial is one test, such as a run or a search.
+ *
+ * The trials are grouped into stages, and the first stage with a failure decides the mutant's outcome. The early stages
+ * play the grade. The later ones try harder, to find out whether a survivor is wrong at all. The "host" is the correct
+ * Raft or service that the mutant changes.
+ */
 import { labs as plainLabs } from '../../../labs/index.ts';
 import type { LabId } from '../../../skeleton/contract/index.ts';
 import type { ConformanceModel } from '../../formal/conformance/walk.ts';
@@ -26,7 +32,16 @@ export type MutantTrial =
   /** Compares the Raft with the specification in the first states of a model. */
   | { readonly kind: 'model'; readonly model: ConformanceModel; readonly states: number };
 
-/** The outcome of a mutant that fails a trial. */
+/**
+ * The outcome of a mutant that fails a trial:
+ *
+ * - `unloadable`: its code does not load.
+ * - `caught`: a hand-written scenario fails.
+ * - `searched`: the search of a lab fails.
+ * - `earlier`: it passes its own labs, but fails one of labs 2A to 2E.
+ * - `refuted`: it survives the labs, but a longer search or the specification shows that it is wrong.
+ * - `differs`: it only differs from a model of the specification, and may be correct.
+ */
 export type TrialOutcome = 'unloadable' | 'caught' | 'searched' | 'earlier' | 'refuted' | 'differs';
 
 export interface TrialStage {
@@ -59,6 +74,7 @@ export function labsReaching(host: Variant): readonly Lab[] {
   return isCore(host) ? allRaftLabs : labsOf(host);
 }
 
+/** True for the part of the reference that solves labs 2A to 2E. */
 function isCore(host: Variant): boolean {
   return host.folder === undefined && !hasExtensions(host) && !isService(host);
 }
@@ -72,7 +88,10 @@ export function defaultSeeds({ seeds }: Scenario): readonly number[] {
   return Array.from({ length: seeds }, (_, at) => at + 1);
 }
 
-/** The first item of each list, then the second of each, and so on. A lab begins with its basic scenarios. */
+/**
+ * The first item of each list, then the second of each, and so on. So the basic scenarios of all labs, which kill most
+ * mutants, come first.
+ */
 function inTurns<Item>(lists: readonly (readonly Item[])[]): readonly Item[] {
   return lists
     .flatMap((list) => list.map((item, turn) => ({ item, turn })))
@@ -80,7 +99,10 @@ function inTurns<Item>(lists: readonly (readonly Item[])[]): readonly Item[] {
     .map(({ item }) => item);
 }
 
-/** The first seed of every scenario comes before all other seeds, because most mutants fail with any seed. */
+/**
+ * A trial for each run of a grade. The first seed of every scenario comes first, because most mutants fail with any
+ * seed.
+ */
 function gradeTrials(scenarios: readonly Scenario[]): readonly MutantTrial[] {
   const runs = scenarios.map((scenario) =>
     defaultSeeds(scenario).map(
@@ -90,13 +112,20 @@ function gradeTrials(scenarios: readonly Scenario[]): readonly MutantTrial[] {
   return inTurns(runs);
 }
 
-/** A host of a later lab that is written from scratch is a plain Raft too, and labs 2A to 2E test that part. */
+/**
+ * The runs of labs 2A to 2E, for a host of a later lab that is written from scratch. It contains a plain Raft too, and
+ * those labs test that part.
+ */
 function earlierTrials(host: Variant): readonly MutantTrial[] {
   const isWhole = host.folder !== undefined && hasExtensions(host);
   return isWhole ? gradeTrials(inTurns(plainLabs.map((lab) => lab.scenarios))) : [];
 }
 
-/** The cheapest come first. The last lab has all features of the host. The specification has no slow disks. */
+/**
+ * The trials that can prove a survivor wrong: a comparison with the specification, and then long searches. Only the
+ * host's last lab is searched, because it has all features. A host for slow disks is not compared, because the
+ * specification has none.
+ */
 function refutingTrials(host: Variant): readonly MutantTrial[] {
   if (isService(host)) return [];
   const labs = labsOf(host);
@@ -115,6 +144,8 @@ function refutingTrials(host: Variant): readonly MutantTrial[] {
 }
 
 /**
+ * The comparisons with models, which only the core of the reference gets.
+ *
  * The models allow only the choices of the reference, and also fire timers that are not armed. Correct Rafts
  * differ from them, among them the hosts that are written from scratch. So a difference does not prove that a mutant
  * is wrong.
