@@ -1,4 +1,7 @@
-/** The commands and flags of earlier versions, and what they are called now. Those of 0.1.0 were npm scripts. */
+/**
+ * Keeps the command lines of earlier releases working. Before a command line is parsed, it is rewritten in today's
+ * spelling: `merge a b` becomes `class merge a b`. The commands of release 0.1.0 were npm scripts.
+ */
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
@@ -8,17 +11,18 @@ type Words = readonly string[];
 interface CommandAlias {
   /** The words that replace the old name. */
   readonly now: Words;
-  /** The alias applies only to a command line with such a word. */
+  /** For a name that is still a command: the old command is meant only if one of the other words matches this. */
   readonly needs?: RegExp;
-  /** Translates the other words. */
+  /** Rewrites the words after the name, if flags or arguments have changed too. */
   readonly translate?: (words: Words) => Words;
-  /** Exit codes that the old command did not have, and the codes that it had instead. */
+  /** Maps an exit code of today's command to the code that the old command had in that case. */
   readonly exitCodes?: Readonly<Record<number, number>>;
 }
 
-/** An unreadable submission was one more grade of 0 points. */
+/** Today an unreadable submission causes exit code 3. The old commands gave it 0 points, and exited with 0. */
 const UNREADABLE_IS_GRADED = { 3: 0 };
 
+/** The aliases, by the first word of the old command line. */
 const ALIASES: ReadonlyMap<string, CommandAlias> = new Map(
   Object.entries({
     grade: {
@@ -36,6 +40,7 @@ const ALIASES: ReadonlyMap<string, CommandAlias> = new Map(
     panel: { now: ['kit', 'subjects'] },
     handout: { now: ['kit', 'students'], translate: with2T },
     gradescope: { now: ['kit', 'gradescope'] },
+    // Today's `exam` has only --shard, --share, --sample and --help. Any other flag belongs to what is now `mutants`.
     exam: { needs: /^--(?!shar[de]|sample|help)/, now: ['mutants'] },
     tlc: { now: ['spec', 'tlc'] },
     conformance: { now: ['spec', 'conformance'] },
@@ -51,7 +56,10 @@ export interface CurrentCommandLine {
   readonly exitCodes: Readonly<Record<number, number>>;
 }
 
-/** Returns a command line in today's spelling. An alias applies only if the program has its target. */
+/**
+ * Returns a command line in today's spelling. It stays as it is if this program lacks the new command: the students'
+ * folder, for example, has no `class`.
+ */
 export function inCurrentSpelling(program: CommandUnknownOpts, args: Words): CurrentCommandLine {
   const [name = '', ...words] = args;
   const { now = [], needs, translate, exitCodes = {} } = ALIASES.get(name) ?? {};
@@ -61,7 +69,9 @@ export function inCurrentSpelling(program: CommandUnknownOpts, args: Words): Cur
   return { args: [...now, ...(translate?.(words) ?? words)], exitCodes };
 }
 
-/** Drops the two flags that were accepted for a class, and had no effect on it. */
+/**
+ * Drops `--failures` and `--audience` with their values. `grade --out` ignored them, and `class grade` refuses them.
+ */
 function forClass(words: Words): Words {
   const flags = ['--failures', '--audience'];
   return words.filter(
@@ -69,16 +79,19 @@ function forClass(words: Words): Words {
   );
 }
 
-/** `--submitted` took one file, so the word after that file could be the results folder. */
+/**
+ * Rewrites `--submitted a.csv` as `--submitted=a.csv`. The flag once took one file, and now takes several. Without the
+ * `=`, it would also take a results folder that follows the file.
+ */
 function withOneList(words: Words): Words {
   const at = words.indexOf('--submitted');
   if (at === -1 || at === words.length - 1) return words;
   return words.toSpliced(at, 2, `--submitted=${words[at + 1]}`);
 }
 
-/** The scenarios were an argument: a file, or a folder that contains scenarios.ts. */
+/** Turns the argument of `test-lab` into `--file <file>`. It named a file, or a folder that contains scenarios.ts. */
 function withFileFlag(words: Words): Words {
-  // Every flag of this command has a value.
+  // The argument is the first word that is neither a flag nor a flag's value. Every flag of this command has a value.
   const at = words.findIndex(
     (word, place) => !word.startsWith('-') && !/^--[^=]+$/.test(words[place - 1] ?? ''),
   );
@@ -88,13 +101,15 @@ function withFileFlag(words: Words): Words {
   return words.toSpliced(at, 1, '--file', isFolder ? join(path, 'scenarios.ts') : path);
 }
 
-/** The students' folder had lab 2T by default. */
+/**
+ * Adds `--with 2T`, unless the line has `--no-lab2t`. The old command put lab 2T into the students' folder by default.
+ */
 function with2T(words: Words): Words {
   const others = words.filter((word) => word !== '--no-lab2t');
   return others.length < words.length ? others : ['--with', '2T', ...words];
 }
 
-/** The test subjects of lab 2T were called a panel: `kit panel` and `--panel`. */
+/** Rewrites `panel` and `--panel` as `subjects` and `--subjects`. The test subjects of lab 2T were called a panel. */
 function withSubjects(words: Words): Words {
   return words.map((word, at) =>
     at === 0 && word === 'panel' ? 'subjects' : word.replace(/^--panel(?==|$)/, '--subjects'),

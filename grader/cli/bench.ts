@@ -1,4 +1,8 @@
-/** `raft-lab bench`: measures the engine, or compares the kit's model checker with TLC. */
+/**
+ * `raft-lab bench`: measures the speed of the simulator, or of another part of the kit that an option selects.
+ *
+ * The measurements are in `bench/`. Each function here checks that one of them can run, and prints its lines.
+ */
 import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
@@ -10,6 +14,7 @@ import { inKit } from './places.ts';
 /** Two small models, and the largest that both checkers finish within three minutes. */
 const MODELS = ['MCFigure8', 'MCElected', 'MCPipelining'];
 
+/** The default sizes of the key-value store for `--catch-up`. */
 const STORES_MB = ['30', '300'];
 
 const EXAMPLES = `
@@ -75,11 +80,11 @@ export function addBench(program: CommandUnknownOpts): void {
     .addHelpText('after', EXAMPLES)
     .action(async ({ checker, grading, site, shrink, search, etcd, viewer, watch, ...others }) => {
       if (etcd) {
-        await measureWrites();
+        await measureWritesAgainstEtcd();
       } else if (others.goCluster) {
         await measureWritesInGo();
       } else if (others.catchUp !== undefined) {
-        await measureReturns(others.catchUp === true ? STORES_MB : others.catchUp);
+        await measureReturningFollower(others.catchUp === true ? STORES_MB : others.catchUp);
       } else if (grading !== undefined) {
         await measureGrading(grading);
       } else if (site !== undefined) {
@@ -113,6 +118,7 @@ async function measureEngine(): Promise<void> {
   const { buildProgram } = await import('../grade/build.ts');
   const { bundle } = await import('../sandbox/compile/bundle.ts');
   const { measureLevels } = await import('./bench/levels.ts');
+  // The measurements run in processes of their own, which get the reference already compiled.
   const script = await buildProgram('grader/cli/bench/measure.ts');
   const submission = join(dirname(script), 'reference.json');
   const bundled = await bundle(inKit('reference'));
@@ -181,7 +187,7 @@ async function measurePictures(): Promise<void> {
   for await (const line of measureViewer()) print([line]);
 }
 
-async function measureWrites(): Promise<void> {
+async function measureWritesAgainstEtcd(): Promise<void> {
   const { compareWithEtcd } = await import('./bench/etcd.ts');
   const { prepareSubmission, withDisks } = await import('./cluster/prepare-submission.ts');
   const submission = await prepareSubmission(inKit('reference'), 'log');
@@ -205,7 +211,7 @@ async function measureWritesInGo(): Promise<void> {
   });
 }
 
-async function measureReturns(sizes: readonly string[]): Promise<void> {
+async function measureReturningFollower(sizes: readonly string[]): Promise<void> {
   const { canMeasure } = await import('./bench/cost.ts');
   const { measureCatchUp } = await import('./bench/catch-up.ts');
   if (!canMeasure) throw new UsageError('bench --catch-up needs Linux.');

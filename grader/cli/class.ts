@@ -134,6 +134,7 @@ that some cannot run and will get 0 points.`,
         labs,
         seedChoice: seedChoice(selection),
         shard: shard === undefined ? null : readShard(shard),
+        // `earlier` is the grading that a regrade builds on. The flag --earlier names other classes: `earlierClasses`.
         earlier: null,
         courseFile: courseFileFrom(out, course),
         base: options.base,
@@ -144,7 +145,7 @@ that some cannot run and will get 0 points.`,
     });
 }
 
-/** Checks and sets the exit code. */
+/** Does `class grade --check`: finds, builds and loads each submission without grading it. Sets the exit code. */
 async function checkAll(
   check: Omit<ClassCheck, 'programs' | 'skeleton' | 'print'> & Pick<ClassGrading, 'sandbox'>,
 ): Promise<void> {
@@ -213,6 +214,7 @@ Examples:
       const { classListOf, labsOf, seedChoiceOf } = await import('../class/regrade.ts');
       const { allLabs } = await import('../../labs/optional.ts');
       const course = await openWholeCourse(named);
+      // The earlier results, with the points of the current course file. They supply the settings of the regrade.
       const from = await asScoredBy(course, await ResultsDirectory.open(results));
       requireCourse(course, from);
       const list = await readRoster({ roster, columns, encoding }, folder, from);
@@ -235,6 +237,7 @@ Examples:
     });
 }
 
+/** The settings of a grading that come from the command line. {@link gradeAll} adds the others. */
 type GradeAll = Omit<
   ClassGrading,
   'programs' | 'kit' | 'skeleton' | 'reference' | 'now' | 'print' | 'jobs'
@@ -242,7 +245,7 @@ type GradeAll = Omit<
   readonly jobs?: number;
 };
 
-/** Grades and sets the exit code. */
+/** Grades a class, prints a summary that names each submission without a grade, and sets the exit code. */
 async function gradeAll(grading: GradeAll): Promise<void> {
   const { gradeClass } = await import('../class/grade-class.ts');
   const { kitLine, thisKit } = await import('../grade/kit.ts');

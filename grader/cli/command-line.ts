@@ -46,6 +46,7 @@ export function emptyProgram(): Command {
     .exitOverride();
 }
 
+/** The arguments of a command as its help shows them, such as `<trace>` and `[folder]`. */
 function argumentsOf({ registeredArguments, commands }: CommandUnknownOpts): readonly string[] {
   if (commands.length > 0 && registeredArguments.length === 0) return ['<command>'];
   return registeredArguments.map((each) => {
@@ -63,7 +64,10 @@ export function commandsOf(
   return new Map([[name, command], ...below]);
 }
 
-/** Runs a command line. The exit code is that of the command, or 2 if it cannot be carried out. */
+/**
+ * Runs a command line, and sets the exit code. An error that the user can fix is printed as a message without a stack.
+ * Its exit code is 2, or 1 if the disk cannot be written. Any other error is a bug in the kit, and is thrown.
+ */
 export async function run(
   program: CommandUnknownOpts,
   args: readonly string[] = process.argv.slice(2),
@@ -72,7 +76,8 @@ export async function run(
     command.helpCommand(false).showHelpAfterError(`For help: ${name} --help`);
     if (command.options.length === 0) command.usage(argumentsOf(command).join(' '));
   }
-  process.stdout.off('error', endWithReader).on('error', endWithReader);
+  // `off` keeps a second call of this function from adding the listener twice.
+  process.stdout.off('error', exitOnClosedPipe).on('error', exitOnClosedPipe);
   try {
     const { args: words, exitCodes } = inCurrentSpelling(program, args);
     await program.parseAsync(words.length === 0 ? ['--help'] : words, { from: 'user' });
@@ -94,16 +99,16 @@ export async function run(
     } else if (error instanceof Error && 'code' in error && error.code === 'ERR_MODULE_NOT_FOUND') {
       console.error(`installation error: ${error.message}. ${REINSTALL}`);
       process.exitCode = 2;
-    } else if (error instanceof Error && 'code' in error && DISK.has(error.code)) {
-      console.error(`error: ${DISK.get(error.code)} (${error.message})`);
+    } else if (error instanceof Error && 'code' in error && DISK_ERRORS.has(error.code)) {
+      console.error(`error: ${DISK_ERRORS.get(error.code)} (${error.message})`);
       process.exitCode = 1;
     } else if (
       error instanceof Error &&
       'code' in error &&
       'path' in error &&
-      PATH.has(error.code)
+      PATH_ERRORS.has(error.code)
     ) {
-      console.error(`error: Cannot use ${error.path}: ${PATH.get(error.code)}`);
+      console.error(`error: Cannot use ${error.path}: ${PATH_ERRORS.get(error.code)}`);
       process.exitCode = 2;
     } else if (isDenial(error)) {
       console.error(`installation error: ${machineError(error.message).message}`);
@@ -115,14 +120,14 @@ export async function run(
 }
 
 /** Messages for disk errors, by error code. */
-const DISK: ReadonlyMap<unknown, string> = new Map([
+const DISK_ERRORS: ReadonlyMap<unknown, string> = new Map([
   ['ENOSPC', 'The disk is full. Free some space and try again.'],
   ['EDQUOT', 'Your disk quota is used up. Delete some files and try again.'],
   ['EROFS', 'The disk is read-only. Name a folder on another one.'],
 ]);
 
 /** Messages for a file or folder that the user must fix, by error code. */
-const PATH: ReadonlyMap<unknown, string> = new Map([
+const PATH_ERRORS: ReadonlyMap<unknown, string> = new Map([
   ['EACCES', 'permission denied. Change its permissions, or work in another folder.'],
   ['EPERM', 'permission denied. Change its permissions, or work in another folder.'],
   ['EBUSY', 'another program, such as a spreadsheet, has it open. Close it, and try again.'],
@@ -130,8 +135,8 @@ const PATH: ReadonlyMap<unknown, string> = new Map([
   ['EEXIST', 'a file of this name is in the way. Move it, or work in another folder.'],
 ]);
 
-/** Ends this process quietly when a reader such as `head` has closed the output. */
-function endWithReader(error: NodeJS.ErrnoException): void {
+/** Ends this process quietly when its output goes to a program that has stopped reading, such as `head`. */
+function exitOnClosedPipe(error: NodeJS.ErrnoException): void {
   if (error.code !== 'EPIPE') throw error;
   process.exit();
 }

@@ -3,7 +3,12 @@ import { writeFile } from 'node:fs/promises';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { audienceOption, courseOption, formatOption, safetyCapOption } from './common/options.ts';
 
-/** @param findsCourse - False in an autograder, whose current folder belongs to the student. */
+/**
+ * Adds the command `convert`, which rewrites stored results in the format of a course platform.
+ *
+ * @param findsCourse - Whether to look for a course file if `--course` names none. An autograder must not, because its
+ *   current folder belongs to the student.
+ */
 export function addConvert(program: CommandUnknownOpts, { findsCourse = true } = {}): void {
   program
     .command('convert')
@@ -42,6 +47,7 @@ docs/look-up/grading-formats.md describes the formats.`,
       const visible = all.map((results) =>
         redactFor(conversion.audience, cappedAt(safetyCap, results)),
       );
+      // The failure reports and the folder of the graded code add details to the document of a single submission.
       const source = sourceOf(files[0] ?? '', all[0]?.submission ?? '');
       const { readReports } = await import('./common/reports-file.ts');
       const reports = files.length === 1 ? files.flatMap(readReports) : [];

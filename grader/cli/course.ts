@@ -31,8 +31,10 @@ function addInit(group: CommandUnknownOpts): void {
       const { exampleCourse, SCHEMA_FILE, schemaText } = await import('../grade/course/example.ts');
       const file = /\.ya?ml$/i.test(named) ? named : join(named, COURSE_FILES[0]);
       const folder = dirname(file);
+      // A folder must not have both course.yaml and course.yml, so either one is in the way of the other.
       const usual = COURSE_FILES.map((name) => join(folder, name));
-      const taken = (usual.includes(join(file)) ? usual : [file]).find((one) => existsSync(one));
+      const mustBeFree = usual.includes(join(file)) ? usual : [file];
+      const taken = mustBeFree.find((one) => existsSync(one));
       if (taken !== undefined) {
         throw new UsageError(`${taken} already exists. Edit it, or name another file.`);
       }

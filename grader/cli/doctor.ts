@@ -18,6 +18,7 @@ import { usualRaft } from './places.ts';
 /** The oldest version of Node.js that runs the kit. */
 const NODE_MIN = [20, 19] as const;
 
+/** The two sandbox levels that commands use by default, and what is graded at each. */
 const DEFAULT_OF: ReadonlyMap<SandboxLevel, string> = new Map([
   [DEFAULT_LEVEL, 'one submission'],
   [CLASS_LEVEL, 'a class'],
@@ -31,7 +32,7 @@ export function addDoctor(program: CommandUnknownOpts): void {
       new Option('--language <name>', 'go: fail unless Go works').choices(SKELETON_LANGUAGES),
     )
     .action(async ({ language }) => {
-      const go = await goState(language === 'go');
+      const go = await checkGo(language === 'go');
       const { healthy, lines } = diagnose(await problemsOfLevels(), undefined, go);
       const warnings = lowLimits(OF_A_BUILD).map((low) => `A grading can stop, because ${low}`);
       print([...warnings, ...lines]);
@@ -58,7 +59,7 @@ export async function checkGrading(
   await playTrial(language, { programs: await buildPrograms(), sandbox });
 }
 
-/** The reason for each level that does not work. */
+/** The sandbox levels that do not work on this machine, each with the reason. */
 type LevelProblems = ReadonlyMap<SandboxLevel, string>;
 
 async function problemsOfLevels(): Promise<LevelProblems> {
@@ -71,13 +72,19 @@ async function problemsOfLevels(): Promise<LevelProblems> {
   return problems;
 }
 
-/** The line about Go. A missing Go is a problem only if the command line, the Raft or the course needs it. */
+/** The result of checking Go: a line for the user, and whether it makes the machine unhealthy. */
 interface GoState {
   readonly line: string;
   readonly isProblem: boolean;
 }
 
-async function goState(isNamed: boolean): Promise<GoState> {
+/**
+ * Checks that Go is installed. If the user needs Go, this also grades a small Raft in Go, and a failure is a problem.
+ * Go is needed if the command line asks for it, the user's code is in Go, or the course allows Go.
+ *
+ * @param isNamed - True with `--language go`.
+ */
+async function checkGo(isNamed: boolean): Promise<GoState> {
   const { findGo } = await import('../grade/go/toolchain.ts');
   const { codeIn } = await import('../grade/code.ts');
   const { MAIN_CODE } = await import('../run/lab-kinds.ts');
@@ -124,6 +131,7 @@ export function diagnose(
   };
 }
 
+/** Two lines about a sandbox level: whether it works, and what it protects against. */
 function levelLines(level: SandboxLevel, problem: string | undefined): readonly string[] {
   const state = problem === undefined ? 'works' : `does not work here: ${problem}`;
   const use = DEFAULT_OF.get(level);

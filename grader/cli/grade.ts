@@ -21,15 +21,21 @@ import type { GradeOptions } from './submission/grade-submission.ts';
 
 type GradeFolder = (folder: string, options: GradeOptions) => Promise<Grade>;
 
-const inFolder: GradeFolder = async (folder, options) => {
+/** Grades the code in a folder, with the labs and points of the course file if there is one. */
+const gradeWithCourse: GradeFolder = async (folder, options) => {
   const { labsOnOffer, openCourse } = await import('./common/course.ts');
   const { gradeSubmission } = await import('./submission/grade-submission.ts');
   const from = labsOnOffer(await openCourse(options.course), options);
   return gradeSubmission(folder, { ...options, from });
 };
 
-/** @param grade - Grades the folder that the command line names. */
-export function addGrade(program: CommandUnknownOpts, grade = inFolder): void {
+/**
+ * Adds the command `grade`.
+ *
+ * @param grade - Grades the folder that the command line names. An autograder passes its own function, which first
+ *   searches the upload for the code.
+ */
+export function addGrade(program: CommandUnknownOpts, grade = gradeWithCourse): void {
   program
     .command('grade')
     .description('Show the points of a Raft, and explain failures.')
@@ -61,7 +67,8 @@ Without --to, the --json file has all results.
 To grade a class: npx raft-lab class grade --help
 Exit code: 0 for all points, 1 for lost points, 2 for a wrong command line.`,
     )
-    // Replay commands in reports use --seed, which must work even if RAFT_LAB_SALT is set.
+    // A salt conflicts with --seed, also if it comes from the environment. Reports show commands with --seed, which
+    // must always work, so --seed discards that salt.
     .on('option:seed', () => delete process.env['RAFT_LAB_SALT'])
     .action(async (folder, options, command) => {
       if (options.to === undefined && command.getOptionValueSource('audience') === 'cli') {

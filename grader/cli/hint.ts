@@ -1,4 +1,8 @@
-/** `raft-lab hint`: explains a scenario or a rule without running anything. */
+/**
+ * `raft-lab hint`: explains a scenario or a rule without running anything.
+ *
+ * A hint has up to three stages, and each gives away more: what is checked, where to look, and the usual mistakes.
+ */
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { codeIn } from '../grade/code.ts';
@@ -8,7 +12,7 @@ import { courseOption, upTo } from './common/options.ts';
 import { paint, print } from './common/terminal.ts';
 import { handoutOf, scriptOf, usualRaft } from './places.ts';
 
-/** The subjects of the stages after the first. */
+/** The titles of stages 2 and 3, for the line that offers the next stage. */
 const LATER_STAGES = ['Where to look', 'The usual mistakes'];
 
 export function addHint(program: CommandUnknownOpts): void {
@@ -33,11 +37,12 @@ Examples:
       const { shellWord } = await import('../run/report/replay-hint.ts');
       const { labsOnOffer, openCourse } = await import('./common/course.ts');
       const { optionalHints } = await import('../../labs/hints/optional.ts');
-      const labs = labsOnOffer(await openCourse(course), { scenario: [await idOf(name)] });
+      const labs = labsOnOffer(await openCourse(course), { scenario: [await idToSelectLab(name)] });
+      // The hint uses the language of the code that it is about. A student's Raft and service can differ in that.
       const isOfRaft = hintsFor(name, undefined, raftLabs(labs)).length > 0;
       const language = codeIn(folder, isOfRaft ? RAFT_FILE : SERVICE_FILE).language.id;
       const stages = hintsFor(name, { handoutOf, scriptOf }, labs, optionalHints, language);
-      if (stages.length === 0) await refuse(name);
+      if (stages.length === 0) await refuseName(name);
       const [heading, ...paragraphs] = stages[stage - 1] ?? [];
       if (heading === undefined)
         throw new UsageError(`${name} has only stage 1. Leave out --stage.`);
@@ -51,10 +56,16 @@ Examples:
     });
 }
 
-/** Returns the id of an optional scenario or lab for the name of a scenario or a rule, so that the name selects its lab. */
-async function idOf(name: string): Promise<string> {
+/**
+ * Translates a name into an id that selects its optional lab. Such a lab is on offer only if the command line has an id
+ * such as `3A` or `3A.2`, but the user may have typed the name of one of its scenarios or rules.
+ *
+ * Returns the id of that scenario, or of the first optional lab with that rule. Any other name is returned unchanged.
+ */
+async function idToSelectLab(name: string): Promise<string> {
   const { optionalLabs } = await import('../../labs/optional.ts');
   const { hintsFor } = await import('../practice/round/hints.ts');
+  // By default, `hintsFor` knows only labs 2A to 2E, which are not optional.
   if (hintsFor(name).length > 0) return name;
   const scenarios = optionalLabs.flatMap((lab) => lab.scenarios);
   const key = name.replaceAll('-', '').toLowerCase();
@@ -64,8 +75,8 @@ async function idOf(name: string): Promise<string> {
   return named?.id ?? name;
 }
 
-/** Throws the error for an unknown name. */
-async function refuse(name: string): Promise<never> {
+/** Throws an error that says why a name has no hint, and what to type instead. */
+async function refuseName(name: string): Promise<never> {
   const { selectLabs } = await import('./common/selection.ts');
   const { hintsFor, similarNames } = await import('../practice/round/hints.ts');
   if (hintsFor(name).length > 0) throw new UsageError(`${name} does not count in this course.`);
@@ -75,7 +86,7 @@ async function refuse(name: string): Promise<never> {
       `"${name}" is a verdict, see "Verdicts" in the student guide. Name the scenario that has it.`,
     );
   }
-  // This error lists the ids of all scenarios.
+  // If the name looks like an id, `selectLabs` throws a better error, which lists the ids of all scenarios.
   if (/^\d[a-z](\.\d*)?$/i.test(name)) selectLabs({ scenario: [name] });
   const { allLabs } = await import('../../labs/optional.ts');
   const similar = similarNames(name, allLabs);

@@ -65,6 +65,7 @@ interface InitOptions {
   readonly course?: string;
 }
 
+/** Writes or updates the students' folder, checks that it reveals no solution, and prints the first steps. */
 async function makeStudentsFolder(out: string, options: InitOptions): Promise<void> {
   const { hasLab2T, publicCourseFile, writeStudentsFolder } = await import(
     '../publish/handout/students.ts'
@@ -108,7 +109,12 @@ async function makeStudentsFolder(out: string, options: InitOptions): Promise<vo
   ]);
 }
 
-/** The language of an existing folder. Another skeleton beside the student's Raft would hide one of them. */
+/**
+ * Returns the language of an existing folder, which an update must keep. A skeleton in another language would put two
+ * Rafts into one folder, and the grader would ignore one of them.
+ *
+ * @throws UsageError if `--language` asks for another one.
+ */
 async function keptLanguage(out: string, asked?: SkeletonLanguage): Promise<SkeletonLanguage> {
   const { languageIn } = await import('../grade/code.ts');
   const found = languageIn(join(out, 'skeleton'));
@@ -119,7 +125,11 @@ async function keptLanguage(out: string, asked?: SkeletonLanguage): Promise<Skel
   );
 }
 
-/** Prints the leaks in a folder. Its own repository is none: instructors update the folder in place. */
+/**
+ * Searches a folder for leaks, which are parts of the solution, and prints them. Returns true if there are any.
+ *
+ * It skips `.git/`, because instructors keep the folder in a repository and update it there.
+ */
 export async function hasLeaks(folder: string): Promise<boolean> {
   const { leaksIn } = await import('../publish/handout/leaks.ts');
   const leaks = await leaksIn(folder, ROOT, (path) => !path.startsWith('.git/'));

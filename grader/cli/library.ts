@@ -103,7 +103,7 @@ export async function playScenario(
       trace += piece;
       return true;
     });
-    return played(result, steps, trace);
+    return toPlayedScenario(result, steps, trace);
   } finally {
     await session.close();
   }
@@ -126,7 +126,7 @@ export interface ReadyRaft {
  * each run has that verdict.
  */
 export async function loadRaft(folder: string): Promise<ReadyRaft> {
-  const loaded = await subjectIn(folder);
+  const loaded = await tryToLoad(folder);
   return {
     play(scenario, { seed = 1, properties = safetyProperties, timers } = {}) {
       checkCounts({ seed });
@@ -135,31 +135,37 @@ export async function loadRaft(folder: string): Promise<ReadyRaft> {
           `${scenario} is an id; pass a scenario of your own, or use gradeFolder with \`seeds\``,
         );
       }
-      if (loaded instanceof SubmissionError) return verdictOf(unloaded(loaded, scenario, seed));
+      if (loaded instanceof SubmissionError)
+        return verdictOf(resultOfLoadError(loaded, scenario, seed));
       const subject = timers === undefined ? loaded : withTimers(loaded, timers);
       return verdictOf(play({ scenario, seed, subject, properties }));
     },
   };
 }
 
+/** Plays a scenario that the caller has written, in this process. */
 async function playOwn(
   folder: string,
   scenario: Scenario,
   { seed, properties }: { readonly seed: number; readonly properties: readonly Property[] },
 ): Promise<PlayedScenario> {
   checkCounts({ seed });
-  const subject = await subjectIn(folder);
-  if (subject instanceof SubmissionError) return played(unloaded(subject, scenario, seed), [], '');
+  const subject = await tryToLoad(folder);
+  if (subject instanceof SubmissionError)
+    return toPlayedScenario(resultOfLoadError(subject, scenario, seed), [], '');
   const result = play({ scenario, seed, subject, properties, record: true });
   const { steps, shorter } = describeFailedRun(result, { subject, properties }, {});
   const { recording } = result;
   const trace = recording === null ? '' : traceText({ ...recording, ended: result });
-  // The steps show one run, so the text must come from that run.
+  // If a shorter run fails too, `steps` describes that run. The text of the failure must then come from it as well.
   const text = shorter?.ended?.text ?? result.text;
-  return played({ ...result, text }, steps, trace);
+  return toPlayedScenario({ ...result, text }, steps, trace);
 }
 
-async function subjectIn(folder: string): Promise<Subject | SubmissionError> {
+/**
+ * Compiles and loads a Raft in this process. Returns the error if the Raft is at fault, since that becomes a verdict.
+ */
+async function tryToLoad(folder: string): Promise<Subject | SubmissionError> {
   checkSubmission(folder);
   try {
     return (await loadSubmission(folder)).subject;
@@ -169,7 +175,7 @@ async function subjectIn(folder: string): Promise<Subject | SubmissionError> {
   }
 }
 
-function unloaded(
+function resultOfLoadError(
   { verdict, message }: SubmissionError,
   { id }: Scenario,
   seed: number,
@@ -177,11 +183,16 @@ function unloaded(
   return resultWithoutRun({ scenario: id, seed }, verdict, message);
 }
 
+/** Removes the fields of a result that are private to the kit. */
 function verdictOf({ recording: _events, since: _event, ...verdict }: RunResult): RunVerdict {
   return verdict;
 }
 
-function played(result: RunResult, steps: readonly string[], trace: string): PlayedScenario {
+function toPlayedScenario(
+  result: RunResult,
+  steps: readonly string[],
+  trace: string,
+): PlayedScenario {
   return { ...verdictOf(result), steps: result.verdict === 'passed' ? [] : steps, trace };
 }
 

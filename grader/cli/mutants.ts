@@ -1,4 +1,11 @@
-/** `raft-lab mutants`: tests the labs with wrong and correct Rafts and services. */
+/**
+ * `raft-lab mutants`: tests the labs with wrong and correct Rafts and services. It has three modes:
+ *
+ * - By default, it grades hand-written mutants, which must fail, or correct variants, which must pass.
+ * - `--generated` grades mutants that a program makes. Most come from Stryker, a library for mutation testing that
+ *   changes one expression or statement. The others get one field of the state wrong.
+ * - `--search-alone` runs only the random search on hand-written Rafts, without the scripted scenarios.
+ */
 import { type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import type { GeneratedResult } from '../mutants/generated/outcomes.ts';
 import type { TestedRaft } from '../mutants/mutant.ts';
@@ -10,13 +17,13 @@ import { ProgressLine } from './common/progress-line.ts';
 import { print } from './common/terminal.ts';
 import { RAFT_LAB } from './places.ts';
 
-/** The distance between the first seeds of two gradings. No scenario has more seeds. */
+/** With `--bases`, the gradings of a Raft begin at the seeds 1, 1001, 2001 and so on, so they share no seed. */
 const BASE_STEP = 1_000;
-/** The options that neither `--generated` nor `--search-alone` can follow. */
-const OF_GRADINGS = ['services', 'scenario', 'bases', 'seeds', 'explained', 'out'];
-/** The default number of Stryker's mutants. */
+/** The options that work only in the default mode. */
+const DEFAULT_MODE_OPTIONS = ['services', 'scenario', 'bases', 'seeds', 'explained', 'out'];
+/** The default size of the random sample of Stryker's mutants. */
 const SAMPLE = 640;
-/** The program of the processes that play trials. */
+/** The command line of the child processes that run Rafts for the two other modes. A mutant may use up its memory. */
 const TRIAL_PROGRAM = [RAFT_LAB, 'mutants', '--part'];
 
 export function addMutants(program: CommandUnknownOpts): void {
@@ -43,13 +50,13 @@ export function addMutants(program: CommandUnknownOpts): void {
       new Option(
         '--search-alone',
         'play only the search; a million steps for a correct Raft',
-      ).conflicts(OF_GRADINGS),
+      ).conflicts(DEFAULT_MODE_OPTIONS),
     )
     .addOption(
       new Option(
         '--generated',
         'generated mutants instead: all of state fields, and a sample of others',
-      ).conflicts([...OF_GRADINGS, 'variants', 'variant', 'searchAlone']),
+      ).conflicts([...DEFAULT_MODE_OPTIONS, 'variants', 'variant', 'searchAlone']),
     )
     .addOption(
       sampleOption('--sample <count>', `only a sample of Stryker's mutants (default: ${SAMPLE})`),
@@ -116,7 +123,8 @@ async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions)
     }),
     ...(seeds === undefined ? {} : { seeds }),
   };
-  // Most mutants pass a few scenarios, so the whole record decides.
+  // With --out and --scenario, only a part of the stored catalogue is renewed. A mutant may well pass these scenarios,
+  // so it counts as a survivor only if no scenario in the whole catalogue kills it.
   const renewsScenarios = out !== undefined && options.scenario !== undefined;
   const results = await mutationTest({
     rafts,
@@ -143,7 +151,7 @@ async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions)
   process.exitCode = explained && !isWrong ? 0 : 1;
 }
 
-/** Grades generated mutants, and tries to refute those that survive. */
+/** Grades generated mutants. A survivor may still be correct, so it gets more tests that try to prove it wrong. */
 async function testGenerated(options: MutantsOptions): Promise<void> {
   const { outcomesOf } = await import('../mutants/generated/outcomes.ts');
   const { isSettled, outcomeLines, outcomeSummary, meetsTarget, progressText } = await import(
@@ -171,7 +179,11 @@ async function testGenerated(options: MutantsOptions): Promise<void> {
   process.exitCode = meetsTarget(results) ? 0 : 1;
 }
 
-/** The generated mutants of the selected labs: the named ones, a sample, or those of state fields and a sample. */
+/**
+ * Selects generated mutants of the labs. By default, these are all that change a state field, and a sample of
+ * Stryker's. `--sample` selects only the sample. `--mutant` selects by id, where the word `fields` means all that
+ * change a field.
+ */
 async function selectGenerated({ mutant: ids, lab, sample, sampleSeed }: MutantsOptions) {
   const { allLabs } = await import('../../labs/optional.ts');
   const { hosts, mutantsOfHost, sampleOf } = await import('../mutants/generated/generate.ts');
@@ -201,7 +213,9 @@ async function selectGenerated({ mutant: ids, lab, sample, sampleSeed }: Mutants
   return chosen;
 }
 
-/** Plays Rafts against the search alone. A missed mutant is no failure, but a blamed correct Raft is. */
+/**
+ * Runs only the search on each Raft. The command fails if the search blames a correct Raft, not if it misses a mutant.
+ */
 async function testSearch(options: MutantsOptions): Promise<void> {
   const { isBlamed, searchAlone, searchedLine, searchedSummary } = await import(
     '../mutants/generated/search-alone.ts'
@@ -218,7 +232,10 @@ async function testSearch(options: MutantsOptions): Promise<void> {
   process.exitCode = results.some(isBlamed) ? 1 : 0;
 }
 
-/** The named mutants and variants, or all of one kind in the selected labs; and the labs that they play. */
+/**
+ * Selects the hand-written Rafts or services to test, and the labs to run on them. Without `--mutant` and `--variant`,
+ * these are all mutants of the selected labs, or all variants with `--variants`.
+ */
 async function selectTested(options: Omit<MutantsOptions, 'bases'>) {
   const { allLabs } = await import('../../labs/optional.ts');
   const { findBrokenEdits } = await import('../mutants/edits.ts');
@@ -236,10 +253,10 @@ async function selectTested(options: Omit<MutantsOptions, 'bases'>) {
       : 'grader/mutants/catalogues/mutants.md lists them all, and grader/mutants/catalogues/wrong-services.md the services.';
     throw new UsageError(`There is no Raft ${unknown}. ${advice}`);
   }
-  const isOpen = options.lab === undefined && options.scenario === undefined;
+  const namesNoLab = options.lab === undefined && options.scenario === undefined;
   const selected = options.services
     ? serviceLabs(allLabs)
-    : isOpen
+    : namesNoLab
       ? allRaftLabs
       : selectLabs(options);
   requireSupport(selected, 'mutants');
@@ -249,12 +266,13 @@ async function selectTested(options: Omit<MutantsOptions, 'bases'>) {
     if (names.length > 0) return names.includes(one.id);
     return (one.kind === 'variant') === variants && selected.some((lab) => plays(one, lab));
   });
+  // A mutant is a list of edits to a correct Raft. An edit breaks when the text that it replaces has changed.
   const broken = findBrokenEdits(rafts);
   if (broken.length > 0) {
     throw new UsageError(['Fix these edits in grader/mutants:', ...broken].join('\n'));
   }
   const labs =
-    isOpen && names.length > 0
+    namesNoLab && names.length > 0
       ? allLabs.filter((lab) => rafts.some((one) => plays(one, lab)))
       : selected;
   return { labs, rafts };
@@ -266,7 +284,7 @@ function refuseServices(labs: readonly Lab[], option: string): void {
   throw new UsageError(`${option} needs a Raft, but lab ${lab.id} judges a service. Leave it out.`);
 }
 
-/** Prints the verdict of the specification on each mutant. Returns whether it explains all of them. */
+/** Prints for each mutant the step that the specification forbids. Returns false if a mutant remains unexplained. */
 async function explainAll(results: readonly MutationResult[]): Promise<boolean> {
   const { allRaftLabs: labs } = await import('../mutants/labs.ts');
   const { loadSpecification } = await import('../formal/conformance/spec-source.ts');
@@ -275,6 +293,7 @@ async function explainAll(results: readonly MutationResult[]): Promise<boolean> 
   const all = [];
   print(['']);
   const { NO_SLOW_DISKS } = await import('../formal/conformance/run-reader.ts');
+  // The specification has no slow disks, so it cannot judge the Rafts of lab 2H.
   const judged = results.filter(
     ({ raft }) => !(raft.kind === 'mutant' ? raft.lab === '2H' : raft.hasSlowDisk),
   );

@@ -1,8 +1,8 @@
 /**
- * The places of the kit's files and of the user's files.
+ * Finds the kit's files and the user's files. The user's folder, with `skeleton/` and `out/`, is called the project.
  *
- * In a clone and in a students' folder, both are in one folder. The installed package is somewhere else, and no command
- * writes into it.
+ * In a clone and in a students' folder, the kit and the project are the same folder. The installed npm package lies
+ * somewhere else, and no command writes into it.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
@@ -35,8 +35,13 @@ export function handoutOf(lab: string): string {
   return existsSync(inProject(path)) ? inProject(path) : inKit(path);
 }
 
-/** The file and line of a scenario: in the user's page, in the package's, or in the sources of a clone. */
+/**
+ * Finds the place where a scenario is written, as `file:line`. The user's copy of the lab is searched before the kit's.
+ * A clone has the scenarios in `.ts` files. A students' folder and the package list them in `scenarios.md`.
+ */
 export function scriptOf(lab: string, id: string): string | undefined {
+  // Matches the scenario's heading in Markdown, or its quoted id in code. An id after `basis:` or `needsCode:` only
+  // refers to the scenario.
   const start = new RegExp(`^### ${id} |(?<!(?:[bB]asis|needsCode): .*)'${id}'`);
   for (const folder of [inProject(`labs/${lab}`), inKit(`labs/${lab}`)].filter(existsSync)) {
     for (const name of readdirSync(folder).filter((one) =>

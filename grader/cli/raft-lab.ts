@@ -1,4 +1,9 @@
-/** `raft-lab`: all commands, grouped by their users. */
+/**
+ * Builds `raft-lab` as a clone of the kit has it: the users' commands, and those for developers.
+ *
+ * Each command has a file beside this one, which declares its options. Most import the code that does the work only
+ * when they run, so that `raft-lab` starts quickly.
+ */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { addBench } from './bench.ts';
 import { addCheck } from './check.ts';

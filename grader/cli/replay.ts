@@ -26,7 +26,7 @@ Exit code: 0 if every step is the same, 1 if one differs.`,
     });
 }
 
-/** Replays, prints, and returns the exit code. */
+/** Gives the inputs of a trace file to the code in a folder, and prints what differs. Returns the exit code. */
 export async function replayOn(file: string, folder: string): Promise<0 | 1> {
   const { prepareWork } = await import('./common/begin-labs.ts');
   const { inReader, readTraceText } = await import('./common/trace-file.ts');
@@ -36,7 +36,7 @@ export async function replayOn(file: string, folder: string): Promise<0 | 1> {
   const { isServiceTrace } = await import('../service/trace/lines.ts');
   const { allLabs } = await import('../../labs/optional.ts');
   const text = await readTraceText(file);
-  // The labs only choose the code to load.
+  // No scenario is played. The labs only tell the session what to load: the service, or the Raft if there are none.
   const labs = isServiceTrace(text) ? serviceLabs(allLabs) : [];
   await prepareWork(folder, labs);
   await inReader(file, VALIDATE_TRACE, { text });

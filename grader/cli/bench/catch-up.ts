@@ -1,6 +1,8 @@
 /**
- * Measures `raft-lab cluster` while a follower returns under load, and needs the snapshot of a large store or a
- * backlog of large entries. Compares the plain Raft with chapter 16.
+ * Measures how a follower of `raft-lab cluster` catches up after it was down, while clients keep writing. It has missed
+ * either a large store, which it gets as a snapshot, or a backlog of large log entries.
+ *
+ * Each case runs twice: on the reference with its flow control (chapter 16, `reference/flow/`), and without it.
  */
 import { readFileSync } from 'node:fs';
 import { cp, rm, writeFile } from 'node:fs/promises';
@@ -19,9 +21,9 @@ const BACKLOG_MB = 70;
 const FILL_CLIENTS = 8;
 /** The number of clients that write a small value while the follower returns. */
 const CLIENTS = 4;
-/** A follower has caught up when it has all that it missed, and is at most one message behind. */
+/** A follower has caught up when it has all that it missed, and lags by at most this many entries: one full message. */
 const BEHIND_MAX = 64;
-const LOOK_MS = 100;
+const POLL_MS = 100;
 
 interface ServerStatus {
   readonly id: string;
@@ -56,6 +58,7 @@ async function copyWithoutChapter16(copy: string): Promise<void> {
   await writeFile(main, readFileSync(main, 'utf8').replaceAll(/^.*withFlowControl.*$/gm, ''));
 }
 
+/** Starts a cluster, kills a follower, writes the data and restarts the follower. Returns the figures as text. */
 async function measure(folder: string, megabytes: number, write: MissedWrites): Promise<string> {
   const cluster = new ClusterCommand(folder);
   try {
@@ -70,6 +73,9 @@ async function measure(folder: string, megabytes: number, write: MissedWrites): 
   }
 }
 
+/**
+ * Fills the store, and then writes small values until the running servers have moved all of it into their snapshots.
+ */
 async function writeSnapshot(cluster: ClusterCommand, bytes: number): Promise<void> {
   const value = 'v'.repeat(VALUE_BYTES);
   let keys = 0;
@@ -84,12 +90,15 @@ async function writeSnapshot(cluster: ClusterCommand, bytes: number): Promise<vo
   }
 }
 
-/** One client writes, so each value gets an entry. They are too few for a snapshot. */
+/** Writes values of 1 MB one after the other, so that each gets a log entry. They are too few to cause a snapshot. */
 async function writeBacklog(cluster: ClusterCommand, bytes: number): Promise<void> {
   const value = 'v'.repeat(1_000_000);
   for (let key = 0; key < bytes / value.length; key++) await cluster.put(`k${key}`, value);
 }
 
+/**
+ * Restarts the follower while clients write. Describes its time to catch up, the bytes that it got, and the elections.
+ */
 async function returnUnderLoad(
   cluster: ClusterCommand,
   follower: string,
@@ -106,7 +115,7 @@ async function returnUnderLoad(
   const secondsMax = 30 + bytes / 2_000_000;
   let [hasCaughtUp, term] = [false, before.currentTerm];
   while (!hasCaughtUp && seconds() < secondsMax) {
-    await delay(LOOK_MS);
+    await delay(POLL_MS);
     const all = await cluster.statuses();
     const goal = Math.max(before.commitIndex, ...all.map((one) => one.commitIndex - BEHIND_MAX));
     hasCaughtUp = all.some((one) => one.id === follower && one.commitIndex >= goal);
@@ -133,14 +142,15 @@ class ClusterCommand {
     this.#process = execa(process.execPath, args, { all: true, reject: false });
     this.#process.all.on('data', (text: Buffer) => {
       this.#output += text;
+      // The command prints a line for each server that starts: `s1  http://127.0.0.1:8001  process 4711`.
       for (const [, id = '', address = '', pid] of this.#output.matchAll(
         /(s\d) {2}(\S+) {2}process (\d+)\n/g,
       )) {
         this.#servers.set(id, { address, pid: Number(pid) });
       }
     });
-    const looking = setInterval(() => this.#look(), LOOK_MS);
-    void this.#process.then(() => clearInterval(looking));
+    const sampling = setInterval(() => this.#sampleMemory(), POLL_MS);
+    void this.#process.then(() => clearInterval(sampling));
   }
 
   /** Types a command, and waits for its answer. */
@@ -164,7 +174,7 @@ class ClusterCommand {
       const leader = (await this.statuses()).find(({ role }) => role === 'leader');
       this.#leader = this.#servers.get(leader?.id ?? '')?.address ?? this.#leader;
       if (leader !== undefined) return leader;
-      await this.#wait(LOOK_MS);
+      await this.#wait(POLL_MS);
     }
   }
 
@@ -187,14 +197,14 @@ class ClusterCommand {
 
   /** Stops the servers, waits for the verdict, and describes the peak memory. */
   async stop(): Promise<string> {
-    this.#look();
+    this.#sampleMemory();
     this.#process.kill('SIGINT');
     if ((await this.#process).exitCode !== 0) throw this.#failure();
     const { command, server } = this.#peak;
     return `peak memory ${Math.round(command)} MB in the command, ${Math.round(server)} MB in a server`;
   }
 
-  #look(): void {
+  #sampleMemory(): void {
     const peak = this.#peak;
     peak.command = Math.max(peak.command, peakMemory(this.#process.pid ?? -1));
     for (const { pid } of this.#servers.values())

@@ -1,4 +1,4 @@
-/** Makes up large classes from a few real Rafts and their real results. */
+/** Makes up large classes for `bench --class`, from a few real Rafts and their real results. These are the samples. */
 import { cp, link, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
@@ -33,7 +33,10 @@ function studentAt(at: number): { readonly name: string; readonly login: string 
   return { name: `Given${at % 97} Family${at % 389}`, login: `student${at}` };
 }
 
-/** Writes a class list, and folders that are named by hand. Such names are the slowest to match to a list. */
+/**
+ * Writes the input of `class grade`: a class list, and a folder for each student. The folders have free-form names,
+ * such as `Given3 Family3 student3`, because those are the slowest to match to a list.
+ */
 export async function writeExport(folder: string, size: number): Promise<void> {
   const samples = join(folder, 'samples');
   await writeSamples(samples);
@@ -47,7 +50,9 @@ export async function writeExport(folder: string, size: number): Promise<void> {
   await writeFile(join(folder, 'class.csv'), rows.join('\n'));
 }
 
-/** Writes a `raft.ts` of the student's own, and links to the other files to save space. */
+/**
+ * Copies a Raft for student number `at`. Its `raft.ts` gets one more comment. The other files are links, to save space.
+ */
 async function writeCode(from: string, to: string, at: number): Promise<void> {
   await mkdir(to, { recursive: true });
   for (const name of await readdir(from)) {
@@ -61,7 +66,14 @@ async function writeCode(from: string, to: string, at: number): Promise<void> {
 /** Every 25th student has copied from the one before. */
 const COPIER = 25;
 
-/** Writes a results folder in which each student has the labs of random samples, and other fingerprints. */
+/**
+ * Writes the input of `class report`: a results folder for `size` students, without grading them.
+ *
+ * Each student gets the code of a random sample, and for each lab the grade of a random sample. The report finds copied
+ * code by fingerprints, which are hashes of pieces of code. So each student also gets partly new fingerprints.
+ *
+ * @param graded - The results folder of the samples.
+ */
 export async function writeResults(graded: string, folder: string, size: number): Promise<void> {
   const directory = await ResultsDirectory.open(graded);
   const samples = await directory.readAll();
@@ -72,16 +84,17 @@ export async function writeResults(graded: string, folder: string, size: number)
   for (let at = 0; at < size; at += 1) {
     const sample = random.pick(begun);
     const real = readFingerprints((await directory.readText(sample.id, 'syntax.txt')) ?? '');
-    // Students share idioms: a few fingerprints are in most Rafts of a kind, and many are in some.
+    // A copier keeps 85% of the previous student's fingerprints. The others keep the sample's first fingerprints nearly
+    // always, and its last ones nearly never. That imitates idioms, of which some are common and some rare.
     prints =
       at % COPIER === COPIER - 1
-        ? keptOrOwn(prints, () => 0.85, random)
-        : keptOrOwn(real, (place) => (1 - place / real.length) ** 2, random);
+        ? keepOrReplace(prints, () => 0.85, random)
+        : keepOrReplace(real, (place) => (1 - place / real.length) ** 2, random);
     const { name, login } = studentAt(at);
     const own = submissionFolder(folder, login);
     await writeCode(join(submissionFolder(graded, sample.id), 'code'), join(own, 'code'), at);
     const labs = sample.results.labs.map((lab, place) =>
-      varied(random.pick(samples).results.labs[place] ?? lab, random),
+      addNoise(random.pick(samples).results.labs[place] ?? lab, random),
     );
     const earned = labs.reduce((sum, lab) => sum + lab.earned, 0);
     const results: StoredSubmission['results'] = {
@@ -98,7 +111,7 @@ export async function writeResults(graded: string, folder: string, size: number)
 }
 
 /** Keeps each fingerprint with a probability, and otherwise replaces it with a new one. */
-function keptOrOwn(
+function keepOrReplace(
   prints: readonly CodeFingerprint[],
   probability: (place: number) => number,
   random: Stream,
@@ -116,8 +129,8 @@ function keptOrOwn(
   );
 }
 
-/** No two Rafts send the same number of messages, or fail with the same words. */
-function varied(lab: LabGrade, random: Stream): LabGrade {
+/** Changes the message counts and failure texts of a grade at random, because those of real students all differ. */
+function addNoise(lab: LabGrade, random: Stream): LabGrade {
   const scenarios = lab.scenarios.map(({ failure, ...scenario }) => ({
     ...scenario,
     messages: scenario.messages + random.int(0, 1_000) / 10,

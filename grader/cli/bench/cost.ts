@@ -18,8 +18,8 @@ export interface Cost {
 }
 
 /** The sampling interval. Costs after the last sample are not counted. */
-const LOOK_MS = 10;
-const KB_A_MB = 1_024;
+const SAMPLE_MS = 10;
+const KB_PER_MB = 1_024;
 
 /** True if the system shows the costs of a running process. Only Linux does. */
 export const canMeasure = existsSync('/proc/self/stat');
@@ -41,13 +41,14 @@ export async function costOf(
   if (until !== undefined)
     running.stdout.on('data', (text) => `${text}`.includes(until) && running.kill());
   const seen = { processor: 0, memory: 0 };
-  const looking = setInterval(() => {
-    // A sample misses a child that is just ending, so the largest one counts.
+  const sampler = setInterval(() => {
+    // The total can drop for a moment, when a child has ended and its time is not yet added to its parent. So we keep
+    // the largest sample.
     seen.processor = Math.max(seen.processor, (usageOf(pid, true)?.processorMs ?? 0) / 1_000);
     seen.memory = Math.max(seen.memory, peakMemory(pid));
-  }, LOOK_MS);
+  }, SAMPLE_MS);
   const { all: output, failed } = await running;
-  clearInterval(looking);
+  clearInterval(sampler);
   return { seconds: (performance.now() - began) / 1_000, ...seen, output, failed };
 }
 
@@ -55,7 +56,7 @@ export async function costOf(
 export function peakMemory(pid: number): number {
   try {
     const status = readFileSync(`/proc/${pid}/status`, 'utf8');
-    return Number(/^VmHWM:\s+(\d+) kB$/m.exec(status)?.[1] ?? 0) / KB_A_MB;
+    return Number(/^VmHWM:\s+(\d+) kB$/m.exec(status)?.[1] ?? 0) / KB_PER_MB;
   } catch {
     return 0;
   }

@@ -1,6 +1,8 @@
 /**
- * Compares the write throughput of real servers with etcd's: three members each, on the same disk, with the same
- * client. Also compares a large store with a small one, and Go with TypeScript.
+ * Measures the writes per second of key-value stores that run as three real servers.
+ *
+ * It compares the kit's own store with etcd, a production store that is built on Raft. Both use the same disk and the
+ * same client. It also compares the kit's store with many keys and with few, and in Go and in TypeScript.
  */
 import { once } from 'node:events';
 import { mkdtemp } from 'node:fs/promises';
@@ -27,7 +29,7 @@ const KEYS = 1000;
 const [MANY_KEYS, FEW_KEYS, GROWTH_CLIENTS] = [100_000, 10_000, 64];
 /** Each store gets writes for this time before it is measured. Node.js compiles its code meanwhile. */
 const WARM_UP_SECONDS = 10;
-/** The clients that warm up a store with many entries, and those that fill one with large batches. */
+/** Few clients cause many small log entries, which warm a store up. Many cause large batches, which fill it fast. */
 const [WARM_UP_CLIENTS, FILL_CLIENTS] = [4, 256];
 const VALUE = 'v'.repeat(256);
 
@@ -96,6 +98,7 @@ export async function* compareLanguages(
   }
 }
 
+/** Compares the kit's store with many keys to the same store with few keys. */
 async function compareSizes(submission: RealSubmission, folder: string): Promise<string> {
   const stores = [await startOwn(submission, folder), await startOwn(submission, folder)] as const;
   try {
@@ -126,7 +129,10 @@ async function fill({ store, keys }: WriteLoad): Promise<void> {
   });
 }
 
-/** Describes the round with the median ratio. The stores take turns, so that other load on the machine hits both. */
+/**
+ * Measures two loads in several rounds, and returns a line with the median ratio of their writes per second. The two
+ * take turns, so that other work on the machine slows both alike.
+ */
 async function compare(one: WriteLoad, other: WriteLoad, about: string): Promise<string> {
   const rounds: (readonly [number, number])[] = [];
   for (let round = 0; round < ROUNDS; round++) {
@@ -147,7 +153,7 @@ async function rateOf(load: WriteLoad, duration = SECONDS): Promise<number> {
   return (await write(load, () => seconds() < duration)) / seconds();
 }
 
-/** Writes one key after the other as long as `goesOn` allows the next write. Returns the number of writes. */
+/** Lets all clients write, cycling through the keys, as long as `goesOn` is true. Returns the number of writes. */
 async function write(
   { store, clients, keys }: WriteLoad,
   goesOn: (writes: number) => boolean,
@@ -160,7 +166,8 @@ async function write(
       // A server may close an idle connection just as a request is sent.
       const status = await store.write(await asked, key).catch(() => null);
       if (status === 200) return;
-      // One search serves all clients. A search for each would overload the servers, and never end.
+      // The leader may have changed. Only the first client that notices looks for the new one, and the others await its
+      // answer. If every client asked the servers, they would be overloaded.
       if (leader === asked) leader = leaderOf(store);
     }
   };
@@ -179,6 +186,7 @@ async function leaderOf(store: Store): Promise<string> {
   }
 }
 
+/** Starts the kit's store: real servers that run the submission, with their disks in a new folder in `parent`. */
 async function startOwn(submission: RealSubmission, parent: string): Promise<RunningStore> {
   const folder = await mkdtemp(join(parent, 'own-'));
   const cluster = await RealCluster.open({

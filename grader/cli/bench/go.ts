@@ -10,7 +10,7 @@ import { median } from './median.ts';
 import { measureSaves } from './watch.ts';
 
 const ROUNDS = 3;
-/** The edit that makes the solution vote for any log. */
+/** An edit that puts a bug into the model solution in Go: it votes for a candidate whose log is not up to date. */
 export const ANY_LOG: Edit = {
   file: 'election.go',
   find: 'grant = grant && s.isUpToDate(',
@@ -32,11 +32,16 @@ export function measureGoService(): AsyncGenerator<string> {
   return compareLanguages('labs 3A to 3D (goal: 4.4)', LAB_3);
 }
 
+/**
+ * Grades the solution in Go and the reference in turns, and yields the ratios of their processor times.
+ *
+ * @param choice - The options of `grade` that select labs or scenarios.
+ */
 async function* compareLanguages(what: string, choice: readonly string[]): AsyncGenerator<string> {
   const { version } = findGo();
   const seconds = async (folder: string, options: readonly string[]): Promise<number> =>
     (await costIn(ROOT, ['grade', folder, ...options])).processor;
-  // The first use builds the kit's commands, and the standard library of Go.
+  // A short grading warms up, because the first one builds the kit's commands and the standard library of Go.
   await seconds(GO_SOLUTION, ['--scenario', choice === LAB_3 ? '3A.1' : '2A.1']);
   const ratios: number[] = [];
   for (let round = 1; round <= ROUNDS; round++) {

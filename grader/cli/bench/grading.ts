@@ -33,7 +33,7 @@ const COMPARED: Readonly<Record<string, () => readonly string[]>> = {
 
 /** Yields a line for each round of a command, and then its median ratio. */
 export async function* compareGradings(own: string, other: string): AsyncGenerator<string> {
-  // A clone builds its commands at their first use.
+  // Warms up both clones, because each builds its commands at their first use.
   for (const clone of [other, own]) await gradeReference(clone, ['--scenario', '2A.1']);
   const hasGo = existsSync(join(other, GO_SOLUTION)) && spawnSync('go', ['version']).status === 0;
   for (const [name, args] of Object.entries(COMPARED)) {
@@ -54,7 +54,7 @@ export async function* compareGradings(own: string, other: string): AsyncGenerat
   yield* compareLabs(own);
 }
 
-/** The optional labs of Raft should cost no more than lab 2E. */
+/** Yields the processor time of labs 2F and 2G, relative to lab 2E. These optional labs should cost no more than 2E. */
 async function* compareLabs(clone: string): AsyncGenerator<string> {
   const cost = async (lab: string): Promise<number> =>
     (await gradeReference(clone, ['--lab', lab])).processor;
@@ -68,6 +68,7 @@ async function* compareLabs(clone: string): AsyncGenerator<string> {
   }
 }
 
+/** Formats a line of the output: a right-aligned figure, and what it means. */
 export function line(figure: number, what: string): string {
   return `${figure.toFixed(2).padStart(8)}  ${what}`;
 }
@@ -76,7 +77,7 @@ export function gradeReference(clone: string, options: readonly string[]): Promi
   return costIn(clone, ['grade', 'reference', ...options]);
 }
 
-/** A command that failed may have ended early, so its time would mean nothing. */
+/** Runs `raft-lab` in a clone, and returns its costs. Throws if it fails, because the time would then mean nothing. */
 export async function costIn(clone: string, args: readonly string[]): Promise<Cost> {
   const cost = await costOf(process.execPath, [COMMAND, ...args], clone);
   if (!cost.failed) return cost;

@@ -30,8 +30,11 @@ interface Load {
   readonly entries: number;
 }
 
+/** The result of one measurement. */
 interface Figure {
+  /** The real time per event, in nanoseconds. */
   readonly nsPerEvent: number;
+  /** The virtual seconds that pass in one real second. */
   readonly virtualPerWall: number;
 }
 
@@ -104,6 +107,7 @@ function medians<K extends string>(measurements: Record<K, () => Figure>): Recor
   return Object.fromEntries(entries) as Record<K, Figure>;
 }
 
+/** Measures the minimal simulator of `bare.ts`, which is the baseline. */
 function bareLoop(reference: LoadedRaft, load: Load): Figure {
   const loop = new BareLoop(() => reference.boot(), SERVERS);
   return measure(load, {
@@ -114,6 +118,7 @@ function bareLoop(reference: LoadedRaft, load: Load): Figure {
   });
 }
 
+/** Measures the kit's simulator, while it checks these properties. */
 function engine(reference: LoadedRaft, load: Load, properties: readonly Property[]): Figure {
   const servers = SERVERS;
   const run: RunInfo = {
@@ -158,6 +163,7 @@ interface Benchmarked {
   events(): number;
 }
 
+/** Waits for a leader, fills the logs with `entries` commands, and then times proposals at a steady rate. */
 function measure({ seconds, rate, entries }: Load, subject: Benchmarked): Figure {
   subject.runUntil(1_000_000);
   for (let command = 1; command <= entries; command++) {

@@ -1,5 +1,6 @@
 /**
- * A process at one sandbox level. It plays a sample of all labs and prints the time per event. `levels.ts` starts it.
+ * The program that `levels.ts` starts at each sandbox level. It plays a sample of the scenarios on a Raft, and prints
+ * the time per event as JSON.
  */
 import { readFileSync } from 'node:fs';
 import { labs } from '../../../labs/index.ts';
@@ -11,6 +12,7 @@ import { load } from '../../sandbox/load/load.ts';
 /** The standard input of the process. */
 export interface Order {
   readonly bundle: Bundle;
+  /** True from level `ses` on, where the Raft runs with frozen built-in objects. */
   readonly confined: boolean;
 }
 

@@ -20,9 +20,13 @@ import { longestLine, type Measured, SPREAD_HEADING, spreadLine, timed } from '.
 const LIMIT = 5;
 /** The number of random walks between checks of the time limit. */
 const WALKS = 5;
+/** The mutant with the bug that Figure 8 of the paper shows. */
 const FIGURE_8 = 'commits-older-terms-by-counting';
+/** The first lab in which servers crash. */
 const WITH_CRASHES = firstLabWith(labs, ['crashes']);
+/** The number of searches for the bug of Figure 8. */
 const SEEDS = 8;
+/** The bounds of the exhaustive search. */
 const WORLD: SmallWorld = { servers: 3, terms: 2, commands: 0, restarts: 0 };
 
 /** @param seconds - The processor time for all correct Rafts together. */
@@ -61,6 +65,7 @@ function searchFor(
   return { failed, time };
 }
 
+/** Searches for the bug in each of a lab's mutants that break a property. Yields the times, and the missed mutants. */
 async function* findMutants(lab: Lab): AsyncGenerator<string> {
   const times: Measured[] = [];
   const missed: string[] = [];
@@ -79,6 +84,7 @@ async function* findMutants(lab: Lab): AsyncGenerator<string> {
   if (missed.length > 0) yield `Not found: ${missed.join(', ')}`;
 }
 
+/** Searches all correct Rafts, where each failure is a false alarm. Yields those, and the speed of the search. */
 async function* searchCorrectRafts(seconds: number): AsyncGenerator<string> {
   let [alarms, steps, spent] = [0, 0, 0];
   for (const variant of variants) {
@@ -95,6 +101,7 @@ async function* searchCorrectRafts(seconds: number): AsyncGenerator<string> {
   yield `${alarms} false alarms in ${all}, ${Math.round(steps / spent).toLocaleString('en-US')} steps per second of processor time.`;
 }
 
+/** Measures how long random walks need to reach the data loss of Figure 8. Other failures do not end the search. */
 async function* findFigure8(): AsyncGenerator<string> {
   const options = { ...(await optionsFor(testedRaft(FIGURE_8), WITH_CRASHES)), properties: harm };
   const times: Measured[] = [];
@@ -114,6 +121,7 @@ async function* findFigure8(): AsyncGenerator<string> {
   yield spreadLine('seconds of processor time', times, 2);
 }
 
+/** Measures an exhaustive search, which tries all schedules of the reference within {@link WORLD}. */
 async function* proveReference(): AsyncGenerator<string> {
   const search = new ExhaustiveSearch(
     WORLD,

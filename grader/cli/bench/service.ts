@@ -30,12 +30,15 @@ export async function* measureService(): AsyncGenerator<string> {
   yield* playOnRafts();
 }
 
-/** The reference Raft gets every scenario that a real Raft can play, and each variant the random ones. */
+/**
+ * Runs the reference service on correct Rafts instead of the ideal log, and yields each failure. On the reference Raft,
+ * it runs every scenario that does not need the ideal log. On a variant, it runs only the scenarios that are searches.
+ */
 async function* playOnRafts(): AsyncGenerator<string> {
   const subject = loadService(await bundle(inKit('reference'), { main: SERVICE_FILE }));
   const all = onOwnRaft(allLabs, ['own']).flatMap((lab) => lab.scenarios.filter(isServiceScenario));
   const random = all.filter(({ search }) => search !== undefined);
-  // A service needs replication, and its servers restart.
+  // A service needs a Raft that survives crashes. The variants for labs 2F to 2H are left out.
   const rafts = variants.filter(
     (one) =>
       !one.isExtended && !one.hasSlowDisk && labsOf(one).some((lab) => hasFeature(lab, 'crashes')),
@@ -45,6 +48,7 @@ async function* playOnRafts(): AsyncGenerator<string> {
     const raft = load(await codeOf(variant));
     const takesSnapshots = labsOf(variant).some((lab) => hasFeature(lab, 'snapshots'));
     for (const scenario of variant.id === 'reference' ? all : random) {
+      // From lab 3C on, the service needs snapshots.
       if (!takesSnapshots && scenario.id >= '3C') continue;
       const { verdict, text } = playService({ scenario, seed: place + 1, subject, raft });
       runs += 1;

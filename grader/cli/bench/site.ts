@@ -8,7 +8,7 @@ import { UsageError } from '../command-line.ts';
 import { costOf } from './cost.ts';
 import { COMMAND, line } from './grading.ts';
 
-/** Each figure is measured once, because a build takes minutes. */
+/** Yields the costs of the site in this clone and in another. Each is measured once, because a build takes minutes. */
 export async function* compareSites(own: string, other: string): AsyncGenerator<string> {
   yield line(await secondsToHomePage(own), 'seconds from site --serve to the home page');
   const ours = await build(own);
@@ -21,7 +21,7 @@ export async function* compareSites(own: string, other: string): AsyncGenerator<
   if (missing.length > 0) yield `Only ${other} has these runs: ${missing.join(' ')}`;
 }
 
-/** Afterwards, a clone is as it was after `npm ci`: it must even build its commands. */
+/** Resets a clone to its state after `npm ci`, so that nothing from an earlier build makes the next one faster. */
 async function removeCaches(clone: string): Promise<void> {
   for (const name of ['raft-lab-kit', 'raft-lab-site']) {
     await rm(join(clone, 'node_modules/.cache', name), { recursive: true, force: true });
@@ -48,7 +48,10 @@ async function secondsToHomePage(clone: string): Promise<number> {
   throw new UsageError(`site --serve shows no home page:\n${(await server).stderr}`);
 }
 
-/** A build that failed may have ended early, so its time would mean nothing. */
+/**
+ * Builds the whole site of a clone. Returns the costs, and as `runs` the files of the recorded runs in the site. Throws
+ * if the build fails, because its time would then mean nothing.
+ */
 async function build(clone: string) {
   await removeCaches(clone);
   const out = join(temporaryFolder(), 'site');

@@ -1,4 +1,7 @@
-/** Compares the wait for the first report of `lab` with that in another clone of the kit. The two take turns. */
+/**
+ * Measures how long a student waits until `raft-lab lab` reports the first failure of a wrong Raft. This clone of the
+ * kit and another one take turns, and the output is the ratio of their times.
+ */
 import { habits } from '../../mutants/habits.ts';
 import { change } from '../../mutants/mutant.ts';
 import { mutants } from '../../mutants/mutants.ts';
@@ -8,9 +11,13 @@ import { COMMAND, line } from './grading.ts';
 import { median } from './median.ts';
 import { writeRaft } from './watch.ts';
 
+/** Three harmless mistakes, which the Raft `three-habits` makes together. */
 const HABITS = ['old-term-in-reply', 'loser-drops-own-vote', 'role-before-term'];
 
-/** Three common mistakes that make runs slow, two unfinished designs, and every sixteenth mutant of labs 2A to 2E. */
+/**
+ * The wrong Rafts, each as edits to the reference: three common mistakes that make runs slow, two unfinished designs,
+ * and every sixteenth mutant of labs 2A to 2E.
+ */
 const RAFTS = [
   {
     id: 'equal-timeouts',
@@ -40,9 +47,9 @@ const RAFTS = [
 export async function* compareWaits(own: string, other: string): AsyncGenerator<string> {
   const waits: { readonly theirs: Cost; readonly ours: Cost }[] = [];
   for (const raft of RAFTS) {
-    // A second worker would add the time of a search that the report does not wait for.
+    // There is only one worker. A second one would run a search meanwhile, whose processor time is no part of the wait.
     const args = ['--jobs', '1', '--folder', writeRaft(raft)];
-    // A clone builds its commands at their first use.
+    // Warms up both clones, because each builds its commands at their first use.
     if (waits.length === 0)
       for (const clone of [other, own]) await waitIn(clone, raft.lab, [...args, '--test', '2A.1']);
     const [theirs, ours] = [await waitIn(other, raft.lab, args), await waitIn(own, raft.lab, args)];
@@ -70,9 +77,10 @@ function ratioLine(ours: number, theirs: number, what: string): string {
   return line(ours / theirs, `${what} (${ours.toFixed(1)} s / ${theirs.toFixed(1)} s)`);
 }
 
+/** Runs `raft-lab lab` in a clone until it begins to report a failure. Returns the costs up to then. */
 async function waitIn(clone: string, lab: string, options: readonly string[]): Promise<Cost> {
   const args = ['lab', lab, ...options];
-  // The first id of a scenario stands in the report, however a clone words it.
+  // Clones may word the report differently. In all of them, it is the first output with an id such as `2A.3`.
   const report = `${lab}.`;
   const cost = await costOf(process.execPath, [COMMAND, ...args], clone, report);
   if (cost.output.includes(report)) return cost;

@@ -47,14 +47,18 @@ interface FailingFolder {
   readonly name: string;
 }
 
+/**
+ * Watches a wrong Raft as `lab --watch` does, and saves one of its files several times. Yields the time from a save
+ * until the screen has the verdict, and until it has the steps of the shortest failing run.
+ */
 export async function* measureSaves(wrong: FailingFolder): AsyncGenerator<string> {
   const { folder, lab, name } = wrong;
   const file = join(folder, wrong.file);
   const workers = await inWorkers(defaultJobs());
   let listen = (_results: LabResults): void => {};
   let fail = (_error: unknown): void => {};
-  /** Returns the time at which the screen for the first such results is ready. */
-  const shown = (isWanted: (results: LabResults) => boolean): Promise<number> =>
+  /** Waits for the next results that meet a condition, lays out their screen, and returns the time after that. */
+  const whenShown = (isWanted: (results: LabResults) => boolean): Promise<number> =>
     new Promise((resolve, reject) => {
       fail = reject;
       listen = (results) => {
@@ -73,16 +77,17 @@ export async function* measureSaves(wrong: FailingFolder): AsyncGenerator<string
   });
   try {
     rounds.start();
-    await shown(({ isPlaying }) => !isPlaying);
+    await whenShown(({ isPlaying }) => !isPlaying);
     const times: { readonly verdict: number; readonly steps: number }[] = [];
     for (let save = 1; save <= SAVES; save++) {
       await setTimeout(PAUSE_MS);
       const saved = performance.now();
-      // The line moves all others, so the compiled code differs as well.
+      // A new first line moves all other lines, so the compiled code changes as well.
       writeFileSync(file, `// save ${save}\n${readFileSync(file, 'utf8')}`);
-      await shown(({ grades }) => grades.size === 0);
-      const verdict = (await shown(({ next }) => next?.failure != null)) - saved;
-      const steps = (await shown(({ next }) => next?.failure?.steps !== undefined)) - saved;
+      // Empty results show that the new round has begun.
+      await whenShown(({ grades }) => grades.size === 0);
+      const verdict = (await whenShown(({ next }) => next?.failure != null)) - saved;
+      const steps = (await whenShown(({ next }) => next?.failure?.steps !== undefined)) - saved;
       times.push({ verdict, steps });
     }
     const text = (of: 'verdict' | 'steps'): string =>
@@ -121,6 +126,7 @@ export function writeRaft({ edits }: Pick<Mutant, 'edits'>): string {
   return folder;
 }
 
+/** Compares the time for lab 2D on all cores with that in a single process. */
 async function* measureCores(): AsyncGenerator<string> {
   const cores = defaultJobs();
   const [aloneFirst, aloneLater] = await timesOf(async () => inThisProcess);

@@ -1,4 +1,11 @@
-/** The options of `class gradebook` that put grades into the instructor's own columns. */
+/**
+ * Handles the options of `class gradebook` that put grades into the instructor's own columns.
+ *
+ * By default, the command writes a new column for each lab. But the gradebook on a course platform may already have a
+ * column such as "Raft 1", worth 20 points, for labs 2A and 2B. `--into` or the course file names such columns and
+ * their labs, and `--out-of` gives their points. `--export` names the gradebook as the platform exported it, to be
+ * filled in.
+ */
 
 import type { Account } from '../../class/gradebook/account.ts';
 import { changesOf, fillExport } from '../../class/gradebook/fill.ts';
@@ -37,19 +44,25 @@ export interface ColumnContext {
   readonly remarks: Remarks;
 }
 
-/** Returns the file to import, or `null` if neither the options nor the course ask for own columns. */
+/**
+ * Returns the text of a file for the platform to import, with the grades in the instructor's columns. Returns `null` if
+ * nothing asks for such columns, so that the caller writes another file.
+ *
+ * @throws UsageError if the file cannot be written without `--export`.
+ */
 export async function inOwnColumns(
   all: readonly Account[],
   options: ColumnOptions,
   { course, remarks }: ColumnContext,
 ): Promise<string | null> {
   const { to, export: file, into, outOf } = options;
-  const choice = choiceOf(options, course, labIdsOf(all));
+  const choice = chooseColumns(options, course, labIdsOf(all));
   if (file !== undefined) {
     const list = await readExport(file, options);
     for (const line of describeList(list, true)) remarks.print(line);
     return fillExport(all, list, { ...selectColumns(choice, options, all), to, remarks });
   }
+  // Canvas and Moodle can also import named columns without an export.
   if ((to === 'canvas' || to === 'moodle') && choice.wanted.length > 0) {
     const graded = labIdsOf(all);
     const selected = selectColumns(choice, options, all);
@@ -61,24 +74,30 @@ export async function inOwnColumns(
     return withOwnColumns(all, to, selected, remarks);
   }
   if (to === 'moodle-worksheet' && into === undefined) return null;
-  if (to !== 'blackboard' && to !== 'brightspace' && (into ?? outOf) === undefined) return null;
+  const platformNeedsExport = to === 'blackboard' || to === 'brightspace';
+  const asksForOwnColumns = into !== undefined || outOf !== undefined;
+  if (!platformNeedsExport && !asksForOwnColumns) return null;
   throw new UsageError(
     "This needs the platform's own columns. Export the gradebook there as CSV, and add --export <csv>",
   );
 }
 
-/** Returns a function that gives a student's columns, for feedback. It leaves out columns that lack a lab. */
+/**
+ * Returns a function that lists a student's columns in the gradebook, each with its labs and points. Feedback uses them
+ * to state the same grades as the gradebook. A column is left out if one of its labs was not graded.
+ */
 export async function scaledColumns(
   all: readonly Account[],
   options: ColumnOptions,
   { course, remarks }: ColumnContext,
 ): Promise<(student: Account) => readonly ScaledColumn[]> {
   const [graded, file] = [labIdsOf(all), options.export];
-  const choice = choiceOf(options, course, graded);
+  const choice = chooseColumns(options, course, graded);
   if (file !== undefined) {
     const list = await readExport(file, options);
     const filling = { ...selectColumns(choice, options, all), to: options.to, remarks };
     const { targets, changes } = changesOf(all, list, filling);
+    // The import leaves some cells as they are, such as that of an excused student. The feedback needs their content.
     const keptCells = changes.flat().filter(({ grade }) => grade === null);
     const keptBy = grouped(keptCells, ({ student }) => [student]);
     return (student) =>
@@ -102,9 +121,10 @@ export async function scaledColumns(
 }
 
 /**
- * Applies `--lab`: keeps the columns that have all their labs.
+ * Applies `--lab`: keeps a column only if all of its labs are selected.
  *
- * @throws UsageError if none is left.
+ * @param all - The accounts, which already have only the selected labs.
+ * @throws UsageError if no column is left.
  */
 function selectColumns(
   choice: TargetChoice,
@@ -123,8 +143,13 @@ function selectColumns(
   );
 }
 
-/** A column does not wait for the results of its extra credit. */
-function choiceOf(
+/**
+ * Returns the columns to fill: those of `--into`, or else those of the course file.
+ *
+ * A column of the course can have labs that give extra credit. They join its labs only if they were graded, so that the
+ * column can be filled before they have results.
+ */
+function chooseColumns(
   { into, outOf }: ColumnOptions,
   course: Course | null,
   graded: readonly string[],
@@ -134,21 +159,24 @@ function choiceOf(
     ...column,
     labs: labs.some(isGraded) ? [...labs, ...extraCredit.filter(isGraded)] : labs,
   }));
-  return { wanted: into?.map(wantedColumn) ?? columns ?? [], outOf: pointsOf(outOf) };
+  return { wanted: into?.map(parseInto) ?? columns ?? [], outOf: pointsOf(outOf) };
 }
 
+/**
+ * Reads the file of `--export`. `--columns` describes this file, unless there are lists of `--submitted` to describe.
+ */
 async function readExport(file: string, options: ColumnOptions): Promise<ClassList> {
   const columns = columnChoice(options.submitted === undefined ? options.columns : []);
   return classListOf(readTable(await readList(file, options.encoding), file), columns);
 }
 
-/** Reads `Raft lab`, `2A=Raft lab` or `2A+2B=Raft lab`. */
-function wantedColumn(word: string): WantedColumn {
+/** Parses a value of `--into`: `Raft lab`, `2A=Raft lab` or `2A+2B=Raft lab`. */
+function parseInto(word: string): WantedColumn {
   const [, labs, column = word] = /^(\w+(?:[+,]\w+)*)=(.+)$/s.exec(word) ?? [];
   return { column, points: null, labs: [...new Set(labs?.toUpperCase().split(/[+,]/))] };
 }
 
-/** Reads `--out-of`. */
+/** Parses `--out-of`. Refuses a number whose value depends on the country, such as `1,000`. */
 export function pointsOf(text: string | undefined): number | null {
   if (text === undefined) return null;
   const [points = 0, other] = numbersIn(text);

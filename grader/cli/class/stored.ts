@@ -10,7 +10,13 @@ import { printGaps } from './gaps.ts';
 export const earlierOption = () =>
   new Option('--earlier <results...>', 'results of earlier classes, to find copies of their code');
 
-/** See `openEarlierClasses`. */
+/**
+ * Opens the results of earlier classes, whose code is compared with this class's to find copies. Prints which of their
+ * submissions have no grade.
+ *
+ * @param named - The folders of `--earlier`.
+ * @param results - Results folders of this class. They record the earlier classes, for a command without `--earlier`.
+ */
 export async function openEarlier(
   named: readonly string[] | undefined,
   results: readonly string[],
@@ -124,6 +130,7 @@ Examples:
       const { owning } = await import('../../class/folder-lock.ts');
       const others = { before: directories.slice(0, -1), earlierClasses };
       const { hasUnknownGaps } = await import('../../class/ungraded.ts');
+      // Locks the last folder while its report is rewritten.
       await owning(last.path, async () => writeSummaries(last, others, await hasUnknownGaps(last)));
       await printGaps(paths);
       print([`See ${last.path}/report.html.`]);
@@ -133,7 +140,11 @@ Examples:
     });
 }
 
-/** Prints the differences, and returns how many grades differ. */
+/**
+ * Prints the differences between two results folders, and returns how many grades differ.
+ *
+ * @param file - A course file by which both are scored first.
+ */
 export async function compareResults(
   before: string,
   after: string,

@@ -1,4 +1,9 @@
-/** The feedback that `class gradebook` writes. It ends with the grades in the columns that the options describe. */
+/**
+ * Writes the zip of `class gradebook --to canvas-feedback` or `moodle-feedback`, with feedback for each student.
+ *
+ * The feedback ends with the student's grades as the platform's gradebook shows them, such as 18 of 20 points in the
+ * column "Raft 1". So this file also finds those columns, from the same options as the import of the grades.
+ */
 import type { ResultsDirectory } from '../../class/directory.ts';
 import { type Account, totalOf } from '../../class/gradebook/account.ts';
 import { canvasFeedbackZip } from '../../class/gradebook/canvas-feedback.ts';
@@ -18,12 +23,17 @@ import {
   WORKSHEET,
 } from './gradebook-options.ts';
 
-/** The platform whose export belongs to a zip of feedback. */
+/** The course platform of each feedback format. A file of `--export` is read as an export of that platform. */
 const PLATFORM_OF: Readonly<Record<string, string>> = {
   [CANVAS_FEEDBACK]: 'canvas',
   [MOODLE_FEEDBACK]: 'moodle',
 };
 
+/**
+ * Returns the content of the zip.
+ *
+ * @param all - The accounts. With `--lab`, they have only those labs, and the labs that give extra credit for them.
+ */
 export async function writeFeedbackZip(
   all: readonly Account[],
   options: GradebookOptions,
@@ -36,6 +46,7 @@ export async function writeFeedbackZip(
   const directories =
     lab === undefined ? context.directories : gradingsOf(lab, context.directories, extraCredit);
   const columnsOf = await readColumns(all, options, context);
+  // All students have the same columns, so the first student stands for all.
   const columns = all.slice(0, 1).flatMap(columnsOf);
   if (columns.length === 0 || columns.some(({ points }) => points === null))
     remarks.print(
@@ -48,11 +59,15 @@ export async function writeFeedbackZip(
   const texts = new Map<string, string>();
   for (const account of all)
     texts.set(account.id, (await writeFeedback(account, ids, sources)).text);
-  // Extra credit from another assignment has other groups and numbers.
+  // Moodle matches a file to a student by a participant or group number, which differs between assignments. `onlyLabs`
+  // takes the numbers from these labs, and not from a lab that only gives extra credit.
   return feedbackZip(onlyLabs(ids, all), texts, remarks);
 }
 
-/** Moodle's gradebook can take more than the maximum, but its worksheet cannot. */
+/**
+ * Warns of students whose points are above a column's maximum, as with extra credit. Moodle's gradebook accepts such a
+ * grade, but its grading worksheet does not. An import by worksheet would then disagree with the feedback.
+ */
 function warnOfWorksheetMaximum(
   all: readonly Account[],
   columns: readonly ScaledColumn[],
@@ -69,7 +84,10 @@ function warnOfWorksheetMaximum(
   );
 }
 
-/** Returns a function that gives a student's columns in the gradebook. */
+/**
+ * Returns a function that lists a student's columns in the gradebook. They come from Moodle's grading worksheet, which
+ * is for one assignment and so gives one column, or else from `--export`, `--into` and the course file.
+ */
 export async function readColumns(
   all: readonly Account[],
   options: GradebookOptions,
@@ -77,7 +95,8 @@ export async function readColumns(
 ): Promise<(account: Account) => readonly ScaledColumn[]> {
   const { to = '', outOf } = options;
   const sheet = await readWorksheetOption(options);
-  // Beside an export, the worksheet only gives the submission times.
+  // If the feedback has both a worksheet and an export, the export has the columns. The worksheet then only supplies
+  // the submission times.
   if (sheet !== null && (to === WORKSHEET || options.export === undefined)) {
     const columnOf = worksheetColumn(all, sheet, context.remarks, pointsOf(outOf));
     return (account) => [columnOf(account)];

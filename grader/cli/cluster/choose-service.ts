@@ -1,4 +1,7 @@
-/** Decides whether real servers run the submission's service or the kit's. */
+/**
+ * Chooses the key-value service that real servers run on top of the submission's Raft. It is the student's own service
+ * from lab 3 once that is written, and the kit's until then.
+ */
 import { join } from 'node:path';
 import type { ServiceEnvironment } from '../../../skeleton/contract/service.ts';
 import { codeIn, folderAround } from '../../grade/code.ts';
@@ -17,7 +20,10 @@ export interface AnnouncedService {
 }
 
 /**
- * @param reads - The value of `--reads`, which selects the kit's service.
+ * Chooses and loads the service.
+ *
+ * @param raft - The folder of the Raft, or its .wasm file.
+ * @param reads - The value of `--reads`. With it, the kit's service is always chosen.
  * @throws SubmissionError if the submission's service cannot be loaded.
  */
 export async function chooseService(raft: string, reads?: ReadMode): Promise<AnnouncedService> {
@@ -38,9 +44,12 @@ export async function chooseService(raft: string, reads?: ReadMode): Promise<Ann
   return { service, announcement: `The store is the kit's service, ${reason}.` };
 }
 
-/** False if the first request of a client reaches a stub of the skeleton. Other errors show in the cluster. */
+/**
+ * Tests whether the student has begun the service, by passing one `put` from its client to its server. Returns false if
+ * that reaches a stub of the skeleton. Any other error counts as written, so that the student sees it in the cluster.
+ */
 function isWritten(subject: ServiceSubject): boolean {
-  // A module keeps one state for each start.
+  // A WebAssembly module keeps state between calls, so this test gets an instance of its own.
   const fresh = subject.forRun?.() ?? subject;
   const [{ service }, { client }] = [fresh.boot('s1'), fresh.boot('c1')];
   const clientEnv = { id: 'c1', servers: ['s1'], random: () => 0 };

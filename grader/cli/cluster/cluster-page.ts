@@ -9,7 +9,7 @@ import { answer, bodyOf, openStream, startPageServer, unescaped } from '../serve
 
 /** The timeout for a request to the key-value store, in milliseconds. An election takes far less time. */
 const ANSWER_MAX_MS = 10_000;
-/** A page that falls more than this many bytes behind is disconnected. The logs at the start do not count. */
+/** The bytes of events that a slow page may leave unread before it is disconnected. */
 const UNREAD_MAX = 10_000_000;
 
 /**
@@ -21,7 +21,7 @@ export function startClusterPage(
   cluster: RealCluster,
   act: (command: string) => Promise<unknown>,
 ): Promise<Server> {
-  /** The clients without an open operation. A new client needs a log entry for its session. */
+  /** The clients without an open operation. They are reused, because a new one needs a log entry for its session. */
   const idle: RealClient[] = [];
   return startPageServer(0, async (request, response) => {
     switch (`${request.method} ${request.url}`) {
@@ -47,6 +47,7 @@ function sendEvents({ live }: RealCluster, response: ServerResponse): void {
   let unreadMax: number | undefined;
   const end = live.watch((lines) => {
     const text = lines.map((line) => `data: ${JSON.stringify(line)}\n`).join('');
+    // The first batch has the servers' whole logs, and can be large. So its size is added to the limit.
     unreadMax ??= text.length + UNREAD_MAX;
     // A page that lost its connection reconnects and continues with the newest events.
     if (response.writableLength > unreadMax) response.destroy();

@@ -1,4 +1,7 @@
-/** Prepares a submission for real servers. */
+/**
+ * Prepares a submission for the real servers of `cluster` and `torture`: compiles its Raft, finds out what that Raft
+ * can do, and chooses the key-value service.
+ */
 import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -19,13 +22,14 @@ import { print } from '../common/terminal.ts';
 import { inProject } from '../places.ts';
 import { type AnnouncedService, chooseService } from './choose-service.ts';
 
-/** The reference has this file, and so does a copy of it. */
+/** The main file of the reference's flow control. If a folder has it, the servers run the Raft's export `pipelined`. */
 const CHAPTER_16 = 'flow/flow-control.ts';
 
 /** A submission that can run as real servers. */
 export interface RealSubmission
   extends Pick<RealClusterOptions, 'code' | 'isPipelined' | 'program' | 'hasSnapshots'>,
     AnnouncedService {
+  /** The Raft, loaded in this process. It replays the recorded run at the end. */
   readonly subject: Subject;
 }
 
@@ -44,6 +48,7 @@ export async function prepareSubmission(
       return null;
     }
     const { file } = codeIn(folderAround(folder), SERVICE_FILE);
+    // The Raft has loaded, so a SubmissionError from here on is about the service.
     advice = [`To run the kit's service instead of your ${file}, add --reads log.`];
     const chosen = await chooseService(folder, reads);
     const program = await buildProgram('grader/cli/entries/server.ts');

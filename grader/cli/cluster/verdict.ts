@@ -1,4 +1,7 @@
-/** Judges what real servers did, and prints the result. */
+/**
+ * Judges a run of real servers, and prints the result. The servers have recorded their inputs. Replaying these gives a
+ * trace, which is checked by the same properties as a simulated run.
+ */
 import { writeFile } from 'node:fs/promises';
 import { withChunks } from '../../checkers/extensions/chunks.ts';
 import { durability, safetyProperties } from '../../checkers/index.ts';
@@ -43,6 +46,7 @@ export async function reportRealRun(
   { command, folder, subject }: RealRunOptions,
 ): Promise<0 | 1> {
   const rules = [...safetyProperties, durability];
+  // The export `pipelined` sends snapshots in chunks, which the rules must allow for.
   const properties = exportOf(real.run) === 'pipelined' ? withChunks(rules) : rules;
   const judged = { subject, properties };
   const result = quietly(() => judgeRealRun(real, judged));
@@ -52,7 +56,7 @@ export async function reportRealRun(
     print([`Your Raft broke no rule in ${events}.`]);
     if (result.isCut) print(['The later events are not checked, because a recording was full.']);
     if (whole !== null) {
-      const traces = { shortest: null, whole: shown(whole) };
+      const traces = { shortest: null, whole: shortenCommands(whole) };
       const about = { title: 'Real servers', story: '', specification: [], replay: null };
       const picture = await savePicture({ ...about, traces }, inProject(`out/${command}.html`));
       print([`See the run in your browser: ${picture}`]);
@@ -61,14 +65,14 @@ export async function reportRealRun(
     const { steps, listing, shorter } = describeFailedRun(result, judged);
     const details = {
       scenario: gradeScenario({ ...ABOUT, id: command }, [result]),
-      // The steps show one run, so the text must come from that run.
+      // If a shorter run fails too, `steps` describes that run. The text must then come from it as well.
       run: { ...result, text: shorter?.ended?.text ?? result.text },
       steps,
       listing,
       replay: null,
     };
-    const shortest = shorter === null ? null : shown(traceText(shorter));
-    const traces = { shortest, whole: whole === null ? null : shown(whole) };
+    const shortest = shorter === null ? null : shortenCommands(traceText(shorter));
+    const traces = { shortest, whole: whole === null ? null : shortenCommands(whole) };
     print(failureReport(await withPicture(details, traces), paint));
   }
   if (whole === null) {
@@ -88,15 +92,16 @@ export function reportService({ serviceFailure }: RealCluster): 0 | 1 {
   return 1;
 }
 
-/** A trace as the picture shows it. */
-function shown(trace: string): string {
+/** Prepares a trace for the picture, by replacing each command with just the clients' requests in it. */
+function shortenCommands(trace: string): string {
   const lines = trace.split('\n');
   return lines.map((line) => JSON.stringify(JSON.parse(line), withShortCommands)).join('\n');
 }
 
 /** The trace of the run, or `null` if it is too long. */
 function traceOf(run: RunInfo, result: RealResult): string | null {
-  // The length comes first, because the hash of a trace reads the snapshot again for each event.
+  // A first pass only measures the length. `toLines` also computes the trace's hash, which reads the whole snapshot at
+  // each event. That is slow, and would be wasted on a trace that is too long.
   const writer = new LineWriter();
   let length = 0;
   for (const event of result.replay()) {

@@ -1,4 +1,4 @@
-/** Tells the user about a build that may take long. */
+/** Shows a status line while a student's code is built. Only Go needs it, because its first build is slow. */
 
 import { codeIn } from '../../grade/code.ts';
 import { Session, type SessionOptions } from '../../grade/session.ts';
@@ -10,19 +10,26 @@ import { ProgressLine } from './progress-line.ts';
 import { print } from './terminal.ts';
 
 const BUILDING = 'Building your Go code. The first build takes about 20 s.';
-/** The time between two tries to show the text, in milliseconds. A log shows it only in a long build. */
+/**
+ * The time between two calls of `show`, in milliseconds. They are repeated because output to a file, unlike a terminal,
+ * gets the line only after some seconds have passed.
+ */
 const REPEAT_MS = 1_000;
 
 type StatusLine = Pick<ProgressLine, 'show' | 'clear'>;
 
-/** Opens a session, with a line while it builds the code. */
+/** Opens a grading session, and shows the status line while the session builds the code. */
 export function openAnnounced(options: SessionOptions): Promise<Session> {
   const open = () => Session.open(options);
   const { folder, labs } = options;
   return whileBuilding(folder, open, labs.length === 0 ? [RAFT_FILE] : mainFilesOf(labs));
 }
 
-/** Shows a line while `build` compiles parts of a folder, if one of them is in Go. */
+/**
+ * Calls `build`, and shows the status line meanwhile if any of the code is in Go.
+ *
+ * @param parts - The code that is built, each part by its main file in TypeScript: `raft.ts` or `kv.ts`.
+ */
 export async function whileBuilding<Built>(
   folder: string,
   build: () => Promise<Built>,
@@ -41,7 +48,11 @@ export async function whileBuilding<Built>(
   }
 }
 
-/** The same workers, with a line while they build. A build that a save has outdated leaves the line alone. */
+/**
+ * Wraps workers so that they show the status line while they build.
+ *
+ * In watch mode, a save aborts the current build and starts another. The aborted build no longer touches the line.
+ */
 export function announced(workers: Workers, line: StatusLine): Workers {
   return {
     open(folder, signal, mains = [RAFT_FILE]) {
@@ -56,7 +67,7 @@ export function announced(workers: Workers, line: StatusLine): Workers {
   };
 }
 
-/** The remarks about files that the compiler of a part does not use. */
+/** The compiler's notes on files in a folder that it leaves out of the Raft or the service. */
 export async function buildNotes(folder: string): Promise<readonly string[]> {
   const codes = MAIN_CODE.map((main) => codeIn(folder, main)).filter(({ exists }) => exists);
   const notes = await Promise.all(codes.map(({ compiler }) => compiler?.notes() ?? []));

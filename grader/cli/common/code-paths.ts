@@ -1,20 +1,25 @@
 /**
- * Makes the places in a report start in the working folder, so that a click in an editor's terminal opens them:
+ * Rewrites the places in a report as paths from the working folder, so that a click in an editor's terminal opens them:
  * `election.ts:83` becomes `skeleton/election.ts:83`. Results, pictures and the lab page keep the short form.
+ *
+ * In all functions, `folder` is the folder of the student's code.
  */
 import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import type { LabResults } from '../../practice/round/results.ts';
 import { type FailureDetails, isUnloaded } from '../../run/report/failure-text.ts';
 
-/** A quoted value or piece of code, which stays as it is; or words that end in a file's name before a line number. */
+/**
+ * Matches one of three things: a string in double quotes, code in backticks, or words that end in a file name before a
+ * line number. Only the last is captured. The first two are matched so that places in them are skipped.
+ */
 const QUOTE_OR_PLACE = /"(?:\\.|[^"\\])*"?|`[^`]*`?|([^"`:(]+\.\w+)(?=:\d)/g;
 
 /** The failure with paths in its verdict, its sentences about the code, and the headings of its listing. */
 export function withPaths(failure: FailureDetails, folder: string): FailureDetails {
   const { run, code = [], focus, listing } = failure;
   const inSentence = (text: string): string => pathsIn(text, folder);
-  // The message of a crash is the student's own text. It follows the place and a colon.
+  // A crash reads `<place>: <message>`. The message is the student's own text, so only the part before it is rewritten.
   const inCrash = (text: string): string => text.replace(/^.*?(?=: |$)/m, inSentence);
   const inRun = run.verdict === 'crashed' ? inCrash : inSentence;
   return {
@@ -39,23 +44,30 @@ export function resultsWithPaths(results: LabResults): LabResults {
   };
 }
 
-/** For a compiler's errors, whose lines begin with their places. An indented line quotes code. */
+/** Rewrites the place at the start of each line of a compiler's errors. Indented lines quote code, and are skipped. */
 export function errorWithPaths(text: string, folder: string): string {
   return text.replace(/^\S.*?(?=: )/gm, (start) => pathsIn(start, folder));
 }
 
+/** Rewrites each place in a text that names a file of the folder. */
 function pathsIn(text: string, folder: string): string {
   return text.replace(QUOTE_OR_PLACE, (part, words: string | undefined) => {
-    // A file's name can have spaces, so the longest ending that is a file counts.
+    // A file name can contain spaces, so it is unclear where it begins. For `in my log.ts`, we try `in my log.ts`, `my
+    // log.ts` and `log.ts`, and take the first that exists.
     const endings = words?.split(' ').map((_, at, all) => all.slice(at).join(' ')) ?? [];
     const file = endings.find((one) => existsSync(join(folder, one)));
     return file === undefined ? part : part.slice(0, -file.length) + pathOf(file, folder);
   });
 }
 
-/** A folder outside the working folder keeps the user's spelling. */
+/**
+ * Returns a file's path from the working folder. For a file outside the working folder, the path begins with `folder`
+ * as the user typed it. A file that does not exist keeps its bare name.
+ */
 function pathOf(file: string, folder: string): string {
   const path = join(folder, file);
-  const near = relative('', path);
-  return existsSync(path) ? (near.startsWith('..') ? path : near).replaceAll(sep, '/') : file;
+  if (!existsSync(path)) return file;
+  const fromHere = relative('', path);
+  const isOutside = fromHere.startsWith('..');
+  return (isOutside ? path : fromHere).replaceAll(sep, '/');
 }

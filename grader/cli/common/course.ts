@@ -1,4 +1,9 @@
-/** The course that a command obeys. */
+/**
+ * Finds and opens the course file for a command. In that file, an instructor says which labs count, changes their
+ * points, and adds private scenarios.
+ *
+ * Students get a copy without the private scenarios. It only states their points, as `withheld`.
+ */
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
@@ -54,7 +59,11 @@ export async function isCourseInGo(): Promise<boolean> {
   }
 }
 
-/** The language of a new folder if the command line names none. */
+/**
+ * Returns the course's language, for a command without `--language`. The default is TypeScript.
+ *
+ * @throws UsageError if the course allows several.
+ */
 export function languageOf(course: Course | null | undefined): SkeletonLanguage {
   const [first = SKELETON_LANGUAGES[0], ...others] = course?.languages ?? [];
   if (others.length === 0) return first;
@@ -66,7 +75,7 @@ function usualCourseFile(): string | undefined {
   return courseFileIn('.') ?? courseFileIn(inProject('.'));
 }
 
-/** Finds the course as `findCourse` does, and applies it to the kit's labs. */
+/** Finds the course as {@link findCourse} does, and applies its points and private scenarios to the kit's labs. */
 export async function openCourse(
   named: string | undefined,
   apply = applyCourse,
@@ -75,7 +84,7 @@ export async function openCourse(
   return course === null ? null : new AppliedCourse(course, await labsWithPrivate(course), apply);
 }
 
-/** Like {@link openCourse}, for the grades of a class. The students' copy would leave out the private scenarios. */
+/** Like {@link openCourse}, but refuses the students' copy. A class must be graded with the private scenarios. */
 export async function openWholeCourse(
   named: string | undefined,
   apply = applyCourse,
@@ -87,7 +96,10 @@ export async function openWholeCourse(
   );
 }
 
-/** Like {@link openWholeCourse}, for a command that plays nothing. The results decide which scenarios the file can name. */
+/**
+ * Like {@link openWholeCourse}, for a command that only reads stored results. The scenarios that the file names are not
+ * checked against the kit's labs, because the results may have other scenarios.
+ */
 export function openCourseOfResults(named: string | undefined): Promise<AppliedCourse | null> {
   return openWholeCourse(named, weighLabs);
 }
@@ -134,7 +146,10 @@ export function courseFileFrom(folder: string, applied: AppliedCourse | null): s
   return applied === null ? undefined : relative(folder, applied.course.file).replaceAll(sep, '/');
 }
 
-/** Private scenarios are trusted code, and a course file beside a Raft may come from a student. */
+/**
+ * Refuses a course file that was found beside a Raft and has private scenarios. The grader runs these as trusted code,
+ * and the file may be part of a student's submission. The kit's own folder is exempt.
+ */
 function refuseHandedInCode({ file, labs: counting }: Course): void {
   const folder = resolve(dirname(file));
   const hasRaft = [folder, join(folder, 'skeleton')].some(languageIn);

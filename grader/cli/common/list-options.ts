@@ -31,7 +31,7 @@ export function columnChoice(words: readonly string[] = []): ColumnChoice {
   return choice;
 }
 
-/** Reads the file of a list as CSV, see `asCsv`. */
+/** Reads a list from a text file or an .xlsx workbook, and returns it as CSV. */
 export async function readList(path: string, encoding: string | undefined): Promise<Buffer> {
   const { asCsv } = await import('../../class/lists/list-file.ts');
   const { read } = await import('./files.ts');
@@ -62,6 +62,7 @@ export async function readRoster(
   const { readListOfClass } = await import('../../class/lists/read-list.ts');
   const { findSubmissions } = await import('../../class/intake/submissions.ts');
   const { submissionsOf } = await import('../../class/regrade.ts');
+  // `readListOfClass` compares the list with the submissions' names, to find the column that identifies a student.
   const submissions = async () => {
     const found = await findSubmissions(folder);
     found.close();

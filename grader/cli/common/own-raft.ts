@@ -1,10 +1,11 @@
-/** `--raft own`: the service of lab 3 on the student's Raft. */
+/** `--raft own`: runs the service of lab 3 on the student's own Raft, instead of the ideal log. */
 import { type Lab, labsFor } from '../../run/lab.ts';
 import { isServiceScenario, runsOnRaft } from '../../service/scenario.ts';
 import { UsageError } from '../command-line.ts';
 
 /**
- * Returns the labs of the service, with the scenarios that do not steer the ideal log.
+ * Returns the labs of the service, with only the scenarios that can run on a Raft. The others need the ideal log,
+ * because they control it directly.
  *
  * @param words - The values of `--raft`.
  */

@@ -1,4 +1,9 @@
-/** The file beside a results file, in which `grade` leaves its reports for `convert`. */
+/**
+ * Passes the reports on failed runs from `grade --json` to `convert`. A report has the steps and the student's code
+ * behind a failure. The results file has no room for them, so they go beside it: `grade.json.reports`.
+ *
+ * A hash of the results and the reports shows whether the two files still belong together.
+ */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { RunReport } from '../../class/formats/test-result.ts';
@@ -11,7 +16,10 @@ export function writeReports(resultsFile: string, reports: readonly RunReport[])
   writeWhole(reportsFileOf(resultsFile), JSON.stringify(stored));
 }
 
-/** Ignores a missing or damaged file, and that of other results, because the points do not depend on it. */
+/**
+ * Reads the reports that belong to a results file. Returns none if their file is missing, damaged or from another
+ * grading. That is no error, because the points do not depend on them.
+ */
 export function readReports(resultsFile: string): readonly RunReport[] {
   try {
     const { version, hash, reports } = JSON.parse(readFileSync(reportsFileOf(resultsFile), 'utf8'));

@@ -5,7 +5,9 @@ import { type AppliedCourse, isWholeLab } from '../../grade/course/applied-cours
 import { isSameId } from '../../grade/course/apply.ts';
 import { plainly } from '../../run/report/visible.ts';
 
-/** Opens a results folder with the points of a course. Says so if course and folder do not fit each other fully. */
+/**
+ * Opens a results folder, and scores it by the course if there is one. Prints a note for each mismatch between the two.
+ */
 export async function openResults(
   path: string,
   applied: AppliedCourse | null,
@@ -16,6 +18,7 @@ export async function openResults(
   return asScoredBy(applied, stored);
 }
 
+/** Lists the mismatches between a results folder and a course. Each is a sentence whose subject is the folder. */
 async function notesOn(
   stored: ResultsDirectory,
   applied: AppliedCourse | null,
@@ -31,12 +34,17 @@ async function notesOn(
   return manifest.labs.flatMap(({ id, scenarios: played }) => {
     const rules = applied.course.labs.find((one) => one.id === id);
     if (rules === undefined) return [`has lab ${id}, which does not count and is left out.`];
-    const later = Object.entries(rules.weights).flatMap(([named, weight]) =>
-      weight === 0 || [...played, ...rules.drop].some((one) => isSameId(one, named)) ? [] : named,
-    );
-    if (later.length === 0 || !graded.some((lab) => lab.id === id && isWholeLab(lab))) return [];
+    // The course may give a weight to a scenario that was added after the grading.
+    const playedOrDropped = [...played, ...rules.drop];
+    const missing = Object.entries(rules.weights)
+      .filter(([, weight]) => weight !== 0)
+      .map(([named]) => named)
+      .filter((named) => !playedOrDropped.some((one) => isSameId(one, named)));
+    // A grading with --scenario lacks scenarios on purpose.
+    const isWhole = graded.some((lab) => lab.id === id && isWholeLab(lab));
+    if (missing.length === 0 || !isWhole) return [];
     return [
-      `has no result for ${later.join(', ')}, to which ${applied.course.file} gives a weight.`,
+      `has no result for ${missing.join(', ')}, to which ${applied.course.file} gives a weight.`,
     ];
   });
 }

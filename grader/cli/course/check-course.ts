@@ -1,4 +1,7 @@
-/** Prints what a course gives, and finds its unfair private scenarios. */
+/**
+ * The work of `course check`. It prints a summary of a course file, and looks for unfair private scenarios: those that
+ * a correct Raft fails.
+ */
 import { readCorrections } from '../../class/lists/correction-list.ts';
 import { readTable } from '../../class/lists/table.ts';
 import type { Course } from '../../grade/course/course.ts';
@@ -30,6 +33,7 @@ export async function checkCourse(
   if (course.corrections !== undefined) {
     const table = readTable(await readList(course.corrections, undefined), course.corrections);
     const ids = course.labs.map(({ id }) => id);
+    // The rows are not needed here. Reading them throws if the list has a mistake.
     readCorrections(table, ids);
   }
   if (!labs.some(({ scenarios }) => scenarios.some(({ isPrivate }) => isPrivate))) {

@@ -19,6 +19,7 @@ export interface Fairness {
   readonly lab: Lab;
   readonly scenario: Scenario;
   readonly seeds: number;
+  /** The ids of the Rafts on which the scenario ran. */
   readonly played: string[];
   readonly failed: { readonly raft: string; readonly run: RunVerdict }[];
 }
@@ -29,7 +30,11 @@ interface FairnessOptions {
   onProgress(text: string): void;
 }
 
-/** @throws PrivateScenarioError if a scenario throws. */
+/**
+ * Plays each private scenario on each Raft that is correct for its lab.
+ *
+ * @throws PrivateScenarioError if a scenario throws.
+ */
 export async function playOnCorrectRafts(
   labs: readonly Lab[],
   rafts: readonly CorrectRaft[],
@@ -45,8 +50,11 @@ export async function playOnCorrectRafts(
   const source = await readableSpec();
   for (const [at, { id, lacks, isExtended, hasSlowDisk = false, code }] of rafts.entries()) {
     const loaded = loadBundle(id, await code(), compiledOnce(source));
+    // A Raft that lacks a feature, such as snapshots, is correct only for the labs without it.
     for (const one of all.filter(({ lab }) => lacks === undefined || !hasFeature(lab, lacks))) {
       const { lab, scenario } = one;
+      // Each of the kit's Rafts is made for one group of labs: 2F and 2G (the feature `steady`), 2H (`disks`), or the
+      // others. An instructor's own Raft has no `isExtended`, and plays all labs.
       if (isExtended !== undefined && isExtended !== hasFeature(lab, 'steady')) continue;
       if (isExtended !== undefined && hasSlowDisk !== hasFeature(lab, 'disks')) continue;
       onProgress(`Raft ${at + 1} of ${rafts.length}: ${scenario.id} on ${id}`);
@@ -63,6 +71,7 @@ export async function playOnCorrectRafts(
   return all;
 }
 
+/** Describes the result of one private scenario: `ok`, `UNFAIR`, or `open` if no Raft could run it. */
 export function fairnessLines({ scenario, seeds, played, failed }: Fairness): readonly string[] {
   const { id, name, privateScript } = scenario;
   const rafts = counted(played.length, 'Raft');

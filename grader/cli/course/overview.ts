@@ -1,4 +1,6 @@
-/** Describes the points, dates and columns that a course file gives. */
+/**
+ * The summary of a course file that `course check` prints: points, due dates, the late policy and gradebook columns.
+ */
 import type {
   Course,
   CourseColumn,
@@ -11,7 +13,11 @@ import { plainly } from '../../run/report/visible.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { counted } from '../common/terminal.ts';
 
-/** @param labs - The labs that the course makes. */
+/**
+ * Returns the lines of the summary.
+ *
+ * @param labs - The labs that count, with the course's points and private scenarios.
+ */
 export function overview(course: Course, labs: readonly Lab[]): readonly string[] {
   const all = labs.flatMap(({ scenarios }) => scenarios);
   return [
@@ -27,6 +33,7 @@ export function overview(course: Course, labs: readonly Lab[]): readonly string[
   ].map(plainly);
 }
 
+/** A line with a lab's points, and then lines for the scenarios that the course adds, weights or drops. */
 function labLines({ id, title, scenarios }: Lab, rules: CourseLab): readonly string[] {
   const weights = new Map(
     Object.entries(rules.weights).map(([one, by]) => [one.toUpperCase(), by]),
@@ -42,16 +49,18 @@ function labLines({ id, title, scenarios }: Lab, rules: CourseLab): readonly str
     return facts.length === 0 ? [] : [line];
   });
   const { length } = scenarios.filter(({ isDropped }) => !isDropped);
-  const deciding = scenarios.filter(({ isDropped }) => isDropped).map((one) => one.id);
+  // A dropped scenario stays in the lab, without points, if other scenarios depend on it.
+  const stillRun = scenarios.filter(({ isDropped }) => isDropped).map((one) => one.id);
   return [
     `Lab ${id} ${title}: ${pointsOf(scenarios)} in ${counted(length, 'scenario')}${due}`,
     ...changed,
     ...(rules.drop.length === 0 ? [] : [`  Dropped: ${rules.drop.join(', ')}`]),
-    ...deciding.map((one) => `  ${one} is still run. If it fails, others can be "not judged".`),
+    ...stillRun.map((one) => `  ${one} is still run. If it fails, others can be "not judged".`),
   ];
 }
 
 function pointsOf(scenarios: readonly Scenario[]): string {
+  // Adding whole tenths avoids rounding errors.
   const tenths = scenarios.reduce((sum, { points }) => sum + Math.round(10 * points), 0);
   return counted(tenths / 10, 'point');
 }

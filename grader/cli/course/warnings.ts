@@ -1,8 +1,9 @@
-/** Warnings of what will cost a student points in a valid course, for a reason other than their Raft. */
+/** Warnings about a course file that is valid, but would cost students points through no fault of their Raft. */
 import { readDue } from '../../class/times.ts';
 import type { Course } from '../../grade/course/course.ts';
 import type { Lab } from '../../run/lab.ts';
 
+/** Warns of a lab without a due date if there is a late policy, and of lab 2H in a course that allows Go. */
 export function courseWarnings({ labs, late, languages }: Course): readonly string[] {
   const advice = 'which "late" needs. Add "due", or give class gradebook --due.';
   const undated = labs
@@ -17,7 +18,10 @@ export function courseWarnings({ labs, late, languages }: Course): readonly stri
   return [...undated, ...notInGo];
 }
 
-/** An upload has one time, which would also count for a lab that was due earlier. */
+/**
+ * Warns if one grading covers labs with different due dates, and shows how to grade them apart. An upload has only one
+ * time. If it is made for the last due date, it counts as late for the earlier labs.
+ */
 export function dueDateWarning(
   course: Course | undefined,
   graded: readonly Lab[],

@@ -1,4 +1,7 @@
-/** The code that a reader runs for the tasks of `reader-tasks.ts`. */
+/**
+ * The tasks that a reader does for the grading of a class: it opens an upload, and takes the fingerprints of its code.
+ * Both parse untrusted files, so they run in the reader's sandbox. `class/intake/reader-tasks.ts` has their types.
+ */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { oldHashOf } from '../../class/intake/compat/old-hash.ts';
@@ -15,9 +18,15 @@ import { fingerprintsOf } from '../../class/similar/fingerprints.ts';
 import { fingerprintText } from '../../class/similar/syntax-file.ts';
 import { handlerOf, type TaskHandler } from '../../worker/reader/serve.ts';
 
+/**
+ * Finds the student's code among the uploaded files, and unpacks archives for that. Returns the code's files in base64,
+ * since the reply is JSON, and their hash or the reason why there is no code.
+ */
 const opening: TaskHandler = handlerOf(
   OPEN,
   async ({ files, folder, skeleton, hasOldHash, wanted }, requestFile) => {
+    // The reader cannot see the upload. It asks the grader for a file by its index, and the grader copies that file
+    // into `folder`, with the index as its name.
     const handedIn = files.map((file, at): HandedInFile => {
       const read = async (): Promise<Buffer> => {
         const problem = await requestFile(at);
@@ -31,6 +40,7 @@ const opening: TaskHandler = handlerOf(
       new Set(skeleton),
       wanted,
     );
+    // Results of release 0.1.0 have another kind of hash. The grader asks for that one to compare an upload with them.
     const oldHash = hasOldHash ? await oldHashOf(handedIn) : null;
     return {
       ...others,
@@ -41,6 +51,7 @@ const opening: TaskHandler = handlerOf(
   },
 );
 
+/** Computes the fingerprints of a submission's code: hashes of pieces of it, by which copies are found. */
 const fingerprinting: TaskHandler = handlerOf(
   TAKE_FINGERPRINTS,
   async ({ folder, contract, skeleton }) =>

@@ -31,7 +31,7 @@ Examples:
     .action((lab, options) => writeSolution(lab, options));
 }
 
-/** The option that names the released solutions in a grading. */
+/** `--base` of `class grade`: the model solutions that students were given, and so may have in their code. */
 export const baseOption = () =>
   new Option(
     '--base <folder...>',
@@ -60,6 +60,7 @@ async function writeSolution(name: string, options: SolutionOptions): Promise<vo
   const { allLabs } = await import('../../../labs/optional.ts');
   const { checkNewFolder } = await import('../common/files.ts');
   const lab = name.toUpperCase();
+  // Lab 2S has a TLA+ module as its solution, which is just copied.
   const [module] = modulesOf(allLabs.filter(({ id }) => id === lab));
   if (module === undefined && !solvedLabs.includes(lab)) throw await noSolution(name, solvedLabs);
   const folder = options.out ?? inProject(`out/solution-${lab}`);
@@ -74,9 +75,11 @@ async function writeSolution(name: string, options: SolutionOptions): Promise<vo
   }
   const { findCourse, languageOf } = await import('../common/course.ts');
   const course = await findCourse(options.course);
-  // Before 0.7.0, lab 3 needed no --language in a course with two.
-  const isOpen = !RAFT_TRACK.includes(lab) && course !== null && course.languages.length > 1;
-  const language = options.language ?? (isOpen ? 'typescript' : languageOf(course));
+  // If a course has several languages, the instructor must choose one. Lab 3 is an exception, because releases before
+  // 0.7.0 wrote its solution in TypeScript without asking.
+  const defaultsToTypeScript =
+    !RAFT_TRACK.includes(lab) && course !== null && course.languages.length > 1;
+  const language = options.language ?? (defaultsToTypeScript ? 'typescript' : languageOf(course));
   if (lab === '2H' && language === 'go') {
     throw new UsageError('Lab 2H does not work in Go. Add --language typescript.');
   }

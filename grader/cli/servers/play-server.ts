@@ -1,4 +1,7 @@
-/** The server for the playground. */
+/**
+ * The server of `raft-lab play`. It serves the playground's page and the student's compiled Raft, which runs in a Web
+ * Worker of the browser. It tells the page when the student saves a file, and saves the page's runs as tests.
+ */
 
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { allLabs } from '../../../labs/optional.ts';
@@ -38,7 +41,7 @@ export async function startPlayServer(
     respond({ folder, beside, stories, pages }, request, response),
   );
   const stop = watchSaves(folder, (file) => {
-    // The page has saved this test itself.
+    // The page itself saves runs as `schedules/played…`. They do not change the code.
     if (/^schedules.played/.test(file)) return;
     for (const page of pages) page.write('data: changed\n\n');
   });
@@ -109,7 +112,12 @@ async function respond(
   }
 }
 
-/** The built code, or the reason why there is none. */
+/**
+ * Compiles the Raft in a folder, for the page. Returns the bundle, or the reason why there is none.
+ *
+ * @param options - `isQuoted` includes the source text. The Raft of `--beside` goes without, since it may be a
+ *   solution.
+ */
 async function codeOf(
   folder: string | undefined,
   options = { isQuoted: true },
@@ -123,11 +131,12 @@ async function codeOf(
   }
 }
 
-/** Saves a schedule, and returns a sentence about it. */
+/** Saves a run from the page as a schedule in the folder. Returns a sentence that says how to run it as a test. */
 async function save(folder: string, text: string): Promise<string> {
   try {
     const schedule = readSchedule(text);
     const file = await saveSchedule(folder, 'played', schedule);
+    // A run for labs 2F to 2H needs its lab in the command, because `raft-lab lab` alone runs only 2A to 2E.
     const named =
       isExtended(schedule) || schedule.slowDisks
         ? ` ${labsOfSchedule(allLabs, schedule)[0]?.id}`

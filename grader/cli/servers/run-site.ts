@@ -1,4 +1,8 @@
-/** The work of `raft-lab site`. */
+/**
+ * The work of `raft-lab site`: builds the website into a folder, and serves it if asked.
+ *
+ * A whole site takes minutes. So `--serve` begins with a draft, in which the slow pages are made when they are opened.
+ */
 import { rm } from 'node:fs/promises';
 import type { Server } from 'node:http';
 import { setFlagsFromString } from 'node:v8';
@@ -30,20 +34,25 @@ interface SiteFlags {
   readonly jobs?: number;
 }
 
-/** @param usualFolder - The folder without `--out`. It is replaced. */
+/**
+ * Returns the exit code: 1 if a site for students reveals parts of the solution.
+ *
+ * @param usualFolder - The folder to use without `--out`. Its content is replaced.
+ */
 export async function runSite(usualFolder: string, flags: SiteFlags): Promise<0 | 1> {
   const { out, for: audience, serve = false, url, jobs } = flags;
   const applied = await openCourse(flags.course);
   const course = applied === null ? undefined : publicCourse(applied);
-  // A refused port must leave the folder as it is, because another server may show it.
+  // The port is checked before the folder is emptied. If it is in use, another server may be showing that folder.
   const { port = 0, warning = [] } = serve ? await sitePort(SITE_PORT, flags.port) : {};
   if (out === undefined) await rm(usualFolder, { recursive: true, force: true });
   else checkNewFolder(out);
   const folder = out ?? usualFolder;
-  // Each mutant is new code that runs only briefly, so inlining costs V8 more time than it saves.
+  // The site shows runs of many mutants. Each is new code that runs only briefly, so inlining costs V8 more time than
+  // it saves.
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
   const maker = await SiteMaker.open(folder, audience, { url, course, jobs });
-  // A site for students is served only after its leak check.
+  // A site for students never gets a draft, because it must be searched for parts of the solution before it is served.
   if (!serve || audience === 'students') {
     const code = await finish(maker, folder);
     if (code !== 0) return code;
@@ -66,6 +75,7 @@ export async function runSite(usualFolder: string, flags: SiteFlags): Promise<0 
   });
 }
 
+/** Makes all remaining pages, and prints any parts of the solution that were found in them. Returns the exit code. */
 async function finish(maker: SiteMaker, folder: string): Promise<0 | 1> {
   const progress = new ProgressLine();
   const leaks = await maker
