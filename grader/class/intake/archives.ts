@@ -99,26 +99,27 @@ export async function openZip(path: string): Promise<OpenZip> {
 const OPTIONS = { decodeStrings: false } as const;
 
 /**
- * Lists the files of all submissions. One submission must not make the others unreadable. So files beyond the limit are
- * left out, and the submission is refused later, when its files are counted.
+ * Lists the files in the archive of a whole class. A submission with too many files must not make the others
+ * unreadable. So its files beyond the limit are left out here, and it is refused later, when its files are counted.
  */
 async function filesOfClass(zip: ZipFile): Promise<readonly HandedInFile[]> {
   const files = new Map<string, HandedInFile>();
   const limit = new FileLimit();
   const ignored = new Set<string>();
   for await (const entry of zip.eachEntry()) {
-    // Folders and archives keep their spelling, because two students can differ in nothing else.
+    // Unicode has two ways to write a letter such as `é`. Only the names of code files are normalized, because the
+    // folders or archives of two students may differ in nothing else.
     const name = nameOf(entry).replace(/(?<=\/)[^/]+$/, (file) =>
       isCode(file) ? file.normalize('NFC') : file,
     );
     if (name.endsWith('/')) continue;
     const path = isArchive(name) ? unusedPath(name, files) : name;
     const parts = path.split('/');
-    const place = parts.findIndex(isIgnored);
-    const folder = parts.slice(0, place + 1).join('/');
+    const ignoredAt = parts.findIndex(isIgnored);
+    const folder = parts.slice(0, ignoredAt + 1).join('/');
     // Keeps one file of each ignored folder, to show that there is a folder such as .git.
     if (ignored.has(folder)) continue;
-    if (place >= 0) ignored.add(folder);
+    if (ignoredAt >= 0) ignored.add(folder);
     if (!limit.admits(parts)) continue;
     const isTwice = files.has(path) && (isCode(path) || isGo(path));
     files.set(path, isTwice ? refused(path, 'occurs twice') : fileInZip(zip, entry, path));
@@ -126,14 +127,21 @@ async function filesOfClass(zip: ZipFile): Promise<readonly HandedInFile[]> {
   return [...files.values()];
 }
 
-/** Counts the files in the archive of a class, and admits one more than a submission may have. */
+/**
+ * Limits the files that are listed for each submission in the archive of a class. It admits one more than a submission
+ * may have, so that the later check still sees too many.
+ *
+ * A folder that a platform has named is one submission, so all files below it are counted. Any other folder may also be
+ * the class, or lie above it. There, only the names directly in the folder are counted.
+ */
 class FileLimit {
-  /** The number of files in each folder that a platform has named, and the names in each other folder. */
+  /** The number of files below each folder that a platform has named. */
   readonly #files = new Map<string, number>();
+  /** The names in each other folder. */
   readonly #names = new Map<string, Set<string>>();
 
+  /** Counts a file, given by the parts of its path. Returns false if it is beyond the limit. */
   admits(parts: readonly string[]): boolean {
-    // Any other folder can be a submission, the class, or a folder above the class.
     let folder = '';
     for (const name of parts.slice(0, LEVELS_COUNTED)) {
       const path = `${folder}/${name}`;
@@ -151,7 +159,7 @@ class FileLimit {
   }
 }
 
-/** A path with more parts makes its submission unreadable. */
+/** The number of parts of a path that `FileLimit` looks at. A deeper path makes its submission unreadable anyway. */
 const LEVELS_COUNTED = 30;
 
 /** Returns `raft (2).zip` if there is a `raft.zip` already. The two can be from different students. */
@@ -245,6 +253,7 @@ function tooLarge(where: string): UnreadableError {
   return new UnreadableError('an archive that is too large', text, where);
 }
 
+/** Turns an error of an unpacking library into an `UnreadableError`. A fault of the machine stays as it is. */
 function explain(error: unknown, where: string): unknown {
   if (!(error instanceof Error) || error instanceof UnreadableError) return error;
   if (isMachineFault(error)) return error;

@@ -1,4 +1,7 @@
-/** Decides whether a list in an export, or the names of its files, say who handed in what. */
+/**
+ * Decides how to tell who handed in what. Usually the names of the files say it. But some exports, such as those of the
+ * platform Stud.IP, contain an owner list: a CSV file with the owner of each file.
+ */
 import type { Person } from '../formats/person.ts';
 import { skeletonFiles } from './find-raft.ts';
 import { withClassList } from './list-match.ts';
@@ -6,8 +9,12 @@ import { STUD_IP } from './owner-list.ts';
 import { type ClassSubmission, findSubmissions, type HandedInClass } from './submissions.ts';
 
 /**
- * Finds the submissions. A list beside them can also name graders or reviewers. So it counts only if it identifies more
- * known students than the names of the files do. In a tie, only that of Stud.IP counts.
+ * Finds the submissions of a class. If the export seems to have an owner list, it finds them twice: by that list, and
+ * by the names of the files. The list could also name graders or reviewers, so it wins only if it identifies more known
+ * students. In a tie, it wins only if it is Stud.IP's.
+ *
+ * @param list - The class list, or `null`.
+ * @param earlier - The submissions of an earlier grading. Their students count as known, too.
  */
 export async function handedInClass(
   source: { readonly folder: string; readonly skeleton?: string },
@@ -19,12 +26,12 @@ export async function handedInClass(
   if (listed.ownerList === '') return listed;
   const named = await findSubmissions(source.folder, earlier, skeleton, false);
   const earlierIds = new Set(earlier.map(({ id }) => id));
-  const known = ({ submissions }: HandedInClass): number => {
+  const countKnown = ({ submissions }: HandedInClass): number => {
     const matched = list === null ? [] : withClassList(submissions, list).submissions;
     const onList = matched.filter(({ attempts, match }) => attempts.length > 0 && match !== 'none');
     return onList.length + submissions.filter(({ id }) => earlierIds.has(id)).length;
   };
-  const lead = known(listed) - known(named);
+  const lead = countKnown(listed) - countKnown(named);
   const isListed = lead > 0 || (lead === 0 && listed.ownerList === STUD_IP);
   (isListed ? named : listed).close();
   return isListed ? listed : named;

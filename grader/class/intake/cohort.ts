@@ -1,4 +1,10 @@
-/** Everybody in a class: the submissions, and the people on the class list who handed in nothing. */
+/**
+ * Finds the cohort, which is everybody in a class: the submissions, and the people on the class list who handed in
+ * nothing.
+ *
+ * The submissions come from an export, the folder or archive that a course platform offers for download. In a regrade,
+ * those of the earlier grading join them.
+ */
 
 import { ClassError } from '../class-error.ts';
 import type { Person } from '../formats/person.ts';
@@ -42,6 +48,8 @@ export interface Cohort {
 }
 
 /**
+ * Finds the submissions in the export, matches them to the class list, and chooses the attempts to grade.
+ *
  * @param earlier - The submissions of an earlier grading. Each stays, unless its students have a new one.
  * @param begun - The submissions that a resumed grading has left ungraded. They stay in the same way.
  * @throws ClassError if there are no submissions.
@@ -56,6 +64,7 @@ export async function findCohort(
   const handedIn = await handedInClass(source, list, earlier);
   const { ignored, close } = handedIn;
   const found = handedIn.submissions.map((one) => withListedLogin(one, list ?? []));
+  // Maps the ids of the new submissions to them, including the ids that an earlier release gave them.
   const current = new Map(found.flatMap((one) => allIds(one, earlier).map((id) => [id, one])));
   const kept = new Map([...begun, ...earlier].map((one) => [one.id, one]));
   const all = [...found, ...[...kept.values()].filter(({ id }) => !current.has(id))];
@@ -70,22 +79,19 @@ export async function findCohort(
       `no submissions found in ${folder}; it must contain a folder or archive for each`,
     );
   }
-  const known =
+  const matchedEarlier =
     list === null || earlier.length === 0 ? earlier : withClassList(earlier, list).submissions;
   const graded = submissions.map((one) => {
-    const replaced = known.filter((old) =>
+    // A submission replaces the earlier one with its id, and any earlier one of its students that has no successor.
+    const replaced = matchedEarlier.filter((old) =>
       current.has(old.id)
         ? current.get(old.id)?.id === one.id
         : !one.isEarlier && shareStudent(old, one),
     );
     return withCountingAttempts(one, replaced, attempt);
   });
-  const untimed = found.flatMap(({ id, attempts }) => {
-    const time = attempts.find(({ submitted }) => submitted !== null && !isKnownTime(submitted));
-    return time === undefined ? [] : `${id} (${time.submitted})`;
-  });
-  const clear = submissions.filter(({ id }) => !conflicts.some((one) => one.id === id));
-  const strangers = clear.filter(({ match }) => match === 'none').map(({ id }) => id);
+  const undisputed = submissions.filter(({ id }) => !conflicts.some((one) => one.id === id));
+  const strangers = undisputed.filter(({ match }) => match === 'none').map(({ id }) => id);
   const guesses = submissions
     .filter(({ match }) => match === 'partial')
     .map(({ id, people }) => `${id} → ${people.map((one) => one.name ?? idFor(one)).join(' + ')}`);
@@ -94,7 +100,7 @@ export async function findCohort(
     ...layoutRemarks(handedIn),
     ...remark(
       'Times that cannot be read, so the last attempt is unknown; use --attempt best, or export in English',
-      untimed,
+      unreadableTimes(found),
     ),
     ...remark('Ignored, because it is not a submission', ignored),
     ...remark(
@@ -120,9 +126,17 @@ export async function findCohort(
       `Groups with more than ${GROUP_MAX} members share no points`,
       tutorialsIn(list ?? []),
     ),
-    ...remark('Several submissions from the same student; keep only one', doublesIn(clear)),
+    ...remark('Several submissions from the same student; keep only one', doublesIn(undisputed)),
   ];
   return { submissions: graded, remarks, close };
+}
+
+/** Returns the id and the time of each submission with a time that could not be read. */
+function unreadableTimes(all: readonly ClassSubmission[]): readonly string[] {
+  return all.flatMap(({ id, attempts }) => {
+    const time = attempts.find(({ submitted }) => submitted !== null && !isKnownTime(submitted));
+    return time === undefined ? [] : `${id} (${time.submitted})`;
+  });
 }
 
 function describeConflict({ id, record, people }: MatchConflict): string {
@@ -139,6 +153,7 @@ function layoutRemarks({
   repeaters,
   submissions,
 }: HandedInClass): readonly string[] {
+  // If the owner list has only names and no ids, several uploads may be from different students with one name.
   const repeated = submissions.filter(
     ({ people, attempts }) =>
       ownerList !== '' &&
@@ -172,7 +187,12 @@ function namesakesAmong(
     .map(({ id }) => id);
 }
 
-/** Corrects the login of a repository. If all logins begin alike, that part was taken for the assignment's name. */
+/**
+ * Corrects the login that was guessed from the name of a repository, with the help of the class list.
+ *
+ * The guess removes the start that all names share. For `lab-cs-ada` and `lab-cs-bob`, it gives `ada`, although the
+ * login may be `cs-ada`. So the shortest listed login that ends the name, and covers the guess, replaces it.
+ */
 function withListedLogin(submission: ClassSubmission, list: readonly Person[]): ClassSubmission {
   const id = submission.id.toLowerCase();
   const guess = submission.people[0]?.login?.toLowerCase();
@@ -193,7 +213,10 @@ function shareStudent(one: ClassSubmission, other: ClassSubmission): boolean {
 }
 
 /**
- * Keeps the attempts to grade. The last one falls back on the others, and then on the Raft of an earlier grading.
+ * Keeps the attempts to grade: only the last one, or all of them for the choice `best`.
+ *
+ * The last attempt also gets the field `before`, with the attempts to try if it has no Raft. These are the other
+ * attempts of the export, and then those of an earlier grading.
  *
  * @param replaced - The submissions of the same students in an earlier grading.
  */
@@ -206,10 +229,11 @@ function withCountingAttempts(
   if (last === undefined) return submission;
   const others = submission.attempts.slice(0, -1);
   const before = [...replaced.flatMap(({ attempts }) => attempts), ...others].reverse();
-  // A fix that came by email leaves the upload on Canvas as it is.
+  // A fix that came by email has no file on Canvas, so its feedback returns under the name of the earlier upload.
   const { canvasFile = replaced[0]?.canvasFile } = submission;
   if (choice === 'last') return { ...submission, canvasFile, attempts: [{ ...last, before }] };
-  // A new export may lack the attempts that were graded before.
+  // A new export may lack attempts that were graded before. Those that are older than its first attempt are added.
+  // Without times, an attempt that was on time is older than a late one.
   const first = others[0] ?? last;
   const older = replaced
     .flatMap(({ attempts }) => attempts)

@@ -55,13 +55,14 @@ const NAME_MAX = 1_000;
  * A student can name a file so that it also looks like another student's file on another platform. The real platform's
  * pattern matches every name, so the pattern that matches the most names wins.
  *
- * @param mayBeBlackboard - False in a regrade of another platform's export. A student's file may be the only one then,
- *   and Blackboard would win the tie, because its names can start with anything.
+ * @param mayBeBlackboard - False if an earlier grading shows that the class uses another platform. The export of a
+ *   regrade may have just one file. A student could name it so that Blackboard's pattern matches too, and wins the tie.
  */
 export function readExportNames(
   texts: readonly string[],
   mayBeBlackboard: boolean,
 ): ReadonlyMap<string, ExportName> {
+  // For each platform, the names that match its patterns.
   const readings = PLATFORMS.map((patterns) =>
     texts.flatMap((text) => {
       const name = readExportName(text, patterns);
@@ -77,6 +78,7 @@ export function readExportNames(
   return withTimesRead(withoutSharedIds(names));
 }
 
+/** Converts the times to the form `2026-11-30T22:15:00`. All times together decide whether the day comes first. */
 function withTimesRead(names: ReadonlyMap<string, ExportName>): ReadonlyMap<string, ExportName> {
   const order = folderDateOrder([...names.values()].flatMap(({ submitted }) => submitted ?? []));
   return new Map(

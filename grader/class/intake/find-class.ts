@@ -1,4 +1,14 @@
-/** Finds the level of an export that has a file or folder for each student. It can lie several folders deep. */
+/**
+ * Finds the class in an export: the level that has a file or folder for each student. In this example, it is `lab2/`:
+ *
+ *     export.zip/readme.txt
+ *     export.zip/lab2/ada/raft.ts
+ *     export.zip/lab2/bob.zip
+ *
+ * The search looks at the holders of a level, which are the entries that may hold a Raft. It descends into a single
+ * holder, and stops at several holders that are named like students, or at names that a course platform writes. It
+ * never descends into a project, which is one student's folder with a main file or a package.json.
+ */
 import { basename, posix } from 'node:path';
 import { LANGUAGES } from '../../run/languages.ts';
 import { isIgnored } from '../../sandbox/compile/import-rules.ts';
@@ -25,7 +35,7 @@ export interface FoundClass extends ClassEntries {
 
 /** The maximum number of folders and archives above a class. */
 const DEPTH_MAX = 8;
-/** The maximum number of Rafts in one project, and of exports side by side. A level with more is a class. */
+/** A level with more holders than this is a class, whatever their names. Fewer can be versions or sections. */
 const FEW = 10;
 
 /** A student's folder in ILIAS, such as `Lovelace_Ada_ada_7001`. It marks a class even if only one has a Raft. */
@@ -69,7 +79,7 @@ export async function holdsClass(
   entry: ClassEntry,
   skeleton: ReadonlySet<string>,
 ): Promise<boolean> {
-  const inner = entry.isFolder ? await opened(entry) : null;
+  const inner = entry.isFolder ? await tryOpen(entry) : null;
   const holders = inner === null || isProject(inner.entries) ? [] : await holdersIn(inner.entries);
   if (!areStudents(holders)) return false;
   const changed: ClassEntry[] = [];
@@ -83,6 +93,7 @@ export async function holdsClass(
 async function isSkeleton(holder: ClassEntry, skeleton: ReadonlySet<string>): Promise<boolean> {
   const outer = await holder.files();
   const [only, other] = outer.filter(({ path }) => isArchive(path) || isWorkFile(path));
+  // If the entry has just one archive and no loose code, the code is in that archive.
   const isPacked = only !== undefined && other === undefined && isArchive(only.path);
   const files = isPacked ? await filesInArchive(only) : outer;
   const roots = files
@@ -98,7 +109,11 @@ async function isSkeleton(holder: ClassEntry, skeleton: ReadonlySet<string>): Pr
   return true;
 }
 
-/** @returns `null` if there is no class. The level stays open then. */
+/**
+ * Searches a level and the levels below it for the class. Returns `null` if there is none, and leaves the level open.
+ *
+ * @returns `null` if there is no class. The level stays open then.
+ */
 async function classIn(level: ClassEntries, descent: Descent): Promise<FoundClass | null> {
   const { depth, readsOwners } = descent;
   const here: FoundClass = { ...level, pathParts: [], beside: [] };
@@ -111,11 +126,13 @@ async function classIn(level: ClassEntries, descent: Descent): Promise<FoundClas
   const holders = await holdersIn(level.entries);
   const [only, ...others] = holders;
   if (only === undefined) return null;
+  // A single holder may contain the class. Several holders may be the exports of the sections of a course.
   const below =
     others.length === 0 ? await classBelow(only, descent) : await joinedExports(holders, descent);
   if (below === null) return areStudents(holders) || ILIAS.test(only.name) ? here : null;
-  const rest = shown(level.entries).filter((entry) => !holders.includes(entry));
-  // Among many students without a Raft, the only one with Rafts is still a student.
+  const rest = withoutIgnored(level.entries).filter((entry) => !holders.includes(entry));
+  // What looks like a class below may be one student with several Rafts, among students who have none. This level is
+  // the class then, if it has at least as many other folders as the level below has entries.
   const folders = rest.filter(({ isFolder }) => isFolder).length;
   if (!isExport(below.entries) && folders >= below.entries.length) {
     below.close();
@@ -128,8 +145,9 @@ async function classIn(level: ClassEntries, descent: Descent): Promise<FoundClas
   return { ...below, beside: [...rest.map(({ name }) => name), ...below.beside], close };
 }
 
+/** Searches inside a folder or archive, and adds its name to the paths of the result. */
 async function classBelow(entry: ClassEntry, descent: Descent): Promise<FoundClass | null> {
-  const inner = await opened(entry);
+  const inner = await tryOpen(entry);
   const found =
     inner === null ? null : await classIn(inner, { ...descent, depth: descent.depth + 1 });
   if (found === null) {
@@ -166,29 +184,33 @@ async function joinedExports(
   return { entries, pathParts: [], beside: parts.flatMap(({ beside }) => beside), close };
 }
 
-function opened(entry: ClassEntry): Promise<ClassEntries | null> {
+function tryOpen(entry: ClassEntry): Promise<ClassEntries | null> {
   return entry.open().catch((error: unknown) => {
     if (error instanceof UnreadableError) return null;
     throw error;
   });
 }
 
-function shown(entries: readonly ClassEntry[]): readonly ClassEntry[] {
+function withoutIgnored(entries: readonly ClassEntry[]): readonly ClassEntry[] {
   return entries.filter(({ name }) => !isIgnored(name));
 }
 
 /** True if a course platform has named the entries. */
 export function isExport(entries: readonly ClassEntry[]): boolean {
-  return shown(entries).some(({ name }) => name === GRADESCOPE_METADATA || isExportName(name));
+  return withoutIgnored(entries).some(
+    ({ name }) => name === GRADESCOPE_METADATA || isExportName(name),
+  );
 }
 
 function isProject(entries: readonly ClassEntry[]): boolean {
   return entries.some(({ name }) => MAIN_FILES.includes(name) || name === 'package.json');
 }
 
-/** True for the folder that a student works in, if nothing in it is named like another student. */
+/** True for a student's copy of the kit: a project with `skeleton/`, and no folder that is named like a person. */
 function isKitProject(entries: readonly ClassEntry[]): boolean {
-  const folders = shown(entries).filter(({ name, isFolder }) => isFolder || isArchive(name));
+  const folders = withoutIgnored(entries).filter(
+    ({ name, isFolder }) => isFolder || isArchive(name),
+  );
   const names = folders.map(({ name }) => withoutEnding(name));
   return (
     isProject(entries) &&
@@ -197,10 +219,13 @@ function isKitProject(entries: readonly ClassEntry[]): boolean {
   );
 }
 
-/** Returns the entries that may hold a Raft, but only one more than a few. An unpacked archive counts once. */
+/**
+ * Returns the entries that may hold a Raft. It stops as soon as it has more than `FEW`. An archive and its unpacked
+ * folder, such as `ada.zip` and `ada`, count once.
+ */
 async function holdersIn(entries: readonly ClassEntry[]): Promise<readonly ClassEntry[]> {
   const holders = new Map<string, ClassEntry>();
-  for (const entry of shown(entries)) {
+  for (const entry of withoutIgnored(entries)) {
     const name = withoutEnding(entry.name);
     if (name === 'skeleton' || holders.has(name)) continue;
     if (await mayHoldRaft(entry)) holders.set(name, entry);
@@ -224,6 +249,7 @@ const PROJECT_WORD =
 /** True if several entries are named like people, and not like `backup`, `lab 2A` or `ada-v1` beside `ada-v2`. */
 function areStudents(holders: readonly ClassEntry[]): boolean {
   const names = holders.map(({ name }) => wordsOf(withoutEnding(name)));
+  // The words that tell the names apart: `v1` and `v2` for `ada-v1` and `ada-v2`.
   const own = names.map((words) =>
     words.filter((word) => !names.every((other) => other.includes(word))),
   );

@@ -30,8 +30,13 @@ export interface KnownWork {
 const MOST = { read: 10, named: 5 } as const;
 
 /**
- * Finds a main file, with the files that it imports. Code that the student has changed wins over the skeleton's. Then
- * the first language wins, then the one beside the Raft, then the exact name, and then the shortest path.
+ * Finds a main file, with the files that it imports. If there are several, these rules choose one, in this order:
+ *
+ * 1. The student's own code wins over a mere stub, and a stub wins over the unchanged skeleton.
+ * 2. The first language in `LANGUAGES` wins.
+ * 3. The file beside the Raft wins.
+ * 4. The exact name wins over one such as `kv (1).ts`.
+ * 5. The shortest path wins.
  *
  * @param name - Such as `kv.ts`.
  * @throws UnreadableError if there is none, or if it cannot be read.
@@ -43,6 +48,7 @@ export async function findCode(
 ): Promise<FoundPart> {
   const found: Omit<FoundPart, 'unused'>[] = [];
   for (const { file: main } of formsOf(name)) {
+    // Rules 3 and 4 as a number. The lowest is the best.
     const distance = ({ path }: HandedInFile): number =>
       2 * Number(folder === null || folderOf(path) !== folderOf(posix.join(folder, main))) +
       Number(posix.basename(path) !== posix.basename(main));
@@ -50,7 +56,7 @@ export async function findCode(
       (a, b) => distance(a) - distance(b) || a.path.length - b.path.length,
     );
     for (const [at, file] of candidates.slice(0, MOST.read).entries()) {
-      // Only the likeliest file can make the code unreadable.
+      // An unreadable file is skipped, unless it is the best candidate and no changed code was found before it.
       const code = await partFiles(file, main, files).catch((error: unknown) => {
         if (!(error instanceof UnreadableError)) throw error;
         if (at === 0 && found.every((one) => one.isUntouched)) throw error;

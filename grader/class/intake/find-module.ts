@@ -24,6 +24,7 @@ export async function findModule(
   known: KnownWork,
 ): Promise<FoundPart> {
   const isNamed = ({ path }: HandedInFile): boolean => plainName(path) === name.toLowerCase();
+  // The lowest is the best: the right name counts most, and then the place beside the Raft.
   const distance = (file: HandedInFile): number =>
     2 * Number(!isNamed(file)) + Number(folderOf(file.path) !== known.folder);
   const candidates = files
@@ -32,7 +33,7 @@ export async function findModule(
   const header = new RegExp(`-{4,}\\s*MODULE\\s+${posix.basename(name, '.tla')}\\b`);
   const found: (Pick<FoundPart, 'path' | 'isUntouched'> & { readonly content: Buffer })[] = [];
   for (const [at, file] of candidates.slice(0, MOST.read).entries()) {
-    // Only the likeliest file can make the module unreadable.
+    // An unreadable file is skipped, unless it is the best candidate and has the right name.
     const content = await contentOf(file).catch((error: unknown) => {
       if (!(error instanceof UnreadableError) || (at === 0 && isNamed(file))) throw error;
       return null;

@@ -36,7 +36,9 @@ export const NO_WORK: FoundWork = {
 };
 
 /**
- * @param skeleton - See `findRaft`.
+ * Finds the Raft, and then adds each other part. A part that is missing or unreadable gets a note.
+ *
+ * @param skeleton - The checksums of the skeleton's files.
  * @throws UnreadableError if it finds none of the wanted parts.
  */
 export async function findWork(
@@ -45,6 +47,7 @@ export async function findWork(
   { hasRaft, chosen, others }: WantedWork,
 ): Promise<FoundWork> {
   const raft = hasRaft ? await findRaft(handedIn, skeleton, chosen).catch(asValue) : null;
+  // If no Raft is wanted, the work counts as untouched until `withPart` adds a part that the student has changed.
   let work: FoundWork =
     raft instanceof UnreadableError
       ? { ...NO_WORK, problem: raft }
@@ -65,11 +68,12 @@ export async function findWork(
   return { ...work, notes: [...work.notes, ...notes] };
 }
 
+/** Adds the files of a part, such as `kv.ts`, to the work, with notes on a renamed file and on ignored versions. */
 function withPart(work: FoundWork, part: string, found: FoundPart): FoundWork {
   const { file: name } = formAmong(part, (file) => found.code.has(file));
   const isInPlace = `/${found.path}`.endsWith(`/${name}`);
   const { path, isUntouched, unused } = found;
-  // The skeleton's part beside a missing Raft is no work.
+  // Without a Raft, an untouched part must not make the submission look as if it had something to grade.
   if (isUntouched && work.problem !== null) return work;
   const notes = [
     ...work.notes.filter((note) => isUntouched || note !== UNTOUCHED),
@@ -93,6 +97,10 @@ function withPart(work: FoundWork, part: string, found: FoundPart): FoundWork {
 /** The folder for a service from another folder than the Raft's, if the two have different files of the same name. */
 const APART = 'lab-3';
 
+/**
+ * Puts the files of a part beside those found so far. If they would get in each other's way, the part moves into
+ * `APART`.
+ */
 function joined(code: FoundWork['code'], more: FoundPart['code'], main: string): FoundWork['code'] {
   const clashes = [...more].some(([name, content]) => code.get(name)?.equals(content) === false);
   // A raft.ts that the service imports would be graded instead of a Raft in Go.

@@ -23,10 +23,12 @@ export async function goFiles(
   name = GO_FILE,
 ): Promise<ReadonlyMap<string, Buffer>> {
   const code = new Map<string, Buffer>();
+  // The text of the first file with each plain name, see `plainGoName`.
   const firstVersions = new Map<string, string>();
   const home = posix.dirname(name);
   const folders = new Set([home]);
   let bytes = 0;
+  // The set grows while the loop runs, because each file adds the folders that it imports.
   for (const folder of folders) {
     for (const file of sourcesIn(posix.relative(`/${home}`, `/${folder}`), main, files)) {
       const path = file === main ? name : posix.join(folder, goName(file.path));
@@ -34,8 +36,9 @@ export async function goFiles(
       checkCodeSize(bytes, name === GO_FILE ? RAFT_FILE : SERVICE_FILE);
       const content = await utf8Of(file, path);
       const text = `${content}`;
+      // The kit's contract and a text file without Go are not the student's code.
       const isForeign = CONTRACT.test(text) || (TXT.test(file.path) && !PACKAGE.test(text));
-      // A student takes a file out of the package by adding `.txt`.
+      // A student disables an old version of a file by adding `.txt` to its name.
       const isParked =
         TXT.test(file.path) && [...code.values()].some((one) => areVersions(`${one}`, text));
       if (file !== main && (isForeign || isParked)) continue;
@@ -43,6 +46,7 @@ export async function goFiles(
       const first = firstVersions.get(plain);
       if (first === undefined) firstVersions.set(plain, text);
       else if (areVersions(first, text)) continue;
+      // Two different files can have the same path after renaming. The second one gets a number.
       code.set(code.has(path) ? path.replace(/\.go$/, `-${code.size}.go`) : path, content);
       for (const [, imported = ''] of text.matchAll(IMPORT)) folders.add(imported);
     }
@@ -50,14 +54,18 @@ export async function goFiles(
   return code;
 }
 
-/** Lists the files of one package, by its path from the main file. The main file comes first, and a name comes before its numbered versions. */
+/**
+ * Lists the files of one package. The main file comes first, and a name comes before its numbered versions.
+ *
+ * @param folder - The package's folder, relative to that of the main file.
+ */
 function sourcesIn(
   folder: string,
   main: HandedInFile,
   files: readonly HandedInFile[],
 ): readonly HandedInFile[] {
   const place = posix.join(posix.dirname(main.path), folder);
-  // Some platforms accept only text files.
+  // Some platforms accept only text files. If the main file ends in `.txt`, other such files may be Go, too.
   const isRenamed = (path: string): boolean => TXT.test(main.path) && TXT.test(path);
   const others = files
     .filter(({ path }) => path !== main.path && posix.dirname(path) === place)
@@ -86,9 +94,13 @@ export function plainGoName(path: string): string {
   return versionOf(goName(path)).name.toLowerCase();
 }
 
+/** A declaration at the top level. The groups are the type of a method's receiver, and the declared name. */
 const DECLARED = /^(?:func(?: \(\w+ \*?(\w+)\))?|type|var|const) (?!(?:init|_)\b)(\w+)/gm;
 
-/** True if two files declare the same name. Otherwise a student has chosen names such as `part-1.go` and `part-2.go`. */
+/**
+ * True if two files are versions of one file: they are equal, or declare the same name. The file names cannot tell,
+ * because `part-1.go` and `part-2.go` may be two files that the student has named so.
+ */
 function areVersions(one: string, other: string): boolean {
   const namesIn = (text: string): readonly string[] =>
     Array.from(text.matchAll(DECLARED), ([, type = '', name]) => `${type}.${name}`);

@@ -1,4 +1,10 @@
-/** Matches the submissions of a class to the people on its class list. */
+/**
+ * Matches the submissions of a class to the people on its class list.
+ *
+ * A record is a person as the export describes them, often with just a name or a login. Matching finds that person on
+ * the list, and copies the other fields from there. A submission that was named by hand has no record, so its name is
+ * searched for the students' names and ids. Unclear cases are marked, see `DoubtfulMatch`.
+ */
 import { PERSON_FIELDS, type Person } from '../formats/person.ts';
 import { foreignNumbers, moodleGroups } from './moodle-groups.ts';
 import {
@@ -46,6 +52,7 @@ function withSameGroupNames(list: readonly Person[]): readonly Person[] {
   const spellings = new Map<string, string>();
   return list.map((person) => {
     if (person.group === undefined) return person;
+    // Ignores case, a final dot, and spaces, except between two digits.
     const key = person.group
       .normalize('NFKC')
       .toLowerCase()
@@ -60,7 +67,7 @@ function withSameGroupNames(list: readonly Person[]): readonly Person[] {
 /** The maximum size of a group that shares a submission. Platforms also call tutorial sections "groups". */
 export const GROUP_MAX = 5;
 
-/** The groups that are too large to share a submission. */
+/** Returns the groups that are too large to share a submission. They are taken for tutorial sections. */
 export function tutorialsIn(list: readonly Person[]): readonly string[] {
   return moreOftenThan(
     GROUP_MAX,
@@ -89,6 +96,7 @@ export function withClassList(
   list: readonly Person[],
 ): {
   readonly submissions: readonly ClassSubmission[];
+  /** The people who handed in nothing themselves, and were added to the submission of their group. */
   readonly partners: readonly string[];
   readonly conflicts: readonly MatchConflict[];
   /** The names of the submissions that seem to be from groups which the list lacks. */
@@ -97,16 +105,7 @@ export function withClassList(
   const tutorials = tutorialsIn(list);
   const inTeams = list.filter(({ group }) => group !== undefined && !tutorials.includes(group));
   const groups = moodleGroups(submissions, list);
-  const participants = submissions.flatMap((one) =>
-    groups.has(one) ? [] : one.people.filter(({ moodle }) => moodle !== undefined),
-  );
-  const foreign = foreignNumbers(participants, list);
-  const numbers = new Set(participants.map(({ moodle }) => moodle));
-  // Moodle numbers the participants of each assignment anew. The numbers of another assignment are useless.
-  const isOtherAssignment =
-    numbers.size > 0 &&
-    groups.size === 0 &&
-    !list.some(({ moodle }) => numbers.has(moodle) && !foreign.has(moodle));
+  const isOtherAssignment = isForOtherAssignment(list, submissions, groups);
   const usable = (person: Person): Person =>
     isOtherAssignment ? defined({ ...person, moodle: undefined }) : person;
   const listed = list.map(usable);
@@ -129,24 +128,24 @@ export function withClassList(
       return people.length > 1 ? { id, record, people } : [];
     }),
   );
-  const records = new Set(conflicts.map(({ record }) => record));
-  // If no folder of Moodle is a student's, an unknown one can be the group of anybody without a submission.
-  const ofMoodle = known.filter(({ exported = [] }) => exported[0]?.moodle !== undefined);
-  const unknown = ofMoodle.filter(({ match }) => match === 'none').map(({ id }) => id);
-  const isStranger = unknown.length === 1 && inTeams.length > 0;
-  const areGroups = groups.size > 0 || (unknown.length === ofMoodle.length && !isStranger);
-  const unknownGroups = areGroups ? unknown : [];
+  const conflicting = new Set(conflicts.map(({ record }) => record));
+  const unknownGroups = findUnknownGroups(known, {
+    exportHasGroups: groups.size > 0,
+    listHasTeams: inTeams.length > 0,
+  });
+  // These people may have a part in a submission that does not count for them. Anybody may be in an unknown group.
   const contested = new Set(
     unknownGroups.length > 0 ? listed : conflicts.flatMap(({ people }) => people),
   );
   const present = new PeopleIndex(
     known.flatMap(({ people, match }) =>
-      match === 'none' ? [] : people.filter((one) => !records.has(one)),
+      match === 'none' ? [] : people.filter((one) => !conflicting.has(one)),
     ),
   );
   const missing = listed.filter(
     (person) => !present.near(person).some((one) => isListedAs(one, person)),
   );
+  // A missing person joins the submission of their group if it has one, and otherwise gets an empty submission.
   const shared = withPartners(
     known,
     missing.filter(({ group }) => group !== undefined && !tutorials.includes(group)),
@@ -162,6 +161,41 @@ export function withClassList(
   );
   const all = [...shared, ...absent].sort((one, other) => (one.id < other.id ? -1 : 1));
   return { submissions: all, partners: partners.map(idFor), conflicts, unknownGroups };
+}
+
+/**
+ * True if the list has Moodle's numbers of another assignment. Moodle numbers the participants of each assignment anew,
+ * so such numbers must not be compared with those in the export.
+ */
+function isForOtherAssignment(
+  list: readonly Person[],
+  submissions: readonly ClassSubmission[],
+  groups: ReadonlyMap<ClassSubmission, unknown>,
+): boolean {
+  if (groups.size > 0) return false;
+  const participants = submissions.flatMap(({ people }) =>
+    people.filter(({ moodle }) => moodle !== undefined),
+  );
+  const foreign = foreignNumbers(participants, list);
+  const numbers = new Set(participants.map(({ moodle }) => moodle));
+  const sharesNumber = list.some(({ moodle }) => numbers.has(moodle) && !foreign.has(moodle));
+  return numbers.size > 0 && !sharesNumber;
+}
+
+/**
+ * Returns the ids of the submissions from Moodle that match nobody, and seem to be from groups which the list lacks.
+ * They seem so if other submissions are from groups, or if no submission matches anybody.
+ */
+function findUnknownGroups(
+  all: readonly ClassSubmission[],
+  { exportHasGroups, listHasTeams }: Record<'exportHasGroups' | 'listHasTeams', boolean>,
+): readonly string[] {
+  const ofMoodle = all.filter(({ exported = [] }) => exported[0]?.moodle !== undefined);
+  const unknown = ofMoodle.filter(({ match }) => match === 'none').map(({ id }) => id);
+  // If the list has its groups, a single unknown folder is more likely from a student who is not on the list.
+  const isStranger = unknown.length === 1 && listHasTeams;
+  const areGroups = exportHasGroups || (unknown.length === ofMoodle.length && !isStranger);
+  return areGroups ? unknown : [];
 }
 
 /** Returns a submission without attempts for each person. If two have the same id, the second gets a number. */
@@ -196,7 +230,11 @@ interface MatchContext {
   readonly common: ReadonlySet<string>;
 }
 
-/** Returns the people on the list who can match a record, in a submission with this name. */
+/**
+ * Returns the people on the list who may match a record. Those with another number in Moodle cannot.
+ *
+ * @param name - The name of the submission.
+ */
 function candidatesFor(record: Person, name: string, list: PeopleIndex): readonly Person[] {
   const { moodle } = record;
   return list
@@ -225,6 +263,7 @@ function matched(
     return { person, listed: isGuess ? undefined : listed };
   });
   if (matches.every(({ listed }) => listed === undefined)) {
+    // No student matches, so the submission may be named after a group.
     const members = inTeams.filter(({ group = '' }) => isNamed(submission, group));
     return { ...submission, ...(members.length > 0 ? { people: members } : { match: 'none' }) };
   }
@@ -273,7 +312,10 @@ function commonWords(all: readonly ClassSubmission[]): ReadonlySet<string> {
   );
 }
 
-/** True if the name of a submission has only one word of a student's name, and a strange one, as in `Bob Jones`. */
+/**
+ * True if the name of a submission matches a student by just one word, and also has a word that nothing explains. For
+ * example, `Bob Jones` matches Bob Smith, whose login is `bob`, but is probably somebody else.
+ */
 function isDoubtful({ id, people }: ClassSubmission, common: ReadonlySet<string>): boolean {
   const isStrange = (word: string): boolean => !USUAL_WORD.test(word) && !common.has(word);
   return (

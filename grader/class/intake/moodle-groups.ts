@@ -8,8 +8,11 @@ import { defined, namesakesOf, wordsOf } from './people.ts';
 import type { ClassSubmission } from './submissions.ts';
 
 /**
- * Returns the numbers that stand for one name among the records, and for another among the others. If most of the
- * shared numbers have the same name, all are participants', and the rest have changed their names.
+ * Returns the Moodle numbers that belong to one name in `records`, and to another name in `others`. For example, the
+ * export has `Team Red_1`, and the class list gives the number 1 to Ada. Such a number does not identify a student.
+ *
+ * If most numbers that occur on both sides have the same name, it returns none. The few others are then students who
+ * have changed their names.
  */
 export function foreignNumbers(
   records: readonly Person[],
@@ -25,7 +28,7 @@ export function foreignNumbers(
   return new Set(2 * foreign.length < shared.length ? [] : foreign.map(({ moodle }) => moodle));
 }
 
-/** In anonymous marking, everybody is called "Participant", in the language of the site. */
+/** True if the names are hidden. In anonymous marking, everybody is called "Participant", in the site's language. */
 function isAnonymous(all: readonly Person[]): boolean {
   const [name = '', ...others] = all.map((one) => one.name?.replace(/^.*-/, ''));
   if (others.length === 0) return /^(part[ie]cipante?|teilnehmer.*|deelnemer)$/i.test(name);
@@ -63,13 +66,17 @@ function membersOf(name: string, list: readonly Person[]): readonly Person[] {
 /** The folder of all students without a group. It has no number. A class list leaves their group empty. */
 const DEFAULT_GROUP = /^(default group|standardgruppe)$/i;
 
-/** Returns each submission that is no participant's, with the members of its group. A group's number is dropped. */
+/**
+ * Finds the submissions that are from groups, and returns the people of each: its members on the class list. A group
+ * that the list lacks keeps only its name, so that its number is not taken for a student's.
+ */
 export function moodleGroups(
   all: readonly ClassSubmission[],
   list: readonly Person[],
 ): ReadonlyMap<ClassSubmission, Pick<ClassSubmission, 'people' | 'match'>> {
   const records = all.flatMap(({ people }) => people.filter(({ moodle }) => moodle !== undefined));
   const foreign = foreignNumbers(records, list);
+  // One member of each group is enough to look up the name of a group.
   const groups = [...new Map(list.map((one) => [one.group, one])).values()];
   const namesGroup = ({ name = '' }: Person): boolean => membersOf(name, groups).length > 0;
   const namesStudent = (record: Person): boolean => list.some((one) => hasName(record, one));
@@ -92,12 +99,16 @@ export function moodleGroups(
   return found;
 }
 
-/** Returns the name and the number in the folder of a group; `undefined` for all other submissions. */
+/**
+ * If a graded submission is from a group in Moodle, returns the name and the number in the name of its folder. Returns
+ * `undefined` for all other submissions.
+ */
 export function moodleGroupOf({
   people,
   exported: [record] = [],
 }: Pick<ClassSubmission, 'people' | 'exported'>): Person | undefined {
   if (record?.moodle === undefined) return undefined;
+  // A number that no member has is the group's. It can also equal a member's by chance, and then the name decides.
   const owner = people.find(({ moodle }) => moodle === record.moodle);
   if (owner === undefined) return record;
   const isGroup = membersOf(record.name ?? '', people).length === people.length;

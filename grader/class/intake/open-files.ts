@@ -16,14 +16,19 @@ export interface OpenedFiles extends FoundWork {
   readonly hash: string;
 }
 
-/** @param skeleton - See `findRaft`. */
+/**
+ * Returns the work and a hash. If the Raft is readable, the hash covers the graded code. Otherwise it covers the
+ * problem, and every file that the search has read.
+ *
+ * @param skeleton - The checksums of the skeleton's files.
+ */
 export async function openFiles(
   files: () => Promise<readonly HandedInFile[]>,
   skeleton: ReadonlySet<string>,
   wanted: WantedWork = { hasRaft: true, others: [] },
 ): Promise<OpenedFiles> {
   const hash = createHash('sha256');
-  /** Adds the content to the hash when the file is read. A repaired file can have the same name and size. */
+  /** Adds a file to the hash when it is read. Its content counts, because a repair may keep its name and size. */
   const watched = (file: HandedInFile): HandedInFile => ({
     ...file,
     read: async () => {

@@ -1,4 +1,9 @@
-/** Opens a submission in a reader (a sandboxed process), and writes its Raft to a temporary folder. */
+/**
+ * Opens a submission in a reader (a sandboxed process), and writes its Raft to a temporary folder.
+ *
+ * The reader can read only that folder. It gets a list of the submission's files, and asks for copies of those that it
+ * needs. A reader together with its folder is called a desk.
+ */
 import { copyFile, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Programs } from '../../grade/build.ts';
@@ -19,9 +24,9 @@ import { UnreadableError } from './unreadable.ts';
 export interface OpeningOptions {
   readonly programs: Programs;
   readonly sandbox: SandboxLevel;
-  /** See `findRaft`. */
+  /** The checksums of the skeleton's files. */
   readonly skeleton: ReadonlySet<string>;
-  /** See `findRaft`. */
+  /** The path of the main file to grade, if there are several Rafts. */
   readonly chosen?: string | undefined;
   /** The labs to grade. They decide which parts are searched for. By default, only a Raft is. */
   readonly labs?: readonly Lab[];
@@ -110,7 +115,10 @@ export async function withOpen<T>(
   return use(last);
 }
 
-/** Returns the reason why an attempt has no work of the student's own, or `null`. One part is enough. */
+/**
+ * Returns the reason why an attempt has no work of the student's own, or `null` if it has some. A service or a TLA+
+ * module is enough, even without a Raft.
+ */
 function lackOf({ problem, notes, code }: OpenedFiles): string | null {
   if (problem !== null && code.size > 0) return null;
   return problem?.message ?? (notes.includes(UNTOUCHED) ? 'it is the unchanged skeleton.' : null);
@@ -141,6 +149,7 @@ function remove(folder: string): Promise<void> {
   return rm(folder, { recursive: true, force: true, maxRetries: 5 });
 }
 
+/** Lets the reader find the work in an attempt, and writes the code that it returns into the folder `path`. */
 async function open(
   attempt: Pick<Attempt, 'files'> | null,
   one: Pick<OpenSubmission, 'path' | 'reader'> &
@@ -168,6 +177,7 @@ async function open(
     }
     return { ...others, code, problem: problem === null ? null : problemFrom(problem) };
   } catch (error) {
+    // Any other `SubmissionError` means that the reader gave up, for example at its limit of time or memory.
     const isRefused = error instanceof SubmissionError && !(error instanceof UnreadableError);
     return unopened(isRefused ? new UnreadableError(TOO_MUCH, error.text) : problemOf(error));
   }
@@ -186,6 +196,7 @@ export async function writeOnce(path: string, content: Buffer): Promise<void> {
 
 /** The `unreadable` reason for people on the class list who handed in nothing. */
 export const NOTHING = 'nothing handed in';
+/** The `unreadable` reason for a submission on which the reader exceeded a limit. */
 export const TOO_MUCH = 'files that take too long to read';
 
 /** The maximum size of all files that a reader gets, in bytes. They are copied to the temporary folder. */

@@ -43,7 +43,10 @@ export async function otherVersions(
   return paths.slice(0, MOST.returned);
 }
 
-/** The files of the service beside a Raft, or the reverse. Each can have its own `effects.ts`, for example. */
+/**
+ * Returns the files of the service if `code` is the Raft, and the reverse. Both can have an `effects.ts`, for example,
+ * and one is not another version of the other.
+ */
 async function otherPart(
   code: ReadonlyMap<string, Buffer>,
   files: readonly HandedInFile[],

@@ -1,4 +1,9 @@
-/** Reads a list inside an export that names the owner of each file, such as `archive_filelist.csv` of Stud.IP. */
+/**
+ * Reads an owner list: a CSV file inside an export that names the owner of each file. The platform Stud.IP writes one,
+ * called `archive_filelist.csv`.
+ *
+ * A student can hand in an archive, or "loose" files, which are source files that were uploaded one by one.
+ */
 import { posix } from 'node:path';
 import { isIgnored } from '../../sandbox/compile/import-rules.ts';
 import { ClassError } from '../class-error.ts';
@@ -36,8 +41,9 @@ export const STUD_IP = 'archive_filelist.csv';
 const LISTS_MAX = 5;
 
 /**
- * Returns `null` unless one of the entries is a list that names the owners of most submissions. A student can upload
- * a list too, so only that of Stud.IP at the top of an export always counts.
+ * Looks for an owner list among the entries of a level, and returns the files with their owners; `null` if there is no
+ * such list. A student can upload a CSV file too, so a list must name the owners of most submissions. Only Stud.IP's
+ * list at the top of an export needs just one.
  *
  * @param place - `isPlain` is false for a student's project, and if a platform has named the entries.
  * @throws ClassError if the list of Stud.IP cannot be read.
@@ -47,10 +53,12 @@ export async function ownedFilesIn(
   place: { readonly isPlain: boolean; readonly isTop: boolean },
 ): Promise<OwnedFiles | null> {
   const lists = level.filter(({ name, isFolder }) => !isFolder && /^[^.].*\.csv$/i.test(name));
-  const own = lists.filter(({ name }) => place.isTop && name === STUD_IP);
-  for (const list of own.length > 0 || !place.isPlain ? own : lists.slice(0, LISTS_MAX)) {
+  const ofStudIp = lists.filter(({ name }) => place.isTop && name === STUD_IP);
+  const isStudIp = ofStudIp.length > 0;
+  const candidates = isStudIp || !place.isPlain ? ofStudIp : lists.slice(0, LISTS_MAX);
+  for (const list of candidates) {
     const listed = await peopleByPath(list).catch((error: unknown) => {
-      if (error instanceof ClassError && own.length > 0) {
+      if (error instanceof ClassError && isStudIp) {
         const [cause] = error.message.split('; ');
         throw new ClassError(`${cause}; correct ${STUD_IP}, or remove it from the export`);
       }
@@ -62,16 +70,15 @@ export async function ownedFilesIn(
     const work = [...paths].filter(([, { name, isFolder }]) => isFolder || isWork(name));
     const owned = work.flatMap(([path, entry]) => {
       const owner = listed.get(path);
-      return owner === undefined
-        ? []
-        : [[entry, owner, own.length > 0 ? entry.name : path] as const];
+      return owner === undefined ? [] : [[entry, owner, isStudIp ? entry.name : path] as const];
     });
-    if (owned.length <= (own.length > 0 ? 0 : work.length / 2)) continue;
+    const ownsEnough = isStudIp ? owned.length > 0 : owned.length > work.length / 2;
+    if (!ownsEnough) continue;
     const owners = withWholeAttempts(owned);
     const hasOwner = new Set(owned.map(([entry]) => entry));
     const entries = [...paths].flatMap(([path, entry]) => {
       if (owners.has(entry)) return entry;
-      // Files without an owner can have the same name in two folders.
+      // Drops the list and the replaced versions. A file without an owner is named by its path, which is unique.
       return entry === list || hasOwner.has(entry) ? [] : { ...entry, name: path };
     });
     const repeaters = owned.flatMap(([entry, { person }]) => (owners.has(entry) ? [] : person));
@@ -84,7 +91,7 @@ function isWork(name: string): boolean {
   return isArchive(name) || isWorkFile(name);
 }
 
-/** Returns `null` if no column has the names of files. */
+/** Reads a CSV file, and returns the owner and the time of each path in it; `null` if no column has file names. */
 async function peopleByPath(list: ClassEntry): Promise<ReadonlyMap<string, ListedPerson> | null> {
   const [file] = await list.files();
   if (file === undefined || file.size > TABLE_BYTES_MAX) return null;
@@ -94,7 +101,7 @@ async function peopleByPath(list: ClassEntry): Promise<ReadonlyMap<string, Liste
   const columns = [...(table.rows.at(-1)?.cells.keys() ?? [])].filter((at) =>
     columnAt(at).some((cell) => isWork(cell) && !cell.includes('@')),
   );
-  // Stud.IP has the name of each file, and its longer path.
+  // Takes the column with the longest texts, because Stud.IP has both the name and the path of each file.
   const [path] = columns.sort(
     (one, other) => `${columnAt(other)}`.length - `${columnAt(one)}`.length,
   );
@@ -105,6 +112,7 @@ async function peopleByPath(list: ClassEntry): Promise<ReadonlyMap<string, Liste
     throw new ClassError(`${list.name} has several rows for one file`);
   }
   const times = students.flatMap(({ submitted }) => submitted ?? []);
+  // Dates with dots, such as `01.12.2026`, begin with the day.
   const order = mostMatch(times, /^\d\d?\.\d/) ? 'dmy' : folderDateOrder(times);
   const timeOf = (text: string): string =>
     /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/.test(text)
@@ -126,6 +134,7 @@ function withoutColumns({ file, rows }: CsvTable, columns: readonly number[]): C
   return { file, rows: blanked };
 }
 
+/** Returns all folders above these paths. The loop also visits the folders that it adds. */
 function foldersOf(paths: readonly string[]): ReadonlySet<string> {
   const folders = new Set(paths.map((path) => posix.dirname(path)));
   for (const folder of folders) folders.add(posix.dirname(folder));
@@ -160,7 +169,12 @@ function withoutCommonFolder(path: string, paths: readonly string[]): string {
   return folder === '.' ? path : path.slice(folder.length + 1);
 }
 
-/** Students upload loose files one by one. So the newest version of each counts, at the time of the last upload. */
+/**
+ * Returns the owner of each file that counts, with times that group the files into attempts.
+ *
+ * Each archive is an attempt, and keeps its time. A student's loose files form one attempt together: only the newest
+ * version of each stays, and all get the time of the last upload.
+ */
 function withWholeAttempts(owned: readonly OwnedEntry[]): ReadonlyMap<ClassEntry, FileOwner> {
   const loosePaths = new Map<string, string[]>();
   for (const [, { person }, path] of owned.filter(([{ name }]) => !isArchive(name))) {
@@ -176,6 +190,7 @@ function withWholeAttempts(owned: readonly OwnedEntry[]): ReadonlyMap<ClassEntry
     const siblings = isArchive(path) ? [] : (loosePaths.get(key) ?? []);
     // Stud.IP numbers a name that is taken, as in `raft[1].ts`.
     const file = withoutCommonFolder(path, siblings).replace(/\[\d+\](?=\.)/, '');
+    // Each archive has its own key. A loose file shares one with its older versions, and so replaces them.
     files.set(isArchive(file) ? `${at}` : `${key}${file}`, [entry, { person, submitted, file }]);
     if (!isArchive(file)) lastTimes.set(key, submitted);
   }

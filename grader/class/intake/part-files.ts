@@ -7,6 +7,7 @@ import { goFiles } from './go-files.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { importedFiles } from './imported-files.ts';
 
+/** The rules for recognizing and reading a Raft in one language. */
 export interface RaftFinder {
   /** The name of the main file. */
   readonly main: string;
@@ -14,9 +15,9 @@ export interface RaftFinder {
   readonly several: string;
   /** Matches the names that a renamed main file can have. */
   readonly renamed: RegExp;
-  /** Matches the text of a main file. */
+  /** Matches the text of a main file. A file with another name must match it to count as one. */
   readonly mark: RegExp;
-  /** Matches any text that could be a main file. */
+  /** A weaker test than `mark`, for a file that already has the name of the main file. */
   readonly faintMark: RegExp;
   /** Returns the files of the Raft by their paths in its folder. */
   codeOf(main: HandedInFile, files: readonly HandedInFile[]): Promise<ReadonlyMap<string, Buffer>>;
@@ -44,7 +45,8 @@ export const RAFT_FINDERS: readonly RaftFinder[] = [
   {
     main: GO_FILE,
     several: 'more than one Raft in Go',
-    // Each read of a file enters the hash of an unreadable submission, which a regrade compares with earlier releases.
+    // This must not match more files. Each file that is read enters the hash of an unreadable submission, and a regrade
+    // compares that hash with the one that an earlier release stored.
     renamed: /(\.go|raft[^/]*\.txt)$/i,
     mark: SERVES,
     faintMark: /\bpackage main\b/,
@@ -53,7 +55,11 @@ export const RAFT_FINDERS: readonly RaftFinder[] = [
   },
 ];
 
-/** @param name - The path that the main file gets, such as `kv.ts` or `kv/kv.go`. */
+/**
+ * Reads a main file and the files that it imports, in either language.
+ *
+ * @param name - The path that the main file gets, such as `kv.ts` or `kv/kv.go`.
+ */
 export function partFiles(
   main: HandedInFile,
   name: string,
@@ -72,7 +78,12 @@ export function namesakesOf(name: string, files: readonly HandedInFile[]): reado
   return files.filter(({ path }) => plain(path) === plain(name) && !isOfRaft(path));
 }
 
-/** Moves the files of a part that are not in the package of its main file into a folder, where the part finds them. */
+/**
+ * Moves the files of a part into a subfolder, so that they do not clash with the Raft's files.
+ *
+ * In TypeScript, all files move, and a new main file exports everything from the moved one. In Go, the package of the
+ * main file stays. The other packages move, and their imports are rewritten.
+ */
 export function movedInto(
   folder: string,
   code: ReadonlyMap<string, Buffer>,

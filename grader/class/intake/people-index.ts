@@ -1,4 +1,7 @@
-/** Narrows a list of people down to those who can match, so that matching a class takes linear time. */
+/**
+ * An index of people by their ids, their names and the words in them. It narrows a list down to those who may match, so
+ * that matching a class takes linear time.
+ */
 import type { Person } from '../formats/person.ts';
 import { keysOf, wordsOf } from './people.ts';
 
@@ -19,7 +22,12 @@ export class PeopleIndex {
     }
   }
 
-  /** Returns everybody whom `findPerson` considers for these arguments, in the order of the list. */
+  /**
+   * Returns everybody who may be this person, in the order of the list. The caller must still compare them, for example
+   * with `findPerson`.
+   *
+   * @param id - The name of the submission. If the person has no fields, each of its words is looked up.
+   */
   near(person: Person, id = ''): readonly Person[] {
     const words = Object.keys(person).length === 0 ? wordsOf(id) : [];
     const keys = [...exactKeys(person), ...keysOf({ name: id }).names, ...words];

@@ -62,7 +62,9 @@ export function keysOf(person: Person): PersonKeys {
 }
 
 /**
- * Finds the person who handed something in.
+ * Finds the person in `all` who handed something in, or returns `undefined` if none or several fit. It first compares
+ * ids. If the export says nothing about the person, it then searches the name of the submission. Last, it compares
+ * whole names.
  *
  * @param id - The name of the submission. If it was named by hand, it can contain any field of the person.
  */
@@ -79,8 +81,10 @@ export function findPerson(id: string, person: Person, all: readonly Person[]): 
 }
 
 /**
- * Returns the people who share an id with a record, and those who have its name if these are other people. So a record
- * with a typing error can give several people, and then it belongs to none of them.
+ * Returns the people whom a record from an export identifies, or none if nobody shares an id with it.
+ *
+ * Usually that is one person. But after a typing error, a record can have Ada's login and Bob's email or name. Then
+ * both are returned, and the record belongs to neither.
  */
 export function identifiedBy(record: Person, all: readonly Person[]): readonly Person[] {
   const [first, ...others] = all.filter((one) => isSamePerson(record, one));
@@ -118,6 +122,7 @@ function findNamed(text: string, all: readonly Person[]): Person | undefined {
     ({ key }) => !found.some((other) => other.key !== key && other.key.includes(key)),
   );
   const people = [...new Set(longest.map(({ person }) => person))];
+  // Only an id in the text tells people with the same name apart, as in `Chen_Wei_wchen1`.
   const [person, other] = areNamesakes(people)
     ? people.filter((one) =>
         keysOf(one).idPhrases.some((id) => longest.some(({ key }) => key === id)),
@@ -125,13 +130,14 @@ function findNamed(text: string, all: readonly Person[]): Person | undefined {
     : people;
   if (person === undefined || other !== undefined) return undefined;
   if (!isWeakMatch(text, person)) return person;
-  // A first name is not enough if the text also names somebody else: `Bob Smith` may be Robert Smith, not the login `bob`.
+  // A first name is not enough if the text also names somebody else: `Bob Smith` may be Robert Smith, and not the
+  // student with the login `bob`.
   const others = new Set(otherWordsIn(text, [person]).filter((word) => /\p{L}{2}/u.test(word)));
   const namesOther = all.some(({ name = '' }) => wordsOf(name).some((word) => others.has(word)));
   return namesOther ? undefined : person;
 }
 
-/** Only an id tells namesakes apart, as in `Chen_Wei_wchen1`. */
+/** True if there are several people, and all have the same name. */
 function areNamesakes(people: readonly Person[]): boolean {
   return people.length > 1 && namesakesOf(people[0]?.name ?? '', people).length === people.length;
 }

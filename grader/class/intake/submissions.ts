@@ -1,4 +1,8 @@
-/** The submissions of a class, in the layouts that course platforms export. */
+/**
+ * Finds the submissions of a class in an export, which is the folder or archive that a course platform offers for
+ * download. Each file or folder there is an upload. The uploads of one owner form a submission, with one or more
+ * attempts.
+ */
 import { createHash } from 'node:crypto';
 import { visible } from '../../run/report/visible.ts';
 import { isIgnored } from '../../sandbox/compile/import-rules.ts';
@@ -73,7 +77,7 @@ export interface HandedInClass {
  * Finds the submissions in a folder or archive. Several files from one person form one submission.
  *
  * @param earlier - The submissions of an earlier grading of this class.
- * @param skeleton - See `skeletonFiles`.
+ * @param skeleton - The checksums of the skeleton's files.
  * @param readsOwners - Whether a list in the export may name the owners of the files.
  */
 export async function findSubmissions(
@@ -84,7 +88,7 @@ export async function findSubmissions(
 ): Promise<HandedInClass> {
   const { entries, pathParts, beside, owned, close } = await openClass(path, readsOwners);
   const metadata = await metadataIn(entries);
-  // The other platforms put a number into the names.
+  // Blackboard's submissions are named by the login alone. An earlier id such as `Ada_12345` shows another platform.
   const mayBeBlackboard = !earlier.some(
     ({ id, people: [person] }) => person !== undefined && /_\d+$/.test(id) && id !== person.login,
   );
@@ -96,6 +100,7 @@ export async function findSubmissions(
   const found = new Map<string, Upload & { readonly parts: Part[] }>();
   const ignored = [...beside];
   const nested: string[] = [];
+  // Without a platform's names, the level of the class is a guess. A folder in it may then hold several students.
   const isGuessed = !isExport(entries);
   for (const entry of entries) {
     if (entry.name === GRADESCOPE_METADATA) continue;
@@ -103,7 +108,7 @@ export async function findSubmissions(
     const upload =
       owner !== undefined
         ? uploadOf(entry, owner)
-        : describe(entry, { metadata, names, blackboard });
+        : identifyUpload(entry, { metadata, names, blackboard });
     if (upload === null) {
       ignored.push(entry.name);
       continue;
@@ -233,8 +238,11 @@ interface Upload {
   readonly part: Part;
 }
 
-/** Returns `null` if a file or folder is not a submission. */
-function describe(entry: ClassEntry, { metadata, names, blackboard }: ExportFacts): Upload | null {
+/** Tells who handed in a file or folder, from its name or Gradescope's metadata; `null` if it is no submission. */
+function identifyUpload(
+  entry: ClassEntry,
+  { metadata, names, blackboard }: ExportFacts,
+): Upload | null {
   const { name, isFolder } = entry;
   if (isIgnored(name)) return null;
   const exported = names.get(name);
@@ -251,10 +259,11 @@ function describe(entry: ClassEntry, { metadata, names, blackboard }: ExportFact
   const number = first?.student ?? first?.email ?? name;
   const id = first === undefined ? nameOf(entry) : `${namesOf(people)}_${number}`;
   const part = { entry, file: isFolder ? '' : name, submitted, isLate: null };
-  // Namesakes can share a placeholder as their student number.
+  // The owner includes the emails, because two students can have the same name, and a placeholder as their number.
   return { owner: [id, ...people.map(({ email }) => email)].join('/'), name: id, people, part };
 }
 
+/** Returns the upload for a file whose owner is on a list in the export. */
 function uploadOf(entry: ClassEntry, { person, submitted, file }: FileOwner): Upload {
   const { name = '', login = person.email ?? person.student ?? name } = person;
   const part = { entry, file, submitted, isLate: null };

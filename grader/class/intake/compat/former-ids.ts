@@ -1,6 +1,7 @@
 /**
- * Release 0.3.2 kept only one of Brightspace's two numbers in the id of a submission. A regrade also looks for that id, so
- * that a new upload replaces the stored one.
+ * Brightspace gives a submission two numbers, as in the id `Ada Lovelace_39451-12345`. Release 0.3.2 kept only the
+ * second one: `Ada Lovelace_12345`. A regrade also looks for that former id, so that a new upload replaces the stored
+ * one.
  */
 import type { Attempt, ClassSubmission } from '../submissions.ts';
 
@@ -10,7 +11,8 @@ export function allIds(
   earlier: readonly ClassSubmission[],
 ): readonly string[] {
   const former = id.replace(/_\d+-(\d+)$/, '_$1');
-  // Namesakes had the same id, so only the time tells whose grade it is. That version stored unknown months as 00.
+  // Two students with the same name had the same former id, so only the time of the upload tells whose grade it is. The
+  // month is not compared, because that release stored 00 for a month that it could not read.
   const withoutMonth = ({ submitted }: Attempt): string => `${submitted}`.replace(/-\d\d-/, '');
   const [old] = earlier.find((one) => one.id === former)?.attempts ?? [];
   const isOwn =
