@@ -1,4 +1,7 @@
-/** Reads the results of a class without the details that no summary shows. Equal grades then share their memory. */
+/**
+ * Reads the results of a class for its summaries, with little memory. Details that no summary shows, such as seeds and
+ * counts of messages, are set to fixed values. Many grades of scenarios are then equal, and share one object.
+ */
 import type { ScenarioGrade } from '../../run/points.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
 import type { ResultsDirectory, StoredSubmission } from '../directory.ts';
@@ -30,7 +33,10 @@ function briefGrade({ ownFailure: _, ...grade }: ScenarioGrade): ScenarioGrade {
   return { ...grade, ...NO_COUNTS, failedSeeds: [], failure, violation };
 }
 
-/** A run without events stays whole, because its text says why a submission cannot run. */
+/**
+ * Removes the details of a failed run, but keeps the fact that it had events. A run without events stays whole, because
+ * its text says why the submission cannot run.
+ */
 function briefRun(run: RunVerdict | null): RunVerdict | null {
   if (run === null || run.events === 0) return run;
   return { ...run, ...NO_COUNTS, seed: 0, text: '', server: null, tries: 1, events: 1 };

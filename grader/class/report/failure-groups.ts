@@ -37,6 +37,7 @@ export function failureGroups(all: readonly StoredSubmission[]): readonly Failur
 }
 
 function groupsOf(lab: LabGrade['id'], all: readonly StoredSubmission[]): readonly FailureGroup[] {
+  // First, collects the submissions that fail for each reason.
   const reasons = new Map<string, GrowingReason>();
   for (const { id, results } of all) {
     const scenarios = results.labs.filter((one) => one.id === lab).flatMap((one) => one.scenarios);
@@ -59,6 +60,7 @@ function groupsOf(lab: LabGrade['id'], all: readonly StoredSubmission[]): readon
       reason.members.add(id);
     }
   }
+  // Then, joins the reasons that have the same submissions. Within a group, reasons with the same name become one.
   const groups = new Map<
     string,
     Omit<FailureGroup, 'reasons'> & { readonly reasons: GrowingReason[] }

@@ -148,10 +148,11 @@ function Cell({ submission, grade }: VerdictCellProps) {
   );
 }
 
+/** Returns the letter and the color of a scenario that was not passed. `KEY` explains them. */
 function cellOf(grade: ScenarioGrade): readonly [letter: string, color: Color] {
   const { verdict, passed, excused = 0, failure, violation } = grade;
   if (keepsPoints(grade)) return ['h', 'habit'];
-  // A wrong TLA+ formula has no events, and loses no data.
+  // `U` marks an unsafe run. A violation without events comes from a wrong TLA+ formula, which loses no data.
   if (violation?.events && isSafetyRule(violation.rule)) return ['U', 'fail'];
   const [letter, color] = CELLS[isNotPlayed(failure) ? 'not judged' : verdict];
   return [letter, passed + excused > 0 && color === 'fail' ? 'part' : color];

@@ -13,7 +13,7 @@ import { findPerson, isSamePerson } from '../intake/people.ts';
 /** The page with all failures of a submission, in its folder. */
 export const FAILURES_PAGE = 'failures.html';
 
-/** The remark for a student whose match is `contested`. */
+/** The remark for a student without a submission, who may be an author of a submission with unclear owners. */
 export const CONTESTED = 'may have handed in a submission that names two students';
 
 /** An earlier grading of the same class, used to show progress since then. */
@@ -39,7 +39,10 @@ export function earlierSubmission(
 /** The first person of each submission, by grading. */
 const firstPeople = new WeakMap<readonly StoredSubmission[], readonly Person[]>();
 
-/** Returns the labs of the first submission. A dropped scenario is left out, because only those who fail it have it. */
+/**
+ * Returns the labs and scenarios that the report shows, taken from the first submission. It leaves out a scenario that
+ * the course has dropped. Such a scenario has 0 points, and only the submissions that fail it have it.
+ */
 export function labsOf(all: readonly StoredSubmission[]): readonly LabGrade[] {
   const isInAll = (id: string): boolean =>
     all.every(({ results }) =>
@@ -67,6 +70,7 @@ export function withDistinctNames(all: readonly StoredSubmission[]): readonly St
     const { name, login, email, student, canvas, moodle } = person;
     const namesakes = byName.get(name) ?? [];
     if (name === undefined || namesakes.length === 1) return person;
+    // If one student has two submissions, only their ids tell them apart.
     const isTwice = namesakes.filter((one) => isSamePerson(one, person)).length > 1;
     const label = isTwice ? id : (login ?? email ?? student ?? canvas ?? moodle ?? id);
     return { ...person, name: `${name} (${label})` };

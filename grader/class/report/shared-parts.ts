@@ -13,7 +13,10 @@ const GAP = 5;
 /** The maximum amount of code shown per submission, in characters. */
 const SHOWN_MAX = 500_000;
 
-/** Results of older kits have no line numbers, and neither has code that was found only in the bundle. */
+/**
+ * True if no fingerprint has line numbers, so that nothing can be marked. Older kits stored none, and code that was
+ * found only in the bundle has none.
+ */
 export function isWithoutLines({ fingerprints }: ComparedCode): boolean {
   return fingerprints.every(({ lines }) => lines.length === 0);
 }
@@ -36,6 +39,7 @@ interface SharedPart {
   readonly same: number;
 }
 
+/** Returns one half of the page: the files of `one`, with the parts that `other` also has. */
 export function sideOf(one: ComparedCode, other: ComparedCode, at: Side['at']): Side {
   const shared = sharedLines(one, other);
   const texts = one.texts.map((text) => {
@@ -61,20 +65,22 @@ function sharedLines(one: ComparedCode, other: ComparedCode): ReadonlyMap<number
   return shared;
 }
 
+/** Joins shared lines into parts. A line continues a part if it is near the part's end in both submissions. */
 function partsOf(
   lines: readonly number[],
   shared: ReadonlyMap<number, number>,
 ): readonly SharedPart[] {
   const parts: SharedPart[] = [];
-  let before = 0;
+  let previousSame = 0;
   for (const line of lines) {
     const same = shared.get(line);
     if (same === undefined) continue;
     const last = parts.at(-1);
-    const isNear = last !== undefined && line - last.to <= GAP && Math.abs(same - before) <= GAP;
+    const isNear =
+      last !== undefined && line - last.to <= GAP && Math.abs(same - previousSame) <= GAP;
     if (isNear) parts[parts.length - 1] = { ...last, to: line };
     else parts.push({ from: line, to: line, same });
-    before = same;
+    previousSame = same;
   }
   return parts;
 }
