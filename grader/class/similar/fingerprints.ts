@@ -1,7 +1,8 @@
 /**
  * Fingerprints of submissions, which reveal copying even if names, comments and layout were changed.
  *
- * The fingerprints are hashes of runs, which here are sequences of syntax nodes, or of tokens in Go. Only the
+ * In this file, a "run" is a short sequence of consecutive syntax nodes, or of tokens in Go. It has nothing to do
+ * with a run of a scenario. Each position in the code begins a run, and each run has a hash. As a fingerprint, only the
  * smallest of every ten consecutive hashes is kept ("winnowing": Schleimer, Wilkerson, Aiken, 2003). This leaves few
  * enough to store, and two submissions that share 35 nodes in a row always share a fingerprint.
  */
@@ -34,7 +35,7 @@ export async function fingerprintsOf(
   skeleton: ReadonlySet<string>,
   options: BundleOptions = {},
 ): Promise<readonly CodeFingerprint[]> {
-  return chosenFrom(await runsIn(folder, await textsIn(folder), options), skeleton);
+  return winnow(await runsIn(folder, await textsIn(folder), options), skeleton);
 }
 
 /**
@@ -54,7 +55,7 @@ export async function fingerprintsOfKnown(
       ...[script, `export default ${code}`].map((text) => ({ path: main, text, linesBefore: 0 })),
     );
   }
-  return chosenFrom(await runsOf([...files, ...whole]), skeleton).map(({ hash }) => hash);
+  return winnow(await runsOf([...files, ...whole]), skeleton).map(({ hash }) => hash);
 }
 
 /** The code of one of the kit's Rafts. A submission needs no such filter: it holds only the files that it imports. */
@@ -62,7 +63,8 @@ async function withoutTests(folder: string): Promise<readonly CodeText[]> {
   return (await textsIn(folder)).filter(({ path }) => !isTest(path));
 }
 
-function chosenFrom(
+/** Winnows the runs of each file: drops those of the skeleton, and keeps the smallest hash of each window. */
+function winnow(
   files: readonly (readonly SyntaxRun[])[],
   skeleton: ReadonlySet<string>,
 ): readonly CodeFingerprint[] {
@@ -86,8 +88,8 @@ function chosenFrom(
 }
 
 /**
- * Returns the runs of each file, and those of each bundle. A file can be written so that only the bundler can parse it,
- * but the bundle is the code that is graded. Its runs have no lines.
+ * Returns the runs of each file, and those of each bundle. The bundle counts too, because a student could hide copied
+ * code in a file that the bundler can parse and `syntaxRuns` cannot. The runs of a bundle have no line numbers.
  *
  * @returns No runs if a bundle cannot be parsed. The report then names the submission.
  */

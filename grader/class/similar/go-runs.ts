@@ -1,4 +1,9 @@
-/** Recognizes copied Go after it was renamed or reformatted, by runs of its tokens. */
+/**
+ * Recognizes copied Go after it was renamed or reformatted.
+ *
+ * Each token gets a label. Keywords and operators keep their text, while a name or a literal becomes just its kind. So
+ * `term := 1` and `t := 2` have the same labels. A "run" is a sequence of consecutive labels, and its hash is compared.
+ */
 import { type GoToken, goTokens } from '../../grade/go/tokens.ts';
 import { hashedRuns, type SyntaxRun } from '../../sandbox/files/code-fingerprint.ts';
 
@@ -13,7 +18,7 @@ const FIXED: ReadonlySet<string> = new Set(
   ),
 );
 
-/** Layout decides whether these are written. */
+/** These tokens do not count, because they depend on where the lines break. */
 const SEPARATORS = [',', ';'];
 
 export function goRuns(source: string): readonly SyntaxRun[] {
@@ -33,7 +38,11 @@ export function goRuns(source: string): readonly SyntaxRun[] {
   }));
 }
 
-/** Returns the tokens of which runs consist. It keeps these names in addition to Go's own. */
+/**
+ * Returns the labels of a source text.
+ *
+ * @param names - Further names that keep their text, as the keywords do.
+ */
 export function goLabels(source: string, names: ReadonlySet<string>): readonly string[] {
   return goTokens(source)
     .filter(counts)

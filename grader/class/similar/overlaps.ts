@@ -1,8 +1,10 @@
 /**
- * Finds all pairs of sets that share a large part, without comparing every pair.
+ * Finds all pairs of sets that share a large part, without comparing every pair. Each set holds the fingerprints of one
+ * submission, and an index lists the sets that contain each fingerprint.
  *
- * An index lists the sets that contain each fingerprint. A set looks up only its rarer fingerprints, because the lists
- * of common ones hold most of the class ("prefix filtering": Chaudhuri, Ganti, Kaushik, 2006). The result is exact.
+ * Suppose a set must share 60 of its 100 fingerprints. It skips its 45 most common ones, because their lists hold most
+ * of the class, and looks up the other 55. A similar set must be in at least 15 of those lists. Only such candidates
+ * are compared in full, so the result is exact ("prefix filtering": Chaudhuri, Ganti, Kaushik, 2006).
  */
 
 export interface Overlap {
@@ -13,12 +15,13 @@ export interface Overlap {
   readonly percent: number;
 }
 
-/** The share of the required fingerprints that a set does not look up. A larger share gives more candidates. */
+/** The number of fingerprints to skip, as a part of the number that must be shared. More gives more candidates. */
 const SKIPPED = 0.75;
 
 /** Yields each pair that shares at least `percentMin` percent. Each set must be sorted, see `packed`. */
 export function* overlaps(sets: readonly Uint32Array[], percentMin: number): Generator<Overlap> {
   const index = indexOf(sets);
+  // For each other set, the number of looked-up fingerprints that it has. The counts are reset after each set.
   const hits = new Uint32Array(sets.length);
   for (const [at, set] of sets.entries()) {
     const required = Math.ceil((percentMin * set.length) / 100);
@@ -37,8 +40,9 @@ export function* overlaps(sets: readonly Uint32Array[], percentMin: number): Gen
       const isCandidate = (hits[other] ?? 0) + skipped.length >= required;
       hits[other] = 0;
       const larger = sets[other] ?? set;
-      // The smaller set of a pair finds it.
-      if (!isCandidate || (larger.length - set.length || other - at) <= 0) continue;
+      // Each pair is reported once: by its smaller set, or by the first of two sets of the same size.
+      const isReporter = set.length === larger.length ? at < other : set.length < larger.length;
+      if (!isCandidate || !isReporter) continue;
       const percent = Math.floor((100 * sharedBy(set, larger)) / set.length);
       if (percent < percentMin) continue;
       yield { first: Math.min(at, other), second: Math.max(at, other), percent };
@@ -67,7 +71,8 @@ function indexOf(sets: readonly Uint32Array[]): { setsWith(print: number): Uint3
     filled += set.length;
   }
   prints.sort();
-  // `owners[at]` is a set that contains `prints[at]`.
+  // `prints` has each fingerprint once for each set that contains it, and `owners[at]` is the set of `prints[at]`.
+  // `counts` has the number of these sets, at the first position of each fingerprint.
   const owners = new Uint32Array(prints.length);
   const counts = new Uint32Array(prints.length);
   for (const [owner, set] of sets.entries()) {

@@ -42,6 +42,7 @@ export function similarGroups<One extends Fingerprinted>(
     groupOf.get(member) ?? { members: [member], pairs: [], rest: 0 };
   for (const pair of similarPairs(all)) {
     const [group, other] = [groupWith(pair.one), groupWith(pair.other)];
+    // A similar pair joins the groups of its two submissions.
     if (group !== other) {
       group.members.push(...other.members);
       group.pairs.push(...other.pairs);
@@ -49,7 +50,9 @@ export function similarGroups<One extends Fingerprinted>(
       for (const member of [pair.one, ...other.members]) groupOf.set(member, group);
     }
     group.pairs.push(pair);
-    group.rest += group.pairs.sort(bySimilarity).splice(PAIRS_LISTED).length;
+    group.pairs.sort(bySimilarity);
+    const unlisted = group.pairs.splice(PAIRS_LISTED);
+    group.rest += unlisted.length;
   }
   const groups = [...new Set(groupOf.values())];
   for (const { members } of groups) members.sort(byId);
@@ -90,8 +93,8 @@ function* similarPairs<One extends Fingerprinted>(
 }
 
 /**
- * Returns each submission that resembles one from an earlier class, paired with its closest match. Students may reuse
- * their own earlier code.
+ * Returns each submission that resembles one from an earlier class, paired with its closest match. A pair with the same
+ * author does not count, because students who repeat the course may reuse their own code.
  */
 export function copiesOfEarlier<One extends Authored>(
   all: readonly One[],
