@@ -1,4 +1,7 @@
-/** Looks for the work in every submission of a class, builds it, and loads it in the sandbox. Gives no points. */
+/**
+ * Checks a class before it is graded: finds the work in every submission, builds it, and loads it in the sandbox. It
+ * gives no points, but shows the instructor early who would get none.
+ */
 import { posix } from 'node:path';
 import type { Programs } from '../grade/build.ts';
 import { PlayedCode } from '../grade/played-code.ts';
@@ -57,6 +60,7 @@ export async function checkClass(check: ClassCheck): Promise<number> {
     let done = 0;
     const checked = await queue.all(batches, async (batch) => {
       const results = await checkBatch(batch, opener);
+      // Prints the progress once for every hundred submissions.
       const hundreds = Math.floor(done / 100);
       done += batch.length;
       if (Math.floor(done / 100) > hundreds)
@@ -84,13 +88,13 @@ export async function checkClass(check: ClassCheck): Promise<number> {
 interface CheckedSubmission {
   readonly id: string;
   readonly line: string;
-  /** See `SubmissionRecord`. */
+  /** A few words on why the grader found no Raft, or `null`. */
   readonly unreadable: string | null;
   /** The main files that were found, but cannot be built or loaded. */
   readonly broken: readonly string[];
   /** The labs that cannot be played for another reason, each as `lab 3A, because kv.ts is missing`. */
   readonly lostLabs: readonly string[];
-  /** See `FoundRaft`. */
+  /** True if the last upload has no Raft, so that an earlier one counts. */
   readonly hasSkippedUpload?: boolean;
 }
 
@@ -115,6 +119,7 @@ function lostLabLines(all: readonly CheckedSubmission[]): readonly string[] {
   });
 }
 
+/** Checks several submissions in turn. They share a desk, which is one reader process with its temporary folder. */
 function checkBatch(
   batch: readonly ClassSubmission[],
   opener: OpeningOptions,
@@ -132,6 +137,7 @@ function checkBatch(
   });
 }
 
+/** Checks the last attempt of a submission. Its line names either the files that were found, or their problems. */
 function checkOne(
   { id, attempts }: ClassSubmission,
   opener: OpeningOptions,
@@ -140,6 +146,7 @@ function checkOne(
     const { folder, code, notes, problem, hasSkippedUpload } = open;
     const { labs = [] } = opener;
     const has = (file: string): boolean => code.has(file);
+    // A part, such as the service, has another file in each language: `kv.ts` or `kv/kv.go`.
     const nameOf = (part: string): string => formAmong(part, has).file;
     const parts = [RAFT_FILE, ...otherFilesOf(labs)].filter((name) => code.has(nameOf(name)));
     const errors = new Map<string, string>();
@@ -149,12 +156,12 @@ function checkOne(
       if (error !== null) errors.set(main, error);
     }
     const faults = [...(problem === null ? [] : [problem.message]), ...errors.values()];
-    const rest = parts.filter((name) => !errors.has(name)).map(nameOf);
-    const [first = '', ...others] = rest;
+    const gradable = parts.filter((name) => !errors.has(name)).map(nameOf);
+    const [first = '', ...others] = gradable;
     const sentences =
       faults.length === 0
         ? [`found ${[posix.join(folder, first), ...others].join(' and ')}.`, ...notes]
-        : [...faults, ...rest.map((name) => `(${name} is still graded.)`)];
+        : [...faults, ...gradable.map((name) => `(${name} is still graded.)`)];
     const line = sentences.join(' ');
     const lostLabs = labs.flatMap((lab) => {
       const file = nameOf(fileOf(lab));
@@ -166,7 +173,10 @@ function checkOne(
   });
 }
 
-/** Builds a file as a grading does. Only a worker can load it, so one plays the first scenario of the lab. */
+/**
+ * Returns the error with which a main file fails to build or to load, or `null` if there is none. Only a worker can
+ * load code, so a worker runs the first scenario of the lab. It does not matter whether that scenario passes.
+ */
 async function loadingError(
   { reader, path: folder }: OpenSubmission,
   main: MainFile,
@@ -184,6 +194,7 @@ async function loadingError(
   const { result } = await code
     .do({ kind: 'play', scenario: `${lab.id}.1`, seed: 1, checkDeterminism: false })
     .finally(() => code.close());
+  // An endless loop outside all handlers is in the code that runs while the file loads.
   const hangs = isKilled(result) && result.verdict === 'endless loop' && result.handler === null;
   return isUnloaded(result) || hangs ? result.text.replace(/\.?$/, '.') : null;
 }

@@ -47,7 +47,10 @@ export function compare(
   return { moved: moved + others.size, lines: lines.map(visible) };
 }
 
-/** A grade stays the same if only its scenarios change, for example under a cap. */
+/**
+ * Returns the points of each lab as a text to compare. Only these decide whether a grade has changed: under a cap, the
+ * points of a scenario can change while those of the lab stay the same.
+ */
 function labPoints({ results }: StoredSubmission): string {
   return results.labs.map(({ id, earned, points }) => `${id} ${earned}/${points}`).join();
 }
@@ -68,7 +71,10 @@ function changesOf(one: StoredSubmission, other: StoredSubmission, isSameKit: bo
   return [head, ...(problems.length > 0 ? problems : changes).map((line) => `  ${line}`)];
 }
 
-/** The hash of a submission covers the files that the kit has chosen. Another kit can choose other files. */
+/**
+ * Says whether the code or the kit differs between the gradings. The code is compared by a hash of the files that the
+ * kit chose to grade. So with another kit, another hash does not prove that the student changed anything.
+ */
 function causeOf(isSameCode: boolean, isSameKit: boolean): string {
   if (isSameKit) return isSameCode ? 'the same code' : 'the code has changed';
   return isSameCode
@@ -82,6 +88,7 @@ function problemOf(heading: string, { results }: StoredSubmission): readonly str
   return reason === '' ? [] : [`${heading}: ${reason}`];
 }
 
+/** Returns a line for each scenario whose points differ, and a line each if the deduction or the cap differs. */
 function changesOfLab(one: LabGrade | undefined, other: LabGrade | undefined): string[] {
   if (one === undefined || other === undefined) {
     return [`lab ${(one ?? other)?.id} was graded only ${one === undefined ? 'now' : 'before'}`];
@@ -100,13 +107,15 @@ function changesOfLab(one: LabGrade | undefined, other: LabGrade | undefined): s
   ];
 }
 
+/** Returns a line if the points of a scenario differ between the gradings. */
 function changeOf(
   id: string,
   one: ScenarioGrade | undefined,
   other: ScenarioGrade | undefined,
 ): string[] {
   const either = other ?? one;
-  // A dropped scenario can be played both times. It is in a grade only if it fails.
+  // A scenario that the course has dropped has 0 points, and is in a grade only if it fails. So it may have run in both
+  // gradings, although only one has it.
   if ((one === undefined || other === undefined) && either?.points !== 0) {
     return [`${id} was run only ${one === undefined ? 'now' : 'before'}`];
   }

@@ -1,4 +1,7 @@
-/** The parts of a stored feedback text, which a gradebook arranges anew. */
+/**
+ * Writes and recognizes parts of a feedback text, such as `student.txt`. The gradebook later takes these parts from the
+ * stored text, and puts them into the feedback with the final grade.
+ */
 import type { LabGrade, ScenarioGrade } from '../run/points.ts';
 import { failuresOf } from '../run/report/failures.ts';
 import { plainly } from '../run/report/visible.ts';
@@ -10,7 +13,7 @@ export function noteLine(note: string): string {
   return plainly(`${NOTE_LABEL}${note}`);
 }
 
-/** Returns a line for each failed scenario, because only a few are described. */
+/** Lists every failed scenario with its failed seeds, for the staff. The text above the list describes only a few. */
 export function seedLines(labs: readonly LabGrade[]): string[] {
   const failures = failuresOf(labs.flatMap(({ scenarios }) => scenarios));
   if (failures.length === 0) return [];

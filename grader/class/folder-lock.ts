@@ -3,6 +3,9 @@
  *
  * A command writes a claim, which is a file with a name of its own, and then reads all other claims. It owns the folder
  * if none of them belongs to a running command. Of two commands, at least the later one sees the other's claim.
+ *
+ * A killed command leaves its claim behind. On the same machine, the process id shows that the command is gone. For
+ * other machines, a running command rewrites its claim every second, as a heartbeat.
  */
 import { randomInt, randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, readlinkSync, rmSync, writeFileSync } from 'node:fs';
@@ -27,10 +30,10 @@ const TRIES = 5;
 
 interface FolderClaim {
   readonly host: string;
-  /** The same for processes that share their ids. Containers and restarts give one host several of these. */
+  /** Identifies the system within which `pid` is unique. Each container and each restart of a host is another one. */
   readonly system: string;
   readonly pid: number;
-  /** See `startOf`. */
+  /** The start time of the process, see `startOf`. */
   readonly start: string | null;
   /** Absent while the command reads the other claims. */
   readonly isOwner?: true;
@@ -79,7 +82,8 @@ async function claimAt(file: string): Promise<{ confirm(): void; withdraw(): voi
   let renewals = 0;
   const text = (): string => JSON.stringify({ ...claim, renewals: renewals++ });
   writeFileSync(file, text());
-  // `r+` does not bring back a claim that another command has removed. The text never gets shorter.
+  // The flag `r+` never creates the file, so a claim stays gone if another command has removed it. It does not truncate
+  // the file either, which is safe because the text never gets shorter.
   const renew = (): void => void orNull(() => writeFileSync(file, text(), { flag: 'r+' }));
   const timer = setInterval(renew, RENEWAL_MS).unref();
   return {
@@ -98,7 +102,8 @@ async function claimAt(file: string): Promise<{ confirm(): void; withdraw(): voi
 async function rivalOf(folder: string, own: string): Promise<Partial<FolderClaim> | null> {
   const names = (await readdir(folder)).filter((name) => name.startsWith(CLAIM));
   for (const file of names.map((name) => join(folder, name)).filter((one) => one !== own)) {
-    if (isRunning(claimIn(file)) ?? (await changes(file))) return claimIn(file);
+    const isAlive = isRunning(claimIn(file)) ?? (await isRenewed(file));
+    if (isAlive) return claimIn(file);
     rmSync(file, { force: true });
   }
   return null;
@@ -108,7 +113,7 @@ function claimIn(file: string): Partial<FolderClaim> {
   return orNull(() => JSON.parse(readFileSync(file, 'utf8'))) ?? {};
 }
 
-/** `null` if this system cannot tell. */
+/** True if the process that wrote a claim still runs. Returns `null` if this system cannot tell. */
 function isRunning({ system, pid, start }: Partial<FolderClaim>): boolean | null {
   if (system !== thisSystem() || pid === undefined) return null;
   const now = startOf(pid);
@@ -122,8 +127,8 @@ function isRunning({ system, pid, start }: Partial<FolderClaim>): boolean | null
   return null;
 }
 
-/** Watches the content of a file, because a network disk caches its times. */
-async function changes(file: string): Promise<boolean> {
+/** True if a claim is rewritten within `SILENCE_MS`. Compares its content, because a network disk caches file times. */
+async function isRenewed(file: string): Promise<boolean> {
   const first = readOrNull(file);
   for (let waited = 0; waited < SILENCE_MS && first !== null; waited += 100) {
     await wait(100);
@@ -141,6 +146,7 @@ function thisSystem(): string {
 /** The start time of a process on Linux, which tells it from a later one with the same id; otherwise `null`. */
 function startOf(pid: number): string | null {
   const fields = readOrNull(`/proc/${pid}/stat`)?.split(') ').at(-1)?.split(' ');
+  // After the program's name, field 0 is the state, and field 19 the start time. A zombie (`Z`) has ended.
   return fields?.[0] === 'Z' ? 'ended' : (fields?.[19] ?? null);
 }
 

@@ -1,4 +1,10 @@
-/** Grades a class. Each submission is graded separately and stored immediately. */
+/**
+ * Grades a class. Each submission is graded separately and stored immediately.
+ *
+ * The same code serves two special cases. A resumed grading continues in its own results folder, and skips the
+ * submissions that have a grade there. A regrade fills a new folder from a new export and from an earlier grading: it
+ * copies the grades that still hold, and grades the rest.
+ */
 
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -49,7 +55,7 @@ export interface ClassGrading extends GradingSettings, ClassSource {
   readonly reference: readonly string[];
   /** An earlier grading whose unchanged grades are reused. */
   readonly earlier: EarlierGrading | null;
-  /** See `OtherGradings`. */
+  /** The results of earlier classes, to find copies of their code. */
   readonly earlierClasses: readonly ResultsDirectory[];
   /** The number of processes. */
   readonly jobs: number;
@@ -82,16 +88,18 @@ export interface ClassOutcome {
   readonly remarks: readonly string[];
 }
 
+/** Finds the submissions, locks the results folder, and grades into it. */
 export async function gradeClass(grading: ClassGrading): Promise<ClassOutcome> {
   const { folder, out } = grading;
   if (isInside(resolve(folder), resolve(out))) {
     throw new ClassError(`${out} is inside ${folder}; name a folder outside the submissions`);
   }
   const { earlier } = grading;
-  const kept = earlier === null || earlier.isWholeClass ? [] : await submissionsOf(earlier.from);
+  const fromEarlier =
+    earlier === null || earlier.isWholeClass ? [] : await submissionsOf(earlier.from);
   const isContinued = grading.resume && existsSync(join(out, UNGRADED));
-  const begun = isContinued ? await ungradedWork(await ResultsDirectory.open(out)) : [];
-  const found = await findCohort(grading, kept, begun).catch(blameMachine);
+  const leftUngraded = isContinued ? await ungradedWork(await ResultsDirectory.open(out)) : [];
+  const found = await findCohort(grading, fromEarlier, leftUngraded).catch(blameMachine);
   try {
     return await owning(out, (checkOwner) => gradeCohort(grading, found, checkOwner));
   } finally {
@@ -99,6 +107,7 @@ export async function gradeClass(grading: ClassGrading): Promise<ClassOutcome> {
   }
 }
 
+/** Opens the results folder, gives each submission a reused or a new grade, and writes the summaries. */
 async function gradeCohort(
   grading: ClassGrading,
   found: Cohort,
@@ -120,7 +129,7 @@ async function gradeCohort(
     reference: new Set(grading.reference),
   };
   const directory = await ResultsDirectory.begin(out, manifest, { ...grading, checkOwner });
-  // Windows and macOS ignore case in names, unless a disk is set up otherwise.
+  // The file is called `manifest.json`, so this name exists only on a disk that ignores case.
   if (existsSync(join(out, 'MANIFEST.JSON'))) refuseCaseTwins(submissions, out);
   // `--resume` needs these folders if this grading is interrupted.
   await rememberEarlierClasses(directory, grading.earlierClasses);
@@ -133,22 +142,26 @@ async function gradeCohort(
     opener,
   );
   const ungraded = submissions.filter(({ id }) => !done.has(id));
-  // An interruption must leave these on record, and no table that lacks them.
+  // Prepares for an interruption: records who still waits, and removes grades.csv, which marks a finished grading.
   await writeUngraded(directory, ungraded.map(asUngraded));
   if (ungraded.length > 0) await directory.removeSummary('grades.csv');
   await removeAbsent(directory, submissions);
-  const missing = ungraded.filter(({ isUngraded }) => !isUngraded);
+  // `isUngraded` marks work that an earlier call left ungraded, and whose files this export lacks.
+  const gradable = ungraded.filter(({ isUngraded }) => !isUngraded);
   const before = submissions.length - ungraded.length;
   const total = submissions.length;
   if (before > 0) print(`Already graded: ${before} of ${total}.`);
-  const isMixed = earlier !== null && earlier.from.manifest.privateHash !== manifest.privateHash;
-  if (isMixed)
+  const privateDiffers =
+    earlier !== null && earlier.from.manifest.privateHash !== manifest.privateHash;
+  if (privateDiffers)
     print(
       `The private scenarios differ from those of ${earlier.from.path}, so no grade is reused.`,
     );
   const waiting =
-    earlier === null || isMixed ? missing : await reuseGrades(earlier, directory, missing, opener);
-  const reused = missing.length - waiting.length;
+    earlier === null || privateDiffers
+      ? gradable
+      : await reuseGrades(earlier, directory, gradable, opener);
+  const reused = gradable.length - waiting.length;
   if (reused > 0) {
     print(`Reused the unchanged grades of ${earlier?.from.path}: ${reused} of ${total}.`);
   }
@@ -170,6 +183,7 @@ async function gradeCohort(
   };
 }
 
+/** Returns the folders of released solutions: those given, or else those of the resumed or of the earlier grading. */
 async function baseOf({ base, resume, out, earlier }: ClassGrading): Promise<readonly string[]> {
   if (base !== undefined) return base;
   const begun = resume ? await rememberedBase([out]) : [];
@@ -225,40 +239,52 @@ async function refuseChanged(
 
 /** Copies the grades that can be reused. Returns the other submissions. */
 async function reuseGrades(
-  { from, only }: EarlierGrading,
+  earlier: EarlierGrading,
   directory: ResultsDirectory,
   submissions: readonly ClassSubmission[],
   opener: OpeningOptions,
 ): Promise<readonly ClassSubmission[]> {
+  const { from } = earlier;
   const known = new Set(await from.ids());
   const waiting: ClassSubmission[] = [];
   for (const submission of submissions) {
-    const { id, isEarlier = false } = submission;
-    const stored = known.has(id) ? await from.withAttempts(await from.read(id)) : null;
-    const isReusable =
-      stored !== null &&
-      (isEarlier || hasAllAttempts(stored, submission.attempts.length)) &&
-      (isEarlier ||
-        stored.hash ===
-          (await hashOf(submission, { ...opener, hasOldHash: stored.isOld === true }))) &&
-      (only === 'latest' ||
-        [stored, ...(stored.otherAttempts ?? [])].every(
-          ({ results }) => results.earned === results.points,
-        ) ||
-        (isEarlier && !from.hasCode(id)));
-    if (isReusable) await directory.store(id, updated(await from.filesOf(id), submission));
+    const { id } = submission;
+    const isReusable = known.has(id) && (await canReuse(earlier, submission, opener));
+    if (isReusable) await directory.store(id, updateRecord(await from.filesOf(id), submission));
     else waiting.push(submission);
   }
   return waiting;
+}
+
+/** True if the earlier grade of a submission still holds. With `--only failed`, it must also have all points. */
+async function canReuse(
+  { from, only }: EarlierGrading,
+  submission: ClassSubmission,
+  opener: OpeningOptions,
+): Promise<boolean> {
+  const { id, isEarlier = false } = submission;
+  const stored = await from.withAttempts(await from.read(id));
+  // A submission from the new export must have the same code as the graded one.
+  if (!isEarlier) {
+    if (!hasAllAttempts(stored, submission.attempts.length)) return false;
+    const hash = await hashOf(submission, { ...opener, hasOldHash: stored.isOld === true });
+    if (hash !== stored.hash) return false;
+  }
+  if (only === 'latest') return true;
+  const attempts = [stored, ...(stored.otherAttempts ?? [])];
+  if (attempts.every(({ results }) => results.earned === results.points)) return true;
+  // Without new files and without stored code, there is nothing to grade again.
+  return isEarlier && !from.hasCode(id);
 }
 
 /**
  * Updates the record of a reused grade, because the class list may have changed and the new export may know more. A
  * student who hands in the same code again keeps the earlier time.
  */
-function updated(files: SubmissionFiles, submission: ClassSubmission): SubmissionFiles {
+function updateRecord(files: SubmissionFiles, submission: ClassSubmission): SubmissionFiles {
   const { people, exported, match, attempts, canvasFile } = submission;
   const stored: SubmissionRecord = JSON.parse(`${files.get('submission.json')}`);
+  // The export's time and late mark apply only if its one attempt is the one that was graded.
   const attempt = attempts.length === 1 && !stored.hasSkippedUpload ? attempts[0] : undefined;
   const submitted = stored.submitted ?? attempt?.submitted ?? null;
   const isLate = attempt?.isLate === false ? false : (stored.isLate ?? attempt?.isLate ?? null);
@@ -280,6 +306,7 @@ async function gradeAll(
   const { now, print } = grading;
   const { known } = work;
   const size = Math.max(1, Math.min(grading.jobs, work.waiting.length));
+  // `size` submissions are graded at a time. If there are more processes than that, each submission gets several.
   const jobs = Math.max(1, Math.floor(grading.jobs / size));
   const begun = now();
   const faults: string[] = [];
@@ -297,7 +324,7 @@ async function gradeAll(
       }
       // Stop if the installation fails, because every other submission would fail too.
       if (error instanceof InstallationError) throw error;
-      // The fix changes the scenario, and then everybody must be graded again.
+      // Stop if a private scenario has a bug: after its fix, everybody must be graded again.
       if (error instanceof PrivateScenarioError) throw error;
       if (error instanceof Error && isMachineFault(error)) throw error;
       faults.push(id);

@@ -45,17 +45,19 @@ export interface GradingSettings {
 
 /** Code that students can have without writing it. */
 export interface KnownCode {
-  /** See `skeletonFiles`. */
+  /** The checksums of the skeleton's files. */
   readonly files: ReadonlySet<string>;
-  /** See `skeletonRuns`. */
+  /** The hashes of all short sequences of syntax in the skeleton and in released solutions, see `skeletonRuns`. */
   readonly runs: ReadonlySet<string>;
-  /** See `fingerprintsOfKnown`. */
+  /** The fingerprints of the reference. */
   readonly reference: ReadonlySet<string>;
 }
 
 /**
- * Grades and stores one submission, and returns one line about the result. If there are several attempts, the one with
- * the most points comes first, and in a tie the later one. The gradebook chooses again, because it knows the penalty.
+ * Grades and stores one submission, and returns one line about the result.
+ *
+ * If there are several attempts, each is graded. The one with the most points is stored as the submission's grade, and
+ * in a tie the later one. The others go into `attempts/`, because the gradebook chooses again after late penalties.
  */
 export async function gradeOne(
   settings: GradingSettings,
@@ -84,6 +86,7 @@ export async function gradeOne(
   );
   const hash = graded.map((attempt) => attempt.hash).join('-');
   const owners = { people, exported, match, ...(canvasFile && { version: 3, canvasFile }) };
+  // Each attempt gets a submission.json. Only that of the best one has the owners, and the hash of all attempts.
   const files = graded.flatMap((attempt, at) => {
     const { grade: _, files: own, ...facts } = attempt;
     const place = graded.length > 1 && { attempt: at + 1, attempts: graded.length };
@@ -96,7 +99,10 @@ export async function gradeOne(
   return summary(best.grade);
 }
 
-/** Moves the grade, the code and the texts of an attempt into a folder. The staff's commands follow the code. */
+/**
+ * Moves the grade, the code and the texts of an attempt into a subfolder, and drops its other files. The replay
+ * commands in staff.txt get the new path of the code.
+ */
 function asOtherAttempt(files: SubmissionFiles, folder: string): [string, string | Buffer][] {
   return [...files]
     .filter(([name]) => /^(code\/|\w+\.(json|txt)$)/.test(name))
@@ -125,6 +131,7 @@ async function gradeAttempt(
   const { labs, programs, seedChoice, sandbox, traces, courseFile } = settings;
   const { id, open, jobs, known } = one;
   const { path: folder, reader, hash, problem, code, hasUnusedFiles } = open;
+  // If the reader gave up, the machine may be at fault. This throws unless a new reader can compile the test Raft.
   if (problem?.reason === TOO_MUCH) await bundleTestRaft(settings);
   const session = await Session.open({
     folder,

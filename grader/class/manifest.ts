@@ -97,13 +97,13 @@ export function manifestOf(
   });
 }
 
-/** Sets the lowest version that has the manifest's fields. */
+/** Adds the version of the format. It is the lowest one that has all these fields, so that older kits can read it. */
 export function versioned(fields: Omit<Manifest, 'version'>): Manifest {
   const version = fields.course === undefined && fields.privateHash === undefined ? 1 : 2;
   return { version, ...fields };
 }
 
-/** A lab, or its grade with the `scoring` of the course. */
+/** The fields of a lab that decide its points. They come from a `Lab`, or from a lab's grade and the course file. */
 export type ScoredLab = Pick<Lab, 'id' | 'title' | 'scoring'> & {
   readonly scenarios: readonly Pick<Scenario, 'id' | 'points' | 'isDropped'>[];
 };
@@ -155,7 +155,10 @@ export function otherKitOf({ kitHash, regrade }: Manifest): string | null {
   return regrade === null || regrade.kitHash === kitHash ? null : regrade.kitHash;
 }
 
-/** The `regrade` of a grading that reuses these results. A second regrade still names the kit before an upgrade. */
+/**
+ * Returns the field `regrade` for a grading that reuses the grades in `from`. If `from` has itself reused grades of
+ * another kit, the field names that kit, because those grades may be reused once more.
+ */
 export function regradeOf(from: Manifest, only: Only): Manifest['regrade'] {
   return { only, kitHash: otherKitOf(from) ?? from.kitHash };
 }
@@ -175,7 +178,10 @@ export function differences(one: Manifest, other: Manifest): readonly string[] {
   });
 }
 
-/** Values in arrays are compared but not printed, because they are hashes or long. */
+/**
+ * Returns the settings by their names in messages. A hash or a long value is wrapped in an array, which tells
+ * `differences` to compare it without printing it.
+ */
 function settingsOf(manifest: Manifest): ReadonlyMap<string, unknown> {
   const { kit, kitHash, firstSeed, seeds, sandbox, labs, shard, regrade } = manifest;
   return new Map<string, unknown>([

@@ -45,6 +45,7 @@ export async function labsOf(from: ResultsDirectory, all: readonly Lab[]): Promi
   const [id] = await from.ids();
   const graded = id === undefined ? [] : (await from.read(id)).results.labs;
   return all.flatMap((lab) => {
+    // The lab was graded whole if the earlier grade has its total points. Adding tenths avoids rounding errors.
     const points = lab.scenarios.reduce((sum, one) => sum + Math.round(10 * one.points), 0) / 10;
     if (graded.some((one) => one.id === lab.id && one.points === points)) return [lab];
     const ids = from.manifest.labs.flatMap(({ scenarios }) => scenarios);
@@ -53,23 +54,27 @@ export async function labsOf(from: ResultsDirectory, all: readonly Lab[]): Promi
   });
 }
 
-/** Returns the class list of an earlier grading; `null` if it had none. */
+/**
+ * Rebuilds the class list of an earlier grading from the people of its submissions, because the list itself is not
+ * stored. Returns `null` if that grading had no list.
+ */
 export async function classListOf(from: ResultsDirectory): Promise<readonly Person[] | null> {
   const all = await from.readAll();
   if (!hadClassList(from.manifest, all)) return null;
   const matched = [...all, ...(await readUngraded(from))].filter(({ match }) => match !== 'none');
   const listed = matched.flatMap(({ people }) => people);
   const index = new PeopleIndex(listed);
-  // An export's record of a partner was not on the list if it names two others.
+  // A submission also keeps the export's record of a partner who matched several students on the list. Such a record
+  // was never on the list, so it is left out.
+  const namesSeveral = (person: Person): boolean => {
+    const others = index.near(person).filter((one) => one !== person);
+    return identifiedBy(person, others).length >= 2;
+  };
   const people = matched.flatMap(({ people: own, exported = [] }) =>
-    own.filter(
-      (person) =>
-        !exported.some((one) => isDeepStrictEqual(one, person)) ||
-        identifiedBy(
-          person,
-          index.near(person).filter((one) => one !== person),
-        ).length < 2,
-    ),
+    own.filter((person) => {
+      const isFromExport = exported.some((one) => isDeepStrictEqual(one, person));
+      return !(isFromExport && namesSeveral(person));
+    }),
   );
   // A student with two submissions is listed only once.
   return [...new Map(people.map((person) => [JSON.stringify(person), person])).values()];

@@ -31,7 +31,12 @@ export interface OtherGradings {
   readonly earlierClasses?: readonly ResultsDirectory[];
 }
 
-/** @param hasGaps - See `hasUnknownGaps`. Such a folder gets no grades.csv, which would mark it as finished. */
+/**
+ * Writes grades.csv, report.html, the further pages of the heat map, and a page for each pair with similar code.
+ *
+ * @param hasGaps - True if the grading was interrupted, and did not record who still waits. Such a folder gets no
+ *   grades.csv, because that file would mark it as finished.
+ */
 export async function writeSummaries(
   directory: ResultsDirectory,
   { before: gradings = [], earlierClasses = [] }: OtherGradings = {},
@@ -116,9 +121,8 @@ function gradesCsv(
         return [id, ...known, '', '', ...labs.map(() => ''), 'not graded yet'];
       const { results } = row;
       const scores = results.labs.map((lab) => lab.earned);
-      const [remark = ''] = (unplayable(results) ?? (isCutShort(results) ? CUT_SHORT : '')).split(
-        '\n',
-      );
+      const problem = unplayable(results) ?? (isCutShort(results) ? CUT_SHORT : '');
+      const [remark = ''] = problem.split('\n');
       return [
         id,
         ...known,

@@ -1,4 +1,11 @@
-/** Reads the times of submissions. Platforms write them in the notation and language of the instructor. */
+/**
+ * Reads the times of submissions. Platforms write them in the notation and language of the instructor, such as `Nov 30,
+ * 2026 10:15 PM EST` or `30.11.2026 22:15 Uhr`.
+ *
+ * `partsOf` splits a text into a date, a time of day (the "clock") and a time zone. A date such as `01.12.2026` has
+ * several readings, one for each order of day, month and year. An ambiguous time is refused and never guessed, because
+ * it decides who is late.
+ */
 import { dueProblem, offsetIn, splitZone, timesOf, unknownZone } from '../grade/course/zones.ts';
 import { ClassError } from './class-error.ts';
 import { printable } from './intake/unreadable.ts';
@@ -36,9 +43,16 @@ const OFFSETS: ReadonlyMap<string, string> = new Map(
   ),
 );
 
-/** A zone follows a clock time or a whole date, so `30-11-2026` has none. An offset can have a name before or after it. */
+/**
+ * Matches the time zone at the end of a text: `Z`, `UTC`, `GMT`, an abbreviation such as `CET`, or an offset such as
+ * `+01:00`, `GMT+1` or `+0100 (CET)`. Months and weekdays such as `OCT` and `SAT` only look like abbreviations.
+ *
+ * The zone must follow a time of day or a whole date, so that the end of `30-11-2026` is not taken for an offset.
+ */
 const ZONE =
   /(?<=:\d\d[^-]*|\d{4}-\d\d-\d\d ?)((?<![A-Z])Z|UTC|GMT|\b(?!OCT|OKT|OTT|OUT|SET|SEPT|SAT)(?:[A-Z]{1,4}T|MES?Z|MSK)|(?<![A-Za-z])(?:UTC|GMT)? ?[+-]\d\d?(?::?\d\d)?)(?: [A-Z]{3,4}| \(.*\))?$/;
+
+/** A time of day such as `22:15`, `T22:15:00`, `10:15 p.m.` or `22:15 Uhr`. */
 const CLOCK = /T?(\d\d?:\d\d(?::[\d.]+)?)\s*(?:([ap])\.?\s?m\b|Uhr\b)?/i;
 
 /** A time of day such as `22.15` or `22h15`, after a date. */
@@ -58,17 +72,21 @@ export function readTime(text: string, zone?: string): number {
   const { zone: own, name } = partsOf(text);
   const clock = clockOf(text);
   const assumed = zone?.includes('/') ? offsetIn(zone, clock) : zone;
-  // CST is also China Standard Time.
+  // CST usually means -06:00. If the assumed zone is at +08:00, it means China Standard Time.
   const isChinese = own === 'CST' && /\+0?8/.test(assumed ?? '');
   const written = isChinese ? zone : (OFFSETS.get(own ?? '') ?? own);
   const used = written ?? name ?? zone ?? refuse(text, 'has no time zone');
-  // In the hour that occurs twice, the earlier time counts.
+  // A zone with a slash is a name such as `Europe/Berlin`. When its clocks go back, one hour occurs twice. The earlier
+  // time counts then.
   if (used.includes('/')) return Math.min(...timesOf(used, clock));
   const time = clock + Date.parse(`1970/1/1 00:00 ${used}`);
   return Number.isNaN(time) ? refuse(text, 'does not exist') : time;
 }
 
-/** Like `readTime`, but also refuses a time that its named zone skips or repeats, or that contradicts this zone. */
+/**
+ * Reads a due date, more strictly than `readTime`. If the text names a zone such as `Europe/Berlin`, it refuses a time
+ * that a change of the clocks skips or repeats, and an offset that the zone does not have at that time.
+ */
 export function readDue(text: string): number {
   const { zone, name } = partsOf(text);
   const time = readTime(text, name);
@@ -106,7 +124,7 @@ export function plainTime(text: string, order?: DateOrder): string {
   }
   if (day === undefined) refuse(text, `does not have the order ${order} of the other dates`);
   if (Number.isNaN(Date.parse(`${day} ${clock ?? '00:00'} Z`))) refuse(text, 'does not exist');
-  // A zone can follow a date without a time of day only in this notation.
+  // Writes `2026-11-30`, because `ZONE` finds a zone directly after a date only in this notation.
   const padded = day.replace(/\/(\d+)/g, (_, digits: string) => `-${digits.padStart(2, '0')}`);
   return [padded, clock, zone, name].filter(Boolean).join(' ');
 }
@@ -180,9 +198,14 @@ function ambiguityOf(date: string): string {
 /** The date, such as `2026/11/30`, for each order in which it exists. */
 type DateReadings = ReadonlyMap<DateOrder, string>;
 
-/** Reads the date of a time in every order. `Date.parse` would guess: it reads 01.12.2026 as January 12. */
+/**
+ * Returns the day that a date means in each order. `Date.parse` would guess: it reads 01.12.2026 as January 12.
+ *
+ * @param time - The whole text, for error messages.
+ */
 function readingsOf(date: string, time: string): DateReadings {
   const words = wordsOf(date);
+  // The languages that know all words of the date, such as `lundi` and `novembre`.
   const fitting =
     words.length === 0 ? [] : languages().filter((one) => words.every((word) => one.has(word)));
   // Languages can disagree: `listopada` is October in Croatian, and November in Polish.
@@ -195,12 +218,13 @@ function readingsOf(date: string, time: string): DateReadings {
   if (count !== 3)
     refuse(time, count === 2 && /\p{L}|^\s*\d\d?\D/u.test(date) ? 'has no year' : UNKNOWN);
   const [a = 0, b = 0, c = 0] = numbers;
+  // A number above 31 is a year. The order is certain if the month is a word, or if such a year comes first.
   const named = month === undefined ? undefined : a > 31 ? dayOf(a, month, b) : dayOf(b, month, a);
   const certain = named ?? (a > 31 ? dayOf(a, b, c) : undefined);
   const days: readonly (readonly [DateOrder, string])[] = [
     ['dmy', certain ?? dayOf(c, b, a)],
     ['mdy', certain ?? dayOf(c, a, b)],
-    // No submission is from the years 2001 to 2012.
+    // A first number up to 12 is no year, because no submission is from the years 2001 to 2012.
     ['ymd', certain ?? (a > 12 && c <= 31 ? dayOf(a, b, c) : '')],
   ];
   const readings = new Map(days.flatMap(([order, day]) => (day ? [[order, day] as const] : [])));
@@ -229,6 +253,7 @@ function languages(): readonly Language[] {
   return known;
 }
 
+/** Learns the words of a language from the dates that `Intl` writes in it. */
 function languageOf(locale: string): Language {
   const words = new Map<string, number | null>();
   const styles: Intl.DateTimeFormatOptions[] = [
@@ -242,7 +267,8 @@ function languageOf(locale: string): Language {
     for (let month = 1; month <= 12; month++) {
       for (const { type, value } of format.formatToParts(Date.UTC(2026, month - 1))) {
         for (const word of wordsOf(value)) {
-          // `de` is a part of several months, and `mar` can also be a Tuesday.
+          // A word names a month only if it occurs nowhere else. `de` is a part of several months in Catalan, and `mar`
+          // is also a Tuesday in Spanish.
           const isName = type === 'month' && (!words.has(word) || words.get(word) === month);
           words.set(word, isName ? month : null);
         }

@@ -6,7 +6,7 @@ import { RAFT_FINDERS } from './intake/part-files.ts';
 
 interface Summarized {
   readonly id: string;
-  /** See `SubmissionRecord`. */
+  /** A few words on why the grader found no Raft, or `null`. */
   readonly unreadable: string | null;
   readonly hasSkippedUpload?: boolean;
 }
@@ -29,6 +29,7 @@ export function unreadableSummary(all: readonly Summarized[]): {
   const unreadable = largest.reduce((sum, [, ids]) => sum + ids.length, 0);
   const total = all.length - absent.length;
   const causes = largest.map(([reason, ids]) => `${ids.length} × ${reason}`).join(', ');
+  // If most submissions hold several Rafts or archives, the instructor has probably named a folder above the class.
   const crowded = [...RAFT_FINDERS.map(({ several }) => several), 'too many archives'].flatMap(
     (one) => reasons.get(one) ?? [],
   );
