@@ -41,10 +41,13 @@ export async function buildPrograms(): Promise<Programs> {
 }
 
 /**
- * Builds an entry point of the kit, unless it is already built. A handout ships the built file next to its commands,
- * and `raft-lab.mjs` builds some entry points along with the commands.
+ * Returns the path of a built program. It looks in three places before it builds the program from its sources:
  *
- * @param entry - The file, relative to the kit's root.
+ * - beside this code, where a handout ships it;
+ * - in the folder where the launcher `raft-lab.mjs` keeps its current build;
+ * - beside this code, compressed.
+ *
+ * @param entry - The program's main file, relative to the kit's root.
  * @returns The path of the built file, which exists until this process ends.
  */
 export async function buildProgram(entry: string): Promise<string> {
@@ -55,12 +58,12 @@ export async function buildProgram(entry: string): Promise<string> {
   const places = kept === undefined ? [beside] : [beside, join(kept, name)];
   const found = places.find((path) => existsSync(path));
   if (found !== undefined) return found;
-  if (existsSync(`${beside}.gz`)) return unpacked(`${beside}.gz`).catch(damaged(`${beside}.gz`));
+  if (existsSync(`${beside}.gz`)) return unpack(`${beside}.gz`).catch(damaged(`${beside}.gz`));
   if (existsSync(join(ROOT, entry))) return (await buildFile(entry)).path;
   throw new InstallationError(`${beside} is missing. ${REINSTALL}`);
 }
 
-async function unpacked(archive: string): Promise<string> {
+async function unpack(archive: string): Promise<string> {
   const path = join(temporaryFolder(), 'program.mjs');
   writeFileSync(path, gunzipSync(readFileSync(archive)));
   return path;

@@ -1,4 +1,9 @@
-/** One TLA+ module of a submission in a grading. */
+/**
+ * The TLA+ module that a student hands in for lab 2S, during a grading.
+ *
+ * A session treats it like a Raft, through the interface `GradedWork`. But nothing is bundled or simulated: each job
+ * judges one exercise, in the process of a `ModuleJudge`.
+ */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Lab, scenarioIn } from '../run/lab.ts';
@@ -44,7 +49,7 @@ export class JudgedModule implements GradedWork {
     this.#judge.close();
   }
 
-  /** If nothing could be read, the module has the same error as the Raft. */
+  /** Reads the module. If it is missing because the whole submission could not be read, it returns that error. */
   async #read(): Promise<StudentModule> {
     const { folder, file, unreadable } = this.#source;
     const isLost = unreadable !== undefined && !existsSync(join(folder, file));

@@ -1,9 +1,14 @@
 /**
- * Leaves out the runs of a lab that would probably have to be killed, because each takes several seconds. Each lab has
- * a limit of its own, so the kills in one lab cost no points in another.
+ * Limits the time that a hanging submission costs.
  *
- * After three kills, a scenario ends with its first killed run, and the other scenarios go on. A basic scenario ends only
- * if its first three runs are killed. The scenarios that depend on it could earn nothing, so they end with it.
+ * The grader kills a worker whose run hangs or fills the memory, and each such run takes several seconds. So after
+ * three kills in a lab, the grader leaves out the runs that would probably be killed too:
+ *
+ * - If a run of a scenario was killed, its remaining runs are left out. The other scenarios go on.
+ * - A basic scenario decides the points of others, so it gets more chances. It ends only if its first three runs were
+ *   killed. The scenarios that depend on it could then earn nothing, so they end with it.
+ *
+ * Each lab has a limit of its own, so the kills in one lab cost no points in another.
  */
 
 import { basisOf, isNeeded } from '../run/basis.ts';
@@ -32,14 +37,17 @@ export class KillLimit {
     return this.#killed.length >= KILLS_MAX;
   }
 
-  /** The result of a run that is left out; `null` if it must be played. */
+  /** Decides whether a run is left out. Returns its result "not played" if so, and `null` if it must be played. */
   skipped(run: Pick<RunResult, 'scenario' | 'seed'>): RunResult | null {
     if (!this.isReached) return null;
     const cause = this.#killed.findLast((killed) => this.#ends(killed.scenario, run.scenario));
     return cause === undefined ? null : notPlayed(run, cause);
   }
 
-  /** Counts a run, and returns its result. A run that is left out does not count, even if it was played. */
+  /**
+   * Takes the result of a played run, counts it if it was killed, and returns the result that is graded. Workers play
+   * runs in parallel, so one may have played a run that should have been left out. That run becomes "not played".
+   */
   count(played: RunResult): RunResult {
     const result = this.skipped(played) ?? played;
     if (isKilled(result)) this.#killed.push(result);
@@ -51,7 +59,8 @@ export class KillLimit {
     const planned = this.#planned;
     if (!planned?.lab.basis.includes(killed)) return killed === scenario;
     const { lab } = planned;
-    // A course can drop some basic scenarios after the grading, and then needs the runs that depend on them.
+    // `isNeeded` is false for a basic scenario that a course can drop after the grading. The scenarios that depend on
+    // it would then count, so they must run.
     const dependsOnIt = basisOf(lab, scenario).includes(killed) && isNeeded(lab, killed);
     return (killed === scenario || dependsOnIt) && this.#beginsWithKills(killed, planned);
   }

@@ -104,29 +104,32 @@ function sha256(text: string): string {
 }
 
 /**
+ * Collects the code that decides a grade.
+ *
  * @param folder - The root of the kit's sources.
  * @param kept - The folder of a build of these sources. The bundle is kept there, because making it takes a second.
  */
 export async function gradingCode(folder: string, kept?: string): Promise<GradingCode> {
   const root = realpathSync.native(folder);
-  const code = kept === undefined ? await bundled(root) : await bundledOnce(root, kept);
+  const code =
+    kept === undefined ? await bundleGradingCode(root) : await bundleWithCache(root, kept);
   return { ...code, skeleton: skeletonChecksums(join(root, 'skeleton')) };
 }
 
 type BundledCode = Omit<GradingCode, 'skeleton'>;
 
-async function bundledOnce(root: string, kept: string): Promise<BundledCode> {
+async function bundleWithCache(root: string, kept: string): Promise<BundledCode> {
   const file = join(kept, 'grading-code.json');
   try {
     return JSON.parse(await readFile(file, 'utf8'));
   } catch {
-    const code = await bundled(root);
+    const code = await bundleGradingCode(root);
     await writeFile(file, JSON.stringify(code)).catch(() => {}); // The folder may be read-only.
     return code;
   }
 }
 
-async function bundled(root: string): Promise<BundledCode> {
+async function bundleGradingCode(root: string): Promise<BundledCode> {
   await checkCompiler();
   const { build } = await import('esbuild');
   const contents = ENTRY_POINTS.map((file, at) => `export * as entry${at} from './${file}';`);
@@ -150,19 +153,23 @@ async function bundled(root: string): Promise<BundledCode> {
   return {
     script: sha256(outputFiles.map(({ text }) => text.replace(PROSE, '')).join('')),
     files: Object.keys(inputs),
-    packages: [...installed(names, root)].sort(),
+    packages: [...collectPackages(names, root)].sort(),
   };
 }
 
+/** Matches a string literal of JavaScript. */
 const TEXT = /`(?:[^`\\]|\\.)*`|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/s.source;
-/** The titles and stories of scenarios, and the steps of handouts, as the bundler prints them. */
+/**
+ * Matches the titles and stories of scenarios, and the steps of handouts, in the bundle. They change no grade, so the
+ * hash leaves them out.
+ */
 const PROSE = new RegExp(`\\b(?:title|story):(?:${TEXT})|\\bsteps:\\[(?:(?:${TEXT}),?)+\\]`, 'gs');
 
 function skeletonChecksums(folder: string): readonly string[] {
   const names = listFolderSync(folder, { recursive: true }).filter(
     (name) => /\.(ts|go|tla)$/.test(name) && !/\.test|_test\.go$|^contract/.test(name),
   );
-  // Go's directives look like comments.
+  // A checksum ignores comments. Go's directives look like comments but change the build, so they lose their slashes.
   const codeOf = (name: string): string =>
     readFileSync(join(folder, name), 'utf8').replaceAll('//go:', 'go:');
   return names.map((name) => checksumOf(codeOf(name))).sort();
@@ -171,8 +178,10 @@ function skeletonChecksums(folder: string): readonly string[] {
 /** The name of the package in an import, such as `@noble/hashes` in `@noble/hashes/sha2.js`. */
 const PACKAGE = /^(?:@[^/]+\/)?[^./][^/]*/;
 
+/** Returns a plugin that keeps the files of {@link UNHASHED} out of the bundle. */
 function withoutUnhashed(root: string): Plugin {
-  // The bundler asks about few imports, because each question takes time.
+  // Each call of the plugin takes time. So a filter first selects the imports that contain the last part of such a
+  // path, such as `/report/` or `/feedback.ts`.
   const names = UNHASHED.map((path) => path.replace(/^.*\/(?=.)/, '/').replace('.', '\\.'));
   return {
     name: 'unhashed',
@@ -187,13 +196,17 @@ function withoutUnhashed(root: string): Plugin {
 }
 
 /** Adds the packages and their dependencies to `found`. Optional dependencies differ by platform, and do not count. */
-function installed(names: readonly string[], from: string, found = new Set<string>()): Set<string> {
+function collectPackages(
+  names: readonly string[],
+  from: string,
+  found = new Set<string>(),
+): Set<string> {
   for (const name of names) {
     const file = packageFile(name, from);
     const { version, dependencies = {} } = JSON.parse(readFileSync(file, 'utf8'));
     if (found.has(`${name}@${version}`)) continue;
     found.add(`${name}@${version}`);
-    installed(Object.keys(dependencies), dirname(file), found);
+    collectPackages(Object.keys(dependencies), dirname(file), found);
   }
   return found;
 }

@@ -1,5 +1,6 @@
 /**
- * Judges the exercises of a TLA+ module in a process of its own. `worker/serve-exercises.ts` is its program.
+ * Judges the exercises of lab 2S, in which a student writes a TLA+ module. This file is the grader's side. The "judge"
+ * is a process of its own, whose program is `worker/serve-exercises.ts`.
  *
  * No Raft runs in that process, so a Raft can neither forge these points nor cost them. The judge counts its steps, and
  * ends a long evaluation itself. The limits here are for the parser, and for values that fill the memory.
@@ -78,7 +79,8 @@ export class ModuleJudge {
   }
 
   /**
-   * Judges one exercise. With `record`, a user waits for the report, so it goes first.
+   * Judges one exercise. With `record`, the report also has a run that shows the mistake. A user waits for that report,
+   * so it goes to the front of the queue.
    *
    * @throws InstallationError if the process cannot start.
    * @throws Error for a bug in the kit.
@@ -108,13 +110,17 @@ export class ModuleJudge {
     this.#child?.kill();
   }
 
+  /** Asks the judge, and turns the end of its process into the verdict "out of budget". */
   async #do(request: ExerciseRequest): Promise<RunDescription> {
     const { text, seed, scenario, record } = request;
     if (this.#killed.text !== text) this.#killed = { text, results: new Map() };
     const { results } = this.#killed;
     const run = { scenario: scenario.id, seed };
-    const last = [...results.values()].at(KILLS_MAX - 1);
-    const known = results.get(scenario.id) ?? (last && !record ? notPlayed(run, last) : null);
+    // A killed exercise is not tried again on the same text. After three kills, the others are left out too, unless a
+    // user asks for a report.
+    const killAtLimit = [...results.values()].at(KILLS_MAX - 1);
+    const known =
+      results.get(scenario.id) ?? (killAtLimit && !record ? notPlayed(run, killAtLimit) : null);
     if (known !== null) return descriptionOf(known);
     const first = await this.#ask(request);
     const isFinal = first.kind !== 'ended' || !isWorthAnotherTry(first);
@@ -124,15 +130,19 @@ export class ModuleJudge {
     const result = resultWithoutRun(
       run,
       'out of budget',
-      this.#reasonOf(answer, request),
+      this.#explainEnd(answer, request),
       'killed',
     );
-    // A search for the run that breaks must not change a verdict.
+    // A report also searches for a run that shows the mistake. If only that is killed, the verdict must not change.
     if (!record) results.set(scenario.id, result);
     return descriptionOf(result);
   }
 
-  /** @throws InstallationError unless a new process judges a module without answers. */
+  /**
+   * Tests the machine after the judge has ended, so that its fault does not become a verdict.
+   *
+   * @throws InstallationError unless a new process can judge an empty module.
+   */
   async #checkMachine(request: ExerciseRequest): Promise<void> {
     checkUserLimits(OF_A_PROCESS);
     const answer = await this.#ask(
@@ -143,11 +153,15 @@ export class ModuleJudge {
     throw machineError(`the judge ends on a test module (${answer.text || answer.why})`);
   }
 
+  /**
+   * Sends one request, and starts the process if necessary. Returns the report, or the way in which the process ended.
+   */
   async #ask(
     request: ExerciseRequest,
     exerciseMs: number = this.#options.exerciseMs ?? LIMITS.exerciseMs,
   ): Promise<RunDescription | ProcessEnd> {
     const { scenario, seed } = request;
+    // The judge replies like a worker to a job `describe`, so the same code validates the reply.
     const job = { kind: 'describe', scenario: scenario.id, seed, traceUpTo: 0 } as const;
     this.#child ??= await this.#start();
     if (this.#isClosed) this.#child.kill();
@@ -168,8 +182,12 @@ export class ModuleJudge {
     return answer;
   }
 
-  /** @throws Error unless the module is to blame. */
-  #reasonOf({ why, text, code }: ProcessEnd, { scenario }: ExerciseRequest): string {
+  /**
+   * Returns the text of the verdict for an exercise that exceeded a limit.
+   *
+   * @throws Error if the process ended for another reason, for which the module is not to blame.
+   */
+  #explainEnd({ why, text, code }: ProcessEnd, { scenario }: ExerciseRequest): string {
     const { exerciseMs = LIMITS.exerciseMs } = this.#options;
     const name = scenario.definition ?? scenario.id;
     if (why === 'unstarted') throw cannotStart('the judge of modules', MODULE_WORKER, text);

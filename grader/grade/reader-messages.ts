@@ -12,7 +12,10 @@ import { isRecord } from '../trace/json.ts';
 /** A task of a reader. Both sides know it by its name. */
 export interface Task<Input, Output> {
   readonly name: string;
-  /** Returns the output of a reader without any extra fields; `null` if it is too long or has the wrong type. */
+  /**
+   * Validates the output of a reader, and returns it without any extra fields; `null` if it is too long or has the
+   * wrong type.
+   */
   check(output: unknown): Output | null;
   /** Never set. It exists only to carry the input type. */
   readonly input?: Input;
@@ -31,7 +34,7 @@ export interface ReaderRequest {
   readonly input: unknown;
 }
 
-/** The answer to `wants`. */
+/** The grader's answer to the message `wants`. */
 export interface ProvidedFile {
   /** `null` when the file is in its place, or the reason why there is no such file. */
   readonly problem: object | null;
@@ -43,7 +46,7 @@ export type ReaderMessage =
   | { readonly kind: 'refused'; readonly error: ErrorData }
   /** A bug in the kit. */
   | { readonly kind: 'fault'; readonly text: string }
-  /** The reader needs the file with this number. */
+  /** The reader asks the grader to put a file where it can read it. The task's input gives the files their numbers. */
   | { readonly kind: 'wants'; readonly file: number };
 
 /** Parses a message from a reader; `null` if it is invalid. The output is not checked yet. */

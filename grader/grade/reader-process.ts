@@ -1,4 +1,7 @@
-/** Starts a reader and gives it tasks. See `reader-messages.ts`. */
+/**
+ * Starts a reader and gives it tasks. A reader is a process that unpacks and compiles the files of one submission under
+ * limits of time and memory, so that hostile files cannot stop the grader. See `reader-messages.ts`.
+ */
 
 import { SubmissionError } from '../run/submission-error.ts';
 import { COMPILER_VARIABLE, checkCompiler, installedPath } from '../sandbox/compile/compiler.ts';
@@ -77,7 +80,7 @@ export class Reader {
     const last = isFinal ? first : await this.#try(task, input, provide);
     if (last.kind === 'done') return last.output;
     if (last.why === 'gone') checkUserLimits(OF_A_PROCESS);
-    if (last.why !== 'unstarted') throw new ReaderEnded(explain(last, this.#processorMs));
+    if (last.why !== 'unstarted') throw new ReaderEnded(explainEnd(last, this.#processorMs));
     await checkCompiler();
     throw cannotStart('the reader', this.#options.program, last.text);
   }
@@ -87,6 +90,7 @@ export class Reader {
     this.#child = null;
   }
 
+  /** Sends a task once. Returns its checked output, or the way in which the process ended. */
   async #try<Input, Output>(
     task: Task<Input, Output>,
     input: Input,
@@ -94,8 +98,9 @@ export class Reader {
   ): Promise<Done<Output> | ProcessEnd> {
     this.#child ??= this.#start();
     const child = this.#child;
+    // If `provide` throws, the reader waits for its file in vain. This promise then ends the task with that error.
     let fail: (error: unknown) => void = () => {};
-    const failure = new Promise<never>((_, reject) => {
+    const providerFailure = new Promise<never>((_, reject) => {
       fail = reject;
     });
     const receive = (value: unknown): Exclude<ReaderMessage, { kind: 'wants' }> | null => {
@@ -108,12 +113,13 @@ export class Reader {
     const request = { task: task.name, input };
     const asked = child.ask(request, new ProcessorTime(this.#processorMs), receive);
     try {
-      const answer = await Promise.race([asked, failure]);
+      const answer = await Promise.race([asked, providerFailure]);
       if (answer.kind === 'refused') {
         const { text, where, verdict } = answer.error;
         throw new SubmissionError(text, where, verdict);
       }
       if (answer.kind === 'fault') {
+        // The text shows whether the machine has denied the reader something, such as memory. Otherwise it is a bug.
         const denial = denialIn(answer.text);
         throw denial === undefined
           ? new Error(answer.text)
@@ -159,8 +165,8 @@ async function refuse(): Promise<never> {
   throw new Error('this task needs no files');
 }
 
-/** Completes "the submission cannot be graded: ". */
-function explain({ why, code }: ProcessEnd, processorMs: number): string {
+/** Tells the student why the reader ended. The text follows "the submission cannot be graded: ". */
+function explainEnd({ why, code }: ProcessEnd, processorMs: number): string {
   if (why === 'memory' || code === ABORTED) {
     return `the files take more than ${MEMORY_MB} MB of memory to read. Hand in only your Raft.`;
   }

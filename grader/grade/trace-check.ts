@@ -1,4 +1,7 @@
-/** The reader task that checks the trace of a passed run. */
+/**
+ * The task with which the grader verifies a passed run (`verify-pass.ts`). The grader sends the run's trace to a
+ * reader, piece by piece. The reader checks all properties on it, and replies with a few facts.
+ */
 
 import type { SpecSource } from '../formal/conformance/spec-query.ts';
 import type { PrivateScript } from '../run/private-script.ts';
@@ -29,7 +32,7 @@ export interface PieceToCheck {
   readonly privateScripts?: readonly PrivateScript[];
 }
 
-/** The facts are `null` until the end of the trace, and if the text is not a trace. */
+/** The reply to the last piece has the facts, unless the text is not a trace. All other replies have `null`. */
 export const CHECK_TRACE: Task<PieceToCheck, { readonly facts: TraceFacts | null }> = {
   name: 'check trace',
   check(output) {

@@ -33,12 +33,13 @@ export async function verifyPass(
 ): Promise<RunResult> {
   const { properties, reader } = verification;
   try {
-    const first = await checkedReplay(passed, verification);
-    // If the system ends the worker or the reader, a part of the trace is lost.
+    const first = await replayAndCheck(passed, verification);
+    // If the system ends the worker or the reader, a part of the trace is lost. Then the run gets one more try.
     const isLost = first.facts === null && first.again.verdict === 'passed';
-    const seen = isLost ? await checkedReplay(passed, verification) : first;
+    const seen = isLost ? await replayAndCheck(passed, verification) : first;
     if (!passed.isExcused) return compared(passed, { ...seen, properties });
-    // The result describes only the start of this run, so the trace is compared with the second report.
+    // An excused run broke a harmless rule, and passed when it was played again past that rule. Its result describes
+    // only the part up to the violation, but the trace is complete. So the trace is compared with the replay's report.
     const verified = compared({ ...seen.again, verdict: 'passed' }, { ...seen, properties });
     return verified.verdict === 'passed' ? passed : verified;
   } catch (error) {
@@ -51,7 +52,7 @@ export async function verifyPass(
 }
 
 /** Plays a run again, and lets the reader check its trace. */
-async function checkedReplay(
+async function replayAndCheck(
   passed: RunResult,
   { scenario, specification, pool, reader }: Verification,
 ): Promise<{ readonly again: RunResult; readonly facts: TraceFacts | null }> {
@@ -74,7 +75,12 @@ async function checkedReplay(
   return { again: result, facts };
 }
 
-/** @param seen - The result and the trace of the same run when it was played again. */
+/**
+ * Compares a passed run with its replay. Returns `passed` if both agree, and if the trace breaks no property and has
+ * all milestones. Otherwise it returns a failure.
+ *
+ * @param seen - The result and the trace of the same run when it was played again.
+ */
 export function compared(
   passed: RunResult,
   seen: {
@@ -94,7 +100,10 @@ export function compared(
     facts.seed === passed.seed &&
     facts.events === passed.events;
   if (!isSame)
-    return failed(passed, 'it passed, but the same run went differently the second time');
+    return asNondeterministic(
+      passed,
+      'it passed, but the same run went differently the second time',
+    );
   const property = withHarmlessParts(properties).find(({ id }) => id === facts.broken);
   if (property !== undefined) {
     const { text, since } = facts;
@@ -102,9 +111,9 @@ export function compared(
   }
   return facts.isWhole
     ? passed
-    : failed(passed, 'it passed without reaching the required milestones');
+    : asNondeterministic(passed, 'it passed without reaching the required milestones');
 }
 
-function failed(passed: RunResult, text: string): RunResult {
+function asNondeterministic(passed: RunResult, text: string): RunResult {
   return { ...passed, verdict: 'nondeterministic', text };
 }

@@ -1,4 +1,10 @@
-/** A course with its labs. It scores stored results without playing again, because they have the passed seeds. */
+/**
+ * A course file, applied to the labs of the kit. It gives the labs that a new grading runs, and it gives stored grades
+ * the points of the course ("rescoring").
+ *
+ * Rescoring runs no code. A stored grade says how many seeds of each scenario have passed, and the points follow from
+ * that.
+ */
 import type { Lab } from '../../run/lab.ts';
 import { type Grade, gradeAll, type LabGrade } from '../../run/points.ts';
 import { applyCourse, checkScenarios } from './apply.ts';
@@ -10,21 +16,24 @@ import { pointsOf, type Rescoring } from './rescoring.ts';
 /** The points of a whole lab with the weight 1. */
 const LAB_POINTS = 100;
 
-/** False for a grading with `--scenario`, which lacks scenarios on purpose and has fewer points. */
+/**
+ * True if a grade covers the whole lab. A grading with `--scenario` lacks scenarios on purpose, and has fewer points.
+ */
 export function isWholeLab({ points, weight = 1 }: LabGrade): boolean {
   return points >= Math.round(10 * LAB_POINTS * weight) / 10;
 }
 
 export class AppliedCourse {
   readonly course: Course;
-  /** See the constructor. */
+  /** All labs of the kit, with the private scenarios of the course, before the course changes any points. */
   readonly known: readonly Lab[];
-  /** Today's labs, see `applyCourse`. Stored results can have other scenarios and points. */
+  /** The labs that count, with the points of the course. Stored results can have other scenarios and points. */
   readonly labs: readonly Lab[];
 
   /**
    * @param known - All labs of the kit, with the private scenarios of the course.
-   * @param apply - `weighLabs` for stored results, whose course can name scenarios that the kit has lost since.
+   * @param apply - The default refuses a course that names an unknown scenario. For stored results, pass `weighLabs`,
+   *   which does not: their course may name a scenario that only an earlier kit had.
    */
   constructor(course: Course, known: readonly Lab[], apply = applyCourse) {
     this.course = course;
@@ -45,8 +54,8 @@ export class AppliedCourse {
       const rules = this.course.labs.find(({ id }) => id === stored.id);
       const lab = this.known.find(({ id }) => id === stored.id);
       if (rules === undefined || lab === undefined) return [];
-      const of = { rules, lab, kit, isBeforeCourses: isBeforeCourses(grade) };
-      return this.#rescoreLab(stored, of, where);
+      const rescoring = { rules, lab, kit, isBeforeCourses: isBeforeCourses(grade) };
+      return this.#rescoreLab(stored, rescoring, where);
     });
     if (labs.length > 0)
       return gradeAll(grade.submission, grade.firstSeed, labs, grade.node, grade.go);
@@ -56,27 +65,34 @@ export class AppliedCourse {
     );
   }
 
+  /** Rescores one lab. `today` has the lab of this kit, which can differ from that of the kit that graded. */
   #rescoreLab(stored: LabGrade, today: Rescoring, where: string): LabGrade {
-    const of = adaptToStored(stored, today);
-    const { lab, rules } = of;
+    const rescoring = adaptToStored(stored, today);
+    const { lab, rules } = rescoring;
     const title = rules.title ?? lab.title;
     if (staysAsGraded(stored, today, this.course)) return { ...stored, title };
-    const base = baseOf(stored, of);
-    const lost = Object.keys(base.points).filter((id) =>
+    const base = baseOf(stored, rescoring);
+    // The course may name a scenario that the grading had, and that this kit no longer has.
+    const removed = Object.keys(base.points).filter((id) =>
       lab.scenarios.every((one) => one.id !== id),
     );
-    const scenarios = [...lab.scenarios, ...lost.map((id) => ({ id, name: id }))];
+    const scenarios = [...lab.scenarios, ...removed.map((id) => ({ id, name: id }))];
     checkScenarios(rules, { id: lab.id, scenarios });
     const points = pointsOf(base, rules, lab);
     this.#refuseUnplayed(stored, [...points.keys()], where);
     const scoring = { weight: rules.weight, safetyCap: this.course.safetyCap };
-    return rescoreLab(stored, { ...of, lab: { ...lab, title, scoring } }, base, points);
+    return rescoreLab(stored, { ...rescoring, lab: { ...lab, title, scoring } }, base, points);
   }
 
-  /** A grading with `--scenario` must still have one scenario that counts. */
+  /**
+   * Throws if the course counts a scenario for which the grade has no result. A grading with `--scenario` lacks results
+   * on purpose, so it needs only one scenario that counts.
+   */
   #refuseUnplayed(stored: LabGrade, counting: readonly string[], where: string): void {
     const missing = counting.filter((id) => stored.scenarios.every((one) => one.id !== id));
-    if (missing.length === 0 || (!isWholeLab(stored) && missing.length < counting.length)) return;
+    if (missing.length === 0) return;
+    const hasSomeResult = missing.length < counting.length;
+    if (!isWholeLab(stored) && hasSomeResult) return;
     const named = missing.length > 5 ? [...missing.slice(0, 5), 'and others'] : missing;
     throw new CourseError(
       `${where} has no result for ${named.join(', ')}, which ${this.course.file} counts. Grade again with this course, or drop what was not run.`,

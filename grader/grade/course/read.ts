@@ -1,4 +1,10 @@
-/** Reads a course file. The ids of scenarios are checked later, when the private ones are known, see `apply.ts`. */
+/**
+ * Reads a course file, and turns it into a `Course`.
+ *
+ * `source.ts` parses the YAML, and `shape.ts` checks the keys and the types. This file checks the meaning of the
+ * values, and fills in the defaults. Each error names its line. The ids of scenarios are checked later, in `apply.ts`,
+ * when the private ones are known.
+ */
 import { readFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import type { Lab } from '../../run/lab.ts';
@@ -12,11 +18,11 @@ import {
   SKELETON_LANGUAGES,
   type SkeletonLanguage,
 } from './course.ts';
-import { shapeOf, type WrittenCourse, type WrittenLab, type WrittenList } from './shape.ts';
+import { checkShape, type WrittenCourse, type WrittenLab, type WrittenList } from './shape.ts';
 import { CourseSource, type KeyPath } from './source.ts';
 import { dueProblem, splitZone } from './zones.ts';
 
-/** A text in the file, and where it stands. */
+/** A text in the file, with the keys that lead to it. An error message gets its line from these keys. */
 type Written = readonly [text: string, path: KeyPath];
 
 /**
@@ -33,25 +39,28 @@ export async function readCourse(file: string, known: readonly Lab[]): Promise<C
 /** See {@link readCourse}. */
 export function parseCourse(content: FileContent, file: string, known: readonly Lab[]): Course {
   const source = new CourseSource(content, file);
-  const written = shapeOf(source);
+  const written = checkShape(source);
   const ids = known.map(({ id }) => id);
-  const usual = known.filter(({ isOptional }) => !isOptional).map(({ id }) => id);
-  const labs = labsIn(source, written.labs ?? usual, ids);
+  const defaultLabs = known.filter(({ isOptional }) => !isOptional).map(({ id }) => id);
+  const labs = parseLabs(source, written.labs ?? defaultLabs, ids);
   const counting = labs.map(({ id }) => id);
   const list = written.corrections?.replaceAll('\\', '/');
   return {
     file,
     labs,
-    languages: languagesIn(source, written),
+    languages: parseLanguages(source, written),
     safetyCap: written.safetyCap ?? null,
-    late: lateIn(source, written, counting),
-    columns: columnsIn(source, written, counting),
+    late: parseLatePolicy(source, written, counting),
+    columns: parseColumns(source, written, counting),
     ...(list && { corrections: isAbsolute(list) ? list : join(dirname(file), list) }),
     warnings: source.warnings,
   };
 }
 
-function labsIn(
+/**
+ * Returns the labs that count, in the kit's order. The file has a list of ids, or a map from each id to its settings.
+ */
+function parseLabs(
   source: CourseSource,
   written: NonNullable<WrittenCourse['labs']>,
   known: readonly string[],
@@ -61,23 +70,23 @@ function labsIn(
   const named = entries.map(
     ([key, lab]): Written => [typeof lab === 'string' ? lab : key, ['labs', key]],
   );
-  const ids = labIds(source, named, known);
+  const ids = parseLabIds(source, named, known);
   const labs = entries.map(([key, lab], at) => ({
     id: ids[at] ?? key,
-    ...labIn(source, ['labs', key], typeof lab === 'string' ? {} : (lab ?? {})),
+    ...parseLab(source, ['labs', key], typeof lab === 'string' ? {} : (lab ?? {})),
   }));
   return labs.sort((one, other) => known.indexOf(one.id) - known.indexOf(other.id));
 }
 
-function labIn(source: CourseSource, path: KeyPath, lab: WrittenLab): Omit<CourseLab, 'id'> {
+function parseLab(source: CourseSource, path: KeyPath, lab: WrittenLab): Omit<CourseLab, 'id'> {
   const weights = Object.entries(lab.weights ?? {});
   const drop = itemsOf(lab.drop, [...path, 'drop']);
   const named = [...weights.map(([id]): Written => [id, [...path, 'weights', id]]), ...drop];
-  refuseTwice(source, named, 'Give a scenario one weight, or drop it.');
+  refuseDuplicates(source, named, 'Give a scenario one weight, or drop it.');
   return {
     title: lab.title?.trim().replace(/[\s\p{Cc}]+/gu, ' ') ?? null,
     weight: lab.weight ?? 1,
-    due: lab.due === undefined ? null : dueIn(source, [lab.due, [...path, 'due']]),
+    due: lab.due === undefined ? null : parseDueDate(source, [lab.due, [...path, 'due']]),
     weights: Object.fromEntries(weights),
     drop: drop.map(([id]) => id),
     privateFiles: itemsOf(lab.private, [...path, 'private']).map(([file, at]) => ({
@@ -90,11 +99,12 @@ function labIn(source: CourseSource, path: KeyPath, lab: WrittenLab): Omit<Cours
   };
 }
 
+/** Matches a day, a time of day, its seconds, and a zone: `Z`, `UTC`, or the hours and minutes of an offset. */
 const TIME =
   /^(\d{4}-\d\d-\d\d)(?:[T ]+(\d\d:\d\d)(:\d\d)?(?:\.0+)?)? *(?:(Z|UTC)|([+-]\d\d)(?::?(\d\d))?)?$/i;
 
-/** Returns the time in the form `2026-11-30T23:59:00+01:00` or `2026-11-30T23:59:00 Europe/Berlin`. */
-function dueIn(source: CourseSource, [text, path]: Written): string {
+/** Checks a due date, and returns it in the form `2026-11-30T23:59:00+01:00` or `2026-11-30T23:59:00 Europe/Berlin`. */
+function parseDueDate(source: CourseSource, [text, path]: Written): string {
   const advice = 'Write it like 2026-11-30 23:59 Europe/Berlin or 2026-11-30T23:59:00+01:00';
   const refuse = (cause: string): never =>
     source.refuse(path, `the due date "${text}" ${cause}. ${advice}`);
@@ -116,9 +126,9 @@ function dueIn(source: CourseSource, [text, path]: Written): string {
   return problem === null ? `${local}${offset ?? ''} ${name}` : refuse(problem);
 }
 
-function languagesIn(source: CourseSource, written: WrittenCourse): readonly SkeletonLanguage[] {
+function parseLanguages(source: CourseSource, written: WrittenCourse): readonly SkeletonLanguage[] {
   const named = itemsOf(written.language, ['language']);
-  refuseTwice(source, named, 'Keep one.');
+  refuseDuplicates(source, named, 'Keep one.');
   const advice = `Write ${SKELETON_LANGUAGES.join(' or ')}, or [${SKELETON_LANGUAGES.join(', ')}] if each student chooses.`;
   return named.map(
     ([text, path]) =>
@@ -127,16 +137,17 @@ function languagesIn(source: CourseSource, written: WrittenCourse): readonly Ske
   );
 }
 
-function lateIn(
+function parseLatePolicy(
   source: CourseSource,
   { late }: WrittenCourse,
   counting: readonly string[],
 ): CourseLatePolicy | null {
   if (late == null) return null;
   const extensions = Object.entries(late.extensions ?? {}).map(([name, days]) => {
+    // An extension is a number of days for all labs, or a number for each lab.
     if (typeof days === 'number') return [name, days] as const;
     const named = Object.keys(days).map((id): Written => [id, ['late', 'extensions', name, id]]);
-    const ids = labIds(source, named, counting);
+    const ids = parseLabIds(source, named, counting);
     return [
       name,
       Object.fromEntries(Object.values(days).map((one, at) => [ids[at], one])),
@@ -149,26 +160,31 @@ function lateIn(
   return { ...defaults, ...late, extensions: Object.fromEntries(extensions), places };
 }
 
-function columnsIn(
+/**
+ * Returns the columns of the gradebook. A column that names no labs gets all labs that are not extra credit.
+ *
+ * @param counting - The ids of the labs that count in the course.
+ */
+function parseColumns(
   source: CourseSource,
   { gradebook }: WrittenCourse,
   counting: readonly string[],
 ): readonly CourseColumn[] {
   const columns = gradebook ?? [];
   const names = columns.map(({ column }, at): Written => [column, ['gradebook', `${at}`]]);
-  refuseTwice(source, names, 'List all its labs in one place.');
+  refuseDuplicates(source, names, 'List all its labs in one place.');
   const extra = columns.map(({ extraCredit }, at) =>
-    labIds(source, itemsOf(extraCredit, ['gradebook', `${at}`, 'extraCredit']), counting),
+    parseLabIds(source, itemsOf(extraCredit, ['gradebook', `${at}`, 'extraCredit']), counting),
   );
   const required = counting.filter((id) => !extra.flat().includes(id));
   return columns.map(({ column, points = null, labs }, at) => {
     const named = itemsOf(labs, ['gradebook', `${at}`, 'labs']);
-    const ids = named.length === 0 ? required : labIds(source, named, counting);
-    const both = ids.find((id) => !required.includes(id));
-    if (both !== undefined)
+    const ids = named.length === 0 ? required : parseLabIds(source, named, counting);
+    const alsoExtra = ids.find((id) => !required.includes(id));
+    if (alsoExtra !== undefined)
       source.refuse(
         ['gradebook', `${at}`, 'labs'],
-        `lab ${both} is extra credit. Remove it from "labs" of this column.`,
+        `lab ${alsoExtra} is extra credit. Remove it from "labs" of this column.`,
       );
     if (ids.length === 0)
       source.refuse(['gradebook', `${at}`], 'the column needs a lab that is not extra credit.');
@@ -178,12 +194,12 @@ function columnsIn(
 }
 
 /** Returns the ids in upper case. Refuses those that are not among the known ones. */
-function labIds(
+function parseLabIds(
   source: CourseSource,
   named: readonly Written[],
   known: readonly string[],
 ): readonly string[] {
-  refuseTwice(source, named, 'Keep one.');
+  refuseDuplicates(source, named, 'Keep one.');
   return named.map(
     ([text, path]) =>
       known.find((id) => id === text.toUpperCase()) ??
@@ -191,7 +207,7 @@ function labIds(
   );
 }
 
-function refuseTwice(source: CourseSource, named: readonly Written[], advice: string): void {
+function refuseDuplicates(source: CourseSource, named: readonly Written[], advice: string): void {
   const seen = new Set<string>();
   for (const [text, path] of named) {
     if (seen.has(text.toUpperCase())) source.refuse(path, `"${text}" appears twice. ${advice}`);
@@ -199,6 +215,7 @@ function refuseTwice(source: CourseSource, named: readonly Written[], advice: st
   }
 }
 
+/** Returns the items of a list. The file may have a single item in place of a list, or no value. */
 function itemsOf(list: WrittenList | undefined, path: KeyPath): readonly Written[] {
   if (typeof list === 'string') return list === '' ? [] : [[list, path]];
   return (list ?? []).map((item, at) => [item, [...path, `${at}`]]);

@@ -1,4 +1,4 @@
-/** The inputs for giving a stored grade the points of a course. */
+/** The inputs of rescoring, which gives the stored grade of a lab the points of a course (`rescore-lab.ts`). */
 import type { Lab } from '../../run/lab.ts';
 import type { LabBase } from '../../run/points.ts';
 import { pointsIn } from './apply.ts';
@@ -8,17 +8,24 @@ import type { CourseLab } from './course.ts';
 export type Points = ReadonlyMap<string, number>;
 
 export interface Rescoring {
+  /** The part of the course file about this lab. */
   readonly rules: CourseLab;
   /** Today's lab, with the private scenarios of the course. */
   readonly lab: Lab;
-  /** The version in the manifest, if there is one. A regrade can have kept the results of an earlier one. */
+  /**
+   * The version of the kit that the results folder names in its manifest, if it has one. Single grades can be older,
+   * because a regrade keeps some results.
+   */
   readonly kit: string | undefined;
-  /** See `compat/bases.ts`. */
+  /** True if the grade is from a release before 0.4.0, which had no course files. See `compat/bases.ts`. */
   readonly isBeforeCourses: boolean;
 }
 
-/** The points that a course gives to the scenarios of a base, and to the private scenarios of today's lab. */
+/**
+ * Returns the points that a course gives to each scenario. The public scenarios come from `base`, which is the lab as
+ * the kit that graded had it. The private ones come from today's lab.
+ */
 export function pointsOf(base: LabBase, rules: CourseLab, { scenarios }: Lab): Points {
-  const open = Object.entries(base.points).map(([id, points]) => ({ id, points }));
-  return pointsIn(rules, [...open, ...scenarios.filter(({ isPrivate }) => isPrivate)]);
+  const publicOnes = Object.entries(base.points).map(([id, points]) => ({ id, points }));
+  return pointsIn(rules, [...publicOnes, ...scenarios.filter(({ isPrivate }) => isPrivate)]);
 }

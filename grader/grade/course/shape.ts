@@ -20,6 +20,7 @@ export interface WrittenLab {
   readonly withheld?: number;
 }
 
+/** A course file as the instructor has written it, before `read.ts` fills in the defaults. */
 export interface WrittenCourse {
   readonly labs?: Readonly<Record<string, WrittenLab | null>> | readonly string[];
   readonly language?: WrittenList;
@@ -52,8 +53,12 @@ const ajv = new Ajv({
   verbose: true,
 });
 
-/** Returns the data of the file, with numbers where the schema has numbers. */
-export function shapeOf(source: CourseSource): WrittenCourse {
+/**
+ * Returns the data of the file, with numbers where the schema has numbers.
+ *
+ * @throws CourseError if the data does not fit the schema.
+ */
+export function checkShape(source: CourseSource): WrittenCourse {
   const { data } = source;
   if (!isRecord(data) || !('version' in data)) {
     source.refuse([], 'the line "version: 1" is missing. For an example: npx raft-lab course init');
@@ -70,13 +75,14 @@ export function shapeOf(source: CourseSource): WrittenCourse {
   const fits = ajv.compile<WrittenCourse>(schema);
   if (fits(data)) return data;
   const errors = fits.errors ?? [];
-  // A misspelled key is also a missing one.
+  // A misspelled key gives two errors: one key is unknown, and one is missing. The first is the more helpful.
   const error = errors.find(({ keyword }) => keyword === 'additionalProperties') ?? errors[0];
   if (error === undefined) throw new Error('a course file was refused without a cause');
+  // Ajv gives the place as a JSON Pointer, such as `/labs/2A/weight`, in which `~1` and `~0` are escapes.
   const keys = error.instancePath.split('/').slice(1);
   const path = keys.map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'));
   const { additionalProperty: unknown } = error.params;
-  if (unknown !== undefined) source.refuse([...path, unknown], unknownKey(unknown, error));
+  if (unknown !== undefined) source.refuse([...path, unknown], describeUnknownKey(unknown, error));
   const [top, key = ''] = path;
   if (top === 'labs' && path.length === 2 && isKey(key)) {
     source.refuse(path, `"${key}" is not a lab. Check its indentation.`);
@@ -84,11 +90,15 @@ export function shapeOf(source: CourseSource): WrittenCourse {
   if (top === 'labs' && error.schemaPath.endsWith('labs/items/type')) {
     source.refuse(path, `"labs" must be ${TYPES['object']}, such as "2A:", without dashes.`);
   }
+  // The message names the innermost key, and not the index of a list item.
   const name = path.findLast((key) => !/^\d+$/.test(key));
-  return source.refuse(path, `"${name}" ${complaintOf(error)}.`);
+  return source.refuse(path, `"${name}" ${describeError(error)}.`);
 }
 
-/** Warns of `1.000` under the keys that can have a thousand. YAML reads it as 1. */
+/**
+ * Warns of a number such as `1.000`. In some countries it means a thousand, but YAML reads it as 1. Only `points` and
+ * `graceMinutes` can be that large.
+ */
 function warnOfThousands(source: CourseSource, value: unknown, path: KeyPath): void {
   if (typeof value === 'object') {
     for (const [key, one] of Object.entries(value ?? {}))
@@ -102,7 +112,7 @@ function warnOfThousands(source: CourseSource, value: unknown, path: KeyPath): v
   }
 }
 
-function unknownKey(key: string, { parentSchema }: ErrorObject): string {
+function describeUnknownKey(key: string, { parentSchema }: ErrorObject): string {
   const known = Object.keys(parentSchema?.['properties'] ?? {});
   const advice = isKey(key) ? ' Check its indentation.' : didYouMean(key, known);
   return `the key "${key}" is unknown here.${advice} Keys: ${known.join(', ')}.`;
@@ -113,7 +123,7 @@ function isKey(key: string): boolean {
   return JSON.stringify(schema).includes(`"${key}":{"description"`);
 }
 
-function complaintOf({ keyword, params, data, message }: ErrorObject): string {
+function describeError({ keyword, params, data, message }: ErrorObject): string {
   if (data === '' || keyword === 'minItems') return 'has no value';
   const found = typeof data === 'object' ? '' : `, not "${data}"`;
   const { type, limit, missingProperty } = params;

@@ -1,4 +1,4 @@
-/** The text of a course file as YAML, and the line of each value in it. */
+/** Parses a course file as YAML, and remembers the line of each value, so that each error can name its line. */
 import {
   type Document,
   isMap,
@@ -30,7 +30,10 @@ const CAUSES: Readonly<Record<string, string>> = {
 
 export class CourseSource {
   readonly file: string;
-  /** Every scalar is a string, because YAML would read `2E1` as 20 and `007` as 7. No value is the empty string. */
+  /**
+   * The content of the file. Every scalar stays a string, because YAML would read `2E1` as 20 and `007` as 7. A key
+   * without a value gets the empty string.
+   */
   readonly data: unknown;
   readonly warnings: string[] = [];
   readonly #lines = new LineCounter();
@@ -55,7 +58,10 @@ export class CourseSource {
     this.data = this.#plainData();
   }
 
-  /** Returns the file and the line of a value, such as `course.yaml:12`. */
+  /**
+   * Returns the file and the line of a value, such as `course.yaml:12`. For a missing value, it takes the nearest key
+   * above.
+   */
   placeOf(path: KeyPath): string {
     let node: unknown = this.#document.contents;
     let found = node;
@@ -80,7 +86,7 @@ export class CourseSource {
     return `${this.file}:${Math.max(1, this.#lines.linePos(offset).line)}`;
   }
 
-  /** The parser's own check names the line before the key, and takes quadratic time. */
+  /** Throws if a map has a key twice. The parser's own check would name the wrong line, and takes quadratic time. */
   #refuseDuplicateKeys(): void {
     visit(this.#document, {
       Map: (_, { items }) => {

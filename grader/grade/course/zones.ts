@@ -1,7 +1,8 @@
 /**
  * Named time zones such as `Europe/Berlin`, with the rules that `Intl` has for them.
  *
- * A "clock" is a local date and time of day, as the milliseconds that it would have in UTC.
+ * A "clock" is a local date and time of day, as the milliseconds that it would have in UTC. A "time" is a real
+ * instant. At the time 11:00 UTC on a winter day, the clock of Berlin is 12:00.
  */
 
 export const DAY_MS = 24 * 60 * 60_000;
@@ -39,14 +40,17 @@ export function clockIn(name: string, time: number): number {
  * clocks repeats or skips.
  */
 export function timesOf(name: string, clock: number): readonly number[] {
-  const near = [clock - DAY_MS, clock + DAY_MS].map((time) => clock - (clockIn(name, time) - time));
+  // If the clocks change near this time, the offsets of the day before and the day after differ.
+  const offsets = [clock - DAY_MS, clock + DAY_MS].map((time) => clockIn(name, time) - time);
+  const near = offsets.map((offset) => clock - offset);
   const all = [...new Set(near)].sort((one, other) => one - other);
   const exact = all.filter((time) => clockIn(name, time) === clock);
   return exact.length > 0 ? exact : all;
 }
 
 /**
- * Says why a due date in a named zone is not one certain time; `null` if it is.
+ * Checks that a due date in a named zone means exactly one instant. Returns `null` if it does, or else the rest of a
+ * sentence that begins with "the due date".
  *
  * @param time - The time that the date states with an offset of its own, if it has one.
  */

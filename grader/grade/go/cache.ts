@@ -7,7 +7,11 @@ import { access, constants, mkdir, readFile } from 'node:fs/promises';
 import { InstallationError } from '../../run/installation-error.ts';
 import { MachineError } from '../../sandbox/launch/machine-fault.ts';
 
-/** @throws {@link InstallationError} if the cache cannot be written. bubblewrap needs it to exist. */
+/**
+ * Creates the folder of the cache, because bubblewrap can only share a folder that exists.
+ *
+ * @throws {@link InstallationError} if the cache cannot be written.
+ */
 export async function makeCache(cache: string): Promise<void> {
   await mkdir(cache, { recursive: true })
     .then(() => access(cache, constants.W_OK))
@@ -22,7 +26,10 @@ export async function makeCache(cache: string): Promise<void> {
 export type CachedPackages = ReadonlyMap<string, string>;
 
 /**
- * @param commands - The output of `go build -n`. Go names each cached package by its SHA-256.
+ * Checks each cached package that a build uses, and returns them. The name of such a file is the SHA-256 of its
+ * content.
+ *
+ * @param commands - The output of `go build -n`, which has a line `packagefile <import path>=<file>` for each package.
  * @throws {@link MachineError} if one of them is damaged.
  */
 export async function checkPackages(commands: string): Promise<CachedPackages> {

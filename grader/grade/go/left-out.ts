@@ -1,17 +1,29 @@
-/** Recognizes the files of Go that are no part of a Raft: those that a build constraint excludes, and stray copies. */
+/**
+ * Recognizes the Go files in a student's folder that the grader leaves out of the build:
+ *
+ * - files that a build constraint excludes, such as `//go:build ignore`;
+ * - stray copies, such as `log copy.go` beside `log.go`. Go would refuse them, because they declare the same names
+ *   again.
+ */
 import { goTokens } from './tokens.ts';
 
+/** The tags that are true in the grader's build, beside versions such as `go1.24`. */
 const BUILD_TAGS = ['wasip1', 'wasm', 'gc'];
-/** The most operators of a constraint that are evaluated. */
+/** The maximum number of steps in which a constraint is evaluated. */
 const OPERATORS_MAX = 50;
 
-/** True if a line such as `//go:build ignore` takes the file out of the grader's build. Go reports an invalid one. */
+/**
+ * True if a line such as `//go:build ignore` takes the file out of the grader's build. An invalid constraint excludes
+ * nothing, so that Go can report it.
+ */
 export function isExcluded(source: string): boolean {
   if (!source.includes('//go:build')) return false;
+  // A constraint counts only if it comes before all code.
   const first = goTokens(source).find(
     ({ kind, text }) => kind !== 'comment' || /^\/\/go:build\s/.test(text),
   );
   if (first?.kind !== 'comment') return false;
+  // Replace each tag by 1 or 0, and simplify the text step by step: `wasm && !linux` becomes `1&&!0`, `1&&1` and `1`.
   let value = first.text
     .replace('//go:build', '')
     .replace(/[\w.]+/g, (tag) => (BUILD_TAGS.includes(tag) || tag.startsWith('go1.') ? '1' : '0'))
@@ -26,19 +38,24 @@ export function isExcluded(source: string): boolean {
   return value === '0';
 }
 
-/** The addition to a name in `log copy.go`, `Kopie von log.go`, `log (1).go`, `log-LAPTOP.go` or `log_old.go`. */
+/**
+ * Matches what a copy adds to the name of its original, as in `log copy.go`, `Kopie von log.go`, `log (1).go`,
+ * `log-LAPTOP.go` or `log_old.go`.
+ */
 const COPY_MARK = /[^\w-]|\d|^-[A-Z]|^[_-]?([Cc]opy|[Oo]ld|bak|[Bb]ackup|orig)[_-]?$/;
 /** Go builds a file with this ending only for that system. */
 export const FOR_OTHER_SYSTEM = /_(linux|darwin|windows|js|amd64|arm64)\.go$/;
 
-/** True if Go itself may leave out a file, for its name or for a constraint in the old form. */
+/** True if Go itself may leave out a file, because of its name, or of a constraint in the old form `// +build`. */
 export function mayBeIgnored(file: string, text: string): boolean {
   return FOR_OTHER_SYSTEM.test(file) || text.includes('+build');
 }
 
 /**
- * Returns the name of the original for each copy in a package. At least half the names of a copy are those of its original, so the two
- * would not compile together.
+ * Finds the stray copies in a package. Returns the name of each copy's original, by the name of the copy.
+ *
+ * A file is a copy of another if its name is that file's name with a {@link COPY_MARK}, and if the other file also has
+ * at least half of its declarations.
  *
  * @param files - The texts by their names.
  */
@@ -49,15 +66,14 @@ export function copiesIn(files: ReadonlyMap<string, string>): ReadonlyMap<string
     declared.set(file, names);
     return names;
   };
-  const built = [...files]
+  const possibleOriginals = [...files]
     .filter(([file, text]) => !mayBeIgnored(file, text))
     .map(([file]) => file)
     .sort((one, other) => one.length - other.length);
   const copies = new Map<string, string>();
   for (const file of files.keys()) {
-    const original = built.find((other) => {
-      const [stem, inner] = [file.slice(0, -3), other.slice(0, -3)];
-      if (!stem.includes(inner) || !COPY_MARK.test(stem.replace(inner, ''))) return false;
+    const original = possibleOriginals.find((other) => {
+      if (!isNamedLikeCopy(file, other)) return false;
       const shared = [...namesIn(file)].filter((name) => namesIn(other).has(name));
       return shared.length > 0 && 2 * shared.length >= namesIn(file).size;
     });
@@ -66,16 +82,28 @@ export function copiesIn(files: ReadonlyMap<string, string>): ReadonlyMap<string
   return copies;
 }
 
-/** A function, a method with its type, or the first name of another declaration. Spaces separate the tokens. */
+function isNamedLikeCopy(file: string, original: string): boolean {
+  const stem = file.slice(0, -'.go'.length);
+  const originalStem = original.slice(0, -'.go'.length);
+  return stem.includes(originalStem) && COPY_MARK.test(stem.replace(originalStem, ''));
+}
+
+/**
+ * Matches a declaration in a text whose tokens are separated by spaces. For a function, the groups are the type of its
+ * receiver, if any, and its name. For `type`, `var` and `const`, the third group is the first name.
+ */
 const DECLARATION =
   / func (?:\( (?:\w+ )?(?:\* )?(\w+) \) )?(?!(?:init|_|func|map|chan) )(\w+) [([]| (?:type|var|const) (?:\( )?(?!_ )(\w+)(?= )/g;
 
+/**
+ * Returns the names that a file declares outside all braces, such as `server.vote` for a method and `.min` otherwise.
+ */
 function declaredIn(source: string): ReadonlySet<string> {
-  let [outer, depth] = ['', 0];
+  let [topLevel, depth] = ['', 0];
   for (const { kind, text } of goTokens(source)) {
-    if (depth === 0 && kind !== 'comment' && kind !== 'text') outer += ` ${text}`;
+    if (depth === 0 && kind !== 'comment' && kind !== 'text') topLevel += ` ${text}`;
     depth += Number(text === '{') - Number(text === '}');
   }
-  const found = [...outer.matchAll(DECLARATION)];
+  const found = [...topLevel.matchAll(DECLARATION)];
   return new Set(found.map(([, type = '', name, other]) => `${type}.${name ?? other}`));
 }

@@ -1,17 +1,28 @@
 /**
- * Puts a probe into each block of Go. It counts ticks, and records that the block ran: see `wire_probe_wasip1.go`.
+ * Inserts a probe at the start of each block of a student's Go code. Probes end endless loops, and record which blocks
+ * ran.
  *
- * `go tool cover` finds the blocks, and marks each with an assignment. A probe takes its place. No line moves.
- * The files of a service also get a line for each global variable, so that the grader can measure it.
+ * `go tool cover` finds the blocks. It marks each with an assignment such as `Probe0_.Count[7] = 1`, and this file
+ * replaces that mark by a probe. With shorter names, a probe is `if Fuel -= 1; Fuel < 0 { Hit(7) }`. `Fuel` is the
+ * number of ticks that the handler has left. The contract sets it below 0 while it records blocks
+ * (`wire_probe_wasip1.go`).
+ *
+ * No line moves, so errors name the student's own lines. The files of a service also register each global variable, so
+ * that the grader can measure its size.
  */
 import type { GoBlock } from '../../sandbox/compiled-code.ts';
 import { globalsIn, goTokens, lineAt, withoutTexts } from './tokens.ts';
 
+/** The texts of Go files, by their paths. */
 export type GoFiles = ReadonlyMap<string, string>;
 
 export class GoProbes {
-  /** All inserted names begin with it. The submission does not have it, so it can neither use nor shadow them. */
+  /**
+   * The prefix of all inserted names, such as `Probe0_`. It does not occur in the submission, which can therefore
+   * neither use nor shadow these names.
+   */
   readonly name: string;
+  /** The data that reports need: each file without comments and strings (`files`), its full text, and all blocks. */
   readonly source = {
     files: {} as Record<string, string>,
     texts: {} as Record<string, string>,
@@ -29,42 +40,46 @@ export class GoProbes {
     this.name = `Probe${number}_`;
   }
 
-  /** Exports the counter from a file of the contract. */
+  /**
+   * Returns a file of the contract in which `probeFuel`, `probeHit` and `probeGlobal` have the prefix. Its capital
+   * letter exports them, so that the probes can use them.
+   */
   exportedIn(text: string): string {
     return text.replace(/\bprobe(?=Fuel\b|Hit\b|Global\b)/g, this.name);
   }
 
   /**
-   * Returns a file with probes.
+   * Returns a file with probes, and adds its blocks to {@link source}.
    *
    * @param covered - The output of `go tool cover` for it: a line with its path, the marked code, and a table.
    */
   insertedIn(file: string, text: string, covered: string): string {
     const { name, source } = this;
     const [marked = '', table = ''] = covered.replace(/[^\n]*\n/, '').split(`\nvar ${name} = `);
-    const first = source.blocks.length;
+    const firstBlock = source.blocks.length;
     source.texts[file] = text;
     source.files[file] = withoutTexts(text);
     for (const block of blocksIn(table, text)) source.blocks.push({ file, ...block });
+    // The file imports the contract under the prefix, so a full name is `Probe0_.Probe0_Fuel`.
     const contract = `${name}.${name}`;
     const globals = (this.#isService ? globalsIn(text) : []).map((global) => {
       const label = JSON.stringify(`\`${global.text}\` (${file}:${lineAt(text, global.at)})`);
       return `\nfunc init() { ${contract}Global(${label}, &${global.text}) }\n`;
     });
-    if (source.blocks.length === first && globals.length === 0) return text;
+    if (source.blocks.length === firstBlock && globals.length === 0) return text;
     const tokens = goTokens(marked).filter(({ kind }) => kind !== 'comment');
     const ticks = ticksIn(
       tokens.map((token) => token.text),
       name,
     );
-    const probe = (_: string, inFile: string): string => {
-      const block = first + Number(inFile);
-      const cost = Math.max(
-        Number(ticks.shift() ?? false),
-        libraryCost(source.blocks[block]?.code),
-      );
-      return `if ${cost > 0 ? `${contract}Fuel -= ${cost}; ` : ''}${contract}Fuel < 0 { ${contract}Hit(${block}) }`;
+    const probe = (_: string, numberInFile: string): string => {
+      const block = firstBlock + Number(numberInFile);
+      const isTick = ticks.shift() ?? false;
+      const cost = Math.max(isTick ? 1 : 0, libraryCost(source.blocks[block]?.code));
+      const spendFuel = cost > 0 ? `${contract}Fuel -= ${cost}; ` : '';
+      return `if ${spendFuel}${contract}Fuel < 0 { ${contract}Hit(${block}) }`;
     };
+    // The import goes into the line of `package main`, whose name is the second token.
     const afterPackage = (tokens[1]?.at ?? 0) + (tokens[1]?.text.length ?? 0);
     const mark = new RegExp(`${name}\\.Count\\[(\\d+)\\] = 1`, 'g');
     const body = marked.slice(afterPackage).replace(mark, probe);
@@ -72,15 +87,22 @@ export class GoProbes {
   }
 }
 
-/** The library has no probes. Without these ticks, a loop that calls it would meet the clock or fill the memory first. */
+/**
+ * Returns the ticks that a block pays for its calls of the standard library, which has no probes. Without them, an
+ * endless loop that prints or appends would run out of time or memory before it runs out of ticks.
+ */
 function libraryCost(code = ''): number {
   if (/\b(fmt\.|log\.Print|json\.)/.test(code)) return 50;
   return /\bappend\(/.test(code) ? 5 : 0;
 }
 
-/** Says for each mark if its block is a tick: it begins the body of a loop or a function, or it has a `goto`. */
+/**
+ * Says for each mark in a file whether its block costs a tick. It does if it begins the body of a loop or a function,
+ * or if it has a `goto`. Every endless loop passes through such a block.
+ */
 function ticksIn(tokens: readonly string[], mark: string): boolean[] {
-  /** For each open brace, the keywords that wait for a body. The type of a function only adds a harmless tick. */
+  // The open braces. Each has its keywords `for` and `func` whose body has not begun, and the number of its last mark.
+  // The `func` of a function type has no body. It makes a later block a tick, which does no harm.
   const braces = [{ waiting: [] as string[], lastMark: 0 }];
   const ticks: boolean[] = [];
   for (const [at, token] of tokens.entries()) {
@@ -92,13 +114,19 @@ function ticksIn(tokens: readonly string[], mark: string): boolean[] {
     else if (token === 'goto' && inner.lastMark < ticks.length) ticks[inner.lastMark] = true;
     else if (token === mark) {
       inner.lastMark = ticks.length;
-      ticks.push(tokens[at - 1] === '{' && braces.at(-2)?.waiting.pop() !== undefined);
+      const followsBrace = tokens[at - 1] === '{';
+      const keyword = followsBrace ? braces.at(-2)?.waiting.pop() : undefined;
+      ticks.push(keyword !== undefined);
     }
   }
   return ticks;
 }
 
-/** The table has two lines and two columns for each block, and then its number of statements. Columns count bytes. */
+/**
+ * Parses the table that `go tool cover` appends to a file. For each block it has a row with the first line, the last
+ * line, and both columns in one hexadecimal number. A second list has the number of statements in each block. Columns
+ * count bytes.
+ */
 function blocksIn(table: string, text: string): readonly Omit<GoBlock, 'file'>[] {
   const bytes = Buffer.from(text);
   const starts = Array.from(`\n${bytes.toString('latin1')}`.matchAll(/\n/g), ({ index }) => index);

@@ -3,7 +3,10 @@ import { SubmissionError } from '../../run/submission-error.ts';
 import { type GoToken, goTokens, lineAt } from './tokens.ts';
 import { GRADERS_MODULE } from './versions.ts';
 
-/** `language-notes.md` has the same list. Each grading compiles or checks all of them, so large packages are missing. */
+/**
+ * The packages of the standard library that a submission may import. `language-notes.md` has the same list. Each
+ * grading compiles or checks all of them, so the list leaves out large packages.
+ */
 export const STANDARD_PACKAGES: readonly string[] = [
   ...['bufio', 'bytes', 'cmp', 'container/heap', 'container/list', 'container/ring'],
   ...['encoding/base64', 'encoding/binary', 'encoding/hex', 'encoding/json', 'errors', 'fmt'],
@@ -12,6 +15,7 @@ export const STANDARD_PACKAGES: readonly string[] = [
 ];
 
 const NO_THREADS = 'The grader calls one handler at a time, and a handler never waits.';
+/** The advice for a forbidden import. The first pattern that matches its path counts. */
 const REASONS: readonly (readonly [RegExp, string])[] = [
   [/^C$/, 'The build has no cgo.'],
   [/^net(\/|$)/, 'A server has no network. Send messages as effects.'],
@@ -42,11 +46,14 @@ const REASONS: readonly (readonly [RegExp, string])[] = [
 const OWN_PACKAGE = /^raft\/(\w[\w-]*(?:\/\w[\w-]*)*)$/;
 /** The comments that the compiler obeys. They could embed files, export functions, or name other lines. */
 const DIRECTIVE = /^\/\/go:\w*|^\/[/*]line(?= .*:\d+(\*\/|\s*$))/s;
-/** The harmless ones. A version in a constraint would change the language of the file. */
+/**
+ * The harmless directives. `//go:build go1.21` is not among them, because it changes the file's version of the
+ * language.
+ */
 const ALLOWED_DIRECTIVE = /^\/\/go:(generate|noinline|fix|build(?!.*go1))(\s|$)/s;
 
 /**
- * Returns the submission's folders that a file imports.
+ * Checks a file against all rules. Returns the folders of the submission that it imports, which must be read too.
  *
  * @throws {@link SubmissionError} with the verdict "forbidden" if the file breaks a rule.
  */
@@ -56,11 +63,12 @@ export function checkedImports(file: string, source: string): readonly string[] 
     throw new SubmissionError(`${what} is not allowed in a server. ${reason}`, where, 'forbidden');
   };
   const folders: string[] = [];
+  // Where the token is: right after the keyword `import`, inside `import ( … )`, or elsewhere.
   let within: 'import' | 'list' | null = null;
   for (const token of goTokens(source)) {
     const { kind, text } = token;
-    const [directive] =
-      (kind === 'comment' && !ALLOWED_DIRECTIVE.test(text) && DIRECTIVE.exec(text)) || [];
+    const mayBeForbidden = kind === 'comment' && !ALLOWED_DIRECTIVE.test(text);
+    const directive = mayBeForbidden ? DIRECTIVE.exec(text)?.[0] : undefined;
     if (directive) refuse(token, `the directive \`${directive}\``, 'Remove it.');
     else if (text === 'go') refuse(token, 'a goroutine', NO_THREADS);
     else if (text === 'import') within = 'import';
@@ -75,5 +83,6 @@ export function checkedImports(file: string, source: string): readonly string[] 
       else if (!STANDARD_PACKAGES.includes(path)) refuse(token, `the package "${path}"`, reason);
     }
   }
+  // The build takes the contract from the kit, and not from the submission.
   return folders.filter((folder) => !/^contract(\/|$)/i.test(folder));
 }

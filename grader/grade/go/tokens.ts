@@ -1,13 +1,14 @@
-/** Splits Go into tokens, in linear time. Invalid code gives some tokens too: the compiler reports it. */
+/** Splits Go code into tokens, in linear time. It accepts invalid code too, whose errors the compiler reports later. */
 
 export interface GoToken {
+  /** A `text` is a string or a rune, a `word` is a name or a keyword, and a `sign` is any other character. */
   readonly kind: 'comment' | 'text' | 'number' | 'word' | 'sign';
   readonly text: string;
   /** The position of its first character in the file. */
   readonly at: number;
 }
 
-/** A comment or a text that never ends is still one token. A `word` is a name or a keyword. */
+/** Matches one token. A comment or a string that never ends is still one token. */
 const TOKEN =
   /(?<comment>\/\/[^\n]*|\/\*[\s\S]*?(?:\*\/|$))|(?<text>`[^`]*`?|"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?)|(?<number>\d[\w.]*)|(?<word>[\p{L}\p{N}_]+)|\S/gu;
 const KINDS = ['comment', 'text', 'number', 'word'] as const;
@@ -42,10 +43,11 @@ export function globalsIn(source: string): readonly GoToken[] {
     const isAfterEnd =
       (before.kind !== 'sign' || ')]}'.includes(before.text)) &&
       source.slice(before.at + before.text.length, token.at).includes('\n');
-    const isName =
-      (depth === 0 && before.text === 'var') ||
-      (before.text === ',' && tokens[at - 2] === names.at(-1)) ||
-      (depth === 1 && isInGroup && (isAfterEnd || before.text === '(' || before.text === ';'));
+    // A name stands in one of three places: `var a`, `var a, b`, or at the start of a declaration in `var ( … )`.
+    const followsVar = depth === 0 && before.text === 'var';
+    const followsName = before.text === ',' && tokens[at - 2] === names.at(-1);
+    const beginsDeclaration = isAfterEnd || before.text === '(' || before.text === ';';
+    const isName = followsVar || followsName || (depth === 1 && isInGroup && beginsDeclaration);
     if (token.kind === 'word' && isName) names.push(token);
     if (token.kind !== 'sign') continue;
     if (depth === 0) isInGroup = before.text === 'var';

@@ -1,4 +1,7 @@
-/** Explains what depends on `go.mod` or on the version of Go. Both can differ between a student and the grader. */
+/**
+ * Explains why code that compiles for a student may not compile for the grader: the grader uses its own `go.mod`, and
+ * may have an older Go.
+ */
 import { findGo, MINOR_MIN } from './toolchain.ts';
 
 export const GRADERS_MODULE = `The grader uses its own go.mod, with \`module raft\` and \`go 1.${MINOR_MIN}\`.`;
@@ -10,11 +13,14 @@ export function moduleNotes(text: string): readonly string[] {
   return isRenamed || isNewer ? [`go.mod was changed. ${GRADERS_MODULE}`] : [];
 }
 
-/** The compiler's words for a name that a package lacks, or one of its types. */
+/**
+ * Matches the compiler's error for a name that an imported package lacks, or for a field that one of its types lacks.
+ * The contract does not count, because it is the same with every Go.
+ */
 const LACKING =
   /^undefined: (?!contract\.)\w+\.|\(type \*?(?!"?(raft\/)?contract\b)[\w"/]+\.\w+ has no field/;
 
-/** Adds the version to an error of the compiler that a newer Go may not report. */
+/** Adds the grader's version of Go to an error, if a newer Go might accept the code. */
 export function withVersion(error: string): string {
   if (LACKING.test(error)) return `${error} (compiled with Go ${findGo().version})`;
   return error.replace(/ \(-lang was set to .*/, `. ${GRADERS_MODULE}`);

@@ -1,6 +1,8 @@
 /**
- * A small Raft in each language, whose verdict is known. Every server declares itself leader. So these Rafts give
- * nothing away, and the grader must find a broken rule.
+ * A small Raft in each language, with which the grader tests the machine (`trial.ts`).
+ *
+ * Every server declares itself leader when it starts, so a working grader must give the verdict "wrong". Students get
+ * this code, and it reveals nothing of the solution.
  */
 import { STANDARD_PACKAGES } from '../go/rules.ts';
 
@@ -22,7 +24,7 @@ export const raft = {
 };
 `;
 
-/** It imports everything that a submission may import. */
+/** It imports every package that a submission may import, so that a build tests all of them. */
 export const IN_GO = `package main
 
 import "raft/contract"
@@ -44,13 +46,19 @@ func init() { contract.Serve(restart) }
 func main() {}
 `;
 
-/** Returns a module that gives one reply to every call, in WebAssembly's binary format. */
+/**
+ * Returns a module in WebAssembly's binary format. Its function `step` gives the same reply to every call.
+ *
+ * The format is a header and a list of sections. Each section has a number, a length and its content.
+ */
 export function inWasm(): Buffer {
   const reply = `{"protocol": 1, "state": ${LEADER}, "effects": []}`;
+  // A number in two bytes, with seven bits in each (LEB128).
   const size = (length: number): number[] => [128 + (length % 128), length >> 7];
   const sized = (...bytes: readonly number[]): number[] => [...size(bytes.length), ...bytes];
   const text = (value: string): number[] => sized(...Buffer.from(value));
   const [i32, constant, call, end] = [0x7f, 0x41, 0x10, 0x0b] as const;
+  // The body of `step`: no local variables, and the call `output(0, reply.length)`. The reply lies at address 0.
   const step = sized(0, constant, 0, constant, ...size(reply.length), call, 0, end);
   return Buffer.from([
     ...[0, ...Buffer.from('asm'), 1, 0, 0, 0],

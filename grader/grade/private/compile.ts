@@ -15,8 +15,10 @@ const LIBRARY = 'raft-lab-kit/scenario';
 const EXPORTS_NAME = '$private';
 
 /**
- * The script does not contain `raft-lab-kit/scenario`. Each process hands it the library of its own engine, so the
- * package need not be installed beside the file.
+ * Bundles a file into one script, with a counter in each loop.
+ *
+ * The script does not contain the library `raft-lab-kit/scenario`. Each process hands it its own copy, so the package
+ * need not be installed beside the file.
  *
  * @throws {@link PrivateScenarioError} if the file does not compile, or uses a clock or `Math.random`.
  */
@@ -90,7 +92,10 @@ async function bundled(path: string, options: BuildOptions): Promise<readonly st
   return outputFiles.map(({ text }) => text);
 }
 
-/** Declares each export of the library, so that the compiler finds a misspelled import. */
+/**
+ * Returns a plugin that stands in for the library. It declares each export, so that the compiler finds a misspelled
+ * import.
+ */
 function libraryOf(names: readonly string[]): Plugin {
   const lines = names.map(
     (name) => `export const ${name} = /* @__PURE__ */ ${LIBRARY_NAME}('${name}');`,

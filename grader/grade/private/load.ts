@@ -1,7 +1,8 @@
 /**
  * Adds private scenarios to the labs. The command, each worker and each reader do this with the same scripts.
  *
- * The scripts are the instructor's, so they run outside the sandbox of a submission.
+ * A script is an instructor's file of scenarios, as `compile.ts` has bundled it. It is trusted, so it runs outside the
+ * sandbox of a submission.
  */
 import { createHash } from 'node:crypto';
 import { Script } from 'node:vm';
@@ -33,8 +34,8 @@ export function withScripts(
   return labs.map((lab) => {
     const scenarios = [...lab.scenarios];
     for (const script of scripts.filter((one) => one.lab === lab.id)) {
-      for (const scenario of playedIn(lab, scenariosOf(script, library))) {
-        refuseTwin(scenario, script, scenarios);
+      for (const scenario of playedIn(lab, loadScenarios(script, library))) {
+        refuseDuplicateId(scenario, script, scenarios);
         scenarios.push(scenario);
       }
     }
@@ -49,20 +50,27 @@ export function privateHash(labs: readonly Lab[]): string | null {
   return createHash('sha256').update(JSON.stringify(codes.sort())).digest('hex');
 }
 
-function refuseTwin({ id }: Scenario, script: PrivateScript, earlier: readonly Scenario[]): void {
-  const twin = earlier.find((one) => one.id === id);
-  if (twin === undefined) return;
+function refuseDuplicateId(
+  { id }: Scenario,
+  script: PrivateScript,
+  earlier: readonly Scenario[],
+): void {
+  const duplicate = earlier.find((one) => one.id === id);
+  if (duplicate === undefined) return;
   throw new PrivateScenarioError(
-    `${placeOfText(script, id)}: the id ${id} is already that of ${twin.name} in ${twin.privateScript?.file ?? 'the kit'}. Choose another one.`,
+    `${placeOfText(script, id)}: the id ${id} is already that of ${duplicate.name} in ${duplicate.privateScript?.file ?? 'the kit'}. Choose another one.`,
   );
 }
 
-function scenariosOf(script: PrivateScript, library: ScenarioLibrary): readonly Scenario[] {
-  const start: () => Guarded = new Script(`(${LIBRARY_NAME})=>\n${script.code}`, {
+/** Runs a script, and returns its scenarios after checking their fields. */
+function loadScenarios(script: PrivateScript, library: ScenarioLibrary): readonly Scenario[] {
+  // The code of a script is a function that runs the file. A wrapper gives it the library. The wrapper takes one line,
+  // which `lineOffset` hides from stack traces.
+  const runScript: () => Guarded = new Script(`(${LIBRARY_NAME})=>\n${script.code}`, {
     filename: PRIVATE_SCRIPT_NAME,
     lineOffset: -1,
   }).runInThisContext()((name: string) => library[name]);
-  const found = exportOf(loaded(script, start));
+  const found = exportedScenarios(runOrExplain(script, runScript));
   if (found.length === 0) {
     throw new PrivateScenarioError(
       `${script.file}: the file has no scenarios. Add \`export const scenarios: Scenario[] = [ … ]\`.`,
@@ -71,46 +79,48 @@ function scenariosOf(script: PrivateScript, library: ScenarioLibrary): readonly 
   return found.map((scenario: unknown, at) => {
     const mistake = mistakeIn(scenario, script.lab);
     if (mistake === null)
-      return { ...afreshEachTry(start, at), isPrivate: true, privateScript: script };
+      return { ...withFreshScript(runScript, at), isPrivate: true, privateScript: script };
     const place = placeOfText(script, isRecord(scenario) ? scenario['id'] : null);
     throw new PrivateScenarioError(`${place}: ${mistake}.`);
   });
 }
 
-function loaded(script: PrivateScript, start: () => Guarded): Guarded {
+function runOrExplain(script: PrivateScript, runScript: () => Guarded): Guarded {
   try {
-    return start();
+    return runScript();
   } catch (error) {
     const { place, what } = thrownIn(script, error);
     throw new PrivateScenarioError(`${place ?? script.file}: the file ${what}.`);
   }
 }
 
-function exportOf({ exports }: Guarded): readonly unknown[] {
+function exportedScenarios({ exports }: Guarded): readonly unknown[] {
   const scenarios = isRecord(exports) ? exports['scenarios'] : null;
   return Array.isArray(scenarios) ? scenarios : [];
 }
 
 /**
- * Returns a scenario whose file runs afresh before each try. Otherwise a variable of the file could make the same seed
- * give another run, and the grader would call the submission nondeterministic.
+ * Returns the scenario at index `at` of a script, and makes the script run again before each try of a run. Otherwise a
+ * variable of the file could make the same seed give another run, and the grader would call the submission
+ * nondeterministic.
  */
-function afreshEachTry(start: () => Guarded, at: number): Scenario {
-  let guarded = start();
-  const current = (): Scenario => exportOf(guarded)[at] as Scenario;
+function withFreshScript(runScript: () => Guarded, at: number): Scenario {
+  let guarded = runScript();
+  const current = (): Scenario => exportedScenarios(guarded)[at] as Scenario;
   return {
     ...current(),
     story: current().story.replace(/\s+/g, ' '),
-    // The loop guard counts from one event to the next, so a long run is no endless loop.
+    // Each event resets the script's loop counter, so that a long run does not count as an endless loop.
     onEvent: () => guarded.beginCall(),
     setup(random, seed) {
-      guarded = start();
+      guarded = runScript();
       return current().setup(random, seed);
     },
     play(world) {
       try {
         current().play(world);
       } catch (error) {
+        // If the scenario reports a violation, its rule must have all fields that a report needs.
         const isWrong = error instanceof RunEnded && error.verdict === 'wrong';
         if (!isWrong || isWholeRule(error.blame.rule)) throw error;
         throw new TypeError(

@@ -22,7 +22,10 @@ export function placeAt(
   return source === null ? null : `${source}:${line}`;
 }
 
-/** Returns the last place of a text in quotes, such as an id. Without one, it returns the file. */
+/**
+ * Returns the place where a script last has this text in quotes, such as the id of a scenario. If it has none, it
+ * returns only the file.
+ */
 export function placeOfText(script: PrivateScript, text: unknown): string {
   const at = typeof text === 'string' ? script.code.lastIndexOf(JSON.stringify(text)) : -1;
   if (at === -1) return script.file;
@@ -53,12 +56,16 @@ export function blameScenario(
   };
 }
 
-/** Describes an exception. If it comes from a worker, its message is the worker's stack trace. */
+/**
+ * Describes an exception of a private script: the innermost line of the script in its stack, and words such as "throws
+ * TypeError: …".
+ */
 export function thrownIn(
   script: PrivateScript,
   error: unknown,
 ): { readonly place: string | null; readonly what: string } {
   const { message = `${error}`, stack = message } = error instanceof Error ? error : {};
+  // An error from a worker has the worker's stack trace as its message.
   const trace = message.includes('\n    at ') ? message : stack;
   const [text = ''] = trace.split('\n    at ');
   const places = trace

@@ -44,8 +44,8 @@ const RULES: readonly FieldRule[] = [
 ];
 
 /**
- * Returns the first mistake in a scenario, or `null`. The capital letter in an id keeps it apart from the ids of this
- * and all later kits.
+ * Returns the first mistake in a scenario, or `null`. The id needs a capital letter after the dot, as in `2A.P1`. The
+ * kit's own ids have only a number there, so the two never clash.
  */
 export function mistakeIn(scenario: unknown, lab: string): string | null {
   if (!isRecord(scenario)) return 'each item of `scenarios` must be an object';

@@ -16,7 +16,10 @@ import type { Writable } from 'node:stream';
 import { InstallationError } from '../../run/installation-error.ts';
 import type { Launch } from '../../sandbox/launch/launch.ts';
 
-/** Reads `+ 12` and `- 12` for the start and the end of a process group, until the pipe is closed. */
+/**
+ * The script of the shell. It keeps a list of process groups: the line `+ 12` adds one, and `- 12` removes it. When the
+ * pipe is closed, it kills these groups, and removes the folder `$1`.
+ */
 const SHELL = `
 trap '' HUP INT TERM
 groups=' '
@@ -33,12 +36,12 @@ rm -rf -- "$1"
 const HAS_SHELL = process.platform !== 'win32';
 
 /** The folder for all temporary files of this process, and the pipe to the shell. */
-interface Belongings {
+interface ProcessCleanup {
   readonly folder: string;
   readonly shell: Writable | null;
 }
 
-let belongings: Belongings | null = null;
+let cleanup: ProcessCleanup | null = null;
 
 /**
  * Creates a folder that is removed when the grader exits.
@@ -46,7 +49,7 @@ let belongings: Belongings | null = null;
  * @throws {@link InstallationError} if the system's folder for temporary files is missing or cannot be written.
  */
 export function temporaryFolder(): string {
-  const { folder } = ours();
+  const { folder } = ensureCleanup();
   return inTemporary(() => {
     if (!existsSync(folder)) mkdirSync(folder, { mode: 0o700 });
     return mkdtempSync(join(folder, 'x'));
@@ -79,7 +82,7 @@ export function start(
   { command, args, env }: Launch,
   options: Pick<SpawnOptions, 'stdio' | 'serialization'>,
 ): ChildProcess {
-  const { shell } = ours();
+  const { shell } = ensureCleanup();
   // The process gets its own process group, so that its children can be killed with it.
   const child = orInstallationError(
     () => spawn(command, args, { ...options, env, detached: HAS_SHELL }),
@@ -105,14 +108,15 @@ export function kill(child: ChildProcess): void {
   }
 }
 
-function ours(): Belongings {
-  if (belongings !== null) return belongings;
+/** Chooses the folder and starts the shell, at the first call. */
+function ensureCleanup(): ProcessCleanup {
+  if (cleanup !== null) return cleanup;
   // Resolves symbolic links, because the sandbox compares paths.
   const parent = inTemporary(() => realpathSync.native(tmpdir()));
   const folder = join(parent, `raft-lab-kit-${randomBytes(8).toString('hex')}`);
   process.once('exit', () => removeIfPossible(folder));
-  belongings = { folder, shell: HAS_SHELL ? startShell(folder) : null };
-  return belongings;
+  cleanup = { folder, shell: HAS_SHELL ? startShell(folder) : null };
+  return cleanup;
 }
 
 /** Windows refuses to remove files that a process still has open. That must not change the exit code. */

@@ -34,6 +34,7 @@ export function frameOf(token: string, value: unknown): Buffer {
   const body = JSON.stringify(value);
   const head = TOKEN_BYTES + LENGTH_BYTES;
   const frame = Buffer.allocUnsafe(head + Buffer.byteLength(body));
+  // Writes the token, and pads a short one with zeros. Then it writes the body, and the body's length before it.
   frame.fill(0, frame.write(token, 0, TOKEN_BYTES, 'hex'), TOKEN_BYTES);
   frame.writeUInt32BE(frame.write(body, head), TOKEN_BYTES);
   return frame;
@@ -50,6 +51,9 @@ export class FrameReader {
   readonly #bodyMax: number;
   #pieces: Buffer[] = [];
   #size = 0;
+  /**
+   * The number of bytes that must arrive before reading can go on: a head, or the whole frame once its length is known.
+   */
   #wanted = TOKEN_BYTES + LENGTH_BYTES;
 
   /** @param token - The token that must start every frame. Workers pass `null` (no check): they trust the grader. */
@@ -82,6 +86,7 @@ export class FrameReader {
     return values;
   }
 
+  /** Checks the head of a frame, and returns the length of its body. */
   #lengthIn(all: Buffer): number {
     const token = all.toString('hex', 0, TOKEN_BYTES);
     const length = all.readUInt32BE(TOKEN_BYTES);

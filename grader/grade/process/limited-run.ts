@@ -17,6 +17,7 @@ export interface LimitedEnd {
 
 const OUTPUT_MAX = 20_000;
 
+/** Runs a program, and kills it if it exceeds a limit. With `null`, it has no limits. */
 export function runLimited(
   launch: Launch,
   limits: RunLimits | null,
@@ -26,21 +27,24 @@ export function runLimited(
   let output = '';
   let isKilled = false;
   let waitedMs = 0;
-  const looks = setInterval(() => {
+  const timer = setInterval(() => {
     if (limits === null || child.pid === undefined) return;
     const { memoryMb = 0, processorMs = 0 } = usageOf(child.pid, true) ?? {};
+    // A share of the elapsed time counts as processor time, so that a program that only waits is killed too.
     waitedMs += LOOK_MS * IDLE_SHARE;
-    isKilled ||= memoryMb > limits.memoryMb || Math.max(processorMs, waitedMs) > limits.processorMs;
+    const spentMs = Math.max(processorMs, waitedMs);
+    isKilled ||= memoryMb > limits.memoryMb || spentMs > limits.processorMs;
     if (isKilled) kill(child);
   }, LOOK_MS);
-  const hear = (text: string): void => {
+  const addOutput = (text: string): void => {
     output = (output + text).slice(0, outputMax);
   };
-  for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', hear);
-  child.on('error', ({ message }) => hear(message));
+  for (const stream of [child.stdout, child.stderr])
+    stream?.setEncoding('utf8').on('data', addOutput);
+  child.on('error', ({ message }) => addOutput(message));
   return new Promise((resolve) => {
     child.on('close', (status) => {
-      clearInterval(looks);
+      clearInterval(timer);
       const why = status === 0 ? 'done' : 'failed';
       resolve({ why: isKilled ? 'killed at a limit' : why, output });
     });

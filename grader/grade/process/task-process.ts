@@ -1,8 +1,9 @@
 /**
- * A process of the kit that does one task after the other. If it ends, the next task starts a new one.
+ * A child process that does one task after the other for the kit. If it ends, the next task starts a new one. The
+ * parent uses `TaskProcess`, and the child calls `serveTasks`.
  *
- * A worker thread would not do, because V8 ends the whole process after some failed allocations. Its messages are not
- * checked, so a grading uses `watched-process.ts` instead.
+ * It is a process and not a worker thread, because V8 ends the whole process after some failed allocations. The parent
+ * trusts the child's messages. A grading must not do that, so it uses `watched-process.ts` instead.
  */
 import type { ChildProcess, IOType } from 'node:child_process';
 import { kill, start } from './cleanup.ts';
@@ -12,7 +13,7 @@ export interface TaskProgram {
   readonly args: readonly string[];
   /** Default: `inherit`. */
   readonly stdout?: IOType;
-  /** Default: `inherit`. With `pipe`, it explains a {@link TaskEnd}, and reveals a full heap. */
+  /** Default: `inherit`. With `pipe`, a {@link TaskEnd} has the last output, and can tell that the heap was full. */
   readonly stderr?: IOType;
   /** The time limit of a task, in milliseconds. Default: none. */
   readonly ms?: number;
@@ -49,7 +50,7 @@ export function serveTasks<Task>(answerOf: (task: Task) => unknown): void {
       process.send?.({ answer, heapUsed: process.memoryUsage().heapUsed });
     } catch (thrown) {
       const error = thrown instanceof Error ? thrown : new Error(String(thrown));
-      // A message drops the other fields of an error. The command explains a failed file operation by these two.
+      // Sending an error keeps only its message and stack. The command needs `code` and `path` to explain a file error.
       const fields = Object.entries(error).filter(([name]) => name === 'code' || name === 'path');
       process.send?.({ error, fields: Object.fromEntries(fields) });
     }
@@ -100,6 +101,7 @@ export class TaskProcess<Task extends object, Answer> {
     });
   }
 
+  /** Sends a task, and waits for the reply, for the end of the process, or for the time limit. */
   #reply(child: ChildProcess, task: Task): Promise<TaskReply<Answer>> {
     const { ms } = this.#program;
     let stopListening = (): void => {};

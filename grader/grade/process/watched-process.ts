@@ -95,7 +95,8 @@ const GROWTH_MB = 100;
 /** The maximum number of characters that are passed on from the standard error. */
 const STDERR_MAX = 100_000;
 
-interface Question {
+/** The request whose answer the grader waits for. */
+interface PendingRequest {
   readonly time: ProcessorTime;
   receive(message: unknown): void;
   end(end: ProcessEnd): void;
@@ -107,13 +108,15 @@ export class WatchedProcess {
   readonly #startup: Startup;
   readonly #token = newToken();
   readonly #frames = new FrameReader(this.#token);
-  readonly #looks: NodeJS.Timeout;
-  #question: Question | null = null;
+  readonly #checkTimer: NodeJS.Timeout;
+  #pending: PendingRequest | null = null;
   /** Set if the process ended between two requests. It is the answer to the next request. */
   #ended: ProcessEnd | null = null;
+  /** The processor time of the process at the last measurement. */
   #processorMs = 0;
   /** The processor time since the last message, or since the memory last grew. */
   #silentMs = 0;
+  /** Its memory when it last grew by {@link GROWTH_MB}. */
   #memoryMb = 0;
 
   constructor(options: WatchOptions) {
@@ -131,7 +134,7 @@ export class WatchedProcess {
     // There are no pipes if the system has no free file descriptors.
     const reports = stdio?.[3] as Readable | undefined;
     reports?.on('data', (piece: Buffer) => this.#read(piece)).on('error', () => {});
-    this.#looks = setInterval(() => this.#look(), LOOK_MS).unref();
+    this.#checkTimer = setInterval(() => this.#checkLimits(), LOOK_MS).unref();
     this.send({ ...first, token: this.#token });
   }
 
@@ -144,14 +147,14 @@ export class WatchedProcess {
     if (this.#ended !== null) return Promise.resolve(this.#ended);
     return new Promise((resolve) => {
       const settle = (answer: Answer | ProcessEnd): void => {
-        this.#question = null;
+        this.#pending = null;
         resolve(answer);
       };
       const take = (message: unknown): void => {
         const answer = receive(message);
         if (answer !== null) settle(answer);
       };
-      this.#question = { time, receive: take, end: settle };
+      this.#pending = { time, receive: take, end: settle };
       this.#silentMs = 0;
       this.send(request);
     });
@@ -163,11 +166,12 @@ export class WatchedProcess {
   }
 
   kill(): void {
-    clearInterval(this.#looks);
-    this.#question = null;
+    clearInterval(this.#checkTimer);
+    this.#pending = null;
     kill(this.#process);
   }
 
+  /** Handles bytes from the process: first the byte `READY`, and then frames with messages. */
   #read(piece: Buffer): void {
     if (!this.#startup.isReady && piece[0] !== READY[0]) {
       this.#end('unstarted', 'it does not say that it is ready');
@@ -178,19 +182,20 @@ export class WatchedProcess {
     this.#startup.ready();
     try {
       for (const message of this.#frames.read(frames)) {
-        if (this.#question === null) throw new ForeignMessage();
+        if (this.#pending === null) throw new ForeignMessage();
         this.#silentMs = 0;
-        this.#question.receive(message);
+        this.#pending.receive(message);
       }
     } catch {
       this.#end('foreign');
     }
   }
 
-  #look(): void {
+  /** Measures the process, charges its time to the pending request, and ends it if it exceeds a limit. */
+  #checkLimits(): void {
     const { pid } = this.#process;
-    if (pid === undefined || this.#question === null) return;
-    const { time } = this.#question;
+    if (pid === undefined || this.#pending === null) return;
+    const { time } = this.#pending;
     const { memoryMb, silentMs } = this.#options;
     const usage = usageOf(pid);
     const processorMs = usage?.processorMs ?? this.#processorMs;
@@ -198,7 +203,8 @@ export class WatchedProcess {
     this.#processorMs = processorMs;
     this.#silentMs += spentMs;
     if (!this.#startup.isReady) {
-      // Node.js waits forever if it cannot start all its threads.
+      // Node.js waits forever if it cannot start all its threads. That is likely if the user's limit on processes is
+      // low, so then all elapsed time counts.
       if (lowLimits(['processes']).length > 0) this.#silentMs += LOOK_MS;
       // The limits of the submission do not apply yet. Otherwise it could use them up to make a start fail.
       if (this.#silentMs > START_MS) this.#end('unstarted', 'it hangs');
@@ -215,10 +221,11 @@ export class WatchedProcess {
     else if (this.#silentMs > silentMs) this.#end('silent');
   }
 
+  /** Kills the process, and answers the pending request with the reason. Only the first reason counts. */
   #end(why: ProcessEnd['why'], text = '', code: number | null = null): void {
-    clearInterval(this.#looks);
+    clearInterval(this.#checkTimer);
     this.#ended ??= { kind: 'ended', why: this.#startup.isReady ? why : 'unstarted', text, code };
-    this.#question?.end(this.#ended);
+    this.#pending?.end(this.#ended);
     kill(this.#process);
   }
 }

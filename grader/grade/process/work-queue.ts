@@ -17,7 +17,8 @@ interface TaskOptions<Worker> {
 
 interface QueuedTask<Worker> {
   readonly on: Worker | undefined;
-  settling(worker: Worker): Promise<void>;
+  /** Runs the task, and passes its result or its error to the caller of `run`. It never throws. */
+  runAndSettle(worker: Worker): Promise<void>;
 }
 
 export class WorkQueue<Worker> {
@@ -36,15 +37,15 @@ export class WorkQueue<Worker> {
     { urgent = false, on }: TaskOptions<Worker> = {},
   ): Promise<Result> {
     return new Promise((resolve, reject) => {
-      const settling = async (worker: Worker): Promise<void> => {
+      const runAndSettle = async (worker: Worker): Promise<void> => {
         try {
           resolve(await task(worker));
         } catch (error) {
           reject(error);
         }
       };
-      if (urgent) this.#waiting.unshift({ settling, on });
-      else this.#waiting.push({ settling, on });
+      if (urgent) this.#waiting.unshift({ runAndSettle, on });
+      else this.#waiting.push({ runAndSettle, on });
       if (on === undefined || this.#idle.includes(on)) void this.#work(on);
     });
   }
@@ -90,17 +91,22 @@ export class WorkQueue<Worker> {
     this.#waiting = [];
   }
 
-  /** Runs tasks on one free worker until the queue has none for it. */
+  /**
+   * Takes a free worker, and runs tasks on it until the queue has none for it. If all workers are busy, it does
+   * nothing: the first one that finishes takes the next task.
+   */
   async #work(wanted?: Worker): Promise<void> {
+    // Takes the wanted worker, or else the last idle one (index -1), or else a new one.
     const place = wanted === undefined ? -1 : this.#idle.indexOf(wanted);
     const [worker = this.#open()] = this.#idle.splice(place, 1);
     if (worker === undefined) return;
     for (let task = this.#take(worker); task !== undefined; task = this.#take(worker)) {
-      await task.settling(worker);
+      await task.runAndSettle(worker);
     }
     this.#idle.push(worker);
   }
 
+  /** Removes and returns the first waiting task that this worker may run. */
   #take(worker: Worker): QueuedTask<Worker> | undefined {
     const place = this.#waiting.findIndex(({ on = worker }) => on === worker);
     return place < 0 ? undefined : this.#waiting.splice(place, 1)[0];

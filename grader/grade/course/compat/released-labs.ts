@@ -1,6 +1,9 @@
 /**
- * The labs of the releases 0.4.0 to 0.7.0, whose results have only the weighted points of the played scenarios. Later
- * results have a `base`, so this table never changes.
+ * The scenarios and points of each lab in the releases 0.4.0 to 0.7.0.
+ *
+ * To apply a course file to a stored grade, the kit needs the lab's `base`: its original points, its cap and its basic
+ * scenarios. These releases stored only the points after their course had weighted them. Later releases store the base,
+ * so this table never changes.
  */
 import type { LabBase, LabGrade } from '../../../run/points.ts';
 
@@ -8,7 +11,7 @@ interface ReleasedLab {
   readonly lab: string;
   /** The versions of the results file: 2 in 0.4.0 and 0.5.0, 3 in 0.6.0, and 4 in 0.7.0. */
   readonly formats: readonly number[];
-  /** The number and the points of each scenario, in the lab's order. */
+  /** The scenarios in the lab's order. In lab 2A, `35:1` means that scenario 2A.35 has 1 point. */
   readonly points: string;
 }
 
@@ -122,7 +125,10 @@ const RELEASED: readonly ReleasedLab[] = [
 
 const RELEASED_CAP = 70;
 
-/** The released labs that have all scenarios of a grade, the oldest first. Only format 2 can have several. */
+/**
+ * Returns the bases that a grade of this format can have, the oldest first: those that contain all its public
+ * scenarios. Only format 2 can have several, because two releases wrote it.
+ */
 export function releasedBases({ id, scenarios }: LabGrade, format: number): readonly LabBase[] {
   return RELEASED.filter(({ lab, formats }) => lab === id && formats.includes(format))
     .map(({ points }) => {

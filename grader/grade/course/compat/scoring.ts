@@ -1,8 +1,14 @@
 /**
- * The scoring rules of earlier releases. A course file changes a stored grade by the rules of the kit that graded it.
+ * The scoring rules of earlier releases. When a course file gives a stored grade other points, the rules of the kit
+ * that graded it still apply.
  *
- * Release 0.1.0 had a forfeit in place of the cap. Up to 0.4.0, harmless rules capped too. Before 0.6.0, no rule said
- * whether it caps. In 0.9.0, a selection of scenarios paid the deduction of a whole lab.
+ * Today, a broken safety rule caps the points of a lab, and a broken harmless rule costs a deduction. These releases
+ * differ:
+ *
+ * - 0.1.0 had a "forfeit" in place of the cap: a broken safety rule cost the points of all safety scenarios.
+ * - Up to 0.4.0, harmless rules capped the lab too.
+ * - Before 0.6.0, a rule had no field `caps`, which says whether it caps the lab.
+ * - In 0.9.0, a grading of only some scenarios paid the deduction of the whole lab, and not just its share.
  */
 import { isSafetyRule } from '../../../checkers/harmless.ts';
 import { type Lab, moduleOf } from '../../../run/lab.ts';
@@ -16,7 +22,8 @@ import {
 import type { Rescoring } from '../rescoring.ts';
 
 /**
- * True if a selection of scenarios has paid more than its share of the deduction.
+ * True if the stored deduction is larger than today's rules allow. Then release 0.9.0 has charged some scenarios the
+ * deduction of the whole lab.
  *
  * @param whole - The points of the whole lab, with the stored weight.
  */
@@ -24,7 +31,7 @@ export function paysWholeDeduction(stored: LabGrade, whole: number, base: LabBas
   return (stored.deduction ?? 0) > deductionOf(stored, whole, base.harmlessCost);
 }
 
-/** The stored cap, or the forfeit in its place. */
+/** Returns the stored cap, or the forfeit of 0.1.0. Both name the scenario that broke a safety rule. */
 export function causeOfCap(stored: LabGrade): { readonly scenario: string } | null | undefined {
   return stored.cap ?? stored.forfeit;
 }
@@ -32,19 +39,23 @@ export function causeOfCap(stored: LabGrade): { readonly scenario: string } | nu
 /**
  * True if the kit that graded would have capped the lab for this scenario.
  *
- * @param first - The scenario for which it did cap the lab.
+ * @param storedCause - The scenario for which it did cap the lab.
  */
 export function wouldHaveCapped(
   grade: ScenarioGrade,
-  first: ScenarioGrade | undefined,
+  storedCause: ScenarioGrade | undefined,
   { lab, kit }: Rescoring,
 ): boolean {
-  const isStrict = kit === '0.4.0' || !isSafetyRule(first?.violation?.rule);
-  return (isStrict || isSafetyRule(grade.violation?.rule)) && caps(grade, lab);
+  // If a harmless rule caused the stored cap, the kit that graded was one in which such rules capped.
+  const harmlessRulesCap = kit === '0.4.0' || !isSafetyRule(storedCause?.violation?.rule);
+  return (harmlessRulesCap || isSafetyRule(grade.violation?.rule)) && breaksCappingRule(grade, lab);
 }
 
-/** If a rule does not say whether it caps, the lab's properties do, and the own rules of a safety scenario. */
-function caps({ id, kind, violation }: ScenarioGrade, lab: Lab): boolean {
+/**
+ * True if a scenario broke a rule that caps the lab. A rule without the field `caps` does so if it is a property of the
+ * lab, or if a safety scenario checks it in its own script. Nothing caps a lab about a TLA+ module.
+ */
+function breaksCappingRule({ id, kind, violation }: ScenarioGrade, lab: Lab): boolean {
   const rule = violation?.rule;
   if (!rule || moduleOf(lab) !== null) return false;
   const scenario = lab.scenarios.find((one) => one.id === id);
@@ -53,8 +64,10 @@ function caps({ id, kind, violation }: ScenarioGrade, lab: Lab): boolean {
 }
 
 /**
- * Applies the forfeit to a rescored lab. Returns `null` if the lab gets a cap instead: if the stored grade knows no
- * forfeit, or if the course sets a cap.
+ * Applies the forfeit of 0.1.0 to a rescored lab. Returns `null` if the lab gets a cap instead, because the stored
+ * grade is from a later release, or because the course sets a cap.
+ *
+ * @param unsafe - The scenario that broke a safety rule, if any.
  */
 export function forfeitAsStored(
   stored: LabGrade,
@@ -66,7 +79,7 @@ export function forfeitAsStored(
   return keepsForfeit ? withForfeit(uncapped, unsafe) : null;
 }
 
-/** A broken safety rule costs the points of all safety scenarios. */
+/** Takes the points of all safety scenarios away, if `unsafe` broke a rule. */
 function withForfeit(lab: LabGrade, unsafe: ScenarioGrade | undefined): LabGrade {
   const rule = unsafe?.violation?.rule;
   if (unsafe === undefined || !rule) return { ...lab, forfeit: null };
