@@ -1,8 +1,12 @@
 /**
- * Lets a service in Go keep the points that it had with the conversions of version 0.7.0.
+ * Lets a service in Go keep the points that it had with release 0.7.0.
  *
- * Its code does not show which conversions it expects. So each failed run is played again with the older ones. The
- * choice depends only on the run, so all commands and all workers agree on it.
+ * The contract in Go converts a service's values to JSON and back, for example to send them in a packet. These
+ * "conversions" have changed since 0.7.0: a value in an `any` now keeps its type, and a nil map stays nil. A service
+ * that relies on the older conversions can fail with the current ones.
+ *
+ * Its code does not show which conversions it expects. So a failed run is played again with the older ones, and the
+ * better result counts. The choice depends only on the run, so all commands and all workers agree on it.
  */
 import { isSafetyRule } from '../checkers/harmless.ts';
 import { excusing } from '../checkers/property.ts';
@@ -19,6 +23,10 @@ export interface PlayedService<S = ServiceSubject> {
   readonly subject: S;
 }
 
+/**
+ * Plays a run, and tries the older conversions if it fails. If they do better, it returns their result, whose field
+ * `as070` describes the failure with the current ones.
+ */
 export function playWithFallback<
   S extends { readonly withOlderConversions?: () => S } & ServiceSubject,
 >(options: Omit<ServicePlayOptions, 'subject'> & { readonly subject: S }): PlayedService<S> {
@@ -29,9 +37,11 @@ export function playWithFallback<
   const old = { played: playService({ ...options, subject }), subject };
   const { verdict, text, rule } = now.played;
   const isDifferent = old.played.verdict !== verdict || old.played.text !== text;
-  const isBetter = [old, now].some(({ played }) => earnsPoints(played))
+  // If neither play earns points, the one that gets further is better.
+  const hasAnyPoints = earnsPoints(old.played) || earnsPoints(now.played);
+  const isBetter = hasAnyPoints
     ? rank(old.played) > rank(now.played)
-    : isDifferent && returns(options, old) > returns(options, now);
+    : isDifferent && countReturns(options, old) > countReturns(options, now);
   const failure = { seed: options.seed, text, isUnsafe: isSafetyRule(rule) };
   return isBetter ? { played: { ...old.played, as070: failure }, subject } : now;
 }
@@ -47,12 +57,18 @@ function failsAlike(now: ServiceResult, older: ServicePlayOptions): boolean {
   return fields.every((field) => old[field] === now[field]);
 }
 
+/**
+ * Orders results, the best one highest. A run that earns no points is last, and each broken harmless rule costs one.
+ */
 function rank(played: ServiceResult): number {
   return earnsPoints(played) ? -(played.harmless?.length ?? 0) : -Infinity;
 }
 
-/** Counts the operations that return before the first failure. The wrong conversions make a service fail earlier. */
-function returns(options: ServicePlayOptions, { played, subject }: PlayedService): number {
+/**
+ * Plays a run again, and counts the operations that return to their clients before the first failure. With the wrong
+ * conversions, a service fails earlier.
+ */
+function countReturns(options: ServicePlayOptions, { played, subject }: PlayedService): number {
   let count = 0;
   const watched = ({ client, ...booted }: BootedService): BootedService => {
     const receive: typeof client.receive = (...inputs) => {
@@ -78,9 +94,13 @@ interface ServiceReplay {
   readonly notes: readonly string[];
 }
 
-/** Replays a trace with the conversions that follow it for longer. A note says if these are the older ones. */
+/**
+ * Replays a trace. If the replay differs from the trace, it also tries the older conversions, and takes those that
+ * match for longer. A note tells the user if these are the older ones.
+ */
 export function replayWithFallback(...[recording, subject, calling]: ReplayInputs): ServiceReplay {
   const now = firstNodeDivergence(recording, subject, calling);
+  // A divergence is the first event that differs from the trace. `null` means that there is none.
   const old =
     now && subject.withOlderConversions
       ? firstNodeDivergence(recording, subject.withOlderConversions(), calling)

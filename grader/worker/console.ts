@@ -13,10 +13,12 @@ export function quietly<T>(run: () => T): T {
 }
 
 /**
- * Collects what `run` writes with `console`, apart for each try.
+ * Calls `run`, and collects what the submission writes with `console`. Returns the result of `run`, and the printed
+ * lines by the numbers of their events. A run can take several tries, so there is one such map for each try.
  *
- * @param run - Plays a run. It must give the listener to the judge as the first property, because properties see each
- *   event right after its handler has returned.
+ * @param run - Plays a run, with `listener` as its first property. The listener checks nothing. It is a property
+ *   because properties see each event right after its handler has returned, so it can assign the new output to that
+ *   event.
  */
 export function overheard<T>(
   run: (listener: Property) => T,
@@ -37,21 +39,21 @@ export function overheard<T>(
       };
     },
   };
-  const hearing = consoleFor((written) => {
+  const capturing = consoleFor((written) => {
     text += written;
   });
-  return [withConsole(hearing, () => run(listener)), byRun];
+  return [withConsole(capturing, () => run(listener)), byRun];
 }
 
 /** Returns a function that calls `run`, and returns the lines that it has written with `console`. */
 export function captureConsole(): (run: () => unknown) => readonly string[] {
   let text = '';
-  const hearing = consoleFor((written) => {
+  const capturing = consoleFor((written) => {
     text += written;
   });
   return (run) => {
     text = '';
-    withConsole(hearing, run);
+    withConsole(capturing, run);
     return text === '' ? [] : linesOf(text);
   };
 }
@@ -60,17 +62,18 @@ function linesOf(text: string): readonly string[] {
   return text.replace(TERMINAL_ESCAPE, '').replace(/\n$/, '').split('\n');
 }
 
-function consoleFor(hear: (text: string) => void): Console {
+function consoleFor(onWrite: (text: string) => void): Console {
   const stdout = new Writable({
     decodeStrings: false,
     write(written, _encoding, done) {
-      hear(written);
+      onWrite(written);
       done();
     },
   });
   return new Console({ stdout, colorMode: false });
 }
 
+/** Replaces the global `console` while `run` runs. */
 function withConsole<T>(other: Console, run: () => T): T {
   const { console } = globalThis;
   globalThis.console = other;

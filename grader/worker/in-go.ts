@@ -1,4 +1,9 @@
-/** Gives the reports of a worker the names of Go. Traces, and the handler of a stored result, keep the contract's names. */
+/**
+ * Translates the names in a worker's reports for a student who writes Go.
+ *
+ * The engine uses the names of the contract in TypeScript, such as `currentTerm`. In Go, that field is `CurrentTerm`.
+ * Traces, and the handler of a stored result, keep the contract's names.
+ */
 import { goHandler, inLanguage, withGoNames } from '../run/in-language.ts';
 import type { Subject } from '../run/subject.ts';
 import { inTheRaft } from '../service/log/raft-layer.ts';
@@ -10,24 +15,30 @@ interface JobSubjects {
   readonly service?: ServiceSubject;
 }
 
+/** Wraps a job handler, and translates its reports if the code that they are about is in Go. */
 export function inOwnLanguage({ raft, service }: JobSubjects, doJob: JobHandler): JobHandler {
   return (job, watch) => {
     const report = doJob(job, watch);
     const { text, rule, handler, verdict, as070 } = report.result;
+    // In lab 3, a failure is about the service, unless its text says that the Raft below has failed.
     const isOfService = service !== undefined && !text.startsWith(inTheRaft(''));
     const code = isOfService ? service : raft;
     // Only code that the kit has built from Go has probes.
     if (!(code && 'probed' in code && code.probed)) return report;
-    const spell = (line: string): string => withGoNames(line, isOfService);
-    // A quote can span several lines.
-    const spellAll = (lines: readonly string[]): string[] =>
-      lines.length === 0 ? [] : spell(lines.join('\n')).split('\n');
-    const prose = (line: string): string => inLanguage(line, 'go', isOfService);
+    const translate = (line: string): string => withGoNames(line, isOfService);
+    // The lines are translated as one text, because a quote can span several of them.
+    const translateLines = (lines: readonly string[]): string[] =>
+      lines.length === 0 ? [] : translate(lines.join('\n')).split('\n');
+    const translateRule = (line: string): string => inLanguage(line, 'go', isOfService);
     const result = {
       ...report.result,
-      text: spell(text),
-      ...(as070 !== undefined && { as070: { ...as070, text: spell(as070.text) } }),
-      rule: rule && { ...rule, sentence: prose(rule.sentence), paper: prose(rule.paper) },
+      text: translate(text),
+      ...(as070 !== undefined && { as070: { ...as070, text: translate(as070.text) } }),
+      rule: rule && {
+        ...rule,
+        sentence: translateRule(rule.sentence),
+        paper: translateRule(rule.paper),
+      },
     };
     switch (report.kind) {
       case 'described':
@@ -35,16 +46,16 @@ export function inOwnLanguage({ raft, service }: JobSubjects, doJob: JobHandler)
           ...report,
           result: { ...result, handler: handler && goHandler(handler) },
           // The steps of a run that passed are the submission's own output.
-          steps: verdict === 'passed' ? report.steps : spellAll(report.steps),
-          keySteps: spellAll(report.keySteps),
-          explanation: report.explanation.map(spell),
+          steps: verdict === 'passed' ? report.steps : translateLines(report.steps),
+          keySteps: translateLines(report.keySteps),
+          explanation: report.explanation.map(translate),
         };
       case 'searched':
-        return { ...report, result, steps: spellAll(report.steps) };
+        return { ...report, result, steps: translateLines(report.steps) };
       case 'replayed':
-        return { ...report, lines: spellAll(report.lines) };
+        return { ...report, lines: translateLines(report.lines) };
       case 'explained':
-        return { ...report, result, forbidden: report.forbidden.map(spell) };
+        return { ...report, result, forbidden: report.forbidden.map(translate) };
       default:
         return { ...report, result };
     }

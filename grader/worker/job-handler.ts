@@ -1,4 +1,9 @@
-/** The interface between the protocols of workers and the code that plays one kind of lab. */
+/**
+ * The interface between a worker and the code that plays one kind of lab.
+ *
+ * A `JobHandler` answers the grader's jobs. A worker gets one in two steps. A `Loader` loads the submission's code, and
+ * returns a function. That function takes the labs and the specification, and returns the handler.
+ */
 import type { OpenSpecification } from '../formal/conformance/spec-query.ts';
 import type { JobReport, RunJob } from '../grade/jobs.ts';
 import type { Lab } from '../run/lab.ts';
@@ -6,7 +11,7 @@ import type { Subject } from '../run/subject.ts';
 import type { CompiledCode } from '../sandbox/compiled-code.ts';
 import type { LoadOptions } from '../sandbox/load/load.ts';
 
-/** Callbacks that report a worker's activity during a job. */
+/** Callbacks with which a job shows that it is still working. The grader kills a worker that is silent for too long. */
 export interface JobSignals {
   /** Called before every handler call. */
   calling(server: number, handler: string): void;
@@ -29,12 +34,17 @@ export interface JobSetting {
   readonly raft?: Subject | undefined;
 }
 
-/** A submission's code in memory. */
+/** A submission's code in memory, as a function that creates job handlers for it. */
 export type LoadedWork = (setting: JobSetting) => JobHandler;
 
-/** @throws SubmissionError if the code cannot be loaded. */
+/**
+ * Loads compiled code.
+ *
+ * @throws SubmissionError if the code cannot be loaded.
+ */
 export type Loader<Given = CompiledCode> = (bundle: Given, options: LoadOptions) => LoadedWork;
 
+/** Builds a loader from its two steps: `load` loads the code, and `jobs` creates a handler for it. */
 export function loaderOf<Given, Loaded>(
   load: (bundle: Given, options: LoadOptions) => Loaded,
   jobs: (code: Loaded, setting: JobSetting) => JobHandler,

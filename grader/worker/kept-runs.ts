@@ -1,4 +1,9 @@
-/** The failed run of a search stays in its worker, so that its report need not search again. */
+/**
+ * Keeps the failed run that a search has found in its worker.
+ *
+ * The job `play` finds a failure, and a later job `describe` needs the same run. Without this file, that job would have
+ * to repeat the whole search.
+ */
 
 import type { JobOf } from '../grade/jobs.ts';
 import type { RunResult } from '../run/verdict.ts';
@@ -10,13 +15,19 @@ export const KEPT_EVENTS_MAX = 60_000;
 export class KeptRuns<Run> {
   readonly #runs = new WeakMap<object, { readonly result: RunResult; readonly run: Run }>();
 
-  /** @param result - The verdict of the run, after the check of its determinism. */
+  /**
+   * Keeps a run if it has failed and can be repeated. It replaces the earlier run of the same code.
+   *
+   * @param code - The loaded Raft or service. It serves only as a key.
+   * @param result - The verdict of the run, after the check of its determinism.
+   */
   keep(code: object, result: RunResult, run: Run): void {
     const isFinding = result.verdict !== 'passed' && result.verdict !== 'nondeterministic';
     if (isFinding && result.events <= KEPT_EVENTS_MAX) this.#runs.set(code, { result, run });
     else this.#runs.delete(code);
   }
 
+  /** Removes and returns the kept run, if it is the one that the job asks for. */
   take(code: object, job: Pick<JobOf<'describe'>, 'scenario' | 'seed'>): Run | undefined {
     const kept = this.#runs.get(code);
     if (kept?.result.scenario !== job.scenario || kept.result.seed !== job.seed) return undefined;

@@ -1,4 +1,4 @@
-/** Turns a Raft in any language into a subject, in Node.js. `module-subject.ts` has all the code for a module. */
+/** Loads a Raft in any language, in Node.js. The result is a `Subject`, from which the simulator starts servers. */
 
 import { ProbedGo } from '../diagnosis/go/probed-go.ts';
 import type { Subject } from '../run/subject.ts';
@@ -13,5 +13,6 @@ export function loadRaft(
 ): Subject {
   if (!('wasm' in code)) return load(code, options);
   const module = moduleSubject(code, options);
+  // A module has a `source` if the kit has built it from Go. Its probes then let reports name the student's lines.
   return code.source === undefined ? module : new ProbedGo(module, code.source).subject();
 }

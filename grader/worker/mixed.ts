@@ -7,8 +7,9 @@
 import type { Subject } from '../run/subject.ts';
 
 /**
- * Servers alternate between the submission and the other Raft, starting with the submission; puppets take up positions
- * too. Neither understands the other's `Custom` messages, so this cannot judge a Raft that depends on them.
+ * Returns a Raft whose servers alternate between the submission and the other Raft, starting with the submission.
+ * Puppets take up positions too. Neither Raft understands the other's `Custom` messages, so this cannot judge a Raft
+ * that depends on them.
  */
 export function mixed(submission: Subject, beside: Subject): Subject {
   const both: Subject = {
@@ -16,6 +17,8 @@ export function mixed(submission: Subject, beside: Subject): Subject {
     explain: (thrown) => submission.explain(thrown),
     forRun: () => mixed(submission.forRun?.() ?? submission, beside.forRun?.() ?? beside),
   };
+  // The servers of a WebAssembly module share global variables. The check of determinism uses `apart` to repeat a run
+  // with other sharing, and the mixed cluster must offer that too.
   const { apart } = submission;
   if (apart === undefined) return both;
   return {

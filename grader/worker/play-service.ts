@@ -1,4 +1,4 @@
-/** Plays one run of lab 3. */
+/** Plays one run of lab 3, in which the submission is a key-value service, and checks that it is deterministic. */
 import { nondeterministic } from '../run/determinism.ts';
 import { type Lab, scenarioIn } from '../run/lab.ts';
 import type { RunResult } from '../run/verdict.ts';
@@ -15,6 +15,7 @@ import { type PlayedService, playWithFallback } from './compat.ts';
 export interface ServiceRunChoice extends Pick<ServiceOptions, 'subject' | 'raft' | 'calling'> {
   readonly scenario: ServiceScenario;
   readonly seed: number;
+  /** True for a basic scenario of its lab. */
   readonly isBasic?: boolean;
 }
 
@@ -24,12 +25,17 @@ export function playServiceRun(choice: ServiceRunChoice, checksDeterminism: bool
   return checksDeterminism ? checkedResult(run, choice.calling) : plainResult(run.played);
 }
 
-/** The result of a recorded run, after the check of its determinism. */
+/**
+ * Gives the nodes of a recorded run the same inputs again. Returns the run's result if they take the same steps, and
+ * otherwise the verdict "nondeterministic".
+ */
 export function checkedResult(
   { played, subject }: PlayedService,
   calling: ServiceRunChoice['calling'],
 ): RunResult {
   const result = plainResult(played);
+  // The nodes of a WebAssembly module share global variables. `apart` shares them in another way, which reveals code
+  // that keeps state in them.
   const apart = subject.apart?.();
   const again = apart ?? subject;
   const divergence = played.trace && firstNodeDivergence(played.trace, again, calling);

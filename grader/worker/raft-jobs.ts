@@ -1,4 +1,7 @@
-/** All jobs of a worker that plays a Raft. */
+/**
+ * Answers every kind of job for a Raft. `grade/jobs.ts` says what each job asks for. This file passes `play`,
+ * `describe` and `diagnose` on to `raft-runs.ts`.
+ */
 import { excusing } from '../checkers/property.ts';
 import { type JobOf, type JobReport, NOTHING_EXPLAINED, shortLines } from '../grade/jobs.ts';
 import { scenarioIn } from '../run/lab.ts';
@@ -18,6 +21,7 @@ import { scheduleJob } from './reproduce/play-schedule.ts';
 import { replayRun } from './reproduce/replay-run.ts';
 import { Searching } from './reproduce/searching.ts';
 
+/** Returns the job handler for a submission's Raft. If the setting has another Raft, the two share each cluster. */
 export function raftJobs(own: Subject, { raft, ...setting }: JobSetting): JobHandler {
   const subject = raft === undefined ? own : mixed(own, raft);
   const context = { ...setting, subject };
@@ -49,6 +53,7 @@ export function raftJobs(own: Subject, { raft, ...setting }: JobSetting): JobHan
   });
 }
 
+/** Plays a run again, and keeps its trace until the grader fetches it. */
 function recordJob(
   context: RaftContext,
   job: JobOf<'record'>,

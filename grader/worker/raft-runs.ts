@@ -34,6 +34,7 @@ export interface RaftContext extends Omit<JobSetting, 'raft'> {
 
 const keptRuns = new KeptRuns<RunResult>();
 
+/** Returns the handler for the jobs `play`, `describe` and `diagnose`. `grade/jobs.ts` says what each job asks for. */
 export function raftRuns(subject: Subject, { labs, specification }: JobSetting): JobHandler {
   const context = { subject, labs, specification };
   return inOwnLanguage({ raft: subject }, (job, { calling, alive }) => {
@@ -58,16 +59,21 @@ export function raftRuns(subject: Subject, { labs, specification }: JobSetting):
   });
 }
 
-/** The scenario of a job, with its judges. */
+/** Returns the scenario of a job, with the rules that judge its runs. */
 export function judgedIn(
   { labs, specification }: RaftContext,
   job: { readonly scenario: string; readonly skipsSearch?: boolean },
 ): JudgedScenario {
   const scenario = scenarioIn(labs, job.scenario);
-  const { search: _, ...brief } = scenario;
-  return judged(labWith(labs, job.scenario), job.skipsSearch ? brief : scenario, specification);
+  const { search: _, ...withoutSearch } = scenario;
+  return judged(
+    labWith(labs, job.scenario),
+    job.skipsSearch ? withoutSearch : scenario,
+    specification,
+  );
 }
 
+/** Plays a run again with a recording, and describes its failure. */
 function describeJob(
   context: RaftContext,
   job: JobOf<'describe'>,
@@ -78,16 +84,18 @@ function describeJob(
   const { scenario, ...rules } = judgedIn(context, job);
   const run = { ...rules, scenario, seed, subject, record: true, calling };
   const repeat = job.isFirstPlay ? playOnce : play;
-  const playAloud = (listener: Property): RunResult => {
+  // The listener collects what the code prints at each event.
+  const playWithOutput = (listener: Property): RunResult => {
     const kept = keptRuns.take(subject, job);
     if (!kept?.recording) return repeat({ ...run, properties: [listener, ...run.properties] });
-    // The search has discarded the code's output, so the servers repeat the steps of this run.
+    // The worker has kept this run from a search, which discarded the output. So the servers only repeat its steps.
     const event = listener.watch(kept.recording.run);
     firstDivergence(kept.recording, subject.forRun?.() ?? subject, { calling, event });
     return kept;
   };
-  const [played, outputs] = isLocal ? overheard(playAloud) : [repeat(run), null];
+  const [played, outputs] = isLocal ? overheard(playWithOutput) : [repeat(run), null];
   const output = (played.recording && outputs?.get(played.recording.run)) ?? new Map();
+  // A nondeterministic run can seem to pass. It is then cut after the first step that differs the second time.
   const result = upToDifference(played, subject, { calling });
   if (isLocal && result.verdict === 'passed') {
     const steps = shortLines(linesOfRun(result.recording?.events ?? [], output));
@@ -100,6 +108,7 @@ function describeJob(
     { output, alive, specification, labs },
   );
   const broken = brokenRule(scenario, result);
+  // A student who waits gets the comparison with the specification later, from a job `diagnose`.
   const explanation =
     isLocal || traceUpTo === 0
       ? []
@@ -113,6 +122,7 @@ function describeJob(
     shortTrace: shorter && shortTraceOf(shorter, alive),
     trace: whole !== null && whole.events.length <= traceUpTo ? shortTraceOf(whole, alive) : null,
     hash: isLocal ? '' : hashOf(whole?.events ?? [], alive),
+    // If a search has found the failure, the student can save its schedule as a test.
     ...(isLocal && whole?.schedule && schedule && { finding: schedule }),
   };
 }

@@ -1,4 +1,7 @@
-/** The program of the process that parses and judges a student's TLA+ module, see `../module-judge.ts`. */
+/**
+ * The program of the process that parses and judges a student's TLA+ module in lab 2S. `grade/module-judge.ts` starts
+ * it. The first frame on standard input sets it up, and each later one asks about one exercise.
+ */
 
 import { type Answers, readAnswers } from '../formal/exercises/answers.ts';
 import { judgeExercise } from '../formal/exercises/judge.ts';
@@ -31,6 +34,7 @@ async function start({
 }: JudgeStart): Promise<(request: ExerciseRequest) => void> {
   const parse = await loadParser(parser);
   const send = (message: WorkerMessage): void => writeFrame(REPORTS, frameOf(token, message));
+  // All exercises of a grading have the same text, so it is parsed only once.
   let last: { readonly text: string; readonly answers: Answers } | null = null;
   writeFrame(REPORTS, READY);
   return ({ text, ...exercise }) => {

@@ -33,7 +33,7 @@ import { LOADERS } from './loaders.ts';
 /** The file descriptor of the pipe for reports. */
 const REPORTS = 3;
 /** The time between keep-alive messages. */
-const SIGN_SECONDS = 1;
+const KEEP_ALIVE_SECONDS = 1;
 
 type SendToGrader = (message: WorkerMessage | TracePiece) => void;
 
@@ -56,12 +56,17 @@ export function serve(labs: readonly Lab[], library: ScenarioLibrary = {}): void
   process.stdin.on('end', () => process.exit());
   process.stdin.on('data', (piece: Buffer) => {
     for (const frame of reader.read(piece)) {
+      // The first frame has the submission. Each later one is a request.
       if (context === null) context = openContext(labs, library, frame as WorkerStart);
       else void context.then((opened) => answer(opened, frame as JobRequest | typeof NEXT_PIECE));
     }
   });
 }
 
+/**
+ * Freezes the built-in objects if the sandbox asks for it, tells the grader that the worker is ready, and loads the
+ * submission. If the submission does not load, every job gets that error as its verdict.
+ */
 async function openContext(
   labs: readonly Lab[],
   library: ScenarioLibrary,
@@ -77,10 +82,8 @@ async function openContext(
   writeFrame(REPORTS, READY);
   try {
     const own = labs.filter((lab) => fileOf(lab) === main);
-    const doJob = LOADERS[main](
-      bundle,
-      options,
-    )({
+    const createHandler = LOADERS[main](bundle, options);
+    const doJob = createHandler({
       labs: withScripts(own, privateScripts, library),
       specification: compiledOnce(specification),
       raft: beside === null ? undefined : loadRaft(beside, options),
@@ -97,6 +100,7 @@ async function openContext(
   }
 }
 
+/** Answers a request for a job, or for the next piece of a trace. Only the latter has a field `kind`. */
 function answer(context: WorkerContext, request: JobRequest | typeof NEXT_PIECE): void {
   try {
     if ('kind' in request) {
@@ -104,18 +108,19 @@ function answer(context: WorkerContext, request: JobRequest | typeof NEXT_PIECE)
       return;
     }
     const { job, announce } = request;
-    const alive = signsOfLife(context.send);
+    const alive = keepAliveSender(context.send);
     const keepTrace = (lines: Iterable<string>): void => {
       context.pieces = piecesOf(lines);
     };
     context.pieces = piecesOf([]);
-    const calling = announce ? announced(context.send) : alive;
+    const calling = announce ? announcer(context.send) : alive;
     context.send(context.doJob(job, { alive, calling, keepTrace }));
   } catch (error) {
     context.send(faultOf(error));
   }
 }
 
+/** Turns an error of the kit or of a private scenario into a message for the grader. */
 function faultOf(error: unknown): WorkerMessage {
   const stack = (one: unknown): string =>
     one instanceof Error ? (completeStack(one) ?? one.message) : String(one);
@@ -124,7 +129,8 @@ function faultOf(error: unknown): WorkerMessage {
   return { kind: 'fault', text: `${error.message}\n${stack(error.cause)}`, isKit: true };
 }
 
-function announced(send: SendToGrader): JobWatch['calling'] {
+/** Returns a function that tells the grader about each handler call, so that it can name the handler that hangs. */
+function announcer(send: SendToGrader): JobWatch['calling'] {
   return (_, handler) => send({ kind: 'calling', handler });
 }
 
@@ -132,11 +138,11 @@ function announced(send: SendToGrader): JobWatch['calling'] {
  * Returns a function that sends at most one keep-alive message per second. It must be called often, including between
  * handler calls.
  */
-function signsOfLife(send: SendToGrader): () => void {
+function keepAliveSender(send: SendToGrader): () => void {
   let last = process.uptime();
   return () => {
     const now = process.uptime();
-    if (now - last < SIGN_SECONDS) return;
+    if (now - last < KEEP_ALIVE_SECONDS) return;
     last = now;
     send({ kind: 'alive', isCopying: hasCopiedMuch() });
   };

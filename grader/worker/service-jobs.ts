@@ -1,4 +1,7 @@
-/** The jobs of a worker that plays a service and its clients. */
+/**
+ * Answers the jobs of lab 3, in which the submission is a key-value service and its clients. `grade/jobs.ts` says what
+ * each job asks for.
+ */
 import { excusing } from '../checkers/property.ts';
 import { type ReplayedRun, shortLines } from '../grade/jobs.ts';
 import { resultWithoutRun } from '../run/verdict.ts';
@@ -20,7 +23,7 @@ export function serviceJobs(subject: AnyService, { labs, raft }: JobSetting): Jo
   return inOwnLanguage({ raft, service: subject }, (job, { calling, alive, keepTrace }) => {
     if (job.kind === 'replay') {
       const result = resultWithoutRun(job, 'passed', '');
-      return { kind: 'replayed', result, ...replayed(job.trace, subject, calling) };
+      return { kind: 'replayed', result, ...replayTrace(job.trace, subject, calling) };
     }
     const whole = serviceScenarioIn(labs, job.scenario);
     const skipsSearch = 'skipsSearch' in job && job.skipsSearch;
@@ -31,6 +34,7 @@ export function serviceJobs(subject: AnyService, { labs, raft }: JobSetting): Jo
       case 'play': {
         if (!job.keepsRun)
           return { kind: 'played', result: playServiceRun(choice, job.checkDeterminism) };
+        // The run stays in the worker, so that its description need not repeat a long search.
         const played = playWithFallback({ ...choice, record: true });
         const result = checkedResult(played, calling);
         keptRuns.keep(subject, result, played);
@@ -55,7 +59,8 @@ function withoutSearch(scenario: ServiceScenario): ServiceScenario {
   return { ...scenario, script };
 }
 
-function replayed(
+/** Feeds the inputs of a trace to the service, and describes the first event that differs, if any. */
+function replayTrace(
   trace: string,
   subject: ServiceSubject,
   calling: JobSignals['calling'],

@@ -1,5 +1,10 @@
-/** Describes a failed run using the shortest run that fails in the same way. */
-import { url } from 'node:inspector';
+/**
+ * Describes a failed run of a Raft for a student's report.
+ *
+ * A failed run can have thousands of events. So this file first looks for the shortest run that fails in the same way,
+ * and describes that one: its steps, the faulty step among them, and the student's lines behind it.
+ */
+import { url as debuggerUrl } from 'node:inspector';
 import { codeLines, raftCalls } from '../../diagnosis/code-lines.ts';
 import { withCrashLine } from '../../diagnosis/crash-line.ts';
 import { listingOf } from '../../diagnosis/listing.ts';
@@ -41,13 +46,18 @@ export interface DescribeOptions extends SuspectOptions {
   readonly output?: ConsoleLines;
 }
 
+/**
+ * Describes the shortest run that fails like this one. If there is none, it describes the last steps of the run itself.
+ *
+ * @param judged - The Raft, and the rules that have judged the run.
+ */
 export function describeFailedRun(
   result: RunResult,
   judged: Judged,
   { output = new Map(), ...options }: DescribeOptions = {},
 ): DescribedRun {
   // The search for the shortest run plays hundreds of runs, and would stop at each breakpoint of a debugger.
-  const isDebugged = url() !== undefined;
+  const isDebugged = debuggerUrl() !== undefined;
   const shortest = isDebugged ? null : quietly(() => shortestRun(result, judged, options.alive));
   const { recording } = result;
   const subject = isDebugged ? null : judged.subject;
@@ -81,6 +91,7 @@ export function describeMistake(
   const suspect = suspectOf(run, options);
   const { alive } = options;
   const hasFailed = run.ended?.verdict !== 'passed';
+  // To find the student's lines, the diagnosis calls the handlers again. `repeated` has what it needs for that.
   const repeated = subject !== null && hasFailed && { subject, calls: () => raftCalls(run) };
   const found = repeated
     ? quietly(() => withCrashLine(codeLines(subject, run, suspect, alive), repeated, alive))
@@ -101,7 +112,7 @@ interface DescribedSchedule extends Pick<PlayedSchedule, 'events' | 'untimed' | 
 /**
  * Plays a schedule, and describes its run. Returns no steps if the run passes.
  *
- * @param name - See `ShortRun`.
+ * @param name - The name of the run in the heading, such as "The saved run".
  */
 export function describeSchedule(
   schedule: Schedule,

@@ -1,6 +1,11 @@
-/** Describes a failed run of lab 3, using the shortest run that fails in the same way. */
+/**
+ * Describes a failed run of lab 3 for a student's report.
+ *
+ * A failed run can have thousands of events. So this file first looks for the shortest run that fails in the same way,
+ * and describes that one: its steps, the faulty step among them, and the student's lines behind it.
+ */
 
-import { url } from 'node:inspector';
+import { url as debuggerUrl } from 'node:inspector';
 import { withCrashLine } from '../../diagnosis/crash-line.ts';
 import { type GoService, goServiceLines } from '../../diagnosis/go/go-service-lines.ts';
 import { listingOf } from '../../diagnosis/listing.ts';
@@ -45,9 +50,9 @@ interface DescribedChoice extends ServiceRunChoice {
 interface ServiceDescribing {
   /** The description has the trace of the whole run if it has at most this number of events. */
   readonly traceUpTo: number;
-  /** See the job `describe`. */
+  /** True if a student waits for the report. A run that passes is then described by the lines that its code prints. */
   readonly isLocal?: boolean;
-  /** See the job `describe`. */
+  /** True if the failure came from the run's first play, so that one play repeats it. */
   readonly isFirstPlay?: boolean;
   /** The run, if it need not be played again. */
   readonly kept?: PlayedService<AnyService> | undefined;
@@ -71,30 +76,21 @@ export function describeService(
   const { trace: whole } = played;
   if (whole === null) return descriptionOf(plainResult(played));
   if (isLocal && played.verdict === 'passed') {
-    const steps = shortLines(linesOfRun(whole.events, outputIn(whole, subject, alive)));
+    const steps = shortLines(linesOfRun(whole.events, collectOutput(whole, subject, alive)));
     return { ...descriptionOf(plainResult(played)), steps };
   }
   // The search for the shortest run plays hundreds of runs, and would stop at each breakpoint of a debugger.
-  const isDebugged = url() !== undefined;
+  const isDebugged = debuggerUrl() !== undefined;
   const shortest = isDebugged
     ? null
     : quietly(() => shortestServiceRun(played, { ...choice, subject }, alive)?.trace ?? null);
   const shown = shortest ?? whole;
-  const output = isDebugged ? new Map() : outputIn(shown, subject, alive);
-  const lines = () =>
-    'bundle' in subject
-      ? serviceLines(subject, shown, alive)
-      : goServiceLines(subject, shown, alive);
-  const suspect = suspectCallOf(shown);
-  const cause = suspect?.remark === undefined ? causeLines(shown) : [];
-  const spell = (line: string): string =>
-    'probed' in subject && subject.probed ? withGoNames(line, true) : line;
-  const repeated = { subject, calls: () => nodeCalls(shown) };
-  const found = isDebugged ? { code: [] } : quietly(() => withCrashLine(lines(), repeated, alive));
-  const { code, focus } = shortCode({ ...found, code: [...cause.map(spell), ...found.code] });
-  const faulty = suspect?.event.n;
-  const keySteps = shortLines(describeServiceKeySteps(shown, { faulty, code, output }));
-  const list = () => listingOf(repeated, { ...found, keySteps }, alive);
+  const output = isDebugged ? new Map() : collectOutput(shown, subject, alive);
+  const { keySteps, code, focus, listing } = describeMistake(shown, subject, {
+    output,
+    isDebugged,
+    alive,
+  });
   const name = shortest === null ? {} : { name: 'The shortest run' };
   return {
     // The report shows one run, so the verdict text must come from that run.
@@ -103,13 +99,48 @@ export function describeService(
     keySteps,
     code,
     focus,
-    listing: isDebugged ? undefined : quietly(list),
-    shortTrace: shortest && fitting(serviceTraceText(shortest)),
-    trace: whole.events.length <= traceUpTo ? fitting(serviceTraceText(whole)) : null,
+    listing,
+    shortTrace: shortest && unlessTooLong(serviceTraceText(shortest)),
+    trace: whole.events.length <= traceUpTo ? unlessTooLong(serviceTraceText(whole)) : null,
   };
 }
 
-/** A fault of the student's Raft is described as in lab 2. */
+interface MistakeOptions {
+  readonly output: ConsoleLines;
+  /** Under a debugger, the code must not run again, so the report names none of its lines. */
+  readonly isDebugged: boolean;
+  alive(): void;
+}
+
+/** Describes the faulty step of a run: the student's lines behind it, and the steps around it. */
+function describeMistake(
+  run: NonNullable<ServiceResult['trace']>,
+  subject: AnyService,
+  { output, isDebugged, alive }: MistakeOptions,
+): Pick<RunDescription, 'keySteps' | 'code' | 'focus' | 'listing'> {
+  const suspect = suspectCallOf(run);
+  const cause = suspect?.remark === undefined ? causeLines(run) : [];
+  // Only code that the kit has built from Go has probes.
+  const inOwnLanguage = (line: string): string =>
+    'probed' in subject && subject.probed ? withGoNames(line, true) : line;
+  // To find the student's lines, the diagnosis calls the handlers again. `repeated` has what it needs for that.
+  const repeated = { subject, calls: () => nodeCalls(run) };
+  const findLines = () =>
+    'bundle' in subject ? serviceLines(subject, run, alive) : goServiceLines(subject, run, alive);
+  const found = isDebugged
+    ? { code: [] }
+    : quietly(() => withCrashLine(findLines(), repeated, alive));
+  const sentences = [...cause.map(inOwnLanguage), ...found.code];
+  const { code, focus } = shortCode({ ...found, code: sentences });
+  const faulty = suspect?.event.n;
+  const keySteps = shortLines(describeServiceKeySteps(run, { faulty, code, output }));
+  const listing = isDebugged
+    ? undefined
+    : quietly(() => listingOf(repeated, { ...found, keySteps }, alive));
+  return { keySteps, code, focus, listing };
+}
+
+/** Describes a run in which the student's own Raft, below the service, has failed. The report is like one of lab 2. */
 function describeRaftLayer(
   played: ServiceResult,
   subject: Subject,
@@ -119,21 +150,21 @@ function describeRaftLayer(
   const judged = { subject, properties: RAFT_RULES };
   const { shorter, schedule: _, ...described } = describeFailedRun(played, judged, { alive });
   const text = shorter?.ended ? inTheRaft(shorter.ended.text) : played.text;
-  const isPictured = recording !== null && recording.events.length <= traceUpTo;
+  const includesTrace = recording !== null && recording.events.length <= traceUpTo;
   return {
     ...descriptionOf({ ...plainResult(played), text }),
     ...described,
-    shortTrace: shorter && fitting(traceText(shorter)),
-    trace: isPictured ? fitting(traceText({ ...recording, ended: played })) : null,
+    shortTrace: shorter && unlessTooLong(traceText(shorter)),
+    trace: includesTrace ? unlessTooLong(traceText({ ...recording, ended: played })) : null,
   };
 }
 
-function fitting(trace: string): string | null {
+function unlessTooLong(trace: string): string | null {
   return trace.length <= TRACE_MAX ? trace : null;
 }
 
 /** Repeats the steps of a run, and collects what they write with `console`. */
-function outputIn(
+function collectOutput(
   { run, events }: ServiceRecording,
   subject: ServiceSubject,
   alive: () => void,

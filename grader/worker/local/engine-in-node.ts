@@ -1,4 +1,9 @@
-/** The code behind `run/compat/engine.ts`. */
+/**
+ * Implements the functions of release 0.1.0 that load a submission and play a scenario in this process.
+ *
+ * `run/compat/engine.ts` exports them. Browsers load that file too, so it imports this one, which needs Node.js, only
+ * when such a function is called.
+ */
 import { judged } from '../../formal/conformance/judged-scenario.ts';
 import type { LoadedSubmission, ScenarioOutcome } from '../../run/compat/engine.ts';
 import type { Lab } from '../../run/lab.ts';
@@ -17,10 +22,10 @@ export async function load(
   options: { readonly confined?: boolean },
 ): Promise<LoadedSubmission> {
   const loaded = await loadSubmission(folder, options);
-  return { folder, play: (lab, scenario) => outcomeOf(lab, scenario, loaded) };
+  return { folder, play: (lab, scenario) => playAndDescribe(lab, scenario, loaded) };
 }
 
-function outcomeOf(
+function playAndDescribe(
   lab: Lab,
   scenario: Scenario,
   loaded: inProcess.LoadedSubmission,
@@ -32,15 +37,17 @@ function outcomeOf(
   const own = { ...lab, scenarios: [scenario, ...lab.scenarios] };
   const { details } = inProcess.describeFailure({ scenario: grade, result }, own, loaded);
   const recording =
-    result.verdict === 'not written yet' ? null : recorded(lab, scenario, loaded, result.seed);
+    result.verdict === 'not written yet' ? null : recordRun(lab, scenario, loaded, result.seed);
   const broken = result.rule === null ? null : { rule: result.rule.id, kind: scenario.kind };
   const report = (specification: readonly string[] = []): string =>
     failureText(inFull({ ...details, specification })).join('\n');
   return { grade, failed: { recording, broken, report } };
 }
 
-/** The whole run of a seed. Its trace in a description has a size limit. */
-function recorded(
+/**
+ * Plays a seed again, and returns its whole run. The trace in a description would not do, because it has a size limit.
+ */
+function recordRun(
   lab: Lab,
   scenario: Scenario,
   { subject, specification }: inProcess.LoadedSubmission,

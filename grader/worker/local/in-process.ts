@@ -18,7 +18,7 @@ import { quietly } from '../console.ts';
 import type { JobHandler } from '../job-handler.ts';
 import { raftRuns } from '../raft-runs.ts';
 
-/** The number of handler calls between two signs of life. */
+/** The number of handler calls between two calls of `alive`. */
 const CALLS_PER_SIGN = 16;
 
 export type CallListener = (handler: string, seed: number) => void;

@@ -1,8 +1,9 @@
 /**
- * Loads a Raft into a process that no other one watches.
+ * Loads a Raft into the command's own process, where no watchdog can kill an endless loop.
  *
- * A counter ends a loop in TypeScript and Go. A ready module has none, so each call of a module gets a time limit here.
- * That costs more than the call itself, so workers rely on their watchdog instead.
+ * The kit adds a loop counter to code in TypeScript and Go. But a WebAssembly module that a student has built has none,
+ * so each call of a module gets a time limit here. The limit costs more time than the call itself, which is why workers
+ * rely on their watchdog instead.
  */
 import { createContext, Script } from 'node:vm';
 import type { Raft } from '../../../skeleton/contract/index.ts';
@@ -12,7 +13,10 @@ import { type CompiledCode, isWasm } from '../../sandbox/compiled-code.ts';
 import type { LoadOptions } from '../../sandbox/load/load.ts';
 import { loadRaft } from '../load-raft.ts';
 
-/** The time for one call, in milliseconds. A report repeats an endless call often, so later ones get less. */
+/**
+ * The time limit of one call, in milliseconds. `first` holds until a call has timed out. A report repeats an endless
+ * call often, so after that the limit is `later`, or `short` if a search asks for short limits.
+ */
 const CALL_MS = { first: 5_000, later: 250, short: 50 } as const;
 
 /** @throws SubmissionError if the code cannot be loaded. */
@@ -20,7 +24,7 @@ export function loadHere(code: CompiledCode, options: LoadOptions = {}): Subject
   if (!isWasm(code)) return loadRaft(code, options);
   const limit = new CallLimit();
   try {
-    return limited(
+    return withCallLimit(
       limit.call(() => loadRaft(code, options)),
       limit,
     );
@@ -30,6 +34,7 @@ export function loadHere(code: CompiledCode, options: LoadOptions = {}): Subject
   }
 }
 
+/** Calls functions under a time limit. It uses `node:vm`, whose timeout can interrupt code that never returns. */
 class CallLimit {
   readonly #script = new Script('action()');
   readonly #context = createContext();
@@ -50,11 +55,12 @@ class CallLimit {
   }
 }
 
-function limited(first: Subject, limit: CallLimit): Subject {
+/** Returns the same Raft, with the time limit on each call of a handler. */
+function withCallLimit(first: Subject, limit: CallLimit): Subject {
   let [subject, ended] = [first, limit.ended];
   return {
     boot(server, name) {
-      // An instance is broken after a call that was ended.
+      // An interrupted call leaves the module's instance broken. So after a new timeout, take a fresh instance.
       if (ended < limit.ended) [subject, ended] = [subject.forRun?.() ?? subject, limit.ended];
       const booted = subject.boot(server, name);
       const handlers = Object.entries(booted.raft).map(([name, handler]) => [
@@ -74,7 +80,7 @@ function limited(first: Subject, limit: CallLimit): Subject {
       isTimeout(thrown)
         ? { kind: 'endless-loop', name: '', message: '', where: null }
         : first.explain(thrown),
-    forRun: () => limited(first.forRun?.() ?? first, limit),
+    forRun: () => withCallLimit(first.forRun?.() ?? first, limit),
   };
 }
 

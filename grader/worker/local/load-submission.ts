@@ -9,6 +9,8 @@ import type { LoadedSubmission } from './in-process.ts';
 import { loadHere } from './load-here.ts';
 
 /**
+ * Compiles and loads the Raft in a folder.
+ *
  * @param options - `confined` freezes the built-in objects of this process for good.
  * @throws SubmissionError with a message for the student.
  */

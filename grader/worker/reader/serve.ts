@@ -23,6 +23,7 @@ export interface TaskHandler {
   do(input: unknown, requestFile: RequestFile): Promise<unknown>;
 }
 
+/** Pairs a task with the function that does it. The input comes from the grader, so its type is not checked. */
 export function handlerOf<Input, Output>(
   { name }: Task<Input, Output>,
   work: (input: Input, requestFile: RequestFile) => Promise<Output>,
@@ -46,6 +47,7 @@ export async function serveReader(
   let provide: ((provided: ProvidedFile) => void) | null = null;
   process.stdin.on('end', () => process.exit());
   process.stdin.on('data', (piece: Buffer) => {
+    // The first frame has the token. Each later one is a task, unless the current task waits for a file.
     for (const frame of frames.read(piece)) {
       if (token === null) token = (frame as { readonly token: string }).token;
       else if (provide === null) void answer(frame as ReaderRequest, token);
@@ -53,8 +55,9 @@ export async function serveReader(
     }
   });
 
-  async function answer({ task, input }: ReaderRequest, known: string): Promise<void> {
-    const send = (message: ReaderMessage): void => writeFrame(MESSAGES, frameOf(known, message));
+  async function answer({ task, input }: ReaderRequest, frameToken: string): Promise<void> {
+    const send = (message: ReaderMessage): void =>
+      writeFrame(MESSAGES, frameOf(frameToken, message));
     const requestFile: RequestFile = async (file) => {
       send({ kind: 'wants', file });
       const { problem } = await new Promise<ProvidedFile>((resolve) => {

@@ -1,4 +1,7 @@
-/** Validates and explains a trace file given on the command line. */
+/**
+ * The reader's side of two tasks: to validate a trace file that a user has named, and to compare it with the
+ * specification. `grade/trace-file.ts` says why a reader does this.
+ */
 import { explanation, failureExplanation } from '../../formal/conformance/explanation.ts';
 import { Specification } from '../../formal/conformance/spec-query.ts';
 import { checkTrace } from '../../formal/conformance/trace-check.ts';
@@ -18,28 +21,29 @@ const OF_A_SERVICE =
 
 export const traceFileHandlers = (labs: readonly Lab[]): readonly TaskHandler[] => [
   handlerOf(VALIDATE_TRACE, async ({ text }) => {
-    valid(() => (isServiceTrace(text) ? readServiceTrace(text) : readTrace(text)));
+    readOrRefuse(() => (isServiceTrace(text) ? readServiceTrace(text) : readTrace(text)));
     return true;
   }),
   handlerOf(EXPLAIN_TRACE, async ({ text, specification }) => {
     if (isServiceTrace(text)) throw new SubmissionError(OF_A_SERVICE);
-    const trace = valid(() => readTrace(text));
+    const trace = readOrRefuse(() => readTrace(text));
     const findings = checkTrace(new Specification(specification), trace, { labs });
     const isAllowed = findings.forbidden === null;
     const actions = isAllowed ? actionLines(Object.fromEntries(findings.actions)) : [];
-    const isFault = isAllowed && trace.events.at(-1)?.kind === 'fault';
-    const fault = isFault ? [`Then a handler failed. ${trace.ended?.text ?? ''}`] : [];
+    const endsWithCrash = isAllowed && trace.events.at(-1)?.kind === 'fault';
+    const fault = endsWithCrash ? [`Then a handler failed. ${trace.ended?.text ?? ''}`] : [];
     const { verdict = 'passed' } = trace.ended ?? {};
     const failure = { broken: null, isStalled: verdict === 'no progress' };
-    const told =
+    const explained =
       verdict === 'passed'
         ? explanation(findings, describeEvent)
         : failureExplanation(findings, describeEvent, failure);
-    return { isAllowed, lines: shortLines([...actions, ...told, ...fault]) };
+    return { isAllowed, lines: shortLines([...actions, ...explained, ...fault]) };
   }),
 ];
 
-function valid<Run>(read: () => Run): Run {
+/** Calls `read`, and turns the error for an invalid trace into one that the user sees. */
+function readOrRefuse<Run>(read: () => Run): Run {
   try {
     return read();
   } catch (error) {

@@ -1,4 +1,7 @@
-/** Checks the trace of a passed run in a process in which no submission runs. */
+/**
+ * Checks the trace of a passed run, in a reader. No submission runs in that process, so none can forge the result.
+ * `grade/verify-pass.ts` sends the trace in pieces, and an empty piece marks its end.
+ */
 
 import { type Violation, watchAll } from '../../checkers/judge.ts';
 import { type Excuse, excusing, withExcuse } from '../../checkers/property.ts';
@@ -14,7 +17,7 @@ import { ServiceTraceParser } from '../../service/trace/file.ts';
 import { TraceError, TraceParser } from '../../trace/file.ts';
 import { handlerOf, type TaskHandler } from './serve.ts';
 
-/** A milestone that a trace does not show. */
+/** A trace does not show that the network has duplicated a message, so this milestone cannot be checked. */
 const UNSEEN: Milestone = 'duplicated';
 
 /**
@@ -66,7 +69,10 @@ class TraceJudge {
   }
 }
 
-/** Judges a trace of lab 3. It parses each piece as it arrives, because one task has too little time for all. */
+/**
+ * Judges a trace of lab 3 at its end. It parses each piece as it arrives, because a reader's time limit for one task is
+ * too short to parse them all.
+ */
 class ServiceTraceJudge {
   readonly #parser = new ServiceTraceParser();
   readonly #excuse: Excuse;
@@ -102,6 +108,8 @@ class ServiceTraceJudge {
 }
 
 /**
+ * Returns the reader's handler for the task `CHECK_TRACE`.
+ *
  * @param labs - All labs.
  * @param library - The module that private scenarios import.
  */
@@ -115,6 +123,7 @@ export function traceChecking(labs: readonly Lab[], library: ScenarioLibrary = {
     const judged = judgedById(all, scenario, compiledOnce(specification ?? null));
     return new TraceJudge({ ...judged, properties: withExcuse(judged.properties, excuse) });
   };
+  // The judge of the trace that is arriving; `null` between two traces. After an invalid piece, the rest is ignored.
   let current: TraceJudge | ServiceTraceJudge | 'invalid' | null = null;
   return handlerOf(CHECK_TRACE, async (input) => {
     const isEnd = input.piece === '';

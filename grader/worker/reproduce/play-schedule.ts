@@ -10,6 +10,10 @@ import { describeMistake, describeSchedule } from '../describe/describe-run.ts';
 import type { JobSignals } from '../job-handler.ts';
 import { type RaftContext, shortTraceOf } from '../raft-runs.ts';
 
+/**
+ * Plays a schedule up to twice: first under the lab's properties, and if it passes, under the specification. The
+ * properties go first, because their reports are easier to read.
+ */
 export function scheduleJob(
   { labs, subject, specification }: RaftContext,
   job: ScheduleJob,
@@ -18,17 +22,22 @@ export function scheduleJob(
   const lab = labs.find(({ id }) => id === job.lab);
   if (lab === undefined) throw new Error(`there is no lab ${job.lab}`);
   const { properties, sampledRule } = searchRules(lab, specification);
-  // A plain rule is easier to read than the specification, which would also take too long for a liveness check.
+  // The second play leaves out the liveness check (`healing`), which is too long to compare with the specification.
   const { healing: _, ...schedule } = job.schedule;
   const options = { specification, labs, alive };
   return (
-    failureOf(job, { subject, calling, properties }, options) ??
-    failureOf({ ...job, schedule }, { subject, calling, properties: [sampledRule] }, options) ??
+    playAndDescribe(job, { subject, calling, properties }, options) ??
+    playAndDescribe(
+      { ...job, schedule },
+      { subject, calling, properties: [sampledRule] },
+      options,
+    ) ??
     descriptionOf(resultWithoutRun(job, 'passed', ''))
   );
 }
 
-function failureOf(
+/** Plays the schedule under the rules of `judged`, and describes its failure; `null` if it passes. */
+function playAndDescribe(
   job: ScheduleJob,
   judged: Judged,
   options: SuspectOptions & Pick<JobSignals, 'alive'>,

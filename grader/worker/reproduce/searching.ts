@@ -1,4 +1,12 @@
-/** Searches for failing runs inside a worker process, for a short time in each job. */
+/**
+ * The worker's side of `raft-lab search`, which looks for a failing run without a scenario.
+ *
+ * A search can take minutes, so it is cut into short jobs, and the worker keeps its state between them. Several workers
+ * share a random search, and each takes one "part" of it.
+ *
+ * Two options decide which failures count. With `harmOnly` (`--harm`), only real harm does, such as a lost command.
+ * `past` lists the rules and failures that the user wants to ignore.
+ */
 
 import { currentId } from '../../checkers/compat.ts';
 import { watchAll } from '../../checkers/judge.ts';
@@ -45,6 +53,7 @@ export class Searching {
   readonly #search: Search;
   /** The first rule that was broken while only harm counted. */
   #ignored: string | null = null;
+  /** The number of calls of `Search.advance` in this worker. */
   #turns = 0;
   #signals: JobSignals;
 
@@ -57,27 +66,28 @@ export class Searching {
     const { seed, part, harmOnly, isExhaustive } = job;
     const past = job.past?.map(currentId) ?? [];
     this.part = part;
+    // Each job brings its own signals, so the search must look them up at each call.
     const calling: JobSignals['calling'] = (...call) => this.#signals.calling(...call);
     const lab =
       labs.find(({ id }) => id === job.lab) ?? quietly(() => newestLab(labs, { subject, calling }));
     this.#lab = lab;
     const rules = searchRules(lab, specification);
-    const inLab = (rule: Property): Property =>
+    const labVersionOf = (rule: Property): Property =>
       safetyRulesOf(lab.properties).find(({ id }) => id === rule.id) ?? rule;
-    const harms = [
+    const harmRules = [
       // On a slow disk, only the lab's form of a rule knows that a crash can take back a term.
-      ...(hasFeature(lab, 'disks') ? harm.map(inLab) : harm),
-      ...(isExhaustive ? [] : [...safetyRulesOf([monotonic]), this.#bystander(lab, past)]),
+      ...(hasFeature(lab, 'disks') ? harm.map(labVersionOf) : harm),
+      ...(isExhaustive ? [] : [...safetyRulesOf([monotonic]), this.#noteBrokenRule(lab, past)]),
     ];
-    const all = isExhaustive ? lab.properties : rules.properties;
-    // The specification would forbid the same steps as a rule that is left out.
-    const lacksRule = [...withHarmlessParts(lab.properties), rules.sampledRule].some(({ id }) =>
+    const allRules = isExhaustive ? lab.properties : rules.properties;
+    // If the user ignores a rule, the specification is left out too, because it would forbid the same steps.
+    const ignoresRule = [...withHarmlessParts(lab.properties), rules.sampledRule].some(({ id }) =>
       past.includes(id),
     );
-    const isSpecified = !harmOnly && !isExhaustive && !lacksRule;
+    const usesSpecification = !harmOnly && !isExhaustive && !ignoresRule;
     this.#options = {
-      properties: pastRules(harmOnly ? harms : all, past),
-      sampledRule: isSpecified ? rules.sampledRule : undefined,
+      properties: pastRules(harmOnly ? harmRules : allRules, past),
+      sampledRule: usesSpecification ? rules.sampledRule : undefined,
       features: lab.features ?? [],
       subject,
       harmOnly,
@@ -107,8 +117,11 @@ export class Searching {
     return { ...this.#reportOf(job, failed), state };
   }
 
-  /** Notes the first broken rule of the lab, but lets the run go on. */
-  #bystander({ properties }: Lab, past: readonly string[]): Property {
+  /**
+   * Returns a property that never fails. It only notes the first broken rule of the lab, so that a search for harm can
+   * mention it.
+   */
+  #noteBrokenRule({ properties }: Lab, past: readonly string[]): Property {
     return {
       id: 'bystander',
       sentence: '',
@@ -130,12 +143,14 @@ export class Searching {
     ];
   }
 
+  /** Searches for {@link JOB_MS}, and returns the failure if it finds one. */
   #advance({ turns }: SearchJob): FailedSchedule | null {
     let failed: FailedSchedule | null = null;
     let end = performance.now() + JOB_MS;
     while (failed === null && !this.#search.isDone && performance.now() < end) {
       failed = this.#search.advance();
       this.#signals.alive();
+      // A worker that replaces a lost one first repeats the turns of earlier jobs. That time does not count.
       if (++this.#turns <= turns) end = performance.now() + JOB_MS;
     }
     return failed;
