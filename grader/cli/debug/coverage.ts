@@ -1,4 +1,7 @@
-/** `raft-lab lab --coverage`: lists the lines of a Raft or a service that no scenario has run. */
+/**
+ * `raft-lab lab --coverage`: lists the lines of a Raft or a service that no scenario has run. It runs the scenarios on
+ * a copy of the code with probes, which record each line that runs.
+ */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type CodeCoverage, coverageOf, type UnrunCode } from '../../diagnosis/coverage.ts';
@@ -20,7 +23,11 @@ import { playServiceScenario } from './service-run.ts';
 
 const WIDTH = 80;
 
-/** Returns whether all scenarios passed. */
+/**
+ * Runs the scenarios of the labs, and prints the code that none of them ran. Returns whether all scenarios passed.
+ *
+ * @param options - `past` names the rules that are not judged.
+ */
 export async function printCoverage(
   labs: readonly Lab[],
   { folder, past = [] }: { readonly folder: string; readonly past?: readonly string[] },
@@ -39,6 +46,7 @@ async function coverRaft(labs: readonly Lab[], folder: string): Promise<boolean>
     labs.flatMap((lab) =>
       lab.scenarios.map((scenario) => playScenario(lab, scenario, { ...submission, subject })),
     );
+  // Only TypeScript has an `original`. The rest of this function is for Go.
   if ('original' in submission) {
     const subject = new ProbedCode(submission.subject, { logs: false });
     return printUnrun(play(subject), coverageOf(subject), folder);
@@ -65,6 +73,7 @@ async function coverService(labs: readonly Lab[], folder: string): Promise<boole
   return printUnrun(play(probed.covering(ran)), goCoverage(probed.code, ran), folder);
 }
 
+/** Prints a line for each piece of code that never ran, and then the totals. Returns whether all scenarios passed. */
 async function printUnrun(
   grades: readonly ScenarioGrade[],
   { all, ran, summary, unrun }: CodeCoverage,

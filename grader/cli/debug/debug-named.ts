@@ -1,4 +1,7 @@
-/** Finds out whether the run that `raft-lab debug` names is one of a Raft or of a service, and debugs it. */
+/**
+ * The work of `raft-lab debug`. Its argument is a scenario or a file, and can belong to a Raft (lab 2) or to a service
+ * (lab 3). This file finds out which it is, loads that code, and starts the debugger for its language.
+ */
 import { existsSync } from 'node:fs';
 import { labs as raftCourse } from '../../../labs/index.ts';
 import { allLabs } from '../../../labs/optional.ts';
@@ -28,13 +31,14 @@ import { debuggedService, serviceRunToDebug } from './service-run.ts';
 interface NamedOptions extends DebugOptions {
   readonly folder: string;
   readonly seed?: number;
+  /** The value of `--raft`, which runs a service on the student's own Raft. */
   readonly raft?: string;
 }
 
 const services = serviceLabs(allLabs);
 
 /**
- * Returns the exit code.
+ * Debugs the run that `name` names. Returns the exit code, which is 1 if the code cannot be loaded.
  *
  * @param name - The id or the name of a scenario, or the path of a schedule or a trace.
  */
@@ -43,13 +47,15 @@ export async function debugNamed(name: string, options: NamedOptions): Promise<0
   requireSupport(usualLabs({ scenario: [name] }), 'debug');
   const named = serviceLabsWith(name);
   const labs = raft === undefined ? named : onOwnRaft(named, [raft]);
-  if (labs.length > 0) return debugScenario(labs, options);
+  if (labs.length > 0) return debugServiceScenario(labs, options);
   const text =
-    existsSync(name) && !raftCourse.some((lab) => has(lab, name)) ? await readTraceText(name) : '';
-  if (isServiceTrace(text)) return debugTrace(name, text, options);
+    existsSync(name) && !raftCourse.some((lab) => hasScenario(lab, name))
+      ? await readTraceText(name)
+      : '';
+  if (isServiceTrace(text)) return debugServiceTrace(name, text, options);
   checkWork(
     folder,
-    allLabs.filter((lab) => has(lab, name)),
+    allLabs.filter((lab) => hasScenario(lab, name)),
   );
   const code = await raftForDebugging(folder);
   if (code === null) return 1;
@@ -77,22 +83,26 @@ function debugService(
   return debugGoService({ run, recording }, code, options);
 }
 
-function has({ scenarios }: Lab, name: string): boolean {
+function hasScenario({ scenarios }: Lab, name: string): boolean {
   return scenarios.some((one) => one.name === name);
 }
 
-/** The labs of the service with only the scenario of this id or name. A name of lab 2 keeps its meaning. */
+/**
+ * Returns the labs of the service that have a scenario of this id or name, each with only that scenario. If lab 2 has a
+ * scenario of the same name, the name means that one, and the result is empty.
+ */
 function serviceLabsWith(name: string): readonly Lab[] {
   if (serviceLabs(usualLabs({ scenario: [name] })).length > 0) {
     return selectLabs({ from: services, scenario: [name] });
   }
-  if (raftCourse.some((lab) => has(lab, name))) return [];
+  if (raftCourse.some((lab) => hasScenario(lab, name))) return [];
   return services
     .map((lab) => ({ ...lab, scenarios: lab.scenarios.filter((one) => one.name === name) }))
     .filter(({ scenarios }) => scenarios.length > 0);
 }
 
-async function debugScenario(labs: readonly Lab[], options: NamedOptions): Promise<0 | 1> {
+/** Debugs the one scenario of these service labs. If the student's Raft causes the failure, it debugs the Raft. */
+async function debugServiceScenario(labs: readonly Lab[], options: NamedOptions): Promise<0 | 1> {
   const { folder, seed } = options;
   const all = labs.flatMap(({ scenarios }) => scenarios).filter(isServiceScenario);
   const [scenario, other] = all;
@@ -115,7 +125,11 @@ async function debugScenario(labs: readonly Lab[], options: NamedOptions): Promi
   return 0;
 }
 
-async function debugTrace(file: string, text: string, options: NamedOptions): Promise<0 | 1> {
+async function debugServiceTrace(
+  file: string,
+  text: string,
+  options: NamedOptions,
+): Promise<0 | 1> {
   if (options.seed !== undefined) throw new UsageError(`${file} holds one run. Leave out --seed.`);
   const recording = await Promise.resolve(text)
     .then(readServiceTrace)

@@ -1,4 +1,7 @@
-/** Finds the run of a Raft that `raft-lab debug` plays. */
+/**
+ * Finds the run of a Raft that `raft-lab debug` repeats. `findRun` gets its events from a scenario or a file, and
+ * `debuggedRaft` prepares them for the debugger.
+ */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
@@ -37,6 +40,7 @@ export interface FoundRun extends Recorded {
   readonly title: string;
 }
 
+/** Prepares a run for the debugger: finds the failing step, and the first step that today's code does differently. */
 export function debuggedRaft(
   found: FoundRun,
   code: DebuggedSubmission,
@@ -46,7 +50,7 @@ export function debuggedRaft(
   const replayed: TraceEvent[] = [];
   const listener = { event: (event: TraceEvent) => replayed.push(event) };
   const divergence = quietly(() => firstDivergence(found, code.subject, listener));
-  // A trace file lacks the path of an invalid value, which the replay finds again.
+  // Prefer the replayed events: unlike a trace file, they say which field of an invalid result is wrong.
   const run = divergence ? found : { ...found, events: replayed };
   const hasFailed = ended && ended.verdict !== 'passed';
   const suspect = suspectOf(run, { specification: code.specification, labs });
@@ -64,7 +68,11 @@ export function debuggedRaft(
   };
 }
 
-/** @param name - The id or the name of a scenario, or the path of a schedule or a trace. */
+/**
+ * Runs a scenario or a saved schedule, or reads a trace, and returns the recorded run.
+ *
+ * @param name - The id or the name of a scenario, or the path of a schedule or a trace.
+ */
 export async function findRun(
   name: string,
   submission: LoadedSubmission,
@@ -91,6 +99,7 @@ export async function findRun(
   }
   if (seed !== undefined) throw new UsageError(`${file} holds one run. Leave out --seed.`);
   const text = await readTraceText(file);
+  // A trace can be named `.json` too, but its first line is a header.
   const isSchedule = /\.json$/i.test(file) && !/^.*"kind"\s*:\s*"header"/.test(text);
   try {
     const run = isSchedule
@@ -102,6 +111,7 @@ export async function findRun(
   }
 }
 
+/** Records a scenario with the chosen seed, or else with one that fails. A failed run is shortened if possible. */
 function runOfScenario(
   lab: Lab,
   scenario: Scenario,
@@ -129,7 +139,16 @@ function failingSeed(
   return (violation ?? failure)?.seed;
 }
 
-/** Judges a schedule by the rules of the lab that saved it. If it passes, the Raft's newest lab and the specification follow. */
+/**
+ * Records a saved schedule. The file does not say which rule it breaks, so we try three sets of rules in turn, and
+ * return the first run that fails:
+ *
+ * 1. The rules of the lab that saved the schedule.
+ * 2. The rules of the newest lab for which the Raft has code.
+ * 3. The specification, without the schedule's liveness check.
+ *
+ * If all pass, the result is the second run.
+ */
 function runOfSchedule(schedule: Schedule, { subject, specification }: LoadedSubmission): Recorded {
   const fitting = labsOfSchedule(labs, schedule);
   const newest =
@@ -143,9 +162,10 @@ function runOfSchedule(schedule: Schedule, { subject, specification }: LoadedSub
     subject,
     properties: searchRules(own, specification).properties,
   });
-  const plain = first.ended === null ? playSchedule(schedule, { subject, properties }) : first;
-  const specified =
-    plain.ended === null ? playSchedule(steps, { subject, properties: [sampledRule] }) : plain;
-  const { events, ended } = specified.ended === null ? plain : specified;
+  // `ended` is `null` if a run passes.
+  const second = first.ended === null ? playSchedule(schedule, { subject, properties }) : first;
+  const third =
+    second.ended === null ? playSchedule(steps, { subject, properties: [sampledRule] }) : second;
+  const { events, ended } = third.ended === null ? second : third;
   return { run: runOf(schedule), events, ended: ended === null ? null : endingOf(ended) };
 }

@@ -1,4 +1,7 @@
-/** Finds the run of a service that `raft-lab debug` plays. */
+/**
+ * Finds the run of a service that `raft-lab debug` repeats. With `--raft own`, the service runs on the student's Raft,
+ * and the failure can then be in either of them.
+ */
 import { nodeCalls } from '../../diagnosis/service/service-lines.ts';
 import { suspectCallOf } from '../../diagnosis/service/service-suspect.ts';
 import { gradeScenario, type ScenarioGrade } from '../../run/points.ts';
@@ -24,7 +27,7 @@ interface FoundServiceRun {
   readonly ofRaft: Recorded | null;
 }
 
-/** Plays all seeds on code that may have probes, and discards its output. */
+/** Runs a scenario with each of its seeds, and returns its grade. The code's console output is discarded. */
 export function playServiceScenario(
   scenario: ServiceScenario,
   code: Pick<ServiceRunChoice, 'subject' | 'raft'>,
@@ -37,7 +40,7 @@ export function playServiceScenario(
   );
 }
 
-/** Returns the run that the report shows. */
+/** Records the run that a report would show: that of the chosen or the failing seed, shortened if possible. */
 export function serviceRunToDebug(
   scenario: ServiceScenario,
   code: Pick<ServiceRunChoice, 'subject' | 'raft'>,
@@ -63,6 +66,7 @@ export function serviceRunToDebug(
   };
 }
 
+/** Prepares a run for the debugger: finds the failing step, and the first step that today's code does differently. */
 export function debuggedService(
   recording: ServiceRecording,
   title: string,

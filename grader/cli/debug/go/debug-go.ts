@@ -1,4 +1,8 @@
-/** Turns a step of a Raft or a service in Go into a test, and runs that in Delve. */
+/**
+ * `raft-lab debug` for a Raft or a service in Go. The kit runs Go as WebAssembly, where no debugger can stop it. So
+ * this file writes an ordinary Go test, which gives one server the same inputs as in the run, up to the failing step.
+ * Then it runs that test in Delve, the debugger of Go.
+ */
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -33,6 +37,7 @@ import { type GoStepTest, methodOf, writeStepTest } from './test-file.ts';
 interface DebuggedGo<Handlers> extends Pick<GoStepTest, 'part'> {
   readonly folder: string;
   readonly run: DebuggedRun<Handlers>;
+  /** Returns the calls that the server of event `last` got, from its latest start up to that event. */
   callsUpTo(last: number): readonly ServerCall[];
 }
 
@@ -74,10 +79,12 @@ async function debugStep<Handlers>(
   });
   const [place, launch] = [dirname(path), part === RAFT_FILE ? GO_LAUNCH : GO_SERVICE_LAUNCH];
   await completeModule(folder);
+  // A client begins with `start`, as a service does, but has no Raft below it.
+  const isClient = calls[0]?.handler === 'start' && !calls[0].env.raft;
   print(
     [
       '',
-      `Wrote the inputs of this ${calls[0]?.handler === 'start' && !calls[0].env.raft ? 'client' : 'server'} as a test, ${path}. To run it yourself:`,
+      `Wrote the inputs of this ${isClient ? 'client' : 'server'} as a test, ${path}. To run it yourself:`,
       `  terminal   go test -C ${shellWord(place)} -vet=off -v -run ${STEP_TEST}`,
       `  VS Code    Run and Debug, then "${launch.name}"; F11 enters the handler`,
       '',
@@ -89,7 +96,10 @@ async function debugStep<Handlers>(
   else runInDelve(delve, place);
 }
 
-/** A submission or a model solution comes without `go.mod` and the contract, which Go's own tools need. */
+/**
+ * Adds `go.mod` and the contract to a folder that lacks them, as a submission or a model solution does. Go's own tools
+ * need both. A folder whose `go.mod` names another module than `raft` is left alone.
+ */
 async function completeModule(folder: string): Promise<void> {
   const has = (path: string): boolean => existsSync(join(folder, path));
   if (has('go.mod') && !/^module raft\s/m.test(readFileSync(join(folder, 'go.mod'), 'utf8')))
@@ -102,7 +112,7 @@ async function completeModule(folder: string): Promise<void> {
   if (names.size > 0) print(['', `Added ${[...names].join(' and ')}, which the test needs.`]);
 }
 
-/** `go install` puts Delve into a folder that is often not on the PATH. */
+/** Returns the command that starts Delve, if it is installed. `go install` often puts it outside the PATH. */
 export function findDelve(): string | undefined {
   const { stdout } = spawnSync(findGo().command, ['env', 'GOBIN', 'GOPATH'], { cwd: tmpdir() });
   const [bin, paths = ''] = `${stdout}`.split(/\r?\n/);
@@ -127,6 +137,7 @@ function runInDelve(delve: string, cwd: string): void {
     "Compiling the test. The first start is slow, because it also compiles Go's library for debugging.",
   ]);
   const work = temporaryFolder();
+  // Delve runs to the test's breakpoint, and then steps on.
   writeFileSync(join(work, 'init'), 'continue\nstep\n');
   const args = [
     ...['test', '--init', join(work, 'init'), '--output', join(work, 'test.exe')],

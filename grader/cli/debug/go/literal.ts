@@ -1,4 +1,10 @@
-/** Writes recorded values as Go. The types come from the Go contract, whose layout the kit generates. */
+/**
+ * Writes recorded JSON values as Go source, for the test that `test-file.ts` generates. For example, `[{ "term": 1 }]`
+ * of the type `[]LogEntry` becomes `[]contract.LogEntry{{Term: 1}}`.
+ *
+ * The types of parameters and fields come from the text of the Go contract. Regular expressions are enough to read it,
+ * because the kit generates that text.
+ */
 import { goLibrary } from '../../../grade/go/library.ts';
 
 export class GoLiterals {
@@ -11,15 +17,22 @@ export class GoLiterals {
     return `${method}(${parameters.map(([, type = ''], at) => this.of(type, args[at])).join(', ')})`;
   }
 
-  /** @param type - As the contract writes it, such as `[]LogEntry`. */
+  /**
+   * Returns a Go expression for a value.
+   *
+   * @param type - As the contract writes it, such as `[]LogEntry`.
+   */
   of(type: string, value: unknown): string {
     if (type === 'JSON') return quoted(JSON.stringify(value));
     if (value === null) return 'nil';
+    // Go cannot take the address of a string literal, but it can take that of an element of a slice.
     if (type === '*string') return `&[]string{${this.of('string', value)}}[0]`;
+    // `*Snapshot` becomes `&contract.Snapshot`.
     const name = type.replace('*', '&').replace(/\w/, 'contract.$&');
     return `${typeof value === 'object' ? name : ''}${this.#untyped(type, value)}`;
   }
 
+  /** Returns the literal without the name of its type: `{Term: 1}` for `contract.LogEntry{Term: 1}`. */
   #untyped(type: string, value: unknown): string {
     if (typeof value === 'string') return quoted(value);
     if (typeof value !== 'object' || value === null) return `${value}`;
@@ -29,6 +42,7 @@ export class GoLiterals {
     return `{${parts.join(', ')}}`;
   }
 
+  /** Returns `Name: value` for each field of a struct. Fields without a value are left out. */
   #fields(struct: string, value: object): readonly string[] {
     const [body = ''] = new RegExp(`^type ${struct} struct .*?^}`, 'ms').exec(this.#contract) ?? [];
     const fields = [...body.matchAll(/^\t(\w+(?:, \w+)*)(?: +(\S+))?$/gm)].flatMap(
@@ -45,7 +59,10 @@ export class GoLiterals {
   }
 }
 
-/** Go's source can have no half of a surrogate pair, and no byte order mark. */
+/**
+ * Returns a Go string literal, in backticks if that saves escapes. Go's source cannot contain half of a surrogate pair
+ * or a byte order mark, so the first is replaced and the second is escaped.
+ */
 function quoted(text: string): string {
   if (text.includes('"') && !/[`\p{C}]/u.test(text)) return `\`${text}\``;
   return JSON.stringify(text.replace(/\p{Cs}/gu, '\ufffd')).replaceAll('\ufeff', '\\ufeff');

@@ -1,4 +1,8 @@
-/** Collects the calls that one server or client got in a run. A trace has neither the disk of a restart nor the random numbers. */
+/**
+ * Collects the handler calls that one server or client got in a run, so that a Go test can repeat them. The trace alone
+ * is not enough: it has neither the disk that a restart reads nor the random numbers that a handler draws. So we replay
+ * the calls on the student's code, and note all arguments and random numbers.
+ */
 import type { Environment } from '../../../../skeleton/contract/index.ts';
 import type { ServiceEnvironment } from '../../../../skeleton/contract/service.ts';
 import { raftCalls } from '../../../diagnosis/code-lines.ts';
@@ -10,16 +14,17 @@ import type { ServiceRecording } from '../../../service/event.ts';
 import { isNodeCall } from '../../../service/replay.ts';
 import type { ServiceSubject } from '../../../service/subject.ts';
 
-/** An endless loop can draw millions of random numbers in one call. */
+/** The most random numbers that are noted for one call. An endless loop can draw millions. */
 const DRAWN_MAX = 1_000;
 
 export interface ServerCall {
   /** The number of its event. */
   readonly n: number;
   readonly handler: string;
-  /** Without the state and `env`. */
+  /** The handler's arguments, without the state and `env`. */
   readonly args: readonly unknown[];
   readonly env: Environment & Partial<ServiceEnvironment>;
+  /** The results of `env.random()` during the call. */
   readonly drawn: readonly number[];
 }
 
@@ -38,7 +43,7 @@ export function serverCalls(run: Recording, subject: Subject, last: number): rea
   return log.calls;
 }
 
-/** The same for a service or a client. */
+/** Like {@link serverCalls}, for the service or the client of event `last`. */
 export function serviceCalls(
   run: ServiceRecording,
   subject: ServiceSubject,
@@ -57,19 +62,22 @@ export function serviceCalls(
   return log.calls;
 }
 
+/** The handler calls of one server since its latest start. */
 class CallLog {
   calls: ServerCall[] = [];
   /** The number of the current event. */
   n = 0;
 
-  /** Begins the log again, with the handlers of a new start. */
+  /** Empties the log, because a server has started. Returns a proxy of its handlers that logs each call. */
   listeningTo<Handlers extends object>(handlers: Handlers): Handlers {
     this.calls = [];
     const get = (_: unknown, handler: string) => {
       const handle: unknown = Reflect.get(handlers, handler);
       if (typeof handle !== 'function') return handle;
       return (...all: unknown[]): unknown => {
-        const [env, drawn] = [{ ...(all.pop() as Environment) }, [] as number[]];
+        // The last argument is `env`. The first is the state, except in `restart`.
+        const env = { ...(all.pop() as Environment) };
+        const drawn: number[] = [];
         const args = all.slice(handler === 'restart' ? 0 : 1);
         this.calls.push({ n: this.n, handler, args, env, drawn });
         const random = (): number => {

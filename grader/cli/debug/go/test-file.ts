@@ -1,4 +1,14 @@
-/** Writes the Go test that repeats the calls of one server or client. It works with the contract of every release. */
+/**
+ * Writes the Go test with which `raft-lab debug` repeats the calls of one server or client. In outline:
+ *
+ *     env := &contract.Environment{...}   // with the recorded random numbers
+ *     s := restart(nil, env)              // the student's function that starts a server
+ *     s.ElectionTimeout()                 // one call for each event
+ *     stop()                              // a breakpoint, if a debugger runs the test
+ *     s.HandleRequestVoteRequest(...)     // the step to debug
+ *
+ * The test must compile with the contract of every release.
+ */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -17,7 +27,7 @@ interface TestBody {
   readonly setup: string;
   /** For each call, the statements before it and the call itself. */
   readonly steps: readonly (readonly [before: string, call: string])[];
-  /** Stands before the last call, if that ends. */
+  /** A statement that logs the effects of the last call. It is left out if that call is an endless loop. */
   readonly logging?: string;
   /** Declarations that need the package unsafe. */
   readonly linked?: string;
@@ -38,7 +48,10 @@ export function methodOf(handler: string): string {
   return /^(re)?start$/.test(name) ? handler : name.charAt(0).toUpperCase() + name.slice(1);
 }
 
-/** Returns the path of the test. It replaces only a test that this function wrote, and that nobody has changed. */
+/**
+ * Writes the test beside the student's code, and returns its path. It replaces an earlier test of this kind, unless the
+ * student has changed that.
+ */
 export async function writeStepTest(folder: string, test: GoStepTest): Promise<string> {
   const { file, compiler } = codeIn(folder, test.part);
   const place = join(folder, dirname(file));
@@ -48,7 +61,7 @@ export async function writeStepTest(folder: string, test: GoStepTest): Promise<s
     .flatMap(([one, text]) => (dirname(one) === dirname(file) ? [text] : []))
     .join('\n');
   const body = (test.part === RAFT_FILE ? raftBody : serviceBody)(test.calls, code);
-  // A test that the student has kept declares the same variable.
+  // A test that the student has kept may declare `servedRestart` too, so the name gets this file's number.
   const text = testText(test, body).replace(
     /(?<=(linkname|var|:=) servedRestart)/g,
     basename(path).replace(/\D/g, ''),
@@ -58,12 +71,16 @@ export async function writeStepTest(folder: string, test: GoStepTest): Promise<s
   return path;
 }
 
-/** The checksum leaves out spaces and line ends, which gofmt and Git can change. */
+/**
+ * Returns the first line of a test, whose checksum later shows whether the student has changed the test. The checksum
+ * leaves out spaces and line ends, which gofmt and Git can change.
+ */
 function headingOf(text: string): string {
   const sum = createHash('sha256').update(text.replace(/\s/g, '')).digest('hex').slice(0, 8);
   return `// Written by raft-lab debug (${sum}), and never graded. To keep this test, rename its function.`;
 }
 
+/** Returns the path of the test that an earlier command wrote, if any. Throws a UsageError if it was changed. */
 function earlierTest(folder: string): string | undefined {
   for (const name of readdirSync(folder).filter((one) => /^[^._].*_test\.go$/.test(one))) {
     const path = join(folder, name);
@@ -85,8 +102,14 @@ function freePath(folder: string): string {
   return join(folder, name);
 }
 
-/** The functions that the last call of `serve` gets. One without a name in the package main is `undefined`. */
-function servedIn(code: string, serve: string): readonly (string | undefined)[] {
+/**
+ * Finds the student's functions that start a server or a client. The code passes them to the contract, so
+ * `contract.Serve(restart)` gives `['restart']`. A test can only call a named function of the package main. Any other
+ * argument is `undefined` or missing in the result.
+ *
+ * @param serve - `Serve` or `ServeService`. If the code calls it several times, the last call counts.
+ */
+function findStartFunctions(code: string, serve: string): readonly (string | undefined)[] {
   const calls = new RegExp(`^[^/\\n]*\\bcontract\\.${serve}\\((?:([\\w\\s,]+)\\))?`, 'gm');
   const [, names = ''] = [...code.matchAll(calls)].at(-1) ?? [];
   return Array.from(names.matchAll(/\w+/g), ([name]) =>
@@ -94,20 +117,25 @@ function servedIn(code: string, serve: string): readonly (string | undefined)[] 
   );
 }
 
-/** Reaches any other function that `contract.Serve` got. */
-const SERVED = `
+/**
+ * Lets the test start a Raft whose start function has no name that it can call. `go:linkname` gives it access to the
+ * private variable in which `contract.Serve` keeps that function.
+ */
+const LINKED_RESTART = `
 //go:linkname servedRestart raft/contract.start
 var servedRestart func(*contract.PersistentState, *contract.Environment) contract.Raft
 `;
 const LOG_EFFECTS = 'env.Do = func(effect contract.Effect) { t.Logf("%T%+v", effect, effect) }';
+/** Ends an endless loop after a second, unless a debugger runs the test. */
 const END_LOOP = `if os.Getenv("${STOP_VARIABLE}") == "" {
 		defer time.AfterFunc(time.Second, func() { panic("the handler does not end") }).Stop()
 	}`;
 
 function raftBody(calls: readonly ServerCall[], code: string): TestBody {
   const go = new GoLiterals();
-  const [start] = servedIn(code, 'Serve');
+  const [start] = findStartFunctions(code, 'Serve');
   const steps = calls.map(({ handler, args }) => {
+    // `servedRestart` returns the interface `contract.Raft`, which lacks the optional `HandleCustom`.
     const isHidden = start === undefined && handler === 'handleCustom';
     const server = isHidden ? 's.(interface{ HandleCustom(contract.Custom) })' : 's';
     const call =
@@ -117,18 +145,26 @@ function raftBody(calls: readonly ServerCall[], code: string): TestBody {
     return ['', call] as const;
   });
   const setup = `env := &contract.Environment{${namesOf(calls)}}\n\tenv.Do = func(contract.Effect) {}`;
-  return { setup, steps, logging: LOG_EFFECTS, ...(start === undefined && { linked: SERVED }) };
+  return {
+    setup,
+    steps,
+    logging: LOG_EFFECTS,
+    ...(start === undefined && { linked: LINKED_RESTART }),
+  };
 }
 
 function serviceBody(calls: readonly ServerCall[], code: string): TestBody {
   const go = new GoLiterals();
   const limits = calls[0]?.env.limits;
-  const start = servedIn(code, 'ServeService')[limits ? 0 : 1];
+  // Only the environment of a service has limits.
+  const [startService, startClient] = findStartFunctions(code, 'ServeService');
+  const start = limits ? startService : startClient;
   if (start === undefined) {
     throw new UsageError(
       'The test cannot start your code. Give contract.ServeService the names of two functions of the package main.',
     );
   }
+  // A service reads its Raft's status from `env`, so the test updates that whenever it changes.
   const statuses = calls.map(({ env }) => env.raft && go.of('RaftStatus', env.raft));
   const steps = calls.map(({ handler, args }, at) => {
     const before = statuses[at] === statuses[at - 1] ? '' : `\tenv.Raft = ${statuses[at]}\n`;
@@ -144,6 +180,7 @@ function serviceBody(calls: readonly ServerCall[], code: string): TestBody {
   return { setup: `env := &contract.${env}`, steps };
 }
 
+/** Returns the fields `ID` and `Servers` of the environment. */
 function namesOf([first]: readonly ServerCall[]): string {
   const go = new GoLiterals();
   return `ID: ${go.of('ServerID', first?.env.id)}, Servers: ${go.of('[]ServerID', first?.env.servers)}`;
