@@ -20,7 +20,8 @@ import { checkWork, requireLanguage } from '../common/files.ts';
 import { onOwnRaft } from '../common/own-raft.ts';
 import { requireAnySupport, selectByName } from '../common/selection.ts';
 
-interface LabWords {
+/** The options of `raft-lab lab` that decide which labs run. */
+interface LabFlags {
   readonly folder: string;
   readonly test?: string;
   readonly course?: string;
@@ -38,7 +39,7 @@ interface LabWords {
  */
 export async function labsToPlay(
   id: string | undefined,
-  { folder, test = '', course: named, past, raft, coverage, ui, watch }: LabWords,
+  { folder, test = '', course: named, past, raft, coverage, ui, watch }: LabFlags,
 ): Promise<{ readonly labs: readonly Lab[]; readonly course: readonly Lab[] }> {
   const selection = { lab: id === undefined ? [] : [id], scenario: test === '' ? [] : [test] };
   const applied = await openCourse(named);
@@ -62,7 +63,10 @@ export async function labsToPlay(
   return { labs, course: track?.map(inOwnLanguage) ?? offered };
 }
 
-/** Without a course file, an optional lab leads to the next one that builds on it. */
+/**
+ * Returns the labs that serve as the course if there is no course file, so that `lab` can name the next lab. A lab of
+ * the service leads through lab 3, and labs 2F and 2G through lab 2 without 2H. Returns `null` for any other labs.
+ */
 function trackOf(labs: readonly Lab[]): readonly Lab[] | null {
   if (labs.some(isServiceLab)) return serviceLabs(allLabs);
   if (!labs.some((lab) => hasFeature(lab, 'steady'))) return null;

@@ -1,4 +1,7 @@
-/** One version of a student's code in the process that plays it, with a bundle for each main file. */
+/**
+ * Compiles and loads one version of a student's code for `raft-lab lab`. Each main file (the Raft, the service) becomes
+ * a bundle. The loaded code is a function that runs a batch, which is a list of jobs of one lab.
+ */
 import { allLabs } from '../../../labs/optional.ts';
 import * as library from '../../../labs/scenario-api.ts';
 import { compiledOnce, type SpecSource } from '../../formal/conformance/spec-query.ts';
@@ -17,20 +20,31 @@ import { compile } from '../../worker/local/compile.ts';
 
 export type LabBundles = readonly (readonly [MainFile, CompiledCode])[];
 
-/** @throws SubmissionError if the code does not compile. */
+/**
+ * Compiles each main file.
+ *
+ * @throws SubmissionError if the code does not compile.
+ */
 export async function bundlesOf(folder: string, mains: readonly MainFile[]): Promise<LabBundles> {
   const bundles: [MainFile, CompiledCode][] = [];
   for (const main of mains) bundles.push([main, await compile(folder, { main })]);
   return bundles;
 }
 
-/** @throws SubmissionError with a message for the student. */
+/**
+ * Compiles the code, and loads it into this process.
+ *
+ * @throws SubmissionError with a message for the student.
+ */
 export async function loadCode(folder: string, mains: readonly MainFile[]): Promise<BatchHandler> {
   return loadBundles(await bundlesOf(folder, mains), await readableSpec());
 }
 
 /**
- * @param forScripts - The options for code that is no module. A module needs no compartment, and would not print in one.
+ * Loads the bundles, and returns a function that runs a batch on the code of the batch's lab.
+ *
+ * @param forScripts - The options for loading TypeScript. They do not apply to WebAssembly, which needs no compartment,
+ *   and whose console output would be lost in one.
  * @throws SubmissionError if the code cannot be loaded.
  */
 export function loadBundles(
@@ -53,6 +67,7 @@ export function loadBundles(
     const labs = withScripts(allLabs, batch.privateScripts ?? [], library);
     const { work } = loaded.find(({ main }) => main === fileOf(labOf(batch, labs))) ?? {};
     if (work === undefined) throw new Error(`the code of lab ${batch.lab} is not loaded`);
+    // With `--raft own`, the service runs on the student's Raft, which is loaded at its first use.
     const own = batch.onOwnRaft ? new Map(bundles).get(RAFT_FILE) : undefined;
     ownRaft ??= own && quietly(() => loadRaft(own, optionsFor(own)));
     const raft = own && ownRaft;

@@ -1,4 +1,11 @@
-/** One worker of `raft-lab lab`, as the command sees it. `serve-jobs.ts` is its program. */
+/**
+ * The command's handle on one worker process of `raft-lab lab`, which runs the program in `serve-jobs.ts`. The handle
+ * sends a batch of jobs, waits for the answer, and replaces the process if it hangs or dies.
+ *
+ * A counter in the compiled code usually stops an endless loop and names its handler. A WebAssembly module may lack
+ * that counter, and its worker then just falls silent. In that case we repeat the batch, and have the worker announce
+ * each handler call before it makes it. The last announced call is the one that hangs.
+ */
 
 import type { SpecSource } from '../../formal/conformance/spec-query.ts';
 import { type JobReport, restoreError } from '../../grade/jobs.ts';
@@ -13,13 +20,14 @@ import type { LabAnswer, LabRequest } from './serve-jobs.ts';
 /** The time in which a worker must drop an outdated job, in milliseconds. Otherwise it hangs, and is replaced. */
 const DROP_MS = 1_000;
 
+/** An answer that ends a request, or the end of the process. */
 type FinalAnswer = Exclude<LabAnswer, { kind: 'alive' | 'calling' }> | ProcessEnd;
 
 export class LabWorker {
   readonly #program: string;
   readonly #specification: SpecSource;
   #child: WatchedProcess | null;
-  /** The file of the last module that hung. Its calls are announced. */
+  /** The file of the last version of the code that hung in WebAssembly. The worker announces its calls. */
   #hanging: string | null = null;
   /** The last announced call of the current batch. */
   #call: Extract<LabAnswer, { kind: 'calling' }> | null = null;
@@ -31,9 +39,10 @@ export class LabWorker {
   }
 
   /**
-   * Returns the reports on a batch. See `JobRunner` for the errors.
+   * Runs a batch in the worker, and returns its reports. See `JobRunner` for the errors.
    *
-   * @param hasModule - No counter names an endless loop in a module, so a batch that hangs is repeated to find it.
+   * @param hasModule - True if some of the code is WebAssembly. A batch that hangs is then repeated to find the
+   *   handler.
    */
   async do(
     request: LabRequest,
@@ -47,7 +56,7 @@ export class LabWorker {
       this.#hanging = request.file;
       answer = await this.#ask(request, signal, time);
     }
-    // Earlier jobs may have filled the heap, or the system may have ended the process.
+    // A process that died gets a second try: earlier jobs may have filled its heap, or the system may have ended it.
     const isDoubtful = answer.kind === 'ended' && !['silent', 'time'].includes(answer.why);
     if (isDoubtful && !signal.aborted) answer = await this.#ask(request, signal, time);
     signal.throwIfAborted();
@@ -70,6 +79,7 @@ export class LabWorker {
     this.#child = null;
   }
 
+  /** Sends a request once, and waits for its final answer. Starts a new process if the last one has ended. */
   async #ask(request: LabRequest, signal: AbortSignal, time: BatchTime): Promise<FinalAnswer> {
     this.#child ??= this.#start();
     this.#call = null;

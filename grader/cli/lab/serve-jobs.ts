@@ -1,8 +1,10 @@
 /**
- * The program of a worker of `raft-lab lab`. It outlives the code that it plays, so V8 keeps the engine compiled.
+ * The program of a worker process of `raft-lab lab`. It reads requests from standard input, runs their batches of jobs,
+ * and writes the answers to a pipe. `lab-worker.ts` is the other end. One process serves many versions of the student's
+ * code, so V8 has to optimize the simulator only once.
  *
- * Each request names the file with the bundles. The command removes this file when a save outdates it. The worker
- * notices that between two handler calls, and drops its job.
+ * Each request names a file with the compiled code. The command removes this file when the student saves a newer
+ * version. The worker notices that between two handler calls, and drops its job.
  */
 
 import { existsSync, readFileSync } from 'node:fs';
@@ -23,10 +25,12 @@ import { Stopwatch } from './stopwatch.ts';
 
 /** The file descriptor of the pipe for answers. */
 const ANSWERS = 3;
-/** The time between two looks at the bundle's file, and between two signs of life, in milliseconds. */
+/** The time between two checks that the file with the code still exists, in milliseconds. */
 const LOOK_MS = 10;
+/** The time between two `alive` messages of one run, in milliseconds. */
 const SIGN_MS = 1_000;
 
+/** The first message to a worker. Each answer must carry its `token`. */
 interface LabWorkerStart {
   readonly token: string;
   readonly specification: SpecSource;
@@ -40,6 +44,7 @@ export interface LabRequest {
   readonly announce?: boolean;
 }
 
+/** `alive` and `calling` report progress during a request. Any other answer ends the request. */
 export type LabAnswer =
   | { readonly kind: 'done'; readonly reports: readonly TimedReport[] }
   | { readonly kind: 'alive'; readonly seed: number; readonly isCopying: boolean }
@@ -52,7 +57,10 @@ const LINE_METHODS = ['log', 'info', 'warn', 'error', 'debug', 'group'];
 
 const stopwatch = new Stopwatch();
 
-/** Node's own formatter does not recognize a frozen `Map`, `Set` or `Error`. Discarded output is never formatted. */
+/**
+ * The `console` of the student's code. It formats values with a library, because Node's own formatter does not
+ * recognize a frozen `Map`, `Set` or `Error`. That work waits in a `toString`, so discarded output is never formatted.
+ */
 const print: ConsoleCall = (method, values) => {
   const line = (shown: readonly unknown[]): unknown[] => [
     '%s',
@@ -83,6 +91,7 @@ class JobServer {
   readonly #start: LabWorkerStart;
   #file = '';
   #code: BatchHandler | null = null;
+  /** The times of the last check of the file, and of the last `alive` message. */
   #looked = 0;
   #signed = 0;
   /** The seed of the last sign of life in this batch. */
@@ -108,6 +117,7 @@ class JobServer {
           stopwatch.onCall(handler);
         },
       );
+      // The first report carries the times of the whole batch.
       const reports = first ? [{ ...first, spent: stopwatch.spent }, ...others] : [];
       this.#send({ kind: 'done', reports });
     } catch (error) {
@@ -132,7 +142,11 @@ class JobServer {
     });
   }
 
-  /** @throws Error if the bundle is outdated. */
+  /**
+   * Is called often during a run. Now and then it checks that the code is still current, and sends `alive`.
+   *
+   * @throws Error if the bundle is outdated.
+   */
   #tick(seed: number): void {
     const now = performance.now();
     const isSameRun = seed === this.#seed;

@@ -1,9 +1,15 @@
-/** Measures where a worker of `raft-lab lab` spends the time of a batch. */
+/**
+ * Estimates how much of a batch's time a worker spends in each of the student's handlers, and in `structuredClone`.
+ * `raft-lab lab` uses the figures to tell a student why the code is slow.
+ */
 import { performance } from 'node:perf_hooks';
 import type { TimeSpent } from '../../practice/round/time-spent.ts';
 import { clone } from '../../sandbox/load/clone.ts';
 
-/** One call in this many is measured: the clock is slow beside a handler. A prime avoids the rhythm of a cluster. */
+/**
+ * Only one handler call in this many is timed, because reading the clock is slow compared with a handler. The number is
+ * a prime, so that the sample does not fall into step with the repeating calls of a cluster.
+ */
 const SAMPLE = 17;
 
 export class Stopwatch {
@@ -13,6 +19,7 @@ export class Stopwatch {
   #handlerMs: Record<string, number> = {};
   /** The handler whose call is being measured. */
   #handler: string | null = null;
+  /** The time at which that call began. */
   #called = 0;
 
   get spent(): TimeSpent {
@@ -39,7 +46,7 @@ export class Stopwatch {
     this.#handler = null;
   };
 
-  /** The submission's `structuredClone`. */
+  /** The `structuredClone` that the submission gets. It is timed during the calls that are measured. */
   readonly clone = (value: unknown): unknown => {
     if (this.#handler === null) return clone(value);
     const start = performance.now();

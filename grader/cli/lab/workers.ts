@@ -1,4 +1,4 @@
-/** The places where the jobs of `raft-lab lab` run: warm workers on all cores, or this process. */
+/** The two places where the jobs of `raft-lab lab` can run: a pool of worker processes, or this process. */
 
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -22,6 +22,7 @@ export const inThisProcess: Workers = {
   close() {},
 };
 
+/** Runs batches in this process, one at a time. It yields before each, so that a key or a save can end the round. */
 export function localRunner(doBatch: BatchHandler, signal: AbortSignal): JobRunner {
   const queue = new WorkQueue({ size: 1, open: () => null });
   return {
@@ -49,6 +50,7 @@ export async function inWorkers(size: number): Promise<Workers> {
   const queue = new WorkQueue({ size, open: () => unused.pop() ?? null });
   let versions = 0;
 
+  /** Compiles a new version of the code into a file for the workers. Removing the file makes them drop its jobs. */
   async function open(
     folder: string,
     signal: AbortSignal,

@@ -1,12 +1,14 @@
 /**
- * Tells which labs of a test run the user has selected, by a click or by a name.
+ * Tells which labs the user has selected in a run of vitest, by a click in an editor or by a name such as `npm test
+ * 2A`.
  *
- * A selected lab is always played, and gets its starter files. Any other lab is played only if it is started.
+ * A selected lab always runs, and gets its starter files. Any other lab runs only if the student has started it.
  */
 
 export interface TestSelection {
   /** The ids of the labs that are sure to run a test, in their order. */
   readonly labs: readonly string[];
+  /** The ids of the labs that the user has selected. */
   readonly selected: readonly string[];
   /** The arguments of the command, and the patterns for the names of tests. */
   readonly text: string;
@@ -19,6 +21,7 @@ export interface LabFile {
   readonly names: readonly string[];
 }
 
+/** What vitest was asked to run. `labs` has the ids of the labs whose test files it runs. */
 export interface RequestedTests {
   readonly labs: readonly string[];
   /** The words and options that choose files, as in `npm test 2A`. */
@@ -32,7 +35,7 @@ export interface RequestedTests {
 export function selectionOf(run: RequestedTests, all: readonly LabFile[]): TestSelection {
   const { labs, filters, pattern, filePatterns } = run;
   const text = [...filters, pattern, ...filePatterns].join(' ').replace(/\\(?=\W)/g, '');
-  // Without a filter, only a click leaves out a lab.
+  // If labs are missing although there is no filter, the user has clicked the others in an editor.
   const isClick = filters.length === 0 && pattern === '' && labs.length < all.length;
   // A name that several labs have, such as `search`, selects none.
   const [named, other] = all.filter(({ names }) => names.some((one) => isName(pattern, one)));
@@ -47,7 +50,10 @@ export function mentions(text: string, id: string): boolean {
   return words.some((word) => word === id || word.startsWith(`${id}.`));
 }
 
-/** True for the whole name of a step or a test, its title, or the name of its scenario. One word can match by chance. */
+/**
+ * True if a pattern is the whole name of a step or a test, or its title, or the name of its scenario. The pattern must
+ * have at least two words, because a single word can match by chance.
+ */
 function isName(pattern: string, name: string): boolean {
   const [, label = '', title] = /^(.*?): (.*)/.exec(name) ?? [];
   const names = [name, title, ...(label.startsWith('Step ') ? [] : label.split(' '))];

@@ -1,4 +1,7 @@
-/** Compares the stubs in a student's files with those of the skeleton, in both languages. */
+/**
+ * Finds out which stubs a student has replaced, in TypeScript or in Go. A stub is a function of the skeleton that only
+ * calls `notWrittenYet` with its name and its lab.
+ */
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { readStarters } from '../../../publish/handout/starters.ts';
@@ -15,7 +18,10 @@ interface SkeletonStub {
   readonly exists: boolean;
 }
 
-/** Only `skeleton/` of a students' folder has a skeleton to compare with. */
+/**
+ * Returns each stub that was handed out, and what has become of it. The original files are known only for `skeleton/`
+ * in a students' folder, so any other folder gives an empty list.
+ */
 export async function stubsOf(folder: string): Promise<readonly SkeletonStub[]> {
   const stubs: SkeletonStub[] = [];
   for (const [path, given] of await readStarters(dirname(folder))) {
