@@ -3,11 +3,15 @@ import { TaskEnd, TaskProcess } from '../../grade/process/task-process.ts';
 import { InstallationError } from '../../run/installation-error.ts';
 import { RAFT_LAB } from '../places.ts';
 
-/** @param args - A command of `raft-lab` that calls `serveTasks`. */
+/**
+ * Returns a child process that answers orders to check a model.
+ *
+ * @param args - A command of `raft-lab` that calls `serveTasks`.
+ */
 export function checkerProcess<Order extends object, Answer>(
   args: readonly string[],
 ): TaskProcess<Order, Answer> {
-  // The checker never frees a value.
+  // The checker never frees a value, so a process is replaced once its heap has grown past `heapBytesKept`.
   return new TaskProcess({
     args: [RAFT_LAB, ...args],
     stderr: 'pipe',

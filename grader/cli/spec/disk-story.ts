@@ -1,4 +1,9 @@
-/** Tells a counterexample of `spec/RaftDisk.tla` in words, by comparing each state with the one before it. */
+/**
+ * Tells a counterexample of `spec/RaftDisk.tla` in words, by comparing each state with the one before it.
+ *
+ * In that module a write takes time. Besides its memory, a server has `writing`, the state in its write in flight, and
+ * `stored`, the state on its disk. Messages that wait for a write are in `covered` or `held`.
+ */
 import { describeAdditions } from '../../formal/conformance/additions.ts';
 import { entriesOf, messageOf, snapshotOf } from '../../formal/conformance/messages.ts';
 import { type SpecState, variable, variableOf } from '../../formal/conformance/spec-state.ts';
@@ -15,7 +20,7 @@ export function isOfDisk(variables: readonly string[]): boolean {
 /**
  * Returns the numbered steps; `undefined` if the states are no run of Raft.
  *
- * @param placed - Adds its line to the name of an action.
+ * @param placed - Adds the file and the line of an action to its name.
  */
 export function diskStory(
   states: readonly SpecState[],
@@ -33,6 +38,7 @@ export function diskStory(
   }
 }
 
+/** Describes one step: a line with its action and its server, and then a line for each change. */
 function stepLines(before: SpecState, after: SpecState, placed: (action: string) => string) {
   const last = variable(after, 'lastStep');
   const [action, id] = [nameOf(field(last, 'action')), nameOf(field(last, 'server'))];
@@ -43,8 +49,10 @@ function stepLines(before: SpecState, after: SpecState, placed: (action: string)
     const of = (key: string) => variableOf(state, key, id);
     return `${nameOf(of('role'))}, ${stateText(of)}, commit ${show(of('commitIndex'))}`;
   };
+  // A line with the new text, if the step has changed it.
   const news = (verb: string, text: (state: SpecState) => string) =>
     text(before) === text(after) ? [] : [`${verb} ${text(after)}`];
+  // A line for each message that the step has added to these variables.
   const added = (verb: string, ...names: readonly string[]) => {
     const all = (state: SpecState) => names.flatMap((name) => items(variable(state, name)));
     return all(after)
@@ -66,6 +74,7 @@ function stepLines(before: SpecState, after: SpecState, placed: (action: string)
   return [`${head} ${parts[0] ?? ''}`.trimEnd(), ...parts.slice(1)];
 }
 
+/** Describes the persistent state of a server. `of` returns the value of a field. */
 function stateText(of: (key: string) => Value): string {
   const snapshot = snapshotOf(of('snapshot'));
   return [

@@ -1,6 +1,13 @@
 /**
- * Checks that a run of a model is a behaviour of the modules that it checks, with their own choices. A model replaces
- * operators and adds steps, so its counterexample alone does not show that a user's Raft is unsafe.
+ * Checks whether the user's Raft can really take the run that a model has found.
+ *
+ * A model does not use `Raft.tla` as it is. Its configuration replaces operators, as in `Replications <-
+ * MCReplications`, and it may add steps of its own. After the user has edited `Raft.tla`, the model can therefore take
+ * a step that the edited Raft forbids. We call that a foreign step. A counterexample with such a step does not show
+ * that the Raft is unsafe.
+ *
+ * To find one, we compile the modules again without the kit's replacements, and ask for each step of the run whether
+ * their own `Next` allows it.
  */
 
 import { messagesIn, type SpecState } from '../../formal/conformance/spec-state.ts';
@@ -11,14 +18,16 @@ import { SpecError } from '../../formal/tla/error.ts';
 import type { Job } from '../../formal/tla/tlc/models.ts';
 import type { Value } from '../../formal/tla/values/value.ts';
 
+/** The operators of `Raft.tla` that list what a server or the network may choose to do, as a regular expression. */
 export const CHOICES =
   'Remains|Answers|Replications|RetryIndexes|ReplyIndexes|Installs|RestartIndexes|MayDisregard|FirstEntries';
 
-/** The replacements of the kit's models. Any other one is a part of the user's idea. */
+/** Matches the replacements that the kit's models make in a configuration. Any other one is the user's. */
 const OF_THE_KIT = new RegExp(
   String.raw`\b(${CHOICES}|VoteCounts|Step|Receive)\s*<-\s*((MC|Wide|Any|Few|No)\1|\1AndLose|MCNoopFirst|BackByOne)\b`,
   'g',
 );
+/** Matches every replacement of a choice, including the user's. */
 const OF_CHOICES = new RegExp(String.raw`\b(${CHOICES})\s*<-\s*\w+`, 'g');
 
 /** The next-state relation of each extension. */
@@ -38,15 +47,16 @@ export interface CheckedRun {
 }
 
 /**
- * Returns the number of the first step that the modules lack, or `null` if they have all. It is 0 if the run cannot
- * even start, and one more than the last step if only the model meets the error at its end.
+ * Returns the number of the first foreign step, or `null` if there is none. It is 0 if the run cannot even start. It is
+ * one more than the last step if the run ends in an error that only the model meets.
  */
 export async function foreignStep(
   run: CheckedRun,
   load: (job: Job) => Promise<Model>,
 ): Promise<number | null> {
   const edited = run.job.config.replace(OF_THE_KIT, '');
-  // A user's replacement of a choice may widen it, or stand in for steps that the model takes by hand.
+  // We try with and without the user's replacements of choices. One may allow more than Raft.tla does, as a part of
+  // the idea. But it may also allow less, because the model takes those steps in actions of its own.
   const configs = new Set([edited, edited.replace(OF_CHOICES, '')]);
   let furthest = 0;
   for (const config of configs) {
@@ -61,8 +71,13 @@ export async function foreignStep(
 }
 
 /**
- * The sets of requests are too many to list, so the job tries only those that the variable `inNetwork` has. It handles
- * only the message that leaves, because another one may cause an error.
+ * Returns a job with the modules' own `Init` and `Next`, for testing single steps. It adds the variable `inNetwork`,
+ * which `tryActions` sets to the messages after the step. Two operators use it to skip choices that cannot fit the
+ * step:
+ *
+ * - `Replications` tries only messages in `inNetwork`, because all sets of requests are too many to list.
+ * - `Handle` skips a message that stays in the network while another one leaves. That message cannot be the one that
+ *   was handled, and it might cause an unrelated error.
  */
 function ownJob({ job, modules }: CheckedRun, config: string): Job {
   const relations = modules.flatMap(({ name }) => RELATIONS[name] ?? []);
@@ -89,8 +104,9 @@ OwnStepsNext == ${next}
   };
 }
 
+/** Tests the steps of a run in a model of {@link ownJob}. The result is as for {@link foreignStep}. */
 function firstRefused(model: Model, { states, endsInError }: CheckedRun): number | null {
-  const variables = model.machine.variables.slice(0, -1);
+  const variables = model.machine.variables.slice(0, -1); // All but `inNetwork`.
   const isWhole = (state: SpecState): boolean => variables.every((name) => name in state);
   if (states.length === 0 || !states.every(isWhole)) return 0; // TLC prints only the fields of an ALIAS.
   const at = states.findIndex((after, n) => {
@@ -99,7 +115,7 @@ function firstRefused(model: Model, { states, endsInError }: CheckedRun): number
   });
   if (at >= 0) return at;
   const last = states.at(-1) ?? {};
-  return endsInError && !results(model, last, {}).includes('error') ? states.length : null;
+  return endsInError && !tryActions(model, last, {}).includes('error') ? states.length : null;
 }
 
 function isInitial(model: Model, state: SpecState): boolean {
@@ -108,7 +124,11 @@ function isInitial(model: Model, state: SpecState): boolean {
   return model.initial();
 }
 
-/** A step may lose messages on the way, as in `MCThreeCandidates.tla`. Each loss must then be a step, too. */
+/**
+ * True if the model can get from `before` to `after`. One step of a run may also lose messages, as in
+ * `MCThreeCandidates.tla`. We then split it into the step itself and one step for each loss. We do not know which of
+ * the vanished messages was handled, if any, so we try each.
+ */
 function leadsTo(model: Model, before: SpecState, after: SpecState): boolean {
   const left = messagesIn(after);
   const gone = messagesIn(before).filter((m) => !left.includes(m));
@@ -116,12 +136,15 @@ function leadsTo(model: Model, before: SpecState, after: SpecState): boolean {
   return losses.some((lost) => {
     const between = lost.map((_, n) => ({ ...after, messages: set([...left, ...lost.slice(n)]) }));
     const path = [before, ...between];
-    return path.every((state, n) => results(model, state, path[n + 1] ?? after).includes(true));
+    return path.every((state, n) => tryActions(model, state, path[n + 1] ?? after).includes(true));
   });
 }
 
-/** Asks each action whether it has a step to `after`. A variable that `after` lacks may get any value. */
-function results(model: Model, before: SpecState, after: SpecState): (boolean | 'error')[] {
+/**
+ * Asks each action whether it has a step to `after`, and returns their answers. If `after` is empty, every answer is
+ * `false` or `'error'`, which shows whether any step from `before` causes an error.
+ */
+function tryActions(model: Model, before: SpecState, after: SpecState): (boolean | 'error')[] {
   const now = valuesOf(model, { ...before, inNetwork: after['messages'] ?? set([]) });
   model.search.found = () => 'messages' in after;
   return [...new Set(model.actions.map(({ name }) => name))].map((name) => {

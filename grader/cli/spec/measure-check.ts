@@ -1,4 +1,8 @@
-/** The work of `raft-lab spec mistakes`: selects mistakes, runs the default check on them, and judges the survivors. */
+/**
+ * The work of `raft-lab spec mistakes`, which is mutation testing for the specification. It makes small mistakes in a
+ * module, one at a time, and runs the default check on each. A mistake that no model catches is a survivor. Each
+ * survivor must be listed in a file such as `spec/survivors.json`, with the reason why it is safe.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { cp, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
@@ -55,8 +59,9 @@ export interface MeasureOptions {
 }
 
 /**
- * The modules that get mistakes, with their lists of survivors, and the `familyOf` their models. The limit of states is
- * that of the default check, except for the service, whose endless models would fill the memory first.
+ * A module that gets mistakes. `survivors` is the file that lists its survivors, and `family` selects its models (see
+ * `familyOf`). `stateLimit` is that of the default check. The service has a lower one, because a mistake can make its
+ * models endless, and they would fill the memory first.
  */
 const RAFT = { name: 'Raft', survivors: 'survivors.json', family: '', stateLimit: 1_000_000 };
 const TARGETS = [
@@ -67,7 +72,10 @@ const TARGETS = [
 
 type TargetModule = typeof RAFT;
 
-/** Returns the exit code: 1 if the list of survivors is wrong, or if a model fails without any mistake. */
+/**
+ * Lists, writes or checks the selected mistakes. Returns the exit code: 1 if the list of survivors is wrong, or if a
+ * model fails without any mistake.
+ */
 export async function measureCheck(
   args: readonly string[],
   options: MeasureOptions,
@@ -123,6 +131,7 @@ function named(names: readonly string[], all: readonly SpecMistake[]): SpecMista
   return all.filter((mistake) => names.some((name) => matches(name, mistake)));
 }
 
+/** For `--out`: writes a copy of the specification with one mistake in it. */
 async function writeWrong(
   right: Module,
   [mistake, ...others]: readonly SpecMistake[],
@@ -180,7 +189,10 @@ async function readSurvivors(file: string): Promise<ReadonlyMap<string, SafeSurv
     .catch(refuseOn(SurvivorsError, file));
 }
 
-/** Reads all models before the first check, so that an edit during the run changes nothing. */
+/**
+ * Returns the models of the default check that use the target module. It reads all their files before the first check,
+ * so that an edit during the run changes nothing.
+ */
 async function trialModels(
   { name: target, family, stateLimit }: TargetModule,
   { folder, model: only }: MeasureOptions,

@@ -1,4 +1,11 @@
-/** Checks and probes models for machine-made mistakes, in one process per core. */
+/**
+ * Runs the work of `raft-lab spec mistakes` in one process per core. A process gets two kinds of order:
+ *
+ * - A check runs a model with one mistake in it.
+ * - A probe runs the correct model, and notes which mistakes would change a value on the way. Only those need a check.
+ *
+ * `formal/tla/mistakes/trial.ts` does the work itself.
+ */
 import { setFlagsFromString } from 'node:v8';
 import { tlaParser } from '../../formal/tla/load.ts';
 import type { SpecMistake } from '../../formal/tla/mistakes/mistakes.ts';
@@ -19,11 +26,15 @@ interface TrialOrder {
   readonly mistake: SpecMistake | null;
 }
 
-/** More switches slow a check down by more than it costs to compile each mistake alone. */
+/**
+ * A group of mistakes is usually compiled into one model, with a switch for each. Above this many, the switches cost
+ * more time than compiling each mistake alone.
+ */
 const SWITCHES_MAX = 100;
 
 const OUT_OF_MEMORY: ModelVerdict = { kind: 'crashed', reason: 'The check ran out of memory.' };
 
+/** Runs in a checker's process: answers each order of the parent. */
 export async function serveTrials(): Promise<void> {
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
   const opened = tlaParser().then((parse) => new MistakeChecker(parse));
@@ -35,6 +46,7 @@ export async function serveTrials(): Promise<void> {
   });
 }
 
+/** The parent's side: gives each order to a free process. */
 export class TrialsInProcesses implements MistakeTrials {
   readonly #queue: WorkQueue<TaskProcess<TrialOrder, unknown>>;
 

@@ -1,4 +1,12 @@
-/** Says whether a counterexample is about the user's own Raft, and which of the user's edits the models leave out. */
+/**
+ * Helps to judge a result after a user has edited `Raft.tla` to try an idea. The models do not follow every edit, so a
+ * result can mislead in two ways:
+ *
+ * - A counterexample may take a step that only the model has, and the edited Raft forbids (`foreign-step.ts`).
+ * - A search may never try the edited rule, because its model or an extension replaces that rule.
+ *
+ * This file detects both, and words the warnings.
+ */
 
 import { randomOf } from '../../formal/tla/check/check.ts';
 import type { Model } from '../../formal/tla/check/model.ts';
@@ -13,7 +21,10 @@ import { CHOICES, type CheckedRun, foreignStep } from './foreign-step.ts';
 import type { NameStep } from './printed-run.ts';
 import { extensionIn } from './property-kinds.ts';
 
-/** Returns a sentence if the checked modules do not allow a run of a model, or if that is not known. */
+/**
+ * Returns a warning if the user's Raft does not allow a run of a model, or if the kit cannot tell. Returns `undefined`
+ * if it allows the run. Models that are not about Raft, or that start in made-up states, get no warning either.
+ */
 export async function foreignLine(
   folder: string,
   run: CheckedRun,
@@ -38,7 +49,7 @@ export function isInRaft({ at }: { readonly at: Place }): boolean {
   return /\bRaft(Steady|Joint|Disk|Chunks)?\.tla$/.test(at.file);
 }
 
-/** True if a property has no value at the end of a run. */
+/** True if evaluating some property in the last step of a run causes an error. */
 export function propertyThrows(model: Model, run: readonly (readonly Value[])[]): boolean {
   const [before, after = before] = run.slice(-2);
   if (before === undefined || after === undefined) return false;
@@ -56,8 +67,9 @@ export function propertyThrows(model: Model, run: readonly (readonly Value[])[])
 const DRAWS = 200;
 
 /**
- * True if the kit's checker, too, meets an error of Raft in a model's step from the last state. TLC has errors of its
- * own, and does not say whether one is in a step or in a property.
+ * Examines a run that TLC has ended with an error. True if the kit's checker also meets an error inside Raft when it
+ * takes a step from the last state. We ask it because TLC has errors of its own, and does not say whether an error is
+ * in a step or in a property.
  */
 export function stepThrows(model: Model, { job, states }: CheckedRun): boolean {
   const { machine, search } = model;
@@ -78,7 +90,7 @@ export function stepThrows(model: Model, { job, states }: CheckedRun): boolean {
   }
 }
 
-/** The definitions of `Raft.tla` for which an extension has its own. */
+/** For each extension, the definitions of `Raft.tla` that it replaces with its own. An edit of these misses it. */
 const NOT_USED = new Map([
   ['RaftSteady.tla', ['Next']],
   ['RaftJoint.tla', ['Next', 'Belongs', 'Committable', 'CountVotes', 'TakeSnapshot']],
@@ -89,7 +101,10 @@ const NOT_USED = new Map([
   ['RaftChunks.tla', ['Next']],
 ]);
 
-/** The choices of which most models leave out an added option, and the models that try it. */
+/**
+ * The operators that most models narrow down, so that they miss an option that the user adds. Each has the words that
+ * name the models that do try it.
+ */
 const LIMITED = new Map([
   ['Replications', 'only MCChoices, with two servers, tries all its sets of messages'],
   ['ReplicationMessages', 'only MCChoices, MCWide and MCJointWide try all its messages'],
@@ -105,7 +120,13 @@ export async function unsearchedLines(
   return (await editsIn(folder)).flatMap((name) => editLines(name, [...extensions]));
 }
 
-/** Returns a sentence if a model misses only witnesses, after an edit of a choice. A safe idea can rule their states out. */
+/**
+ * Returns a sentence if a model's failure should not count against the user's idea. That is so if all its properties
+ * hold, it only fails to reach the states that its witnesses ask for, and the user has edited what a server may choose
+ * to do. A safe idea can rule out such states.
+ *
+ * @param missed - The goals that the model has not reached.
+ */
 export async function uncountedLine(
   folder: string,
   model: string,
@@ -118,7 +139,10 @@ export async function uncountedLine(
   return `${model} is not counted: after your edit of ${edits.join(', ')}, its properties hold, but no state refutes ${missed.join(', ')}.`;
 }
 
-/** The lines that go before "unsafe". The run of an extension may break an edit that the extension does not use. */
+/**
+ * Returns the warnings that go before the verdict "unsafe". If an extension does not use an edited definition, its
+ * counterexample may take a step that the edit forbids.
+ */
 export async function caveatLines(
   folder: string,
   extension: string | undefined,
@@ -130,6 +154,7 @@ export async function caveatLines(
   return [...lines, `The run may take a step that your edit of ${ignored.join(' or ')} forbids.`];
 }
 
+/** Returns a sentence for each reason why the edit of a definition is not searched in full. */
 function editLines(name: string, extensions: readonly string[]): readonly string[] {
   const copies = extensions
     .filter((file) => NOT_USED.get(file)?.includes(name))

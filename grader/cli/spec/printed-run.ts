@@ -1,6 +1,9 @@
-/** A counterexample as the terminal shows it. Each form has its own numbers, and a sentence about a step must use them. */
+/**
+ * A counterexample as the terminal shows it: a list of states, or a story of numbered steps. The two forms count
+ * differently. So a printed run comes with a function that names a step by the number that the user sees.
+ */
 
-/** Returns the subject of a sentence about the step that leads to the state with an index. */
+/** Names the step that leads to the state at `index`, as the subject of a sentence: "Step #4 of this run". */
 export type NameStep = (index: number) => string;
 
 export interface PrintedRun {

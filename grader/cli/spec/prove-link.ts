@@ -1,4 +1,10 @@
-/** Proves that a module of Raft implements Core.tla, and prints the verdicts. */
+/**
+ * Proves a link, the claim that `Raft.tla` or an extension implements the abstract Raft in `Core.tla`, and prints the
+ * verdicts. A predicate, the coupling, relates the states of the two, and each action must keep it true.
+ *
+ * `formal/tla/link/obligations.ts` has turned that claim into obligations, which are questions for Z3. They are grouped
+ * by topic, such as one action, and each topic gets one line of output.
+ */
 import { placeText } from '../../formal/tla/error.ts';
 import { type LinkObligation, linkTitle } from '../../formal/tla/link/hypotheses.ts';
 import type { LinkPlan } from '../../formal/tla/link/obligations.ts';
@@ -14,7 +20,11 @@ const ADVICE = {
     'Z3 gave up. A wrong rule often ends like this. If the claim does follow, add a Have to the steps.',
 };
 
-/** @param proved - The obligations that need no second proof. It gets the new ones. */
+/**
+ * Proves all topics of a link, and returns whether they hold.
+ *
+ * @param proved - The obligations that earlier links have proved. They are skipped, and the new ones are added.
+ */
 export function isLinkProved(
   plan: LinkPlan,
   solver: Solver,
@@ -31,7 +41,7 @@ export function isLinkProved(
   const progress = new ProgressLine();
   let done = 0;
 
-  /** Stops at the first obligation that fails. */
+  /** Proves the obligations of one topic, up to the first that fails. */
   function isTopicProved(name: string): boolean {
     const own = open.filter(({ topic }) => topic.name === name);
     for (const obligation of own) {
@@ -59,9 +69,10 @@ export function isLinkProved(
   return false;
 }
 
-/** A contradiction that makes proofs easy shows within these steps. */
+/** Z3's budget for finding a contradiction. One that could make the proofs trivial is found within it. */
 const CONTRADICTION_STEPS = 100_000;
 
+/** True if the hypotheses of every path through an action contradict each other. Its proof then says nothing. */
 function isImpossible({ contradictions }: LinkPlan, action: string, solver: Solver): boolean {
   const paths = contradictions.get(action);
   return (

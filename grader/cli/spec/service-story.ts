@@ -1,4 +1,7 @@
-/** Tells a counterexample of `spec/Service.tla` in words, by comparing each state with the one before it. */
+/**
+ * Tells a counterexample of `spec/Service.tla` in words, by comparing each state with the one before it. Each step
+ * becomes one line, which says what has changed in the log, the servers and the clients, and which packets were sent.
+ */
 import { type SpecState, variable } from '../../formal/conformance/spec-state.ts';
 import { show } from '../../formal/tla/values/print.ts';
 import { FiniteSet, Func, ModelValue, Text, type Value } from '../../formal/tla/values/value.ts';
@@ -35,6 +38,7 @@ export function serviceStory(
   return ['c1.2 is call 2 of client c1. Each write appends this name to the only key.', ...steps];
 }
 
+/** Describes what a step does to the ideal log: an election, a new entry, a commit, a restart or a new follower. */
 function logEvents(step: ModelTransition): readonly string[] {
   const { before, after } = step;
   const termOf = (id: string) => word(part(variable(after, 'currentTerm'), id));
@@ -71,6 +75,7 @@ function logEvents(step: ModelTransition): readonly string[] {
   return [...accepted, ...(learned.length > 0 ? learned : followed)];
 }
 
+/** Describes what a step does to the services: applied entries, other changes of state, reads and snapshots. */
 function serverEvents(step: ModelTransition): readonly string[] {
   const stateOf = (id: string) => stateText(part(variable(step.after, 'replicated'), id));
   const moved = changed(step, 'lastApplied').filter(([, index]) => index !== 0);
@@ -134,6 +139,7 @@ function stateText(state: Value | undefined): string {
   return `value ${valueText(part(state, 'value'))}, sessions ${sessions.join(' and ')}`;
 }
 
+/** Writes the value of the key, which is a sequence of the names of calls: `[c1.1, c2.1]`. */
 function valueText(value: Value | undefined): string {
   const items = members(value).map((item) => members(item).map(word).join('.'));
   return `[${items.join(', ')}]`;
@@ -152,20 +158,24 @@ function added({ before, after }: ModelTransition, name: string): readonly Value
   return members(variable(after, name)).filter((one) => !old.includes(one));
 }
 
+/** The keys and values of a TLA+ function or record. Any other value has none. */
 function pairs(value: Value | undefined): readonly [string, Value][] {
   if (!(value instanceof Func)) return [];
   return value.values.map((one, at) => [word(value.domain.elements[at]), one]);
 }
 
+/** `value[key]` of a TLA+ function or record. */
 function part(value: Value | undefined, key: string): Value | undefined {
   return pairs(value).find(([name]) => name === key)?.[1];
 }
 
+/** The elements of a TLA+ set or sequence. */
 function members(value: Value | undefined): readonly Value[] {
   if (value instanceof FiniteSet) return value.elements;
   return value instanceof Func ? value.values : [];
 }
 
+/** A TLA+ value as text, without quotes around a string. */
 function word(value: Value | undefined): string {
   if (value instanceof Text) return value.text;
   if (value instanceof ModelValue) return value.name;
