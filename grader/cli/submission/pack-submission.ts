@@ -51,11 +51,12 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
   const refuse = refuseOn(SubmissionError, `Nothing was packed. ${folder} cannot be loaded`);
   const mains = mainFilesOf(labs);
   if (mains.includes(RAFT_FILE)) requireLanguage(folder, 'pack');
-  const code = await workIn(folder, labs.map(fileOf)).catch(refuse);
+  const code = await collectWork(folder, labs.map(fileOf)).catch(refuse);
   const archive = Buffer.from(zipped(code));
   const files = async () => [{ path: 'raft.zip', size: archive.length, read: async () => archive }];
   const programs = await buildPrograms();
   const opening = { programs, sandbox: DEFAULT_LEVEL, skeleton: new Set<string>(), labs };
+  // Unpacks the archive as the grading of a class does. `path` is the folder with the unpacked work.
   return withOpen({ files }, opening, async ({ path, problem }) => {
     if (problem !== null) refuse(problem);
     // Code that cannot be loaded earns nothing, so it must not replace an earlier file.
@@ -84,12 +85,12 @@ export async function packSubmission(folder: string, options: PackOptions): Prom
 }
 
 /**
- * Returns the Raft and the service with the files that they import, and the TLA+ modules.
+ * Returns the files to pack: the Raft and the service with the files that they import, and the TLA+ modules.
  *
- * @param graded - The files that the selected labs judge. A mistake in another one stops nothing, and an optional lab
- *   that the student has not begun is left out.
+ * @param graded - The files that the selected labs judge. Only a mistake in one of these stops the packing. Any other
+ *   part except the Raft is left out if it is still as it was handed out.
  */
-async function workIn(folder: string, graded: readonly string[]): Promise<FileMap> {
+async function collectWork(folder: string, graded: readonly string[]): Promise<FileMap> {
   const files = await filesInFolder(folder);
   const work = new Map<string, Buffer>();
   const unlessGraded = (main: MainFile) => (error: unknown) => {
@@ -127,7 +128,10 @@ async function workIn(folder: string, graded: readonly string[]): Promise<FileMa
   return work;
 }
 
-/** The files as they were handed out. They are unknown if the student works in the skeleton of a clone. */
+/**
+ * Returns the files as they were handed out. The result is empty if the student edits the skeleton in a clone of the
+ * kit, because the originals are then overwritten.
+ */
 async function startersFor(folder: string): Promise<FileMap> {
   const starters = await readStarters(inProject('.'));
   return starters.size > 0 || relative(folder, inKit('skeleton')) === '' ? starters : kitSkeleton();

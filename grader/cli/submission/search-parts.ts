@@ -1,8 +1,9 @@
 /**
  * Runs a search in worker processes.
  *
- * A random search has numbered parts of equal size, and each worker takes the next one. The failure of the lowest part
- * is the result, so it does not depend on the number of cores.
+ * A random search is divided into numbered parts of equal size, and each worker takes the next one. A part takes
+ * several jobs, each of which continues where the last one stopped. If several parts fail, the one with the lowest
+ * number is the result, so the result does not depend on the number of cores. An exhaustive search has only one part.
  */
 import type { SpecSource } from '../../formal/conformance/spec-query.ts';
 import { buildProgram } from '../../grade/build.ts';
@@ -61,7 +62,7 @@ export async function searchInParts(options: PartsOptions): Promise<SearchReport
         for (const other of states.keys()) if (other > part) states.delete(other);
       }
       if (state !== null) onProgress([...states.set(part, state).values()]);
-      // No server can start, so no other part gets any further.
+      // A part that ends without a single step shows that no server can start, so later parts are useless.
       if (state?.isDone && state.steps === 0) last = Math.min(last, part);
     } while (isWanted(part) && !states.get(part)?.isDone);
   };
