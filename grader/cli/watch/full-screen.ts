@@ -1,11 +1,17 @@
-/** The terminal as a whole screen with keys. It is given back as it was, however the process ends. */
+/**
+ * Takes over the whole terminal for `lab --watch`: draws rows, and reports key presses. It restores the terminal
+ * however the process ends or is suspended.
+ */
 import { writeSync } from 'node:fs';
 import { constants } from 'node:os';
 import { emitKeypressEvents, type Key } from 'node:readline';
 import type { TerminalSize } from '../../run/report/columns.ts';
 import { terminalSize } from '../lab/play-labs.ts';
 
-/** The alternate screen, no cursor, and no line wrap: a terminal may give a character more columns than we expect. */
+/**
+ * Switches to the alternate screen, hides the cursor, and turns off line wrap. Without wrap, a character that is wider
+ * than we expect cannot shift the rows below it. `LEAVE` undoes all three.
+ */
 const ENTER = '\x1b[?1049h\x1b[?25l\x1b[?7l';
 const LEAVE = '\x1b[?7h\x1b[?25h\x1b[?1049l';
 const ENDING_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const;
@@ -86,6 +92,7 @@ export class FullScreen {
     }
   };
 
+  /** Takes the terminal again after the process was suspended. The shell may have changed its modes. */
   readonly #continue = (): void => {
     if (this.#isLent) return;
     this.#leave();
@@ -96,7 +103,7 @@ export class FullScreen {
     if (!this.#isLent || signal !== 'SIGINT') process.exit(128 + constants.signals[signal]);
   };
 
-  /** In raw mode, the terminal sends no signals for Ctrl-C and Ctrl-Z. */
+  /** Handles Ctrl-C and Ctrl-Z, for which a terminal in raw mode sends no signal, and passes on all other keys. */
   readonly #press = (_: unknown, { name = '', ctrl = false }: Key = {}): void => {
     if (!this.#isShown) return;
     if (ctrl && name === 'c') this.#end('SIGINT');

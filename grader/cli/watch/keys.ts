@@ -8,7 +8,11 @@ import { handoutOf, scriptOf } from '../places.ts';
 import { bodyOf } from './screen.ts';
 import { hasReport, type ScreenState } from './views.ts';
 
-/** @param key - A name as `readline` gives it, such as `h` or `pagedown`. */
+/**
+ * Returns the state of the screen after a key press.
+ *
+ * @param key - A name as `readline` gives it, such as `h` or `pagedown`.
+ */
 export function afterKey(state: ScreenState, key: string, size: TerminalSize): ScreenState {
   const show = (view: ScreenState['view']): ScreenState => ({
     ...state,
@@ -34,7 +38,10 @@ export function afterKey(state: ScreenState, key: string, size: TerminalSize): S
   return { ...state, scroll: scroll + (moves.get(key) ?? 0) };
 }
 
-/** Opens the hint where the student left it, or goes on to its next stage. The first stage follows the last. */
+/**
+ * Handles the key `h`. A hint has stages, each of which gives more away. The key opens the hint at the stage where the
+ * student left it. If the hint is open, it goes on to the next stage, and from the last to the first.
+ */
 function withNextHint(state: ScreenState): ScreenState {
   const { results, hint, view } = state;
   if (results.next === null) return state;
@@ -45,11 +52,13 @@ function withNextHint(state: ScreenState): ScreenState {
     hintsFor(grade.id, { handoutOf, scriptOf }, allLabs, optionalHints, language),
     hintsFor(rule, undefined, [lab], lab.isOptional ? optionalHints : [], language),
   ];
-  // The scenario says what happened. A broken rule says better where to look.
+  // The first stage says what happened, and comes from the scenario's hint. The later stages say where to look, and
+  // come from the hint of the broken rule if there is one.
   const [first] = ofScenario.length > 0 ? ofScenario : ofRule;
   if (first === undefined) return { ...state, notice: 'There is no hint for this failure.' };
   const stages = [first, ...(ofRule.length > 1 ? ofRule : ofScenario).slice(1)];
   const about = `${grade.id} ${rule}`;
-  const stage = hint?.about === about ? (hint.stage + Number(view === 'hint')) % stages.length : 0;
+  const advance = view === 'hint' ? 1 : 0;
+  const stage = hint?.about === about ? (hint.stage + advance) % stages.length : 0;
   return { ...state, view: 'hint', scroll: 0, hint: { about, stages, stage } };
 }

@@ -1,4 +1,16 @@
-/** The screen of `lab --watch`, as a pure function of a state and a size. No row is wider than the terminal. */
+/**
+ * The screen of `lab --watch`, as a pure function of a state and a size. From the top, it has:
+ *
+ *     Lab 2B Log replication      2A ✓  2B 54/69     the title
+ *     ✓✓✓✗·· Step 4 of 6: …                          the steps of the handout
+ *     ──────────────────────────────────────────
+ *     …                                              the body, from `views.ts`
+ *     ─ Waiting for changes ─── 80 of 100 points     the status
+ *     r rerun  h hint  q quit                        the keys
+ *
+ * The body shows the verdict, or a page that scrolls: the full report, a hint or the list of scenarios. A low terminal
+ * gets fewer of these parts. No row is wider than the terminal.
+ */
 import { labs as allLabs } from '../../../labs/index.ts';
 import { moreSeedsText } from '../../practice/round/more-seeds.ts';
 import { pathOf } from '../../practice/round/path.ts';
@@ -30,8 +42,9 @@ import {
   verdictRows,
 } from './views.ts';
 
-/** The heights from which the screen has a title and keys, and from which it also has the steps and a status. */
+/** The smallest height at which the screen has the title and the keys. */
 const ROWS_FOR_TITLE = 8;
+/** The smallest height at which it also has the steps and the status. */
 const ROWS_FOR_STATUS = 14;
 /** The maximum number of rows that the verdict keeps above a page. */
 const VERDICT_ROWS = 2;
@@ -145,7 +158,7 @@ function pointsOf(results: LabResults): readonly Span[] {
   return [['bold', `${earned} of ${points} points`]];
 }
 
-/** `── left ─────── right ──`. The right part goes first if both do not fit. */
+/** Draws a line such as `── left ─────── right ──`. The right part is left out if both do not fit. */
 function ruled(left: readonly Span[], right: readonly Span[], columns: number): readonly Span[] {
   const padded = (spans: readonly Span[]): readonly Span[] =>
     widthOfSpans(spans) === 0 ? [] : [[null, ' '], ...spans, [null, ' ']];

@@ -1,4 +1,8 @@
-/** The views of `lab --watch`: the verdict, and the pages with the full report, a hint and the list of scenarios. */
+/**
+ * The body of the screen of `lab --watch`; `screen.ts` draws the frame around it. The usual view is the verdict, which
+ * shows the next failure to work on, or says that the lab is done. The other views are pages that scroll: the full
+ * report, a hint, and the list of scenarios.
+ */
 
 import { ignoredLayerNotes } from '../../grade/go/layers.ts';
 import { pathOf } from '../../practice/round/path.ts';
@@ -39,7 +43,7 @@ export interface ScreenState {
     readonly stages: readonly (readonly string[])[];
     readonly stage: number;
   } | null;
-  /** The answer to the last key. */
+  /** A message for the status row, such as the answer to the last key. */
   readonly notice: string | null;
   /** The folder that commands use if they name none. */
   readonly usualFolder: string;
@@ -63,7 +67,10 @@ export function hasReport({ results: { next, typeErrors, printed } }: ScreenStat
   return next?.failure != null || typeErrors.length > 0 || printed.length > 0;
 }
 
-/** The lab to which the key `n` leads. While a save is played, a lab that has passed stays done until something fails. */
+/**
+ * The lab to which the key `n` leads, once the current labs are done. While the round after a save is still running,
+ * labs that passed before count as done until something fails.
+ */
 export function nextLab({ results }: ScreenState): Lab | undefined {
   const { labs, isPlaying, isWhole, next, passedBefore } = results;
   const wasDone = labs.every(({ scenarios }) => scenarios.every(({ id }) => passedBefore.has(id)));
@@ -76,7 +83,7 @@ export function markOf(part: Pick<Lab, 'scenarios'>, results: LabResults): Span 
   return isPassed(part, results) ? ['green', '✓'] : ['dim', '·'];
 }
 
-/** The usual view: type errors, then the one next thing. It never scrolls. */
+/** The usual view: type errors and warnings, and then the next failure to work on. It never scrolls. */
 export function verdictRows(
   state: ScreenState,
   size: TerminalSize,
@@ -102,7 +109,7 @@ export function verdictRows(
   const rows = size.rows - above.length;
   if (next?.failure == null || done.length > 0)
     return [...above, ...text(newsOf(results, done), rows)];
-  // The keys lead to the story, the explanation, the picture and the command.
+  // Leave out the parts that a key shows: the scenario's description, the specification, the picture and the command.
   const { about: _about, specification: _spec, picture: _picture, ...failure } = next.failure;
   return [...above, ...fittedReport({ ...failure, replay: null }, { ...size, rows }, paint)];
 }
@@ -123,7 +130,10 @@ function warningsOf(results: LabResults): readonly Span[] {
   ]);
 }
 
-/** The text in place of a report: a finished lab, a stub, or the result of the selected scenarios. */
+/**
+ * The text in place of a report: a finished lab, a stub, or the result of the selected scenarios. The second argument
+ * has the `doneLines`: the sentence that a lab is done, and then what to try next.
+ */
 function newsOf(results: LabResults, [heading, ...tries]: readonly string[]): readonly Span[] {
   const { next, labs, isPlaying } = results;
   const stubs =

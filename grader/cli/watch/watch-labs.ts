@@ -62,6 +62,7 @@ interface WatchScreenOptions extends WatchLabsOptions {
   fail(error: unknown): void;
 }
 
+/** Connects the rounds with the screen: it draws their results, and handles the keys that start something. */
 class WatchScreen {
   readonly #options: WatchScreenOptions;
   readonly #rounds: WatchedRounds;
@@ -111,6 +112,7 @@ class WatchScreen {
     this.#rounds.start();
   }
 
+  /** Takes new results, and does what has waited for them. Mere progress is drawn at most once per `FRAME_MS`. */
   #show(results: LabResults): void {
     const { next, moreSeeds } = this.#state.results;
     const isProgress = (results.isPlaying || moreSeeds !== null) && results.next === next;
@@ -147,6 +149,7 @@ class WatchScreen {
     this.#draw();
   }
 
+  /** Handles the key `n`: switches to the next lab, now or as soon as the running round has passed. */
   #goOn(): void {
     const after = nextLab(this.#state);
     const { isPlaying, isWhole } = this.#state.results;
@@ -155,6 +158,7 @@ class WatchScreen {
     if (after !== undefined) this.#rounds.switchTo([after]);
   }
 
+  /** Opens the picture of the failure in a browser, now or as soon as the running round has saved it. */
   #openPicture(): void {
     const { next, isPlaying } = this.#state.results;
     this.#wantsPicture = isPlaying;
@@ -170,6 +174,7 @@ class WatchScreen {
     void openInBrowser(picture);
   }
 
+  /** Handles the key `d`: lends the terminal to `raft-lab debug` for the failed run. */
   async #debug(): Promise<void> {
     const { next, folder, past, onOwnRaft } = this.#state.results;
     if (next?.failure == null || !canDebug(this.#state)) return;
@@ -179,7 +184,7 @@ class WatchScreen {
       this.#state = { ...this.#state, notice };
       return;
     }
-    // Only a saved schedule has no command. Its id is its file.
+    // A failure without a replay command is a saved schedule, whose id is the path of its file.
     const what =
       replay === null ? [join(folder, scenario.id)] : [scenario.id, '--seed', `${run.seed}`];
     const args = [...process.argv.slice(1, 2), 'debug', ...what, `--folder=${folder}`];
