@@ -3,6 +3,7 @@ import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import { type AnyNode, type Node, type Options, parse, type Statement } from 'acorn';
 import { findNodeAfter, findNodeAt, full } from 'acorn-walk';
 import type { Bundle } from '../sandbox/compile/bundle.ts';
+import { isOwnFile } from '../sandbox/compile/import-rules.ts';
 import { withoutGuard } from '../sandbox/compile/insertions.ts';
 import { topStatements } from '../sandbox/compile/top-level.ts';
 
@@ -41,7 +42,7 @@ export class ParsedBundle {
   placeOf(node: Pick<Node, 'loc'>): CodePlace | null {
     if (!node.loc) return null;
     const { source: file, line, column } = originalPositionFor(this.#map, node.loc.start);
-    return file === null || /^(\.\.|contract)\//.test(file) ? null : { file, line, column };
+    return file === null || !isOwnFile(file) ? null : { file, line, column };
   }
 
   /**

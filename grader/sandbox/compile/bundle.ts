@@ -33,7 +33,7 @@ import {
   TOO_LARGE,
 } from './checked.ts';
 import { checkCompiler, compilerPath } from './compiler.ts';
-import { dynamicImport } from './import-rules.ts';
+import { dynamicImport, isOwnFile } from './import-rules.ts';
 import type { Insertion } from './insertions.ts';
 import { EXPORTS_NAME } from './instrument.ts';
 import { contractFolder, resolveImport } from './resolve.ts';
@@ -122,7 +122,7 @@ export async function scriptOf(
   }
   // Keep the student's own files, without the contract. Sort them, because esbuild loads them in any order.
   const own = Object.entries(sources)
-    .filter(([file]) => !/^(\.\.|contract)\//.test(file))
+    .filter(([file]) => isOwnFile(file))
     .sort();
   // esbuild writes the names as URLs, such as `w%C3%A4hler.ts`.
   const map: { sources: string[] } = JSON.parse(outputText(result, '.map'));

@@ -23,6 +23,19 @@ export function isIgnored(name: string): boolean {
   return name.startsWith('.') || name === 'node_modules' || isSystemFile(name);
 }
 
+/**
+ * True if a file of a bundle is the student's own. The others are the contract: its copy in the submission, or the
+ * original in the kit.
+ *
+ * @param file - A path from the submission's folder, with `/`. On Windows, the kit can be on another drive. Its files
+ *   then have absolute paths, which a source map writes as URLs.
+ */
+export function isOwnFile(file: string): boolean {
+  const [first = ''] = file.split('/');
+  const isAbsolute = /^(file:|[a-z]:|)$/i.test(first);
+  return !isAbsolute && first !== '..' && first !== 'contract';
+}
+
 export function noSuchFile(specifier: string): string {
   return `there is no file "${specifier}". Check the spelling and capitalization.`;
 }

@@ -7,6 +7,7 @@
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import type { ErrorText, Explanation } from '../../run/subject.ts';
 import type { Bundle } from '../compile/bundle.ts';
+import { isOwnFile } from '../compile/import-rules.ts';
 import { columnBefore } from '../compile/insertions.ts';
 import { Refused } from './copy/refused-error.ts';
 
@@ -109,8 +110,7 @@ function placeOf(stack: string, bundle: Bundle): string | null {
       line: position.line,
       column: columnBefore(position, bundle.insertions),
     });
-    // The kit's files are outside the folder, and the submission may have a copy of the contract.
-    if (file === null || /^(\.\.|contract)\//.test(file)) continue;
+    if (file === null || !isOwnFile(file)) continue;
     if (first === null) first = { file, line: found };
     else if (file !== first.file) {
       return `${first.file}:${first.line}, called in ${file}:${found}`;
