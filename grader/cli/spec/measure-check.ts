@@ -5,7 +5,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { cp, writeFile } from 'node:fs/promises';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { SpecError, ValueError } from '../../formal/tla/error.ts';
 import { tlaParser } from '../../formal/tla/load.ts';
 import { withParents } from '../../formal/tla/mistakes/expressions.ts';
@@ -39,6 +39,7 @@ import { defaultJobs, raftJobs } from '../../formal/tla/tlc/default-check.ts';
 import { loadJob } from '../../formal/tla/tlc/embedded.ts';
 import { familyOf, specFile } from '../../formal/tla/tlc/models.ts';
 import { defaultJobs as usableCores } from '../../grade/process/capacity.ts';
+import { isInside } from '../../sandbox/files/paths.ts';
 import { JsonError, readJson } from '../../trace/saved-json.ts';
 import { refuseOn, UsageError } from '../command-line.ts';
 import { checkNewFolder, read } from '../common/files.ts';
@@ -141,7 +142,7 @@ async function writeWrong(
     throw new UsageError(`--out needs the name of one mistake, such as ${mistake?.id}.`);
   }
   checkNewFolder(out);
-  if (!relative(folder, out).startsWith('..'))
+  if (isInside(folder, out))
     throw new UsageError(`${out} is inside ${folder}. Name a folder outside it.`);
   await cp(folder, out, { recursive: true });
   await writeFile(join(out, right.at.file), textWith(right.text, mistake));
