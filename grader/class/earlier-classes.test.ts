@@ -1,5 +1,5 @@
 import { rmSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { ResultsDirectory } from './directory.ts';
 import { openEarlierClasses, rememberEarlierClasses } from './earlier-classes.ts';
@@ -24,7 +24,7 @@ it('results remember the earlier classes, unless a command names others', async 
   await rememberEarlierClasses(results, [old]);
   const opened = async (named?: readonly string[]): Promise<readonly string[]> => {
     const all = await openEarlierClasses(named, [results.path, join(folder, 'not-there-yet')]);
-    return all.map(({ path }) => path.slice(path.lastIndexOf('/') + 1));
+    return all.map(({ path }) => basename(path));
   };
   expect(await opened()).toEqual(['2025']);
   expect(await opened([older.path])).toEqual(['2024']);

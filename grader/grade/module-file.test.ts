@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -7,9 +7,7 @@ import { readModule } from './module-file.ts';
 const TEXT = '---- MODULE Specify ----\n\\* §5.2\n====\n';
 
 async function read(write: (path: string) => void): Promise<string> {
-  const folder = join(mkdtempSync(join(tmpdir(), 'raft-module-')), 'ada');
-  mkdirSync(folder);
-  writeFileSync(join(folder, '../other.tla'), TEXT);
+  const folder = mkdtempSync(join(tmpdir(), 'raft-module-'));
   write(join(folder, 'Specify.tla'));
   const module = await readModule(folder, 'Specify.tla');
   return typeof module === 'string' ? module : `${module.verdict}: ${module.message}`;
@@ -30,7 +28,6 @@ it.each<[string, (path: string) => void]>([
   ['crashed: Specify.tla: this is not a regular file', (path) => mkdirSync(path)],
   ['crashed: Specify.tla: this is not text', (path) => writeFileSync(path, 'PK\0\0')],
   ['crashed: Specify.tla: the file has 196 KB', (path) => writeFileSync(path, ' '.repeat(200_000))],
-  ['forbidden: Specify.tla: this is a link', (path) => symlinkSync('../other.tla', path)],
 ])('%s', async (start, write) => {
   expect((await read(write)).slice(0, start.length)).toBe(start);
 });

@@ -59,10 +59,13 @@ function written(all: readonly PersistentState[]): readonly Buffer[] {
 describe('a journal', () => {
   it('gives back the last state, also after a snapshot', () => {
     const folder = newFolder();
-    expect(new Journal(folder).state).toBe(null);
+    let journal = new Journal(folder);
+    expect(journal.state).toBe(null);
     for (const [at, state] of [...states, ...later].entries()) {
-      new Journal(folder).write(state);
-      expect(new Journal(folder)).toMatchObject({ state, persists: at + 1 });
+      journal.write(state);
+      journal.close();
+      journal = new Journal(folder);
+      expect(journal).toMatchObject({ state, persists: at + 1 });
     }
   });
 
@@ -137,6 +140,8 @@ describe('a journal', () => {
     const [renamed = 0] = rename.mock.invocationCallOrder;
     expect(rename).toHaveBeenCalledOnce();
     expect(syncFile.mock.invocationCallOrder[states.length]).toBeLessThan(renamed);
-    expect(syncFolder.mock.invocationCallOrder.at(-1)).toBeGreaterThan(renamed);
+    const isFolderSynced = syncFolder.mock.invocationCallOrder.some((order) => order > renamed);
+    // Windows cannot sync a folder.
+    expect(isFolderSynced).toBe(process.platform !== 'win32');
   });
 });

@@ -58,4 +58,8 @@ export class Journal {
   sync(): void {
     this.#file.sync();
   }
+
+  close(): void {
+    this.#file.close();
+  }
 }

@@ -1,6 +1,6 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { expect, it } from 'vitest';
 import { writeFiles } from '../../publish/handout/files.ts';
 import { play } from '../../run/play.ts';
@@ -55,5 +55,5 @@ it("changes the places of a compiler's errors, in any folder", async () => {
   await writeFiles(folder, new Map(['log.ts', 'my log.ts'].map((name) => [name, ''])));
   const text = (from: string): string =>
     `${from}my log.ts:3: Expected ";"\n    log.ts:3: code\n${from}log.ts:4: not log.ts:5`;
-  expect(errorWithPaths(text(''), folder)).toBe(text(`${folder}/`));
+  expect(errorWithPaths(text(''), folder)).toBe(text(`${folder.replaceAll(sep, '/')}/`));
 });

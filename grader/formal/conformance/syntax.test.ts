@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { openParser } from '../tla/syntax/parse.ts';
 
@@ -20,8 +21,7 @@ describe('the grammar of the TLA+ community', () => {
 
   it.each(modules)('reads %s whole', (path) => {
     const text = readFileSync(new URL(path, SPEC), 'utf8');
-    const [name] = path.split('/').slice(-1);
-    expect(`${parse(text, path).name}.tla`).toBe(name);
+    expect(`${parse(text, path).name}.tla`).toBe(basename(path));
   });
 
   it('rejects a text that is not TLA+', () => {

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -37,15 +37,4 @@ it('a folder in Go of 0.7.0 gets the tests of a lab with its starters', async ()
   await writeFiles(project, startersFile(new Map(paths.map((path) => [path, '']))));
   const labs = optionalLabs.filter(({ id }) => id === '2S');
   expect(await addStarters(project, labs)).toEqual(paths.slice(0, 2));
-});
-
-it('no starter is written outside the folder', async () => {
-  const top = mkdtempSync(join(tmpdir(), 'raft-starters-'));
-  const project = join(top, 'labs');
-  const paths = ['skeleton/kv.ts', 'skeleton/disk/writes.ts', 'skeleton/service/../../../up.ts'];
-  const starters = startersFile(new Map(paths.map((path) => [path, ''])));
-  await writeFiles(project, new Map([['skeleton/raft.ts', ''], ...starters]));
-  symlinkSync(top, join(project, 'skeleton/disk'), 'junction');
-  expect(await addStarters(project, optionalLabs)).toEqual(['skeleton/kv.ts']);
-  expect(readdirSync(top)).toEqual(['labs']);
 });

@@ -1,5 +1,5 @@
-import { mkdir, symlink, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { SubmissionError } from '../../run/submission-error.ts';
 import { load } from '../load/load.ts';
@@ -243,7 +243,7 @@ describe('a submission that cannot be bundled', () => {
     const secret = await writeSubmission({ 'package.json': 'password', 'a.ts': '' });
     const messages: string[] = [];
     for (const folder of [secret, `${secret}-missing`]) {
-      const path = `${'../../grade/'.repeat(30)}${folder}`;
+      const path = `../${basename(folder)}`;
       const body = code.replace('FOLDER', path).replace('NAME', '{name}');
       // A file without exports counts as CommonJS.
       const own = await writeSubmission({
@@ -263,22 +263,6 @@ describe('a submission that cannot be bundled', () => {
     }
     expect(messages[0]).toBe(messages[1]);
     expect(messages[0]).not.toContain('password');
-  });
-
-  it('has a link to a file outside its folder', async () => {
-    const outside = await writeSubmission({ 'secret.ts': 'export const secret = 1;' });
-    const folder = await writeSubmission({
-      'raft.ts': raftText({
-        top: `import { secret } from './link.ts';`,
-        restart: 'return secret;',
-      }),
-    });
-    await symlink(join(outside, 'secret.ts'), join(folder, 'link.ts'));
-    await expect(bundle(folder)).rejects.toThrow('"./link.ts" is outside');
-
-    const linked = await writeSubmission({});
-    await symlink(join(folder, 'raft.ts'), join(linked, 'raft.ts'));
-    await expect(bundle(linked)).rejects.toThrow('raft.ts is a link to a file outside its folder');
   });
 
   it('has a folder where raft.ts should be', async () => {

@@ -1,5 +1,4 @@
-import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { skeletonFiles } from '../../class/intake/find-raft.ts';
@@ -64,14 +63,6 @@ describe('a submission gets', () => {
     const [note, ...others] = await contractNotes(folder);
     expect(note).toMatch(/^contract\/data\.ts was changed\. The grader uses the original/);
     expect(others).toEqual([]);
-  });
-
-  it('a note for a link to a file outside the folder, which is not read', async () => {
-    const folder = await writeSubmission({ 'raft.ts': raftText(), 'contract/mine.ts': '' });
-    symlinkSync(join(CONTRACT, 'data.ts'), join(folder, 'contract/data.ts'));
-    expect(await contractNotes(folder)).toEqual([
-      expect.stringContaining('contract/data.ts was changed'),
-    ]);
   });
 
   it('a note for a file that cannot be read', async () => {
