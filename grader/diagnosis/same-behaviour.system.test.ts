@@ -74,5 +74,5 @@ it('odd syntax behaves the same with probes and in a debugger', async () => {
 });
 
 it.each(['reference', 'grader/mutants/conversing'])('so does %s', async (folder) => {
-  await expectSameRuns(fileURLToPath(new URL(`../../../${folder}`, import.meta.url)), '2B.1');
+  await expectSameRuns(fileURLToPath(new URL(`../../${folder}`, import.meta.url)), '2B.1');
 });

@@ -185,7 +185,7 @@ describe('the first report is the same as with esbuild, for', () => {
 });
 
 it.each(['reference', 'skeleton'])('the %s compiles', async (name) => {
-  const folder = fileURLToPath(new URL(`../../../../${name}`, import.meta.url));
+  const folder = fileURLToPath(new URL(`../../../${name}`, import.meta.url));
   const { raft } = load(compile({ ...(await filesIn(folder)), ...SITE.contract })).boot();
   expect(raft.restart).toBeTypeOf('function');
 });
