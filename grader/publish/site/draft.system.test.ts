@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { openBrowser } from '../../cli/common/browser.ts';
@@ -17,7 +17,8 @@ describe('a served draft of the site', () => {
     expect(await (await get('reference/election.html')).text()).toContain('Recording the run…');
     const index = await (await get('assets/search.js')).text();
     expect(index.length).toBeGreaterThan(100_000);
-    expect(existsSync(join(draft, 'runs'))).toBe(false);
+    // The stories are parts of the chapters. The runs of mutants and weakenings are the slow ones.
+    expect(readdirSync(join(draft, 'runs'))).toEqual(['stories']);
   });
 
   it('records the runs of only the mutant that is asked for', async () => {
