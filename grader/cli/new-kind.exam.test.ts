@@ -11,9 +11,9 @@ const LOADER = `'quorum.ts': loaderOf(loadQuorum, quorumJobs),`;
 
 /** A run asks for the quorum of as many servers as its seed says. */
 const JOBS = `
-import { resultWithoutRun } from '../../run/verdict.ts';
-import { loadWith } from '../sandbox/load.ts';
-import { descriptionOf } from '../jobs.ts';
+import { resultWithoutRun } from '../run/verdict.ts';
+import { loadWith } from '../sandbox/load/load.ts';
+import { descriptionOf } from '../grade/jobs.ts';
 
 export const loadQuorum = (bundle, options) =>
   loadWith(bundle, options, ({ exports }) => ({ quorum: exports.quorum }));

@@ -16,7 +16,7 @@ export const COMPILER_OPTIONS = {
   strict: true,
 } as const;
 
-/** TypeScript's libraries for the built-ins that a submission has in every Node.js, see `sandbox/built-ins.ts`. */
+/** TypeScript's libraries for the built-ins that a submission has in every Node.js, see `sandbox/load/built-ins.ts`. */
 export const BUILT_INS: readonly string[] = [
   'es2023',
   ...['collection', 'object', 'regexp', 'string'].map((part) => `es2024.${part}`),
