@@ -16,6 +16,9 @@ import { at, field, nameOf } from './values.ts';
 const KIT_VARIABLES =
   /^(messages|committed(In)?|budget|lastStep|move|connected|elected|leaderLog|stored|writing|covered|held)$/;
 
+/** Matches a leaf for one of the usual fields of a snapshot, such as `snapshot[s1].lastIncludedTerm = 2`. */
+const USUAL_SNAPSHOT_FIELD = /\.(lastIncluded(Index|Term)|servers|data)\b/;
+
 /**
  * Returns the notes for the step from `before` to `after`.
  *
@@ -30,7 +33,7 @@ export function describeAdditions(before: SpecState, after: SpecState, received?
     : Object.keys(after).filter((name) => !KIT_VARIABLES.test(name));
   const notes = [
     ...(received === undefined ? [] : describeAddedFields('received', received)),
-    ...names.sort().flatMap((name) => describeChanges(name, [before, after], server)),
+    ...names.sort().flatMap((name) => describeChanges(name, before, after, server)),
     ...without(addedStoredFields(after, server), addedStoredFields(before, server)),
     ...sentIn(before, after).flatMap((message) => describeAddedFields('sent', message)),
   ];
@@ -44,46 +47,58 @@ function describeAddedFields(verb: string, value: Value): string[] {
   const isNew = message.type === 'Custom';
   if (isNew && messageText(message).includes(JSON.stringify(message.body))) return [];
   // The added fields are those that get lost on the way to the contract's form and back.
-  const added = without(leaves('', value), isNew ? [] : leaves('', messageValue(message)));
+  const added = without(leaves(value), isNew ? [] : leaves(messageValue(message)));
   return added.length === 0 ? [] : [`${verb} with ${added.join(', ')}`];
 }
 
 /**
  * Returns a note for each part of a variable that the step has changed.
  *
- * @param states - The states before and after the step.
  * @param server - The server that takes the step. The trace already shows its usual fields, so they get no note.
  */
-function describeChanges(name: string, states: readonly SpecState[], server: string): string[] {
+function describeChanges(
+  name: string,
+  before: SpecState,
+  after: SpecState,
+  server: string,
+): string[] {
   const change = (path: string, old: Value, value: Value): string[] =>
     old === value ? [] : [`${path}: ${unquoted(old)} → ${unquoted(value)}`];
-  const [old = 0, value = 0] = states.map((state) => variable(state, name));
-  if (!(old instanceof Func && value instanceof Func && old.domain === value.domain))
-    return change(name, old, value);
+  const [old, value] = [variable(before, name), variable(after, name)];
+  const hasSameKeys = old instanceof Func && value instanceof Func && old.domain === value.domain;
+  if (!hasSameKeys) return change(name, old, value);
+  const isUsualField = FIELDS.some((usual) => usual === name);
   return value.domain.elements
-    .filter((key) => show(key) !== server || !FIELDS.some((usual) => usual === name))
+    .filter((key) => show(key) !== server || !isUsualField)
     .flatMap((key) => change(`${name}[${unquoted(key)}]`, at(old, key), at(value, key)));
 }
 
 /** The added fields of a server's entries and of its snapshot. */
 function addedStoredFields(state: SpecState, server: string): string[] {
   const [log, path] = [variableOf(state, 'log', server), `log[${server}]`];
-  const snapshot = leaves(`snapshot[${server}]`, variableOf(state, 'snapshot', server));
+  const snapshot = leaves(variableOf(state, 'snapshot', server), `snapshot[${server}]`);
   return [
-    ...without(leaves(path, log), leaves(path, entriesValue(entriesOf(log)))),
-    ...snapshot.filter((leaf) => !/\.(lastIncluded(Index|Term)|servers|data)\b/.test(leaf)),
+    ...without(leaves(log, path), leaves(entriesValue(entriesOf(log)), path)),
+    ...snapshot.filter((leaf) => !USUAL_SNAPSHOT_FIELD.test(leaf)),
   ];
 }
 
-/** Flattens a nested value into one text for each innermost part, such as `entries[1].term = 2`. */
-function leaves(path: string, value: Value): string[] {
+/**
+ * Flattens a nested value into one text for each innermost part, such as `entries[1].term = 2`.
+ *
+ * @param path - The name of the value itself, with which each text starts.
+ */
+function leaves(value: Value, path = ''): string[] {
   if (!(value instanceof Func && value.values.length > 0)) return [`${path} = ${unquoted(value)}`];
-  const part = (key: string) => (value.domain.form === 'record' ? (path && '.') + key : `[${key}]`);
-  return value.domain.elements.flatMap((key) => leaves(path + part(unquoted(key)), at(value, key)));
+  const pathTo = (key: string): string => {
+    if (value.domain.form !== 'record') return `${path}[${key}]`;
+    return path === '' ? key : `${path}.${key}`;
+  };
+  return value.domain.elements.flatMap((key) => leaves(at(value, key), pathTo(unquoted(key))));
 }
 
 /** Prints a value without quotes, because a report puts the whole note in quotes. */
 const unquoted = (value: Value): string => show(value).replaceAll('"', '');
 
 const without = (all: string[], known: string[]): string[] =>
-  all.filter((one) => !known.includes(one));
+  all.filter((text) => !known.includes(text));

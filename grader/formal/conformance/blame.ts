@@ -41,9 +41,11 @@ export function blameIn(
   // sent a wrong message cannot have caused a safety failure.
   const causes = isSafetyRule(run.ended?.rule) ? all.filter(spoilsState) : all;
   const forbiddenSymptom = all.find(({ event }) => event === symptom);
-  const cause = forbiddenSymptom
-    ? (all.find((one) => spoilsVotesFor(one, forbiddenSymptom)) ?? forbiddenSymptom)
-    : causes[0];
+  let cause = causes[0];
+  if (forbiddenSymptom !== undefined) {
+    const withWrongVotes = all.find((step) => spoilsVotesFor(step, forbiddenSymptom));
+    cause = withWrongVotes ?? forbiddenSymptom;
+  }
   return { cause, aside: first === cause ? undefined : first };
 }
 

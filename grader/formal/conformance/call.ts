@@ -58,8 +58,9 @@ export function callResults(
   const env = environmentOf(identity);
   return statesOf(server, identity).flatMap((before) => {
     const { currentTerm, votedFor, log, snapshot } = before;
-    return inputsOf(input, before, server).map((one) => {
-      const run = () => dispatch(raft, one, before, { currentTerm, votedFor, log, snapshot }, env);
+    return inputsOf(input, before, server).map((simulatorInput) => {
+      const disk = { currentTerm, votedFor, log, snapshot };
+      const run = () => dispatch(raft, simulatorInput, before, disk, env);
       return resultOf(run, { action: input.action, before, server, identity });
     });
   });
@@ -112,7 +113,7 @@ function withConflictHints(m: Message, s: ServerState): readonly Message[] {
 }
 
 /** The situation in which a handler is called. */
-interface Before {
+interface CallSituation {
   readonly action: string;
   /** The server's state in the contract's form. `server` is the same state as a TLA+ value. */
   readonly before: ServerState;
@@ -138,12 +139,12 @@ function environmentOf({ id, firstServers }: ServerIdentity): Environment {
 }
 
 /** Runs a handler. An exception becomes the `fault` of the result. */
-function resultOf(run: () => Step, before: Before): CallResult {
+function resultOf(run: () => Step, situation: CallSituation): CallResult {
   try {
-    return carryOut(run(), before);
+    return carryOut(run(), situation);
   } catch (error) {
     const fault = `throws: ${error instanceof Error ? error.message : String(error)}`;
-    return { server: before.server, replications: [], messages: [], fault };
+    return { server: situation.server, replications: [], messages: [], fault };
   }
 }
 
@@ -153,7 +154,7 @@ function resultOf(run: () => Step, before: Before): CallResult {
  */
 function carryOut(
   { state, effects }: Step,
-  { action, before, server, identity }: Before,
+  { action, before, server, identity }: CallSituation,
 ): CallResult {
   const boots = action === 'Restart';
   let applied: readonly Value[] = boots ? [] : items(field(server, 'applied'));
@@ -191,6 +192,7 @@ function carryOut(
   };
 }
 
+/** The entries that the `apply` effects carry, as a TLA+ sequence. */
 function appliedEntries(effects: readonly Effect[]): Value {
   const applied = effects.flatMap((effect) => (effect.type === 'apply' ? [effect.entry] : []));
   return dataValue(JSON.parse(JSON.stringify(applied)));

@@ -70,9 +70,13 @@ export class Conformance {
     difference: null,
   };
   readonly #raft: Raft;
+  /** The position of each variable in a `StateRow`. */
   readonly #columns: ReadonlyMap<string, number>;
+  /** The results of the handlers, by the server's state and then by the `lastStep` of the input. */
   readonly #cachedCalls = new Map<Func, Map<Value, readonly CallResult[]>>();
+  /** The cache of `#server`. */
   readonly #normalized = new Map<Func, Func>();
+  /** The cache of `#lastStepFor`. */
   readonly #keys = new Map<string, Map<Value, Value>>();
   #servers: ReadonlyMap<string, ServerIdentity> | null = null;
 
@@ -113,6 +117,7 @@ export class Conformance {
       const call = firstBoot(this.#raft, server, identity);
       const input = { action: 'Restart', input: NIL };
       if (call.fault === null && isIdle(call, server)) continue;
+      // A boot is no step of the model. The report shows it as a restart that must change nothing.
       const step = { server, messages: [], maySend: [] };
       this.#reportDifference(call, step, { state: first, server, identity, input, key: NIL });
     }
@@ -137,9 +142,9 @@ export class Conformance {
     const steps = successors.map((row) => this.#transition(row, { old, identity }));
     const taken = new Set<ComparedTransition>();
     for (const call of calls) {
-      const equals = steps.filter((step) => agrees(call, step, { action: input.action, old }));
-      for (const step of equals) taken.add(step);
-      if (call.fault !== null || equals.length === 0) {
+      const matching = steps.filter((step) => agrees(call, step, { action: input.action, old }));
+      for (const step of matching) taken.add(step);
+      if (call.fault !== null || matching.length === 0) {
         this.#reportDifference(call, nearest(call, steps), at);
         return;
       }
@@ -175,6 +180,7 @@ export class Conformance {
     const last =
       numberOf(field(at(this.#variable(state, 'snapshot'), self), 'lastIncludedIndex')) +
       items(at(this.#variable(state, 'log'), self)).length;
+    // The indexes at which to ask for a snapshot, including one beyond the end of the log.
     const indexes = Array.from({ length: last + 1 }, (_, index) => index + 1);
     return [
       { action: 'ElectionTimeout', input: NIL },
@@ -213,6 +219,7 @@ export class Conformance {
     return groups;
   }
 
+  /** Reads the result of a step from the state after it. `old` has the messages that were in flight before. */
   #transition(
     row: StateRow,
     { old, identity }: { readonly old: ReadonlySet<Value>; readonly identity: ServerIdentity },
@@ -293,6 +300,7 @@ interface ComparedSituation extends ServerInput {
   readonly key: Value;
 }
 
+/** All subsets of the servers. Bit i of a counter decides whether server i is in a subset. */
 function subsets(servers: readonly string[]): readonly Value[] {
   return Array.from({ length: 2 ** servers.length }, (_, bits) =>
     set(servers.filter((_, at) => (bits >> at) % 2 === 1).map(modelValueOf)),

@@ -55,7 +55,8 @@ export function failureExplanation(
   const { forbidden, beyond, last, steps } = findings;
   if (forbidden !== null) return forbiddenLines(forbidden, describe(forbidden.event));
   const why = broken === null ? null : unspecified(broken);
-  const reasons = isStalled ? [STALLED] : why === null ? [] : [why];
+  const reason = isStalled ? STALLED : why;
+  const reasons = reason === null ? [] : [reason];
   if (last === null || isStalled) {
     const heading = 'These steps differ from the specification:';
     return [allowedText(steps), ...reasons, ...beyondLines(heading, beyond)];
@@ -143,12 +144,11 @@ function causeLines({ event, step, overrides }: ForbiddenStep | LastBeyond): str
   if (first === undefined) return [];
   const { before, input, me } = step.query;
   const { server, message } = meaningOf(first.name);
+  const serverFieldText = (name: string): string =>
+    recordedFieldText(name, event) ?? valueText(field(before, name), before);
   const values = [
-    ...server.map(
-      (each) =>
-        `state.${each} = ${recordedFieldText(each, event) ?? valueText(field(before, each), before)}`,
-    ),
-    ...message.map((each) => `m.${each} = ${valueText(field(input, each), null)}`),
+    ...server.map((name) => `state.${name} = ${serverFieldText(name)}`),
+    ...message.map((name) => `m.${name} = ${valueText(field(input, name), null)}`),
   ];
   const { name, holds } = first;
   const claim = isTest(name) ? `treats this as ${holds}, but it is ${!holds}` : 'breaks this rule';

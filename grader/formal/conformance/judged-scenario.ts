@@ -147,6 +147,7 @@ function sampledRuleOf(lab: Lab, open: OpenSpecification): SampledRule {
       const specification = info.slowDisks ? null : open();
       // `watchSteps` finds the lab by the scenario's name, and checks the disks only in a lab with crashes.
       const recorded = { run: { ...info, scenario: `${lab.id}.0` }, events: [] };
+      // `null` once this rule has stopped checking.
       let check = specification && watchSteps(specification, recorded, { labs: [lab], isChosen });
       return (event) => {
         try {
@@ -159,5 +160,6 @@ function sampledRuleOf(lab: Lab, open: OpenSpecification): SampledRule {
       };
     },
   });
-  return { ...only(() => true), only };
+  const onEveryStep = only(() => true);
+  return { ...onEveryStep, only };
 }

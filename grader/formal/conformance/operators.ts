@@ -272,5 +272,6 @@ export function meaningOf(name: string): OperatorMeaning {
 
 /** The file that defines an operator. */
 export function moduleOf(name: string): string {
-  return name in STEADY ? 'RaftSteady.tla' : name in JOINT ? 'RaftJoint.tla' : 'Raft.tla';
+  if (name in STEADY) return 'RaftSteady.tla';
+  return name in JOINT ? 'RaftJoint.tla' : 'Raft.tla';
 }

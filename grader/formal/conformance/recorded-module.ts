@@ -53,6 +53,9 @@ export function recordedModule(recorded: RecordedRun): RecordedModule {
   return { text: lines.join('\n'), events };
 }
 
+/** Matches a line of `Trace.cfg` such as `    Server <- TraceServers`, and captures the part before the arrow. */
+const SET_CONSTANT = /^( {4}(?:Server|InitialServers|Value)) <- \w+$/gm;
+
 /**
  * Turns the text of `Trace.cfg`, which checks one step, into a configuration that checks a whole run. A step that is
  * not allowed then shows as a deadlock.
@@ -62,7 +65,7 @@ export function runConfig(traceConfig: string, run: 'Run' | 'ExtendedRun'): stri
     .replace('INIT TraceInit', `INIT ${run}Init`)
     .replace(/^NEXT \w+/m, `NEXT ${run}Next`)
     .replace('CHECK_DEADLOCK FALSE', 'CHECK_DEADLOCK TRUE')
-    .replaceAll(/^( {4}(?:Server|InitialServers|Value)) <- \w+$/gm, '$1 <- RunServers');
+    .replaceAll(SET_CONSTANT, '$1 <- RunServers');
 }
 
 class Writer {
@@ -116,10 +119,12 @@ class Writer {
   }
 }
 
+const NOT_PRINTABLE_ASCII = /[^ -~]/g;
+
 /** Returns a TLA+ string literal, with non-ASCII characters escaped. */
 function stringOf(text: string): string {
   const plain = text.replace(
-    /[^ -~]/g,
+    NOT_PRINTABLE_ASCII,
     (character) => `U+${character.codePointAt(0)?.toString(16)};`,
   );
   return `"${plain.replace(/["\\]/g, (character) => `\\${character}`)}"`;

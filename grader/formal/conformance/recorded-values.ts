@@ -130,6 +130,7 @@ export class RecordedValues {
     committed: readonly LogEntry[],
     { effects }: StepEvent,
   ): readonly LogEntry[] {
+    // Stays `null` until an effect changes the list, so that most steps need no copy.
     let applied: LogEntry[] | null = null;
     for (const effect of effects) {
       if (effect.type === 'apply') {
@@ -138,7 +139,8 @@ export class RecordedValues {
       }
       if (effect.type === 'restore') {
         const { lastIncludedIndex: index, data } = effect.snapshot;
-        const isKnown: boolean = (applied ?? before).length <= index && index <= committed.length;
+        const lastApplied: number = (applied ?? before).length;
+        const isKnown: boolean = lastApplied <= index && index <= committed.length;
         applied = isKnown ? committed.slice(0, index) : [...this.entries(index, data)];
       }
     }

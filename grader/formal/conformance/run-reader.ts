@@ -69,6 +69,7 @@ const NOTHING: readonly LogEntry[] = Object.freeze([]);
 /** Reads the events of one run in order. */
 export class RunReader {
   readonly #run: RunInfo;
+  /** All servers of the run, including those that it adds. */
   readonly #all: readonly ServerId[];
   readonly #values: RecordedValues;
   /** The pre-vote and TimeoutNow messages; `null` outside labs 2F and 2G. */
@@ -198,6 +199,7 @@ export class RunReader {
     return effects.flatMap((effect) => {
       if (effect.type !== 'send' || effect.message.type === 'Custom') return [];
       const { type, from, to, term } = effect.message;
+      // Move the similar messages from `#skipped` to `#sentBefore`.
       this.#skipped = this.#skipped.filter((other) => {
         const isAlike =
           other.term === term && other.type === type && other.from === from && other.to === to;
@@ -216,10 +218,10 @@ export class RunReader {
     const { from, to, term, matchIndex } = message;
     if (message.type === 'AppendEntriesResponse' && !message.success) return;
     const known = this.#acknowledged.get(to);
-    const now = known !== undefined && known.term >= term ? known : { term, indexes: new Map() };
-    if (now.term > term) return;
-    now.indexes.set(from, Math.max(now.indexes.get(from) ?? 0, matchIndex));
-    this.#acknowledged.set(to, now);
+    if (known !== undefined && known.term > term) return;
+    const ofTerm = known?.term === term ? known : { term, indexes: new Map() };
+    ofTerm.indexes.set(from, Math.max(ofTerm.indexes.get(from) ?? 0, matchIndex));
+    this.#acknowledged.set(to, ofTerm);
   }
 
   #acknowledgedTo({ server, state }: StepEvent): Func {
@@ -242,6 +244,7 @@ export class RunReader {
     const known = event.before === null ? undefined : this.#servers.get(event.server);
     const applied = entriesValue(next.applied, this.#run);
     const after = this.#values.state(event.state, applied, identity);
+    // A server that boots has no earlier state, so the query gets its new state as `before`, too.
     return {
       action: this.#signals === null ? actionOf(event) : extendedActionOf(event),
       identity,
@@ -271,10 +274,10 @@ export class RunReader {
 
 /** The servers of the run and all servers that it adds. */
 function serversOf({ servers }: RunInfo, events: readonly TraceEvent[]): readonly ServerId[] {
-  const named = events.flatMap((event) => {
+  const inChanges = events.flatMap((event) => {
     return event.kind === 'step' && event.input.type === 'changeServers' ? event.input.servers : [];
   });
-  return [...new Set([...servers, ...named])];
+  return [...new Set([...servers, ...inChanges])];
 }
 
 /**
@@ -285,6 +288,7 @@ function committedAfter(before: readonly LogEntry[], after: ServerState): readon
   const { commitIndex, log } = after;
   if (before.length === commitIndex) return before;
   const base = snapshotIndex(after);
+  // If the known entries end inside the snapshot, the log does not continue them.
   const more = before.length < base ? [] : log.slice(before.length - base, commitIndex - base);
   return Object.freeze([...before.slice(0, commitIndex), ...more]);
 }

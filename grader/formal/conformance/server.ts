@@ -57,6 +57,7 @@ export function normalized(
   fields: Readonly<Record<string, Value>>,
   { id, all }: ServerIdentity,
 ): Func {
+  // Every caller gives all fields. The defaults only satisfy the type checker.
   const { role = '', log = NIL, snapshot = NIL, nextIndex = NIL, matchIndex = NIL } = fields;
   const roleName = nameOf(role as Value);
   const members = roleName === 'leader' ? configurationOf(log, snapshot) : [];

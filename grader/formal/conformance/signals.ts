@@ -53,9 +53,11 @@ export class Signals {
   /** Takes note of the next step. */
   see(event: StepEvent): void {
     const input = event.input.type === 'deliver' ? event.input.message : null;
+    // First the signal that the step receives, if any.
     for (const value of input === null ? [] : signalValues(input)) {
       for (const form of this.#sent.get(value) ?? [value]) this.#arrivedAt(event.server).add(form);
     }
+    // Then the signals that it sends.
     const request = input?.type === 'Custom' && input.name === 'PreVoteRequest' ? input : null;
     this.#fresh = [];
     for (const message of sentIn(event)) {

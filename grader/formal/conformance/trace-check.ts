@@ -7,6 +7,7 @@
  * Each step is checked in isolation, against its server's previous state. So the first forbidden step is the one in
  * which a server made the mistake, and not the later one in which the mistake did harm.
  */
+import type { Message } from '../../../skeleton/contract/index.ts';
 import { hasFeature, type Lab } from '../../run/lab.ts';
 import type { StepEvent, TraceEvent } from '../../trace/event.ts';
 import { diagnose, explainingOverrides, type StepDiagnosis } from './diagnosis.ts';
@@ -61,8 +62,9 @@ const SNAPSHOT_ENTRIES_MAX = 100_000;
 
 /** False if an event carries a snapshot that is too large for the specification. */
 function isSmallEnough(event: TraceEvent): boolean {
-  const isDelivery = event.kind === 'step' && event.input.type === 'deliver';
-  const message = event.kind === 'puppet' ? event.message : isDelivery ? event.input.message : null;
+  let message: Message | null = null;
+  if (event.kind === 'puppet') message = event.message;
+  if (event.kind === 'step' && event.input.type === 'deliver') message = event.input.message;
   if (message?.type !== 'InstallSnapshotRequest') return true;
   return message.snapshot.lastIncludedIndex <= SNAPSHOT_ENTRIES_MAX;
 }
@@ -94,11 +96,11 @@ export function watchSteps(
   const reader = new RunReader(recorded);
   // The disks do not matter in a lab without crashes. They do in a run that belongs to no lab.
   const lab = labs.find(({ id }) => recorded.run.scenario.startsWith(`${id}.`));
-  const disksCount = lab === undefined || hasFeature(lab, 'crashes');
-  let isOver = false;
+  const checksDisks = lab === undefined || hasFeature(lab, 'crashes');
+  let sawHugeSnapshot = false;
   return (event) => {
-    isOver ||= !isSmallEnough(event);
-    if (isOver) return null;
+    sawHugeSnapshot ||= !isSmallEnough(event);
+    if (sawHugeSnapshot) return null;
     if (isChosen?.(event) === false) {
       reader.skip(event);
       return null;
@@ -109,7 +111,7 @@ export function watchSteps(
     const diagnosis = diagnose(spec, step);
     let forbidden: ForbiddenStep | null = null;
     if (diagnosis.kind === 'forbidden') forbidden = { event, step, ...diagnosis, disk: null };
-    else if (disk !== null && disksCount) forbidden = unsafeWrite(event, step, disk);
+    else if (disk !== null && checksDisks) forbidden = unsafeWrite(event, step, disk);
     return { event, step, diagnosis, forbidden };
   };
 }
@@ -151,7 +153,7 @@ export function checkTrace(
     }
     if (forbidden !== null) return { steps, actions, beyond, forbidden, last: null };
   }
-  const overrides = last === null ? [] : explainingOverrides(spec, last.step, true);
+  const overrides = last === null ? [] : explainingOverrides(spec, last.step, 'exact');
   return {
     steps,
     actions,

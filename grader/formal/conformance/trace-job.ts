@@ -17,12 +17,13 @@ export async function traceJob(recorded: RecordedRun): Promise<TraceJob> {
   const modules: Record<string, string> = { 'RecordedSteps.tla': text };
   const extended = isExtended(recorded.run);
   const names = ['Trace', 'TraceRun', ...(extended ? ['TraceExtended', 'TraceRunExtended'] : [])];
-  for (const name of names) modules[`${name}.tla`] = await beside(`${name}.tla`);
-  const config = runConfig(traceConfig(extended), extended ? 'ExtendedRun' : 'Run');
+  for (const name of names) modules[`${name}.tla`] = await readBeside(`${name}.tla`);
+  const config = runConfig(traceConfig({ isExtended: extended }), extended ? 'ExtendedRun' : 'Run');
   const root = extended ? 'TraceRunExtended' : 'TraceRun';
   return { job: { name: 'TraceRun', root, config, modules }, events };
 }
 
-function beside(file: string): Promise<string> {
+/** Reads a file in the folder of this one. */
+function readBeside(file: string): Promise<string> {
   return readFile(new URL(file, import.meta.url), 'utf8');
 }

@@ -84,7 +84,8 @@ export function entryText(entry: Value | undefined): string {
   if (kind === 'command') return `${nameOf(field(payload, 'command'))} in term ${term}`;
   if (kind !== 'config') return `${kind} in term ${term}`;
   const voters = votersText(payload);
-  return `${codeText(field(payload, 'servers'))}${voters === null ? '' : ` with voters ${voters}`} in term ${term}`;
+  const withVoters = voters === null ? '' : ` with voters ${voters}`;
+  return `${codeText(field(payload, 'servers'))}${withVoters} in term ${term}`;
 }
 
 export function votersText(configuration: Value): string | null {
@@ -98,6 +99,7 @@ export function isSnapshot(value: Value | null): value is Func {
   return value instanceof Func && value.domain.elements.includes(internText('lastIncludedIndex'));
 }
 
+/** The field names of an entry. Equal sets are the same object, so `===` compares them. */
 const ENTRY = set([internText('term'), internText('payload')]);
 
 function isEntry(value: Value): boolean {
