@@ -44,24 +44,33 @@ const HEAD = String.raw`(\w+)\s*(?:(?:\([^()]*\)|\[[^[\]]*\])\s*)?(?:==|≜)`;
 const KEYWORD = 'EXTENDS|CONSTANTS?|VARIABLES?|RECURSIVE|INSTANCE|LOCAL|ASSUME|THEOREM';
 /** The start of a unit. A definition with `=` for `==` counts, too. */
 const START = String.raw`(?:${KEYWORD})\b|-{4}|${HEAD}|[A-Z]\w*(?:\([\w, ]*\))? *=\s`;
+/** An "and" or an "or" in any spelling, such as `/\`, `∨` or `\land`. */
 const JUNCTION = /\/\\|\\\/|[∧∨]|\\land|\\lor/g;
+/** The label of a proof step: `<1>`, `<+>` or `<*>`, but not the tuple `<<1>>`. */
 const PROOF_STEP = /(?<!<)<(?:\d+|[+*])>/g;
+/** The first line of a module: `---- MODULE Specify ----`. */
+const HEADER = /-{4}\s*MODULE\s+\w+\s*-{4,}/;
+/** Captures the first word of a stretch, after an optional `LOCAL`, unless that word is a keyword. */
+const FIRST_NAME = new RegExp(`^[ \\t]*(?:LOCAL\\s+)?(?!(?:${KEYWORD})\\b)(\\w+)`);
 
 /** Reads a module. No text makes it throw: a mistake becomes the verdict of the exercises that it affects. */
 export function readAnswers(saved: string, parse: Parse): Answers {
+  // Editors may add a byte order mark, other line ends, and non-breaking spaces.
   const text = saved
     .replace(/^\uFEFF/, '')
     .replace(/\r\n?/g, '\n')
     .replace(/\u00A0/g, ' ');
   if (text.length > MODULE_LIMITS.characters) return tooLarge('characters', 'characters');
+  // Find the body between the header and the footer, and cut it into stretches.
   const { code, unclosed } = blankComments(text);
-  const header = /-{4}\s*MODULE\s+\w+\s*-{4,}/.exec(code);
+  const header = HEADER.exec(code);
   const from = header === null ? 0 : header.index + header[0].length;
   const footer = code.indexOf('====', from);
   const body = { from, to: footer < 0 ? code.length : footer };
   const stretches = stretchesOf(code, body);
   if (stretches.length > MODULE_LIMITS.definitions) return tooLarge('definitions', 'definitions');
   if (countOf(PROOF_STEP, code) > MODULE_LIMITS.marks) return tooLarge('marks', 'steps of proofs');
+  // Parse a small module at once. If it is large or has an error, parse each stretch alone.
   const refused = stretches.map((stretch) => refuseIfOversized(code, stretch));
   const isSmall = countOf(/\S/g, code) <= PARSED_AT_ONCE && refused.every((part) => part === null);
   const whole = isSmall ? parseStretch(code, body, parse) : null;
@@ -71,14 +80,17 @@ export function readAnswers(saved: string, parse: Parse): Answers {
       : stretches.map((stretch, at) => refused[at] ?? parseStretch(code, stretch, parse));
   // A comment that never ends is the error of the definition that it cuts off. It also hides all later definitions.
   // An error without names covers those, because it counts for any name that is missing.
-  const cutOff = parts.at(-1)?.unreadable.map(({ names }) => names) ?? [];
-  const isCutOff = footer < 0 && unclosed !== null;
-  const comment = isCutOff ? [...cutOff, []].map((names) => ({ ...unclosed, names })) : [];
+  const commentErrors: Unreadable[] = [];
+  if (footer < 0 && unclosed !== null) {
+    const cutOff = parts.at(-1)?.unreadable ?? [];
+    for (const { names } of cutOff) commentErrors.push({ ...unclosed, names });
+    commentErrors.push({ ...unclosed, names: [] });
+  }
   return {
     text,
     units: parts.flatMap(({ units }) => units),
     imports: parts.flatMap(({ imports }) => imports),
-    unreadable: [...comment, ...parts.flatMap(({ unreadable }) => unreadable)],
+    unreadable: [...commentErrors, ...parts.flatMap(({ unreadable }) => unreadable)],
   };
 }
 
@@ -96,9 +108,10 @@ export function located(error: SpecError, text: string, parse: Parse): SpecError
 
 /** Splits a module before each unit that is indented no further than the first one. */
 function stretchesOf(code: string, { from, to }: TextStretch): TextStretch[] {
-  const lines = [...code.slice(from, to).matchAll(new RegExp(`^[ \\t]*(?=${START})`, 'gm'))];
-  const margin = expandTabs(lines[0]?.[0] ?? '').length;
-  const starts = lines
+  const indentBeforeUnit = new RegExp(`^[ \\t]*(?=${START})`, 'gm');
+  const indents = [...code.slice(from, to).matchAll(indentBeforeUnit)];
+  const margin = expandTabs(indents[0]?.[0] ?? '').length;
+  const starts = indents
     .filter(([indent]) => expandTabs(indent).length <= margin)
     .map(({ index }) => from + index);
   return [from, ...starts].map((start, at) => ({ from: start, to: starts[at] ?? to }));
@@ -166,7 +179,7 @@ function unreadablePart(
   complaint: Complaint,
 ): AnswersPart {
   const text = code.slice(from, to);
-  const first = new RegExp(`^[ \\t]*(?:LOCAL\\s+)?(?!(?:${KEYWORD})\\b)(\\w+)`).exec(text)?.[1];
+  const first = FIRST_NAME.exec(text)?.[1];
   const heads = [...text.matchAll(new RegExp(`\\b${HEAD}`, 'g'))].map(([, name = '']) => name);
   const names = first === undefined ? heads : [first, ...heads];
   return { units: [], imports: [], unreadable: [{ ...complaint, names }] };

@@ -73,17 +73,22 @@ function playWithWrongRule(
     return value;
   };
   const run = new SpecRun(evidence.stage, script.initial, { [name]: rule });
+  // If a move throws, `run` keeps the moves before it.
   nullIfThrows(() => listingAtMost(FORMULA_LIMITS.elements, () => run.play(script.moves)));
   return differs ? run : null;
 }
 
 /** Checks the properties on a run, and cuts its recording off at the first violation. */
-function violationIn({ id }: ExerciseAttempt, script: SpecRun): BrokenRun | null {
+function violationIn({ id }: ExerciseAttempt, played: SpecRun): BrokenRun | null {
   return nullIfThrows(() => {
-    const { run, events } = script.recording(id);
+    const { run, events } = played.recording(id);
     const violation = judge(run, events, specifiedProperties);
     if (violation === null) return null;
-    return { script, recording: { run, events: events.slice(0, violation.event.n) }, violation };
+    return {
+      script: played,
+      recording: { run, events: events.slice(0, violation.event.n) },
+      violation,
+    };
   });
 }
 

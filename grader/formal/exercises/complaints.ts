@@ -71,6 +71,7 @@ function foreignModuleOf(
   isExplained: boolean,
 ): string | undefined {
   const foreign = imports.filter((module) => !STANDARD.includes(module));
+  // `B!IsABag` becomes `IsABag`.
   const withoutInstance = name.replace(/^\w+!(?=\w)/, '');
   const owner = foreign.find((module) => operatorsOf(module).includes(withoutInstance));
   if (owner !== undefined || isExplained) return owner;

@@ -52,8 +52,10 @@ export function draftOf(random: Stream, cast: readonly ServerId[]): ClusterDraft
 
 /** Draws a cluster in which every log, and the list of committed entries, is a prefix of one long log. */
 function plausibleCluster(random: Stream, cast: readonly ServerId[]): ClusterDraft {
+  // Draws a number up to `most`, and usually `most` itself.
   const upTo = (most: number): number => (random.chance(0.6) ? most : random.int(0, most));
-  let [term, commitTerm] = [1, 1];
+  // The one long log.
+  let term = 1;
   const history = Array.from({ length: random.int(1, cast.length + 1) }, (_, at) => {
     term += random.int(0, 1);
     return { term, command: `v${at + 1}` };
@@ -65,11 +67,13 @@ function plausibleCluster(random: Stream, cast: readonly ServerId[]): ClusterDra
     const term = (entries.at(-1)?.term ?? 1) + random.int(0, 2);
     return { id, role, term, votedFor, entries, matchIndex: new Map() };
   });
+  // A matchIndex is within both logs.
   for (const { entries, matchIndex } of servers) {
     for (const other of servers) {
       matchIndex.set(other.id, upTo(Math.min(entries.length, other.entries.length)));
     }
   }
+  // A message goes to the server for which its sender has voted, if that is another one. It is then likely a vote.
   const messages = Array.from({ length: random.int(0, 3) }, (): DraftMessage => {
     const { id, term, votedFor } = random.pick(servers);
     const others = cast.filter((other) => other !== id);
@@ -77,6 +81,8 @@ function plausibleCluster(random: Stream, cast: readonly ServerId[]): ClusterDra
     const isVote = random.chance(to === votedFor ? 0.8 : 0.3);
     return { from: id, to, term: Math.max(1, term - random.int(0, 1)), isVote };
   });
+  // An entry is committed in its own term or a later one, and these terms never decrease.
+  let commitTerm = 1;
   const committed = history.slice(0, upTo(history.length));
   const committedIn = committed.map((entry) => {
     commitTerm = Math.max(commitTerm, entry.term + random.pick([0, 0, 1]));

@@ -112,8 +112,14 @@ export class Evidence {
     const known = this.#inputs.get(key);
     if (known !== undefined) return known;
     const listed = size === USUAL || isListed ? listedInputs(recipe, size) : [];
-    const calls = (size === USUAL && this.#playCorrectRuns().calls.get(name)) || [];
-    const all = [...listed.map(tupleOf), ...calls, ...randomInputs(recipe, size).map(tupleOf)];
+    // All runs have the usual size.
+    const calls = size === USUAL ? this.#playCorrectRuns().calls.get(name) : undefined;
+    // Equal tuples are the same object, so the set below drops repeated inputs.
+    const all = [
+      ...listed.map(tupleOf),
+      ...(calls ?? []),
+      ...randomInputs(recipe, size).map(tupleOf),
+    ];
     const rule = this.#rightRule(name, size);
     const inputs = [...new Set(all)].map(({ values }) => ({ args: values, right: rule(values) }));
     this.#inputs.set(key, inputs);
@@ -135,21 +141,23 @@ export class Evidence {
   weakening(name: string): WeakeningRow & { readonly replaced: Replacements } {
     const row = this.#source.weakenings.find((one) => one.name === name);
     if (row === undefined) throw new Error(`there is no weakening ${name}`);
-    const replaced =
-      this.#weakened.get(name) ??
-      Object.fromEntries(
-        Object.entries(row.breaks).map(([right, wrong]) => {
-          const definition = this.#source.wrongOperators.find((one) => one.name === wrong);
-          if (definition === undefined) throw new Error(`there is no operator ${wrong}`);
-          return [right, this.stage.compile(definition)];
-        }),
-      );
+    const replaced = this.#weakened.get(name) ?? this.#compileWrongOperators(row);
     this.#weakened.set(name, replaced);
     return { ...row, replaced };
   }
 
   play({ initial, moves }: MoveScript, replaced: Replacements = {}): SpecRun {
     return new SpecRun(this.stage, initial, replaced).play(moves);
+  }
+
+  #compileWrongOperators({ breaks }: WeakeningRow): Replacements {
+    return Object.fromEntries(
+      Object.entries(breaks).map(([right, wrong]) => {
+        const definition = this.#source.wrongOperators.find(({ name }) => name === wrong);
+        if (definition === undefined) throw new Error(`there is no operator ${wrong}`);
+        return [right, this.stage.compile(definition)];
+      }),
+    );
   }
 
   /** The rule as `Raft.tla` defines it. For another set of servers, it must be compiled again. */

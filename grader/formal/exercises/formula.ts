@@ -62,16 +62,18 @@ export class StudentFormula {
     const givenRules = isRule ? ruleNames.slice(0, ruleNames.indexOf(name)) : ruleNames;
     const needs = needsOf(name, answers, givenRules);
     const { variables } = evidence.stage;
-    const complaints: Complaint[] = [];
     this.params = isRule ? operatorNamed(raft, name).params.map((param) => param.name) : [];
     this.words = needs.words;
     this.#answers = answers;
+
     // The meter tracks the student's calls of the kit's operators, so that an error inside one points to its call.
     const callsGivenOperator = (call: ExprOf<'apply'>): boolean =>
       isOwnPlace(call.at, answers) && callsOneOf([...GIVEN.keys(), ...givenRules], call);
     this.#meter = new Meter(size === USUAL ? FORMULA_LIMITS : LARGE_LIMITS, callsGivenOperator);
     checkParameters(needs, this.params);
-    // First resolve the names, and then compile. Both steps add their errors to `complaints`.
+
+    // Resolve the names. This step and the next one add their errors to `complaints`.
+    const complaints: Complaint[] = [];
     const base = standardScope();
     for (const rule of givenRules) base.bind(rule, operatorNamed(raft, rule));
     const elaboration = new Elaboration(
@@ -81,8 +83,10 @@ export class StudentFormula {
         variable: (variable) => variableNamed(variable, isRule ? null : variables),
       },
     );
-    const scope = this.#refusingErrors(() => elaboration.scopeOf(moduleOf(needs, '')));
+    const scope = this.#refusingErrors(() => elaboration.scopeOf(moduleOf(needs)));
     refuseOnComplaint(complaints, answers, isRule);
+
+    // Compile the definition.
     this.#operator = operatorNamed(scope, name);
     this.#compiler = compilerFor(new Memory(variables), complaints, this.#meter);
     this.#run = this.#refusingErrors(() => callableOf(this.#compiler, this.#operator));
@@ -104,7 +108,7 @@ export class StudentFormula {
   /** The part of an invariant that is FALSE in a state, such as `i = j is false for i = s1, j = s2`. */
   reasonIn(state: StageState): string {
     const { body, scope } = this.#operator;
-    this.valueIn(state);
+    this.valueIn(state); // Loads the state into the compiler's memory, where `reasonFor` reads it.
     const env = { scope, primed: false, settled: true };
     const isOwn = (at: Place): boolean => isOwnPlace(at, this.#answers);
     const reason = this.#refusingErrors(() => reasonFor(this.#compiler, body, env, isOwn));
@@ -155,7 +159,8 @@ function callsOneOf(names: readonly string[], call: ExprOf<'apply'>): boolean {
   return [call, ...call.args].some((expr) => expr.type === 'apply' && names.includes(expr.name));
 }
 
-function moduleOf({ units }: Pick<Needs, 'units'>, text: string): Module {
+/** Wraps units in a module. Only a caller that quotes the module needs to give its `text`. */
+function moduleOf({ units }: Pick<Needs, 'units'>, text = ''): Module {
   return { name: 'Specify', at: { ...NOWHERE, file: MODULE_FILE }, text, extends: [], units };
 }
 
@@ -186,11 +191,8 @@ function variableNamed(name: string, variables: readonly string[] | null): Bindi
 /** Refuses a definition unless it has as many parameters as in the specification, none of which is an operator. */
 function checkParameters({ definition }: Needs, params: readonly string[]): void {
   const { name, at } = definition;
-  if (
-    definition.params.length === params.length &&
-    definition.params.every(({ arity }) => arity === 0)
-  )
-    return;
+  const takesOnlyValues = definition.params.every(({ arity }) => arity === 0);
+  if (definition.params.length === params.length && takesOnlyValues) return;
   const head = params.length === 0 ? name : `${name}(${params.join(', ')})`;
   throw new Refusal('crashed', at, `the definition must start with ${head} ==`);
 }

@@ -42,7 +42,8 @@ export function listedInputs(recipe: Recipe, size: TrialSize): (readonly Value[]
     let depth = 0;
     const each = (least: number, most: number): number => {
       const choice = path[depth] ?? { value: least, most };
-      path[depth++] = choice;
+      path[depth] = choice;
+      depth += 1;
       return choice.value;
     };
     const input = recipe({
@@ -70,7 +71,8 @@ export function randomInputs(recipe: Recipe, size: TrialSize): (readonly Value[]
   // In a wide range, a plain draw would rarely hit a bound.
   const each = (least: number, most: number): number =>
     size !== USUAL && random.chance(0.4) ? random.pick([least, most]) : any(least, most);
-  const count = size === USUAL ? DRAWS.usual : DRAWS[size.padding > 0 ? 'long' : 'large'];
+  const countIfLarge = size.padding > 0 ? DRAWS.long : DRAWS.large;
+  const count = size === USUAL ? DRAWS.usual : countIfLarge;
   const inputs: (readonly Value[])[] = [];
   while (inputs.length < count) {
     const scale = size === USUAL ? 1 + (inputs.length % 4) : 2;
@@ -95,7 +97,8 @@ export function termsOf(choose: Chooser, most: number, after = 1): number[] {
   const { scale, padding, each, any } = choose;
   let term = after;
   const terms = Array.from({ length: each(0, most * scale) }, () => {
-    term = each(term, scale === 1 ? 3 : term + gapOf(choose));
+    const highest = scale === 1 ? 3 : term + gapOf(choose);
+    term = each(term, highest);
     return term;
   });
   // At the size with long logs, one of the entries is usually repeated `padding` more times.
@@ -103,6 +106,8 @@ export function termsOf(choose: Chooser, most: number, after = 1): number[] {
   const repeated = any(0, terms.length - 1);
   return terms.flatMap((one, at) => Array<number>(at === repeated ? 1 + padding : 1).fill(one));
 }
+
+const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
 /**
  * Builds a log with these terms, from index 1 on. As in Raft, index and term determine an entry: index 3 in term 1 has
@@ -113,10 +118,8 @@ export function entriesWith(terms: readonly number[]): Value[] {
   return terms.map((term, place) => {
     // From the fifth entry of a term on, the command repeats, so that a report can abbreviate a long log.
     if (terms[place - 4] === term) return entry;
-    const command = {
-      kind: internText('command'),
-      command: modelValueOf(`${String.fromCharCode(97 + (place % 26))}${term}`),
-    };
+    const letter = LETTERS.charAt(place % LETTERS.length);
+    const command = { kind: internText('command'), command: modelValueOf(`${letter}${term}`) };
     const isNoop = term === 2 && terms[place - 1] !== term;
     entry = record({ term, payload: record(isNoop ? { kind: internText('noop') } : command) });
     return entry;
@@ -159,8 +162,10 @@ export function snapshotWith(terms: readonly number[], servers: readonly ServerI
 export function serverWith({ any, servers: all }: Chooser, sketch: ServerSketch): Value {
   const { terms, base, currentTerm, id = SELF, role = 'follower', changesTo } = sketch;
   const { commitIndex = any(base, terms.length), matchIndex = () => any(0, commitIndex) } = sketch;
+  // By default, a follower has voted for nobody or for one of the first three servers. Term 0 has no votes.
   const votes = [NIL, ...all.map(modelValueOf)];
-  const { votedFor = currentTerm === 0 ? NIL : (votes[any(0, 3)] ?? NIL) } = sketch;
+  const drawVote = (): Value => votes[any(0, 3)] ?? NIL;
+  const { votedFor = currentTerm === 0 ? NIL : drawVote() } = sketch;
   const entries = entriesWith(terms);
   if (changesTo !== undefined) {
     const payload = record({ kind: internText('config'), servers: serversValue(changesTo) });

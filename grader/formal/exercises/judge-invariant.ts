@@ -58,7 +58,8 @@ class InvariantWatch {
   alarmIn({ initial, moves, states }: SpecRun): InvariantAlarm | null {
     for (const [steps, state] of states.entries()) {
       const key = this.#read.map((at) => idOf(state[at] ?? false)).join();
-      const value = this.#holding.has(key) || truthIn(this.#attempt.formula, state);
+      if (this.#holding.has(key)) continue;
+      const value = truthIn(this.#attempt.formula, state);
       if (value !== true) {
         const script = { initial, moves: moves.slice(0, steps) };
         return { script, state, refusal: value === false ? null : value };
@@ -142,6 +143,7 @@ function tooWeak(
         };
         return withRun(attempt, { ...failure, lines }, shown);
       }
+      // The formula must catch the weakening in both tellings. One miss is enough for the report.
       if (alarm !== null) continue;
       missed.push({ weakening, story, run });
       break;
@@ -179,11 +181,13 @@ function differsFromSentence(
   family: StateFamily,
 ): ExerciseFailure | null {
   const { name, formula, evidence } = attempt;
-  for (const [number, verdict] of [...(EXPECTED[name]?.[family.name] ?? '')].entries()) {
-    if (verdict === '.') continue;
+  const letters = [...(EXPECTED[name]?.[family.name] ?? '')];
+  for (const [number, letter] of letters.entries()) {
+    if (letter === '.') continue;
     const state = evidence.madeUp(family, number);
     const value = truthIn(formula, state.values);
-    if (value === (verdict === 'T')) continue;
+    const expected = letter === 'T';
+    if (value === expected) continue;
     // A correct formula can be too costly for large states.
     if (value instanceof Refusal && value.verdict === 'out of budget') continue;
     const failure = differenceIn(attempt, state.values, value);

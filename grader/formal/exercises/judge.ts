@@ -81,7 +81,7 @@ function judgeFormula(attempt: ExerciseAttempt): ExerciseFailure | null {
   return invariant === undefined ? null : judgeInvariant(attempt, invariant);
 }
 
-/** Texts quote the module, which may contain control characters. */
+/** Shortens a text, and blanks its control and invisible format characters. It may quote them from the module. */
 function printable(text: string): string {
   return shortened(text).replace(/\p{Cc}|\p{Cf}/gu, ' ');
 }

@@ -59,8 +59,8 @@ export function madeUpState({ name, size, active }: StateFamily, number: number)
     committed: entriesValue(draft.committed),
     committedIn: sequence(draft.committedIn),
   };
-  const variable = (name: string): Value =>
-    shared[name] ?? byServer((id) => (servers.get(id) ?? idle)[name] ?? NIL);
+  const fieldOf = (id: ServerId, name: string): Value => (servers.get(id) ?? idle)[name] ?? NIL;
+  const variable = (name: string): Value => shared[name] ?? byServer((id) => fieldOf(id, name));
   return { cast, network: items(messages), variable };
 }
 
@@ -70,10 +70,11 @@ export function madeUpState({ name, size, active }: StateFamily, number: number)
  */
 function enlarged(draft: ClusterDraft, { padding, leap }: TrialSize, random: Stream): ClusterDraft {
   if (padding === 0 && leap === 0) return draft;
-  const [repeated, lowest] = [random.int(1, 2), random.int(1, 2)];
-  const raised = (term: number): number => (term < lowest ? term : term + leap);
+  const [repeatedIndex, firstRaisedTerm] = [random.int(1, 2), random.int(1, 2)];
+  const raised = (term: number): number => (term < firstRaisedTerm ? term : term + leap);
   const padded = <Item>(list: readonly Item[]): Item[] =>
-    list.flatMap((item, at) => Array<Item>(at + 1 === repeated ? 1 + padding : 1).fill(item));
+    list.flatMap((item, at) => Array<Item>(at + 1 === repeatedIndex ? 1 + padding : 1).fill(item));
+  const shifted = (index: number): number => (index < repeatedIndex ? index : index + padding);
   const logOf = (entries: readonly DraftEntry[]): DraftEntry[] =>
     padded(entries.map((entry) => ({ ...entry, term: raised(entry.term) })));
   return {
@@ -81,9 +82,7 @@ function enlarged(draft: ClusterDraft, { padding, leap }: TrialSize, random: Str
       ...server,
       term: raised(server.term),
       entries: logOf(server.entries),
-      matchIndex: new Map(
-        [...server.matchIndex].map(([id, index]) => [id, index + (index < repeated ? 0 : padding)]),
-      ),
+      matchIndex: new Map([...server.matchIndex].map(([id, index]) => [id, shifted(index)])),
     })),
     messages: draft.messages.map((message) => ({ ...message, term: raised(message.term) })),
     committed: logOf(draft.committed),

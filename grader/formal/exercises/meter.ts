@@ -143,20 +143,20 @@ export class Meter extends Reach {
    * for a member, or listed.
    */
   #metered({ name, has, list, sets }: LazySet): LazySet {
-    return new LazySet(
-      () => {
-        this.#spend(FORMULA_LIMITS.stepsPerInput / 1000);
-        return name();
-      },
-      (value, at) => has(this.#countSteps(value) as Value, at),
+    const meteredName: LazySet['name'] = () => {
+      this.#spend(FORMULA_LIMITS.stepsPerInput / 1000);
+      return name();
+    };
+    const meteredHas: LazySet['has'] = (value, at) => has(this.#countSteps(value) as Value, at);
+    // An infinite set has no `list`.
+    const meteredList: LazySet['list'] =
       list &&
-        ((at) => {
-          const set = list(at);
-          this.#spend(this.#partsOf(set));
-          return this.#countNewValue(set) as FiniteSet;
-        }),
-      sets,
-    );
+      ((at) => {
+        const set = list(at);
+        this.#spend(this.#partsOf(set));
+        return this.#countNewValue(set) as FiniteSet;
+      });
+    return new LazySet(meteredName, meteredHas, meteredList, sets);
   }
 
   /** Counts the parts of a value at all depths. The first time that it sees a value, it also charges its memory. */

@@ -40,16 +40,20 @@ export interface RuleExercise {
 const LOG = ['snapshot', 'log'];
 
 export const rules: Readonly<Record<string, RuleExercise>> = {
-  IsQuorum: { paper: '§5.2', recipe: (choose) => twoSets(choose, 0), isListed: true },
+  IsQuorum: { paper: '§5.2', recipe: (choose) => twoSets(choose, { least: 0 }), isListed: true },
   VoteFree: { paper: '§5.2', recipe: voteFree, shown: ['votedFor'] },
   LogUpToDate: { paper: '§5.4.1', recipe: logUpToDate, shown: LOG },
   UpdateTerm: { paper: '§5.1', recipe: updateTerm, shown: ['currentTerm', 'role', 'votedFor'] },
   VoteCounts: { paper: '§5.2', recipe: voteCounts, shown: ['currentTerm', 'role'] },
   AgreesAt: { paper: '§5.3', recipe: agreesAt, shown: LOG },
-  StoreEntries: { paper: '§5.3', recipe: (choose) => appendEntries(choose, false), shown: LOG },
+  StoreEntries: {
+    paper: '§5.3',
+    recipe: (choose) => appendEntries(choose, { isStored: false }),
+    shown: LOG,
+  },
   FollowerCommit: {
     paper: 'Figure 2',
-    recipe: (choose) => appendEntries(choose, true),
+    recipe: (choose) => appendEntries(choose, { isStored: true }),
     shown: [...LOG, 'commitIndex'],
     // commitIndex never decreases, so all results below it are equally good.
     effect: (value, [s = NIL]) =>
@@ -68,19 +72,23 @@ export const rules: Readonly<Record<string, RuleExercise>> = {
   },
   DiffersByOne: {
     paper: 'dissertation §4.1',
-    recipe: (choose) => twoSets(choose, 1),
+    recipe: (choose) => twoSets(choose, { least: 1 }),
     isListed: true,
   },
 };
 
 /** Two sets of servers, which may overlap. The second is not empty, and the first has at least `least` members. */
-function twoSets({ each, any, scale, servers }: Chooser, least: number): Value[] {
+function twoSets(
+  { each, any, scale, servers }: Chooser,
+  { least }: { readonly least: number },
+): Value[] {
   const rest = [...servers];
   // Takes at least `fewest` of the servers that are not used yet.
   const take = (fewest: number) =>
-    Array.from({ length: each(fewest, rest.length) }).flatMap(() =>
-      rest.splice(scale === 1 ? 0 : any(0, rest.length - 1), 1),
-    );
+    Array.from({ length: each(fewest, rest.length) }).flatMap(() => {
+      const place = scale === 1 ? 0 : any(0, rest.length - 1);
+      return rest.splice(place, 1);
+    });
   const second = take(1);
   const mustOverlap = least > 0 && rest.length === 0;
   const both = second.slice(0, each(mustOverlap ? 1 : 0, second.length));
@@ -108,8 +116,8 @@ function voteRequest({ any, servers }: Chooser, term: number): Value {
 }
 
 function voteFree(choose: Chooser): Value[] {
-  const votedFor =
-    [NIL, ...choose.servers.map(modelValueOf)][choose.each(0, choose.servers.length)] ?? NIL;
+  const votes = [NIL, ...choose.servers.map(modelValueOf)];
+  const votedFor = votes[choose.each(0, votes.length - 1)] ?? NIL;
   const sketch = { ...anyServer(choose, 1), votedFor };
   return [serverWith(choose, sketch), voteRequest(choose, sketch.currentTerm)];
 }
@@ -162,7 +170,8 @@ function agreesAt(choose: Chooser): Value[] {
   const isClose = choose.padding > 0 && any(0, 1) === 0;
   const index = isClose ? each(base, terms.length) : each(0, terms.length + 2);
   const near = terms[index - 1] ?? terms.at(-1) ?? 1;
-  const term = index === 0 ? 0 : each(isClose ? near : Math.max(1, near - 2), near + 1);
+  const lowestTerm = isClose ? near : Math.max(1, near - 2);
+  const term = index === 0 ? 0 : each(lowestTerm, near + 1);
   const currentTerm = Math.max(1, term, ...terms) + any(0, 1);
   return [serverWith(choose, { terms, base, currentTerm }), index, term];
 }
@@ -187,15 +196,19 @@ function twoLogs(choose: Chooser) {
 /**
  * A follower, and a request that passes its consistency check.
  *
- * @param isStored - True if the follower has already stored the entries of the request.
+ * @param options - `isStored` is true if the follower has already stored the entries of the request.
  */
-function appendEntries(choose: Chooser, isStored: boolean): Value[] | null {
+function appendEntries(
+  choose: Chooser,
+  { isStored }: { readonly isStored: boolean },
+): Value[] | null {
   const { each, any } = choose;
   const logs = twoLogs(choose);
   if (logs === null) return null;
   const { follower, common, leaderTerms } = logs;
   const prevLogIndex = each(0, common);
   const upTo = each(prevLogIndex, leaderTerms.length);
+  // Storing changes the follower's log only if the request goes beyond the common entries.
   const terms = isStored && upTo > common ? leaderTerms.slice(0, upTo) : follower.terms;
   return [
     serverWith(choose, { ...follower, terms, commitIndex: any(follower.base, common) }),
@@ -234,11 +247,15 @@ function leader(choose: Chooser) {
   const commitIndex = each(0, terms.length);
   // The size of the cluster. Three comes first, because a report shows the first input that fails.
   const place = each(0, all.length - 1);
-  const servers = all.slice(0, [3, 4, 5, 2, 1][place] ?? place + 1);
+  const size = [3, 4, 5, 2, 1][place] ?? place + 1;
+  const servers = all.slice(0, size);
   const id = servers[any(0, servers.length - 1)] ?? '';
   // The server that the last entry adds or removes: none, the leader itself, or any server.
-  const toggled = [null, null, id, all[any(0, all.length - 1)]][each(0, 3)] ?? null;
-  const changesTo = all.filter((server) => servers.includes(server) !== (server === toggled));
+  const choices = [null, null, id, all[any(0, all.length - 1)]];
+  const toggled = choices[each(0, choices.length - 1)] ?? null;
+  const changesTo = all.filter((server) =>
+    server === toggled ? !servers.includes(server) : servers.includes(server),
+  );
   // A leader may change the configuration only after it has committed an entry of its own term.
   const mayChange = terms[commitIndex - 1] === currentTerm && commitIndex < terms.length;
   if (toggled !== null && (!mayChange || changesTo.length === 0)) return null;

@@ -103,13 +103,11 @@ export function stateLines(
         ? [[name, '{}']]
         : state.network.map((m) => ['a message', printed(m)]);
     }
-    if (
-      name === 'snapshot' &&
-      state.cast.every((id) => isEmptySnapshot(at(value, modelValueOf(id))))
-    )
-      return [];
+    const ofServer = (id: ServerId): Value => at(value, modelValueOf(id));
+    if (name === 'snapshot' && state.cast.every((id) => isEmptySnapshot(ofServer(id)))) return [];
+    // A sequence, such as `committed`, belongs to the whole cluster. Any other variable has a value for each server.
     if (isTuple(value)) return [[name, printed(value)]];
-    return state.cast.map((id) => [`${name}[${id}]`, printed(at(value, modelValueOf(id)))]);
+    return state.cast.map((id) => [`${name}[${id}]`, printed(ofServer(id))]);
   });
   return rows.length === 0 ? [] : table(rows);
 }
@@ -118,9 +116,12 @@ function isEmptySnapshot(snapshot: Value): boolean {
   return field(snapshot, 'lastIncludedIndex') === 0;
 }
 
+/** A control character or an invisible format character. */
+const UNPRINTABLE = /\p{Cc}|\p{Cf}/gu;
+
 /** A line of the module, and a mark below a place in it. */
 export function quoted(text: string, { line, column, length = 1 }: Place): string[] {
-  const code = (text.split('\n')[line - 1] ?? '').replace(/\p{Cc}|\p{Cf}/gu, ' ').trimEnd();
+  const code = (text.split('\n')[line - 1] ?? '').replace(UNPRINTABLE, ' ').trimEnd();
   if (code === '' || code.length > LINE_MAX) return [];
   const marks = '^'.repeat(Math.max(1, Math.min(length, code.length - column + 1)));
   return [

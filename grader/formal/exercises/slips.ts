@@ -19,7 +19,8 @@ export function placeAt(text: string, offset: number): Place {
 export function blankComments(text: string): { code: string; unclosed: Complaint | null } {
   // Matches a string, a line comment, or the start of a block comment. A string may contain comment marks.
   const marks = /"(?:[^"\\\n]|\\.)*"?|\\\*[^\n]*|\(\*/g;
-  let [code, done] = ['', 0];
+  let code = '';
+  let done = 0; // The offset up to which `text` has been copied to `code`.
   for (let mark = marks.exec(text); mark !== null; mark = marks.exec(text)) {
     if (mark[0].startsWith('"')) continue;
     const end = mark[0] === '(*' ? endOfComment(text, mark.index) : marks.lastIndex;
@@ -47,27 +48,40 @@ function endOfComment(text: string, start: number): number | null {
   return null;
 }
 
-/** Habits from other languages, each with the TLA+ for it. */
+/** Habits from other languages, each with the TLA+ for it. The first pattern that matches is reported. */
 const HABITS: readonly (readonly [RegExp, string])[] = [
+  // `Name(a) = …`: a single `=` right after the head
   [/=(?!=)(?<=^\s*\w+(?:\([\w, ]*\))? *=)/, 'a definition needs ==, with two signs'],
+  // `a != b`, `a !== b` or `a <> b`
   [/!==?|(?<=[\w)\]] *)<>/, 'write # for "not equal"'],
   [/===/, 'write = to compare'],
   [/&&|\b(?:and|AND)\b/, 'write /\\ for "and"'],
   [/\|\||\b(?:or|OR)\b/, 'write \\/ for "or"'],
+  // `not a` or `!a`, but not `!` after EXCEPT or in `Module!Name`
   [/\b(?:not|NOT)\b|!(?=[\w(])(?<!EXCEPT.*|\w!)/, 'write ~ for "not"'],
   [/\b(?:if|then|else|let|choose|except)\b/, 'keywords are in capital letters'],
+  // `\A i in S`
   [/\\[AE] [\w, ]+ in\b/, 'write \\in for "is in"'],
+  // `i in S`, unless a LET comes before it
   [/\bin\b(?<!\\in)(?<!\bLET\b.*)/s, 'write \\in for "is in"'],
+  // `a ? b : c`, but not `??`
   [/(?<!\?)\?(?!\?).*:/s, 'write IF, THEN and ELSE for ? and :'],
   [/\breturn\b/, 'a formula is its value, and needs no return'],
+  // `//` or `/*`
   [/\/\/|\/\*/, 'a comment starts with \\*'],
   [/;\s*$/m, 'a formula does not end with a semicolon'],
   [/[“”]/, 'a string needs straight quotes'],
+  // `'leader'`, but not the primes in `x'`
   [/(?<![\w)\]])'\w+'/, 'a string needs double quotes'],
+  // `[s EXCEPT role = …]`
   [/(?<=\bEXCEPT\s+)[\w.[]/, 'write ! before the field or key, as in !.role or ![i]'],
+  // `|S|`
   [/\|\w+\|/, 'write Cardinality(set) or Len(sequence)'],
+  // `{i \in S | …}`, but not `|->`
   [/(?<=\\in\b.*)\|(?!->)/, 'write : for "such that"'],
+  // A second `==`, unless a LET comes before it
   [/==(?<===.*==)(?<!\bLET\b.*)/s, 'write = to compare; == only defines'],
+  // An operator, comma or keyword at the very end of the text
   [/(?:\/\\|\\\/|=>|==?|[-+<#,]|\b(?:THEN|ELSE|IN))(?=\s*$)(?<!<<)/, 'a formula must follow here'],
 ];
 
@@ -112,13 +126,16 @@ export function slipIn(
     : { at: first, message: 'syntax error in this definition', kind: 'syntax' };
 }
 
+const INDENT_BEFORE_BULLET = /^\s*(?=\/\\|\\\/|[∧∨])/;
+
 /**
  * Adds advice to a complaint about a `/\` or `\/` at the start of a line. TLA+ reads it as the bullet of a list only if
  * it is aligned with the other bullets.
  */
 function withAlignment({ at, message }: Complaint, code: string): Complaint {
-  const bullet = /^\s*(?=\/\\|\\\/|[∧∨])/.exec(code.split('\n')[at.line - 1] ?? '');
-  if (bullet?.[0].length !== at.column - 1) return { at, message };
+  const indent = INDENT_BEFORE_BULLET.exec(code.split('\n')[at.line - 1] ?? '')?.[0];
+  const pointsAtBullet = indent?.length === at.column - 1;
+  if (!pointsAtBullet) return { at, message };
   const advice = 'if this is an item of a list, align it with the others, with spaces and no tabs';
   return { at, message: `${message}; ${advice}` };
 }
@@ -137,12 +154,16 @@ function habitIn(text: string): Slip | null {
   return null;
 }
 
+/** Matches each key and each value of `CLOSERS`. */
+const PAIRED_MARK = /[()[\]{}]|<<|>>|\b(?:IF|THEN|ELSE|LET|IN)\b/g;
+
+/** Finds the first bracket or keyword that lacks its partner. */
 function unbalancedIn(text: string): Slip | null {
   const open: RegExpExecArray[] = [];
   const unclosed = ({ 0: mark, index }: RegExpExecArray): Slip => {
     return { offset: index, message: `this ${mark} has no ${CLOSERS[mark]}` };
   };
-  for (const found of text.matchAll(/[()[\]{}]|<<|>>|\b(?:IF|THEN|ELSE|LET|IN)\b/g)) {
+  for (const found of text.matchAll(PAIRED_MARK)) {
     const [mark] = found;
     if (Object.values(CLOSERS).includes(mark)) {
       const last = open.pop();

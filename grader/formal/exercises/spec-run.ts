@@ -118,11 +118,15 @@ export class SpecRun implements MoveScript {
 export function shrunk(script: MoveScript, shows: (script: MoveScript) => boolean): MoveScript {
   const { initial } = script;
   let { moves } = script;
-  for (let size = Math.ceil(moves.length / 2); size > 0; size = size > 4 ? size >> 1 : size - 1) {
-    for (let from = moves.length - size; from >= 0; from -= size > 4 ? size : 1) {
+  let size = Math.ceil(moves.length / 2);
+  while (size > 0) {
+    const isLarge = size > 4;
+    const stride = isLarge ? size : 1;
+    for (let from = moves.length - size; from >= 0; from -= stride) {
       const fewer = moves.toSpliced(from, size);
       if (fewer.length < moves.length && shows({ initial, moves: fewer })) moves = fewer;
     }
+    size = isLarge ? Math.floor(size / 2) : size - 1;
   }
   return { initial, moves };
 }

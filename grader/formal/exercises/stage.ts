@@ -66,7 +66,10 @@ export function scopeOf(
     { library, complaints, base: baseScope() },
     {
       constant: ({ name }) => constantNamed(name, servers),
-      variable: (name) => ({ kind: 'variable', index: variables.push(name) - 1 }),
+      variable: (name) => {
+        variables.push(name);
+        return { kind: 'variable', index: variables.length - 1 };
+      },
     },
   ).scopeOf(module);
   if (complaints.length > 0) throw new SpecError(complaints);
@@ -122,17 +125,19 @@ export class SpecStage {
     this.variables = variables;
     this.#scope = scope;
     this.#compiler = compilerFor(new Memory(variables), complaints);
+    // Leave only one choice wherever `Raft.tla` has several.
     for (const name of SCRIPTED_CHOICES) {
       const binding = scope.find(name);
       if (binding !== undefined) scope.replace(binding, operatorNamed(scope, `Scripted${name}`));
     }
+    // Install all switches before compiling, so that the correct definitions also call each other through them.
     const operators = [...exchangeable].map((name) => operatorNamed(scope, name));
     for (const operator of operators) scope.replace(operator, this.#switchFor(operator));
     for (const operator of operators) {
       this.#right.set(operator.name, callableOf(this.#compiler, operator));
     }
-    this.#init = this.#compileAction('Init', true);
-    this.#move = this.#compileAction('Move', false);
+    this.#init = this.#compileAction('Init', { primed: true });
+    this.#move = this.#compileAction('Move', { primed: false });
     if (complaints.length > 0) throw new SpecError(complaints);
   }
 
@@ -145,7 +150,8 @@ export class SpecStage {
 
   /** Compiles a definition that uses the names of `Raft.tla`. */
   compile(definition: Definition): Callable {
-    return callableOf(this.#compiler, operatorOf(definition, this.#scope, false));
+    const isRecursive = false;
+    return callableOf(this.#compiler, operatorOf(definition, this.#scope, isRecursive));
   }
 
   /** The initial state with this configuration. */
@@ -185,11 +191,12 @@ export class SpecStage {
   /**
    * Compiles an action to a function that returns its first resulting state; `null` if the action is not enabled.
    *
-   * @param primed - True for `Init`, whose variables have no primes but must be assigned in the next state.
+   * @param options - `primed` is for `Init`, whose variables have no primes but must be assigned in the next state.
    */
-  #compileAction(name: string, primed: boolean): () => StageState | null {
+  #compileAction(name: string, { primed }: { readonly primed: boolean }): () => StageState | null {
     const { program, machine } = this.#compiler;
     let reached: StageState | null = null;
+    // The compiled action calls this with its result in `machine.next`. Returning true asks for no further result.
     const found = (): boolean => {
       reached = machine.next.map((value) => value ?? NIL);
       return true;

@@ -2,6 +2,7 @@
 import { TAB_SIZE } from '../tla/syntax/source.ts';
 import type { Answers } from './answers.ts';
 
+/** Matches a line in which a `/\`, `\/`, `∧` or `∨` comes somewhere after a tab. */
 const BULLET_AFTER_TAB = /\t.*(?:\/\\|\\\/|[∧∨])/;
 
 /** Returns a sentence about the first line of these definitions in which a tab moves a `/\` or `\/`, if there is one. */

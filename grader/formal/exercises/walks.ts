@@ -22,6 +22,8 @@ import { SpecRun } from './spec-run.ts';
 import type { Replacements, SpecStage } from './stage.ts';
 
 const WALKS = 48;
+/** The number of servers of each walk in turn. It is most often three. */
+const CLUSTER_SIZES = [3, 3, 5, 3, 4, 3, 2, 5, 3, 3, 4, 1];
 /** The most messages in the network. Beyond that, the oldest ones are lost. */
 const IN_FLIGHT_MAX = 10;
 
@@ -29,10 +31,10 @@ const IN_FLIGHT_MAX = 10;
 export function walks(stage: SpecStage, replaced: Replacements): SpecRun[] {
   return Array.from({ length: WALKS }, (_, number) => {
     const random = new Stream(`walk ${number}`, 'scenario');
-    // The number of servers varies from walk to walk, and is most often three.
-    const initial = SERVERS.slice(0, [3, 3, 5, 3, 4, 3, 2, 5, 3, 3, 4, 1][number % 12]);
+    const initial = SERVERS.slice(0, CLUSTER_SIZES[number % CLUSTER_SIZES.length]);
     const walker = new Walker(new SpecRun(stage, initial, replaced), random);
-    return walker.walk(60 + 3 * number);
+    const length = 60 + 3 * number;
+    return walker.walk(length);
   });
 }
 
@@ -62,10 +64,12 @@ class Walker {
     ];
   }
 
+  /** Plays events until the run has `length` moves. An event may add none, so their number is limited, too. */
   walk(length: number): SpecRun {
     const run = this.#run;
     for (let event = 0; event < length && run.moves.length < length; event += 1) {
-      run.play(this.#pick(this.#events)());
+      const drawMoves = this.#pick(this.#events);
+      run.play(drawMoves());
       for (const old of run.network.slice(IN_FLIGHT_MAX).reverse()) {
         run.play([this.#moveOf('Lose', old)]);
       }
