@@ -44,9 +44,9 @@ interface TestRow {
 }
 
 function lostPointsRow(lab: LabGrade): readonly (readonly [string, TestRow])[] {
-  const [points, ...losses] = lossReport(lab);
-  if (points === undefined) return [];
-  return [['Lost points', { passed: false, hint: [`${points}.`, ...losses].join(' ') }]];
+  const [heading, ...losses] = lossReport(lab);
+  if (heading === undefined) return [];
+  return [['Lost points', { passed: false, hint: [`${heading}.`, ...losses].join(' ') }]];
 }
 
 function rowOf(test: TestResult): TestRow {

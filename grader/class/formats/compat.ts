@@ -55,18 +55,34 @@ function withBases(results: Results, version: number): Results {
 
 /** Adds the fields of version 4. Earlier versions have these facts only in their sentences. */
 function withFields(results: Results): Results {
-  const scenario = (grade: ScenarioGrade): ScenarioGrade => {
-    const { failure, ownFailure, verdict } = grade;
-    const [, basis] = /^not judged, because (\S+) .* failed$/.exec(failure?.text ?? '') ?? [];
-    return {
-      ...grade,
-      failure: failure && runWithFields(failure),
-      ...(ownFailure && { ownFailure: runWithFields(ownFailure) }),
-      ...(verdict === 'not judged' && basis !== undefined && { failedBasis: basis }),
-    };
-  };
-  const labs = results.labs.map((lab) => ({ ...lab, scenarios: lab.scenarios.map(scenario) }));
+  const labs = results.labs.map((lab) => ({
+    ...lab,
+    scenarios: lab.scenarios.map(scenarioWithFields),
+  }));
   return { ...results, labs };
+}
+
+/** The text of a scenario whose basic scenario has failed. The group captures the id of that one, such as `2A.1`. */
+const BASIS_FAILED = /^not judged, because (\S+) .* failed$/;
+
+/** The texts of a run that the grader did not start. */
+const NOT_PLAYED = /^(not played, because|the submission has used up) /;
+
+/** The texts of a run whose process has ended, or was killed. */
+const PROCESS_ENDED = /^the (system ended|submission ended|submission wrote to) /;
+
+/** The file of a TLA+ module, such as `Raft.tla`. */
+const MODULE_FILE = /\w*\.tla\b/;
+
+function scenarioWithFields(grade: ScenarioGrade): ScenarioGrade {
+  const { failure, ownFailure, verdict } = grade;
+  const [, basis] = BASIS_FAILED.exec(failure?.text ?? '') ?? [];
+  return {
+    ...grade,
+    failure: failure && runWithFields(failure),
+    ...(ownFailure && { ownFailure: runWithFields(ownFailure) }),
+    ...(verdict === 'not judged' && basis !== undefined && { failedBasis: basis }),
+  };
 }
 
 /** Recovers `unfinished` and `file` from the text of a verdict. Only a run without events can have them. */
@@ -75,11 +91,9 @@ function runWithFields(run: RunVerdict): RunVerdict {
   if (events > 0) return run;
   if (text === 'not judged, because the grading was stopped before this scenario')
     return { ...run, unfinished: 'interrupted' };
-  if (/^(not played, because|the submission has used up) /.test(text))
-    return { ...run, unfinished: 'not played' };
+  if (NOT_PLAYED.test(text)) return { ...run, unfinished: 'not played' };
   const isAtLimit = verdict === 'endless loop' || verdict === 'out of budget';
-  if (isAtLimit || /^the (system ended|submission ended|submission wrote to) /.test(text))
-    return { ...run, unfinished: 'killed' };
-  const [file] = /\w*\.tla\b/.exec(text) ?? [];
+  if (isAtLimit || PROCESS_ENDED.test(text)) return { ...run, unfinished: 'killed' };
+  const [file] = MODULE_FILE.exec(text) ?? [];
   return file !== undefined && isUnloaded(run) ? { ...run, file } : run;
 }

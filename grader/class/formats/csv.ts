@@ -26,8 +26,9 @@ export function canvas(
       const { submission } = results;
       const scores = labs.map(({ id }) => labOf(results, id)?.earned ?? '');
       return peopleOf(submission, people).map(({ name = submission, ...ids }) => {
-        const { canvas: number = '', student = '', login = '' } = ids;
-        return [name, number, student, login, '', ...scores];
+        const { canvas: canvasId = '', student = '', login = '' } = ids;
+        const section = '';
+        return [name, canvasId, student, login, section, ...scores];
       });
     }),
   ]);
@@ -79,11 +80,16 @@ function cell(value: CsvCell): string {
 }
 
 function withoutFormula(text: string): string {
+  // The split keeps each carriage return, which `withoutEscapes` would remove or replace.
   const plain = text.split('\r').map(withoutEscapes).join('\r');
+  // A dash alone is no formula. Moodle's worksheet has it in place of a missing time.
   return plain !== '-' && FORMULA.test(plain) ? `'${plain}` : plain;
 }
 
-/** Spreadsheets skip spaces before a sign, and some accept full-width signs. */
+/**
+ * The start of a text that a spreadsheet may run as a formula, such as `=A1` or `@SUM(A1)`: a sign, a tab or a line
+ * break. Spreadsheets skip spaces before a sign, and some accept the full-width forms of `=`, `+`, `-` and `@`.
+ */
 const FORMULA = /^[\s\0]*[=+\-@|%\uFF1D\uFF0B\uFF0D\uFF20]|^[\t\r\n]/;
 
 /** Returns every lab in which anybody was graded, sorted by id. */
@@ -119,7 +125,8 @@ function feedbackOf(lab: LabGrade, submission: string, context: FormatContext): 
   const unjudged = tests.filter(({ status }) => status === 'not judged').length;
   const lines = failed.map(({ scenario, reason, replay }) => {
     // The points of all hidden tests together would read like the lab's grade.
-    const points = scenario.id === lab.id ? '' : ` ${scenario.earned}/${scenario.points}`;
+    const isSumOfHiddenTests = scenario.id === lab.id;
+    const points = isSumOfHiddenTests ? '' : ` ${scenario.earned}/${scenario.points}`;
     return `${scenario.id} ${scenario.name}${points}: ${reason} ${replay ?? ''}`;
   });
   const note = context.notes?.get(submission) ?? '';

@@ -31,16 +31,20 @@ export function githubClassroom(results: Results, context: FormatContext): strin
 }
 
 function write(results: Results, tests: readonly TestResult[]): string {
-  const complete = tests.every(({ status }) => status === 'passed');
-  const stopped = unplayable(results) !== null;
+  const allPassed = tests.every(({ status }) => status === 'passed');
+  const failsToLoad = unplayable(results) !== null;
+  const statusOf = (passed: boolean): string => {
+    if (failsToLoad) return 'error';
+    return passed ? 'pass' : 'fail';
+  };
   const document = {
     version: 1,
-    status: stopped ? 'error' : complete ? 'pass' : 'fail',
+    status: statusOf(allPassed),
     max_score: results.points,
     tests: [
       ...tests.map((test) => ({
         name: titleOf(test),
-        status: stopped ? 'error' : test.status === 'passed' ? 'pass' : 'fail',
+        status: statusOf(test.status === 'passed'),
         score: test.scenario.earned,
         message: test.reason,
         test_code: test.hasReport ? test.text.replace(COMMAND_START, '$& ') : (test.replay ?? ''),
@@ -76,5 +80,6 @@ const NOWHERE = { filename: 'raft.ts', line_no: 0, duration: 0 } as const;
 
 function base64(text: string): string {
   const bytes = new TextEncoder().encode(text);
+  // `btoa` takes a string with one character for each byte.
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
 }

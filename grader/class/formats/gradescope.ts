@@ -65,11 +65,11 @@ function pointLines({ earned, points, labs }: Results): string[] {
     `${earned} of ${points} points`,
     ...labs.flatMap((lab) => {
       const sum = `Lab ${lab.id} ${lab.title}: ${lab.earned} of ${lab.points} points`;
-      const hidden = lab.scenarios
+      const privateLines = lab.scenarios
         .filter(({ isPrivate }) => isPrivate)
         .map((one) => `  Private scenarios: ${one.earned} of ${one.points} points`);
       const remarks = [...lossLines(lab), ...conversionsNote(lab.scenarios)];
-      return [sum, ...hidden, ...remarks.map((line) => `  ${line}`)];
+      return [sum, ...privateLines, ...remarks.map((line) => `  ${line}`)];
     }),
   ];
 }
@@ -88,10 +88,10 @@ function bestEarlierLine({ earlier = [] }: FormatContext): string[] {
 function leaderboard({ earned, points, labs }: Results): object[] {
   const messages = labs.flatMap(({ scenarios }) => scenarios.map((scenario) => scenario.messages));
   const sum = Math.round(messages.reduce((all, each) => all + each, 0));
-  const shown = earned === points && sum > 0;
+  const showsCount = earned === points && sum > 0;
   return [
     { name: 'Points', value: earned, order: 'desc' },
-    { name: 'Messages', value: shown ? sum : '–', order: 'asc' },
+    { name: 'Messages', value: showsCount ? sum : '–', order: 'asc' },
   ];
 }
 

@@ -21,8 +21,9 @@ export function readResults(content: FileContent): Results {
     const advice = 'name a file that `raft-lab grade --json` wrote';
     throw new ResultsError(`it is not JSON (${error.message}); ${advice}`);
   }
-  const [document, fits] = [asCurrentVersion(stored), validator()];
-  if (!fits(document)) throw new ResultsError(complaint(document, fits.errors?.[0]));
+  const document = asCurrentVersion(stored);
+  const fitsSchema = validator();
+  if (!fitsSchema(document)) throw new ResultsError(complaint(document, fitsSchema.errors?.[0]));
   return withLaterFields(document, stored);
 }
 

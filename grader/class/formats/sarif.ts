@@ -47,6 +47,7 @@ function findingsOf(
     const error = loadingErrorOf(lab);
     return error ? [{ ...error, main: SERVICE_LAB.test(lab.id) ? serviceFile : raftFile }] : [];
   });
+  // Several labs can have the same error, which is reported only once.
   const byText = new Map(errors.map((error) => [withoutEscapes(error.text), error]));
   const findings = [...byText].flatMap(([text, { verdict, main }]) =>
     parseFindings(text, main).map((finding) => ({ ...finding, verdict })),
@@ -72,6 +73,12 @@ interface SarifFinding {
   readonly message: string;
 }
 
+/** A line such as `raft.ts:12: message`. The groups are the file, the line number and the message. */
+const PLACE_AND_MESSAGE = /^(\S+\.(?:[mc]?[jt]s|json|tla|go)):(\d+): (.*)$/;
+
+/** `kv.ts` at the start of a line, or a place such as `Raft.tla, line 12`. The groups are the file and the number. */
+const FILE_IN_SENTENCE = /(^kv\.ts|\w+\.tla(?=, line))(?:, line (\d+))?/;
+
 /**
  * Splits the loader's text into findings. A line such as `raft.ts:12: message` begins one, and other lines continue it.
  * If the first line has no such place, it is about `main`, unless it names `kv.ts` or a TLA+ module.
@@ -79,25 +86,27 @@ interface SarifFinding {
 function parseFindings(text: string, main: string): readonly SarifFinding[] {
   const findings: SarifFinding[] = [];
   for (const line of text.split('\n')) {
-    const place = /^(\S+\.(?:[mc]?[jt]s|json|tla|go)):(\d+): (.*)$/.exec(line);
+    const place = PLACE_AND_MESSAGE.exec(line);
     const last = findings.at(-1);
     if (place !== null) {
       const [, file = '', number = '1', message = ''] = place;
       findings.push({ file, line: Math.max(Number(number), 1), message });
     } else if (last === undefined) {
-      const [, file = main, number = '1'] =
-        /(^kv\.ts|\w+\.tla(?=, line))(?:, line (\d+))?/.exec(line) ?? [];
+      const [, file = main, number = '1'] = FILE_IN_SENTENCE.exec(line) ?? [];
       findings.push({ file, line: Number(number), message: line });
     } else findings.splice(-1, 1, { ...last, message: `${last.message}\n${line}` });
   }
   return findings;
 }
 
+/** The start of an absolute path, such as `/` or `C:\`; empty for a relative path. The group is the drive. */
+const PATH_ROOT = /^(?:([a-z]:)?[\\/])?/i;
+
 /** Returns a relative reference, or a `file:` URI if the folder is absolute. */
 function uriOf(folder: string, name: string): string {
   // A submission can be a single WebAssembly module. `folder` is then the path of that file.
   const file = folder.endsWith('.wasm') ? '' : name;
-  const [root = '', drive] = /^(?:([a-z]:)?[\\/])?/i.exec(folder) ?? [];
+  const [root = '', drive] = PATH_ROOT.exec(folder) ?? [];
   const path = withoutEscapes(`${folder.slice(root.length)}/${file}`)
     .split(/[\\/]/)
     .filter((part) => part !== '' && part !== '.')

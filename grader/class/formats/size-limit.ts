@@ -30,6 +30,7 @@ export function fitInto(
   write: (tests: readonly TestResult[]) => string,
 ): string {
   const failures = worstFirst(tests);
+  /** Writes the document with the texts of the worst `count` failures. */
   const writeWith = (count: number): string => {
     const cut = new Set(failures.slice(count));
     return write(
@@ -38,7 +39,7 @@ export function fitInto(
       ),
     );
   };
-  // A binary search, which tries the whole document first.
+  // A binary search for the largest count that fits. It tries the whole document first.
   let [low, high] = [0, failures.length];
   for (let count = high; low < high; count = Math.ceil((low + high) / 2)) {
     if (new TextEncoder().encode(writeWith(count)).length <= bytesMax) low = count;

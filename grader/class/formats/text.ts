@@ -4,6 +4,7 @@ import { TERMINAL_ESCAPE, visible } from '../../run/report/visible.ts';
 /** Removes terminal escapes. Other control characters become U+FFFD, except newlines and tabs. */
 export function withoutEscapes(text: string): string {
   const lines = text.replace(TERMINAL_ESCAPE, '').replaceAll('\r\n', '\n');
+  // The split keeps the tabs away from `visible`.
   return lines.split('\t').map(visible).join('\t');
 }
 
@@ -33,4 +34,5 @@ export function xmlText(text: string): string {
     .replace(/[&<>"'\t\n\r]/g, (character) => `&#${character.codePointAt(0)};`);
 }
 
+/** Any character outside the ranges that XML 1.0 allows, such as a control character or a lone surrogate. */
 const NOT_IN_XML = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
