@@ -32,9 +32,10 @@ export function canvasGroups(
   all: readonly Pick<ClassSubmission, 'id' | 'people' | 'exported'>[],
 ): readonly string[] {
   return all
-    .filter(
-      ({ people: [only = {}, partner], exported: [record = {}] = [] }) =>
-        partner === undefined && hasGroupName(record, only),
-    )
+    .filter(({ people, exported = [] }) => {
+      const [author = {}, partner] = people;
+      const [download = {}] = exported;
+      return partner === undefined && hasGroupName(download, author);
+    })
     .map(({ id }) => id);
 }

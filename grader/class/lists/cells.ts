@@ -3,7 +3,7 @@ import type { TableRow } from './table.ts';
 
 export const EMAIL = /^[^\s@]+@[^\s@]+$/;
 
-/** Has a date in digits, or a time of day. */
+/** Has a date in digits, such as `2026-11-30` or `3/4/26`, or a time of day, such as `22:15`. */
 export const DATE_OR_TIME = /\d{1,4}([-./])\d\d?\1\d{2,4}|\d:\d\d/;
 
 /** One or more words of a name, of which one has a capital letter or is in a script without capitals. */
@@ -16,10 +16,13 @@ export const PARTICLES =
 /** Texts that stand for an empty cell. Two students with the address `n/a` are not the same person. */
 const PLACEHOLDER = /^([-–—?]*|#?n\/a|none|tbd|unknown)$/i;
 
-/** Returns the text of a cell; empty for a placeholder. Brightspace puts `#` before ids, and spreadsheets put `'`. */
+/** The sign before an id: Brightspace writes `#1001`, and spreadsheets write `'1001`. `#N/A` keeps its sign. */
+const ID_PREFIX = /^#(?!n\/a)|^'(?=\d)/i;
+
+/** Returns the text of a cell; empty for a placeholder. */
 export function valueAt({ cells }: TableRow, column: number): string {
-  const text = (cells[column] ?? '').replace(/^#(?!n\/a)|^'(?=\d)/i, '').replace(/\s+/g, ' ');
-  // `Null` is a last name.
+  const text = (cells[column] ?? '').replace(ID_PREFIX, '').replace(/\s+/g, ' ');
+  // `PLACEHOLDER` ignores case. So it cannot have `null`, because `Null` is a last name.
   return PLACEHOLDER.test(text) || text === 'null' || text === 'NULL' ? '' : text;
 }
 
@@ -38,10 +41,16 @@ export function mostMatch(values: readonly string[], pattern: RegExp): boolean {
   return values.filter((value) => pattern.test(value)).length > values.length / 2;
 }
 
+/**
+ * A word and then a number, with no `@` between them. The word is capitalized and has at least five letters, or it has
+ * at least two characters of a script without capitals.
+ */
+const WORD_AND_NUMBER = /^(\p{Lu}\p{Ll}{4}|\p{Lo}{2})[^\d@]*\d+$/u;
+
 /** True for Moodle's identifiers, such as `Participant 1234501`. The word is in the language of the site. */
 export function areParticipants(values: readonly string[]): boolean {
   const words = new Set(values.map((value) => value.replace(/\d+$/, '')));
-  return words.size === 1 && allMatch(values, /^(\p{Lu}\p{Ll}{4}|\p{Lo}{2})[^\d@]*\d+$/u);
+  return words.size === 1 && allMatch(values, WORD_AND_NUMBER);
 }
 
 export function widthOf(rows: readonly TableRow[]): number {
@@ -59,6 +68,7 @@ export function isPointsRow({ cells }: TableRow): boolean {
   );
 }
 
+/** The first cell of a row of sums, such as `Total`, `Class average:` or `Count: 42`. */
 const SUMMARY =
   /^((grand )?totals?|sum|summe|gesamt|count|anzahl|(overall |class )?average|mean|durchschnitt|moyenne|promedio)\b[\s:\d]*$/i;
 
@@ -67,5 +77,6 @@ export function isSummary(row: TableRow): boolean {
   const [label = '', ...others] = filledCells(row);
   // A lone word in lower case, such as `sum`, is a login.
   const isLogin = others.length === 0 && /^[a-z]+$/.test(label);
-  return SUMMARY.test(label) && !isLogin && !others.some((cell) => /^\p{L}|@/u.test(cell));
+  const isWordOrAddress = (cell: string): boolean => /^\p{L}|@/u.test(cell);
+  return SUMMARY.test(label) && !isLogin && !others.some(isWordOrAddress);
 }

@@ -93,19 +93,22 @@ function studentIn(row: TableRow, fields: FieldColumns): ListedRow | SkippedRow 
     valueAt(row, fields.get(field)?.at ?? -1) || undefined;
   // A particle is the `van der` of `van der Berg`. The last name may include it already.
   const particle = cell('last')?.startsWith(`${cell('particle')} `) ? undefined : cell('particle');
-  const parts =
+  const joinedName =
     [cell('first'), particle, cell('last'), cell('last2')].filter(Boolean).join(' ') || undefined;
   const ids = defined({
-    name: cell('name') ?? parts,
+    name: cell('name') ?? joinedName,
     login: cell('login'),
     email: cell('email'),
     student: plainId(cell('student')),
+    // A spreadsheet can have saved `4101` as `4101.00`.
     canvas: cell('canvas')?.replace(/[.,]00?$/, ''),
+    // `Participant 1234501` becomes `1234501`.
     moodle: cell('moodle')?.replace(/^\D+/, ''),
   });
   // Canvas's test student has 40 hex digits as its login, and Blackboard's ends with `_previewuser`.
   const isTest =
     TEST_STUDENT.test(ids.name ?? '') || /^[\da-f]{40}$|_previewuser$/.test(ids.login ?? '');
+  // A person can have several roles, as in `Teacher, Student`.
   const isStaff = (cell('role') ?? '').split(/, ?/).every((role) => STAFF.test(role));
   if (isTest) return { row, reason: 'test student' };
   if (isStaff) return { row, reason: 'staff' };
@@ -130,6 +133,7 @@ function plainId(id: string | undefined): string | undefined {
 /** Refuses formulas without a result in the columns that are read, or that would be read if they had values. */
 function checkUncalculated(layout: ListLayout, fields: FieldColumns, choice: ColumnChoice): void {
   const { file, head, body, notes } = layout;
+  // Without headings, any row may be the one that has them.
   refuseUncalculated(file, head === null ? [...notes, ...body] : [head]);
   // An empty formula can be the reason why a column got no field. So a column with a known heading counts too, unless
   // its field is settled: the user has named a column for it, or it is not needed.
@@ -137,8 +141,9 @@ function checkUncalculated(layout: ListLayout, fields: FieldColumns, choice: Col
   if (fields.has('first') && fields.has('last')) settled.add('name');
   if (choice.has('student')) settled.add('id');
   const wanted = columnsOf(layout).filter((column) => {
-    const { kind = isHeadedAsClock(column) ? 'clock' : 'other' } = meaningOf(column.heading) ?? {};
-    return !settled.has(kind);
+    const meaning = meaningOf(column.heading);
+    if (meaning !== null) return !settled.has(meaning.kind);
+    return isHeadedAsClock(column) && !settled.has('clock');
   });
   const read = new Set([...fields.values(), ...wanted].map(({ at }) => at));
   refuseUncalculated(file, body, (at) => read.has(at));
@@ -168,6 +173,9 @@ function checkAddresses({ layout, fields, students }: ClassList): void {
   );
 }
 
+/** A long number as a spreadsheet rounds it, such as `1.23E+11`. */
+const ROUNDED_NUMBER = /^\d[.,]\d+E\+\d+$/i;
+
 /** Refuses ids that would make two people one. */
 function checkIds({ layout, fields, students }: ClassList): void {
   // Two rows have the same name if they have the same letters, in any order.
@@ -183,9 +191,10 @@ function checkIds({ layout, fields, students }: ClassList): void {
         const cell = cellName(layout.file, student.row, fields.get(field)?.at ?? 0);
         throw new ClassError(`${cell}: ${inQuotes(id)} ${problem}, or add --columns ${field}=none`);
       };
-      if (/^\d[.,]\d+E\+\d+$/i.test(id))
+      if (ROUNDED_NUMBER.test(id))
         refuse('is an id that a spreadsheet has rounded; export the list again');
-      if (letters(owner) !== letters(student) && letters(owner) !== '' && letters(student) !== '') {
+      const haveNames = letters(owner) !== '' && letters(student) !== '';
+      if (haveNames && letters(owner) !== letters(student)) {
         refuse(`also belongs to the student in line ${owner.row.line}; correct one of them`);
       }
     }

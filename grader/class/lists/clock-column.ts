@@ -9,11 +9,13 @@ import type { ListColumn } from './layout.ts';
 /** A time of day without a date, such as `22:15`, `10:15:30 PM +01:00` or `22h15`. */
 export const CLOCK_ALONE = /^\d\d?((:\d\d){1,2}(\.\d+)?|[.h]\d\d)\D*([+-]\d\d:?\d\d)?$/;
 
+/** Begins with a date in digits, such as `2026-11-30` or `30.11.2026`. */
 const DATE = /^\d+[-./]\d+[-./]\d+/;
 
+/** A time of day after a date: `22:15`, or a space and then `22.15` or `22h15`. The date `30.11.2026` is none. */
 const CLOCK_IN_DATE = /\d:\d\d|\s\d\d?[.h]\d\d(?![\d.])/;
 
-/** Programs write this after a date that has no time of day. */
+/** Programs write midnight after a date that has no time of day, such as `T00:00:00` or ` 12:00 AM`. */
 const MIDNIGHT = /[T ](0?0:00(:00(\.0+)?)?|12:00(:00)? ?AM)$/i;
 
 /**
@@ -42,8 +44,9 @@ export function clockColumnOf(
   dates: ListColumn,
   free: readonly ListColumn[],
 ): ListColumn | undefined {
-  // Beside a whole timestamp, `Time` is something else, such as a duration.
-  if (dates.values.every(hasOwnClock) && !/^dat(e|a|um)$/i.test(dates.heading)) return undefined;
+  // Beside a whole timestamp, `Time` is something else, such as a duration. But `Date` and `Time` belong together.
+  const isHeadedAsDate = /^dat(e|a|um)$/i.test(dates.heading);
+  if (dates.values.every(hasOwnClock) && !isHeadedAsDate) return undefined;
   // After another date, such as the due date, the time belongs to that one.
   const otherDates = free.filter(({ at, values }) => at !== dates.at && mostMatch(values, DATE));
   const clocks = free
@@ -66,6 +69,8 @@ export function isHeadedAsClock({ heading, values }: ListColumn): boolean {
  * submitted`.
  */
 export function withClock(date = '', clock = ''): string {
-  if (!/\d/.test(clock) || /^\D+$/.test(date) || hasOwnClock(date)) return date;
+  const hasClock = /\d/.test(clock);
+  const isRemark = /^\D+$/.test(date);
+  if (!hasClock || isRemark || hasOwnClock(date)) return date;
   return `${date.replace(MIDNIGHT, '')} ${clock}`.trim();
 }

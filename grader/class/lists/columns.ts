@@ -59,12 +59,14 @@ export function fieldsOf(layout: ListLayout, choice: ColumnChoice): FieldColumns
   const chosen = [...choice]
     .filter(([, text]) => text !== 'none')
     .map(([field, text]): Claim => [field, namedColumn(text, all, layout.file)]);
-  const free = all.filter((one) => one.values.length > 0 && !chosen.some(([, its]) => its === one));
+  const chosenColumns = chosen.map(([, column]) => column);
+  const free = all.filter((column) => column.values.length > 0 && !chosenColumns.includes(column));
   const particles = free.filter(hasParticles).map((column): Claim => ['particle', column]);
   const found =
     layout.head === null
       ? [...particles, ...claimsByContent(free.filter((one) => !hasParticles(one)))]
       : [...claimsByHeading(free, all), ...claimsOfWorksheet(layout, free), ...particles];
+
   const fields = new Map(chosen);
   for (const [field, column] of found) {
     if (choice.has(field) || [...fields.values()].includes(column)) continue;
@@ -74,6 +76,7 @@ export function fieldsOf(layout: ListLayout, choice: ColumnChoice): FieldColumns
     if (rival === undefined) fields.set(field, column);
     else refuseSameHeading(layout.file, [field, rival], column);
   }
+
   const dates = fields.get('submitted');
   const clocks = dates && clockColumnOf(dates, free);
   if (clocks !== undefined && !choice.has('clock')) fields.set('clock', clocks);
@@ -101,6 +104,9 @@ function namedColumn(text: string, all: readonly ListColumn[], file: string): Li
   );
 }
 
+/** Added to the rank of a vague heading. It is above every rank that `meaningOf` returns. */
+const VAGUE_RANK = 1e4;
+
 /** Returns the claims of the known headings, the best first. A lower rank is better. */
 function claimsByHeading(
   free: readonly ListColumn[],
@@ -116,13 +122,14 @@ function claimsByHeading(
       return idFields(column, all).map((field) => ({
         field,
         column,
-        rank: isRoster && field === 'name' ? -1 : 1e4 + rank,
+        rank: isRoster && field === 'name' ? -1 : VAGUE_RANK + rank,
       }));
     }
     const isTime = mostMatch(column.values, DATE_OR_TIME);
     // `Submission` can head names or times, and `Submitted` can head `yes` and `no`.
     if (folded(column.heading) === 'submission' && isTime)
       return { field: 'submitted' as const, column, rank };
+    // The column of the submission's time needs a digit. No other field can have dates or times, except a group.
     const fits =
       kind === 'submitted'
         ? column.values.some((value) => /\d/.test(value))
@@ -143,6 +150,7 @@ function idFields(
   if (allMatch(values, EMAIL)) return ['email'];
   if (mostMatch(values, /\d/))
     return [folded(heading) === 'id' && isCanvas(all) ? 'canvas' : 'student'];
+  // Unlike a login, a name has a space, a comma, a capital, or a letter of a script without capitals.
   return mostMatch(values, /[\s,\p{Lu}\p{Lo}]/u) ? ['name'] : ['login', 'student'];
 }
 
@@ -152,7 +160,11 @@ export function isCanvas(all: readonly ListColumn[]): boolean {
     .map(({ heading }) => folded(heading))
     .filter(Boolean)
     .join();
-  if (/(^|,)sis(user|login)id|^(student|lastname,firstname),id,section/.test(headings)) return true;
+  // `headings` is now a text such as `student,id,sisloginid,section`.
+  const hasSisColumn = /(^|,)sis(user|login)id/.test(headings);
+  const beginsLikeCanvas = /^(student|lastname,firstname),id,section/.test(headings);
+  if (hasSisColumn || beginsLikeCanvas) return true;
+  // Without these signs, the names must have Canvas's form, `Lovelace, Ada`.
   return headings.startsWith('student,id') && mostMatch(all[0]?.values ?? [], /, /);
 }
 
@@ -240,6 +252,7 @@ function refuseHalfName(fields: FieldColumns, free: readonly ListColumn[], file:
     (one) => fields.get(one) ?? [],
   );
   if (half === undefined || other !== undefined) return;
+  // A name counts as whole if it has a space or a comma, or is in a script without capitals, such as Chinese.
   if (fields.has('name') && mostMatch(half.values, /[ ,\p{Lo}]/u)) return;
   const unknown = free.find(
     (one) =>

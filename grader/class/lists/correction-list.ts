@@ -22,7 +22,12 @@ const HEADINGS = {
   reason: ['reason', 'comment', 'grund', 'begrundung'],
 } as const;
 
+/** The id of a lab, separators, and a digit, as in `2A; 5`. */
+const LAB_AND_NUMBER = /\d[A-Z]\W+\d/i;
+
 /**
+ * Returns a correction for each row below the headings.
+ *
  * @param labs - The labs that a row can name.
  * @throws ClassError if a heading is missing, or a row is not a correction.
  */
@@ -33,7 +38,7 @@ export function readCorrections(table: CsvTable, labs: readonly string[]): reado
   // A row with another separator, such as `ada; 2A; 5; typo` below headings with commas, is one cell. It would be
   // skipped as a footer. A lab with a number after it gives it away.
   const unsplit = layout.notes.find(
-    ({ line, cells }) => line > (layout.head?.line ?? 0) && /\d[A-Z]\W+\d/i.test(`${cells}`),
+    ({ line, cells }) => line > (layout.head?.line ?? 0) && LAB_AND_NUMBER.test(cells.join()),
   );
   if (unsplit !== undefined)
     throw new ClassError(
@@ -57,19 +62,21 @@ export function readCorrections(table: CsvTable, labs: readonly string[]): reado
     const lab =
       labs.find((id) => folded(id) === folded(name).replace(/^lab/, '')) ??
       refuse(`${inQuotes(name)} is not one of the labs ${labs.join(', ')}`);
-    const [points = refuse(`${inQuotes(number)} is not a number; write it like 5 or -2.5`), other] =
-      numbersIn(number, mark);
+    const [value, other] = numbersIn(number, mark);
+    const points = value ?? refuse(`${inQuotes(number)} is not a number; write it like 5 or -2.5`);
     if (other !== undefined)
       refuse(`${inQuotes(number)} can mean ${points} or ${other}; write at most two decimals`);
     if (reason === '') refuse('the reason is missing; add one that the student may read');
     // If the row has only a text from a mixed column, its kind is unknown. So it goes into `id`, which can match any
     // field.
     const [first = '', second] = Object.values(person);
-    const student = { id: person.login ?? first, person: isMixed && !second ? {} : person };
+    const isKindUnknown = isMixed && !second;
+    const student = { id: person.login ?? first, person: isKindUnknown ? {} : person };
     return { ...student, lab, points, reason: reason.replace(/\s+/g, ' '), source };
   });
 }
 
+/** Returns the number of a column. Its headings are tried in order, and the first that the list has must be unique. */
 function columnAt(name: keyof typeof HEADINGS, layout: ListLayout): number {
   const [column, other] =
     HEADINGS[name]

@@ -29,6 +29,7 @@ export function describeList(
   const ignored = columnsOf(layout)
     .filter(({ at }) => ![...fields.values(), ...alsoUsed].some((column) => column?.at === at))
     .filter(({ heading, values }) => heading !== '' || values.length > 0);
+  const [firstField] = used[0] ?? [];
   const count = students.length - repeatedIn(students.map(({ person }) => person)).size;
   const first = Object.values(students[0]?.person ?? {}).map(printable);
   return [
@@ -46,7 +47,7 @@ export function describeList(
       ),
     ),
     `  First student: ${first.join(' | ')}`,
-    ...(layout.head === null ? doubtAbout(students[0]?.row, used[0]?.[0]) : []),
+    ...(layout.head === null ? doubtAbout(students[0]?.row, firstField) : []),
   ];
 }
 
@@ -54,7 +55,9 @@ export function describeList(
 export function describeRepeats({ students }: ClassList): readonly string[] {
   const lines = new Map(students.map(({ person, row }) => [person, row.line]));
   const repeats = [...repeatedIn([...lines.keys()])].map(([person, first]) => {
-    const lost = PERSON_FIELDS.filter((field) => (person[field] ?? first[field]) !== first[field]);
+    const lost = PERSON_FIELDS.filter(
+      (field) => person[field] !== undefined && person[field] !== first[field],
+    );
     const cells = lost.map((field) => `; ${field} ${inQuotes(person[field] ?? '')} is ignored`);
     return `${lines.get(person)} (see line ${lines.get(first)}${cells.join('')})`;
   });

@@ -100,6 +100,7 @@ const HEADINGS: Readonly<Record<HeadingKind, string>> = {
 
 /** Returns the letters and digits of a text, in lower case and without accents. */
 export function folded(text: string): string {
+  // NFKD separates each accent from its letter. Turkish `ı` has no accent to separate.
   const plain = text.normalize('NFKD').toLowerCase().replaceAll('ı', 'i');
   return plain.replace(/[^\p{L}\p{N}]/gu, '');
 }
@@ -110,7 +111,10 @@ const MEANINGS: ReadonlyMap<string, HeadingMeaning> = new Map(
   ),
 );
 
-/** Words that leave the meaning of a heading as it is, as in `Student name` and `GitHub username`. */
+/**
+ * Words that leave the meaning of a heading as it is. They stand at its start, as in `GitHub username`, at its end, as
+ * in `Name of the student`, or in parentheses, as in `Email (university)`.
+ */
 const QUALIFIER =
   /^(student'?s?|learner|participant|user|your|legal|preferred|primary|official|university|campus|school|git(hub|lab))[ _-]+| (of( the)? student|de l'étudiant|del? (alumno|estudiante)|do aluno)$|\s*\(.*\)$/gi;
 
@@ -130,6 +134,8 @@ const FOREIGN =
   /advis|parent|guardian|teacher|instructor|tutor|grader|marker|supervisor|partner|last.?log/i;
 
 const HEADING_LENGTH_MAX = 80;
+
+/** Added to the rank for each try that has failed. It is above the rank of every exact heading. */
 const LOW_RANK = 1_000;
 
 /**

@@ -47,8 +47,8 @@ export interface ListLayout {
  */
 export function layoutOf(table: CsvTable, named: readonly string[]): ListLayout {
   const { file, rows } = table;
-  const head =
-    knownHead(rows, named) ?? findWorksheet(table)?.head ?? unknownHead(table, named.length > 0);
+  const hasNamed = named.length > 0;
+  const head = knownHead(rows, named) ?? findWorksheet(table)?.head ?? unknownHead(table, hasNamed);
   const below = head === null ? withoutTitle(rows) : rows.slice(rows.indexOf(head) + 1);
   const body = below.filter((row) => !isNote(row, head));
   const used = new Set([head, ...body]);
@@ -67,6 +67,7 @@ export function layoutOf(table: CsvTable, named: readonly string[]): ListLayout 
 
 /** Returns the first row with the most known headings. */
 function knownHead(rows: readonly TableRow[], named: readonly string[]): TableRow | null {
+  // The headings that the user named count as known. The numbers of columns are no headings.
   const wanted = new Set(named.filter((text) => !/^\d+$/.test(text)).map(folded));
   const top = rows.slice(0, TITLE_ROWS_MAX + 1);
   const scores = top.map((row, at) => {
@@ -79,6 +80,7 @@ function knownHead(rows: readonly TableRow[], named: readonly string[]): TableRo
     );
     if (row.cells.some((cell) => EMAIL.test(cell))) return 0;
     if (known.length !== 1) return known.length;
+    // One known word is weak evidence, so the rest of the row must not speak against it.
     if (isSentence(row) || isAmongPeople(row, top.slice(0, at))) return 0;
     if (isWide(row)) return 1;
     // A word that is alone in its row can be a title, so it scores less. A vague one such as `Students` scores least.
@@ -98,8 +100,11 @@ function isAmongPeople(row: TableRow, above: readonly TableRow[]): boolean {
   const last = people.at(-1);
   if (last?.line !== row.line - 1) return false;
   // One row with a single cell can be a title, unless that cell looks like a login.
-  return people.length > 1 || isWide(last) || /^\P{Lu}\S*$/u.test(last.cells[0] ?? '');
+  return people.length > 1 || isWide(last) || UNCAPITALIZED_WORD.test(last.cells[0] ?? '');
 }
+
+/** One word that does not begin with a capital letter, such as `ada` or `s1234`. */
+const UNCAPITALIZED_WORD = /^\P{Lu}\S*$/u;
 
 function isWide(row: TableRow): boolean {
   return filledCells(row).length > 1;
@@ -107,6 +112,9 @@ function isWide(row: TableRow): boolean {
 
 /** The contents that no heading has. */
 const DATA = [EMAIL, DATE_OR_TIME, /^\d+$/];
+
+/** A number with a short prefix, such as `s1234`. */
+const PREFIXED_ID = /^\D{1,3}\d+$/;
 
 /**
  * Looks for headings that the kit does not know. The first row is such headings if it differs from the rows below it,
@@ -118,14 +126,14 @@ const DATA = [EMAIL, DATE_OR_TIME, /^\d+$/];
 function unknownHead({ file, rows }: CsvTable, hasNamed: boolean): TableRow | null {
   const rest = withoutTitle(rows);
   const wide = rest.filter(isWide);
+  // If most rows are wide, the others are titles or footers.
   const [first, ...others] = wide.length > rest.length / 2 ? wide : rest;
   if (first === undefined) return null;
   const columns = first.cells
     .map((_, at) => ({ top: valueAt(first, at), below: valuesAt(others, at) }))
     .filter(({ top }) => top !== '');
   // A first row with data, or with an id such as `s1234`, is a student.
-  if (columns.some(({ top }) => [...DATA, /^\D{1,3}\d+$/].some((data) => data.test(top))))
-    return null;
+  if (columns.some(({ top }) => [...DATA, PREFIXED_ID].some((data) => data.test(top)))) return null;
   const isCertain = columns.some(({ below }) => DATA.some((data) => allMatch(below, data)));
   if (hasNamed) return isCertain ? first : null;
   // One word that stands out proves nothing: `Ada` can be a login, and `Madonna` a whole name.
@@ -141,12 +149,18 @@ function unknownHead({ file, rows }: CsvTable, hasNamed: boolean): TableRow | nu
   );
 }
 
+/** A login in lower case, such as `ada.l`, or capitals and a number, such as `AB1234`. */
+const LOGIN = /^([a-z\d._-]+|[A-Z]{1,3}\d+)$/;
+
+/** A word with a capital or a hyphen after its first letter, such as `AdaL` or `Ada-L`. It can be a login too. */
+const MIXED_LOGIN = /^\w+[A-Z-]\w*$/;
+
 /** True for a word with a capital letter above logins, and for a single word above whole names. */
 function standsOut(top: string, below: readonly string[]): boolean {
   if (below.length < 2) return false;
-  return allMatch(below, /^([a-z\d._-]+|[A-Z]{1,3}\d+)$/)
-    ? !/^\w+[A-Z-]\w*$/.test(top)
-    : !/\s/.test(top) && allMatch(below, /\s/);
+  if (allMatch(below, LOGIN)) return !MIXED_LOGIN.test(top);
+  const isOneWord = !/\s/.test(top);
+  return isOneWord && allMatch(below, /\s/);
 }
 
 /**
@@ -158,18 +172,26 @@ function withoutTitle(rows: readonly TableRow[]): readonly TableRow[] {
     const [text = ''] = filledCells(row);
     const below = rows.slice(at + 1);
     const isSetApart = below[0]?.line !== row.line + 1;
-    const isAbove = !isWide(row) && below.length > 0 && below.every(isWide);
-    return !isSentence(row) && !(isAbove && (isSetApart || / \p{Ll}+$/u.test(text)));
+    const isAboveTable = !isWide(row) && below.length > 0 && below.every(isWide);
+    const endsInLowerCase = / \p{Ll}+$/u.test(text);
+    const isTitle = isSentence(row) || (isAboveTable && (isSetApart || endsInLowerCase));
+    return !isTitle;
   });
   return rows.slice(Math.max(0, start));
 }
 
+/**
+ * Several words, of which one has a digit, as in `Distributed Systems 2026`. A text with an underscore does not match,
+ * so the name of a folder such as `Ada Lovelace_1234501` is no sentence.
+ */
+const WORDS_WITH_DIGIT = /^[^_]*(\s\S*\d|\d\S*\s)[^_]*$/;
+
 /** True for a row such as `Exported: today`, `# Lab 2A` or `Distributed Systems 2026`. */
 function isSentence(row: TableRow): boolean {
   const [text = '', ...others] = filledCells(row);
-  return (
-    /^# |:$/.test(text) || (others.length === 0 && /: |^[^_]*(\s\S*\d|\d\S*\s)[^_]*$/.test(text))
-  );
+  if (text.startsWith('# ') || text.endsWith(':')) return true;
+  const isOnlyCell = others.length === 0;
+  return isOnlyCell && (text.includes(': ') || WORDS_WITH_DIGIT.test(text));
 }
 
 /** Canvas says in a row of its own how it posts the grades of each assignment. */
@@ -177,11 +199,11 @@ const POSTING = /^(muted|manual posting.*)$/i;
 
 function isNote(row: TableRow, head: TableRow | null): boolean {
   if (isSummary(row) || isPointsRow(row) || allMatch(filledCells(row), POSTING)) return true;
+  if (head === null) return false;
   // Two exports in one file repeat the headings.
-  return (
-    head !== null &&
-    (`${row.cells}` === `${head.cells}` || (isWide(head) && !isWide(row) && isSentence(row)))
-  );
+  const repeatsHeadings = `${row.cells}` === `${head.cells}`;
+  const isFooter = isWide(head) && !isWide(row) && isSentence(row);
+  return repeatsHeadings || isFooter;
 }
 
 /** Says why one of the `notes` is not a student. */

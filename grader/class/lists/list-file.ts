@@ -24,7 +24,7 @@ export async function asCsv(
 ): Promise<Buffer> {
   // `readTable` refuses such a file.
   if (bytes.length > TABLE_BYTES_MAX) return bytes;
-  // A workbook is a zip file.
+  // A workbook is a zip file, and every zip file begins with these bytes.
   const isZip = bytes.toString('hex', 0, 4) === '504b0304';
   if (!isZip) {
     if (encoding === undefined) return bytes;
@@ -52,7 +52,8 @@ export async function asCsv(
 function decoded(bytes: Buffer, file: string, encoding: string): Buffer {
   const decoder = decoderOf(encoding);
   // One command can read several lists, of which some are in Unicode.
-  if (bytes.toString('hex', 0, 3) === 'efbbbf' || isUtf16(bytes)) return bytes;
+  const hasUtf8Mark = bytes.toString('hex', 0, 3) === 'efbbbf';
+  if (hasUtf8Mark || isUtf16(bytes)) return bytes;
   try {
     // Without `stream`, some versions of Node.js decode Windows-1252 as Latin-1.
     return Buffer.from(decoder.decode(bytes, { stream: true }) + decoder.decode());
@@ -69,6 +70,7 @@ const CODE_PAGES: ReadonlyMap<string, string> = new Map(
 
 function decoderOf(encoding: string): InstanceType<typeof TextDecoder> {
   try {
+    // `cp936` and `windows-936` both become `936`.
     const name = CODE_PAGES.get(encoding.replace(/^(cp|windows)-?/i, '')) ?? encoding;
     return new TextDecoder(name, { fatal: true });
   } catch {

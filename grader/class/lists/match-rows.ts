@@ -50,6 +50,8 @@ export function matchRows<Student extends NamedPerson>(
   const foreign = foreignNumbers(peopleOf(students), peopleOf(rows));
   const graded = new NamedIndex(students, foreign);
   const listed = new NamedIndex(rows, foreign);
+
+  // The indexes for rules 2 to 4.
   const exact = grouped(students, ({ id, aliases = [] }) => [id, ...aliases]);
   const byAnyId = grouped(students, ({ id, person }) => [id, ...idsOf(person)].map(idKey));
   const unknown = students.filter(({ person }) => Object.keys(person).length === 0);

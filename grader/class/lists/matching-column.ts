@@ -28,12 +28,15 @@ export async function listMatching(
   choice: ColumnChoice,
   submissions: () => Promise<readonly ClassSubmission[]>,
 ): Promise<ClassList> {
+  // The list as it is read without any trial; `null` if it is refused.
   const plain = tryReading(table, choice);
   const used = new Set([...(plain?.fields.values() ?? [])].map(({ at }) => at));
+  const isCandidate = ({ at, heading }: ListColumn): boolean =>
+    plain === null ? heading !== '' : !used.has(at);
   // If the list was refused, its headings may just be unknown. Naming any column, here the first, makes `layoutOf`
   // accept them.
   const columns = columnsOf(plain?.layout ?? layoutOf(table, [...choice.values(), '1']))
-    .filter(({ at, heading }) => (plain === null ? heading !== '' : !used.has(at)))
+    .filter(isCandidate)
     .filter(canIdentify)
     .slice(0, TRIALS_MAX);
   const all = columns.length === 0 ? [] : await submissions();
@@ -61,22 +64,32 @@ function tryReading(table: CsvTable, choice: ColumnChoice): ClassList | null {
   }
 }
 
+/** A single character, a number of two digits, or a number with a fraction, such as `12.5`. */
+const POINTS_OR_ROW_NUMBER = /^(.|\d\d|\d+[.,]\d*[1-9]\d*)$/;
+
+/** Has four digits in a row, as `s1234` does, or has no letter at all. */
+const STUDENT_NUMBER = /\d{4}|^\P{L}+$/u;
+
+/** Has a space, or a letter of a script without capitals, such as Chinese. */
+const NAME = /[\s\p{Lo}]/u;
+
 /**
  * True if a column can have ids or names. Points and row numbers cannot, although they occur in the names of files by
  * chance.
  */
 function canIdentify({ values }: ListColumn): boolean {
-  const hasSmall = values.some((value) => /^(.|\d\d|\d+[.,]\d*[1-9]\d*)$/.test(value));
+  const hasSmall = values.some((value) => POINTS_OR_ROW_NUMBER.test(value));
   return !hasSmall && areDistinct(values) && !mostMatch(values, DATE_OR_TIME);
 }
 
 /** The fields that a column can have, by the look of its cells. */
 function fieldsFor({ values }: ListColumn): readonly ListField[] {
   if (allMatch(values, EMAIL)) return ['email'];
-  if (mostMatch(values, /\d{4}|^\P{L}+$/u)) return ['student', 'login'];
-  return mostMatch(values, /[\s\p{Lo}]/u) ? ['name'] : ['login', 'student'];
+  if (mostMatch(values, STUDENT_NUMBER)) return ['student', 'login'];
+  return mostMatch(values, NAME) ? ['name'] : ['login', 'student'];
 }
 
+/** Counts the submissions that somebody handed in, and that have a student on the list. */
 function matchCount(all: readonly ClassSubmission[], list: ClassList | null): number {
   if (list === null || all.length === 0) return 0;
   const { submissions } = withClassList(all, tidied(list.students.map(({ person }) => person)));

@@ -31,9 +31,8 @@ export async function readWorkbook(bytes: Buffer, file: string): Promise<Workboo
     return await firstSheetOf(files, refuse);
   } catch (error) {
     if (error instanceof ClassError || !(error instanceof Error)) throw error;
-    return refuse(
-      `cannot be read as a workbook (${printable(error.message.replace(/\n.*/s, ''))})`,
-    );
+    const firstLine = error.message.replace(/\n.*/s, '');
+    return refuse(`cannot be read as a workbook (${printable(firstLine)})`);
   }
 }
 
@@ -41,7 +40,9 @@ async function firstSheetOf(
   files: readonly HandedInFile[],
   refuse: (problem: string) => never,
 ): Promise<WorkbookSheet> {
-  const main = (await linksOf(files, '')).find(({ type }) => type === 'officeDocument');
+  // The links at the root of the zip file lead to the main XML file, and its links lead to all others.
+  const root = '';
+  const main = (await linksOf(files, root)).find(({ type }) => type === 'officeDocument');
   const book = await partAt(files, main?.path);
   if (main === undefined || !book?.name.endsWith('workbook')) {
     refuse('is a zip file, or a workbook in another format than .xlsx');
@@ -50,6 +51,7 @@ async function firstSheetOf(
   const linked = (type: string) => partAt(files, links.find((one) => one.type === type)?.path);
   const sheets = below(book, 'sheets', 'sheet').flatMap(({ attributes }) => {
     const { name = '', state = '' } = attributes;
+    // The id of the sheet's link is in an attribute such as `r:id`, whose prefix can vary.
     const [, id] = Object.entries(attributes).find(([key]) => key.endsWith(':id')) ?? [];
     const { type, path } = links.find((one) => one.id === id) ?? {};
     return /hidden/i.test(state) || type === 'chartsheet' ? [] : { name, path };

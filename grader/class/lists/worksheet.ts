@@ -42,6 +42,7 @@ export function findWorksheet(table: CsvTable): Worksheet | null {
 const GRADE = /^(grade|bewertung|note|calificación|nota|valutazione|cijfer)$/i;
 const MAXIMUM = /m[aá]xim|bestwertung|massima/i;
 
+/** A cell that can be a grade: a number with any separators, a dash, or nothing. */
 const GRADE_CELL = /^[\d.,'’\s-]*$/;
 
 /** Returns the worksheet, or the reason why the table is none. */
@@ -64,29 +65,32 @@ function examine({ file, rows: all }: CsvTable): Worksheet | string {
   if (stray !== undefined) {
     return `${cellName(file, stray, identifier)}: ${inQuotes(stray.cells[identifier] ?? '')} is not an identifier such as "Participant 1234501"`;
   }
+
   // The maximum grade is a column that mostly has numbers above 0. Without a known heading, it is the last such column
   // that follows a column of grades. Any number counts, because spreadsheets save `100.00` as `100`.
   const numbers = columns.map((cells) => cells.map((cell) => numbersIn(cell)[0]));
-  const filled = numbers.flatMap((cells, at) =>
+  const numeric = numbers.flatMap((cells, at) =>
     cells.filter(Boolean).length >= cells.length / 2 ? at : [],
   );
   const maximum =
-    filled.find((at) => MAXIMUM.test(head.cells[at] ?? '')) ??
-    filled.findLast((at) => mostMatch(columns[at - 1] ?? [], GRADE_CELL)) ??
+    numeric.find((at) => MAXIMUM.test(head.cells[at] ?? '')) ??
+    numeric.findLast((at) => mostMatch(columns[at - 1] ?? [], GRADE_CELL)) ??
     -1;
-  const named = head.cells.findIndex((heading) => GRADE.test(heading));
-  const grade = named === -1 ? maximum - 1 : named;
+  const byHeading = head.cells.findIndex((heading) => GRADE.test(heading));
+  const grade = byHeading === -1 ? maximum - 1 : byHeading;
   if (maximum === -1 || !mostMatch(columns[grade] ?? [], GRADE_CELL)) {
     return `${file}, line ${head.line}: no column has the maximum grade, directly right of the grades`;
   }
+
   // All rows must have the same maximum grade.
-  const most = columns[maximum]?.find((cell) => numbersIn(cell).some(Boolean)) ?? '';
-  const isMost = (cell: string): boolean =>
-    numbersIn(cell).some((value) => numbersIn(most).includes(value));
-  const odd = rows.find(({ cells }) => !isMost(cells[maximum] ?? ''));
+  const maximumText = columns[maximum]?.find((cell) => numbersIn(cell).some(Boolean)) ?? '';
+  const isSameMaximum = (cell: string): boolean =>
+    numbersIn(cell).some((value) => numbersIn(maximumText).includes(value));
+  const odd = rows.find(({ cells }) => !isSameMaximum(cells[maximum] ?? ''));
   if (odd !== undefined) {
-    return `${cellName(file, odd, maximum)}: ${inQuotes(odd.cells[maximum] ?? '')} is not the maximum grade ${most}`;
+    return `${cellName(file, odd, maximum)}: ${inQuotes(odd.cells[maximum] ?? '')} is not the maximum grade ${maximumText}`;
   }
+
   // The time of the submission is the first column of times after it. Moodle writes `-` for no submission.
   const submitted = columns.findIndex(
     (cells, at) => at > maximum && mostMatch(cells, /^-$|\d[:.]\d\d/),

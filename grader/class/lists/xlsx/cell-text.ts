@@ -31,13 +31,14 @@ export function cellText(
   if (inline !== undefined) return stringOf(inline);
   const value = below(cell, 'v')[0]?.text.trim();
   const isMissing = value === undefined || (value === '' && type !== 'str');
-  if (below(cell, 'f').length > 0 && (isMissing || (isUncalculated && value === '0'))) {
-    return UNCALCULATED;
-  }
+  const hasFormula = below(cell, 'f').length > 0;
+  const isPlaceholder = isUncalculated && value === '0';
+  if (hasFormula && (isMissing || isPlaceholder)) return UNCALCULATED;
   if (isMissing) return '';
   if (type === 's') return strings[Number(value)] ?? refuse('refers to a text that is missing');
   if (type === 'b') return /^(1|true)$/i.test(value) ? 'TRUE' : 'FALSE';
-  // A time of day without a date is stored on the calendar's day zero, at the end of 1899.
+  // `2026-11-30T22:15:00Z` becomes `2026-11-30 22:15:00`. A time of day without a date is stored on the calendar's day
+  // zero, at the end of 1899, so that date is removed.
   if (type === 'd') return value.replace(/(?<=\d)T/, ' ').replace(/^1899-12-3\d |Z$/g, '');
   if (type !== 'n' || !Number.isFinite(Number(value))) return unescaped(value);
   return numberText(Number(value), formats[Number(style)] ?? 'General', is1904);
@@ -85,7 +86,9 @@ export function formatsOf(styles: XmlElement | null): readonly string[] {
  */
 function numberText(value: number, code: string, is1904: boolean): string {
   const { type, isDate, maxDecimals } = getFormatInfo(code);
-  if (isDate && /\[(h+|m+|s+)\]/i.test(code)) return format('[h]:mm:ss', value);
+  // A unit in brackets, as in `[h]:mm`, marks a duration, which can exceed a day.
+  const isDuration = isDate && /\[(h+|m+|s+)\]/i.test(code);
+  if (isDuration) return format('[h]:mm:ss', value);
   if (type === 'time' || (isDate && value < 1)) return format('hh:mm:ss', value);
   if (isDate) {
     const time = format('yyyy-mm-dd hh:mm:ss', value + (is1904 ? DAYS_TO_1904 : 0));
@@ -94,8 +97,8 @@ function numberText(value: number, code: string, is1904: boolean): string {
   // Spreadsheets keep 15 digits.
   if (type === 'percent') return `${Number((100 * value).toPrecision(15))}%`;
   // Formats such as `00000` and `"S"000-000` are a part of an id.
-  const isPattern =
-    type === 'general' ? /["\\]/.test(code) : type === 'number' && maxDecimals === 0;
-  const isId = isPattern && Number.isInteger(value) && value >= 0;
+  const addsText = type === 'general' && /["\\]/.test(code);
+  const hasNoDecimals = type === 'number' && maxDecimals === 0;
+  const isId = (addsText || hasNoDecimals) && Number.isInteger(value) && value >= 0;
   return isId ? format(code, value, { nbsp: false }) : `${Number(value.toPrecision(15))}`;
 }

@@ -24,8 +24,9 @@ export function gridOf(
   const hidden = new Set<number>();
   let [row, width] = [-1, 0];
   for (const line of below(sheet, 'sheetData', 'row')) {
-    // A row or a cell without an address follows the one before it.
-    row = (Number(line.attributes['r']) || row + 2) - 1;
+    // The attribute `r` has the address, and counts from 1. A row or a cell without it follows the one before it.
+    const rowNumber = Number(line.attributes['r']);
+    row = rowNumber ? rowNumber - 1 : row + 1;
     let column = -1;
     for (const cell of below(line, 'c')) {
       [row, column] = placeOf(cell.attributes['r']) ?? [row, column + 1];
@@ -37,10 +38,13 @@ export function gridOf(
       if (width * Math.max(texts.length, row + 1) > CELLS_MAX) {
         refuse(`has a sheet with more than ${CELLS_MAX.toLocaleString('en')} cells`);
       }
-      texts[row] = Object.assign(texts[row] ?? [], { [column]: text });
+      const cells = texts[row] ?? [];
+      cells[column] = text;
+      texts[row] = cells;
       if (isSet(line, 'hidden')) hidden.add(row + 1);
     }
   }
+  // `texts` has holes for the empty rows and cells, which are filled here.
   const rows = Array.from(texts, (cells = []) =>
     Array.from({ length: width }, (_, at) => cells[at] ?? ''),
   );
@@ -65,7 +69,9 @@ function fillMerged(rows: readonly string[][], range: string): void {
   for (const [at, cells] of rows.slice(top, bottom + 1).entries()) {
     // LibreOffice keeps the values that a merged cell covers.
     cells.fill('', left, right + 1);
-    if (text !== '' && (at === 0 || (!isHeading && cells.some(Boolean)))) cells[left] = text;
+    const isTopRow = at === 0;
+    const getsCopy = !isHeading && cells.some(Boolean);
+    if (text !== '' && (isTopRow || getsCopy)) cells[left] = text;
   }
 }
 
@@ -78,7 +84,10 @@ function placeOf(address = ''): readonly [row: number, column: number] | null {
   return [Number(digits) - 1, column - 1];
 }
 
+/** Names a column as a spreadsheet does: 0 is `A`, and 26 is `AA`. */
 function lettersOf(column: number): string {
   if (column < 0) return '';
-  return lettersOf(Math.floor(column / 26) - 1) + String.fromCharCode(65 + (column % 26));
+  return (
+    lettersOf(Math.floor(column / 26) - 1) + String.fromCharCode('A'.charCodeAt(0) + (column % 26))
+  );
 }
