@@ -9,7 +9,7 @@ import { printable } from '../intake/unreadable.ts';
 import { warnOfLostAttempts } from './compat.ts';
 import type { Lateness } from './late.ts';
 import type { Remarks } from './remarks.ts';
-import { attemptsOf, fileOf, type Student, type StudentWork } from './students.ts';
+import { attemptsOf, folderOf, type Student, type StudentWork } from './students.ts';
 
 /** The fields of a `LabAccount` that the choice needs. */
 interface LabOutcome {
@@ -55,18 +55,24 @@ export function withBestAttempts<Outcome extends LabOutcome>(
     works = best?.chosen ?? works;
   }
   const labs = labsOf(works);
+  remarkOnAttempts(student, labs, remarks);
+  return labs;
+}
+
+/** Notes each chosen attempt that is not the one in grades.csv, and warns of each doubtful late penalty. */
+function remarkOnAttempts(student: Student, labs: readonly LabOutcome[], remarks: Remarks): void {
   for (const { work, percent } of labs) {
     if (work === null || !('results' in work.submission)) continue;
     const { attempt, attempts } = work.submission;
     const name = printable(student.id);
     if (!student.works.includes(work))
-      remarks.note('Another attempt counts than in grades.csv', [`${name} (${fileOf(work, '')})`]);
-    if (percent < 100) warnOfLostAttempts(work.submission, name, remarks);
+      remarks.note('Another attempt counts than in grades.csv', [`${name} (${folderOf(work)})`]);
+    const hasPenalty = percent < 100;
+    if (hasPenalty) warnOfLostAttempts(work.submission, name, remarks);
     const isEarlierAttempt = attempt !== attempts;
-    if (isEarlierAttempt && work.submission.submitted === null && percent < 100)
+    if (isEarlierAttempt && work.submission.submitted === null && hasPenalty)
       remarks.warn(WITHOUT_TIME, [name]);
   }
-  return labs;
 }
 
 const WITHOUT_TIME =

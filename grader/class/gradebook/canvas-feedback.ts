@@ -28,6 +28,9 @@ interface HandIn extends Feedback {
   readonly upload: string;
 }
 
+/** The last `_` of a name, if `link` follows it, as in `lovelaceada_4101_9001_links.ts`. */
+const UNDERSCORE_BEFORE_LINK = /_(?=link[^_]*$)/;
+
 /**
  * Returns the zip, and warns of each student who must get the feedback by hand.
  *
@@ -66,19 +69,21 @@ export async function canvasFeedbackZip(
       remarks.warn('the members of a group have different feedback; send it by hand', name);
       continue;
     }
-    if (authorsOf(upload).length > 1 && !upload.includes(`_${account.person.canvas}_`))
-      remarks.note('With feedback only in a group assignment', name);
+    // Canvas gives the file to the partners of the uploader only in a group assignment.
+    const isPartnersUpload =
+      authorsOf(upload).length > 1 && !upload.includes(`_${account.person.canvas}_`);
+    if (isPartnersUpload) remarks.note('With feedback only in a group assignment', name);
     const isZip = /\.zip$/i.test(upload);
-    if (!isZip && !isText(upload) && !isGo(upload) && !upload.endsWith('.tla'))
+    const opensAsText = isText(upload) || isGo(upload) || upload.endsWith('.tla');
+    if (!isZip && !opensAsText)
       remarks.warn(
         'Canvas names the feedback like the upload; tell these students to open it as text',
         name,
       );
     // Canvas takes a name such as `links.ts` for a web address, and ignores the file. A `-` before the name prevents
     // that.
-    files[upload.replace(/_(?=link[^_]*$)/, '_-')] = isZip
-      ? zipSync({ 'raft-labs.txt': strToU8(text) })
-      : strToU8(text);
+    const fileName = upload.replace(UNDERSCORE_BEFORE_LINK, '_-');
+    files[fileName] = isZip ? zipSync({ 'raft-labs.txt': strToU8(text) }) : strToU8(text);
   }
   return zipSync(files);
 }
@@ -93,15 +98,16 @@ async function handInsOf(
   sources: FeedbackSources,
 ): Promise<readonly HandIn[]> {
   const labs = account.labs.filter(({ id }) => ids.includes(id));
+  // Labs belong together if they have the same file on Canvas or, without such a file, the same work.
   const keyOf = ({ work }: LabAccount): string | StudentWork | null => uploadOf(work) || work;
   const handIns: HandIn[] = [];
   for (const key of new Set(labs.map(keyOf))) {
-    const own = labs.filter((lab) => keyOf(lab) === key);
-    const work = own[0]?.work;
+    const labsOfUpload = labs.filter((lab) => keyOf(lab) === key);
+    const work = labsOfUpload[0]?.work;
     if (!work) continue;
     const feedback = await writeFeedback(
       account,
-      own.map(({ id }) => id),
+      labsOfUpload.map(({ id }) => id),
       sources,
     );
     handIns.push({ ...feedback, account, work, upload: uploadOf(work) });
@@ -121,10 +127,10 @@ function mayShare(handIn: HandIn, authors: readonly HandIn[], group: readonly Ha
   if ([...authors, ...members].some(({ text }) => text !== handIn.text)) return false;
   // An upload under another name than the student's can be from a group whose members we do not know. They may see the
   // feedback on the code, but nothing personal, such as a correction.
-  const { group: _, ...alone } = handIn.account.person;
+  const { group: _, ...withoutGroup } = handIn.account.person;
   const records = handIn.work.submission.exported ?? [];
   const hasUnknownPartners =
-    members.length === 0 && records.some((one) => hasGroupName(one, alone));
+    members.length === 0 && records.some((record) => hasGroupName(record, withoutGroup));
   return !(hasUnknownPartners && handIn.isPersonal);
 }
 

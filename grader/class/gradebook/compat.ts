@@ -14,7 +14,10 @@ import { grouped } from '../lists/match-rows.ts';
 import type { UngradedSubmission } from '../ungraded.ts';
 import type { Remarks } from './remarks.ts';
 
-/** The losses of a lab in a comment without brackets. */
+/**
+ * The losses of a lab in a comment without brackets: a number of points, some words, and an ending such as
+ * `: 2A.3 broke a safety rule.` or ` for harmless rules (allowed-steps).`
+ */
 export const OLD_LOSSES =
   / [\d.]+ points?, [\w .]+?(: \S+ broke a safety rule| for harmless rules( \([\w ,-]+\))?)\./;
 
@@ -31,14 +34,15 @@ export function warnOfGroupNumbers(
   all: readonly StoredSubmission[],
   remarks: Remarks,
 ): void {
-  const own = all.filter((one) => moodleGroupOf(one) === undefined);
+  const withoutGroup = all.filter((one) => moodleGroupOf(one) === undefined);
+  // The Moodle numbers that have another name in the export of the uploads than on the class list.
   const foreign = foreignNumbers(
-    own.flatMap(({ exported = [] }) => exported),
-    own.flatMap(({ people }) => people),
+    withoutGroup.flatMap(({ exported = [] }) => exported),
+    withoutGroup.flatMap(({ people }) => people),
   );
   remarks.warn(
     `${path} takes the number of a Moodle group for a participant's, so its grades can be wrong. Run \`class regrade\` with --roster <grading worksheet>`,
-    own
+    withoutGroup
       .filter(({ exported = [] }) => foreign.has(exported[0]?.moodle))
       .map(({ id, people }) => printable(`${id} → ${people.map(({ name }) => name).join(' + ')}`)),
   );
@@ -66,11 +70,11 @@ export function withKnownPeople(
   ungraded: readonly UngradedSubmission[],
   gradings: readonly { readonly submissions: readonly StoredSubmission[] }[],
 ): readonly UngradedSubmission[] {
-  const named = grouped(
+  const withName = grouped(
     gradings.flatMap(({ submissions }) => submissions),
     ({ id }) => [id],
   );
   return ungraded.map((one) =>
-    one.people.length > 0 ? one : { ...one, people: named(one.id)[0]?.people ?? [] },
+    one.people.length > 0 ? one : { ...one, people: withName(one.id)[0]?.people ?? [] },
   );
 }

@@ -3,14 +3,21 @@
  *
  * 1. `studentsOf` joins the submissions of each student across the results folders ("gradings").
  * 2. `gradedLab` applies the course's weights and the cap, and explains each loss. `withoutGrade` covers the other
- * labs.
+ *    labs.
  * 3. `afterLateDays` spends the budget of late days, and subtracts the penalty.
  * 4. `withBestAttempts` repeats steps 2 and 3 for each attempt of a student, and keeps the best.
  *
  * The instructor's corrections come afterwards, in `corrections.ts`.
  */
 import type { AppliedCourse } from '../../grade/course/applied-course.ts';
-import { beforeCap, capped, chargedIn, harmlessRulesOf, lostByKind } from '../../run/points.ts';
+import {
+  beforeCap,
+  capped,
+  chargedIn,
+  harmlessRulesOf,
+  type LabGrade,
+  lostByKind,
+} from '../../run/points.ts';
 import { type Loss, lateLoss, lossesOf } from '../../run/report/losses.ts';
 import { visible } from '../../run/report/visible.ts';
 import { counted } from '../../run/report/words.ts';
@@ -37,6 +44,7 @@ import { remarkOnNoPolicy, warnOfOpenBudget } from './missing-inputs.ts';
 import type { Remarks } from './remarks.ts';
 import {
   fileOf,
+  folderOf,
   type GradedClass,
   isMissing,
   possibleDoubles,
@@ -69,13 +77,17 @@ export function accountsOf(book: Gradebook, remarks: Remarks): readonly Account[
   if (late === null) remarkOnNoPolicy(students, book.course?.course, remarks);
   warnOfSwappedLists(gradings, lateness, remarks);
   const latenessBy = grouped(lateness, ({ student }) => [student]);
+
   const labs = [...new Set(gradings.flatMap((grading) => grading.labs))].sort();
+  // A row for each student, and a column for each lab.
   const graded = students.map((student) => labs.map((lab) => gradedLab(student, lab, book)));
+  // The points for a full score in each lab. A student without results gets them from the others.
   const possible = new Map(graded.flat().flatMap((lab) => (lab ? [[lab.id, lab.possible]] : [])));
   const doublesOf = possibleDoubles(students);
   const extraCredit = book.course?.course.columns.flatMap((one) => one.extraCredit ?? []) ?? [];
   const markExtraCredit = (lab: LabAccount): LabAccount =>
     extraCredit.includes(lab.id) ? { ...lab, isExtraCredit: true } : lab;
+
   // The late days of the attempts that count, for the warnings at the end.
   const chosen: Lateness[] = [];
   const accounts = students.map((student, at) => {
@@ -97,10 +109,10 @@ export function accountsOf(book: Gradebook, remarks: Remarks): readonly Account[
       return late === null ? all : afterLateDays(all, latenessIn(works), late.policy);
     };
     const best = withBestAttempts(student, latenessBy(student), labsOf, remarks);
-    const own = latenessIn(best.map(({ work }) => work));
-    chosen.push(...own);
+    const latenessOfBest = latenessIn(best.map(({ work }) => work));
+    chosen.push(...latenessOfBest);
     if (late?.policy.budgetDays)
-      warnOfOpenBudget({ labs: best, lateness: own, extraCredit }, late, remarks);
+      warnOfOpenBudget({ labs: best, lateness: latenessOfBest, extraCredit }, late, remarks);
     return { id: student.id, person: student.person, labs: best };
   });
   if (late !== null) for (const one of chosen) warnOfOtherDays(one, late.policy, remarks);
@@ -119,7 +131,7 @@ function gradedLab(student: Student, id: string, book: Gradebook): LabAccount | 
   if (second !== undefined) {
     throw new ClassError(
       visible(
-        `${student.id} has two grades for lab ${id}, in ${fileOf(work, '')} and ${fileOf(second.work, '')}; name only one of the results`,
+        `${student.id} has two grades for lab ${id}, in ${folderOf(work)} and ${folderOf(second.work)}; name only one of the results`,
       ),
     );
   }
@@ -146,21 +158,8 @@ function gradedLab(student: Student, id: string, book: Gradebook): LabAccount | 
   }
   // The texts of the steps must name no hidden scenario, because a student can get them before the due date.
   const losses = redactFor('student', finalResults).labs.flatMap(lossesOf);
-  const reasons = (kind: Loss['kind']): string[] =>
-    losses.flatMap((loss) => (loss.kind === kind ? loss.text : []));
-  const file = fileOf(work, 'result.json');
-  if (submission.unreadable === null)
-    for (const text of reasons('scenarios')) steps.push({ kind: 'scenarios', text, source: file });
-  for (const text of reasons('deduction')) {
-    const source = `${file}: ${harmlessRulesOf(chargedIn(final.scenarios)).join(', ')}`;
-    steps.push({ kind: 'deduction', text, source, points: beforeCap(final) });
-  }
-  if (lostByKind(final).cap > 0) {
-    const source = `${file}, scenario ${(final.forfeit ?? final.cap)?.scenario}`;
-    // Version 0.1.0 had a forfeit in place of a cap. A sum of hidden tests does not list it, so it needs a text here.
-    const [text = 'A run broke a safety rule.'] = reasons('cap');
-    steps.push({ kind: 'cap', text, source, points: final.earned });
-  }
+  steps.push(...lossSteps(final, losses, submission, fileOf(work, 'result.json')));
+
   // The student has no submission, but one with an unclear owner may be theirs. So the lab gets no grade, rather than
   // 0.
   if (submission.match === 'contested') {
@@ -189,6 +188,36 @@ function gradedLab(student: Student, id: string, book: Gradebook): LabAccount | 
 }
 
 const ON_TIME = { days: 0, percent: 100 } as const;
+
+/**
+ * The steps that explain the lost points of a lab: failed scenarios, the deduction, and the cap.
+ *
+ * @param file - The path of the stored results.
+ */
+function lossSteps(
+  lab: LabGrade,
+  losses: readonly Loss[],
+  { unreadable }: StoredSubmission,
+  file: string,
+): AccountStep[] {
+  const reasons = (kind: Loss['kind']): string[] =>
+    losses.flatMap((loss) => (loss.kind === kind ? loss.text : []));
+  const steps: AccountStep[] = [];
+  // An unreadable submission already has a step that explains its points.
+  if (unreadable === null)
+    for (const text of reasons('scenarios')) steps.push({ kind: 'scenarios', text, source: file });
+  for (const text of reasons('deduction')) {
+    const source = `${file}: ${harmlessRulesOf(chargedIn(lab.scenarios)).join(', ')}`;
+    steps.push({ kind: 'deduction', text, source, points: beforeCap(lab) });
+  }
+  if (lostByKind(lab).cap > 0) {
+    const source = `${file}, scenario ${(lab.forfeit ?? lab.cap)?.scenario}`;
+    // Version 0.1.0 had a forfeit in place of a cap. A sum of hidden tests does not list it, so it needs a text here.
+    const [text = 'A run broke a safety rule.'] = reasons('cap');
+    steps.push({ kind: 'cap', text, source, points: lab.earned });
+  }
+  return steps;
+}
 
 /** The steps that say which submission counts, or why there is none to grade. They change no points. */
 function submissionSteps(

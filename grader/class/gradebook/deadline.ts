@@ -5,6 +5,9 @@ import { readDue } from '../times.ts';
 /** Returns the time at which a number of days after a due date ends. */
 export type Deadline = (days: number) => number;
 
+/** An extension can have any number of days, but a date has a limit. */
+const DAYS_MAX = 1e6;
+
 /**
  * Reads a due date, and returns the function that gives the end of each day after it.
  *
@@ -17,11 +20,11 @@ export function deadlineOf(due: string): Deadline {
   const time = readDue(due);
   const { name } = splitZone(due);
   if (name === undefined) return (days) => time + days * DAY_MS;
+  // The due date as a clock in that zone shows it. `timesOf` converts such a reading back to a time.
   const clock = clockIn(name, time);
   return (days) => {
     if (days === 0) return time;
-    // An extension can have any number of days, but a date has a limit.
-    const endOfDay = clock + Math.min(days, 1e6) * DAY_MS;
+    const endOfDay = clock + Math.min(days, DAYS_MAX) * DAY_MS;
     // If a change of the clocks repeats or skips that time of day, the student gets the later of the two times.
     return Math.max(...timesOf(name, endOfDay));
   };

@@ -13,6 +13,7 @@ import type { Deadline } from './deadline.ts';
 
 const DAYS = { type: 'number', minimum: 0 } as const;
 
+/** The schema of an object whose keys are labs, such as `2A`. */
 const BY_LAB = { type: 'object', propertyNames: { pattern: '^[0-9A-Z]+$' } } as const;
 
 const POLICY = {
@@ -35,6 +36,7 @@ const OPTIONAL = {
   /** Additional days for individual students: one number for all labs, or a number for each lab. */
   extensions: {
     type: 'object',
+    // A validator applies the keywords of `BY_LAB` only to an object, and those of `DAYS` only to a number.
     additionalProperties: {
       ...BY_LAB,
       ...DAYS,
@@ -160,12 +162,15 @@ export function daysLate(
  */
 export function percentKept(policy: LatePolicy, days: number, budget = 0): number {
   if (days > policy.daysMax) return 0;
-  return Math.max(0, 100 - Math.max(0, days - policy.freeDays - budget) * policy.percentPerDay);
+  const chargedDays = Math.max(0, days - policy.freeDays - budget);
+  return Math.max(0, 100 - chargedDays * policy.percentPerDay);
 }
 
 /** Returns a percentage of the points, rounded down to a tenth like all points. */
 export function pointsKept(earned: number, percent: number): number {
-  return Math.floor(Math.round(earned * 10 * percent) / 100) / 10;
+  // Without the first rounding, an error of floating point could cost a tenth.
+  const thousandths = Math.round(earned * 10 * percent);
+  return Math.floor(thousandths / 100) / 10;
 }
 
 /** The late penalty in points. */

@@ -70,15 +70,18 @@ export function latenessOf(
     const dates = grading.labs.map((lab) => [lab, dueDateOf(lab, rules, remarks)] as const);
     if (new Set(dates.map(([, due]) => due.deadline(0))).size > 1)
       remarks.warn(oneUploadText(grading));
+
+    // Each attempt of each student in this grading, with the time that the list has for the student.
     const listed = listedTimes(grading, students, rules.course?.columns ?? [], remarks);
     const works = students.flatMap((student) =>
       student.works
         .filter((work) => work.grading === grading)
-        .flatMap((first) =>
-          attemptsOf(first).map((work) => ({ student, work, time: listed.get(first) })),
+        .flatMap((stored) =>
+          attemptsOf(stored).map((work) => ({ student, work, inList: listed.get(stored) })),
         ),
     );
-    return works.flatMap(({ student, work, time: inList }) => {
+
+    return works.flatMap(({ student, work, inList }) => {
       const { submission } = work;
       if (!('results' in submission) || isMissing(work)) return [];
       // A list has the time of the last attempt. An earlier attempt gets that time only if the export says nothing.
@@ -91,6 +94,7 @@ export function latenessOf(
       const submitted = fromList ?? fromExport;
       // A submission that the platform marks as on time needs no time.
       if (submitted === null && submission.isLate !== false) {
+        // If the last upload had no Raft, an earlier one was graded. A worksheet cannot have the time of that one.
         if (submission.hasSkippedUpload && grading.times?.isWorksheet)
           remarks.warn(WITHOUT_TIME, [printable(student.id)]);
         else withoutTime.add(student.id);

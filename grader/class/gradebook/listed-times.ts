@@ -206,18 +206,21 @@ function rowsOfLabs(
       `${file}: the column ${assignments} has several assignments that can be ${about}, such as ${inQuotes(chosen ?? '')} and ${inQuotes(other)}; keep only the rows of one`,
     );
   }
+
+  // At most one assignment is left. The choice is certain if that one is known, or if none is left and none is needed.
   const others = all.filter((name) => name !== chosen).map(inQuotes);
   const isCertain = chosen === undefined ? isNobodyLate : isKnown(chosen);
   if (isCertain) remarks.note(`Assignments in ${file} that are not ${about}`, others);
   else if (chosen !== undefined)
     remarks.warn(`the rows of ${inQuotes(chosen)} in ${file} count for ${about}.`);
   else remarks.warn(`${file} has no row for ${about}, only for`, others);
-  const unnamed = rows.filter(({ assignment }) => assignments && !assignment);
+  const hasAssignmentColumn = Boolean(assignments);
+  const unnamed = rows.filter(({ assignment }) => hasAssignmentColumn && !assignment);
   remarks.warn(
     `lines of ${file} that name no assignment, and count for ${about}`,
     unnamed.map(({ line }) => `${line}`),
   );
-  return rows.filter(({ assignment = chosen }) => assignment === chosen);
+  return rows.filter(({ assignment }) => assignment === undefined || assignment === chosen);
 }
 
 /** A student, with all the names and ids by which a row can mean them. */
@@ -230,15 +233,15 @@ function entriesOf(grading: GradedClass, students: readonly Student[]): readonly
   const names = new Set(grading.submissions.map(({ id }) => id));
   return students.map(({ id, person, works }) => {
     const work = works.find((one) => one.grading === grading);
-    const own = work?.submission;
+    const submission = work?.submission;
     // The id can be the name of a submission in an earlier grading, such as `team-1`. If somebody else's submission has
     // that name in this grading, a row with the name means them.
-    const isIdTaken = names.has(id) && own?.id !== id;
-    const isAlone = own !== undefined && own.people.length < 2;
+    const isIdTaken = names.has(id) && submission?.id !== id;
+    const isAlone = submission !== undefined && submission.people.length < 2;
     return {
       id: isIdTaken ? `${id} (earlier)` : id,
       person: { ...person, ...work?.person },
-      aliases: isAlone ? [own.id] : [],
+      aliases: isAlone ? [submission.id] : [],
       work,
     };
   });
@@ -256,8 +259,10 @@ function matchTimes(
   groups: ReadonlyMap<string, StudentWork>,
 ): (row: TimeRow) => RowMatch<StudentEntry> | undefined {
   const keyOf = ({ person }: Pick<TimeRow, 'person'>): string => JSON.stringify(person);
+  /** Returns the match of each of these rows, by its key. */
   const match = (some: readonly NamedPerson[]) =>
     new Map(matchRows(some, entries).map((found, at) => [keyOf(some[at] as NamedPerson), found]));
+  // Rows that name a person in the same way are matched only once.
   const distinct = [...new Map(rows.map((row) => [keyOf(row), row])).values()].map((row) => ({
     id: labelOf(row),
     person: row.person,
@@ -268,12 +273,16 @@ function matchTimes(
   const second = match(distinct.filter((row) => first.get(keyOf(row))?.students.length === 0));
   return (row) => {
     const found = first.get(keyOf(row));
-    const byId = [found, second.get(keyOf(row))].find((one) => one?.students[0] && !one.isByName);
+    const byId = [found, second.get(keyOf(row))].find(isMatchById);
     if (byId !== undefined) return byId;
     const id = labelOf(row);
     const work = groups.get(id);
     return work === undefined ? found : { students: [{ id, person: {}, work }], isByName: false };
   };
+}
+
+function isMatchById(match: RowMatch<StudentEntry> | undefined): boolean {
+  return match !== undefined && match.students.length > 0 && !match.isByName;
 }
 
 /**

@@ -64,8 +64,10 @@ export function warnOfOpenBudget(
     if (open !== undefined) warn(`lab ${open.id} is not graded yet`);
     const withoutResults = budgetLabs.filter((id) => labs.every((one) => one.id !== id));
     for (const other of withoutResults.filter(competes)) {
-      const text = policy.due?.[other];
-      const isEarlier = text === undefined ? other < lab : deadlineOf(text)(0) <= due.deadline(0);
+      const otherDue = policy.due?.[other];
+      // Without a due date, the order of the ids decides.
+      const isEarlier =
+        otherDue === undefined ? other < lab : deadlineOf(otherDue)(0) <= due.deadline(0);
       if (isEarlier || isExtraCredit) warn(`lab ${other} has no results in this command`);
     }
   }

@@ -34,6 +34,7 @@ export function placeStudents(
   remarks: Remarks,
 ): RowPlacement {
   // Rows with the same name and a shared id are repeats. They take no part in the matching.
+  // `firsts` maps the person of each repeat to that of the first row.
   const firsts = repeatedIn(list.students.map(({ person }) => person));
   const repeats = grouped(list.students, ({ person }) => [firsts.get(person)]);
   const rows = list.students.filter(({ person }) => !firsts.has(person));
@@ -50,6 +51,8 @@ export function placeStudents(
       first && others.every(({ row }) => isSamePerson(row.person, first.row.person));
     return isCertain ? { ...first, student, others: others.map(({ row }) => row) } : [];
   });
+
+  // The students without a row, and the people in the export who have their names.
   const placed = new Set(certain.map(({ student }) => student));
   const unplaced = all.filter((student) => !placed.has(student));
   const index = new PeopleIndex(rows.map(({ person }) => person));
@@ -58,6 +61,7 @@ export function placeStudents(
       .filter(({ labs }) => !isAbsent(labs))
       .flatMap(({ id, person: { name = id } }) => namesakesOf(name, index.near({ name }))),
   );
+
   for (const { row, students } of matches) {
     const { file } = list.layout;
     const item = [`${row.row.line} (${students.map(({ id }) => printable(id)).join(' and ')})`];
@@ -70,13 +74,15 @@ export function placeStudents(
     .filter(({ isByName }) => isByName)
     .map(({ student }) => printable(student.id));
   remarks.warn(`these students match a row of ${list.layout.file} by name only`, byName);
-  const others = new Map(certain.map((one) => [one.row, one.others]));
-  const further = new Set([...others.values()].flat());
+
+  // The further rows that have matched a placed student are repeats too.
+  const furtherRowsOf = new Map(certain.map((one) => [one.row, one.others]));
+  const further = new Set([...furtherRowsOf.values()].flat());
   return {
     students: new Map(certain.map(({ row, student }) => [row, student])),
     unplaced,
     doubtful: new Set(rows.filter(({ person }) => namesakes.has(person))),
-    repeats: (row) => [...repeats(row.person), ...(others.get(row) ?? [])],
+    repeats: (row) => [...repeats(row.person), ...(furtherRowsOf.get(row) ?? [])],
     rows: rows.filter((row) => !further.has(row)),
   };
 }

@@ -51,10 +51,11 @@ const CANVAS: Platform = {
   notPoints: /(Current|Final|Override) (Score|Points|Grade)/,
   isSource: isCanvas,
   frame(_, all) {
-    const own = CANVAS_OWN.flatMap(
+    const leading = CANVAS_OWN.flatMap(
       (name) => all.find(({ heading }) => folded(heading) === folded(name)) ?? [],
     );
-    return [folded(own.at(-1)?.heading ?? '') === 'section' ? own : [], []];
+    const hasSection = folded(leading.at(-1)?.heading ?? '') === 'section';
+    return [hasSection ? leading : [], []];
   },
 };
 
@@ -71,13 +72,16 @@ const CANVAS_OWN = [
   'Section',
 ];
 
+/** The end of a heading of Brightspace without points: ` Points Grade`, or ` Points Grade <Numeric>`. */
+const ENDING_WITHOUT_POINTS = ' Points Grade(?: <[^<>:]*>)?$';
+
+/** The end of a heading of Brightspace with points, which follow the first colon: ` <Numeric MaxPoints:20>`. */
+const ENDING_WITH_POINTS = `(?: Points Grade)? <[^<>:]+: ?(?<points>${NUMBER_IN_TEXT})[^<>]*>$`;
+
 /** A heading is like `Raft lab 2A Points Grade <Numeric MaxPoints:20 Weight:10>`. */
 const BRIGHTSPACE: Platform = {
   name: 'brightspace',
-  heading: new RegExp(
-    `^(?<title>.+?)(?: Points Grade(?: <[^<>:]*>)?$|(?: Points Grade)? <[^<>:]+: ?(?<points>${NUMBER_IN_TEXT})[^<>]*>$)`,
-    's',
-  ),
+  heading: new RegExp(`^(?<title>.+?)(?:${ENDING_WITHOUT_POINTS}|${ENDING_WITH_POINTS})`, 's'),
   notPoints: / (Weighted Grade|Scheme Symbol|Grade Symbol|Text Grade) </,
   isSource: (all) =>
     all.some(isLineEnd) || all.some(({ heading }) => / Points Grade\b/.test(heading)),
@@ -86,18 +90,18 @@ const BRIGHTSPACE: Platform = {
 
 /** True for the last column of Brightspace's files, which its import demands. */
 function isLineEnd({ heading }: ListColumn): boolean {
-  return /^(End-of-Line Indicator|Indica.*(fin|final) de li.*)$/i.test(
-    heading.normalize('NFD').replace(/\p{M}/gu, ''),
-  );
+  const withoutAccents = heading.normalize('NFD').replace(/\p{M}/gu, '');
+  // The second form covers translations such as `Indicateur de fin de ligne`.
+  return /^(End-of-Line Indicator|Indica.*(fin|final) de li.*)$/i.test(withoutAccents);
 }
+
+/** The points in a heading of Blackboard, which directly follow the colon: `[Total Pts: 20 Score]`. */
+const BRACKETS_WITH_POINTS = String.raw`\[[^[\]:]+:\s?(?<points>${NUMBER_IN_TEXT})[^[\]]*\]`;
 
 /** A heading is like `Raft lab 2A [Total Pts: 20 Score] |98765`. A calculated column has `up to` before its points. */
 const BLACKBOARD: Platform = {
   name: 'blackboard',
-  heading: new RegExp(
-    String.raw`^(?<title>.+?) ?\[[^[\]:]+:\s?(?<points>${NUMBER_IN_TEXT})[^[\]]*\](?: ?\|(?<id>\d+))?$`,
-    's',
-  ),
+  heading: new RegExp(String.raw`^(?<title>.+?) ?${BRACKETS_WITH_POINTS}(?: ?\|(?<id>\d+))?$`, 's'),
   notPoints: /\d (Percentage|Porcentaje|Pourcentage|Prozent\w*|Letter|Text|Complete\/Incomplete)\]/,
   isSource: (all) => all.some(({ heading }) => /\[Total Pts:|\] ?\|\d+$/.test(heading)),
   frame: (list, all) => [columnsFor(PERSON, list, all), []],
@@ -109,19 +113,18 @@ const MOODLE: Platform = {
   heading: /^(?:[^:]+: ?)?(?<title>.+) \([^()\d]+\)$/s,
   notPoints:
     /\((Percentage|Prozent\w*|Pourcentage|Porcentaje|Letter|Note|Lettre|Letra|Feedback|Retroalimentación)\)$|^Course total/,
+  // The sign is a known word for points, or the time of the export in the last column.
   isSource: (all) =>
     all.some(({ heading }) => /\((Real|Punkte|Brut)\)$/.test(heading)) ||
     all.slice(-1).some(hasSeconds),
   frame(list, all) {
     const people = columnsFor(PERSON, list, all);
     const others = all.filter((column) => !people.includes(column));
-    const guard =
-      others.find(({ heading }) => folded(heading) === folded(MOODLE_GUARD)) ??
-      // In another language, the column is known by its cells. A phone number can look like such a time, so only the
-      // columns after the last grade count.
-      others
-        .slice(others.findLastIndex(({ heading }) => heading.endsWith(')')) + 1)
-        .find(hasSeconds);
+    const byHeading = others.find(({ heading }) => folded(heading) === folded(MOODLE_GUARD));
+    // In another language, the column is known by its cells. A phone number can look like such a time, so only the
+    // columns after the last grade count.
+    const lastGrade = others.findLastIndex(({ heading }) => heading.endsWith(')'));
+    const guard = byHeading ?? others.slice(lastGrade + 1).find(hasSeconds);
     return [people, guard === undefined ? [] : [guard]];
   },
 };
@@ -131,6 +134,7 @@ export const MOODLE_GUARD = 'Last downloaded from this course';
 
 /** True for a column of times in seconds since 1970. */
 function hasSeconds({ values }: ListColumn): boolean {
+  // Ten digits that begin with 1 or 2 are a time between 2001 and 2065.
   const isTime = (value: string): boolean => /^[12]\d{9}$/.test(`${numbersIn(value)}`);
   return values.length > 0 && values.every(isTime);
 }
@@ -157,6 +161,7 @@ export function platformOf({ layout }: ClassList, named: string | undefined): Pl
   const { file, head, body } = layout;
   const all = columnsOf(layout);
   const source = PLATFORMS.find((one) => one.isSource(all));
+  // The user can name the platform of an unrecognized export, except Canvas, which is known by its headings alone.
   const platform = source ?? PLATFORMS.find((one) => one !== CANVAS && one.name === named);
   if (
     source === undefined &&
@@ -181,14 +186,14 @@ export function platformOf({ layout }: ClassList, named: string | undefined): Pl
 /** Returns the columns that can take points. */
 export function gradeColumnsOf(list: ClassList, platform: Platform): readonly GradeColumn[] {
   const all = columnsOf(list.layout);
-  const own = platform.frame(list, all).flat();
+  const frameColumns = platform.frame(list, all).flat();
   const possible = list.layout.notes.find(isPointsRow);
   const mark = decimalMarkOfExport(list);
   return all.flatMap((column) => {
     const { title, id = null, points } = platform.heading.exec(column.heading)?.groups ?? {};
     const stated = points ?? possible?.cells[column.at] ?? '';
     const isReadOnly = /read\s+only/.test(stated) || platform.notPoints.test(column.heading);
-    if (title === undefined || isReadOnly || own.includes(column)) return [];
+    if (title === undefined || isReadOnly || frameColumns.includes(column)) return [];
     const values = points === undefined ? numbersIn(stated, mark) : pointsInHeading(points, mark);
     return { ...column, title, id, points: { text: stated, values } };
   });
@@ -212,5 +217,7 @@ export function decimalMarkOfExport({ layout }: ClassList): DecimalMark | null {
  */
 function pointsInHeading(text: string, mark: DecimalMark | null): readonly number[] {
   const isWhole = text.endsWith('0') && (mark === null || !text.includes(mark));
-  return numbersIn(text).slice(0, isWhole ? 1 : 2);
+  // Of two readings, the whole number is the larger, and comes first.
+  const values = numbersIn(text);
+  return isWhole ? values.slice(0, 1) : values;
 }

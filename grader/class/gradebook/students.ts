@@ -75,12 +75,9 @@ export function studentsOf(gradings: readonly GradedClass[], remarks: Remarks): 
           `the submission "${printable(work.submission.id)}" in ${work.grading.path} has the ids of ${found.map(({ id }) => printable(id)).join(' and ')}; correct the class list, and run \`npx raft-lab class regrade\` with it`,
         );
       }
+      // The work joins a student only if it matches nobody else, and no id contradicts the match.
       const known = found.length === 1 ? found.find((one) => !areTwoPeople(one, work)) : undefined;
-      // A new student needs an id that nobody has yet.
-      let id = work.id || nameOf(work);
-      if (students.has(id)) id = nameOf(work);
-      while (students.has(id)) id += ` (${work.submission.id})`;
-      const student = known ?? { id, person: {}, works: [] };
+      const student = known ?? { id: unusedId(work, students), person: {}, works: [] };
       students.set(student.id, student);
       student.person = { ...work.person, ...student.person };
       student.works.push(work);
@@ -91,6 +88,14 @@ export function studentsOf(gradings: readonly GradedClass[], remarks: Remarks): 
   }
   remarks.warn('these are the same student by name only', byName);
   return [...students.values()];
+}
+
+/** Returns an id for a new student that nobody has yet. The name of the submission is the first choice. */
+function unusedId(work: NamedWork, students: ReadonlyMap<string, Student>): string {
+  let id = work.id || nameOf(work);
+  if (students.has(id)) id = nameOf(work);
+  while (students.has(id)) id += ` (${work.submission.id})`;
+  return id;
 }
 
 /**
@@ -130,14 +135,20 @@ export function isMissing({ submission }: StudentWork): boolean {
 
 /** Returns a work, and a copy of it for each other attempt that was graded. */
 export function attemptsOf(work: StudentWork): readonly StudentWork[] {
-  const others = ('results' in work.submission && work.submission.otherAttempts) || [];
+  if (!('results' in work.submission)) return [work];
+  const others = work.submission.otherAttempts ?? [];
   return [work, ...others.map((submission) => ({ ...work, submission }))];
 }
 
 /** The path of a file in the folder of a graded submission. */
-export function fileOf({ grading, submission }: StudentWork, name: string): string {
+export function fileOf(work: StudentWork, name: string): string {
+  return `${folderOf(work)}${name}`;
+}
+
+/** The path of the folder of a graded submission. It ends with a slash. */
+export function folderOf({ grading, submission }: StudentWork): string {
   const folder = ('folder' in submission && submission.folder) || submission.id;
-  return `${grading.path.replace(/[\\/]$/, '')}/submissions/${folder}/${name}`;
+  return `${grading.path.replace(/[\\/]$/, '')}/submissions/${folder}/`;
 }
 
 type NamedWork = StudentWork & NamedPerson;
@@ -169,10 +180,8 @@ export function nameOf({ person, submission }: StudentWork): string {
 function refuseSecondSubmission(works: readonly NamedWork[]): void {
   const withId = grouped(works, ({ person }) => idKeysOf(person));
   for (const { person } of works) {
-    const [first, second] =
-      idKeysOf(person)
-        .map(withId)
-        .find(({ length }) => length > 1) ?? [];
+    const worksPerId = idKeysOf(person).map(withId);
+    const [first, second] = worksPerId.find((sharing) => sharing.length > 1) ?? [];
     if (first === undefined || second === undefined) continue;
     throw new ClassError(
       `the submissions "${printable(first.submission.id)}" and "${printable(second.submission.id)}" belong to the same student; remove one, and run \`npx raft-lab class regrade\``,

@@ -83,6 +83,7 @@ export function dueColumns(
 ): readonly WantedColumn[] {
   const all = wanted.map((one) => (one.labs.length === 0 ? { ...one, labs: graded } : one));
   const due = all.filter(({ labs }) => labs.some((lab) => graded.includes(lab)));
+  // If no column has a graded lab, all are checked, so that the error names one of them.
   for (const { column, labs } of due.length === 0 ? all : due) {
     const missing = labs.find((lab) => !graded.includes(lab));
     if (missing === undefined) continue;
@@ -104,7 +105,9 @@ export function warnOfLabsWithoutColumn(
 
 /** True if the name of an assignment has the id of a lab, as in `Raft lab2A`. */
 export function namesLab(title: string, lab: string): boolean {
-  return contains(title.replace(/(?<=lab)(?=\d)/i, ' '), lab);
+  // `lab2A` becomes `lab 2A`, so that the id is a word of its own.
+  const spaced = title.replace(/(?<=lab)(?=\d)/i, ' ');
+  return contains(spaced, lab);
 }
 
 /** True if a name has a word that looks like the id of a lab, such as `2B` or `lab3A`. */
@@ -112,17 +115,23 @@ export function namesAnyLab(title: string): boolean {
   return /(\b|lab)[23][A-Z]\b/i.test(title);
 }
 
+/** A range of labs, such as `2A-2D` or `2A – D`. */
+const LAB_RANGE = /\d[A-Z]\s*[-–]\s*\d?[A-Z]\b/i;
+
+/** Each word that looks like the id of a lab, such as `2A`. */
+const LAB_IDS = /\b\d[A-Z]\b/gi;
+
 /** Finds the one column that has the id of each lab in its name. */
 function columnsByLab({ file, columns, graded }: TargetSource): readonly WantedColumn[] {
   const labsIn = ({ title }: GradeColumn): readonly string[] =>
     graded.filter((lab) => namesLab(title, lab));
   const fitting = columns.filter((column) => labsIn(column).length > 0);
   const labs = fitting.flatMap(labsIn);
+  // The first lab that has no column, or several.
   const unclear = graded.find((lab) => labs.filter((one) => one === lab).length !== 1);
   // A column can need labs that have no results: its name has a range, as in `Labs 2A-2D`, or the id of such a lab.
   const coversMore = (one: GradeColumn): boolean =>
-    /\d[A-Z]\s*[-–]\s*\d?[A-Z]\b/i.test(one.title) ||
-    (one.title.match(/\b\d[A-Z]\b/gi) ?? []).length > labsIn(one).length;
+    LAB_RANGE.test(one.title) || (one.title.match(LAB_IDS) ?? []).length > labsIn(one).length;
   if (unclear === undefined && !fitting.some(coversMore)) {
     return fitting.map((one) => ({ column: one.heading, points: null, labs: labsIn(one) }));
   }
@@ -134,11 +143,11 @@ function columnsByLab({ file, columns, graded }: TargetSource): readonly WantedC
 
 function findColumn(text: string, { file, columns }: TargetSource): GradeColumn {
   const exact = columns.filter(({ heading, id }) => text === heading || text === id);
-  const alike = columns.filter(({ heading, title }) =>
-    [heading, title, heading.replace(/ \([^()]*\)$/, '')].some(
-      (one) => folded(one) === folded(text),
-    ),
-  );
+  const alike = columns.filter(({ heading, title }) => {
+    // `Assignment: Raft (Real)` becomes `Assignment: Raft`.
+    const withoutParentheses = heading.replace(/ \([^()]*\)$/, '');
+    return [heading, title, withoutParentheses].some((name) => folded(name) === folded(text));
+  });
   const [column, other] = exact.length > 0 ? exact : alike;
   if (column === undefined) {
     throw new ClassError(

@@ -22,13 +22,17 @@ interface WorksheetGrade {
   readonly possible: number;
 }
 
+/** Such as `Lab 2A: no submission.` or `Lab 2A: 80 of 100 points, 2 days late.` */
 const LAB_OUTCOME =
   /Lab \w+: (no submission|[\d.]+ of [\d,.]+ points?( of extra credit)?(, \d+ days? late)?)\./;
+
+/** The brackets after the outcome, such as ` [−20 points: …]`. */
 const LOSSES = / \[[−+][\d.,]+ points?: [^\]]*\]/;
 
 /** Matches the sentences that `describeLabs` writes about one lab. */
 const LAB_TEXT = new RegExp(`${LAB_OUTCOME.source}(${LOSSES.source}|${OLD_LOSSES.source})?`, 'g');
 
+/** Such as `[This submission cannot be graded: …]` or `[Lab 2S has an error: …]`. */
 const LOADING_ERROR =
   /\[(This submission|Labs? [\w, ]+?) (cannot be graded|has an error): [^\]]*\]/;
 
@@ -49,11 +53,12 @@ export function replaceComment(
   const gradeText = `Your grade: ${outcomeText(grade)}.`;
   const withoutLabs = old.replace(ERROR_TEXT, '').replace(LAB_TEXT, '');
   const name = [printable(student.id)];
-  const isKitsOwn = withoutLabs !== old && withoutLabs.replace(GRADE_TEXT, '').trim() === '';
+  const hasKitsText = withoutLabs !== old;
+  const isKitsOwn = hasKitsText && withoutLabs.replace(GRADE_TEXT, '').trim() === '';
   if (isKitsOwn || old.trim() === '') return `${labsText} ${gradeText}`;
 
   const hasOldGrade = (old.match(GRADE_TEXT) ?? []).some((text) => text !== gradeText);
-  if (withoutLabs === old) remarks.note('With a comment that stays', name);
+  if (!hasKitsText) remarks.note('With a comment that stays', name);
   else if (hasOldGrade || !old.includes(labsText))
     remarks.warn('these comments state old points, and stay because they say more', name);
   return null;
