@@ -148,8 +148,11 @@ async function bundleGradingCode(root: string): Promise<BundledCode> {
     logLevel: 'silent',
     plugins: [withoutUnhashed(root)],
   });
-  const [{ imports = [], inputs = {} } = {}] = Object.values(metafile.outputs);
-  const names = imports.flatMap(({ path }) => (isBuiltin(path) ? [] : (PACKAGE.exec(path) ?? [])));
+  const [output] = Object.values(metafile.outputs);
+  const { imports = [], inputs = {} } = output ?? {};
+  const names = imports
+    .filter(({ path }) => !isBuiltin(path))
+    .flatMap(({ path }) => PACKAGE.exec(path) ?? []);
   return {
     script: sha256(outputFiles.map(({ text }) => text.replace(PROSE, '')).join('')),
     files: Object.keys(inputs),
@@ -165,9 +168,13 @@ const TEXT = /`(?:[^`\\]|\\.)*`|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/s.source;
  */
 const PROSE = new RegExp(`\\b(?:title|story):(?:${TEXT})|\\bsteps:\\[(?:(?:${TEXT}),?)+\\]`, 'gs');
 
+const SOURCE_FILE = /\.(ts|go|tla)$/;
+/** Matches tests, such as `log.test.ts` and `log_test.go`, and the contract in TypeScript, which the bundle covers. */
+const TEST_OR_CONTRACT = /\.test|_test\.go$|^contract/;
+
 function skeletonChecksums(folder: string): readonly string[] {
   const names = listFolderSync(folder, { recursive: true }).filter(
-    (name) => /\.(ts|go|tla)$/.test(name) && !/\.test|_test\.go$|^contract/.test(name),
+    (name) => SOURCE_FILE.test(name) && !TEST_OR_CONTRACT.test(name),
   );
   // A checksum ignores comments. Go's directives look like comments but change the build, so they lose their slashes.
   const codeOf = (name: string): string =>
@@ -182,13 +189,15 @@ const PACKAGE = /^(?:@[^/]+\/)?[^./][^/]*/;
 function withoutUnhashed(root: string): Plugin {
   // Each call of the plugin takes time. So a filter first selects the imports that contain the last part of such a
   // path, such as `/report/` or `/feedback.ts`.
-  const names = UNHASHED.map((path) => path.replace(/^.*\/(?=.)/, '/').replace('.', '\\.'));
+  const lastParts = UNHASHED.map((path) => path.replace(/^.*\/(?=.)/, '/'));
+  const filter = new RegExp(lastParts.map((part) => part.replace('.', '\\.')).join('|'));
   return {
     name: 'unhashed',
     setup(building) {
-      building.onResolve({ filter: new RegExp(names.join('|')) }, ({ path, resolveDir }) => {
+      building.onResolve({ filter }, ({ path, resolveDir }) => {
         const file = relative(root, join(resolveDir, path)).replaceAll(sep, '/');
         if (!UNHASHED.some((unhashed) => file.startsWith(unhashed))) return null;
+        // All these imports get the same placeholder as their path, so the real paths do not change the hash.
         return { path: '.', external: true, sideEffects: false };
       });
     },

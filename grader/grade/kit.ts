@@ -24,13 +24,12 @@ export const KIT_FILE = 'kit.json';
 /** @throws InstallationError if a part of the kit is missing or damaged. */
 export async function thisKit(): Promise<Kit> {
   const built = new URL(KIT_FILE, import.meta.url);
-  const { version, hash } = await (existsSync(built) ? jsonOf(built) : ofSources()).catch(
-    damaged(`${KIT_FILE} or a source file of the kit`),
-  );
+  const reading = existsSync(built) ? jsonOf(built) : computeFromSources();
+  const { version, hash } = await reading.catch(damaged(`${KIT_FILE} or a source file of the kit`));
   return { version, hash, node: process.version };
 }
 
-async function ofSources(): Promise<Omit<Kit, 'node'>> {
+async function computeFromSources(): Promise<Omit<Kit, 'node'>> {
   const [{ version }, code, ...specification] = await Promise.all([
     jsonOf(join(ROOT, 'package.json')),
     gradingCode(ROOT, process.env['RAFT_LAB_BUILT']),

@@ -15,13 +15,13 @@ export async function readModule(folder: string, name: string): Promise<StudentM
   const path = await realpath(join(root, name)).catch(() => null);
   if (path === null)
     return new SubmissionError(`there is no ${name}. It belongs beside your Raft.`);
-  // A syntax error quotes the text.
+  // A syntax error quotes the text, so a link could reveal any file of the machine.
   if (!isInside(root, path)) {
     return new SubmissionError('this is a link to a file outside its folder.', name, 'forbidden');
   }
-  const bytes = await readLimited(path);
-  if (typeof bytes === 'string') return new SubmissionError(bytes, name);
-  const text = decodedText(bytes);
+  const bytesOrProblem = await readLimited(path);
+  if (typeof bytesOrProblem === 'string') return new SubmissionError(bytesOrProblem, name);
+  const text = decodedText(bytesOrProblem);
   return text === null || text.includes('\0')
     ? new SubmissionError('this is not text in UTF-8. Save the file as UTF-8.', name)
     : text.replace(/\r\n?/g, '\n');

@@ -68,6 +68,7 @@ let program: Promise<string> | null = null;
 /** Starts its process for the first exercise, and keeps it for other versions of the module. */
 export class ModuleJudge {
   readonly #options: ModuleJudgeOptions;
+  /** Runs one exercise at a time. The queue needs no worker, because this class keeps the process itself. */
   readonly #queue = new WorkQueue({ size: 1, open: () => null });
   /** The text that was judged last, and its exercises that had to be killed. */
   #killed = { text: '', results: new Map<string, RunResult>() };
@@ -118,14 +119,16 @@ export class ModuleJudge {
     const run = { scenario: scenario.id, seed };
     // A killed exercise is not tried again on the same text. After three kills, the others are left out too, unless a
     // user asks for a report.
+    const earlierKill = results.get(scenario.id);
+    if (earlierKill !== undefined) return descriptionOf(earlierKill);
     const killAtLimit = [...results.values()].at(KILLS_MAX - 1);
-    const known =
-      results.get(scenario.id) ?? (killAtLimit && !record ? notPlayed(run, killAtLimit) : null);
-    if (known !== null) return descriptionOf(known);
+    if (killAtLimit !== undefined && !record) return descriptionOf(notPlayed(run, killAtLimit));
+
     const first = await this.#ask(request);
     const isFinal = first.kind !== 'ended' || !isWorthAnotherTry(first);
     const answer = isFinal ? first : await this.#ask(request);
     if (answer.kind !== 'ended') return answer;
+
     if (answer.why !== 'unstarted') await this.#checkMachine(request);
     const result = resultWithoutRun(
       run,
@@ -164,6 +167,7 @@ export class ModuleJudge {
     // The judge replies like a worker to a job `describe`, so the same code validates the reply.
     const job = { kind: 'describe', scenario: scenario.id, seed, traceUpTo: 0 } as const;
     this.#child ??= await this.#start();
+    // `close` may have been called while the process was starting.
     if (this.#isClosed) this.#child.kill();
     const answer = await this.#child.ask<RunDescription | ProcessEnd>(
       request,
@@ -204,6 +208,7 @@ export class ModuleJudge {
     program ??= buildProgram(MODULE_WORKER);
     const first: Omit<JudgeStart, 'token'> = {
       source: await readableJudgeSource(),
+      // The promise turns an exception of `findParser` into a rejection, for `catch`.
       parser: await Promise.resolve().then(findParser).catch(damaged('the parser of TLA+')),
     };
     return new WatchedProcess({

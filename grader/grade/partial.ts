@@ -31,7 +31,8 @@ export function partialGrade(grading: {
     ),
   );
   const { firstSeed, salt } = seedChoice;
-  return gradeAll(submission, salt === undefined ? firstSeed : null, graded, process.version);
+  const firstSeedUnlessSalted = salt === undefined ? firstSeed : null;
+  return gradeAll(submission, firstSeedUnlessSalted, graded, process.version);
 }
 
 function unplayed(scenario: Scenario, seedChoice: SeedChoice): ScenarioGrade {

@@ -81,6 +81,7 @@ export class Reader {
     if (last.kind === 'done') return last.output;
     if (last.why === 'gone') checkUserLimits(OF_A_PROCESS);
     if (last.why !== 'unstarted') throw new ReaderEnded(explainEnd(last, this.#processorMs));
+    // A reader cannot start without the compiler. If that is the cause, this call throws an error that says so.
     await checkCompiler();
     throw cannotStart('the reader', this.#options.program, last.text);
   }
@@ -118,18 +119,13 @@ export class Reader {
         const { text, where, verdict } = answer.error;
         throw new SubmissionError(text, where, verdict);
       }
-      if (answer.kind === 'fault') {
-        // The text shows whether the machine has denied the reader something, such as memory. Otherwise it is a bug.
-        const denial = denialIn(answer.text);
-        throw denial === undefined
-          ? new Error(answer.text)
-          : machineError(`the reader reports "${denial}"`);
-      }
+      if (answer.kind === 'fault') throw errorOfFault(answer.text);
       const output = answer.kind === 'done' ? task.check(answer.output) : null;
       if (output !== null) return { kind: 'done', output };
       this.close();
       return answer.kind === 'ended' ? answer : FOREIGN;
     } catch (error) {
+      // A reader that has only refused the submission can do further tasks.
       if (!(error instanceof SubmissionError)) this.close();
       throw error;
     }
@@ -139,7 +135,7 @@ export class Reader {
     const { program, sandbox, reads } = this.#options;
     return new WatchedProcess({
       launch: launch(atLeast(sandbox, 'process') ? sandbox : 'process', {
-        program: program,
+        program,
         memoryMb: HEAP_MB,
         reads,
         starts: { program: installedPath(), variable: COMPILER_VARIABLE },
@@ -160,6 +156,12 @@ interface Done<Output> {
 
 /** A reader whose output fails its check. */
 const FOREIGN: ProcessEnd = { kind: 'ended', why: 'foreign', text: '', code: null };
+
+/** Blames the machine if the text shows that it has denied the reader something, such as memory. Else it is a bug. */
+function errorOfFault(text: string): Error {
+  const denial = denialIn(text);
+  return denial === undefined ? new Error(text) : machineError(`the reader reports "${denial}"`);
+}
 
 async function refuse(): Promise<never> {
   throw new Error('this task needs no files');

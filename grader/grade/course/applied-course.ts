@@ -15,12 +15,16 @@ import { pointsOf, type Rescoring } from './rescoring.ts';
 
 /** The points of a whole lab with the weight 1. */
 const LAB_POINTS = 100;
+/** The maximum number of scenarios that an error message lists. */
+const LISTED_MAX = 5;
 
 /**
  * True if a grade covers the whole lab. A grading with `--scenario` lacks scenarios on purpose, and has fewer points.
  */
 export function isWholeLab({ points, weight = 1 }: LabGrade): boolean {
-  return points >= Math.round(10 * LAB_POINTS * weight) / 10;
+  // Points are rounded to tenths.
+  const wholeLabPoints = Math.round(10 * LAB_POINTS * weight) / 10;
+  return points >= wholeLabPoints;
 }
 
 export class AppliedCourse {
@@ -93,9 +97,10 @@ export class AppliedCourse {
     if (missing.length === 0) return;
     const hasSomeResult = missing.length < counting.length;
     if (!isWholeLab(stored) && hasSomeResult) return;
-    const named = missing.length > 5 ? [...missing.slice(0, 5), 'and others'] : missing;
+    const listed = missing.slice(0, LISTED_MAX);
+    if (missing.length > LISTED_MAX) listed.push('and others');
     throw new CourseError(
-      `${where} has no result for ${named.join(', ')}, which ${this.course.file} counts. Grade again with this course, or drop what was not run.`,
+      `${where} has no result for ${listed.join(', ')}, which ${this.course.file} counts. Grade again with this course, or drop what was not run.`,
     );
   }
 }

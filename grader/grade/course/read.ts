@@ -44,7 +44,7 @@ export function parseCourse(content: FileContent, file: string, known: readonly 
   const defaultLabs = known.filter(({ isOptional }) => !isOptional).map(({ id }) => id);
   const labs = parseLabs(source, written.labs ?? defaultLabs, ids);
   const counting = labs.map(({ id }) => id);
-  const list = written.corrections?.replaceAll('\\', '/');
+  const corrections = written.corrections?.replaceAll('\\', '/');
   return {
     file,
     labs,
@@ -52,7 +52,9 @@ export function parseCourse(content: FileContent, file: string, known: readonly 
     safetyCap: written.safetyCap ?? null,
     late: parseLatePolicy(source, written, counting),
     columns: parseColumns(source, written, counting),
-    ...(list && { corrections: isAbsolute(list) ? list : join(dirname(file), list) }),
+    ...(corrections && {
+      corrections: isAbsolute(corrections) ? corrections : join(dirname(file), corrections),
+    }),
     warnings: source.warnings,
   };
 }
@@ -71,12 +73,15 @@ function parseLabs(
     ([key, lab]): Written => [typeof lab === 'string' ? lab : key, ['labs', key]],
   );
   const ids = parseLabIds(source, named, known);
-  const labs = entries.map(([key, lab], at) => ({
-    id: ids[at] ?? key,
-    ...parseLab(source, ['labs', key], typeof lab === 'string' ? {} : (lab ?? {})),
-  }));
+  const labs = entries.map(([key, lab], at) => {
+    const hasSettings = typeof lab !== 'string' && lab !== null;
+    return { id: ids[at] ?? key, ...parseLab(source, ['labs', key], hasSettings ? lab : {}) };
+  });
   return labs.sort((one, other) => known.indexOf(one.id) - known.indexOf(other.id));
 }
+
+/** Matches a sequence of spaces, line breaks and other control characters. */
+const BLANKS = /[\s\p{Cc}]+/gu;
 
 function parseLab(source: CourseSource, path: KeyPath, lab: WrittenLab): Omit<CourseLab, 'id'> {
   const weights = Object.entries(lab.weights ?? {});
@@ -84,7 +89,7 @@ function parseLab(source: CourseSource, path: KeyPath, lab: WrittenLab): Omit<Co
   const named = [...weights.map(([id]): Written => [id, [...path, 'weights', id]]), ...drop];
   refuseDuplicates(source, named, 'Give a scenario one weight, or drop it.');
   return {
-    title: lab.title?.trim().replace(/[\s\p{Cc}]+/gu, ' ') ?? null,
+    title: lab.title?.trim().replace(BLANKS, ' ') ?? null,
     weight: lab.weight ?? 1,
     due: lab.due === undefined ? null : parseDueDate(source, [lab.due, [...path, 'due']]),
     weights: Object.fromEntries(weights),
@@ -99,7 +104,10 @@ function parseLab(source: CourseSource, path: KeyPath, lab: WrittenLab): Omit<Co
   };
 }
 
-/** Matches a day, a time of day, its seconds, and a zone: `Z`, `UTC`, or the hours and minutes of an offset. */
+/**
+ * Matches a time such as `2026-11-30 23:59` or `2026-11-30T23:59:00+01:00`. The groups are the day, the time of day,
+ * its seconds, `Z` or `UTC`, and the hours and the minutes of an offset. All but the day are optional.
+ */
 const TIME =
   /^(\d{4}-\d\d-\d\d)(?:[T ]+(\d\d:\d\d)(:\d\d)?(?:\.0+)?)? *(?:(Z|UTC)|([+-]\d\d)(?::?(\d\d))?)?$/i;
 
@@ -108,22 +116,30 @@ function parseDueDate(source: CourseSource, [text, path]: Written): string {
   const advice = 'Write it like 2026-11-30 23:59 Europe/Berlin or 2026-11-30T23:59:00+01:00';
   const refuse = (cause: string): never =>
     source.refuse(path, `the due date "${text}" ${cause}. ${advice}`);
-  const { time: written, name } = splitZone(text);
+
+  const { time: written, name: zoneName } = splitZone(text);
   const [, day, clock, seconds = ':00', utc, hours, minutes = '00'] =
     TIME.exec(written) ?? refuse('is in another notation');
-  const hasZone = (utc ?? hours ?? name) !== undefined;
+  const hasZone = (utc ?? hours ?? zoneName) !== undefined;
   if (clock === undefined) refuse(`has no time of day${hasZone ? '' : ' and no time zone'}`);
   if (!hasZone) refuse('has no time zone');
+
   const local = `${day}T${clock}${seconds}`;
-  const offset = hours === undefined ? utc && 'Z' : `${hours}:${minutes}`;
+  // The offset is `undefined` if the date has only the name of a zone.
+  const utcOffset = utc === undefined ? undefined : 'Z';
+  const offset = hours === undefined ? utcOffset : `${hours}:${minutes}`;
   const time = Date.parse(`${local}${offset ?? 'Z'}`);
   // `Date` moves February 30 into March.
   if (Number.isNaN(time) || !new Date(`${day}`).toJSON().startsWith(`${day}`)) {
     refuse('does not exist');
   }
-  if (name === undefined) return `${local}${offset}`;
-  const problem = dueProblem(name, Date.parse(`${local}Z`), offset ? time : undefined);
-  return problem === null ? `${local}${offset ?? ''} ${name}` : refuse(problem);
+  if (zoneName === undefined) return `${local}${offset}`;
+
+  // In a named zone, the date must mean exactly one instant, and agree with its own offset if it has one.
+  const statedTime = offset === undefined ? undefined : time;
+  const problem = dueProblem(zoneName, Date.parse(`${local}Z`), statedTime);
+  if (problem !== null) refuse(problem);
+  return `${local}${offset ?? ''} ${zoneName}`;
 }
 
 function parseLanguages(source: CourseSource, written: WrittenCourse): readonly SkeletonLanguage[] {

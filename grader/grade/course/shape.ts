@@ -78,15 +78,24 @@ export function checkShape(source: CourseSource): WrittenCourse {
   // A misspelled key gives two errors: one key is unknown, and one is missing. The first is the more helpful.
   const error = errors.find(({ keyword }) => keyword === 'additionalProperties') ?? errors[0];
   if (error === undefined) throw new Error('a course file was refused without a cause');
+  return refuseShape(source, error);
+}
+
+/** Throws a `CourseError` that puts an error of Ajv into words. */
+function refuseShape(source: CourseSource, error: ErrorObject): never {
   // Ajv gives the place as a JSON Pointer, such as `/labs/2A/weight`, in which `~1` and `~0` are escapes.
   const keys = error.instancePath.split('/').slice(1);
   const path = keys.map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'));
-  const { additionalProperty: unknown } = error.params;
-  if (unknown !== undefined) source.refuse([...path, unknown], describeUnknownKey(unknown, error));
+  const { additionalProperty: unknownKey } = error.params;
+  if (unknownKey !== undefined) {
+    source.refuse([...path, unknownKey], describeUnknownKey(unknownKey, error));
+  }
   const [top, key = ''] = path;
+  // A setting such as `weight` stands in the place of a lab's id.
   if (top === 'labs' && path.length === 2 && isKey(key)) {
     source.refuse(path, `"${key}" is not a lab. Check its indentation.`);
   }
+  // `labs` is a list, and one of its items is more than an id.
   if (top === 'labs' && error.schemaPath.endsWith('labs/items/type')) {
     source.refuse(path, `"labs" must be ${TYPES['object']}, such as "2A:", without dashes.`);
   }
@@ -94,6 +103,9 @@ export function checkShape(source: CourseSource): WrittenCourse {
   const name = path.findLast((key) => !/^\d+$/.test(key));
   return source.refuse(path, `"${name}" ${describeError(error)}.`);
 }
+
+/** Matches a number that may be meant as thousands, such as `1.000` or `10.080`. */
+const LIKE_THOUSANDS = /^[1-9]\d?\.\d\d0$/;
 
 /**
  * Warns of a number such as `1.000`. In some countries it means a thousand, but YAML reads it as 1. Only `points` and
@@ -103,12 +115,12 @@ function warnOfThousands(source: CourseSource, value: unknown, path: KeyPath): v
   if (typeof value === 'object') {
     for (const [key, one] of Object.entries(value ?? {}))
       warnOfThousands(source, one, [...path, key]);
-  } else if (
-    /^(points|graceMinutes)$/.test(`${path.at(-1)}`) &&
-    /^[1-9]\d?\.\d\d0$/.test(`${value}`)
-  ) {
-    const other = `${value}`.replace('.', '');
-    source.warn(path, `"${value}" counts as ${Number(value)}. If you mean ${other}, write that.`);
+    return;
+  }
+  const canBeLarge = path.at(-1) === 'points' || path.at(-1) === 'graceMinutes';
+  if (canBeLarge && LIKE_THOUSANDS.test(`${value}`)) {
+    const meant = `${value}`.replace('.', '');
+    source.warn(path, `"${value}" counts as ${Number(value)}. If you mean ${meant}, write that.`);
   }
 }
 
@@ -118,7 +130,7 @@ function describeUnknownKey(key: string, { parentSchema }: ErrorObject): string 
   return `the key "${key}" is unknown here.${advice} Keys: ${known.join(', ')}.`;
 }
 
-/** True if the schema has this key at any level. */
+/** True if the schema has this key at any level. There, the definition of a key begins with its description. */
 function isKey(key: string): boolean {
   return JSON.stringify(schema).includes(`"${key}":{"description"`);
 }
@@ -128,8 +140,11 @@ function describeError({ keyword, params, data, message }: ErrorObject): string 
   const found = typeof data === 'object' ? '' : `, not "${data}"`;
   const { type, limit, missingProperty } = params;
   switch (keyword) {
-    case 'type':
-      return `must be ${TYPES[[type].flat()[0]]}${found}`;
+    case 'type': {
+      // The schema can allow several types. The message names the first.
+      const [firstType] = [type].flat();
+      return `must be ${TYPES[firstType]}${found}`;
+    }
     case 'required':
       return `needs the key "${missingProperty}"`;
     case 'minimum':

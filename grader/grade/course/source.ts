@@ -64,14 +64,16 @@ export class CourseSource {
    */
   placeOf(path: KeyPath): string {
     let node: unknown = this.#document.contents;
-    let found = node;
+    let nearest = node;
     for (const key of path) {
       const pairs = isMap(node) ? node.items : [];
       const pair = pairs.find((one) => isScalar(one.key) && one.key.value === key);
       node = isSeq(node) ? node.items[Number(key)] : pair?.value;
-      found = pair?.key ?? node ?? found;
+      // In a map, the line of the key counts. An item of a list has no key.
+      nearest = pair?.key ?? node ?? nearest;
     }
-    return this.#placeAt(isNode(found) ? (found.range?.[0] ?? 0) : 0);
+    const offset = isNode(nearest) ? nearest.range?.[0] : undefined;
+    return this.#placeAt(offset ?? 0);
   }
 
   warn(path: KeyPath, doubt: string): void {
@@ -102,6 +104,7 @@ export class CourseSource {
     });
   }
 
+  /** Returns the content as plain objects. YAML's three ways to write "no value" all become the empty string. */
   #plainData(): unknown {
     const orEmpty = (_: string, value: unknown): unknown =>
       value === null || value === 'null' || value === '~' ? '' : value;

@@ -7,6 +7,7 @@
 
 export const DAY_MS = 24 * 60 * 60_000;
 
+/** Matches the name of a zone at the end of a text, as in `23:59 Europe/Berlin` or `23:59+01:00[Europe/Berlin]`. */
 const NAME_AT_END = /[\s[(]([a-z]+(?:\/[a-z][\w+-]*){1,2})[\])]?$/i;
 
 /** Splits the name of a zone from the end of a time. The name can stand in brackets, as in RFC 9557. */
@@ -23,6 +24,7 @@ export function offsetIn(name: string, time: number): string | null {
     const options = { timeZone: name, timeZoneName: 'longOffset' } as const;
     const format = formats.get(name) ?? new Intl.DateTimeFormat('en', options);
     formats.set(name, format);
+    // The text is like `11/30/2026, GMT+01:00`. For UTC, it can end with a bare `GMT`.
     return /[+-]\d\d:\d\d/.exec(format.format(time))?.[0] ?? '+00:00';
   } catch (error) {
     if (error instanceof RangeError) return null;
@@ -32,7 +34,9 @@ export function offsetIn(name: string, time: number): string | null {
 
 /** Returns the clock of a zone at a time. */
 export function clockIn(name: string, time: number): number {
-  return time - Date.parse(`1970-01-01T00:00${offsetIn(name, time)}`);
+  // Midnight at the offset +01:00 is one hour before the time 0, so parsing it gives the negative offset.
+  const offsetMs = -Date.parse(`1970-01-01T00:00${offsetIn(name, time)}`);
+  return time + offsetMs;
 }
 
 /**

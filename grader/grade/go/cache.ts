@@ -25,6 +25,9 @@ export async function makeCache(cache: string): Promise<void> {
 /** The files of compiled packages, by their import paths. */
 export type CachedPackages = ReadonlyMap<string, string>;
 
+/** Matches a line such as `packagefile fmt=/cache/3f/<SHA-256>-d`. The groups are the import path and the file. */
+const CACHED_PACKAGE = /^packagefile ([^=\s]+)=(.*[/\\][\da-f]{64}-d)$/gm;
+
 /**
  * Checks each cached package that a build uses, and returns them. The name of such a file is the SHA-256 of its
  * content.
@@ -33,11 +36,12 @@ export type CachedPackages = ReadonlyMap<string, string>;
  * @throws {@link MachineError} if one of them is damaged.
  */
 export async function checkPackages(commands: string): Promise<CachedPackages> {
-  const lines = commands.matchAll(/^packagefile ([^=\s]+)=(.*[/\\][\da-f]{64}-d)$/gm);
+  const lines = commands.matchAll(CACHED_PACKAGE);
   const packages = new Map(Array.from(lines, ([, name = '', path = '']) => [name, path]));
   for (const path of packages.values()) {
     const content = await readFile(path);
-    if (path.endsWith(`${createHash('sha256').update(content).digest('hex')}-d`)) continue;
+    const hash = createHash('sha256').update(content).digest('hex');
+    if (path.endsWith(`${hash}-d`)) continue;
     throw new MachineError(
       `Go's build cache has a damaged file, ${path}. Run \`go clean -cache\`.`,
     );

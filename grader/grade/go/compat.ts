@@ -8,10 +8,15 @@ import { goLibrary } from './library.ts';
 export const BROKEN_BY_ADDITIONS =
   /too few values|cannot convert|already declared through|redeclared in this block\s+\S*contract/;
 
+/** Matches the files of the contract that only lab 3 needs. */
+const FILE_OF_LAB_3 = /(service|values)\.go$/;
+/** Matches each whole line that has `Voters` or `case "voters"`. */
+const LINE_ABOUT_VOTERS = /^.*(\bVoters\b|case "voters").*\n/gm;
+
 /** Returns the library without the field `Voters` and without lab 3, so with the declarations of 0.6.0. */
 export function goLibraryWithoutAdditions(): Readonly<Record<string, string>> {
   const files = Object.entries(goLibrary())
-    .filter(([path]) => !/(service|values)\.go$/.test(path))
-    .map(([path, text]) => [path, text.replace(/^.*(\bVoters\b|case "voters").*\n/gm, '')]);
+    .filter(([path]) => !FILE_OF_LAB_3.test(path))
+    .map(([path, text]) => [path, text.replace(LINE_ABOUT_VOTERS, '')]);
   return Object.fromEntries(files);
 }

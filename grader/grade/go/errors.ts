@@ -4,9 +4,15 @@ import { FOR_OTHER_SYSTEM } from './left-out.ts';
 import type { GoFiles } from './probes.ts';
 import { withVersion } from './versions.ts';
 
-/** Finds the errors in the student's files, such as `./log.go:6:2: undefined: x`, with their indented details. */
+/**
+ * Matches an error such as `./log.go:6:2: undefined: x`. The groups are the path without `./`, the line, and the text.
+ * The text includes the following lines that begin with a tab, which have its details.
+ */
+const ERROR_AT_LINE = /^\s*(?:\.[/\\])?(.+?\.go):(\d+)(?::\d+)?: (.*(?:\r?\n\t.*)*)/gm;
+
+/** Finds the errors in the student's files. */
 export function parseProblems(output: string, sources: GoFiles): readonly CompileProblem[] {
-  const found = output.matchAll(/^\s*(?:\.[/\\])?(.+?\.go):(\d+)(?::\d+)?: (.*(?:\r?\n\t.*)*)/gm);
+  const found = output.matchAll(ERROR_AT_LINE);
   return Array.from(found).flatMap(([, path = '', line, text = '']) => {
     const file = path.replaceAll('\\', '/');
     const lineText = sources.get(file)?.split('\n')[Number(line) - 1];
@@ -45,6 +51,6 @@ export function explainFailure(output: string, main: string): string {
 
 /** Returns the first five lines of Go's output, without empty lines and headings such as `# raft`. */
 export function firstLines(output: string): string {
-  const lines = output.split(/\r?\n/).filter((line) => /^[^#]/.test(line));
+  const lines = output.split(/\r?\n/).filter((line) => line !== '' && !line.startsWith('#'));
   return lines.slice(0, 5).join('\n').replaceAll('\t', '    ');
 }

@@ -18,6 +18,7 @@ export const GO_JOINT_FILE = 'with_joint.go';
 
 /** Returns the files that a lab needs in the build. */
 export function goLayersOf(lab: Lab): readonly string[] {
+  // Lab 2H, with its slow disks, does not work in Go.
   if (!hasFeature(lab, 'steady') || hasFeature(lab, 'disks')) return [];
   return hasFeature(lab, 'joint') ? [GO_STEADY_FILE, GO_JOINT_FILE] : [GO_STEADY_FILE];
 }
@@ -29,11 +30,14 @@ export function ignoredLayerNotes(folder: string, labs: readonly Lab[]): readonl
     .map((file) => `Go ignores ${file} until you delete its line \`//go:build ignore\`.`);
 }
 
+/** Matches the line `//go:build ignore`, also after a byte order mark. */
+const IGNORE_LINE = /^\uFEFF?\/\/go:build ignore\b/m;
+
 function isIgnored(path: string): boolean {
   try {
     const found = lstatSync(path);
     const isSource = found.isFile() && found.size <= OUTPUT_MAX;
-    return isSource && /^\uFEFF?\/\/go:build ignore\b/m.test(readFileSync(path, 'utf8'));
+    return isSource && IGNORE_LINE.test(readFileSync(path, 'utf8'));
   } catch {
     return false; // The build reports a file that cannot be read.
   }

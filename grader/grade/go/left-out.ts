@@ -29,6 +29,7 @@ export function isExcluded(source: string): boolean {
     .replace(/[\w.]+/g, (tag) => (BUILD_TAGS.includes(tag) || tag.startsWith('go1.') ? '1' : '0'))
     .replace(/\s/g, '');
   for (let step = 0; step < OPERATORS_MAX; step++) {
+    // `&&` binds more tightly than `||`, so an `||` waits while one of its digits stands beside an `&&`.
     value = value
       .replace(/\((\d)\)/, '$1')
       .replace(/!(\d)/g, (_, a) => `${1 - a}`)
@@ -89,8 +90,13 @@ function isNamedLikeCopy(file: string, original: string): boolean {
 }
 
 /**
- * Matches a declaration in a text whose tokens are separated by spaces. For a function, the groups are the type of its
- * receiver, if any, and its name. For `type`, `var` and `const`, the third group is the first name.
+ * Matches a declaration in a text whose tokens are separated by spaces:
+ *
+ * - In ` func ( s * server ) vote (`, group 1 is the receiver's type `server`, and group 2 is the name `vote`.
+ * - In ` func min (`, there is only group 2.
+ * - In ` type entry ` or ` const ( a `, group 3 is the first name.
+ *
+ * `init` and `_` do not match, because a package can declare them many times.
  */
 const DECLARATION =
   / func (?:\( (?:\w+ )?(?:\* )?(\w+) \) )?(?!(?:init|_|func|map|chan) )(\w+) [([]| (?:type|var|const) (?:\( )?(?!_ )(\w+)(?= )/g;
@@ -99,11 +105,17 @@ const DECLARATION =
  * Returns the names that a file declares outside all braces, such as `server.vote` for a method and `.min` otherwise.
  */
 function declaredIn(source: string): ReadonlySet<string> {
-  let [topLevel, depth] = ['', 0];
+  let topLevel = '';
+  let depth = 0;
   for (const { kind, text } of goTokens(source)) {
     if (depth === 0 && kind !== 'comment' && kind !== 'text') topLevel += ` ${text}`;
-    depth += Number(text === '{') - Number(text === '}');
+    if (text === '{') depth++;
+    if (text === '}') depth--;
   }
   const found = [...topLevel.matchAll(DECLARATION)];
-  return new Set(found.map(([, type = '', name, other]) => `${type}.${name ?? other}`));
+  return new Set(
+    found.map(
+      ([, receiver = '', functionName, otherName]) => `${receiver}.${functionName ?? otherName}`,
+    ),
+  );
 }

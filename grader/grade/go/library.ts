@@ -19,8 +19,8 @@ export function goLibrary(): Readonly<Record<string, string>> {
     const built = new URL(GO_LIBRARY_FILE, import.meta.url);
     if (existsSync(built)) return JSON.parse(gunzipSync(readFileSync(built)).toString());
     const folder = join(ROOT, 'skeleton/go');
-    const names = listFolderSync(join(folder, 'contract')).filter((name) =>
-      /(?<!_test)\.go$/.test(name),
+    const names = listFolderSync(join(folder, 'contract')).filter(
+      (name) => name.endsWith('.go') && !name.endsWith('_test.go'),
     );
     const paths = ['go.mod', ...names.sort().map((name) => `contract/${name}`)];
     const readText = (path: string): string =>

@@ -55,18 +55,21 @@ export class GoProbes {
    */
   insertedIn(file: string, text: string, covered: string): string {
     const { name, source } = this;
-    const [marked = '', table = ''] = covered.replace(/[^\n]*\n/, '').split(`\nvar ${name} = `);
+    const withoutFirstLine = covered.replace(/[^\n]*\n/, '');
+    const [marked = '', table = ''] = withoutFirstLine.split(`\nvar ${name} = `);
     const firstBlock = source.blocks.length;
     source.texts[file] = text;
     source.files[file] = withoutTexts(text);
     for (const block of blocksIn(table, text)) source.blocks.push({ file, ...block });
+
     // The file imports the contract under the prefix, so a full name is `Probe0_.Probe0_Fuel`.
     const contract = `${name}.${name}`;
-    const globals = (this.#isService ? globalsIn(text) : []).map((global) => {
-      const label = JSON.stringify(`\`${global.text}\` (${file}:${lineAt(text, global.at)})`);
-      return `\nfunc init() { ${contract}Global(${label}, &${global.text}) }\n`;
-    });
-    if (source.blocks.length === firstBlock && globals.length === 0) return text;
+    const registrations = this.#isService ? globalRegistrations(file, text, contract) : [];
+    // A file with nothing to insert stays as it is, because Go refuses an import that is not used.
+    const hasBlocks = source.blocks.length > firstBlock;
+    if (!hasBlocks && registrations.length === 0) return text;
+
+    // `ticks` has an entry for each mark, in the order of the file. Each call of `probe` takes the next one.
     const tokens = goTokens(marked).filter(({ kind }) => kind !== 'comment');
     const ticks = ticksIn(
       tokens.map((token) => token.text),
@@ -79,12 +82,21 @@ export class GoProbes {
       const spendFuel = cost > 0 ? `${contract}Fuel -= ${cost}; ` : '';
       return `if ${spendFuel}${contract}Fuel < 0 { ${contract}Hit(${block}) }`;
     };
+
     // The import goes into the line of `package main`, whose name is the second token.
     const afterPackage = (tokens[1]?.at ?? 0) + (tokens[1]?.text.length ?? 0);
     const mark = new RegExp(`${name}\\.Count\\[(\\d+)\\] = 1`, 'g');
     const body = marked.slice(afterPackage).replace(mark, probe);
-    return `${marked.slice(0, afterPackage)}; import ${name} "raft/contract"${body}${globals.join('')}`;
+    return `${marked.slice(0, afterPackage)}; import ${name} "raft/contract"${body}${registrations.join('')}`;
   }
+}
+
+/** Returns a function `init` for each global variable of a file. It gives the contract a label and the address. */
+function globalRegistrations(file: string, text: string, contract: string): readonly string[] {
+  return globalsIn(text).map((global) => {
+    const label = JSON.stringify(`\`${global.text}\` (${file}:${lineAt(text, global.at)})`);
+    return `\nfunc init() { ${contract}Global(${label}, &${global.text}) }\n`;
+  });
 }
 
 /**
@@ -114,6 +126,7 @@ function ticksIn(tokens: readonly string[], mark: string): boolean[] {
     else if (token === 'goto' && inner.lastMark < ticks.length) ticks[inner.lastMark] = true;
     else if (token === mark) {
       inner.lastMark = ticks.length;
+      // A mark right after `{` begins a body, if a `for` or a `func` waits outside that brace.
       const followsBrace = tokens[at - 1] === '{';
       const keyword = followsBrace ? braces.at(-2)?.waiting.pop() : undefined;
       ticks.push(keyword !== undefined);
@@ -122,6 +135,11 @@ function ticksIn(tokens: readonly string[], mark: string): boolean[] {
   return ticks;
 }
 
+/** Matches the position of a block, such as `12, 14, 0x20019`. */
+const POSITION_ROW = /(\d+), (\d+), (0x\w+)/g;
+/** Matches the number of statements of a block, such as the 3 in the indented line `3, // 0`. */
+const STATEMENT_COUNT = /(?<=\t)\d+(?=, \/\/)/g;
+
 /**
  * Parses the table that `go tool cover` appends to a file. For each block it has a row with the first line, the last
  * line, and both columns in one hexadecimal number. A second list has the number of statements in each block. Columns
@@ -129,12 +147,17 @@ function ticksIn(tokens: readonly string[], mark: string): boolean[] {
  */
 function blocksIn(table: string, text: string): readonly Omit<GoBlock, 'file'>[] {
   const bytes = Buffer.from(text);
-  const starts = Array.from(`\n${bytes.toString('latin1')}`.matchAll(/\n/g), ({ index }) => index);
-  const offsetOf = (line: number, column: number): number => (starts[line - 1] ?? 0) + column - 1;
-  const counts = table.match(/(?<=\t)\d+(?=, \/\/)/g) ?? [];
-  return Array.from(table.matchAll(/(\d+), (\d+), (0x\w+)/g), (row, at) => {
-    const [, line = 0, last = 0, columns = 0] = row.map(Number);
-    const code = bytes.subarray(offsetOf(line, columns & 0xffff), offsetOf(last, columns >>> 16));
+  // In `latin1`, each byte is one character. The added `\n` moves each line break to the offset of the line after it.
+  const lineBreaks = `\n${bytes.toString('latin1')}`.matchAll(/\n/g);
+  const lineStarts = Array.from(lineBreaks, ({ index }) => index);
+  const offsetOf = (line: number, column: number): number =>
+    (lineStarts[line - 1] ?? 0) + column - 1;
+  const counts = table.match(STATEMENT_COUNT) ?? [];
+  return Array.from(table.matchAll(POSITION_ROW), (row, at) => {
+    const [, line = 0, lastLine = 0, columns = 0] = row.map(Number);
+    const firstColumn = columns & 0xffff;
+    const lastColumn = columns >>> 16;
+    const code = bytes.subarray(offsetOf(line, firstColumn), offsetOf(lastLine, lastColumn));
     return { line, code: withoutTexts(code.toString()), statements: Number(counts[at]) };
   });
 }

@@ -32,19 +32,24 @@ const REASONS: readonly (readonly [RegExp, string])[] = [
   ],
   [/^(hash|crypto)(\/|$)/, 'For a hash, use "hash/fnv".'],
   [/^os$/, 'A server has no files. To print, use `fmt.Println`.'],
+  // A path that begins with a domain, such as `github.com/…`.
   [
     /^[^/]*\./,
     'The build has no network, and downloads no module. Import your own folders as "raft/<folder>". To test a library, build raft.wasm yourself, in a folder without raft.go.',
   ],
+  // Every other path.
   [
     /^/,
     `Import only "raft/contract", your own folders as "raft/<folder>", and ${STANDARD_PACKAGES.join(', ')}.`,
   ],
 ];
 
-/** A package in a folder of the submission. */
+/** A package in a folder of the submission, such as `raft/util/log`. The group is the folder. */
 const OWN_PACKAGE = /^raft\/(\w[\w-]*(?:\/\w[\w-]*)*)$/;
-/** The comments that the compiler obeys. They could embed files, export functions, or name other lines. */
+/**
+ * Matches the start of a comment that the compiler obeys, such as `//go:embed` or `//line other.go:7`. These comments
+ * could embed files, export functions, or name other lines.
+ */
 const DIRECTIVE = /^\/\/go:\w*|^\/[/*]line(?= .*:\d+(\*\/|\s*$))/s;
 /**
  * The harmless directives. `//go:build go1.21` is not among them, because it changes the file's version of the

@@ -8,9 +8,18 @@ export interface GoToken {
   readonly at: number;
 }
 
-/** Matches one token. A comment or a string that never ends is still one token. */
-const TOKEN =
-  /(?<comment>\/\/[^\n]*|\/\*[\s\S]*?(?:\*\/|$))|(?<text>`[^`]*`?|"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?)|(?<number>\d[\w.]*)|(?<word>[\p{L}\p{N}_]+)|\S/gu;
+/** A comment to the end of its line, or a block comment. A block comment that never ends is still one token. */
+const COMMENT = /(?<comment>\/\/[^\n]*|\/\*[\s\S]*?(?:\*\/|$))/;
+/** A raw string in backticks, a string in double quotes, or a rune in single quotes. The last quote may be missing. */
+const TEXT = /(?<text>`[^`]*`?|"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?)/;
+const NUMBER = /(?<number>\d[\w.]*)/;
+const WORD = /(?<word>[\p{L}\p{N}_]+)/u;
+const SIGN = /\S/;
+/** Matches one token. The name of the group that matches is its kind. */
+const TOKEN = new RegExp(
+  [COMMENT, TEXT, NUMBER, WORD, SIGN].map(({ source }) => source).join('|'),
+  'gu',
+);
 const KINDS = ['comment', 'text', 'number', 'word'] as const;
 
 export function goTokens(source: string): readonly GoToken[] {
@@ -26,16 +35,20 @@ export function lineAt(source: string, at: number): number {
 
 /** Removes the comments, and empties the strings. No line moves. */
 export function withoutTexts(source: string): string {
-  return source.replace(TOKEN, (token, comment?: string, text?: string) =>
-    comment || text ? (text ? '""' : ' ') + token.replace(/[^\n]/g, '') : token,
-  );
+  return source.replace(TOKEN, (token, comment?: string, text?: string) => {
+    if (!comment && !text) return token;
+    const lineBreaks = token.replace(/[^\n]/g, '');
+    return (text ? '""' : ' ') + lineBreaks;
+  });
 }
 
 /** Returns the names in the declarations of a file's global variables. */
 export function globalsIn(source: string): readonly GoToken[] {
   const tokens = goTokens(source).filter(({ kind }) => kind !== 'comment');
   const names: GoToken[] = [];
-  let [depth, isInGroup] = [0, false];
+  // The number of open brackets of any kind, and whether the outermost one is that of `var ( … )`.
+  let depth = 0;
+  let isInGroup = false;
   for (const [at, token] of tokens.entries()) {
     const before = tokens[at - 1];
     if (before === undefined) continue;
@@ -47,11 +60,13 @@ export function globalsIn(source: string): readonly GoToken[] {
     const followsVar = depth === 0 && before.text === 'var';
     const followsName = before.text === ',' && tokens[at - 2] === names.at(-1);
     const beginsDeclaration = isAfterEnd || before.text === '(' || before.text === ';';
-    const isName = followsVar || followsName || (depth === 1 && isInGroup && beginsDeclaration);
+    const beginsLineOfGroup = depth === 1 && isInGroup && beginsDeclaration;
+    const isName = followsVar || followsName || beginsLineOfGroup;
     if (token.kind === 'word' && isName) names.push(token);
     if (token.kind !== 'sign') continue;
     if (depth === 0) isInGroup = before.text === 'var';
-    depth += Number('([{'.includes(token.text)) - Number(')]}'.includes(token.text));
+    if ('([{'.includes(token.text)) depth++;
+    if (')]}'.includes(token.text)) depth--;
   }
   return names.filter(({ text }) => text !== '_');
 }

@@ -20,6 +20,9 @@ export interface GoToolchain {
   readonly cache: string;
 }
 
+/** Matches a name such as `go1.26.8`. The groups are `1.26.8` and `26`. */
+const GO_VERSION = /go(1\.(\d+)[\w.]*)/;
+
 let found: GoToolchain | null = null;
 
 /** @throws {@link InstallationError} if Go is missing or too old. */
@@ -33,12 +36,13 @@ export function findGo(): GoToolchain {
   if (ran.status !== 0) {
     const reason = failureOf({ ...ran, stderr: `${ran.stderr ?? ''}` });
     const failure = `a Raft in Go needs the command go: ${reason}`;
+    // `ENOENT` means that Go is missing. Any other failure may come from a limit of the machine.
     const denied = reason.includes('ENOENT') ? null : startDenied(failure);
     throw denied ?? new InstallationError(`${failure}. ${advice}`);
   }
   const [name = '', root = '', cache = '', tools = ''] = `${ran.stdout}`.split(/\r?\n/);
-  const [, version = 'an unknown version', minor] = /go(1\.(\d+)[\w.]*)/.exec(name) ?? [];
-  if (!(Number(minor) >= MINOR_MIN)) {
+  const [, version = 'an unknown version', minor] = GO_VERSION.exec(name) ?? [];
+  if (minor === undefined || Number(minor) < MINOR_MIN) {
     throw new InstallationError(`this machine's Go is ${version}. ${advice}`);
   }
   if (!isAbsolute(cache)) {

@@ -46,7 +46,8 @@ export class MachineGuard {
     await this.#cache;
     if (isKilled(report.result)) return this.afterLostProcess();
     const lacksMemory = NO_MEMORY.test(text);
-    if (!lacksMemory && events > 0) return;
+    const hasFailedAtStart = events === 0;
+    if (!lacksMemory && !hasFailedAtStart) return;
     if (lacksMemory) checkUserLimits(OF_A_PROCESS);
     // All further runs may fail in the same way, so they share one trial.
     this.#trial ??= playTrial(this.#code.language.id, this.#options);

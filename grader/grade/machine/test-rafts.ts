@@ -61,13 +61,13 @@ export function inWasm(): Buffer {
   // The body of `step`: no local variables, and the call `output(0, reply.length)`. The reply lies at address 0.
   const step = sized(0, constant, 0, constant, ...size(reply.length), call, 0, end);
   return Buffer.from([
-    ...[0, ...Buffer.from('asm'), 1, 0, 0, 0],
-    ...[1, ...sized(1, 0x60, 2, i32, i32, 0)], // types
-    ...[2, ...sized(1, ...text('raft'), ...text('output'), 0, 0)], // imports
-    ...[3, ...sized(1, 0)], // functions
-    ...[5, ...sized(1, 0, 1)], // memories
-    ...[7, ...sized(2, ...text('step'), 0, 1, ...text('memory'), 2, 0)], // exports
-    ...[10, ...sized(1, ...step)], // code
-    ...[11, ...sized(1, 0, constant, 0, end, ...text(reply))], // data
+    ...[0, ...Buffer.from('asm'), 1, 0, 0, 0], // header, with version 1
+    ...[1, ...sized(1, 0x60, 2, i32, i32, 0)], // one type: a function of two i32, without a result
+    ...[2, ...sized(1, ...text('raft'), ...text('output'), 0, 0)], // one import: the function `raft.output`
+    ...[3, ...sized(1, 0)], // one own function, `step`, of that type
+    ...[5, ...sized(1, 0, 1)], // one memory, of one page
+    ...[7, ...sized(2, ...text('step'), 0, 1, ...text('memory'), 2, 0)], // two exports
+    ...[10, ...sized(1, ...step)], // the code of `step`
+    ...[11, ...sized(1, 0, constant, 0, end, ...text(reply))], // the data at address 0
   ]);
 }

@@ -83,13 +83,22 @@ async function bundled(path: string, options: BuildOptions): Promise<readonly st
     legalComments: 'none',
     logLevel: 'silent',
     plugins: [entry, ...(options.plugins ?? [])],
-  }).catch(({ errors: [first] = [], message }: BuildFailure) => {
-    const { location = null, text = message } = first ?? {};
-    const place =
-      location === null ? relative(process.cwd(), path) : `${location.file}:${location.line}`;
-    throw new PrivateScenarioError(`${place}: ${text.replace(`kit:${LIBRARY}`, LIBRARY)}`);
+  }).catch((failure: BuildFailure) => {
+    throw toScenarioError(failure, path);
   });
   return outputFiles.map(({ text }) => text);
+}
+
+/** Turns the first error of a failed build into an error for the instructor, with its file and line. */
+function toScenarioError(
+  { errors = [], message }: BuildFailure,
+  path: string,
+): PrivateScenarioError {
+  const { location = null, text = message } = errors[0] ?? {};
+  const place =
+    location === null ? relative(process.cwd(), path) : `${location.file}:${location.line}`;
+  // esbuild writes the namespace of `libraryOf` before the library's name, which the instructor never typed.
+  return new PrivateScenarioError(`${place}: ${text.replace(`kit:${LIBRARY}`, LIBRARY)}`);
 }
 
 /**
@@ -103,6 +112,7 @@ function libraryOf(names: readonly string[]): Plugin {
   return {
     name: 'library',
     setup({ onResolve, onLoad }) {
+      // Of all imports from the kit's package and from Node.js, only the library is allowed.
       onResolve({ filter: /^(raft-lab-kit($|\/)|node:)/ }, ({ path }) =>
         path === LIBRARY
           ? { path, namespace: 'kit' }

@@ -66,10 +66,11 @@ function refuseDuplicateId(
 function loadScenarios(script: PrivateScript, library: ScenarioLibrary): readonly Scenario[] {
   // The code of a script is a function that runs the file. A wrapper gives it the library. The wrapper takes one line,
   // which `lineOffset` hides from stack traces.
-  const runScript: () => Guarded = new Script(`(${LIBRARY_NAME})=>\n${script.code}`, {
+  const wrapper = new Script(`(${LIBRARY_NAME})=>\n${script.code}`, {
     filename: PRIVATE_SCRIPT_NAME,
     lineOffset: -1,
-  }).runInThisContext()((name: string) => library[name]);
+  }).runInThisContext();
+  const runScript: () => Guarded = wrapper((name: string) => library[name]);
   const found = exportedScenarios(runOrExplain(script, runScript));
   if (found.length === 0) {
     throw new PrivateScenarioError(

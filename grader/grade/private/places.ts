@@ -68,6 +68,7 @@ export function thrownIn(
   // An error from a worker has the worker's stack trace as its message.
   const trace = message.includes('\n    at ') ? message : stack;
   const [text = ''] = trace.split('\n    at ');
+  // A frame in the script ends like `private-scenarios.js:12:5)`, with its line and its column from 1.
   const places = trace
     .split(`${PRIVATE_SCRIPT_NAME}:`)
     .slice(1)

@@ -22,6 +22,7 @@ export function defaultJobs(
 ): number {
   const limits = groupFolders(read).flatMap((folder) => {
     const setting = (name: string): string => read(`${folder}/${name}`);
+    // Each setting has one name in version 2, and another in version 1. The quota divided by the period is in cores.
     const cpu =
       setting('cpu.max') || `${setting('cpu.cfs_quota_us')} ${setting('cpu.cfs_period_us')}`;
     const [quota = 0, period = 0] = cpu.trim().split(/\s+/).map(Number);
@@ -40,6 +41,7 @@ export function defaultJobs(
  * container, often only the top folder exists.
  */
 function groupFolders(read: ReadSetting): readonly string[] {
+  // Each line has a number, the controllers and a path, such as `4:cpu,cpuacct:/docker/abc` or `0::/user.slice`.
   const groups = [...read('/proc/self/cgroup').matchAll(/^\d+:([^:]*):(.*)$/gm)];
   return groups.flatMap(([, controllers = '', path = '']) => {
     // Version 2 names no controller, and has one tree for all of them.

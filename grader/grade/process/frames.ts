@@ -34,9 +34,10 @@ export function frameOf(token: string, value: unknown): Buffer {
   const body = JSON.stringify(value);
   const head = TOKEN_BYTES + LENGTH_BYTES;
   const frame = Buffer.allocUnsafe(head + Buffer.byteLength(body));
-  // Writes the token, and pads a short one with zeros. Then it writes the body, and the body's length before it.
-  frame.fill(0, frame.write(token, 0, TOKEN_BYTES, 'hex'), TOKEN_BYTES);
-  frame.writeUInt32BE(frame.write(body, head), TOKEN_BYTES);
+  const tokenLength = frame.write(token, 0, TOKEN_BYTES, 'hex');
+  frame.fill(0, tokenLength, TOKEN_BYTES); // pads a short token with zeros
+  const bodyLength = frame.write(body, head);
+  frame.writeUInt32BE(bodyLength, TOKEN_BYTES);
   return frame;
 }
 
@@ -72,6 +73,7 @@ export class FrameReader {
     this.#size += piece.length;
     const values: unknown[] = [];
     while (this.#size >= this.#wanted) {
+      // A single piece needs no copy.
       const [first = piece, ...others] = this.#pieces;
       const all = others.length === 0 ? first : Buffer.concat(this.#pieces);
       const head = TOKEN_BYTES + LENGTH_BYTES;
@@ -96,6 +98,7 @@ export class FrameReader {
     return length;
   }
 
+  /** Keeps the bytes that are not read yet, until there are `wanted` of them. */
   #keep(rest: Buffer, wanted: number): void {
     this.#pieces = rest.length === 0 ? [] : [rest];
     this.#size = rest.length;

@@ -29,7 +29,9 @@ export function runLimited(
   let waitedMs = 0;
   const timer = setInterval(() => {
     if (limits === null || child.pid === undefined) return;
-    const { memoryMb = 0, processorMs = 0 } = usageOf(child.pid, true) ?? {};
+    // Any thread of the program may start children.
+    const hasWorkers = true;
+    const { memoryMb = 0, processorMs = 0 } = usageOf(child.pid, hasWorkers) ?? {};
     // A share of the elapsed time counts as processor time, so that a program that only waits is killed too.
     waitedMs += LOOK_MS * IDLE_SHARE;
     const spentMs = Math.max(processorMs, waitedMs);

@@ -64,6 +64,7 @@ export class ProcessTable {
     createInterface({ input: output }).on('line', (line) => {
       const [pid = '', parent, kilobytes, time = '', created = 0] = line.trim().split(/\s+/);
       if (pid === '') {
+        // An empty line ends a table, which now replaces the previous one.
         this.#processes = next;
         next = new Map();
       } else {
@@ -93,6 +94,7 @@ export class ProcessTable {
   }
 }
 
+/** The seconds in a second, a minute, an hour and a day. */
 const SECONDS = [1, 60, 3_600, 86_400];
 
 /** Parses times such as `0:07.25`, `1-02:03:04` and `7`. */

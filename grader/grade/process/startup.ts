@@ -18,6 +18,7 @@ const HELD_MAX = 100_000;
 /** Holds back the standard error of a starting process, so that a failed start has a reason but no stack trace. */
 export class Startup {
   readonly #write: (text: string) => void;
+  /** The standard error so far; `null` once the process is ready. */
   #held: string | null = '';
 
   /** @param write - Gets the standard error once the process is ready. */

@@ -26,11 +26,13 @@ export function usageOf(pid: number, hasWorkers = false): Usage | null {
 function usageInFiles(pid: number, hasWorkers: boolean): Usage | null {
   try {
     // The name of the program comes first, in parentheses. It can contain anything.
+    // This drops all up to its end, so `fields[0]` is the third field in `man proc_pid_stat`.
     const fields = read(pid, 'stat')
       .replace(/^.*\) /s, '')
       .split(' ');
     // User and system time, of the process and of the children that have ended.
     const ticks = fields.slice(11, 15).map(Number);
+    // The memory in use is in two lines, such as `VmRSS: 5120 kB` and `VmSwap: 0 kB`.
     const kilobytes = [...read(pid, 'status').matchAll(/^Vm(?:RSS|Swap):\s*(\d+)/gm)];
     const own: Usage = {
       memoryMb: sum(kilobytes.map(([, size]) => Number(size))) / 1_024,

@@ -122,6 +122,7 @@ export class WatchedProcess {
   constructor(options: WatchOptions) {
     this.#options = options;
     const { launch, stdout, first } = options;
+    // The fourth pipe, with the file descriptor 3, carries the messages of the process.
     this.#process = start(launch, { stdio: ['pipe', stdout, 'pipe', 'pipe'] });
     const { stdin, stderr, stdio } = this.#process;
     this.#startup = new Startup(stderr, limitedStderr());
@@ -173,13 +174,16 @@ export class WatchedProcess {
 
   /** Handles bytes from the process: first the byte `READY`, and then frames with messages. */
   #read(piece: Buffer): void {
-    if (!this.#startup.isReady && piece[0] !== READY[0]) {
-      this.#end('unstarted', 'it does not say that it is ready');
-      return;
+    let frames = piece;
+    if (!this.#startup.isReady) {
+      if (piece[0] !== READY[0]) {
+        this.#end('unstarted', 'it does not say that it is ready');
+        return;
+      }
+      frames = piece.subarray(READY.length);
+      this.#silentMs = 0;
+      this.#startup.ready();
     }
-    const frames = this.#startup.isReady ? piece : piece.subarray(READY.length);
-    if (!this.#startup.isReady) this.#silentMs = 0;
-    this.#startup.ready();
     try {
       for (const message of this.#frames.read(frames)) {
         if (this.#pending === null) throw new ForeignMessage();

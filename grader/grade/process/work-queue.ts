@@ -46,6 +46,7 @@ export class WorkQueue<Worker> {
       };
       if (urgent) this.#waiting.unshift({ runAndSettle, on });
       else this.#waiting.push({ runAndSettle, on });
+      // If the wanted worker is busy, it finds this task when it has finished its current one.
       if (on === undefined || this.#idle.includes(on)) void this.#work(on);
     });
   }
@@ -96,9 +97,7 @@ export class WorkQueue<Worker> {
    * nothing: the first one that finishes takes the next task.
    */
   async #work(wanted?: Worker): Promise<void> {
-    // Takes the wanted worker, or else the last idle one (index -1), or else a new one.
-    const place = wanted === undefined ? -1 : this.#idle.indexOf(wanted);
-    const [worker = this.#open()] = this.#idle.splice(place, 1);
+    const worker = this.#takeWorker(wanted);
     if (worker === undefined) return;
     for (let task = this.#take(worker); task !== undefined; task = this.#take(worker)) {
       await task.runAndSettle(worker);
@@ -106,9 +105,16 @@ export class WorkQueue<Worker> {
     this.#idle.push(worker);
   }
 
+  /** Takes the wanted worker, or else the last idle one, or else a new one. Returns `undefined` if all are busy. */
+  #takeWorker(wanted?: Worker): Worker | undefined {
+    if (this.#idle.length === 0) return this.#open();
+    if (wanted === undefined) return this.#idle.pop();
+    return this.#idle.splice(this.#idle.indexOf(wanted), 1)[0];
+  }
+
   /** Removes and returns the first waiting task that this worker may run. */
   #take(worker: Worker): QueuedTask<Worker> | undefined {
-    const place = this.#waiting.findIndex(({ on = worker }) => on === worker);
+    const place = this.#waiting.findIndex(({ on }) => on === undefined || on === worker);
     return place < 0 ? undefined : this.#waiting.splice(place, 1)[0];
   }
 

@@ -14,6 +14,9 @@ import type { Course, CourseLab } from '../course.ts';
 import { pointsOf, type Rescoring } from '../rescoring.ts';
 import { releasedBase, releasedBases } from './released-labs.ts';
 
+/** The version of the results file in releases 0.4.0 and 0.5.0. */
+const FORMAT_WITHOUT_BASE = 2;
+
 /** True for a grade of a release before 0.4.0. Only these do not name their version of Node.js. */
 export function isBeforeCourses(grade: Grade): boolean {
   return grade.node === null;
@@ -31,8 +34,8 @@ export function adaptToStored(stored: LabGrade, rescoring: Rescoring): Rescoring
 
 /** True for a grade from before 0.4.0 that was never rescored, if this course does not change its points either. */
 export function staysAsGraded(stored: LabGrade, rescoring: Rescoring, course: Course): boolean {
-  const isAsGraded = rescoring.isBeforeCourses && (stored.base ?? stored.basePoints) === undefined;
-  return isAsGraded && !changesPoints(course, rescoring.rules);
+  const wasRescored = (stored.base ?? stored.basePoints) !== undefined;
+  return rescoring.isBeforeCourses && !wasRescored && !changesPoints(course, rescoring.rules);
 }
 
 /**
@@ -44,7 +47,7 @@ export function staysAsGraded(stored: LabGrade, rescoring: Rescoring, course: Co
 export function baseOf(stored: LabGrade, rescoring: Rescoring): LabBase {
   if (stored.base !== undefined) return stored.base;
   const { weight = 1, scenarios } = stored;
-  const released = rescoring.isBeforeCourses ? [] : [...releasedBases(stored, 2)];
+  const released = rescoring.isBeforeCourses ? [] : [...releasedBases(stored, FORMAT_WITHOUT_BASE)];
   // The first candidate wins a tie, so the release that the manifest names goes first.
   if (rescoring.kit === '0.5.0') released.reverse();
   const baseThatFits = (rules: CourseLab): LabBase | undefined =>

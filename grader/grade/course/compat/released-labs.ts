@@ -124,6 +124,8 @@ const RELEASED: readonly ReleasedLab[] = [
 ];
 
 const RELEASED_CAP = 70;
+/** In all other labs, the first scenario is the basic one. */
+const LABS_WITHOUT_BASIS = ['2S', '3C'];
 
 /**
  * Returns the bases that a grade of this format can have, the oldest first: those that contain all its public
@@ -141,6 +143,7 @@ export function releasedBases({ id, scenarios }: LabGrade, format: number): read
 
 /** A lab with these points, and with the cap and the basic scenario that it had in all of these releases. */
 export function releasedBase(lab: string, points: LabBase['points']): LabBase {
-  const basis = lab === '2S' || lab === '3C' ? [] : [`${lab}.1`];
+  // A base lists only the basic scenarios that decide the points of others even if a course drops them.
+  const basis = LABS_WITHOUT_BASIS.includes(lab) ? [] : [`${lab}.1`];
   return { points, safetyCap: RELEASED_CAP, basis };
 }

@@ -48,7 +48,8 @@ export function wouldHaveCapped(
 ): boolean {
   // If a harmless rule caused the stored cap, the kit that graded was one in which such rules capped.
   const harmlessRulesCap = kit === '0.4.0' || !isSafetyRule(storedCause?.violation?.rule);
-  return (harmlessRulesCap || isSafetyRule(grade.violation?.rule)) && breaksCappingRule(grade, lab);
+  const isRuleSevereEnough = harmlessRulesCap || isSafetyRule(grade.violation?.rule);
+  return isRuleSevereEnough && breaksCappingRule(grade, lab);
 }
 
 /**
@@ -60,7 +61,8 @@ function breaksCappingRule({ id, kind, violation }: ScenarioGrade, lab: Lab): bo
   if (!rule || moduleOf(lab) !== null) return false;
   const scenario = lab.scenarios.find((one) => one.id === id);
   const hasOwnRules = kind === 'safety' && !scenario?.isSpecified && !scenario?.search;
-  return rule.caps ?? (hasOwnRules || lab.properties.some((one) => one.id === rule.id));
+  const isPropertyOfLab = lab.properties.some((property) => property.id === rule.id);
+  return rule.caps ?? (hasOwnRules || isPropertyOfLab);
 }
 
 /**
