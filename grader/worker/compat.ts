@@ -31,8 +31,9 @@ export function playWithFallback<
   S extends { readonly withOlderConversions?: () => S } & ServiceSubject,
 >(options: Omit<ServicePlayOptions, 'subject'> & { readonly subject: S }): PlayedService<S> {
   const now = { played: playService(options), subject: options.subject };
-  const subject =
-    now.played.verdict === 'passed' ? undefined : now.subject.withOlderConversions?.();
+  if (now.played.verdict === 'passed') return now;
+  // Only a service in Go has older conversions.
+  const subject = now.subject.withOlderConversions?.();
   if (subject === undefined || failsAlike(now.played, { ...options, subject })) return now;
   const old = { played: playService({ ...options, subject }), subject };
   const { verdict, text, rule } = now.played;
@@ -83,6 +84,7 @@ function countReturns(options: ServicePlayOptions, { played, subject }: PlayedSe
     boot: (node) => watched(plain.boot(node)),
     forRun: () => counting(plain.forRun?.() ?? plain),
   });
+  // The run is played only so that the wrapped clients count.
   playService({ ...options, subject: counting(subject), excuse: excusing(played.harmless) });
   return count;
 }
@@ -99,17 +101,12 @@ interface ServiceReplay {
  * match for longer. A note tells the user if these are the older ones.
  */
 export function replayWithFallback(...[recording, subject, calling]: ReplayInputs): ServiceReplay {
-  const now = firstNodeDivergence(recording, subject, calling);
   // A divergence is the first event that differs from the trace. `null` means that there is none.
-  const old =
-    now && subject.withOlderConversions
-      ? firstNodeDivergence(recording, subject.withOlderConversions(), calling)
-      : now;
-  const isOld = (old?.event.n ?? Infinity) > (now?.event.n ?? Infinity);
-  const divergence = isOld ? old : now;
-  const notes = isOld
-    ? ['The replay uses the conversions of version 0.7.0, as the trace does.']
-    : [];
-
-  return { divergence, notes };
+  const now = firstNodeDivergence(recording, subject, calling);
+  if (now === null || !subject.withOlderConversions) return { divergence: now, notes: [] };
+  const old = firstNodeDivergence(recording, subject.withOlderConversions(), calling);
+  const oldMatchesLonger = old === null || old.event.n > now.event.n;
+  if (!oldMatchesLonger) return { divergence: now, notes: [] };
+  const note = 'The replay uses the conversions of version 0.7.0, as the trace does.';
+  return { divergence: old, notes: [note] };
 }

@@ -9,7 +9,9 @@ import type { RunInfo } from '../trace/event.ts';
 
 /** Calls `run` and discards everything that it writes with `console`. */
 export function quietly<T>(run: () => T): T {
-  return withConsole(new Proxy(console, { get: () => () => {} }), run);
+  // Every method of this console is a function that does nothing.
+  const silent = new Proxy(console, { get: () => () => {} });
+  return withConsole(silent, run);
 }
 
 /**

@@ -21,10 +21,12 @@ export function inOwnLanguage({ raft, service }: JobSubjects, doJob: JobHandler)
     const report = doJob(job, watch);
     const { text, rule, handler, verdict, as070 } = report.result;
     // In lab 3, a failure is about the service, unless its text says that the Raft below has failed.
-    const isOfService = service !== undefined && !text.startsWith(inTheRaft(''));
+    const raftFailurePrefix = inTheRaft('');
+    const isOfService = service !== undefined && !text.startsWith(raftFailurePrefix);
     const code = isOfService ? service : raft;
     // Only code that the kit has built from Go has probes.
-    if (!(code && 'probed' in code && code.probed)) return report;
+    const isGo = code !== undefined && 'probed' in code && code.probed;
+    if (!isGo) return report;
     const translate = (line: string): string => withGoNames(line, isOfService);
     // The lines are translated as one text, because a quote can span several of them.
     const translateLines = (lines: readonly string[]): string[] =>
@@ -33,6 +35,7 @@ export function inOwnLanguage({ raft, service }: JobSubjects, doJob: JobHandler)
     const result = {
       ...report.result,
       text: translate(text),
+      // `as070` has the text of a second failure, see `compat.ts`.
       ...(as070 !== undefined && { as070: { ...as070, text: translate(as070.text) } }),
       rule: rule && {
         ...rule,

@@ -45,6 +45,7 @@ export function raftJobs(own: Subject, { raft, ...setting }: JobSetting): JobHan
         return { kind: 'replayed', result, isSame, lines: shortLines(lines) };
       }
       case 'search':
+        // A job for the same part continues the search of the previous job.
         if (searching?.part !== job.part) searching = new Searching(job, context, watch);
         return searching.do(job, watch);
       default:

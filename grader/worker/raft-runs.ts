@@ -89,18 +89,22 @@ function describeJob(
     const kept = keptRuns.take(subject, job);
     if (!kept?.recording) return repeat({ ...run, properties: [listener, ...run.properties] });
     // The worker has kept this run from a search, which discarded the output. So the servers only repeat its steps.
+    // `firstDivergence` does that, and tells the listener of each event. Its result is not needed.
     const event = listener.watch(kept.recording.run);
     firstDivergence(kept.recording, subject.forRun?.() ?? subject, { calling, event });
     return kept;
   };
   const [played, outputs] = isLocal ? overheard(playWithOutput) : [repeat(run), null];
-  const output = (played.recording && outputs?.get(played.recording.run)) ?? new Map();
+  const printed = played.recording === null ? undefined : outputs?.get(played.recording.run);
+  const output = printed ?? new Map();
+
   // A nondeterministic run can seem to pass. It is then cut after the first step that differs the second time.
   const result = upToDifference(played, subject, { calling });
   if (isLocal && result.verdict === 'passed') {
     const steps = shortLines(linesOfRun(result.recording?.events ?? [], output));
     return { ...descriptionOf({ ...result, recording: null }), steps };
   }
+
   const whole = result.recording && { ...result.recording, ended: result };
   const { shorter, schedule, ...described } = describeFailedRun(
     result,
@@ -109,10 +113,10 @@ function describeJob(
   );
   const broken = brokenRule(scenario, result);
   // A student who waits gets the comparison with the specification later, from a job `diagnose`.
-  const explanation =
-    isLocal || traceUpTo === 0
-      ? []
-      : explained(specification(), shorter ?? whole, { broken, labs, alive });
+  const wantsExplanation = !isLocal && traceUpTo !== 0;
+  const explanation = wantsExplanation
+    ? explained(specification(), shorter ?? whole, { broken, labs, alive })
+    : [];
   return {
     kind: 'described',
     // The report shows one run, so the verdict text must come from that run.
@@ -139,6 +143,7 @@ function hashOf(events: readonly TraceEvent[], alive: () => void): string {
 /** Returns the trace of a run, or `null` if it has more than `TRACE_MAX` characters. */
 export function shortTraceOf({ run, events, ended }: Recorded, alive: () => void): string | null {
   const lines: string[] = [];
+  // Each line adds a line break, but the joined text has none after the last line.
   let length = -1;
   for (const line of toLines(run, events, ended)) {
     alive();

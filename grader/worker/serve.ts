@@ -81,10 +81,10 @@ async function openContext(
   if (confined) await lockDown();
   writeFrame(REPORTS, READY);
   try {
-    const own = labs.filter((lab) => fileOf(lab) === main);
+    const labsOfFile = labs.filter((lab) => fileOf(lab) === main);
     const createHandler = LOADERS[main](bundle, options);
     const doJob = createHandler({
-      labs: withScripts(own, privateScripts, library),
+      labs: withScripts(labsOfFile, privateScripts, library),
       specification: compiledOnce(specification),
       raft: beside === null ? undefined : loadRaft(beside, options),
     });
@@ -112,7 +112,7 @@ function answer(context: WorkerContext, request: JobRequest | typeof NEXT_PIECE)
     const keepTrace = (lines: Iterable<string>): void => {
       context.pieces = piecesOf(lines);
     };
-    context.pieces = piecesOf([]);
+    context.pieces = piecesOf([]); // drops the trace of the previous job
     const calling = announce ? announcer(context.send) : alive;
     context.send(context.doJob(job, { alive, calling, keepTrace }));
   } catch (error) {
@@ -153,7 +153,10 @@ function* piecesOf(lines: Iterable<string>): Generator<string> {
   let text = '';
   for (const line of lines) {
     text += `${line}\n`;
-    for (; text.length >= PIECE_MAX; text = text.slice(PIECE_MAX)) yield text.slice(0, PIECE_MAX);
+    while (text.length >= PIECE_MAX) {
+      yield text.slice(0, PIECE_MAX);
+      text = text.slice(PIECE_MAX);
+    }
   }
   if (text !== '') yield text;
 }

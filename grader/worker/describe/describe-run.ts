@@ -92,16 +92,19 @@ export function describeMistake(
   const { alive } = options;
   const hasFailed = run.ended?.verdict !== 'passed';
   // To find the student's lines, the diagnosis calls the handlers again. `repeated` has what it needs for that.
-  const repeated = subject !== null && hasFailed && { subject, calls: () => raftCalls(run) };
+  const repeated =
+    subject !== null && hasFailed ? { subject, calls: () => raftCalls(run) } : undefined;
   const found = repeated
-    ? quietly(() => withCrashLine(codeLines(subject, run, suspect, alive), repeated, alive))
+    ? quietly(() =>
+        withCrashLine(codeLines(repeated.subject, run, suspect, alive), repeated, alive),
+      )
     : { code: [] };
   const { code, focus } = shortCode(found);
   const keySteps = shortLines(
     describeKeySteps(run, { ...options, faulty: suspect?.event.n, code }),
   );
   const listing = repeated && quietly(() => listingOf(repeated, { ...found, keySteps }, alive));
-  return { code, focus, listing: listing || undefined, keySteps };
+  return { code, focus, listing, keySteps };
 }
 
 interface DescribedSchedule extends Pick<PlayedSchedule, 'events' | 'untimed' | 'ended'> {

@@ -119,10 +119,12 @@ function describeMistake(
   { output, isDebugged, alive }: MistakeOptions,
 ): Pick<RunDescription, 'keySteps' | 'code' | 'focus' | 'listing'> {
   const suspect = suspectCallOf(run);
+  // A suspect with a remark brings its own explanation. Otherwise the steps may show a likely cause.
   const cause = suspect?.remark === undefined ? causeLines(run) : [];
   // Only code that the kit has built from Go has probes.
-  const inOwnLanguage = (line: string): string =>
-    'probed' in subject && subject.probed ? withGoNames(line, true) : line;
+  const isGo = 'probed' in subject && subject.probed;
+  const isOfService = true;
+  const inOwnLanguage = (line: string): string => (isGo ? withGoNames(line, isOfService) : line);
   // To find the student's lines, the diagnosis calls the handlers again. `repeated` has what it needs for that.
   const repeated = { subject, calls: () => nodeCalls(run) };
   const findLines = () =>
@@ -169,7 +171,8 @@ function collectOutput(
   subject: ServiceSubject,
   alive: () => void,
 ): ConsoleLines {
-  const [nodes, fresh] = [new ReplayedNodes(run), subject.forRun?.() ?? subject];
+  const nodes = new ReplayedNodes(run);
+  const fresh = subject.forRun?.() ?? subject;
   const printedBy = captureConsole();
   const output = new Map<number, readonly string[]>();
   for (const event of events.filter(isNodeCall)) {

@@ -8,7 +8,7 @@ export async function compile(
   folder: string,
   options: Pick<BundleOptions, 'main' | 'isQuoted'> = {},
 ): Promise<CompiledCode> {
-  return (
-    (await codeIn(folder, options.main).module()) ?? bundle(folder, { isQuoted: true, ...options })
-  );
+  // TypeScript gives no WebAssembly module, and is bundled instead.
+  const module = await codeIn(folder, options.main).module();
+  return module ?? bundle(folder, { isQuoted: true, ...options });
 }

@@ -34,8 +34,12 @@ function playAndDescribe(
   const { failure: result } = grade;
   if (result === null) return { grade, failed: null };
   // The scenario need not be one of the lab's own.
-  const own = { ...lab, scenarios: [scenario, ...lab.scenarios] };
-  const { details } = inProcess.describeFailure({ scenario: grade, result }, own, loaded);
+  const labWithScenario = { ...lab, scenarios: [scenario, ...lab.scenarios] };
+  const { details } = inProcess.describeFailure(
+    { scenario: grade, result },
+    labWithScenario,
+    loaded,
+  );
   const recording =
     result.verdict === 'not written yet' ? null : recordRun(lab, scenario, loaded, result.seed);
   const broken = result.rule === null ? null : { rule: result.rule.id, kind: scenario.kind };

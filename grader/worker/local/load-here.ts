@@ -40,6 +40,7 @@ class CallLimit {
   readonly #context = createContext();
   /** The number of calls that were ended. */
   ended = 0;
+  /** True if the current call has asked for short limits. Each `beginCall` sets it. */
   isShort = false;
 
   call<Result>(action: () => Result): Result {
@@ -57,11 +58,15 @@ class CallLimit {
 
 /** Returns the same Raft, with the time limit on each call of a handler. */
 function withCallLimit(first: Subject, limit: CallLimit): Subject {
-  let [subject, ended] = [first, limit.ended];
+  let subject = first;
+  let knownTimeouts = limit.ended;
   return {
     boot(server, name) {
       // An interrupted call leaves the module's instance broken. So after a new timeout, take a fresh instance.
-      if (ended < limit.ended) [subject, ended] = [subject.forRun?.() ?? subject, limit.ended];
+      if (knownTimeouts < limit.ended) {
+        subject = subject.forRun?.() ?? subject;
+        knownTimeouts = limit.ended;
+      }
       const booted = subject.boot(server, name);
       const handlers = Object.entries(booted.raft).map(([name, handler]) => [
         name,

@@ -17,6 +17,7 @@ export interface SavedSchedules {
   readonly problems: readonly string[];
 }
 
+/** @param raft - The folder of the submission, or its `.wasm` file. */
 export async function readSavedSchedules(raft: string): Promise<SavedSchedules> {
   const folder = folderAround(raft);
   const names = await listFolder(join(folder, FOLDER)).catch(() => []);
@@ -52,6 +53,7 @@ export function nameFor({ rule, verdict }: RunVerdict): string {
 /**
  * Saves a schedule as a test of a submission. It never replaces another schedule.
  *
+ * @param raft - The folder of the submission, or its `.wasm` file.
  * @param name - The name of the file without `.json`. If the name is taken, a number is appended.
  * @returns The path of the file.
  */
@@ -64,14 +66,20 @@ export async function saveSchedule(
   await mkdir(join(folder, FOLDER), { recursive: true });
   const text = scheduleText(schedule);
   for (let number = 1; ; number++) {
-    const file = join(folder, FOLDER, `${name}${number === 1 ? '' : `-${number}`}.json`);
-    const isThere = await writeFile(file, text, { flag: 'wx' }).then(
-      () => true,
-      async (error: NodeJS.ErrnoException) => {
-        if (error.code === 'EEXIST') return (await readFile(file, 'utf8')) === text;
-        throw error;
-      },
-    );
-    if (isThere) return file;
+    const suffix = number === 1 ? '' : `-${number}`;
+    const file = join(folder, FOLDER, `${name}${suffix}.json`);
+    const isSaved = await writeUnlessTaken(file, text);
+    if (isSaved) return file;
   }
+}
+
+/** Creates a file, unless it exists. Returns true if the file has this text afterwards. */
+function writeUnlessTaken(file: string, text: string): Promise<boolean> {
+  return writeFile(file, text, { flag: 'wx' }).then(
+    () => true,
+    async (error: NodeJS.ErrnoException) => {
+      if (error.code === 'EEXIST') return (await readFile(file, 'utf8')) === text;
+      throw error;
+    },
+  );
 }

@@ -44,6 +44,7 @@ export async function serveReader(
   writeFrame(MESSAGES, READY);
   const frames = new FrameReader(null);
   let token: string | null = null;
+  // Set only while a task waits for a file. It takes the grader's answer, and lets the task go on.
   let provide: ((provided: ProvidedFile) => void) | null = null;
   process.stdin.on('end', () => process.exit());
   process.stdin.on('data', (piece: Buffer) => {

@@ -71,20 +71,17 @@ export class Searching {
     const lab =
       labs.find(({ id }) => id === job.lab) ?? quietly(() => newestLab(labs, { subject, calling }));
     this.#lab = lab;
+
+    // Chooses the rules that judge the runs.
     const rules = searchRules(lab, specification);
-    const labVersionOf = (rule: Property): Property =>
-      safetyRulesOf(lab.properties).find(({ id }) => id === rule.id) ?? rule;
-    const harmRules = [
-      // On a slow disk, only the lab's form of a rule knows that a crash can take back a term.
-      ...(hasFeature(lab, 'disks') ? harm.map(labVersionOf) : harm),
-      ...(isExhaustive ? [] : [...safetyRulesOf([monotonic]), this.#noteBrokenRule(lab, past)]),
-    ];
+    const harmRules = this.#harmRules(lab, isExhaustive, past);
     const allRules = isExhaustive ? lab.properties : rules.properties;
     // If the user ignores a rule, the specification is left out too, because it would forbid the same steps.
     const ignoresRule = [...withHarmlessParts(lab.properties), rules.sampledRule].some(({ id }) =>
       past.includes(id),
     );
     const usesSpecification = !harmOnly && !isExhaustive && !ignoresRule;
+
     this.#options = {
       properties: pastRules(harmOnly ? harmRules : allRules, past),
       sampledRule: usesSpecification ? rules.sampledRule : undefined,
@@ -115,6 +112,16 @@ export class Searching {
       unwritten: [...search.unwritten],
     };
     return { ...this.#reportOf(job, failed), state };
+  }
+
+  /** Returns the rules of a search for harm. A random one also checks the safety rule `monotonic`. */
+  #harmRules(lab: Lab, isExhaustive: boolean, past: readonly string[]): readonly Property[] {
+    const labVersionOf = (rule: Property): Property =>
+      safetyRulesOf(lab.properties).find(({ id }) => id === rule.id) ?? rule;
+    // On a slow disk, only the lab's form of a rule knows that a crash can take back a term.
+    const rules = hasFeature(lab, 'disks') ? harm.map(labVersionOf) : harm;
+    if (isExhaustive) return rules;
+    return [...rules, ...safetyRulesOf([monotonic]), this.#noteBrokenRule(lab, past)];
   }
 
   /**
@@ -151,7 +158,9 @@ export class Searching {
       failed = this.#search.advance();
       this.#signals.alive();
       // A worker that replaces a lost one first repeats the turns of earlier jobs. That time does not count.
-      if (++this.#turns <= turns) end = performance.now() + JOB_MS;
+      this.#turns += 1;
+      const isCatchingUp = this.#turns <= turns;
+      if (isCatchingUp) end = performance.now() + JOB_MS;
     }
     return failed;
   }
