@@ -40,15 +40,11 @@ export function codeLines(
   alive = (): void => {},
 ): CodeFindings {
   if (!recorded.ended || !isExplainable(recorded.ended, recorded.events)) return { code: [] };
-  const find = (step: SuspectStep | null): StepFindings =>
-    isGo(subject)
-      ? goFindings(
-          subject,
-          recorded,
-          step && { ...toStepToExplain(step), event: step.event },
-          alive,
-        )
-      : typeScriptFindings(subject, recorded, step, alive);
+  const find = (step: SuspectStep | null): StepFindings => {
+    if (!isGo(subject)) return typeScriptFindings(subject, recorded, step, alive);
+    const withEvent = step && { ...toStepToExplain(step), event: step.event };
+    return goFindings(subject, recorded, withEvent, alive);
+  };
   const spell = (text: string): string => (isGo(subject) ? withGoNames(text) : text);
   const inOwnLanguage = (step: SuspectStep): StepToExplain => {
     const { handler, remark, ...rest } = toStepToExplain(step);
@@ -56,6 +52,7 @@ export function codeLines(
   };
   const found = find(suspect);
   if (suspect === null) return sentencesAbout(null, found);
+  // A second step supplies the further sentence, and also the traps if the faulty step has none.
   const { event, second } = suspect;
   const ofSecond = second ? find(second) : {};
   const traps = (found.traps?.length ? found.traps : ofSecond.traps) ?? [];
@@ -98,21 +95,23 @@ export function raftCalls(
       const isStep = event.kind === 'step';
       const again = (subject: Subject) =>
         isStep ? server.step(event, subject) : server.call(event, subject);
-      const [step, isCut] = [isStep ? event : null, isStep && event.crashed];
+      const step = isStep ? event : null;
+      const isCut = isStep && event.crashed;
       return [{ n: event.n, node: event.server, step, isCut, again }];
     });
 }
 
 /** Replaces the event of a suspect by the facts about it that the sentences need. */
 function toStepToExplain({ event, path, ...others }: SuspectStep): StepToExplain {
-  const made = event.kind === 'step' && path?.[0] === 'effects' && event.effects[Number(path[1])];
-  const effect = made ? describeEffect(made) : undefined;
-  const own = made ? pathInResult(event, path) : path;
+  const leadsToEffect = event.kind === 'step' && path?.[0] === 'effects';
+  const wrongEffect = leadsToEffect && event.effects[Number(path[1])];
+  const effect = wrongEffect ? describeEffect(wrongEffect) : undefined;
+  const resultPath = wrongEffect ? pathInResult(event, path) : path;
   return {
     n: event.n,
     handler: handlerOf(event.input),
     changed: event.kind === 'step' ? changedFields(event.before, event.state) : [],
-    path: own,
+    path: resultPath,
     effect,
     hasFailed: event.kind === 'fault',
     ...others,

@@ -62,5 +62,7 @@ export function coverageOf(raft: ProbedCode): CodeCoverage {
  */
 function isCounted({ use, node }: ProbeSite, script: string): boolean {
   if (use.kind !== 'return') return use.kind === 'statement' || use.kind === 'branch';
-  return /=>[\s(]*$/.test(script.slice(Math.max(0, node.start - 40), node.start));
+  const textBefore = script.slice(Math.max(0, node.start - 40), node.start);
+  // Only spaces and opening brackets may follow the arrow, as in `=> (`.
+  return /=>[\s(]*$/.test(textBefore);
 }

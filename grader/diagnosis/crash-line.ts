@@ -32,14 +32,19 @@ export function withCrashLine<Handlers extends object>(
   alive = (): void => {},
 ): CodeFindings {
   const calls = run.calls();
-  if (calls.at(-1)?.step !== null) return report;
+  const hasLastCallFailed = calls.at(-1)?.step === null;
+  if (!hasLastCallFailed) return report;
+  // A module offers a fresh subject for each run.
   const subject = ('forRun' in run.subject && run.subject.forRun?.()) || run.subject;
   for (const { n, again } of calls) {
     alive();
     const ended = again(subject);
     if (!(ended instanceof RunEnded && ended.blame.where)) continue;
-    const go = 'bundle' in run.subject ? undefined : run.subject.probed?.code;
-    const lines = ownLinesIn(ended.blame.where).filter((one) => !go?.at(placeText(one))?.isGiven);
+    const goCode = 'bundle' in run.subject ? undefined : run.subject.probed?.code;
+    // In Go, the skeleton also has complete functions in files that students edit.
+    const lines = ownLinesIn(ended.blame.where).filter(
+      (line) => !goCode?.at(placeText(line))?.isGiven,
+    );
     // An endless loop produces too many values to show, so its lines are quoted without a repetition.
     const watched = ended.verdict === 'endless loop' ? { ...run, calls: () => [] } : run;
     const crash = ended.verdict === 'not written yet' ? [] : quoteCrash(watched, lines, alive);
@@ -47,6 +52,7 @@ export function withCrashLine<Handlers extends object>(
       .filter(({ line, code }) => !crash.some((one) => one.line === line && one.code === code))
       .slice(0, QUOTED_MAX - crash.length);
     const where = lines[0] ? placeText(lines[0]) : report.focus?.where;
+    // The empty texts are for a report that has no focus yet.
     const focus = { n, cause: '', place: '', ...report.focus, where, crash, quote };
     return { ...report, focus, named: [...lines, ...(report.named ?? [])] };
   }

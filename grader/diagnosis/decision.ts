@@ -55,7 +55,9 @@ export function returnOf(hits: readonly ProbeHit[], isEarly: boolean): CodeDecis
   );
   const decides = ({ site }: ProbeHit): boolean => !isOneLiner(site) || hasOwnCondition(site);
   const at = lastPartOf(hits, step) ?? returns.find((one) => decides(hits[one] as ProbeHit));
-  return at === undefined ? null : decisionAt(hits, at, isEarly ? guardOf(hits, at) : -1);
+  if (at === undefined) return null;
+  const cause = isEarly ? guardOf(hits, at) : -1;
+  return decisionAt(hits, at, cause);
 }
 
 /**
@@ -90,8 +92,9 @@ function lastPartOf(hits: readonly ProbeHit[], step: unknown): number | undefine
 export function choiceOf(hits: readonly ProbeHit[], path: StepPath): CodeDecision | null {
   const valueAt = (length: number): unknown =>
     path.slice(0, length).reduce(fieldOf, resultOf(hits));
+  // A path begins with two keys that lead to the effect, such as `effects`, `0`.
   const effect = valueAt(2);
-  const deciding = new Set(hits.filter(isTest).map(({ site }) => site.within?.node));
+  const functionsWithTest = new Set(hits.filter(isTest).map(({ site }) => site.within?.node));
   // The holders are the hits whose value is the effect, or a list with it. A list may have got the effect later, by
   // `push`, so hits from before the effect was made do not count.
   const madeAt = hits.findIndex(({ value }) => value === effect);
@@ -102,19 +105,33 @@ export function choiceOf(hits: readonly ProbeHit[], path: StepPath): CodeDecisio
   // A helper that pushes the effect onto a list returns nothing, so its caller holds no effect.
   const makers = [...holders, callerOf(hits, holders[0] ?? -1)].filter((one) => one >= 0);
   makers.push(callerOf(hits, makers.at(-1) ?? -1));
-  const chooser = makers.find((one) => deciding.has(hits[one]?.site.within?.node));
+  const chooser = makers.find((one) => functionsWithTest.has(hits[one]?.site.within?.node));
   const at = chooser ?? holders.at(-1);
   if (effect === undefined || at === undefined) return null;
-  const owner = valueAt(Math.max(2, path.length - 1));
-  const field = path.length > 2 ? assignmentIn(hits, owner, path.at(-1) ?? '') : -1;
-  const chosen = path.length > 2 ? ownHitsWhere(hits, ({ value }) => value === owner) : [at];
-  const guard = chosen.map((one) => guardOf(hits, one)).findLast((one) => one >= 0);
-  // A constant such as `success: false` follows from the outermost condition that chose its message.
-  const isComputed = field >= 0 && !isUncomputed(hits, field);
-  const decision = decisionAt(hits, at, isComputed ? field : (guard ?? field));
+  const decision = decisionAt(hits, at, causeOfChoice(hits, path, at));
   // If no function has tested a condition, a site that ran several times only joins lists of effects. Do not name it.
   const passes = hits.filter(({ site }) => site === decision.site).length;
   return chooser === undefined && passes > 1 ? onlyReasons(decision) : decision;
+}
+
+/**
+ * Finds the hit from which the reasons for an effect are followed back. If the path leads to a field of the effect, and
+ * that field was computed, it is the field's assignment. Otherwise it is a condition, if there is one.
+ *
+ * @param chosenAt - The hit that chose to make the effect.
+ */
+function causeOfChoice(hits: readonly ProbeHit[], path: StepPath, chosenAt: number): number {
+  const leadsToField = path.length > 2;
+  if (!leadsToField) return guardOf(hits, chosenAt);
+  // The effect or the message that has the field.
+  const owner = path.slice(0, -1).reduce(fieldOf, resultOf(hits));
+  const assignment = assignmentIn(hits, owner, path.at(-1) ?? '');
+  const guard = ownHitsWhere(hits, ({ value }) => value === owner)
+    .map((holder) => guardOf(hits, holder))
+    .findLast((test) => test >= 0);
+  // A constant such as `success: false` follows from the outermost condition that chose its message.
+  const isComputed = assignment >= 0 && !isUncomputed(hits, assignment);
+  return isComputed ? assignment : (guard ?? assignment);
 }
 
 /** Drops the site of a decision, and puts its last reason in its place. Returns `null` if it has no reasons. */
@@ -144,18 +161,18 @@ export function conditionThatKept(
       sets(site, field) && !forNewerTerms.some(({ within }) => within?.node === site.within?.node),
   );
   if (hits.some(({ site }) => setters.includes(site))) return null;
-  const entered = new Set(hits.map(({ site }) => site.within?.id.name));
-  const setting = setters.map(({ within }) => within?.id.name);
-  const skipped = setting.filter((name) => !entered.has(name));
+  const calledFunctions = new Set(hits.map(({ site }) => site.within?.id.name));
+  const setterFunctions = setters.map(({ within }) => within?.id.name);
+  const uncalledSetters = setterFunctions.filter((name) => !calledFunctions.has(name));
   const at = hits.findLastIndex((hit) => {
     const { within } = hit.site;
     if (!isTest(hit) || within === null) return false;
-    return setting.includes(within.id.name) || mentions(within.node, skipped);
+    return setterFunctions.includes(within.id.name) || mentions(within.node, uncalledSetters);
   });
   // A condition is not to blame if the code behind it has set the field's partner.
-  const changes = ({ site: { use } }: ProbeHit): boolean =>
+  const setsPartner = ({ site: { use } }: ProbeHit): boolean =>
     use.kind === 'field' && use.name === PARTNERS[field];
-  return at < 0 || hits.slice(at).some(changes) ? null : decisionAt(hits, at, at);
+  return at < 0 || hits.slice(at).some(setsPartner) ? null : decisionAt(hits, at, at);
 }
 
 /** Finds the last condition that the call tested among the sites that `isMeant` accepts, with its reasons. */
@@ -181,11 +198,13 @@ function decisionAt(hits: readonly ProbeHit[], at: number, cause: number): CodeD
   const steps = trail.filter((hit) => hit.site.use.kind !== 'argument' || hit === trail.at(-1));
   const functions = [...new Set(steps.map((hit) => hit.site.within?.node))];
   const places = functions.flatMap((node) => {
-    const own = steps.filter((hit) => hit.site.within?.node === node);
-    return (own.findLast(({ value }) => typeof value === 'boolean') ?? own.at(-1))?.site ?? [];
+    const inFunction = steps.filter((hit) => hit.site.within?.node === node);
+    const lastBoolean = inFunction.findLast(({ value }) => typeof value === 'boolean');
+    return (lastBoolean ?? inFunction.at(-1))?.site ?? [];
   });
   const isNew = ({ place }: ProbeSite): boolean =>
     place.file !== site.place.file || place.line !== site.place.line;
+  // Take one more than fit, because one may be on the decision's own line.
   const reasons = places
     .filter(isOwn)
     .slice(0, REASONS_MAX + 1)
@@ -224,6 +243,7 @@ function sourceOf(hits: readonly ProbeHit[], at: number, node: AnyNode): number 
     case 'ConditionalExpression':
       return before((one) => one.node === node.test);
     case 'BinaryExpression':
+      // Of a comparison such as `<` or `===`, follow the first side that another function has computed.
       return /[<>=]/.test(node.operator) ? firstOf([node.left, node.right]) : -1;
     case 'MemberExpression': {
       // A field is followed only into a literal argument, such as `{ restart: true }`. The state has passed through too

@@ -57,12 +57,16 @@ function setsElectionTimer(effect: Effect): effect is SetTimer {
 /** Finds the step that let the election timer fire too early, in the step `fired`. Returns `null` if it was in time. */
 function causeOf(fired: StepEvent, { armed, mustWait }: TimerHistory): SuspectStep | null {
   const timer = armed?.effects.findLast(setsElectionTimer);
+  if (!armed || !timer || !mustWait) return null;
   // A schedule can fire a timer before it is due. That is no fault of the server.
-  if (!armed || !timer || !mustWait || Math.abs(armed.at + timer.ms - fired.at) > 0.01) return null;
+  const firedOffSchedule = Math.abs(armed.at + timer.ms - fired.at) > 0.01;
+  if (firedOffSchedule) return null;
   const isLeader = fired.before?.role === 'leader';
   if (!isLeader && fired.at - mustWait.at >= TIMEOUT_MIN_MS) return null;
   const [name, end] = [nameOf(fired.server), `which fired in #${fired.n}`];
-  if (armed.n < mustWait.n || (isLeader && armed === mustWait)) {
+  // The timer is older than the reason to wait, or a new leader has set it in the step in which it won.
+  const wasLeftRunning = armed.n < mustWait.n || (isLeader && armed === mustWait);
+  if (wasLeftRunning) {
     const [action, beside] = reasonToWait(mustWait) ?? [];
     const remark = `${name} ${action}, but did not ${isLeader ? 'cancel' : 'restart'} its election timer, ${end}`;
     return { event: mustWait, path: null, remark, beside, skipped: 'setTimer' };

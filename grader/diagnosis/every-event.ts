@@ -21,7 +21,8 @@ export type LineTest = (line: FileLine) => boolean;
  * @param path - The wrong part of the faulty step's result.
  */
 export function runsInEvery(calls: readonly CoveredCall[], path: StepToExplain['path']): LineTest {
-  if (!calls.at(-1)?.step) return () => false;
+  const hasLastCallFailed = !calls.at(-1)?.step;
+  if (hasLastCallFailed) return () => false;
   const startHandler = calls[0]?.handler;
   return (line) => {
     // The start is exempt: code that unpacks the old state does not run there.
@@ -48,5 +49,6 @@ function allMakeThePart(path: StepToExplain['path'], calls: readonly CoveredCall
     return calls.every(({ step }) => step?.effects.some(({ type }) => type === made?.type));
   }
   const values = calls.map(({ step }) => fieldOf(step?.state, key));
-  return values.every((value, at) => value !== Object(value) && value !== values[at - 1]);
+  const isPrimitive = (value: unknown): boolean => value !== Object(value);
+  return values.every((value, at) => isPrimitive(value) && value !== values[at - 1]);
 }

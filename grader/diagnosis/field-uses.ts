@@ -9,9 +9,13 @@ const CHANGING_METHODS = /^(set|add|delete|clear|push|pop|shift|unshift|splice|f
 /** The names of the fields that a site has read. Parts that may not have run have probes of their own. */
 export function fieldsReadBy({ node, use }: ProbeSite): readonly string[] {
   if (node.type === 'VariableDeclaration') {
+    // `const { log, role } = state` reads `log` and `role`.
     return node.declarations
       .flatMap(({ id }) => (id.type === 'ObjectPattern' ? id.properties : []))
-      .flatMap((one) => (one.type === 'Property' && !one.computed && lastNameIn(one.key)) || []);
+      .flatMap((property) => {
+        if (property.type !== 'Property' || property.computed) return [];
+        return lastNameIn(property.key) ?? [];
+      });
   }
   if (use.kind === 'statement') return [];
   const names: string[] = [];
@@ -38,8 +42,10 @@ export function changesInPlace({ node }: ProbeSite, field: string): boolean {
     lastNameIn(target) === field || (target.type === 'MemberExpression' && isIn(target.object));
   const { expression: change } = node;
   if (change.type === 'UpdateExpression') return isIn(change.argument);
-  if (change.type === 'AssignmentExpression')
-    return isIn(change.left) && (change.operator !== '=' || lastNameIn(change.left) !== field);
+  if (change.type === 'AssignmentExpression') {
+    const replacesWholeField = change.operator === '=' && lastNameIn(change.left) === field;
+    return isIn(change.left) && !replacesWholeField;
+  }
   const method = change.type === 'CallExpression' ? change.callee : null;
   if (method?.type !== 'MemberExpression') return false;
   return CHANGING_METHODS.test(lastNameIn(method) ?? '') && isIn(method.object);

@@ -19,6 +19,7 @@ import { contains } from './program.ts';
  */
 export function guardsOf(hits: readonly ProbeHit[], goal?: ProbeSite): readonly ProbeSite[] {
   const end = hits.findIndex(({ site }) => site === goal);
+  // Without a goal, `end` is -1. Then `steps` has all steps, and `before` has all hits but the last.
   const steps = hits.slice(Math.max(end, 0)).filter(isStep);
   const before = hits.slice(0, end);
   const isGuard = ({ site: { use, within, node } }: ProbeHit, at: number): boolean => {
@@ -48,7 +49,8 @@ export function guardsOf(hits: readonly ProbeHit[], goal?: ProbeSite): readonly 
     site,
     ...calledBy(site),
   ]);
-  return [...(goal && isInLayer(goal) ? calledBy(goal) : []), ...chain].filter(isOwn);
+  const predicatesOfGoal = goal && isInLayer(goal) ? calledBy(goal) : [];
+  return [...predicatesOfGoal, ...chain].filter(isOwn);
 }
 
 /** True for a file in a subfolder, such as `extensions/`. The files of the plain Raft lie at the top. */

@@ -21,10 +21,13 @@ type EffectCause = Partial<StepToExplain>;
  * @param result - The result that the handler returned when the step was repeated.
  */
 export function withInvalidEffectCause(step: StepToExplain, result: Step | null): StepToExplain {
-  const [part, at = '', ...keys] = (step.hasFailed && step.path) || [];
+  const invalidPath = step.hasFailed ? step.path : null;
+  const [part, at = '', ...keys] = invalidPath ?? [];
   const effect = part === 'effects' && result?.effects[Number(at)];
-  const field = keys.at(-1) ?? 'type';
-  if (!result || !effect || field === 'type' || field === 'message') return step;
+  const field = keys.at(-1);
+  // An effect without a valid type or message cannot be described.
+  const isMalformed = field === undefined || field === 'type' || field === 'message';
+  if (!result || !effect || isMalformed) return step;
   const named = { ...step, effect: describeEffect(effect) };
   if (effect.type === 'apply') return { ...named, ...explainMissingEntry(result) };
   const sent = effect.type === 'send' ? effect.message : null;

@@ -62,11 +62,14 @@ export function mayBeAccused({ server }: HandlerEvent, ended: RunEnding): boolea
 export function judgedIn(all: readonly StepEvent[], { rule }: RunEnding): SuspectStep | null {
   const steps = rule?.id === 'healthy-leader-stays' ? sinceEndedTerm(all) : all;
   const preferred = rule?.id === 'leader-hint' ? stepsOfMisledServers(steps) : [];
-  const [first, second] = (JUDGED_STEPS[rule?.id ?? ''] ?? []).flatMap((find) => {
+  const finders = JUDGED_STEPS[rule?.id ?? ''] ?? [];
+  const [first, second] = finders.flatMap((find) => {
     const event = preferred.findLast(find) ?? steps.findLast(find);
-    return (event && find(event)) ?? [];
+    if (event === undefined) return [];
+    return find(event) ?? [];
   });
-  return first ? { ...first, second: second?.path ? second : undefined } : null;
+  if (first === undefined) return null;
+  return { ...first, second: second?.path ? second : undefined };
 }
 
 /**
@@ -77,9 +80,8 @@ function sinceEndedTerm(steps: readonly StepEvent[]): readonly StepEvent[] {
   const end = steps.findLast(
     (one) => pathOf('state.role', one) ?? pathOf('state.currentTerm', one),
   );
-  return steps.filter(
-    ({ before }) => before && before.currentTerm >= (end?.before?.currentTerm ?? 0),
-  );
+  const endedTerm = end?.before?.currentTerm ?? 0;
+  return steps.filter(({ before }) => before && before.currentTerm >= endedTerm);
 }
 
 /** The steps of the servers whose `leaderId` names another server than the last winner. */
@@ -122,7 +124,9 @@ function ignoresHint(event: StepEvent): SuspectStep | null {
   if (got?.type !== 'AppendEntriesResponse' || got.success || !got.conflictIndex) return null;
   const next = state.nextIndex[got.from] ?? 0;
   const lowest = Math.max(got.conflictIndex, (state.matchIndex[got.from] ?? 0) + 1);
-  if (before?.nextIndex[got.from] !== next + 1 || next <= lowest) return null;
+  const wentBackByOne = before?.nextIndex[got.from] === next + 1;
+  if (!wentBackByOne || next <= lowest) return null;
+  // A leader that has entries of the conflicting term rightly stops just after them.
   if (termAt(state, next - 1) === got.conflictTerm) return null;
   const remark = `${nameOf(server)} got conflictIndex ${got.conflictIndex}, but went back by only one entry`;
   return { event, path: ['state', 'nextIndex'], remark };
@@ -230,10 +234,11 @@ function promotes(event: StepEvent): SuspectStep | null {
   const { server, state } = event;
   const config = appendedConfig(event);
   if (config === null) return null;
-  const behind = (config.voters?.at(-1) ?? config.servers)
-    .filter(
-      (one) => one !== server && (state.matchIndex[one] ?? 0) < Math.max(1, state.commitIndex),
-    )
+  // The last list has the new voters, also in a joint configuration.
+  const newVoters = config.voters?.at(-1) ?? config.servers;
+  const caughtUpAt = Math.max(1, state.commitIndex);
+  const behind = newVoters
+    .filter((voter) => voter !== server && (state.matchIndex[voter] ?? 0) < caughtUpAt)
     .map((one) => `, matchIndex[${nameOf(one)}] at ${state.matchIndex[one] ?? 0}`);
   const remark = `${nameOf(server)} changed the voters with commitIndex at ${state.commitIndex}${behind.join('')}`;
   return { event, path: ['state', 'log'], remark };
@@ -271,5 +276,6 @@ export function floodIn(steps: readonly StepEvent[]): SuspectStep | null {
       senders.set(handler, { count: (senders.get(handler)?.count ?? 0) + 1, step });
     }
   }
-  return [...senders.values()].sort((one, other) => other.count - one.count)[0]?.step ?? null;
+  const [busiest] = [...senders.values()].sort((one, other) => other.count - one.count);
+  return busiest?.step ?? null;
 }

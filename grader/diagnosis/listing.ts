@@ -48,11 +48,13 @@ export function listingOf<Handlers extends object>(
   { code, keySteps, focus, named = [] }: ListedReport,
   alive = (): void => {},
 ): CodeListing | undefined {
-  const [all, events] = [calls(), [focus?.n, ...eventsNamedIn([...code, ...keySteps])]];
-  const before = all.filter(({ n }) => n < (focus?.n ?? 0)).slice(-LEAD_IN);
+  const all = calls();
+  const namedEvents = [focus?.n, ...eventsNamedIn([...code, ...keySteps])];
+  const leadIn = all.filter(({ n }) => n < (focus?.n ?? 0)).slice(-LEAD_IN);
   // Not all events of a long run fit. Those that the report names come first, then the lead-in, then the earliest ones.
-  const byPriority = [...all.filter(({ n }) => events.includes(n)), ...before, ...all];
+  const byPriority = [...all.filter(({ n }) => namedEvents.includes(n)), ...leadIn, ...all];
   const wanted = new Set([...new Set(byPriority)].slice(0, LISTING_MAX.events));
+  // A node's calls must all be repeated, but only up to its last wanted one.
   const lastOfNode = new Map(
     all.filter((call) => wanted.has(call)).map(({ node, n }) => [node, n]),
   );
@@ -104,8 +106,10 @@ class ListingBuilder {
   /** Returns the index of a function, and adds the function if it is new. Returns `undefined` if there is no room. */
   #indexOf(ran: RanFunction): number | undefined {
     const key = `${placeText(ran)}-${ran.lastLine}`;
-    if (!this.#indexes.has(key) && this.#indexes.size < LISTING_MAX.functions)
-      this.#indexes.set(key, this.#functions.push(this.#listed(ran)) - 1);
+    if (!this.#indexes.has(key) && this.#indexes.size < LISTING_MAX.functions) {
+      this.#functions.push(this.#listed(ran));
+      this.#indexes.set(key, this.#functions.length - 1);
+    }
     return this.#indexes.get(key);
   }
 

@@ -60,10 +60,8 @@ export function originOf(probed: ProbedStep, path: StepPath): ValueOrigin | null
   if (made === undefined) return null;
   const at = assignmentIn(hits, valueAt(path.length - 1), path.at(-1) ?? '');
   // If no hit wrote the field, we take the literal of the message, where the field is missing.
-  const chain = chainFrom(
-    hits,
-    at >= 0 ? at : assignmentIn(hits, fieldOf(effect, 'message'), 'type'),
-  );
+  const writtenAt = at >= 0 ? at : assignmentIn(hits, fieldOf(effect, 'message'), 'type');
+  const chain = chainFrom(hits, writtenAt);
   const written = chain.findLast(({ use }) => use.kind === 'field');
   // Many handlers share a helper that sends, persists or arms a timer, so its line alone says little.
   const isShared = ['send', 'persist', 'setTimer'].some((type) => type === effect['type']);
@@ -100,11 +98,13 @@ function stateAssignment(
   const first = hits.findIndex((hit) => givesValue(hit, name, wanted) && affectsState(hit.site));
   const isCollection = typeof wanted === 'object' && wanted !== null;
   if (first >= 0 && !isCollection) return first;
+  // A field's `owner` is `null` in an assignment such as `s.log = …`, as opposed to an object literal.
   const isAssigned = ({ use }: ProbeSite): boolean => use.kind === 'field' && use.owner === null;
+  // If no hit has the final collection as its value, the last assignment of the field counts too.
+  const acceptsAnyAssignment = first < 0 && isCollection;
   const last = hits.findLastIndex(
     ({ site }) =>
-      changesInPlace(site, name) ||
-      (first < 0 && isCollection && sets(site, name) && isAssigned(site)),
+      changesInPlace(site, name) || (acceptsAnyAssignment && sets(site, name) && isAssigned(site)),
   );
   return last >= 0 ? last : first;
 }
@@ -134,8 +134,8 @@ export function sets({ use, node }: ProbeSite, field: string): boolean {
 
 /** True for the value in `log: state.log`, `log: [...state.log]` and `log: state.log.slice()`. */
 function isCopy(node: AnyNode, name: string): boolean {
-  const isObject = node.type === 'ObjectExpression';
-  const [only, ...others] = isObject ? node.properties : 'elements' in node ? node.elements : [];
+  const elements = 'elements' in node ? node.elements : [];
+  const [only, ...others] = node.type === 'ObjectExpression' ? node.properties : elements;
   if (only?.type === 'SpreadElement') return others.length === 0 && isCopy(only.argument, name);
   if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression') {
     const { object, property } = node.callee;
@@ -199,9 +199,10 @@ function sourcesOf(
   const returns = own.filter(({ use }) => use.kind === 'return');
   const shown = returns.length > 0 ? returns : own.slice(-1);
   const lineOf = ({ place }: ProbeSite): string => `${place.file}:${place.line}`;
-  return shown.filter(
-    (site, at) => ![...named, ...shown.slice(0, at)].map(lineOf).includes(lineOf(site)),
-  );
+  return shown.filter((site, at) => {
+    const earlier = [...named, ...shown.slice(0, at)];
+    return !earlier.some((other) => lineOf(other) === lineOf(site));
+  });
 }
 
 /**
@@ -230,6 +231,7 @@ function previousHolder(hits: readonly ProbeHit[], at: number): number {
     const [only, ...others] = node.arguments.filter((one) => !isCopy(one, name));
     return others.length > 0 ? -1 : lastBefore(hits, at, (hit) => hit.site.node === only);
   }
+  // A probe runs after those inside it, so the chosen branch or the callee's `return` is the hit just before.
   const before = hits[at - 1]?.site;
   if (node.type === 'ConditionalExpression') return before?.use.kind === 'branch' ? at - 1 : -1;
   if (before?.use.kind !== 'return') return -1;

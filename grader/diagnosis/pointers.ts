@@ -44,10 +44,10 @@ export function pointersTo(
   const text = (line: SourceLine): string => lineText(line, handler);
   const pointers = found.map(({ lines, action }) => ({ places: lines.map(text), lines, action }));
   // No rule checks a field that the student has added, so an earlier step may have left a wrong value there.
-  const own = step.readsOwnFields ? code.ownFieldRead(found[0]?.lines[0]) : null;
-  const last = own && code.lastWriteOf(own.field);
-  if (!own || !last || [own.read, last.write].some(code.runsInEveryEvent)) return { pointers };
-  const read = `Event #${step.n} read \`${own.field}\` at ${text(own.read)}`;
+  const added = step.readsOwnFields ? code.ownFieldRead(found[0]?.lines[0]) : null;
+  const last = added && code.lastWriteOf(added.field);
+  if (!added || !last || [added.read, last.write].some(code.runsInEveryEvent)) return { pointers };
+  const read = `Event #${step.n} read \`${added.field}\` at ${text(added.read)}`;
   const write =
     last.n === step.n
       ? `, and wrote it at ${text(last.write)}`
@@ -116,13 +116,8 @@ function addGuards(
     (line) => !sharesFunction(line, named),
   );
   const room = Math.max(0, LINES_MAX - named.length);
-  return [
-    ...kept,
-    ...pointer(
-      onePerFunction(guards.sort((a, b) => rank(a) - rank(b))).slice(0, room),
-      'tested a condition',
-    ),
-  ];
+  const shownGuards = onePerFunction(guards.sort((a, b) => rank(a) - rank(b))).slice(0, room);
+  return [...kept, ...pointer(shownGuards, 'tested a condition')];
 }
 
 /** Points at the lines that computed and made a wrong part of the result. There are none if the step only kept it. */
@@ -139,20 +134,23 @@ function valuePointers(
   if (makers.length === 0) return [];
   const name = code.spell(part === 'state' ? field : (path.at(-1) ?? ''));
   const tests = condition ? code.conditionLike(condition) : [];
+  // `other` is set only for a message that a server holds in lab 2H.
   const computed = other ? [] : pointer(onePerFunction([...tests, ...sources]), `computed ${name}`);
   // A helper may be correct and get wrong arguments, so the handler's call of it can be named too.
   const call = step.hasLayers ? [] : pointer(code.callBehind(path), 'called that code');
+  // The first assignment of the overwritten field, if a later one has followed.
   const earlier = code.assignmentsOf(overwritten).slice(0, -1).slice(0, 1);
   if (part === 'effects') {
     const changed = pointer(earlier, describeAssignment(overwritten, step, code));
-    const isNamed = makers
+    const isMadeWhereComputed = makers
       .slice(0, 1)
       .some((line) => sharesFunction(line, computed[0]?.lines ?? []));
     const made = pointer(
       onePerFunction(makers),
-      isNamed ? 'used that value' : `made ${effect}${how}`,
+      isMadeWhereComputed ? 'used that value' : `made ${effect}${how}`,
     );
-    return inNewFunctions([...changed, ...computed, ...made, ...(path.length === 2 ? call : [])]);
+    const isWholeEffect = path.length === 2;
+    return inNewFunctions([...changed, ...computed, ...made, ...(isWholeEffect ? call : [])]);
   }
   const assigned = describeAssignment(field, step, code);
   // A line that runs in every event only packs the field into the result. Its callers and other assignments say
@@ -181,16 +179,19 @@ function omissionPointers(step: StepToExplain, code: StepCode): readonly LinePoi
   if (step.hasNoDecision && (near.length > 0 || path?.[0] !== 'state')) return near;
   // The verdict already names the line of a crash.
   if (step.hasFailed) return [];
-  const missing = step.missing ?? (path?.[0] === 'state' ? path[1] : undefined);
+  const fieldOfPath = path?.[0] === 'state' ? path[1] : undefined;
+  const missing = step.missing ?? fieldOfPath;
   const kept = missing ? code.conditionAgainst(missing) : [];
   if (missing && kept.length > 0) return pointer(kept, `decided to keep ${code.spell(missing)}`);
-  const ends = code.returnOf(isOmission && path === null && !missing);
+  const hasReturnedEarly = isOmission && path === null && !missing;
+  const ends = code.returnOf(hasReturnedEarly);
   // Several lines mean that the conditions behind the `return` are known.
   if (ends.length > 1) return pointer(ends, 'decided to return');
   const skipped = step.skipped === 'persist' ? code.conditionAgainstPersist(beside ?? '') : [];
   // A missing assignment belongs to the handler. A helper that builds the result counts only if nothing else is known.
-  const own = code.endOfHandler();
-  const returns = missing ? [...own, ...(near.length > 0 ? [] : ends)] : [...ends, ...own];
+  const handlerEnd = code.endOfHandler();
+  const fallback = near.length > 0 ? [] : ends;
+  const returns = missing ? [...handlerEnd, ...fallback] : [...ends, ...handlerEnd];
   const end = pointer(onePerFunction(returns), RETURNED);
   // A missing effect belongs in the result, so the `return` then comes before the assignment, which may be correct.
   return inNewFunctions(

@@ -126,6 +126,7 @@ export class ProbedCode<Handlers = object> implements CodeSubject<Handlers> {
   readonly #factory: () => Guarded & ModuleReader & { records: ProbeRecords };
   readonly #handlersIn: LoadedCode<Handlers>['handlersIn'];
   readonly #records: ProbeRecords;
+  /** The sites that only quotes use, see `ProbedScript.reads`. */
   readonly #reads: readonly ProbeSite[];
   readonly #sitesByNode = new Map<Node, readonly ProbeSite[]>();
 
@@ -179,6 +180,7 @@ export class ProbedCode<Handlers = object> implements CodeSubject<Handlers> {
       records.left = READINGS_MAX;
       records.width = width;
       const result = last.again(subject);
+      // If the budget ran out, the readings are incomplete, so drop them.
       if (records.left <= 0) records.readings.length = 0;
       records.left = 0;
       return result;
@@ -199,6 +201,7 @@ export class ProbedCode<Handlers = object> implements CodeSubject<Handlers> {
   /** All values of the watched call, in order; none if there were too many. */
   readings(): readonly ProbeReading[] {
     return this.#records.readings.map(([at, value, text]) => ({
+      // The indexes -1, -2 and so on stand for the sites in `#reads`.
       site: (this.sites[at] ?? this.#reads[-at - 1]) as ProbeSite,
       value,
       text,

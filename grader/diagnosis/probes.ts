@@ -92,12 +92,8 @@ export function withProbes(parsed: ParsedBundle, probe: string): ProbedScript {
       for (const [node, use] of probedChildren(parent as AnyNode)) {
         const place = parsed.placeAfterBrackets(node);
         if (place === null) continue;
-        const [before, after] = textsAround(
-          node,
-          parent as AnyNode,
-          use,
-          `${probe}(${sites.length}`,
-        );
+        const callStart = `${probe}(${sites.length}`;
+        const [before, after] = textsAround(node, parent as AnyNode, use, callStart);
         texts.push({ node, isBefore: true, text: before }, { node, isBefore: false, text: after });
         sites.push({ node, use, place, ...surroundings(node, ancestors as AnyNode[]) });
       }
@@ -126,8 +122,10 @@ type ProbedChild = readonly [AnyNode, ValueUse];
 function probedChildren(node: AnyNode): readonly ProbedChild[] {
   const statements = innerStatements(node).flatMap((child): ProbedChild[] => {
     const isDirective = child.type === 'ExpressionStatement' && child.directive !== undefined;
-    const isSilent = /^(Block|Empty)Statement$|^FunctionDeclaration$/.test(child.type);
-    return isDirective || isSilent ? [] : [[child, { kind: 'statement' }]];
+    const doesNothingItself = ['BlockStatement', 'EmptyStatement', 'FunctionDeclaration'].includes(
+      child.type,
+    );
+    return isDirective || doesNothingItself ? [] : [[child, { kind: 'statement' }]];
   });
   // A function gets no probe: in `const f = () => {}`, it would lose its name.
   const isValue = ([child]: ProbedChild): boolean =>
@@ -244,7 +242,9 @@ function readChildren(node: AnyNode, parent: AnyNode | undefined): readonly Prob
       if (isOptional(object) || /^(Math|JSON|Reflect)$/.test(lastNameIn(object) ?? '')) return key;
       const isMethod = parent?.type === 'CallExpression' && parent.callee === node;
       const isTarget = parent?.type === 'AssignmentExpression' && parent.left === node;
-      return [[object, { kind: isMethod || (computed && !isTarget) ? 'read' : 'owner' }], ...key];
+      // A quote shows `list` in `list.at(0)` and in `list[i]`. It shows a mere owner only if that is missing.
+      const isShown = isMethod || (computed && !isTarget);
+      return [[object, { kind: isShown ? 'read' : 'owner' }], ...key];
     }
     default:
       return [];
@@ -288,6 +288,7 @@ function textsAround(node: Node, parent: AnyNode, use: ValueUse, call: string): 
 }
 
 function surroundings(node: Node, ancestors: AnyNode[]): Pick<ProbeSite, 'within' | 'scope'> {
+  // The pattern matches the types of all loops and functions, such as `ForOfStatement` and `ArrowFunctionExpression`.
   const isScope = (one: AnyNode): boolean =>
     /^For|While|Function/.test(one.type) && (one as AnyFunction).body.start <= node.start;
   return { within: namedFunctionIn(ancestors), scope: ancestors.findLast(isScope) };
@@ -298,8 +299,9 @@ function namedFunctionIn(ancestors: readonly AnyNode[]): NamedFunction | null {
     const [node, parent] = [ancestors[at], ancestors[at - 1]];
     if (node?.type === 'FunctionDeclaration' && node.id) return { id: node.id, node };
     if (node?.type !== 'FunctionExpression' && node?.type !== 'ArrowFunctionExpression') continue;
-    const id =
-      parent?.type === 'VariableDeclarator' ? parent.id : parent && 'key' in parent && parent.key;
+    // A function expression has the name of its variable, or the key of its property or method.
+    const key = parent && 'key' in parent ? parent.key : undefined;
+    const id = parent?.type === 'VariableDeclarator' ? parent.id : key;
     if (id && 'name' in id) return { id, node };
   }
   return null;

@@ -19,6 +19,14 @@ export interface CodePlace {
 
 export type FileLine = Omit<CodePlace, 'column'>;
 
+/** A name or a keyword of JavaScript, in any alphabet. */
+const WORD = /[\p{ID_Continue}$]+/gu;
+/**
+ * The remains of a layout on several lines: a space inside brackets or before `,` or `.name`, a trailing comma, and a
+ * space at the end. Without these, `f( a, ) .b` becomes `f(a).b`.
+ */
+const LAYOUT_REMAINS = /(?<=[([]) | (?=[)\],]|\.\w)|,(?= ?[)\]}])| $/g;
+
 export class ParsedBundle {
   /** The bundled code without the loop guard. */
   readonly script: string;
@@ -75,17 +83,15 @@ export class ParsedBundle {
     });
     return this.script
       .slice(node.start, node.end)
-      .replace(/[\p{ID_Continue}$]+/gu, (name) => names.get(name) ?? name)
+      .replace(WORD, (name) => names.get(name) ?? name)
       .replaceAll('"', "'")
       .replace(/\s+/g, ' ')
-      .replace(/(?<=[([]) | (?=[)\],]|\.\w)|,(?= ?[)\]}])| $/g, '');
+      .replace(LAYOUT_REMAINS, '');
   }
 
   /** The name that the student wrote. The bundler renames a variable if two files use its name. */
   nameOf(identifier: Node): string {
-    const { name = null } = identifier.loc
-      ? originalPositionFor(this.#map, identifier.loc.start)
-      : {};
+    const name = identifier.loc ? originalPositionFor(this.#map, identifier.loc.start).name : null;
     return name ?? this.script.slice(identifier.start, identifier.end);
   }
 }

@@ -25,6 +25,7 @@ export function typeScriptTracer<Handlers extends object>(
   const { sources } = loaded.bundle;
   if (sources === undefined) return undefined;
   const code = probedCodeOf(loaded);
+  // `watching` sets the limit for its call, and `functions` then reads it.
   let passesMax = Infinity;
   return {
     subject: code,
@@ -52,13 +53,14 @@ function ranFunctions(code: ProbedCode, passesMax: number): readonly RanFunction
   return functionsOf(parsed, [...sites]).flatMap(([node, id]) => {
     const start = parsed.placeOf(id);
     if (start === null) return [];
-    const isOwn = (site: ProbeSite): boolean => isInside(site.node, node);
-    const [ran, own] = [[...sites].filter(isOwn), readings.filter(({ site }) => isOwn(site))];
+    const isInFunction = (site: ProbeSite): boolean => isInside(site.node, node);
+    const ran = [...sites].filter(isInFunction);
+    const inFunction = readings.filter(({ site }) => isInFunction(site));
     const lines = [...new Set(ran.map(({ place }) => place.line))];
     const unrun = code.sitesIn(node).filter((site) => !sites.has(site));
     const values = (line: number): string => {
-      const onLine = own.filter(({ site }) => site.place.line === line);
-      return countPasses(onLine) > passesMax ? '' : valuesOf(parsed, onLine, own);
+      const onLine = inFunction.filter(({ site }) => site.place.line === line);
+      return countPasses(onLine) > passesMax ? '' : valuesOf(parsed, onLine, inFunction);
     };
     return {
       name: parsed.nameOf(id),
@@ -78,9 +80,13 @@ function ranFunctions(code: ProbedCode, passesMax: number): readonly RanFunction
 function functionsOf(parsed: ParsedBundle, sites: readonly ProbeSite[]): readonly [Node, Node][] {
   const names = new Map<Node, Node>();
   for (const { within, node } of sites) {
-    const statement = within ? undefined : parsed.statements.find((one) => isInside(node, one));
-    if (within) names.set(within.node, within.id);
+    if (within) {
+      names.set(within.node, within.id);
+      continue;
+    }
+    const statement = parsed.statements.find((one) => isInside(node, one));
     if (!statement) continue;
+    // A member is a property of an object, or a `MethodDefinition` or `PropertyDefinition` of a class.
     // esbuild turns a key such as `[Role.Leader]` into a number, which is no name.
     const isMember = (type: string, one: Node): boolean =>
       isInside(node, one) &&

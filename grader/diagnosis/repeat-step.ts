@@ -103,42 +103,29 @@ export function repeatStep<Handlers extends object>(
   { exported, calls }: { exported: keyof Handlers; calls: readonly RepeatableCall<Handlers>[] },
   alive: () => void,
 ): RepeatedStep | null {
-  // The running instance of the code, and its latest call.
-  const heard: { booted?: ProbedServer<Handlers>; call?: InterceptedCall } = {};
-  let bootAgain = (): ProbedServer<Handlers> => code.boot();
-  const subject: CodeSubject<Handlers> = {
-    explain: code.explain,
-    boot(...start) {
-      bootAgain = () => code.boot(...start);
-      const booted = bootAgain();
-      heard.booted = booted;
-      const handlers = intercept(booted[exported] as object, (call) => {
-        heard.call = call;
-      });
-      return { ...booted, [exported]: handlers };
-    },
-  };
+  const { subject, latest } = observe(code, exported);
   const steps: PastStep[] = [];
   const covered: RepeatedStep['covered'][number][] = [];
   let outside: OutsideState | null = null;
   for (const [at, { n, step, isCut, again }] of calls.entries()) {
     alive();
     const isRecent = at >= calls.length - FRESH_STEPS;
-    const variables = isRecent ? (heard.booted?.variables() ?? []) : [];
+    const variablesBefore = isRecent ? (latest.booted?.variables() ?? []) : [];
     if (!repeats({ step }, again(subject))) return null;
     const hits = (isRecent && code.hits()) || [];
-    const [call, boot] = [heard.call, bootAgain];
+    const { call, bootAgain } = latest;
     const affectsState = (site: ProbeSite): boolean => {
       if (call === undefined) return false;
       alive();
-      const fresh = boot();
+      const fresh = bootAgain();
       fresh.beginCall();
       const other = code.withOtherValueAt(site, () => callAgain(fresh[exported] as object, call));
       return !sameJson(other?.state, call.result?.state);
     };
     steps.push({ n, state: step?.state, hits, affectsState });
     const handler = call?.name ?? '';
-    if (isRecent || covered.every((one) => one.handler !== handler))
+    const isFirstOfHandler = covered.every((one) => one.handler !== handler);
+    if (isRecent || isFirstOfHandler)
       covered.push({
         handler,
         step: step && (call?.result ?? step),
@@ -147,14 +134,46 @@ export function repeatStep<Handlers extends object>(
     if (!isRecent || step === null || isCut || call === undefined) continue;
     // Look for state outside the state: fresh code must give the same step.
     const fresh = bootAgain();
-    const first = fresh.variables();
+    const initialVariables = fresh.variables();
     fresh.beginCall();
     if (givesSameStep(fresh[exported] as object, call)) continue;
-    const changed = code.variables.filter((_, one) => variables[one] !== first[one]);
+    const changed = code.variables.filter(
+      (_, index) => variablesBefore[index] !== initialVariables[index],
+    );
     outside = { n, hits, changed };
   }
   const last = steps.pop();
   return last === undefined ? null : { ...last, past: steps, covered, outside };
+}
+
+/** The latest start and the latest call of an observed subject. */
+interface LatestUse<Handlers> {
+  /** The running instance of the code. */
+  booted?: ProbedServer<Handlers>;
+  call?: InterceptedCall;
+  /** Starts a fresh instance in the same way as the running one. */
+  bootAgain: () => ProbedServer<Handlers>;
+}
+
+/** Wraps the code in a subject that updates `latest` at each start, and at each call of a handler. */
+function observe<Handlers extends object>(
+  code: ProbedCode<Handlers>,
+  exported: keyof Handlers,
+): { subject: CodeSubject<Handlers>; latest: LatestUse<Handlers> } {
+  const latest: LatestUse<Handlers> = { bootAgain: () => code.boot() };
+  const subject: CodeSubject<Handlers> = {
+    explain: code.explain,
+    boot(...start) {
+      latest.bootAgain = () => code.boot(...start);
+      const booted = latest.bootAgain();
+      latest.booted = booted;
+      const handlers = intercept(booted[exported] as object, (call) => {
+        latest.call = call;
+      });
+      return { ...booted, [exported]: handlers };
+    },
+  };
+  return { subject, latest };
 }
 
 /** True if a call has ended as it was recorded. */
@@ -170,7 +189,7 @@ type AnyHandler = (...args: unknown[]) => AnyStep;
 /** Wraps handlers, so that each call is passed to `onCall`. Its random numbers and its result are then added to it. */
 function intercept(handlers: object, onCall: (call: InterceptedCall) => void): object {
   const entries = Object.entries(handlers).map(([name, handler]: [string, AnyHandler]) => {
-    const heard: AnyHandler = (...all) => {
+    const wrapped: AnyHandler = (...all) => {
       const call: InterceptedCall = {
         name,
         args: all.slice(0, -1),
@@ -186,7 +205,7 @@ function intercept(handlers: object, onCall: (call: InterceptedCall) => void): o
       call.result = handler(...call.args, withRandom(call.env, random));
       return call.result;
     };
-    return [name, heard];
+    return [name, wrapped];
   });
   return Object.fromEntries(entries);
 }

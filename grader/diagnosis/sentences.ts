@@ -93,8 +93,11 @@ function formatPointers({ n, handler }: ToldStep, pointers: readonly CodePointer
     // A place outside the handler has its function in brackets.
     const isOwnReturn = action === RETURNED && !fresh.join().includes('(');
     const first = isOwnReturn ? `${handler} returned in #${n}` : `#${n} ${action}`;
-    const list = fresh.join(', ').replace(/, (?=[^,]*$)/, ' and ');
-    return list === '' ? [] : `at ${list}, where ${at === 0 ? first : `it ${action}`}`;
+    const lastComma = /, (?=[^,]*$)/;
+    const list = fresh.join(', ').replace(lastComma, ' and ');
+    if (list === '') return [];
+    const clause = at === 0 ? first : `it ${action}`;
+    return `at ${list}, where ${clause}`;
   });
   return `Look ${clauses.join(', and ')}.`;
 }

@@ -83,8 +83,11 @@ export function diagnoseTypeScript<Handlers extends object>(
 function outsideLines(code: ProbedCode, { n, hits, changed }: OutsideState): readonly string[] {
   const ran = new Set(hits.map(({ site }) => site));
   for (const variable of changed) {
-    const [use] = [...ran].filter((site) => site.use.kind !== 'statement' && reads(site, variable));
-    const site = use ?? [...ran].findLast((one) => reads(one, variable));
+    // Prefer an expression, which is more exact than a whole statement.
+    const expression = [...ran].find(
+      (site) => site.use.kind !== 'statement' && reads(site, variable),
+    );
+    const site = expression ?? [...ran].findLast((one) => reads(one, variable));
     if (site === undefined) continue;
     const name = `\`${code.parsed.nameOf(variable.id)}\` (${placeText(variable.place)})`;
     return [

@@ -63,7 +63,9 @@ function faultyStepIn(
   if (!ended || !isExplainable(ended, events)) return null;
   const symptom = symptomIn(recorded, ended);
   const isOfCluster = isStall(ended, events) || CLUSTER_RULES.includes(ended.rule?.id ?? '');
-  const accusesNobody = ended.server === null && run.servers.length - run.puppets.length > 1;
+  // If only one server runs the submission, that server is at fault, even if the verdict names none.
+  const realServers = run.servers.length - run.puppets.length;
+  const accusesNobody = ended.server === null && realServers > 1;
   const calls = isOfCluster || accusesNobody ? [] : events.filter(isHandlerEvent);
   const last = calls.findLast((call) => mayBeAccused(call, ended));
   const symptomEvent = symptom?.event ?? last;
@@ -103,7 +105,8 @@ function morePrecise(
 ): SuspectStep | undefined {
   const path = blamed?.path;
   if (!symptom || symptom.remark || symptom.latePersist || !path) return symptom ?? blamed;
-  if (symptom.path?.every((key, at) => key === path[at])) return { ...symptom, path };
+  const isInsideSymptom = symptom.path?.every((key, at) => key === path[at]);
+  if (isInsideSymptom) return { ...symptom, path };
   // A restart sets every field, so only the specification knows the wrong one.
   return SOURCES.includes(path[1] ?? '') || symptom.event.input.type === 'restart'
     ? blamed
@@ -120,7 +123,8 @@ function forbiddenSuspect(forbidden: ForbiddenStep, ended: RunEnding): SuspectSt
     return { event, path: disk ? pathOf('persist.type', event) : null, remark: unlessTold(disk) };
   const { part, to, text } = mistake;
   const remark = unlessTold(`${nameOf(event.server)} ${text}`);
-  const [path, [owner, field = '']] = [pathOf(part, event, to), part.split('.')];
+  const path = pathOf(part, event, to);
+  const [owner, field = ''] = part.split('.');
   // If lastApplied has changed, its value may be right, and the `apply` effects may be missing.
   if (path !== null && field === 'lastApplied') return { event, path: null, remark, beside: field };
   if (path !== null || owner !== 'state') return { event, path, remark };

@@ -34,20 +34,31 @@ export function sendsTooMuch({ verdict, rule }: RunEnding, events: readonly Trac
  */
 export function symptomIn(recording: Recording, ended: RunEnding): SuspectStep | null {
   const steps = recording.events.filter((event) => event.kind === 'step');
-  const own = steps.filter((step) => mayBeAccused(step, ended));
+  const accusedSteps = steps.filter((step) => mayBeAccused(step, ended));
   const stalls = isStall(ended, recording.events);
-  return (
-    (stalls ? neglectedDutyIn(recording, ended) : violationIn(recording, ended)) ??
-    (sendsTooMuch(ended, recording.events) ? floodIn(steps) : earlyElectionIn(own)) ??
-    judgedIn(own, ended) ??
-    (stalls && recording.run.slowDisks ? heldRequestIn(recording.events) : null) ??
-    (stalls || ended.rule?.id === 'leader-stays' ? lateHeartbeatIn(steps) : null)
-  );
+
+  const byRule = stalls ? neglectedDutyIn(recording, ended) : violationIn(recording, ended);
+  if (byRule) return byRule;
+
+  const byFloodOrTimer = sendsTooMuch(ended, recording.events)
+    ? floodIn(steps)
+    : earlyElectionIn(accusedSteps);
+  if (byFloodOrTimer) return byFloodOrTimer;
+
+  const byScenario = judgedIn(accusedSteps, ended);
+  if (byScenario) return byScenario;
+
+  const heldRequest = stalls && recording.run.slowDisks ? heldRequestIn(recording.events) : null;
+  if (heldRequest) return heldRequest;
+
+  return stalls || ended.rule?.id === 'leader-stays' ? lateHeartbeatIn(steps) : null;
 }
 
 /** Finds the first step that failed to do something that progress needs, and describes it as a suspect. */
 function neglectedDutyIn(recording: Recording, { verdict }: RunEnding): SuspectStep | null {
-  const neglected = firstNeglectedDuty(recording, verdict !== 'no progress');
+  // A stall with another verdict is an exchange of messages that used up the budget, see `isStall`.
+  const isEndless = verdict !== 'no progress';
+  const neglected = firstNeglectedDuty(recording, isEndless);
   if (neglected === null) return null;
   const { step: event, text, isPartial, hasNoDecision, skipped, other } = neglected;
   const remark = `${nameOf(event.server)} ${text}`;
@@ -57,12 +68,21 @@ function neglectedDutyIn(recording: Recording, { verdict }: RunEnding): SuspectS
     remark,
     isOmission: !isPartial,
     hasNoDecision,
-    beside: neglected.beside ?? (neglected.effect ? undefined : BESIDE[neglected.field ?? '']),
+    beside: neighbouringField(neglected),
     skipped,
     other,
   };
 }
 
+/** The field of the state next to whose assignment the missing code usually belongs, if there is one. */
+function neighbouringField({ beside, effect, field }: NeglectedDuty): string | undefined {
+  if (beside !== undefined) return beside;
+  // With an effect, `field` is a field of that effect, and not of the state.
+  if (effect !== undefined || field === undefined) return undefined;
+  return BESIDE[field];
+}
+
+/** The path to the field of the state, the effect, or the field of the effect that a duty is about. */
 function pathOfNeglectedDuty({ step, effect, field }: NeglectedDuty): StepPath | null {
   if (effect === undefined) return field === undefined ? null : ['state', field];
   const path = ['effects', `${step.effects.indexOf(effect)}`];

@@ -19,8 +19,8 @@ export function trapLines(hits: readonly ProbeHit[]): readonly string[] {
     if (!isOwn(site) || !Array.isArray(value)) continue;
     const at = placeText(site.place);
     const { kind } = site.use;
-    const trap =
-      kind === 'sorted' ? describeTextOrder(value, at) : kind === 'keys' && describeIn(value, at);
+    if (kind !== 'sorted' && kind !== 'keys') continue;
+    const trap = kind === 'sorted' ? describeTextOrder(value, at) : describeIn(value, at);
     if (trap) return [`${trap} ${SEE_NOTES}`];
   }
   return [];
@@ -59,18 +59,21 @@ export function droppedLines(hits: readonly ProbeHit[], step: StepToExplain): re
   // A layer may copy, hold or replace the effects below it.
   const others = step.path === null && !step.hasLayers ? ['send', 'apply', 'restore'] : [];
   const types: readonly unknown[] = step.skipped ? [step.skipped] : others;
+  // An effect's type, and its timer or the type of its message, such as `['setTimer', 'election']`.
   const kindOf = (effect: unknown): readonly unknown[] => [
     fieldOf(effect, 'type'),
     fieldOf(effect, 'timer') ?? fieldOf(fieldOf(effect, 'message'), 'type'),
   ];
-  const isDropped = ([type, kind]: readonly unknown[]): boolean =>
-    types.includes(type) && !effects.map(kindOf).some((one) => one[0] === type && one[1] === kind);
+  const isReturned = (type: unknown, detail: unknown): boolean =>
+    effects.map(kindOf).some((returned) => returned[0] === type && returned[1] === detail);
+  const isDropped = ([type, detail]: readonly unknown[]): boolean =>
+    types.includes(type) && !isReturned(type, detail);
   const at = hits.findIndex(({ value }) => isDropped(kindOf(value)));
   if (at < 0) return [];
   const effect = hits[at]?.value;
   // Take the student's last hit with the effect. A bare `send(reply);` has none, so the last hit before it counts too.
   const made = hits.findLast(
-    ({ site, value }, one) => isOwn(site) && (one < at || value === effect),
+    ({ site, value }, index) => isOwn(site) && (index < at || value === effect),
   );
   const name = made && `The ${fieldOf(effect, 'type')} effect of ${placeText(made.site.place)}`;
   return name ? [`${name} was not returned by the handler, so it did not happen.`] : [];

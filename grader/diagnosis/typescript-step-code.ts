@@ -67,9 +67,8 @@ export function typeScriptStepCode(
       const test = conditionOf(hits, ({ node }) =>
         pattern.test(code.parsed.script.slice(node.start, node.end)),
       );
-      return linesOf([
-        (test?.site.node.type === 'CallExpression' && test.reasons[0]) || test?.site,
-      ]);
+      const inCallee = test?.site.node.type === 'CallExpression' ? test.reasons[0] : undefined;
+      return linesOf([inCallee ?? test?.site]);
     },
     conditionFor(field) {
       const test = conditionOf(
@@ -96,14 +95,15 @@ export function typeScriptStepCode(
     endOfHandler: () =>
       linesOf([hits.find((hit) => returnsStep(hit) && isInHandler(hit.site))?.site]),
     ownFieldRead(end) {
-      const own = Object.keys(past.at(-1)?.state ?? {}).filter(
+      const addedFields = Object.keys(past.at(-1)?.state ?? {}).filter(
         (name) => !STATE_FIELDS.some((one) => one === name),
       );
+      if (addedFields.length === 0) return null;
       const last = ran.findLastIndex(
         ({ place }) => !end || (place.file === end.file && place.line === end.line),
       );
-      for (const site of own.length === 0 ? [] : ran.slice(0, last + 1).reverse()) {
-        const field = fieldsReadBy(site).find((name) => own.includes(name));
+      for (const site of ran.slice(0, last + 1).reverse()) {
+        const field = fieldsReadBy(site).find((name) => addedFields.includes(name));
         if (field !== undefined && isOwn(site)) return { field, read: lineOf(code, site) };
       }
       return null;
@@ -153,6 +153,7 @@ function returnsStep({ site, value }: ProbeHit): boolean {
  * has then used another configuration than its newest one.
  */
 function listsOtherThan(servers: readonly string[], hits: readonly ProbeHit[]): SomeSites {
+  // `fieldOf` reads the elements, so that no getter of the student's code runs.
   const lists = hits.filter(
     ({ value }) => Array.isArray(value) && typeof fieldOf(value, '0') === 'string',
   );
@@ -184,5 +185,6 @@ function sitesBehind(
   if (path[0] === 'state') return [[made], sources];
   // A helper of one line only passes its arguments on, unless it chooses the time of a timer.
   const maker = caller && isOneLiner(made) && path[2] !== 'ms' ? undefined : made;
-  return path.length > 2 ? [[written, maker, caller], sources] : [[caller, maker, written], []];
+  const leadsToField = path.length > 2;
+  return leadsToField ? [[written, maker, caller], sources] : [[caller, maker, written], []];
 }

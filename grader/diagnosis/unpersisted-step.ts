@@ -31,15 +31,18 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
   const diskBefore = (step: StepEvent, at: number): PersistentState =>
     diskAfter(
       emptyDisk,
-      steps.flatMap(({ n, effects }) =>
-        n < step.n ? effects : n === step.n ? effects.slice(0, at) : [],
-      ),
+      steps.flatMap(({ n, effects }) => {
+        if (n > step.n) return [];
+        return n === step.n ? effects.slice(0, at) : effects;
+      }),
     );
   const blameOutdatedPersist = (event: StepEvent, at: number, lacks: string): SuspectStep => {
     const remark = `${nameOf(event.server)} persisted an outdated ${lacks}`;
     return { event, path: ['effects', `${at}`], remark, readsOwnFields: false };
   };
   const isPersist = ({ type }: Effect): boolean => type === 'persist';
+
+  // Case 1: a `persist` undoes a term or a vote.
   const undoing = last.effects.findIndex(
     (one, at) => isPersist(one) && undoneField(diskBefore(last, at), diskBefore(last, at + 1)),
   );
@@ -51,6 +54,8 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
     const event = steps.findLast((step) => pathOf(`state.${field}`, step)) ?? last;
     return { event, path: ['state', field] };
   }
+
+  // Case 2: a change is not on the disk.
   const { field, event } = unpersistedChange(steps) ?? {};
   if (event && field) {
     const at = event.effects.findLastIndex(isPersist);
@@ -66,6 +71,8 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
     const remark = `${nameOf(event.server)} changed its ${field}, but did not persist it afterwards`;
     return { event, path: null, remark, beside: field, skipped: 'persist' };
   }
+
+  // Case 3: the message came before the `persist`.
   const sent = last.effects.findIndex(({ type }) => type === 'send');
   if (sent < 0) return { event: last, path: null };
   const stored = last.effects.findLastIndex(isPersist);

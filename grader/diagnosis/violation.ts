@@ -4,7 +4,7 @@ import type { WrongPart } from '../checkers/property.ts';
 import { wrongPartIn } from '../checkers/wrong-part.ts';
 import { fieldWith, holderOf, isReleased } from '../run/report/writes.ts';
 import type { Recording } from '../run/verdict.ts';
-import { INVALID_PATH, type RunEnding, type StepEvent } from '../trace/event.ts';
+import { type FaultEvent, INVALID_PATH, type RunEnding, type StepEvent } from '../trace/event.ts';
 import { nameOf } from '../trace/server-name.ts';
 import { mayBeAccused } from './judged-step.ts';
 import type { StepPath } from './origin.ts';
@@ -12,7 +12,7 @@ import { isHandlerEvent } from './repeat-step.ts';
 import { BESIDE, CONDITIONS, kindOfEffect, PARTS, pathOf } from './rule-parts.ts';
 import type { SuspectStep } from './suspect-step.ts';
 import { lastPersistIn, unpersistedIn } from './unpersisted-step.ts';
-import { dueSnapshot, staleNextIndex, wrongValueBefore } from './wrong-value.ts';
+import { dueSnapshot, staleNextIndex, type WrongValue, wrongValueBefore } from './wrong-value.ts';
 
 /**
  * Finds the faulty step of a run that ended with a broken property or a crash. Returns `null` for other verdicts, and
@@ -24,7 +24,8 @@ export function violationIn(recording: Recording, ended: RunEnding): SuspectStep
   const wrong = wrongPartIn(recording.run, recording.events, rule);
   const found = failedStepIn(recording, rule, wrong);
   if (!found || !mayBeAccused(found.event, ended)) return null;
-  if (!(found.path || found.remark || found.event.kind === 'fault')) return null;
+  const hasDetails = found.path || found.remark || found.event.kind === 'fault';
+  if (!hasDetails) return null;
   return blameHolderInstead(found, recording, wrong);
 }
 
@@ -40,34 +41,10 @@ function failedStepIn(recording: Recording, rule: string, wrong: WrongPart): Sus
   const steps = events.filter((event) => event.kind === 'step');
   const event = events.findLast(isHandlerEvent);
   if (event === undefined) return null;
-  const invalid = (event.kind === 'fault' && event[INVALID_PATH]) || null;
+  const invalid = event.kind === 'fault' ? (event[INVALID_PATH] ?? null) : null;
   const earlier = wrongValueBefore(event, steps, { rule, invalid });
-  if (earlier !== null) {
-    const { step, field, text, isSet } = earlier;
-    const remark = `${nameOf(step.server)} ${text}`;
-    return {
-      event: step,
-      path: isSet ? ['state', field] : null,
-      remark,
-      hasNoDecision: isSet,
-      beside: !isSet && pathOf(`state.${field}`, step) ? field : BESIDE[field],
-    };
-  }
-  if (event.kind === 'fault') {
-    const stale = staleNextIndex(event, steps);
-    if (stale !== null) {
-      const remark = `${nameOf(event.server)} ${stale}`;
-      return {
-        event,
-        path: null,
-        remark,
-        beside: 'role',
-        condition: /nextIndex/i,
-        hasNoDecision: true,
-      };
-    }
-    return { event, path: invalid, remark: invalid ? undefined : dueSnapshot(event, steps) };
-  }
+  if (earlier !== null) return blameWrongValue(earlier);
+  if (event.kind === 'fault') return blameFault(event, steps, invalid);
   if (wrong.part === 'persist.type') return lastPersistIn(steps, event);
   if (rule === 'durability' && recording.run.slowDisks)
     return { event, path: pathTo(event, wrong) };
@@ -88,6 +65,43 @@ function failedStepIn(recording: Recording, rule: string, wrong: WrongPart): Sus
     path: paths.find((path) => path !== null) ?? pathTo(event, wrong),
     condition: CONDITIONS[rule],
     overwritten,
+  };
+}
+
+/** Points at the assignment of a wrong value, or else at the place beside which code is missing. */
+function blameWrongValue({ step, field, text, isSet }: WrongValue): SuspectStep {
+  const remark = `${nameOf(step.server)} ${text}`;
+  // If the step has rightly changed the field, the missing code belongs beside that change.
+  const isRightlyChanged = !isSet && pathOf(`state.${field}`, step) !== null;
+  return {
+    event: step,
+    path: isSet ? ['state', field] : null,
+    remark,
+    hasNoDecision: isSet,
+    beside: isRightlyChanged ? field : BESIDE[field],
+  };
+}
+
+/**
+ * Blames a call that threw or returned invalid data, with a remark if its server's `nextIndex` explains that.
+ *
+ * @param invalid - The path to the invalid part of the result; `null` if there is none.
+ */
+function blameFault(
+  event: FaultEvent,
+  steps: readonly StepEvent[],
+  invalid: StepPath | null,
+): SuspectStep {
+  const stale = staleNextIndex(event, steps);
+  if (stale === null)
+    return { event, path: invalid, remark: invalid ? undefined : dueSnapshot(event, steps) };
+  return {
+    event,
+    path: null,
+    remark: `${nameOf(event.server)} ${stale}`,
+    beside: 'role',
+    condition: /nextIndex/i,
+    hasNoDecision: true,
   };
 }
 
@@ -133,10 +147,11 @@ function blameHolderInstead(
   if (sender.kind !== 'step' || path?.[0] !== 'effects') return suspect;
   const effect = sender.effects[Number(path[1])];
   if (effect?.type !== 'send') return suspect;
-  const isOnly = sender.effects.every(
+  const isOnlyOfItsKind = sender.effects.every(
     (one) => one === effect || kindOfEffect(one) !== kindOfEffect(effect),
   );
-  const message = wrong.message ?? (isOnly ? effect.message : undefined);
+  // If the checker has named no message, the effect counts only if no other could be meant.
+  const message = wrong.message ?? (isOnlyOfItsKind ? effect.message : undefined);
   if (message === undefined || !isReleased(message, sender)) return suspect;
   const event = holderOf(message, sender, events) ?? sender;
   const field = fieldWith(message, event.state);

@@ -48,7 +48,8 @@ const INVARIANTS: readonly StateInvariant[] = [
     rules: ['apply-order', 'state-machine-safety'],
     parts: ['index', 'entry'],
     violation({ before, state }, applied) {
-      const [{ lastApplied }, covered] = [state, snapshotIndex(state)];
+      const { lastApplied } = state;
+      const covered = snapshotIndex(state);
       if (lastApplied === applied && applied < covered)
         return { text: `did not restore its snapshot up to index ${covered}`, isSet: false };
       const text = `${setOrLeft('lastApplied', before?.lastApplied, lastApplied)}, but its state machine is at index ${applied}`;
@@ -119,8 +120,10 @@ export function wrongValueBefore(
   const relevant = INVARIANTS.filter(({ rules, parts, readers }) => {
     if (failed.kind !== 'fault') return rules.includes(rule);
     if (invalid !== null) return invalid.some((field) => parts.includes(field));
-    return readers !== null && (readers?.test(handlerOf(failed.input)) ?? true);
+    if (readers === null) return false;
+    return readers === undefined || readers.test(handlerOf(failed.input));
   });
+  // Each invariant that is broken now, with the step that broke it. The oldest comes first.
   const wrong = new Map<StateInvariant, WrongValue>();
   let applied = 0;
   for (const step of sinceStart) {

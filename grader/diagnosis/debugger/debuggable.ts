@@ -18,6 +18,7 @@ export interface DebuggableCode<Handlers> extends CodeSubject<Handlers> {
   stopInNextCall(): void;
 }
 
+/** Prepares loaded code for a debugger. `folder` has its source files. */
 export function debuggable<Handlers>(
   { bundle, explain, handlersIn }: LoadedCode<Handlers>,
   folder: string,
@@ -35,23 +36,28 @@ export function debuggable<Handlers>(
     });
     return [file, script.runInThisContext() as FileFunction] as const;
   });
-  let stops = false;
+  // `stopInNextCall` sets this flag. The next `beginCall` hands it to the scripts, and clears it.
+  let stopsNext = false;
   const boot: CodeSubject<Handlers>['boot'] = (_server, name) => {
     const scope: Record<string, unknown> = Object.assign(Object.create(null), globals, {
       [stop]: false,
     });
-    const running = new Map(functions.map(([file, start]) => [file, start.call(scope)()]));
-    for (const one of running.values()) {
-      Object.defineProperties(scope, Object.getOwnPropertyDescriptors(one.next().value));
+    // Each file is a generator. Its first value has accessors for its top-level names, which go into the shared scope.
+    const generators = new Map(functions.map(([file, start]) => [file, start.call(scope)()]));
+    for (const generator of generators.values()) {
+      Object.defineProperties(scope, Object.getOwnPropertyDescriptors(generator.next().value));
     }
-    const exports = order.map((file) => running.get(file)?.next().value).at(-1);
+    // Each further `next` runs one top-level statement. The last one returns the exports.
+    const results = order.map((file) => generators.get(file)?.next().value);
+    const exports = results.at(-1);
     // "Step into" would enter an accessor, so only variables keep theirs.
     for (const name of Object.keys(scope).filter((one) => !assigned.has(one))) {
       Object.defineProperty(scope, name, { value: scope[name], writable: true });
     }
     const beginCall = (): number => {
-      scope[stop] = stops;
-      stops = false;
+      scope[stop] = stopsNext;
+      stopsNext = false;
+      // The number of ticks, which nothing counts without a loop guard.
       return 0;
     };
     const unguarded = { exports, beginCall, endCall() {}, ticks: () => 0 };
@@ -61,7 +67,7 @@ export function debuggable<Handlers>(
     boot,
     explain,
     stopInNextCall() {
-      stops = true;
+      stopsNext = true;
     },
   };
 }

@@ -35,14 +35,15 @@ const TEMPLATE_TEXT = [tokTypes.template, tokTypes.invalidTemplate];
 export function fileScripts(bundle: Bundle): FileScripts {
   const tokens: Token[] = [];
   const parsed = new ParsedBundle(bundle, { onToken: tokens, preserveParens: true });
-  const own = unusedStart(parsed.script);
-  const stop = `${own}stop`;
+  // No name in the student's code begins with this prefix.
+  const prefix = unusedStart(parsed.script);
+  const stop = `${prefix}stop`;
   const order = parsed.statements.map((statement) => parsed.placeOf(statement)?.file ?? null);
   const scripts = new Map<ScriptFile, LineLayout>();
   for (const file of new Set(order)) {
     const statements = parsed.statements.filter((_, at) => order[at] === file);
     const layout = new LineLayout();
-    layout.write(`(function(){with(this)return function*(){"use strict";yield ${own}names();`);
+    layout.write(`(function(){with(this)return function*(){"use strict";yield ${prefix}names();`);
     for (const statement of statements) {
       const inside = tokens.filter(
         ({ start }) => start >= statement.start && start < statement.end,
@@ -53,8 +54,8 @@ export function fileScripts(bundle: Bundle): FileScripts {
     }
     const accessors = statements
       .flatMap(declaredNames)
-      .map((name) => `get ${name}(){return ${name}},set ${name}(${own}){${name}=${own}}`);
-    layout.write(`\nfunction ${own}names(){return{${accessors.join(',')}}}}})`);
+      .map((name) => `get ${name}(){return ${name}},set ${name}(${prefix}){${name}=${prefix}}`);
+    layout.write(`\nfunction ${prefix}names(){return{${accessors.join(',')}}}}})`);
     scripts.set(file, layout);
   }
   return { scripts, order, stop, assigned: assignedNames(parsed) };
@@ -67,6 +68,7 @@ interface TokenContext {
   readonly stops: ReadonlyMap<number, string>;
 }
 
+/** Writes the tokens of a statement, each on its original line if a line break before it is safe. */
 function writeTokens(layout: LineLayout, context: TokenContext, tokens: readonly Token[]): void {
   const { parsed, file, stops } = context;
   const sliceToken = ({ start, end }: Token): string => parsed.script.slice(start, end);
@@ -74,13 +76,14 @@ function writeTokens(layout: LineLayout, context: TokenContext, tokens: readonly
     const before = tokens[at - 1];
     const found = parsed.placeOf(token);
     const place = found?.file === file ? found : null;
-    const isBound =
+    const forbidsLineBreak =
       before !== undefined &&
       (NO_BREAK_AFTER.test(sliceToken(before)) ||
         [before, token].some(({ type }) => TEMPLATE_TEXT.includes(type)));
     if (before !== undefined && before.end < token.start) layout.write(' ');
-    if (place !== null && !isBound) layout.advance(place);
+    if (place !== null && !forbidsLineBreak) layout.advance(place);
     layout.write(sliceToken(token), place);
+    // An empty part of a template ends where the token before it ends, and must not repeat that token's insertion.
     if (token.end > token.start) layout.write(stops.get(token.end) ?? '');
   }
 }
@@ -98,6 +101,7 @@ function stopsIn(
     const node = visited as AnyNode;
     if (!/Function(Declaration|Expression)$/.test(node.type) || !('params' in node)) return;
     if (node.body.type === 'BlockStatement') return add(node.body.start + 1, check);
+    // An arrow function `=> value` becomes `=> { check; return (value) }`.
     const arrow = tokens.findLast(({ end }) => end <= node.body.start);
     add(arrow?.end ?? node.body.start, `{${check}return(`);
     add(node.body.end, ')}');
@@ -117,7 +121,9 @@ function assignedNames({ script, statements }: ParsedBundle): ReadonlySet<string
       const node = visited as AnyNode;
       if (node.type !== 'AssignmentExpression' && node.type !== 'UpdateExpression') return;
       const { start, end } = node.type === 'UpdateExpression' ? node.argument : node.left;
-      for (const name of script.slice(start, end).split(/[^\p{ID_Continue}$]+/u)) names.add(name);
+      // Take every name in the target, such as `a` and `b` in `[a, b] = pair`.
+      const namesInTarget = script.slice(start, end).split(/[^\p{ID_Continue}$]+/u);
+      for (const name of namesInTarget) names.add(name);
     });
   }
   return names;

@@ -16,6 +16,7 @@ export class LineLayout {
   write(text: string, place: CodePlace | null = null): void {
     const [first = '', ...others] = text.split('\n');
     const line = this.#lines.pop() ?? '';
+    // A segment has the column in the script, the index of the only source, and the line and column there, all from 0.
     if (place !== null) this.#mappings.at(-1)?.push([line.length, 0, place.line - 1, place.column]);
     this.#lines.push(line + first, ...others);
     this.#mappings.push(...others.map(() => []));

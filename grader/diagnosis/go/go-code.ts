@@ -47,21 +47,9 @@ export class GoCode {
 
   constructor({ files, texts, blocks }: GoSource) {
     this.#texts = texts;
-    this.lines = Object.entries(files).flatMap(([file, text]) => {
-      const written = texts[file]?.split('\n') ?? [];
-      let [within, isGiven] = ['', isGivenFile(file)];
-      return linesOf(text).map((code, at, all) => {
-        if (/^(func|type|var|const|import)\b/.test(code)) {
-          within = code;
-          const given = GIVEN_FUNCTIONS.get(code);
-          isGiven =
-            isGivenFile(file) ||
-            (given !== undefined &&
-              given === codeHash(written.slice(at, all.indexOf('}', at) + 1)));
-        }
-        return { file, line: at + 1, code, within, isGiven };
-      });
-    });
+    this.lines = Object.entries(files).flatMap(([file, text]) =>
+      parseLines(file, text, texts[file]),
+    );
     this.#byPlace = new Map(this.lines.map((line) => [placeOf(line), line]));
     this.blocks = blocks.map((block) => ({
       ...block,
@@ -86,12 +74,14 @@ export class GoCode {
     return firsts
       .filter(({ isGiven }) => !isGiven)
       .map((first) => {
-        const isOwn = (line: GoLine): boolean => isSame(line, first) && line.code !== '';
-        const [all, own] = [this.lines.filter(isOwn), ran.filter(isOwn).map(({ line }) => line)];
-        const inBlocks = this.blocks.flatMap(({ lines }) => lines.filter(isOwn));
-        const skipped = inBlocks.filter(({ line }) => !own.includes(line));
-        const notes = ran.filter(isOwn).map((one) => {
-          const isRepeatable = passes.get(first) !== 1 || isInLoop(this.at(placeOf(one)), all);
+        const isInFunction = (line: GoLine): boolean => isSame(line, first) && line.code !== '';
+        const all = this.lines.filter(isInFunction);
+        const ranNumbers = ran.filter(isInFunction).map(({ line }) => line);
+        const inBlocks = this.blocks.flatMap(({ lines }) => lines.filter(isInFunction));
+        const skipped = inBlocks.filter(({ line }) => !ranNumbers.includes(line));
+        const wasCalledOnce = passes.get(first) === 1;
+        const notes = ran.filter(isInFunction).map((one) => {
+          const isRepeatable = !wasCalledOnce || isInLoop(this.at(placeOf(one)), all);
           return [one.line, describePasses(passes.get(one) ?? 0, isRepeatable)];
         });
         return {
@@ -101,6 +91,7 @@ export class GoCode {
           lastLine: (all.at(-1) ?? first).line,
           // If several blocks share a line, the first one counts.
           ran: Object.fromEntries(notes.reverse()),
+          // A line is skipped as a whole, from column 0.
           skipped: Object.fromEntries(skipped.map(({ line }) => [line, 0])),
         };
       });
@@ -137,6 +128,31 @@ export class GoCode {
   }
 }
 
+/**
+ * Splits a file into lines, and notes for each the declaration that it is in.
+ *
+ * @param text - The file without comments and strings.
+ * @param original - The file as the student wrote it.
+ */
+function parseLines(file: string, text: string, original = ''): readonly GoLine[] {
+  const originalLines = original.split('\n');
+  // These two describe the current declaration.
+  let within = '';
+  let isGiven = isGivenFile(file);
+  return linesOf(text).map((code, at, all) => {
+    const beginsDeclaration = /^(func|type|var|const|import)\b/.test(code);
+    if (beginsDeclaration) {
+      within = code;
+      const givenHash = GIVEN_FUNCTIONS.get(code);
+      const isUnchanged =
+        givenHash !== undefined &&
+        givenHash === codeHash(originalLines.slice(at, all.indexOf('}', at) + 1));
+      isGiven = isGivenFile(file) || isUnchanged;
+    }
+    return { file, line: at + 1, code, within, isGiven };
+  });
+}
+
 /** The line that opens the block around a line. */
 function outerLine(line: GoLine, all: readonly GoLine[]): GoLine | undefined {
   const indent = ({ code }: GoLine): number => code.search(/\S/);
@@ -169,13 +185,20 @@ export function placeOf({ file, line }: FileLine): string {
 
 /** The name of the function that a line is in; `null` in any other declaration. */
 export function functionOf({ within }: GoLine): string | null {
+  // `func`, an optional receiver such as `(s *Server)`, and then the name.
   return /^func\s*(?:\([^)]*\))?\s*([\p{L}\d_]+)/u.exec(within)?.[1] ?? null;
 }
 
+/**
+ * An assignment at the start of a line, or after `{` or `;`. It captures the targets, such as `a, b` in `a, b = f()`.
+ * The operator can also be one such as `+=` or `++`, but not `==` or `:=`.
+ */
+const ASSIGNMENT = /(?:^|[{;])\s*([\w.[\]]+(?:, ?[\w.[\]]+)*) ?(?:[-+*/|]?=(?!=)|\+\+|--)/;
+
 /** The targets of a line's assignment, such as `s.Role` and `s.NextIndex[]`. */
 export function assignedIn({ code }: GoLine): readonly string[] {
-  const plain = code.replace(/\[[^=]*?\]+/g, '[]');
-  const [, left] =
-    /(?:^|[{;])\s*([\w.[\]]+(?:, ?[\w.[\]]+)*) ?(?:[-+*/|]?=(?!=)|\+\+|--)/.exec(plain) ?? [];
+  // `s.NextIndex[peers[i]]` becomes `s.NextIndex[]`.
+  const withoutIndexes = code.replace(/\[[^=]*?\]+/g, '[]');
+  const [, left] = ASSIGNMENT.exec(withoutIndexes) ?? [];
   return left?.split(/, ?/) ?? [];
 }

@@ -21,7 +21,9 @@ export function goCoverage(code: GoCode, ran: ReadonlySet<number>): CodeCoverage
   for (const [at, { first, last, owner, hasRun }] of blocks.entries()) {
     if (hasRun) continue;
     const before = blocks[at - 1];
-    const group = before?.owner === owner && !before.hasRun ? unrun.pop() : undefined;
+    // Neighbouring blocks of one function become one entry, so this block replaces the entry of the one before.
+    const continuesGroup = before?.owner === owner && !before.hasRun;
+    const group = continuesGroup ? unrun.pop() : undefined;
     unrun.push({
       place: group?.place ?? { file: first.file, line: first.line, column: 0 },
       lastLine: last.line,

@@ -50,6 +50,7 @@ export function goFindings(
   const { event } = suspect;
   const step = event.kind === 'step' ? event : refusedStep(call, suspect, events);
   const about = withInvalidEffectCause(suspect, step);
+  // "its setTimer effect" becomes "its SetTimer effect".
   const effect = about.effect?.replace(/\w+(?= effect$)/, goName);
   const past = events
     .filter((one) => one.kind === 'step')
@@ -85,12 +86,13 @@ function refusedStep(
   const steps = events
     .filter((one) => one.kind === 'step')
     .filter(({ server }) => server === event.server);
-  const before =
-    event.input.type === 'restart'
-      ? diskAfter(
-          emptyDisk,
-          steps.flatMap(({ effects }) => effects),
-        )
-      : steps.at(-1)?.state;
+  // A restart begins with the disk, and any other call with the state after the last step.
+  const isRestart = event.input.type === 'restart';
+  const before = isRestart
+    ? diskAfter(
+        emptyDisk,
+        steps.flatMap(({ effects }) => effects),
+      )
+    : steps.at(-1)?.state;
   return stepOf(parseReply(reply), before ?? null);
 }

@@ -67,7 +67,8 @@ export function goServiceLines(
   if (suspect === null) return { code: traps };
   const { node, n } = suspect.event;
   // Repeat the node's calls up to the suspect, so that `repeatLast` gets that call.
-  const [nodes, fresh] = [new ReplayedNodes(recording.run), subject.forRun?.() ?? subject];
+  const nodes = new ReplayedNodes(recording.run);
+  const fresh = subject.forRun?.() ?? subject;
   const events = recording.events
     .filter(isNodeCall)
     .filter((one) => one.node === node && one.n <= n);
@@ -77,8 +78,8 @@ export function goServiceLines(
   }
   const call = probed.repeatLast();
   if (call === null) return { code: traps };
-  const remark = suspect.remark && withGoNames(suspect.remark, true);
-  const further = (suspect.related ?? []).map((one) => withGoNames(relatedLine(one, n), true));
+  const remark = suspect.remark && inGoSpelling(suspect.remark);
+  const further = (suspect.related ?? []).map((one) => inGoSpelling(relatedLine(one, n)));
   const step = { n, remark, handler: goName(suspect.event.input.type) };
   const calls = events.map((one) => ({
     handler: one.input.type,
@@ -96,6 +97,12 @@ export function goServiceLines(
   return sentencesAbout(step, { ...found, quote: probed.code.quote(namedLines(found)) });
 }
 
+/** Spells the names of the service's contract as Go does. */
+function inGoSpelling(text: string): string {
+  const isOfService = true;
+  return withGoNames(text, isOfService);
+}
+
 /** Points at the lines that made the wrong effect, or at the last assignments, or else at the end of the handler. */
 function pointersTo(
   { path, effect, event }: SuspectCall,
@@ -106,9 +113,13 @@ function pointersTo(
     { places: lines.map((line) => `${placeOf(line)} (${functionOf(line)})`), lines, action },
   ];
   const [part, at] = path ?? [];
-  const made = ((part === 'effects' && stacks[Number(at)]) || []).slice(0, 2);
+  const stack = part === 'effects' ? stacks[Number(at)] : undefined;
+  // The line that made the effect, and its caller.
+  const made = stack?.slice(0, 2) ?? [];
+  // "its giveUp effect" becomes "its GiveUp effect".
   const name = effect?.replace(/\w+(?= effect$)/, goName) ?? 'that effect';
-  if (made.length > 0) return pointer(made, `made ${withGoNames(name, true)}`);
+  if (made.length > 0) return pointer(made, `made ${inGoSpelling(name)}`);
+  // The lines that assign a field, as in `s.Store = …`.
   const setters = ran.filter((line) => assignedIn(line).some((to) => /^\w+\./.test(to)));
   // The probes record no values, so nothing shows that one of these lines has changed the state.
   if (part === 'state' && setters.length > 0)

@@ -31,8 +31,8 @@ export function goStepCode(
 ): StepCode {
   const { code } = probed;
   const ran = call.ran.filter(({ isGiven }) => !isGiven);
-  const own = linesOfHandler(handler, call.ran);
-  const end = code.endOf(own);
+  const handlerLines = linesOfHandler(handler, call.ran);
+  const end = code.endOf(handlerLines);
   const setters = (field: string): GoLine[] => ran.filter((line) => setsField(line, goName(field)));
   const steps = [...call.past, event].map((one) => ({
     handler: handlerOf(one.input),
@@ -47,7 +47,7 @@ export function goStepCode(
         : fieldOrigin(goName(path[1] ?? ''), ran, code),
     callBehind(path) {
       const made = path[0] === 'state' ? setters(path[1] ?? '').slice(-1) : stackOf(path, call);
-      return linesOf([lastCallOf(made, own, ran)]);
+      return linesOf([lastCallOf(made, handlerLines, ran)]);
     },
     assignmentsOf: (field) => linesOf(setters(field)),
     choiceOf(path) {
@@ -56,21 +56,19 @@ export function goStepCode(
       const reasons = sources.length > 0 ? sources : linesOf(conditionBefore(made, ran));
       return [...reasons, ...makers].slice(0, 4);
     },
-    conditionLike: (pattern) =>
-      linesOf(
-        withCalleeEnd(
-          ran.findLast((line) => pattern.test(line.code)),
-          ran,
-        ),
-      ),
+    conditionLike(pattern) {
+      const condition = ran.findLast((line) => pattern.test(line.code));
+      return linesOf(withCalleeEnd(condition, ran));
+    },
     conditionFor(field) {
       const setter = setters(field).at(-1);
-      const start = own.find((line) => setter && (line === setter || calls(line, setter)));
+      const start = handlerLines.find((line) => setter && (line === setter || calls(line, setter)));
       return linesOf(conditionBefore(start, ran));
     },
     conditionAgainst: (field) => conditionThatKept(field, ran, code),
     conditionAgainstPersist(field) {
       const later = ran.slice(ran.findLastIndex((line) => setsField(line, goName(field))));
+      // The calls of `persist` that come first in a block, such as the body of an `if`.
       const guardedPersists = code.lines.filter(
         (line, at, all) => line.code.includes('.persist(') && all[at - 1]?.code.endsWith('{'),
       );
@@ -79,11 +77,11 @@ export function goStepCode(
     guardsOf: (path) => linesOf(stackOf(path, call).flatMap((line) => conditionBefore(line, ran))),
     // The probes of Go record no values.
     serversOtherThan: () => [],
-    returnOf: (isEarly) =>
-      linesOf([
-        ...(isEarly && end?.code.trim() === 'return' ? conditionBefore(end, ran) : []),
-        end,
-      ]),
+    returnOf(isEarly) {
+      const needsCondition = isEarly && end?.code.trim() === 'return';
+      const conditions = needsCondition ? conditionBefore(end, ran) : [];
+      return linesOf([...conditions, end]);
+    },
     endOfHandler: () => linesOf([end]),
     ...ownFieldUses(probed, ran, [...call.past, { n }]),
   };
@@ -162,7 +160,9 @@ function lastCallOf(
  * effect, which is usually made nearby.
  */
 function stackOf(path: StepPath | null, { stacks }: GoCall): readonly GoLine[] {
-  return (path && stacks[path[0] === 'effects' ? Number(path[1]) : 0]) ?? [];
+  if (path === null) return [];
+  const effectIndex = path[0] === 'effects' ? Number(path[1]) : 0;
+  return stacks[effectIndex] ?? [];
 }
 
 /**
@@ -185,7 +185,8 @@ function ownFieldUses(
       return null;
     },
     lastWriteOf(field) {
-      for (const [back, lines] of [...probed.repeatEarlier(), ran].reverse().entries()) {
+      const latestFirst = [...probed.repeatEarlier(), ran].reverse();
+      for (const [back, lines] of latestFirst.entries()) {
         const write = lines.findLast((line) => writes(line, field));
         const step = steps.at(-1 - back);
         if (write && step) return { n: step.n, write: lineOf(write) };
@@ -227,14 +228,18 @@ function effectOrigin(path: StepPath, { ran, stacks, effects }: GoCall): PartOri
   const own = ran.filter(({ within }) => within === made.within);
   // The stack of a deferred call shows the end of its function, so look for the `defer` itself.
   const deferred = own.findLast(({ code }) => /^\s*defer (?!func\b)/.test(code));
-  if (deferred && /^\s*(}|return)$/.test(made.code)) {
+  const isAtEndOfFunction = /^\s*(}|return)$/.test(made.code);
+  if (deferred && isAtEndOfFunction) {
     const how = ' with `defer`, which copies its arguments there and runs last';
     return { makers: linesOf([deferred]), sources: [], how };
   }
   // True for `Field: value` in the literal of the effect or its message.
-  const fills = ({ code }: GoLine): boolean =>
-    code.split(/[\s{,]/).includes(`${field}:`) &&
-    (code.includes(`${goName(kindOfEffect(effect))}{`) || /^\s*\w+:/.test(code));
+  const fills = ({ code }: GoLine): boolean => {
+    if (!code.split(/[\s{,]/).includes(`${field}:`)) return false;
+    const opensLiteral = code.includes(`${goName(kindOfEffect(effect))}{`);
+    const beginsWithKey = /^\s*\w+:/.test(code);
+    return opensLiteral || beginsWithKey;
+  };
   const written = own.findLast(
     (line) => fills(line) || (line.line < made.line && setsField(line, field)),
   );
@@ -253,14 +258,13 @@ function fieldOrigin(field: string, ran: readonly GoLine[], code: GoCode): PartO
   const caller = setter && isPassedOn(setter, field) ? callsOf(setter, ran).at(-1) : undefined;
   // The last line that ran in each function that computes the value.
   const results = new Map(linesComputing(field, ran, code).map((line) => [line.within, line]));
-  return {
-    makers: linesOf([setter]),
-    sources: linesOf([...[...results.values()].slice(-2).reverse(), caller]),
-  };
+  const outermostTwo = [...results.values()].slice(-2).reverse();
+  return { makers: linesOf([setter]), sources: linesOf([...outermostTwo, caller]) };
 }
 
 /** True if a line assigns a field of the server, or changes it with `clear`, `copy` or `delete`. */
 function writes(line: GoLine, field: string): boolean {
+  // The first argument, such as `s.votes` in `clear(s.votes)`.
   const [, emptied = ''] = /\b(?:clear|copy|delete)\(([\w.]+)/.exec(line.code) ?? [];
   return [emptied, ...assignedIn(line)].some((target) => hasField(target, line, field));
 }
@@ -270,6 +274,7 @@ function writes(line: GoLine, field: string): boolean {
  * of the line's function. A message can have a field with the same name.
  */
 function hasField(code: string, { within }: GoLine, field: string): boolean {
+  // `s` in `func (s *Server) tick() {`.
   const [, server] = /(\w+) \*\w+[,)]/.exec(within) ?? [];
   return code.match(/\w+\.\w+/g)?.includes(`${server}.${field}`) ?? false;
 }

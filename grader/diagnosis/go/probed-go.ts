@@ -39,6 +39,10 @@ export interface GoSubject extends Subject {
 /** `covered` repeats only this many calls from a server's start, because to repeat all would delay the report. */
 const COVERED_MAX = 100;
 
+/** A repetition has an instance of its own, with this seed for its random bytes. Its only server is in this slot. */
+const REPEAT_SEED = 1;
+const REPEAT_SLOT = 0;
+
 /** The module of a Raft or a service. `S` is the type of subject with which a run plays it. */
 export class ProbedModule<S> {
   readonly #module: WatchedModule<S>;
@@ -68,6 +72,7 @@ export class ProbedModule<S> {
    */
   tracer(): CodeTracer<S> {
     const { code } = this;
+    // These two describe the latest call. `functions` reads them after it.
     let passes: GoPasses = new Map();
     let hasFailed = false;
     const subject = this.#module.watched((slots) => {
@@ -90,18 +95,20 @@ export class ProbedModule<S> {
   /** Repeats the last call of any server in a new instance. Returns `null` if the instance does not survive it. */
   repeatLast(): ProbedCall | null {
     const { code } = this;
-    const [call, slots] = [this.#module.lastCall(), this.#module.slotsOf(1)];
+    const call = this.#module.lastCall();
+    const slots = this.#module.slotsOf(REPEAT_SEED);
     if (call === null) return null;
     try {
       // Bring the server into its state before the call, and drop the record of that.
-      if (call.before !== null) slots.ask(0, call.before);
+      if (call.before !== null) slots.ask(REPEAT_SLOT, call.before);
       takeRecord(slots, 'effects');
-      const reply = slots.ask(0, call);
+      const reply = slots.ask(REPEAT_SLOT, call);
       const record = takeRecord(slots, 'blocks');
       const { blocks, effects } = record;
       const stacks = effects.map((places) => places.flatMap((place) => code.at(place) ?? []));
       // After a panic, the last stack is that of the panic, and belongs to no effect.
-      const panic = (reply.startsWith('{"error"') && stacks.pop()) || [];
+      const hasPanicked = reply.startsWith('{"error"');
+      const panic = hasPanicked ? (stacks.pop() ?? []) : [];
       const ran = blocks.flatMap((block) =>
         linesBeforePanic(panic, code.blocks[block]?.lines ?? []),
       );
@@ -114,10 +121,13 @@ export class ProbedModule<S> {
 
   /** Repeats the calls before the last one, since the start of its server. Returns the lines that each ran. */
   repeatEarlier(max = Infinity): readonly (readonly GoLine[])[] {
-    const [last, slots] = [this.#module.lastCall()?.before, this.#module.slotsOf(1)];
+    const previous = this.#module.lastCall()?.before;
+    const slots = this.#module.slotsOf(REPEAT_SEED);
+    // Begin with an empty record.
     takeRecord(slots, 'blocks');
-    return (last ? callsUpTo(last).slice(0, max) : []).map((call) => {
-      slots.ask(0, call);
+    const earlier = previous ? callsUpTo(previous).slice(0, max) : [];
+    return earlier.map((call) => {
+      slots.ask(REPEAT_SLOT, call);
       const { blocks } = takeRecord(slots, 'blocks');
       return blocks.flatMap((block) => this.code.blocks[block]?.lines ?? []);
     });
@@ -133,7 +143,8 @@ export class ProbedModule<S> {
     const all = [...this.repeatEarlier(COVERED_MAX), ran];
     // The first call is a start, so this finds the node's latest start.
     const start = calls.findLastIndex(({ handler }) => handler === calls[0]?.handler);
-    return [...calls.slice(start, start + all.length - 1), ...calls.slice(-1)].map((call, at) => ({
+    const repeated = calls.slice(start, start + all.length - 1);
+    return [...repeated, ...calls.slice(-1)].map((call, at) => ({
       ...call,
       hasRun: ({ file, line }) =>
         (all[at] ?? []).some((one) => one.file === file && one.line === line),
@@ -216,12 +227,14 @@ function takeRecord(slots: Slots, next: 'blocks' | 'effects'): BlockRecord {
  * null` becomes `effects[2].Message.To is ""`.
  */
 function inOwnWords(problem: string): string {
-  return problem
-    .replace(
-      /\.payload\.kind is "";.*/,
-      ' is a LogEntry without a Payload.Kind, such as the zero value',
-    )
-    .replace(/(?<=: )\S+/, (path) => path.replace(/(?<=\.)\w+/g, goName))
+  const withEntry = problem.replace(
+    /\.payload\.kind is "";.*/,
+    ' is a LogEntry without a Payload.Kind, such as the zero value',
+  );
+  // The path is the word after the first colon. Each name after a dot in it is a field.
+  const withGoPath = withEntry.replace(/(?<=: )\S+/, (path) => path.replace(/(?<=\.)\w+/g, goName));
+  // In Go, a missing server is the empty string.
+  return withGoPath
     .replace(' is null; it must be a server name', ' is ""; it must be a server name')
     .replace(/(?<=\.From is )null/, '""');
 }

@@ -13,10 +13,22 @@ import { STATE_FIELDS } from '../../sim/shape.ts';
 import { assignedIn, functionOf, type GoCode, type GoLine, placeOf } from './go-code.ts';
 import { calls, parametersOf, setsField } from './value-source.ts';
 
+/** The maximum number of loops or global variables that a report names. */
 const NAMED_MAX = 3;
-/** A call that reorders a slice in place, and that slice. */
+/** A call that reorders a slice in place, such as `slices.Sort(s.acked)`. It captures that slice. */
 const SORT =
   /\b(?:slices\.(?:Sort|SortFunc|SortStableFunc|Reverse)|sort\.(?:Ints|Slice|SliceStable|Sort|Stable))\((?:sort\.\w+\()*([\w.]+)[,)]/;
+
+/** A method with a value receiver. In `func (s Server) tick() {`, it captures `s`, `Server` and the rest. */
+const VALUE_METHOD = /^func \((\w+) (\w+)\)(.*)/;
+/** A variable that shares the log's array. In `old := s.Log[n:]` or `old = s.Log`, it captures `old` and `s.Log`. */
+const LOG_ALIAS = /(\w+) :?= (\w+\.Log)(?:\[[^\]]*:[^\]]*\])?$/;
+/** A call of `slices.Delete…` or `slices.Compact…` on anything but a clone or the log. */
+const DELETION = /slices\.(Delete|Compact)\w*\((?!slices\.Clone|\w+\.Log)/;
+/** A `range` loop. It captures the last name: `votes` in `range s.votes`, and `peers` in `range s.peers()`. */
+const RANGE = /\brange [\w.]*?(\w+)(?:\(.*\))?$/;
+/** An iterator such as `maps.Keys(m)`, unless it goes straight into `slices.Sorted`. */
+const UNSORTED_MAP_ITERATOR = /(?<!Sorted\w*\()maps\.(Keys|Values|All)\(/;
 
 /** Names a field that hides one of the state, a method that changes a copy, and a handler that replaces none. */
 export function lostChanges({ lines }: GoCode): readonly string[] {
@@ -39,6 +51,7 @@ function hiddenFields(lines: readonly GoLine[]): readonly string[] {
 /** Finds a method with a value receiver, as in `func (s Server)`, that assigns a field. The change is lost. */
 function changedCopies(lines: readonly GoLine[]): readonly string[] {
   const [server, ...layers] = serverTypes(lines);
+  // In lab 3, a client embeds its environment, and the replicated state is the `T` of `ServiceState[T]`.
   const clients = structsWith(/ \*contract\.ClientEnvironment$/, lines);
   const replicated = lines.flatMap(({ code }) => /ServiceState\[(\w+)\]$/.exec(code)?.[1] ?? []);
   const owners = new Map([
@@ -47,7 +60,7 @@ function changedCopies(lines: readonly GoLine[]): readonly string[] {
     ...replicated.map((type) => [type, 'the replicated state'] as const),
   ]);
   return lines.flatMap((line) => {
-    const [, name, type = '', rest = ''] = /^func \((\w+) (\w+)\)(.*)/.exec(line.within) ?? [];
+    const [, name, type = '', rest = ''] = VALUE_METHOD.exec(line.within) ?? [];
     // A method can return its changed copy.
     if (!owners.has(type) || rest.split(/\W/).includes(type)) return [];
     const target = assignedIn(line).find((one) => {
@@ -65,6 +78,7 @@ function changedCopies(lines: readonly GoLine[]): readonly string[] {
 function usesWholeReceiver({ within }: GoLine, lines: readonly GoLine[]): boolean {
   const [head = '', name] = /^func \((\w+) /.exec(within) ?? [];
   const body = lines.filter((line) => line.within === within);
+  // The receiver's name as a word of its own, without a dot on either side.
   const bare = new RegExp(`(?<![.\\w])${name}(?![.\\w])`);
   return body.some(({ code }) => bare.test(code.replace(head, '')));
 }
@@ -75,6 +89,7 @@ function usesWholeReceiver({ within }: GoLine, lines: readonly GoLine[]): boolea
  */
 function misnamedHandlers(lines: readonly GoLine[]): readonly string[] {
   const [server, ...layers] = serverTypes(lines);
+  // The pattern captures `Steady` in `func (s *Steady) …`.
   const methodsOf = (type: string | undefined): readonly GoLine[] =>
     lines.filter(({ code }) => type && /^func \(\w+ \*?(\w+)\)/.exec(code)?.[1] === type);
   const handlers = HANDLERS.map(({ name }) => goName(name));
@@ -104,6 +119,7 @@ function misnamedHandlers(lines: readonly GoLine[]): readonly string[] {
  */
 function resemblesHandler(handler: string, name: string, body: readonly GoLine[]): boolean {
   const message = ` contract.${handler.replace(/^Handle/, '')}) {`;
+  // Such as `s.Server.HandleCustom(`.
   const call = new RegExp(`\\w\\.\\w+\\.${handler}\\(`);
   const isNamedLikeOne = /^([Hh]andle|[Oo]n[A-Z])/.test(name);
   return (
@@ -116,12 +132,19 @@ function resemblesHandler(handler: string, name: string, body: readonly GoLine[]
  * In lab 3, finds a `Decode[any]` in code that tests for one of its own structs. That `Decode` returns a map instead.
  */
 export function lostTypes({ lines }: GoCode): readonly string[] {
-  const all = (pattern: RegExp): readonly string[] =>
+  const captured = (pattern: RegExp): readonly string[] =>
     lines.flatMap(({ code }) => pattern.exec(code)?.[1] ?? []);
-  const empty = ['any', 'interface{}', ...all(/^type (\w+)[ =]+(?:any|interface{})$/)];
-  const structs = all(/^(?:type |\t)(\w+) +struct/);
-  const found = lines.find(({ code }) => empty.some((type) => code.includes(`Decode[${type}](`)));
-  const isExpected = all(/(?:case |\.\()\*?(\w+)/).some((type) => structs.includes(type));
+  // `Body` in `type Body any`.
+  const aliasesOfAny = captured(/^type (\w+)[ =]+(?:any|interface{})$/);
+  const anyTypes = ['any', 'interface{}', ...aliasesOfAny];
+  // `Put` in `type Put struct`, also inside `type ( … )`.
+  const structs = captured(/^(?:type |\t)(\w+) +struct/);
+  const found = lines.find(({ code }) =>
+    anyTypes.some((type) => code.includes(`Decode[${type}](`)),
+  );
+  // `Put` in `case Put:` and in `value.(*Put)`.
+  const testedTypes = captured(/(?:case |\.\()\*?(\w+)/);
+  const isExpected = testedTypes.some((type) => structs.includes(type));
   if (found === undefined || !isExpected) return [];
   return [
     `The Decode at ${placeOf(found)} returns a struct as a map[string]any. Only an interface inside a value keeps its type, so send and decode a struct{ value any }.`,
@@ -130,11 +153,13 @@ export function lostTypes({ lines }: GoCode): readonly string[] {
 
 /** The type of the server, and then those of the layers around it. */
 function serverTypes(lines: readonly GoLine[]): readonly string[] {
+  // The server embeds `contract.ServerState`, or in lab 3 `contract.ServiceState[T]`.
   const types = new Set(
     structsWith(/^\s+contract\.Serv(erState|iceState\[.*\])$/, lines).slice(0, 1),
   );
   // A wrapper is a layer only if a function makes it from a `PersistentState`, as at a restart.
   const started = lines.map(({ code }) => /PersistentState,.*\) \*(\w+) {/.exec(code)?.[1]);
+  // The loop also visits the types that it adds, and so finds a layer around a layer.
   for (const inner of types) {
     const wrappers = structsWith(new RegExp(`^\\s+\\*${inner}$`), lines);
     for (const layer of wrappers.filter((one) => started.includes(one))) types.add(layer);
@@ -144,7 +169,7 @@ function serverTypes(lines: readonly GoLine[]): readonly string[] {
 
 /** The names of the structs that have a field whose line matches a pattern. */
 function structsWith(field: RegExp, lines: readonly GoLine[]): readonly string[] {
-  return lines.flatMap((line) => (field.test(line.code) && structOf(line)) || []);
+  return lines.filter(({ code }) => field.test(code)).flatMap((line) => structOf(line) ?? []);
 }
 
 function structOf({ within }: GoLine): string | undefined {
@@ -154,6 +179,7 @@ function structOf({ within }: GoLine): string | undefined {
 /** The names of the fields that a line declares, if it is in the struct of one of these types. */
 function fieldsAt(line: GoLine, types: readonly string[]): readonly string[] {
   if (!types.includes(structOf(line) ?? '')) return [];
+  // One level of indentation, and then the names, such as `a, b` in `a, b int`.
   return /^(?:\t| {1,4})(\w+(?:, \w+)*)\s/.exec(line.code)?.[1]?.split(', ') ?? [];
 }
 
@@ -163,6 +189,7 @@ function fieldsAt(line: GoLine, types: readonly string[]): readonly string[] {
  */
 export function ownFields({ lines }: GoCode): readonly string[] {
   const types = serverTypes(lines);
+  // `votes` in `s.votes.add(`.
   const withMethods = lines.flatMap(({ code }) => code.match(/(?<=\.)\w+(?=\.\w+\()/g) ?? []);
   return lines
     .flatMap((line) => (line.code.includes('*') ? [] : fieldsAt(line, types)))
@@ -186,12 +213,14 @@ export function sharedArrays(code: GoCode, ran: readonly GoLine[]): readonly str
     );
   });
   const overwritten = ran.flatMap((line) => {
-    const [, name = '', log] = /(\w+) :?= (\w+\.Log)(?:\[[^\]]*:[^\]]*\])?$/.exec(line.code) ?? [];
+    const [, name = '', log] = LOG_ALIAS.exec(line.code) ?? [];
     if (log === undefined) return [];
     const after = (first: GoLine): readonly GoLine[] =>
       ran.filter((one) => one.within === first.within && one.line > first.line);
+    // The function must cut the log, append to it, and use the variable after that.
     const isCut = after(line).some((one) => setsField(one, 'Log') && one.code.includes(`${log}[:`));
-    const write = after(line).find((one) => isCut && one.code.includes(`${log} = append(${log}`));
+    if (!isCut) return [];
+    const write = after(line).find((one) => one.code.includes(`${log} = append(${log}`));
     if (!write || !after(write).some((one) => one.code.split(/\W/).includes(name))) return [];
     return `\`${name}\` (${placeOf(line)}) shares its array with \`${log}\`, so the \`append\` at ${placeOf(write)} can overwrite it. ${advice}`;
   });
@@ -201,7 +230,7 @@ export function sharedArrays(code: GoCode, ran: readonly GoLine[]): readonly str
 /** The lines that reorder a field in place, also through a variable or a parameter. */
 function sortsOf(field: string, ran: readonly GoLine[]): readonly GoLine[] {
   // True if a name in a line stands for the field. It follows a variable to its assignment, and a parameter to the
-  // calls.
+  // calls. The limit on the depth ends a recursion.
   const isField = (value: string, line: GoLine, depth = 0): boolean => {
     if (value.includes('.') || depth > 3) return value.endsWith(`.${field}`);
     const source = ran.findLast(
@@ -210,14 +239,18 @@ function sortsOf(field: string, ran: readonly GoLine[]): readonly GoLine[] {
         one.line < line.line &&
         /(\w+) :?= /.exec(one.code)?.[1] === value,
     );
-    if (source)
-      return isField(/= ([\w.]+)(?:\[:\])?$/.exec(source.code)?.[1] ?? '.', source, depth + 1);
+    if (source) {
+      // `s.acked` in `list := s.acked` and in `list := s.acked[:]`.
+      const assigned = /= ([\w.]+)(?:\[:\])?$/.exec(source.code)?.[1];
+      return assigned !== undefined && isField(assigned, source, depth + 1);
+    }
     const position = parametersOf(line).indexOf(value);
     return ran.some((call) => {
       if (position < 0 || !calls(call, line)) return false;
       const [, list = ''] = call.code.split(`${functionOf(line)}(`);
+      // Follow only a call whose arguments are all plain names, such as `median(s.acked, n)`.
       const argument = /^((?:[\w.]+, )*[\w.]+)\)/.exec(list)?.[1]?.split(', ')[position];
-      return isField(argument ?? '.', call, depth + 1);
+      return argument !== undefined && isField(argument, call, depth + 1);
     });
   };
   return ran.filter((line) => {
@@ -237,11 +270,10 @@ export function zeroValues({ state, effects }: Step, ran: readonly GoLine[]): re
       `${functionOf(snapshot)} makes a Snapshot without \`Servers\` at ${placeOf(snapshot)}.`,
     ];
   }
-  const deletion = ran.find(({ code }) =>
-    /slices\.(Delete|Compact)\w*\((?!slices\.Clone|\w+\.Log)/.test(code),
-  );
-  if (deletion === undefined || effects.every((one) => one.type !== 'send' || one.message.to))
-    return [];
+  const deletion = ran.find(({ code }) => DELETION.test(code));
+  if (deletion === undefined) return [];
+  const sendsToNobody = effects.some((effect) => effect.type === 'send' && !effect.message.to);
+  if (!sendsToNobody) return [];
   return [
     `The call at ${placeOf(deletion)} deletes in place, and leaves "" in the slice that it gets. Give it a copy, with slices.Clone.`,
   ];
@@ -249,14 +281,16 @@ export function zeroValues({ state, effects }: Step, ran: readonly GoLine[]): re
 
 /** Names the loops over maps among the lines that ran. */
 export function mapLoops({ lines }: GoCode, ran: readonly GoLine[]): readonly string[] {
+  // Collect the names of all maps: those of the contract, and those that the student declares.
   const maps = new Set(['NextIndex', 'MatchIndex']);
   const types = lines.flatMap(({ code }) => /^type (\w+)[ =]+map\[/.exec(code)?.[1] ?? []);
   const isMap = ['map\\[', ...types.map((type) => `${type}\\b`)].join('|');
+  // A name before a map type, as in `votes map[…]`, `votes := make(map[…])` and `func votes() map[…]`.
   const declared = new RegExp(`(\\w+)(?:\\([^()]*\\))?[\\s:=]+(?:make\\()?(?:${isMap})`, 'g');
   for (const { code } of lines) for (const [, name = ''] of code.matchAll(declared)) maps.add(name);
   const loops = ran.filter(({ code }) => {
-    const [, over = ''] = /\brange [\w.]*?(\w+)(?:\(.*\))?$/.exec(code) ?? [];
-    return maps.has(over) || /(?<!Sorted\w*\()maps\.(Keys|Values|All)\(/.test(code);
+    const [, over = ''] = RANGE.exec(code) ?? [];
+    return maps.has(over) || UNSORTED_MAP_ITERATOR.test(code);
   });
   const places = loops.slice(0, NAMED_MAX).map(placeOf);
   return places.length === 0 ? [] : [`The step loops over a map at ${places.join(' and ')}.`];
@@ -264,8 +298,10 @@ export function mapLoops({ lines }: GoCode, ran: readonly GoLine[]): readonly st
 
 /** Names the global variables that a function changes, and that the lines which ran use. */
 export function globalUses({ lines }: GoCode, ran: readonly GoLine[]): readonly string[] {
-  const changing = lines.filter((line) => (functionOf(line) ?? 'init') !== 'init');
-  const changed = new Set(changing.flatMap(assignedIn).map((target) => target.split(/\W/)[0]));
+  // An assignment outside a function or in `init` only gives a variable its first value.
+  const inFunctions = lines.filter((line) => ![null, 'init'].includes(functionOf(line)));
+  const changed = new Set(inFunctions.flatMap(assignedIn).map((target) => target.split(/\W/)[0]));
+  // Maps each name that follows no dot to the first line that ran with it.
   const uses = new Map(
     ran
       .toReversed()
@@ -274,6 +310,7 @@ export function globalUses({ lines }: GoCode, ran: readonly GoLine[]): readonly 
       ),
   );
   const found = lines.flatMap((line) => {
+    // `a, b` in `var a, b int`, or in such a line inside `var ( … )`.
     const declared = line.within === 'var (' ? /^\t(\w+(?:, \w+)*)/ : /^var (\w+(?:, \w+)*)/;
     return (declared.exec(line.code)?.[1]?.split(', ') ?? []).flatMap((name) => {
       const use = name !== '_' && changed.has(name) && uses.get(name);

@@ -21,7 +21,9 @@ export function callsOf(line: GoLine, ran: readonly GoLine[]): readonly GoLine[]
 
 /** True if a line only stores a parameter, as in `s.CommitIndex = max(s.CommitIndex, index)`. */
 export function isPassedOn(line: GoLine, field: string): boolean {
-  const value = valueIn(line).replace(new RegExp(`\\w+\\.${field}\\b|\\b(min|max)\\(`, 'g'), '');
+  // Remove the field's old value and the calls of `min` and `max`. Only the parameter may remain.
+  const oldValueOrMinMax = new RegExp(`\\w+\\.${field}\\b|\\b(min|max)\\(`, 'g');
+  const value = valueIn(line).replace(oldValueOrMinMax, '');
   const [name = '', ...others] = new Set(value.match(/[^\s,()]+/g));
   return others.length === 0 && parametersOf(line).includes(name);
 }
@@ -57,6 +59,7 @@ export function linesComputing(
   const withVariables = (line: GoLine): readonly GoLine[] => [
     line,
     ...ran.filter((one) => {
+      // `a, b` in `a, b := f()`.
       const [, declared = ''] = /([\w, ]+):=/.exec(one.code) ?? [];
       const names = [...declared.split(/\W+/), ...assignedIn(one)];
       return one.within === line.within && variablesIn(line).some((name) => names.includes(name));
@@ -73,6 +76,7 @@ export function linesComputing(
 
 /** True if the first line calls the function that the line `callee` is in. */
 export function calls({ code }: GoLine, callee: GoLine): boolean {
+  // Each name before an opening bracket. In the head of a function, that is no call.
   const names: readonly string[] = code.match(/[\p{L}\d_]+(?=\()/gu) ?? [];
   return !code.startsWith('func') && names.includes(functionOf(callee) ?? '');
 }
@@ -89,6 +93,8 @@ function variablesIn(line: GoLine): readonly string[] {
 
 /** The names of the parameters of the function that a line is in. */
 export function parametersOf({ within }: GoLine): readonly string[] {
+  // For `func (s *Server) send(to ServerID, n int) {`, the list is `to ServerID, n int`.
   const [, list = ''] = /^func\s*(?:\([^)]*\))?\s*[^(]+\(([^)]*)/.exec(within) ?? [];
+  // The first word of each item.
   return list.match(/(?<=^|, )\w+/g) ?? [];
 }

@@ -9,7 +9,16 @@ import { isRead } from '../probes.ts';
 import { lastNameIn, type ParsedBundle } from '../program.ts';
 import { VALUE_WIDTH } from './value-text.ts';
 
+/** The maximum number of values beside a quoted line. */
 const VALUES_MAX = 4;
+
+/** Patterns for the values that usually follow from the others. */
+const DERIVED_VALUES = [
+  /^Math\./, // Math.min(a, b) = 2
+  /\.length = /, // log.length = 3
+  / = (Map|Set)\b/, // votes = Set(2)
+  /\) = (true|false|\[\d+ items?])$/, // isUpToDate(m) = true, or peers(s) = [4 items]
+];
 
 /** Returns a text such as `n = 0` for each value that the code does not show itself. */
 export function namedValues(
@@ -49,12 +58,15 @@ export function describeValues(
 ): string {
   const shown = namedValues(parsed, pass, VALUE_WIDTH.quoted).slice(-2 * VALUES_MAX);
   const row = (): string => `${shown.join('; ')} ${note}`;
-  while (shown.length > (row().length > VALUES_WIDTH ? 1 : VALUES_MAX)) {
-    // Results of `Math`, lengths, collections and simple results of calls usually follow from the other values.
-    const spare = shown.findLastIndex((one) =>
-      /^Math\.|\.length = | = (Map|Set)\b|\) = (true|false|\[\d+ items?])$/.test(one),
+  // A single value stays, even if it is too wide.
+  const hasTooMany = (): boolean =>
+    shown.length > VALUES_MAX || (shown.length > 1 && row().length > VALUES_WIDTH);
+  while (hasTooMany()) {
+    const derived = shown.findLastIndex((text) =>
+      DERIVED_VALUES.some((pattern) => pattern.test(text)),
     );
-    shown.splice(Math.max(spare, 0), 1);
+    if (derived >= 0) shown.splice(derived, 1);
+    else shown.shift();
   }
   return shown.length === 0 ? '' : row();
 }
@@ -69,9 +81,9 @@ export function isInside(node: Node, outer: Node): boolean {
  */
 function isWorthShowing({ site: { node, use }, value, text }: ProbeReading): boolean {
   if (use.kind === 'owner') return value === undefined || value === null;
-  const isResult =
-    /^\{(state|effects|type): |\brandom: …/.test(text) || lastNameIn(node) === 'effects';
-  return isRead(node) && use.kind !== 'sorted' && !isResult;
+  const isStepOrEffect = /^\{(state|effects|type): /.test(text) || lastNameIn(node) === 'effects';
+  const isEnvironment = /\brandom: …/.test(text);
+  return isRead(node) && use.kind !== 'sorted' && !isStepOrEffect && !isEnvironment;
 }
 
 /** The code of an expression, as the name of its value. A long call is cut to `a.f(…)`, or even to `…f(…)`. */
@@ -99,8 +111,10 @@ function formatSequence(texts: readonly string[], width: number): string {
   const isLong = texts.length > VALUES_MAX && texts.join(', ').length > width / 2;
   const isKept = (at: number): boolean =>
     !isLong || at === 0 || (at === change && first === texts.at(-1));
-  const earlier = texts
-    .slice(0, -1)
-    .flatMap((text, at) => (isKept(at) ? text : isKept(at - 1) ? '…' : []));
+  const earlier = texts.slice(0, -1).flatMap((text, at) => {
+    if (isKept(at)) return text;
+    // One ellipsis stands for each stretch of dropped values.
+    return isKept(at - 1) ? '…' : [];
+  });
   return `${earlier.join(', ')}, then ${texts.at(-1)}`;
 }

@@ -31,7 +31,8 @@ export function passNote(number: number, passes: number): string {
  * have influenced it. For a path into the state, it returns the number of readings.
  */
 export function madeAt(readings: readonly ProbeReading[], path: StepPath): number {
-  const effect = path[0] === 'effects' && path.slice(0, 2).reduce(fieldOf, resultOf(readings));
+  if (path[0] !== 'effects') return readings.length;
+  const effect = path.slice(0, 2).reduce(fieldOf, resultOf(readings));
   const content = fieldOf(effect, 'message') ?? effect;
   const made = content ? readings.findIndex(({ value }) => value === content) : -1;
   return made < 0 ? readings.length : made;

@@ -72,7 +72,9 @@ export class StepQuotes {
     const named: LinePass[] = [];
     for (const line of lines) {
       // If the line is in a helper that the previous quoted line has called, show its pass during that call.
-      const [from = -1, to = -1] = [0, -1].map((at) => this.#indexIn(named.at(-1), at));
+      const previous = named.at(-1);
+      const from = this.#indexIn(previous, 0);
+      const to = this.#indexIn(previous, -1);
       const called = this.#passAt(line, Math.min(to, this.#end), isWrong);
       const start = this.#indexIn(called, 0);
       const isCalledByPrevious = from < start && start < to;
@@ -97,12 +99,13 @@ export class StepQuotes {
     const passes = passesIn(this.#all.filter(isOnLine));
     const begun = passesIn(this.#all.slice(0, end + 1).filter(isOnLine)).length;
     const wanted = passes.slice(0, begun).findLastIndex((pass) => pass.some(isWanted));
-    const number = wanted + 1 || begun || 1;
+    // Passes are numbered from 1.
+    const number = wanted >= 0 ? wanted + 1 : Math.max(begun, 1);
     const note = passNote(number, passes.length);
     return { place, code, readings: passes[number - 1] ?? [], note };
   }
 
-  /** The position of one reading of a pass among all readings. */
+  /** The index among all readings of a pass's first reading (`at` is 0) or last one (-1). Returns -1 if it has none. */
   #indexIn(pass: LinePass | undefined, at: number): number {
     const reading = pass?.readings.at(at);
     return reading ? this.#all.indexOf(reading) : -1;
@@ -128,8 +131,9 @@ export class StepQuotes {
     }
     const at = this.#all.indexOf(first);
     const test = lastBefore(this.#all, at, (hit) => {
-      const { use, within: own } = hit.site;
-      if (use.kind !== 'test' || own?.node !== within?.node) return false;
+      const { use } = hit.site;
+      if (use.kind !== 'test' || hit.site.within?.node !== within?.node) return false;
+      // The condition is around the statement, or has run just before it.
       return isInside(node, use.owner) || hit === this.#all[at - 1];
     });
     return [...this.#lastOperandOf(test), pass];
@@ -153,18 +157,20 @@ export class StepQuotes {
       ({ site, value }) => site.node.type === 'Identifier' && /number|boolean/.test(typeof value),
     );
     // If `a && b` holds, neither decides alone. If an effect must not be made at all, none of its fields is to blame.
-    const isShared = pass.readings.some(
+    const hasTrueConjunction = pass.readings.some(
       ({ site: { node }, value }) => 'operator' in node && node.operator === '&&' && value === true,
     );
-    const isMade =
-      this.#path.length === 2 && pass.readings.some(({ value }) => value === this.#wrong);
-    if (read === undefined || isShared || (isMade && this.#path[0] === 'effects')) return [];
+    const isWholeEffect = this.#path[0] === 'effects' && this.#path.length === 2;
+    const makesWrongEffect =
+      isWholeEffect && pass.readings.some(({ value }) => value === this.#wrong);
+    if (read === undefined || hasTrueConjunction || makesWrongEffect) return [];
     const name = lastNameIn(read.site.node) ?? '';
     const at = lastBefore(this.#all, this.#all.indexOf(read), ({ site }) => {
       const { node, within } = site;
-      const bound = (node.type === 'ForStatement' || node.type === 'WhileStatement') && node.test;
-      if (!bound) return binds(site, name, read.site);
-      return within?.node === read.site.within?.node && mentions(bound, [name]);
+      const isLoop = node.type === 'ForStatement' || node.type === 'WhileStatement';
+      const loopCondition = isLoop ? node.test : null;
+      if (!loopCondition) return binds(site, name, read.site);
+      return within?.node === read.site.within?.node && mentions(loopCondition, [name]);
     });
     return this.#all[at]?.site.use.kind === 'argument' ? [] : this.#lastOperandOf(at);
   }
@@ -175,7 +181,7 @@ export class StepQuotes {
    */
   #relevantReadings({ readings }: LinePass): readonly ProbeReading[] {
     const sites = [...new Set(readings.map(({ site }) => site))];
-    const name = this.#path.at(this.#path[0] === 'state' ? 1 : -1);
+    const name = this.#path[0] === 'state' ? this.#path[1] : this.#path.at(-1);
     const fields = sites.filter(({ use }) => use.kind === 'field' && use.name === name);
     if (fields.length === 0) return readings;
     const parts = [...fields, ...sites.filter(({ use }) => use.kind === 'test')];
@@ -193,8 +199,10 @@ export class StepQuotes {
     // In `peers.map(send)`, the calls after the one that made the wrong effect do not count.
     const later = new Set(this.#all.slice(this.#end + 1));
     const early = new Set(pass.readings.filter((one) => !later.has(one)).map(({ site }) => site));
+    const isLateRepetition = (reading: ProbeReading): boolean =>
+      later.has(reading) && early.has(reading.site);
     const shown = this.#relevantReadings(pass).filter(
-      (one) => !(later.has(one) && early.has(one.site)) && this.#isVisible(one.site.place, pass),
+      (reading) => !isLateRepetition(reading) && this.#isVisible(reading.site.place, pass),
     );
     const values = describeValues(this.#code.parsed, shown, pass.note);
     return pass.code[0] ? [quotedLine(pass.place.line, pass.code, values)] : [];
@@ -214,11 +222,13 @@ function isBare(node: AnyNode, result: unknown, path: StepPath): boolean {
   const { argument } = node;
   if (!argument || /^(Identifier|Literal)$/.test(argument.type)) return true;
   if (fieldOf(result, 'effects') === undefined) return lastNameIn(argument) === path[1];
-  return !contains(argument, (one) => {
-    if (one.type === 'ArrayExpression') return one.elements.length > 0;
-    if (/^(Call|Object)/.test(one.type)) return one !== argument;
-    return /^(Binary|Logical|Conditional|Spread)/.test(one.type);
-  });
+  // It returns a step. `ignore(state)` and `{ state, effects: [] }` compute nothing. An inner call or object does.
+  const computes = (part: AnyNode): boolean => {
+    if (part.type === 'ArrayExpression') return part.elements.length > 0;
+    if (/^(Call|Object)/.test(part.type)) return part !== argument;
+    return /^(Binary|Logical|Conditional|Spread)/.test(part.type);
+  };
+  return !contains(argument, computes);
 }
 
 /** Keeps the first pass of each line. */

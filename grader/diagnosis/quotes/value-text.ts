@@ -11,6 +11,13 @@ const PARTS_MAX = 12;
  *
  * The function calls no getter. Its text is empty for a function or a large object, and has at most `budget.width`
  * characters. Each key of an object costs one of `budget.left`.
+ *
+ * `isInner` is true for an item or a field of another value. An inner collection shows only its size. The three cases
+ * after the primitives give texts such as these, the second form if the items do not fit:
+ *
+ * - A set or a map: `Set {1, 2}`, or `Set(40)`.
+ * - An array: `[1, 2]`, or `[40 items]`.
+ * - A plain object: `{term: 1, payload: …}`, or the empty text.
  */
 export const VALUE_TEXT = `function brief(value, budget, isInner) {
   const width = isInner ? ${VALUE_WIDTH.quoted} : budget.width;

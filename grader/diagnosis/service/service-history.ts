@@ -49,6 +49,7 @@ export function suspectAt(
 ): SuspectCall | undefined {
   if (moment === undefined || !isNodeCall(moment.event)) return undefined;
   const { event } = moment;
+  // The first value that is a path.
   const path = values.map(([value]) => value).find(Array.isArray) ?? null;
   const remark = `${nameOf(event.node)} ${action}`;
   return { event, path, values, remark, hasNoDecision: values.length > 0 };
@@ -85,21 +86,23 @@ export function findRenumbering(
     ({ node, event: { n } }) =>
       node === call.client && n > call.calledAt && n < (call.answer?.at ?? Infinity),
   );
-  const [one, other] = [requests[0], requests.at(-1)];
+  const [firstTry, lastTry] = [requests[0], requests.at(-1)];
+  const tries = [firstTry, lastTry];
   for (const moment of own) {
     const [was, is] = statesOf(moment);
     // True if the requests' field `name` comes from the client's `field`: the client had both values there at some
     // time.
     const isSentAs = (field: string, name: string): boolean =>
       (field === name || fieldOf(was, name) === undefined) &&
-      [one, other].every((request) =>
+      tries.every((request) =>
         own.flatMap(statesOf).some((state) => fieldOf(state, field) === fieldOf(request, name)),
       );
-    const field = differences(was, is).find((field) =>
-      differences(one, other).some(
-        (name) =>
-          [one, other].some((request) => fieldOf(request, name) === fieldOf(was, field)) &&
-          isSentAs(field, name),
+    // True if one of the requests had, under `name`, the value that the step has replaced in `field`.
+    const hadOldValue = (field: string, name: string): boolean =>
+      tries.some((request) => fieldOf(request, name) === fieldOf(was, field));
+    const field = differences(was, is).find((changed) =>
+      differences(firstTry, lastTry).some(
+        (name) => hadOldValue(changed, name) && isSentAs(changed, name),
       ),
     );
     if (field === undefined) continue;
@@ -123,12 +126,9 @@ export function findReusedNumber(
   const earlier = calls.findLast(
     (one) => one.client === call.client && one.calledAt < call.calledAt && one.input.type !== 'get',
   );
+  if (earlier === undefined) return undefined;
   // A read may reuse a number. That is a mistake only if the read got the saved output of the earlier write.
-  if (
-    earlier === undefined ||
-    (call.input.type === 'get' && call.answer?.output !== earlier.answer?.output)
-  )
-    return undefined;
+  if (call.input.type === 'get' && call.answer?.output !== earlier.answer?.output) return undefined;
   // The fields of the two requests, without the operations themselves.
   const [was, is = []] = [earlier, call].map(({ calledAt, input }) => {
     const effects = own
@@ -144,9 +144,8 @@ export function findReusedNumber(
   const moment = own.find(({ event }) => event.n === call.calledAt);
   const found = suspectAt(moment, action);
   // The new number belongs where the client stores the operation.
-  const [field] =
-    entriesOf(fieldOf(moment?.event, 'state')).find(([, part]) => copiesIn(part, call.input) > 0) ??
-    [];
+  const stateFields = entriesOf(fieldOf(moment?.event, 'state'));
+  const field = stateFields.find(([, part]) => copiesIn(part, call.input) > 0)?.[0];
   return found && field ? { ...found, path: ['state', field] } : found;
 }
 
@@ -166,6 +165,7 @@ export function sessionChangeOf(client: string, past: ServiceMoments): SuspectCa
     return !sameJson(was, is);
   });
   const [moment, name] = [past[at], nameOf(client)];
+  // The session after that step. If there is none, the step has removed it.
   const path = moment && pathIn(statesOf(moment)[1]);
   if (path)
     return suspectAt(moment, `last wrote the session of ${name}`, [
@@ -179,9 +179,9 @@ export function sessionChangeOf(client: string, past: ServiceMoments): SuspectCa
     SIZE_TEST,
     setting('replicated'),
   );
-  return (
-    eviction && { ...eviction, related: [sessionChangeOf(client, past.slice(0, at)) ?? []].flat() }
-  );
+  if (eviction === undefined) return undefined;
+  const changeBefore = sessionChangeOf(client, past.slice(0, at));
+  return { ...eviction, related: changeBefore ? [changeBefore] : [] };
 }
 
 /**
@@ -192,16 +192,23 @@ export function findPendingCallUpdate(
   call: ClientCall,
   own: ServiceMoments,
 ): SuspectCall | undefined {
+  // The paths to the client's id before and after a step. A path is empty if the state lacks the id.
   const pathsIn = (moment: ServiceMoment) =>
     statesOf(moment).map((state) => pathTo(call.client, state, 'replicated') ?? []);
+  const pathAfter = (moment: ServiceMoment): StepPath => pathsIn(moment)[1] ?? [];
+  const movesId = (moment: ServiceMoment): boolean => {
+    const [fieldBefore, fieldAfter] = pathsIn(moment).map(([field]) => field);
+    return fieldBefore !== fieldAfter;
+  };
+  // The steps since the call began that changed the state, and left the id in it.
   const holding = own.filter(
-    (one) => one.event.n > call.calledAt && pathsIn(one)[1]?.length && !sameJson(...statesOf(one)),
+    (one) =>
+      one.event.n > call.calledAt && pathAfter(one).length > 0 && !sameJson(...statesOf(one)),
   );
   const moment =
-    holding.findLast((one) => new Set(pathsIn(one).map(([field]) => field)).size > 1) ??
-    holding.find(({ event }) => packetOf(event)?.from === call.client);
+    holding.findLast(movesId) ?? holding.find(({ event }) => packetOf(event)?.from === call.client);
   if (moment === undefined) return undefined;
-  const [field = '', ...rest] = pathsIn(moment)[1] ?? [];
+  const [field = '', ...rest] = pathAfter(moment);
   const action = `noted the call in ${field}, at commit index ${moment.log.commitIndex}`;
   return suspectAt(moment, action, [['state', field, ...rest], 'noted it'], setting(field));
 }
@@ -214,7 +221,8 @@ export function findEarlyTerm(own: ServiceMoments): SuspectCall | undefined {
   for (const moment of own.toReversed()) {
     const { event } = moment;
     if (event.kind !== 'service' || event.input.type !== 'apply') continue;
-    const [{ term }, { currentTerm }] = [event.input.entry, event.raft];
+    const { term } = event.input.entry;
+    const { currentTerm } = event.raft;
     const field = differences(...statesOf(moment)).find(
       (name) => /term/i.test(name) && fieldOf(event.state, name) === currentTerm,
     );
@@ -248,15 +256,12 @@ export function lastReplyOf(own: ServiceMoments): SuspectCall | undefined {
   const moment = own.findLast((one) => inputOf(one) === 'receive' && !sameJson(...statesOf(one)));
   if (moment === undefined) return undefined;
   const states = statesOf(moment);
-  const action = `got a reply, and changed ${stateChanges(...states)
-    .slice(0, 2)
-    .join('; ')}`;
+  const changes = stateChanges(...states).slice(0, 2);
+  const firstChanged = differences(...states).slice(0, 1);
   return suspectAt(
     moment,
-    action,
-    ...differences(...states)
-      .slice(0, 1)
-      .map(setting),
+    `got a reply, and changed ${changes.join('; ')}`,
+    ...firstChanged.map(setting),
   );
 }
 
@@ -264,8 +269,10 @@ export function lastReplyOf(own: ServiceMoments): SuspectCall | undefined {
 export function growthOf(own: ServiceMoments): SuspectCall | undefined {
   // A counter that gains a digit is no leak.
   const sizeOf = (value: unknown): number => JSON.stringify(value ?? 0).replace(/\d+/g, '0').length;
-  const largest = (value: unknown): string =>
-    entriesOf(value).sort(([, one], [, other]) => sizeOf(other) - sizeOf(one))[0]?.[0] ?? '';
+  const largest = (value: unknown): string => {
+    const [entry] = entriesOf(value).sort(([, one], [, other]) => sizeOf(other) - sizeOf(one));
+    return entry?.[0] ?? '';
+  };
   const state = fieldOf(own.at(-1)?.event, 'state');
   const field = largest(state);
   const path = field === 'replicated' ? [field, largest(fieldOf(state, field))] : [field];

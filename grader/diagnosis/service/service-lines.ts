@@ -44,10 +44,8 @@ export function serviceLines(
           const followed = followValues(call?.values ?? [], step, code, probed).filter(
             ({ lines }) => !lines.some(runsInEveryEvent),
           );
-          return {
-            pointers:
-              followed.length > 0 && call?.hasNoDecision ? followed : [...followed, ...pointers],
-          };
+          const replacesPointers = followed.length > 0 && call?.hasNoDecision;
+          return { pointers: replacesPointers ? followed : [...followed, ...pointers] };
         },
       },
       alive,

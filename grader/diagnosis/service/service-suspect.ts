@@ -90,13 +90,9 @@ function behindCost({ run, events, ended }: ServiceRecording): SuspectCall | und
     own.findLast((one) => hasEffect(one, 'send')),
     'sent its last packet',
   );
-  return firstWithRelated(
-    sent,
-    suspectAt(
-      own.findLast(({ origin }) => origin),
-      'got its last reply',
-    ),
-  );
+  // Only a step that got a packet or an entry has an origin.
+  const lastArrival = own.findLast(({ origin }) => origin);
+  return firstWithRelated(sent, suspectAt(lastArrival, 'got its last reply'));
 }
 
 /** The step at which a call got stuck, or the step that caused its impossible reply. */
@@ -114,8 +110,8 @@ function behindFailedCall({ events, ended }: ServiceRecording): SuspectCall | un
   const { cause } = failed.explanation;
   const [first, applied] = [cause?.moments[0], cause?.moments.at(-1)];
   // A call that was not executed may have been taken for a retry.
-  const unexecuted =
-    cause?.kind === 'skipped' ? cause.call : (!cause || cause.kind === 'confused') && failed.call;
+  const suspectsFailedCall = !cause || cause.kind === 'confused';
+  const unexecuted = cause?.kind === 'skipped' ? cause.call : suspectsFailedCall && failed.call;
   const reuse = unexecuted && findReusedNumber(unexecuted, calls, all);
   if (reuse) return reuse;
   if (cause?.kind === 'skipped') {
@@ -133,16 +129,16 @@ function behindFailedCall({ events, ended }: ServiceRecording): SuspectCall | un
       firstWithRelated(again, sessionChangeOf(cause.call.client, between))
     );
   }
+  // In all other cases, start at the step that made the reply.
   const call = cause?.kind === 'lost' || cause?.kind === 'misreported' ? cause.call : failed.call;
   const reply = replyStepOf(call, all);
   const event = reply?.event;
   if (!reply || event?.kind !== 'service')
     return event?.kind === 'client' ? blameEndOfCall(event) : undefined;
-  const body = bodyPath(
-    reply,
-    all.find((one) => one.event.n === call.answer?.at),
-  );
+  const arrival = all.find((one) => one.event.n === call.answer?.at);
+  const body = bodyPath(reply, arrival);
   const effect = `the reply to ${callText(call)}`;
+  // The first two keys lead to the whole `send` effect.
   const made = { event, path: body.slice(0, 2), effect };
   if (cause?.kind === 'lost' || cause?.kind === 'confused') return made;
   const sent: FollowedValue = [body, `made ${effect}`];
@@ -194,6 +190,7 @@ function behindStall(
     );
   if (event.input.type === 'apply') return { ...stuck, values: [EXECUTION] };
   const leftover = findLeftoverCall(calls, own);
+  // If `leftover` exists, it is the suspect, and its second mention only keeps the other two out of the report.
   return firstWithRelated(
     leftover,
     { ...stuck, values: [READINESS, ...useOfAnswer(senderStepOf(stall.moment, all))] },
@@ -222,8 +219,8 @@ function behindStaleRead(
   const own = stepsOf(node, all, event.n);
   const noted = findPendingCallUpdate(call, own);
   // The leader's log when it noted the read.
-  const then = own.find((one) => one.event === noted?.event)?.log;
-  if (!noted || !then) return undefined;
+  const logAtRead = own.find((one) => one.event === noted?.event)?.log;
+  if (!noted || !logAtRead) return undefined;
   const replied = (...values: readonly FollowedValue[]): SuspectCall => ({
     ...made,
     hasNoDecision: true,
@@ -248,7 +245,7 @@ function behindStaleRead(
       counted,
     );
   // Condition 2.
-  if (event.kind === 'service' && event.state.lastApplied < then.commitIndex)
+  if (event.kind === 'service' && event.state.lastApplied < logAtRead.commitIndex)
     return firstWithRelated(noted, replied(READINESS));
   // Condition 1 again: a newer term had begun before the read, so the leader may have miscounted its majority.
   const isDeposed = all.some(
@@ -292,11 +289,10 @@ function behindGivingUp(client: string, all: ServiceMoments): SuspectCall | unde
     ({ event }) =>
       event.n === resumed?.origin && event.kind === 'service' && event.input.type === 'apply',
   );
-  if (
-    registered?.node === refusal.node &&
-    registered.event.n > (change?.event.n ?? 0) &&
-    (!change || change.related)
-  )
+  // A change with `related` is an eviction.
+  const lacksSession = !change || change.related !== undefined;
+  const lastChangeAt = change?.event.n ?? 0;
+  if (registered?.node === refusal.node && registered.event.n > lastChangeAt && lacksSession)
     return firstWithRelated(
       suspectAt(
         registered,

@@ -48,6 +48,7 @@ export function followValues(
       return conditionOf(hits, ({ node }) => wanted.test(script.slice(node.start, node.end)))?.site;
     }
     if (typeof wanted !== 'string') return makerOf(wanted, { hits: own, affectsState });
+    // The id of a node. Prefer a line that does more than pass it to a function.
     const uses = own.filter(({ value }) => value === wanted).map(({ site }) => site);
     return uses.find(({ use }) => use.kind !== 'argument') ?? uses.at(-1);
   };
@@ -66,6 +67,7 @@ export function followValues(
  * tries the enclosing part.
  */
 function makerOf(path: StepPath, probed: ProbedStep): ProbeSite | undefined {
+  // The whole state and the whole list of effects are too large to blame.
   if (path.length < 2) return undefined;
   const { hits, affectsState } = probed;
   const wanted = path.reduce(fieldOf, resultOf(hits));
