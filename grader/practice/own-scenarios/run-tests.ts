@@ -148,6 +148,7 @@ function testRunOf(
 class ScenarioWorker {
   readonly #options: TestRunOptions;
   #worker: Worker | null = null;
+  /** A counter in shared memory. The thread changes it at each call of a handler, to show that it is alive. */
   #beacon: Int32Array = new Int32Array(1);
 
   constructor(options: TestRunOptions) {
@@ -206,12 +207,13 @@ class ScenarioWorker {
     const beacon = this.#beacon;
     return new Promise((done) => {
       let seen = beacon[0];
-      let looks = 0;
+      let silentLooks = 0;
       const watch = setInterval(() => {
         // The beacon is 0 until the thread has started, which can take long on a busy machine.
-        looks = seen === beacon[0] && seen !== 0 ? looks + 1 : 0;
+        const isSilent = seen === beacon[0] && seen !== 0;
+        silentLooks = isSilent ? silentLooks + 1 : 0;
         seen = beacon[0];
-        if (looks >= LOOKS) end('does not end');
+        if (silentLooks >= LOOKS) end('does not end');
       }, silentMs / LOOKS);
       const end = (answer: WorkerAnswer | string): void => {
         clearInterval(watch);

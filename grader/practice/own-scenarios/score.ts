@@ -20,8 +20,10 @@ export function scoreOf({ rafts }: Pick<TestRun, 'rafts'>): Score {
   const correct = rafts.filter(({ raft }) => raft.kind === 'right');
   const exposed = wrong.filter(isRejected).length;
   const rejected = correct.filter(isRejected).length;
-  const share = wrong.length === 0 ? 0 : Math.floor((1_000 * exposed) / wrong.length);
-  const points = Math.max(0, share - 10 * REJECTION_COSTS * rejected) / 10;
+  // Compute in whole tenths of a point, rounded down.
+  const earnedTenths = wrong.length === 0 ? 0 : Math.floor((1_000 * exposed) / wrong.length);
+  const lostTenths = 10 * REJECTION_COSTS * rejected;
+  const points = Math.max(0, earnedTenths - lostTenths) / 10;
   return { wrong: wrong.length, exposed, correct: correct.length, rejected, points };
 }
 
@@ -52,8 +54,9 @@ const WORDS = {
 
 function raftLines({ raft, rejections }: TestedSubject, paint: Painter): string[] {
   const [first] = rejections;
-  const expected = (raft.kind === 'wrong') === (first !== undefined);
-  const word = WORDS[raft.kind][first === undefined ? 'passed' : 'failed'];
+  const hasFailed = first !== undefined;
+  const expected = raft.kind === 'wrong' ? hasFailed : !hasFailed;
+  const word = WORDS[raft.kind][hasFailed ? 'failed' : 'passed'];
   const head = `${paint(expected ? 'green' : 'red', word.padEnd(12))} ${WORDS[raft.kind].kind} ${raft.id}`;
   const below = (text: string): string => paint('dim', `             ${text}`);
   if (first === undefined) return expected ? [head] : [head, below(raft.story)];

@@ -19,6 +19,7 @@ import type { ScenarioResult, ScenarioTask, WorkerAnswer, WorkerData } from './w
 
 const { tests, source, bundles, beacon, isDetailed } = workerData as WorkerData;
 const signsOfLife = new Int32Array(beacon);
+// Any value but 0 tells the watchdog that the thread has started.
 signsOfLife[0] = 1;
 const subjects = new Map<number, Subject>();
 
@@ -56,6 +57,7 @@ function answerTo(scenarios: readonly Scenario[], task: ScenarioTask): WorkerAns
 /** Plays all seeds until one fails. An inconclusive run is not a failure. */
 function playAll(scenario: Scenario, subject: Subject): ScenarioResult {
   const calling = (): void => {
+    // Count from 1 to a billion and start again, so that the counter neither overflows nor becomes 0.
     signsOfLife[0] = ((signsOfLife[0] ?? 0) % 1e9) + 1;
   };
   for (let seed = 1; seed <= scenario.seeds; seed += 1) {

@@ -95,12 +95,15 @@ export function similarNames(name: string, course = labs): readonly string[] {
     ...scenariosIn(course).map(({ scenario }) => scenario.name),
     ...[...rules, ...optionalRulesOf(course)].map(({ id }) => id),
   ]);
-  return [...names]
-    .map((known) => ({ known, score: similarity(key, known) }))
-    .filter(({ known, score }) => score >= SIMILARITY_MIN || `-${known}-`.includes(`-${key}-`))
-    .sort((a, b) => b.score - a.score)
-    .slice(0, SUGGESTIONS_MAX)
-    .map(({ known }) => known);
+  return (
+    [...names]
+      .map((known) => ({ known, score: similarity(key, known) }))
+      // A name also counts if the key is some of its whole words, as `vote` is in `one-vote-per-term`.
+      .filter(({ known, score }) => score >= SIMILARITY_MIN || `-${known}-`.includes(`-${key}-`))
+      .sort((a, b) => b.score - a.score)
+      .slice(0, SUGGESTIONS_MAX)
+      .map(({ known }) => known)
+  );
 }
 
 /**
@@ -124,6 +127,7 @@ function optionalRulesOf(course: readonly Lab[]): readonly Rule[] {
  * Normalizes a name for the look-up. It ignores case, and the punctuation around a name that was copied from a report.
  */
 function keyOf(name: string): string {
+  // A word can end in a number after a dot, so `2A.3:` becomes `2a.3`, and `Commit rule` becomes `commit-rule`.
   return (name.toLowerCase().match(/[a-z\d]+(?:\.\d+)?/g) ?? []).join('-');
 }
 
@@ -155,16 +159,20 @@ function scenarioText({ lab, scenario }: LabScenario, places: HintPlaces): reado
   const handout = places.handoutOf(lab.id);
   const script = scenario.isPrivate ? undefined : places.scriptOf?.(lab.id, id);
   const step = firstStepFor(lab, [id]);
+  const hasOneRealServer = servers.length > 1 && puppets.length === servers.length - 1;
+  const purpose = kindOf(lab).form === 'code' ? `tests ${kind}` : `judges ${lab.file}`;
+  // 100 points times the course's weight, rounded to one decimal.
+  const labPoints = Math.round(1000 * weight) / 10;
   const needs = sometimes.map((milestone) => milestoneClauses[milestone]);
   return [
     `${id} ${name}: ${title}`,
-    ...(servers.length > 1 && puppets.length === servers.length - 1 ? [PUPPETS] : []),
+    ...(hasOneRealServer ? [PUPPETS] : []),
     story.replace(/\s+/g, ' '),
     ...(needs.length === 0 ? [] : [`A run counts only if this happens: ${needs.join('; ')}.`]),
     step === null
       ? `${id} belongs to the last step in ${handout}.`
       : `${id} belongs to step ${step.number} of ${step.of} in ${handout}. ${goalOf(step.text)}`,
-    `${id} ${kindOf(lab).form === 'code' ? `tests ${kind}` : `judges ${lab.file}`}, and is worth ${points} of ${Math.round(1000 * weight) / 10} points.`,
+    `${id} ${purpose}, and is worth ${points} of ${labPoints} points.`,
     ...(script === undefined ? [] : [`To read it: ${script}`]),
     `To run it: npx raft-lab lab ${lab.id} --test ${id}`,
   ];

@@ -39,6 +39,7 @@ export function labsForMoreSeeds(results: LabResults): readonly Lab[] {
     const failure = grades.get(id)?.failure;
     return failure === null || (failure !== undefined && earnsPoints(failure));
   };
+  // The next failure is the worst one. If it is excused, it only breaks a harmless rule.
   const isHabit = isWhole && saved.failed.length === 0 && next?.grade.failure?.isExcused === true;
   const passed = isHabit ? labs.filter((lab) => lab.scenarios.every(earns)) : doneLabs(results);
   return passed.filter((lab) => kindOf(lab).form === 'code');
@@ -73,6 +74,7 @@ export async function findUnlucky(
 ): Promise<SeedBatch | undefined> {
   const batches = moreSeedsOf(results);
   const runs = batches.flatMap(({ seeds }) => seeds).length;
+  // The parallel calls of `play` share this iterator, so each batch is played once.
   const waiting = batches.values();
   let played = 0;
   let found: SeedBatch | undefined;
@@ -88,6 +90,7 @@ export async function findUnlucky(
   }
   // One core stays free for the student's editor.
   await Promise.all(Array.from({ length: Math.max(player.size - 1, 1) }, play));
+  // The time may have run out early. With `runs: played`, the progress shows as complete.
   if (runs > 0 && found === undefined) player.onProgress({ played, runs: played });
   return found;
 }

@@ -34,5 +34,7 @@ export function pathOf(lab: Lab, isWhole: boolean): readonly PathStep[] {
 
 /** Removes the list of scenarios, such as "2A.1 to 2A.3: ", from the start of a step's text. The goal remains. */
 export function goalOf(text: string): string {
-  return capitalized(text.replace(/^(?:[0-9A-Z]+\.\d+(?:,? and |, | to )?)+: /, ''));
+  // Ids such as `2A.1`, joined by commas, "and" or "to", and then a colon.
+  const scenarioList = /^(?:[0-9A-Z]+\.\d+(?:,? and |, | to )?)+: /;
+  return capitalized(text.replace(scenarioList, ''));
 }

@@ -39,6 +39,7 @@ export class RoundReporter {
   readonly #round: ReportedRound;
   /** The report and the traces of the next thing; `null` until its run has been described. */
   #traced: TracedFailure | null = null;
+  /** True once `complete` has finished the report of the next thing. `show` clears it for a new one. */
   #isComplete = false;
 
   constructor(round: ReportedRound) {
@@ -50,10 +51,12 @@ export class RoundReporter {
     const results = this.#round.results();
     const { next: last, saved } = results;
     if (last?.grade === grade) return this.#round.update({ next: { ...last, lab } });
+
     const whyFirst = last?.failure ? explainOrder(grade, last.grade) : undefined;
     const publish = (failure: FailureDetails | null): void =>
       this.#round.update({ next: { lab, step, grade, failure, whyFirst } });
     this.#isComplete = false;
+    // A saved schedule was already described when it was played.
     this.#traced = saved.failed.find(({ details }) => details.scenario === grade) ?? null;
     if (this.#traced !== null) return publish(this.#traced.details);
     const [failed] = failuresOf([grade]);
@@ -70,7 +73,8 @@ export class RoundReporter {
 
   /** Adds the explanation and the picture to the next thing, once. */
   async complete(onReport?: ReportListener): Promise<void> {
-    const [{ next }, traced] = [this.#round.results(), this.#traced];
+    const { next } = this.#round.results();
+    const traced = this.#traced;
     if (next?.failure == null || traced === null || this.#isComplete) return;
     if (await this.#isUnbegun(next.lab)) return;
     const { keeper, signal } = this.#round.options;
@@ -96,7 +100,8 @@ export class RoundReporter {
    * If the next thing is a run that a search has found, and nothing else fails in its lab, saves that run as a test.
    */
   async keepFinding(): Promise<void> {
-    const [results, traced] = [this.#round.results(), this.#traced];
+    const results = this.#round.results();
+    const traced = this.#traced;
     const { next, saved, folder } = results;
     if (next === null || traced === null || doneLabs(results).length > 0) return;
     const { keeper, signal } = this.#round.options;

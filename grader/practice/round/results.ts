@@ -213,7 +213,8 @@ export function warningLines(results: LabResults): readonly string[] {
   const run = results.next?.failure?.run;
   const own = results.labs.flatMap((lab) => gradesOf(lab, results));
   // A killed run is the last to become the next thing, although it may cost the most. So it gets a warning.
-  const killed = run && !run.unfinished && own.find(({ failure }) => failure?.unfinished);
+  const showsFinishedRun = run !== undefined && !run.unfinished;
+  const killed = showsFinishedRun ? own.find(({ failure }) => failure?.unfinished) : undefined;
   const isUnlucky = run !== undefined && results.unlucky.get(run.scenario)?.includes(run.seed);
   return [
     ...(isUnlucky
@@ -242,16 +243,18 @@ export function otherFailureLines(results: LabResults): readonly string[] {
   const { next } = results;
   if (next?.failure == null) return [];
   const others = failedOf(next.lab, results).filter(({ id }) => id !== next.grade.id);
-  const { length } = others.filter(({ verdict }) => verdict !== 'not written yet');
-  const unwritten = others.length - length;
-  const later = `${unwritten === 1 ? 'needs' : 'need'} unwritten code.`;
-  if (length === 0)
-    return unwritten === 0 ? [] : [`${counted(unwritten, 'more scenario')} ${later}`];
-  const fail = `${counted(length, 'more scenario')} ${length === 1 ? 'fails' : 'fail'}`;
+  const failing = others.filter(({ verdict }) => verdict !== 'not written yet').length;
+  const unwritten = others.length - failing;
+  const needCode = `${unwritten === 1 ? 'needs' : 'need'} unwritten code.`;
+  if (failing === 0)
+    return unwritten === 0 ? [] : [`${counted(unwritten, 'more scenario')} ${needCode}`];
+  const fail = `${counted(failing, 'more scenario')} ${failing === 1 ? 'fails' : 'fail'}`;
   const same = sameRuleCount(results);
-  const rule =
-    same === 0 ? '' : `${same === length ? '' : `, ${same}`} with ${next.failure.run.rule?.id}`;
-  return [`${fail}${rule}${unwritten === 0 ? '.' : `; ${unwritten} ${later}`}`];
+  // If all of them break the same rule, the number is not repeated.
+  const howMany = same === failing ? '' : `, ${same}`;
+  const withRule = same === 0 ? '' : `${howMany} with ${next.failure.run.rule?.id}`;
+  const ending = unwritten === 0 ? '.' : `; ${unwritten} ${needCode}`;
+  return [`${fail}${withRule}${ending}`];
 }
 
 /**
@@ -299,35 +302,44 @@ export function doneLines(results: LabResults, usualFolder: string): readonly st
   if (first === undefined || last === undefined) return [];
   const points = earnedBy(done.flatMap((lab) => labGradeOf(lab, results).scenarios));
   const who = first === last ? `Lab ${first.id} is` : `Labs ${first.id} to ${last.id} are`;
+  const commands = nextCommands(results, done, usualFolder).map((line) => `  ${line}`);
+  return [`${who} done: ${points} of ${points} points. What to try next:`, ...commands];
+}
+
+/** Suggests commands for the labs that are done, each after a few words on its purpose. */
+function nextCommands(
+  results: LabResults,
+  done: readonly Lab[],
+  usualFolder: string,
+): readonly string[] {
   const folder = plainly(shellWord(results.folder));
+  // Some commands take the folder as an argument, and some as an option. They need neither for the usual folder.
   const [argument, option] =
     results.folder === usualFolder ? ['', ''] : [` ${folder}`, ` --folder ${folder}`];
+  const lines: string[] = [];
   const after = labAfter(results);
-  const played = done.filter((lab) => kindOf(lab).form === 'code');
-  const ids = played.map(({ id }) => id).join(' ');
-  const newest = played.at(-1);
-  return [
-    `${who} done: ${points} of ${points} points. What to try next:`,
-    ...(after === undefined
-      ? []
-      : [`  Lab ${after.id}, ${after.title}: npx raft-lab lab ${after.id} --watch${option}`]),
-    ...(newest === undefined
-      ? [`  Write the file to hand in: npx raft-lab pack${argument} --lab ${last.id}`]
-      : [
-          results.isWatched
-            ? `  Many more seeds: npx raft-lab grade ${folder} --lab ${ids} --seeds 50`
-            : `  ${moreSeedsCommand(results)}${option}`,
-          ...(supports(newest, 'search')
-            ? [`  A longer search for bugs: npx raft-lab search ${folder} --lab ${newest.id}`]
-            : []),
-          ...(supports(newest, '--raft')
-            ? [`  On your own Raft: npx raft-lab lab ${newest.id} --raft own${option}`]
-            : []),
-          ...(hasFeature(newest, 'crashes') || supports(newest, 'cluster')
-            ? [`  Real servers: npx raft-lab cluster${argument}`]
-            : []),
-        ]),
-  ];
+  if (after !== undefined)
+    lines.push(`Lab ${after.id}, ${after.title}: npx raft-lab lab ${after.id} --watch${option}`);
+
+  const codeLabs = done.filter((lab) => kindOf(lab).form === 'code');
+  const newest = codeLabs.at(-1);
+  if (newest === undefined)
+    return [
+      ...lines,
+      `Write the file to hand in: npx raft-lab pack${argument} --lab ${done.at(-1)?.id}`,
+    ];
+
+  const ids = codeLabs.map(({ id }) => id).join(' ');
+  if (results.isWatched)
+    lines.push(`Many more seeds: npx raft-lab grade ${folder} --lab ${ids} --seeds 50`);
+  else lines.push(`${moreSeedsCommand(results)}${option}`);
+  if (supports(newest, 'search'))
+    lines.push(`A longer search for bugs: npx raft-lab search ${folder} --lab ${newest.id}`);
+  if (supports(newest, '--raft'))
+    lines.push(`On your own Raft: npx raft-lab lab ${newest.id} --raft own${option}`);
+  if (hasFeature(newest, 'crashes') || supports(newest, 'cluster'))
+    lines.push(`Real servers: npx raft-lab cluster${argument}`);
+  return lines;
 }
 
 /** Names the command that goes on with more seeds, see `more-seeds.ts`. */

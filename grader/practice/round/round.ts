@@ -49,10 +49,12 @@ export class LabRound {
   readonly #reporter: RoundReporter;
   /** By the id of their lab. */
   readonly #workloads = new Map<string, Workload>();
+  /** The time of each batch, for the warning about slow code. */
   readonly #spent: TimeSpent[] = [];
   #results: LabResults;
   #runner: JobRunner | null = null;
   #typeCheck: Promise<void> | null = null;
+  /** Runs after each change of the results. Only `#waitForStop` replaces it. */
   #onUpdate = (): void => {};
 
   constructor(choice: LabChoice, options: RoundOptions) {
@@ -61,7 +63,10 @@ export class LabRound {
     this.#path = choice.labs.flatMap((lab) => pathOf(lab, choice.isWhole));
     // A scenario that the last round did not reach keeps its result from the rounds before.
     const known = [...(before?.passedBefore ?? []), ...(before?.grades.keys() ?? [])];
-    const passed = known.filter((id) => (before?.grades.get(id)?.verdict ?? 'passed') === 'passed');
+    const passed = known.filter((id) => {
+      const lastGrade = before?.grades.get(id);
+      return lastGrade === undefined || lastGrade.verdict === 'passed';
+    });
     const { unlucky } = before ?? noResults(choice);
     this.#results = { ...noResults(choice), changed, passedBefore: new Set(passed), unlucky };
     this.#reporter = new RoundReporter({
@@ -84,6 +89,7 @@ export class LabRound {
    */
   async play(first?: string, onReport?: ReportListener): Promise<void> {
     const { signal } = this.#options;
+    // Publish the empty results, to show that a round has begun.
     this.#update({});
     try {
       const { size } = await this.#open();
@@ -134,6 +140,7 @@ export class LabRound {
     const [runner, results] = [this.#runner, this.#results];
     if (runner === null) return false;
     const batches = moreSeedsOf(results);
+    // The extra seeds get a time budget of their own.
     for (const lab of results.labs) {
       const runs = batches
         .filter((batch) => batch.lab === lab)
@@ -149,6 +156,7 @@ export class LabRound {
       scenarios.some((one) => one === found?.scenario),
     );
     if (found === undefined || step === undefined) return false;
+    // Note the unlucky seeds, and grade the scenario again with them.
     const { id } = found.scenario;
     const seeds = new Set([...(results.unlucky.get(id) ?? []), ...found.seeds]);
     const unlucky = new Map(results.unlucky).set(id, [...seeds]);
@@ -249,12 +257,16 @@ export class LabRound {
 
   /** Queues all scenarios of the chosen labs, and then a brief version of those of the earlier labs. */
   #startAll(workers: number): readonly Promise<ScenarioGrade>[] {
-    const all = this.#path.flatMap(({ lab, scenarios }) => scenarios.map((one) => ({ lab, one })));
+    const all = this.#path.flatMap(({ lab, scenarios }) =>
+      scenarios.map((scenario) => ({ lab, scenario })),
+    );
     // A search takes as long as dozens of scenarios. If it started last, the other cores would wait for it. So the last
-    // searches start first, on all workers but one.
-    const searches = all.filter(({ one }) => one.search !== undefined).slice(1 - workers);
+    // searches start first, on all workers but one. They are in `all` too, but `#grade` plays each only once.
+    const searches = all.filter(({ scenario }) => scenario.search !== undefined);
+    const spareWorkers = workers - 1;
+    const early = spareWorkers > 0 ? searches.slice(-spareWorkers) : [];
     return [
-      ...[...(workers > 1 ? searches : []), ...all].map(({ lab, one }) => this.#grade(lab, one)),
+      ...[...early, ...all].map(({ lab, scenario }) => this.#grade(lab, scenario)),
       ...this.#results.earlier.flatMap((lab) =>
         lab.scenarios.map((one) => this.#grade(lab, one, { isBrief: true })),
       ),
@@ -334,7 +346,8 @@ export class LabRound {
     const { past, onOwnRaft = false } = this.#results;
     const batch = { lab: lab.id, jobs, past, onOwnRaft, privateScripts: privateScriptsOf([lab]) };
     const isPlay = first.kind === 'play';
-    const reports = await this.#runner.do({ ...batch, workload: this.#workload(lab) }, !isPlay);
+    const isUrgent = !isPlay;
+    const reports = await this.#runner.do({ ...batch, workload: this.#workload(lab) }, isUrgent);
     const spent = reports[0]?.spent;
     if (spent && isPlay && this.#results.isPlaying) this.#spent.push(spent);
     return reports;

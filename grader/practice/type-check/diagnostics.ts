@@ -15,6 +15,7 @@ export interface TypeDiagnostic {
   readonly chain: readonly string[];
 }
 
+/** Matches `raft.ts(12,5): error TS2339: message`, and the indented lines that continue the message. */
 const DIAGNOSTIC = /^(\S.*?)\((\d+),(\d+)\): error TS(\d+): (.*(?:\n .*)*)/gm;
 
 /** Reads the output of `tsc --pretty false`, whose paths are relative to the current folder. */
@@ -62,9 +63,11 @@ export async function canChangeBehaviour(error: TypeDiagnostic): Promise<boolean
 
 /** False if the name at the error's position is erased with the types. */
 async function isInRunningCode({ path, line, column }: TypeDiagnostic): Promise<boolean> {
+  // Put a mark before the name, strip the types, and see whether the mark remains.
   const mark = '$unknown$';
   try {
-    const lines = (await readFile(path, 'utf8')).replace(/^\uFEFF/, '').split(/\r\n?|\n/);
+    const byteOrderMark = /^\uFEFF/;
+    const lines = (await readFile(path, 'utf8')).replace(byteOrderMark, '').split(/\r\n?|\n/);
     const text = lines[line - 1] ?? '';
     const marked = lines.with(line - 1, text.slice(0, column - 1) + mark + text.slice(column - 1));
     return (await transform(marked.join('\n'), { loader: 'ts' })).code.includes(mark);
@@ -81,5 +84,6 @@ export function shortMessage({ chain }: TypeDiagnostic): string {
   );
   const reason = chain.at(-1) ?? '';
   const text = property === undefined || property === reason ? reason : `${property} ${reason}`;
+  // Shorten each long object type in quotes to `'{ … }'`, and an array of one to `'{ … }[]'`.
   return text.replaceAll(/'\{ .{40,}? \}(\[\])?'/g, "'{ … }$1'");
 }
