@@ -172,6 +172,7 @@ const REPLACED_VERDICTS: ReadonlySet<Verdict> = new Set([
 
 /** Returns a grade whose failure names the basic scenario. The scenario's own failure moves to `ownFailure`. */
 function markNotJudged(grade: ScenarioGrade, cause: ScenarioGrade): ScenarioGrade {
+  // A result must name a seed, although this one has no run.
   const seed = grade.failure?.seed ?? cause.failure?.seed ?? 1;
   const text = `not judged, because ${cause.id} ${cause.name} failed`;
   const result = resultWithoutRun({ scenario: grade.id, seed }, 'not judged', text);

@@ -46,8 +46,8 @@ export function upToDifference(
 ): RunResult {
   const { recording, verdict } = result;
   if (recording === null || verdict !== 'passed' || subject.apart === undefined) return result;
-  const { event } = firstDivergence(recording, subject.apart(), listener) ?? {};
-  const events = recording.events.filter(({ n }) => event === undefined || n <= event.n);
+  const divergence = firstDivergence(recording, subject.apart(), listener);
+  const events = recording.events.filter(({ n }) => divergence === null || n <= divergence.event.n);
   return { ...result, recording: { ...recording, events } };
 }
 

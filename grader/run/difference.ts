@@ -40,6 +40,7 @@ function inRecords(was: JsonRecord, is: JsonRecord): JsonDifference | null {
   return null;
 }
 
+/** Puts the name of the enclosing field, or an index such as `[1]`, in front of the path of a difference. */
 function within(outer: string, { field, was, is }: JsonDifference): JsonDifference {
   const joint = field === '' || field.startsWith('[') ? '' : '.';
   return { field: `${outer}${joint}${field}`, was, is };

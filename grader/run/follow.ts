@@ -31,7 +31,11 @@ export function follow(cluster: Cluster, steps: readonly ScheduleStep[]): number
     }
     return { ...step, message: inFlight.newest(message)?.origin ?? message };
   };
-  const taken = steps.filter((step) => take(step.does === 'deliver' ? adapted(step) : step));
+  let taken = 0;
+  for (const step of steps) {
+    const tookPlace = take(step.does === 'deliver' ? adapted(step) : step);
+    if (tookPlace) taken += 1;
+  }
   scheduled.end();
-  return taken.length;
+  return taken;
 }

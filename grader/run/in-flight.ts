@@ -24,6 +24,7 @@ export function withOrigins<Sent extends { readonly message: Message }>(
 ): readonly (Sent & { readonly origin: MessageOrigin })[] {
   return all.map((sent, place) => {
     const { type, from, to } = sent.message;
+    // One step can send several messages of one type on one link. `nth` tells them apart.
     let nth = 1;
     for (let at = 0; at < place; at++) {
       const other = all[at]?.message;
@@ -55,7 +56,8 @@ export class InFlight {
   add(sent: readonly SentMessage[]): void {
     const sentIn = sent[0]?.origin.sentIn;
     if (sentIn === undefined) return;
-    this.#messages.set(sentIn, this.#messages.get(sentIn)?.concat(sent) ?? [...sent]);
+    const earlier = this.#messages.get(sentIn);
+    this.#messages.set(sentIn, earlier === undefined ? [...sent] : earlier.concat(sent));
   }
 
   find({ sentIn, type, from, to, nth = 1 }: MessageOrigin): SentMessage | undefined {

@@ -16,7 +16,8 @@ export function damaged(part: string): (error: unknown) => never {
   return (error) => {
     if (error instanceof InstallationError) throw error;
     const [reason] = (error instanceof Error ? error.message : `${error}`).split('\n');
-    if (/out of memory|could not allocate|EMFILE/i.test(`${reason}`)) {
+    const lacksMemoryOrFiles = /out of memory|could not allocate|EMFILE/i.test(`${reason}`);
+    if (lacksMemoryOrFiles) {
       throw new InstallationError(`${part} cannot be read (${reason}). Check \`ulimit -a\`.`);
     }
     throw new InstallationError(`${part} is missing or damaged (${reason}). ${REINSTALL}`);
@@ -34,12 +35,14 @@ export interface ProgramEnd {
 
 /** The maximum length of a quoted line. */
 const QUOTE_MAX = 300;
+/** A line that states an error, such as `TypeError: …`, `FATAL ERROR: …` or `# Fatal error in …`. */
+const ERROR_LINE = /^(\w*Error\b|FATAL ERROR|# Fatal)/;
 
 /** Says in one line why a program failed, in its own words if it wrote any. Leaves out stack traces. */
 export function failureOf({ error, status, signal, stderr }: ProgramEnd): string {
   if (error !== undefined) return `the system cannot run it (${error.code ?? error.message})`;
   const lines = (stderr ?? '').split('\n').filter((line) => /\w/.test(line));
-  const said = lines.find((line) => /^(\w*Error\b|FATAL ERROR|# Fatal)/.test(line)) ?? lines[0];
+  const said = lines.find((line) => ERROR_LINE.test(line)) ?? lines[0];
   if (said !== undefined) return said.trim().slice(0, QUOTE_MAX).replace(/\.$/, '');
   return typeof signal === 'string'
     ? `it was ended by ${signal}`

@@ -8,6 +8,7 @@ import type { Milestone } from './scenario.ts';
 
 export class Milestones {
   readonly reached = new Set<Milestone>();
+  /** The number of times that a server has become leader. */
   elections = 0;
   /** The terms that have had a leader. */
   readonly #terms = new Set<number>();

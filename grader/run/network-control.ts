@@ -12,7 +12,7 @@ import type { HeldMessages, MessageFilter, NetworkControl } from './scenario.ts'
 
 export function controlOf(cluster: Cluster): NetworkControl {
   const { network, machines } = cluster;
-  const setAll = (server: ServerId, cut: boolean): void => {
+  const setLinksOf = (server: ServerId, { cut }: { readonly cut: boolean }): void => {
     const place = cluster.place(server);
     for (const { index } of machines) {
       network.setCut(place, index, cut);
@@ -43,11 +43,11 @@ export function controlOf(cluster: Cluster): NetworkControl {
       recordLinks(`${to} hears ${from} again`);
     },
     isolate(server) {
-      setAll(server, true);
+      setLinksOf(server, { cut: true });
       recordLinks(`${server} is cut off from all others`);
     },
     rejoin(server) {
-      setAll(server, false);
+      setLinksOf(server, { cut: false });
       recordLinks(`${server} is linked with all others again`);
     },
     partition(...groups) {
@@ -66,6 +66,7 @@ export function controlOf(cluster: Cluster): NetworkControl {
   };
 }
 
+/** Wraps a filter, so that an error in it counts as the scenario's, and not as a bug in the kit. */
 function ofScenario(which: MessageFilter): MessageFilter {
   return (message) => runAs('scenario', () => which(message));
 }
@@ -74,7 +75,8 @@ function partition(cluster: Cluster, groups: readonly (readonly ServerId[])[]): 
   for (const from of cluster.machines) {
     const group = groups.find((servers) => servers.includes(from.id));
     for (const to of cluster.machines) {
-      cluster.network.setCut(from.index, to.index, group?.includes(to.id) !== true);
+      const isInSameGroup = group?.includes(to.id) ?? false;
+      cluster.network.setCut(from.index, to.index, !isInSameGroup);
     }
   }
 }

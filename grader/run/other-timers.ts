@@ -23,11 +23,12 @@ export function withTimers(subject: Subject, ranges: TimerRanges): Subject {
     boot(...start) {
       const booted = subject.boot(...start);
       // Wraps each handler. The last argument of every handler is its environment.
-      const handlers = Object.entries(booted.raft).map(([name, handler]) => [
-        name,
-        handler &&
-          ((...all: unknown[]) => retimed(handler(...all), ranges, all.at(-1) as Environment)),
-      ]);
+      const handlers = Object.entries(booted.raft).map(([name, handler]) => {
+        if (!handler) return [name, handler];
+        const wrapped = (...args: unknown[]): Step =>
+          retimed(handler(...args), ranges, args.at(-1) as Environment);
+        return [name, wrapped];
+      });
       return { ...booted, raft: Object.fromEntries(handlers) };
     },
     explain: (thrown) => subject.explain(thrown),
@@ -43,7 +44,9 @@ function retimed(step: Step, ranges: TimerRanges, env: Environment): Step {
   if (!Array.isArray(step?.effects)) return step;
   const effects = (step.effects as Step['effects']).map((effect) => {
     const range = effect?.type === 'setTimer' && ranges[effect.timer];
-    return range ? { ...effect, ms: range[0] + env.random() * (range[1] - range[0]) } : effect;
+    if (!range) return effect;
+    const [least, most] = range;
+    return { ...effect, ms: least + env.random() * (most - least) };
   });
   return { ...step, effects };
 }

@@ -118,11 +118,18 @@ export class PuppetServer implements ScriptedServer {
     const granted = request.term >= this.#term;
     const asked: Bodies['PreVoteRequest'] = request.body;
     const { lastLogIndex: _index, lastLogTerm: _term, ...repeated } = asked;
-    const own = this.#responseOfSubmission(request);
-    const given: Bodies['PreVoteResponse'] | undefined = own?.body;
+    const borrowed = this.#responseOfSubmission(request);
+    const given: Bodies['PreVoteResponse'] | undefined = borrowed?.body;
     const body = given?.granted === granted ? given : { ...repeated, ...given, granted };
     const term = Math.max(this.#term, request.term);
-    this.send({ ...own, type: 'Custom', to: request.from, term, name: 'PreVoteResponse', body });
+    this.send({
+      ...borrowed,
+      type: 'Custom',
+      to: request.from,
+      term,
+      name: 'PreVoteResponse',
+      body,
+    });
   }
 
   /**
@@ -149,22 +156,30 @@ export class PuppetServer implements ScriptedServer {
     machine.boot(this.#cluster.run, this.#subject);
     if (machine.booted?.raft.handleCustom === undefined) return [];
     if (this.#term > 0) machine.disk = { ...emptyDisk, currentTerm: this.#term };
-    // On a slow disk (lab 2H), a server may answer only after the notice `Stored` says that its write is done. Each
-    // such notice is delivered at once, as a further input.
-    const answersTo = (first: Input): readonly Custom[] => {
-      const [inputs, answers]: [Input[], Custom[]] = [[first], []];
-      for (const input of inputs) {
-        for (const effect of machine.call(input, this.#env).effects) {
-          if (effect.type !== 'send' || effect.message.type !== 'Custom') continue;
-          if (machine.writes === null || !isStored(effect.message)) answers.push(effect.message);
-          else if (inputs.length <= WRITES_MAX)
-            inputs.push({ type: 'deliver', message: effect.message });
-        }
+    // The restart only sets up the state, so its messages are dropped.
+    this.#giveInput(machine, { type: 'restart' });
+    return this.#giveInput(machine, { type: 'deliver', message });
+  }
+
+  /**
+   * Gives the submission an input, and returns the `Custom` messages that it sends.
+   *
+   * On a slow disk (lab 2H), a server may answer only after the notice `Stored` says that its write is done. Each such
+   * notice is delivered at once, as a further input.
+   */
+  #giveInput(machine: Machine, first: Input): readonly Custom[] {
+    const answers: Custom[] = [];
+    const inputs = [first]; // Grows during the loop.
+    for (const input of inputs) {
+      for (const effect of machine.call(input, this.#env).effects) {
+        if (effect.type !== 'send' || effect.message.type !== 'Custom') continue;
+        const { message } = effect;
+        const isNotice: boolean = machine.writes !== null && isStored(message);
+        if (!isNotice) answers.push(message);
+        else if (inputs.length <= WRITES_MAX) inputs.push({ type: 'deliver', message });
       }
-      return answers;
-    };
-    answersTo({ type: 'restart' });
-    return answersTo({ type: 'deliver', message });
+    }
+    return answers;
   }
 }
 

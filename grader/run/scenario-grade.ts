@@ -74,7 +74,8 @@ export function gradeScenario(
   const passed = results.length - failed.length;
   const excused = failed.length - lost.length;
   const harmless = harmlessRulesOf(failed);
-  const measured = failed.length === 0 && results[0]?.text;
+  // The text of a passed run says what it has measured, or is empty.
+  const measured = failed.length === 0 ? results[0]?.text : undefined;
   const conversionFailure = worstConversionFailure(results)?.as070;
   const mean = (of: (result: RunResult) => number): number =>
     Math.round((results.reduce((sum, result) => sum + of(result), 0) / results.length) * 10) / 10;

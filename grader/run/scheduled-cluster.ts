@@ -40,17 +40,19 @@ export class ScheduledCluster {
 
   /** Adds the messages that a step sent to those in flight, and returns them. */
   collect(id: number): readonly SentMessage[] {
-    const sent = withOrigins(id, this.#hold.letters.splice(0));
+    const letters = this.#hold.letters.splice(0); // Empties the hold.
+    const sent = withOrigins(id, letters);
     this.inFlight.add(sent);
     return sent;
   }
 
   /** Takes a step. Returns false if it was impossible. */
   take(step: ScheduleStep): boolean {
-    const before = this.#cluster.events;
+    // A step has taken place if it has caused an event.
+    const eventsBefore = this.#cluster.events;
     if (step.does === 'say') {
       this.#say(step);
-      return this.#cluster.events > before;
+      return this.#cluster.events > eventsBefore;
     }
     const machine = this.#cluster.machines[this.#cluster.place(serverOf(step))] as Machine;
     const { crashAfter } = step;
@@ -58,7 +60,7 @@ export class ScheduledCluster {
     if ('server' in step) this.#takeServerStep(machine, step);
     else this.#deliverOrLose(machine, step);
     machine.crashAfter = null;
-    const happened = this.#cluster.events > before;
+    const happened = this.#cluster.events > eventsBefore;
     // In another Raft, the step may have too few effects to reach its crash. The server then crashes after the step.
     if (crashAfter !== undefined && happened) this.#crash(machine);
     return happened;
@@ -87,7 +89,8 @@ export class ScheduledCluster {
    */
   #couldAnswer(after: number, answer: Message): boolean {
     const request = this.#received.get(after);
-    if (request?.type !== 'AppendEntriesRequest') return request !== undefined;
+    if (request === undefined) return false;
+    if (request.type !== 'AppendEntriesRequest') return true;
     if (answer.type !== 'AppendEntriesResponse' || !answer.success) return true;
     return answer.matchIndex <= request.prevLogIndex + request.entries.length;
   }
@@ -160,9 +163,10 @@ export class ScheduledCluster {
 
   /** Gives a server a snapshot that ends `behind` entries before the last one that it has applied. */
   #takeSnapshot(machine: Machine, behind: number): void {
-    const { index: lastApplied = 0, state = null } = machine.service ?? {};
+    const { index: lastApplied = 0, state: newestState = null } = machine.service ?? {};
     const index = lastApplied - behind;
-    const data = machine.service?.stateAt(index) ?? state;
+    // With a negative `behind`, the state machine has not reached the index, and so has no state for it.
+    const data = machine.service?.stateAt(index) ?? newestState;
     if (index > 0) this.#give(machine, { type: 'takeSnapshot', index, data });
   }
 

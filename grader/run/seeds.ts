@@ -31,7 +31,8 @@ export function seedsOf(
   const period = scenario.seeds * 2 * 3 * 5;
   const turns = Math.floor(SEED_MAX / period);
   while (chosen.size < seeds) {
-    chosen.add(stream.int(0, turns - 1) * period + (chosen.size % period) + 1);
+    const n = (chosen.size % period) + 1;
+    chosen.add(stream.int(0, turns - 1) * period + n);
   }
   return [...chosen];
 }

@@ -19,11 +19,14 @@ export function firstStepFor(
   return text === undefined ? null : { number: at + 1, of: texts.length, text };
 }
 
+/** The id of a scenario, such as `2A.11`, or a range, such as `2A.11 to 2A.15`. The groups are the ids. */
+const ID_OR_RANGE = /([0-9A-Z]+\.\d+)(?: to ([0-9A-Z]+\.\d+))?/g;
+
 /** True if a step names a scenario, alone or in a range such as `2A.11 to 2A.15`. */
 export function isNamed(step: string, scenario: string): boolean {
   const [lab] = scenario.split('.');
   const number = numberOf(scenario);
-  return [...step.matchAll(/([0-9A-Z]+\.\d+)(?: to ([0-9A-Z]+\.\d+))?/g)].some(
+  return [...step.matchAll(ID_OR_RANGE)].some(
     ([, first = '', last = first]) =>
       first.startsWith(`${lab}.`) && numberOf(first) <= number && number <= numberOf(last),
   );

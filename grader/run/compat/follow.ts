@@ -45,7 +45,7 @@ function followOld(world: World, steps: readonly OldStep[]): number {
   let took = 0;
   for (const step of steps) {
     if (tryStep(world, held, step)) took += 1;
-    world.run(0);
+    world.run(0); // Handles the events that are due now.
   }
   held.drop();
   return took;
@@ -72,10 +72,12 @@ function tryStep(world: World, held: HeldMessages, step: OldStep): boolean {
   }
 }
 
+/** Offers a snapshot of applied entries, or an invalid one of uncommitted entries. True if the server then has it. */
 function tryTakeSnapshot(world: World, server: ServerId, index: number): boolean {
   const { lastApplied, commitIndex } = world.state(server);
+  const invalidData = 'not committed';
   if (index <= lastApplied) world.takeSnapshot(server, index);
-  else if (index > commitIndex) world.takeSnapshot(server, index, 'not committed');
+  else if (index > commitIndex) world.takeSnapshot(server, index, invalidData);
   return world.state(server).snapshot?.lastIncludedIndex === index;
 }
 

@@ -1,6 +1,7 @@
 /** A burst is the same kind of input many times in a row. A report shows only its first and its last step. */
 import type { TraceEvent } from '../../trace/event.ts';
 
+/** The inputs whose bursts are folded, each with its name in the plural. */
 const NAMES: Readonly<Record<string, string>> = {
   clientRequest: 'commands',
   electionTimeout: 'election timeouts',
@@ -20,6 +21,7 @@ export function foldBursts(
   all: readonly TraceEvent[],
   isKept: (event: TraceEvent) => boolean,
 ): Folded {
+  // Group consecutive steps with the same input type and server. An event of the kind `null` stays alone.
   const groups: { readonly kind: string | null; readonly events: TraceEvent[] }[] = [];
   for (const event of all) {
     const isPlain = event.kind === 'step' && !isKept(event);
@@ -28,6 +30,7 @@ export function foldBursts(
     if (kind !== null && group?.kind === kind) group.events.push(event);
     else groups.push({ kind, events: [event] });
   }
+  // Keep only the first and the last step of each group that is a burst.
   const lines = new Map<TraceEvent, string>();
   const events = groups.flatMap(({ events: group }) => {
     const [first] = group;

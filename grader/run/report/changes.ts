@@ -57,6 +57,7 @@ const INNER_MAX = 6;
  */
 function valueChanges(name: string, old: unknown, now: unknown): string[] {
   const [was, is] = [pendingDataText(old), pendingDataText(now)];
+  // `2 messages → 2 messages` would hide that something has changed.
   if (was !== null && was === is) return [`${name} changes`];
   if (!isRecord(old) || !isRecord(now)) {
     return [`${name}: ${was ?? valueText(name, old)} → ${is ?? valueText(name, now)}`];
@@ -72,10 +73,13 @@ function valueChanges(name: string, old: unknown, now: unknown): string[] {
  * state to write` or `3 messages` for such a value, and `null` for any other.
  */
 function pendingDataText(value: unknown): string | null {
-  if (isRecord(value) && (value['type'] === 'persist' || ('log' in value && 'votedFor' in value)))
-    return 'a state to write';
-  const { length } = Array.isArray(value) ? messagesIn(value) : [];
-  return length === 0 ? null : counted(length, 'message');
+  if (isRecord(value)) {
+    const isPersistEffect = value['type'] === 'persist';
+    const isPersistentState = 'log' in value && 'votedFor' in value;
+    if (isPersistEffect || isPersistentState) return 'a state to write';
+  }
+  const messages = Array.isArray(value) ? messagesIn(value) : [];
+  return messages.length === 0 ? null : counted(messages.length, 'message');
 }
 
 /**

@@ -5,9 +5,13 @@ export interface TerminalSize {
   readonly rows: number;
 }
 
-/** Characters that take two columns. The selector U+FE0F widens the character before it, so it counts as one. */
+/** Characters that take two columns: emoji, the scripts of Chinese, Japanese and Korean, and full-width forms. */
 const WIDE =
   /[\p{Emoji_Presentation}\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFE30-\uFE6F\uFF01-\uFF60\uFFE0-\uFFE6\u{20000}-\u{3FFFD}]/u;
+/**
+ * Characters that take no column: combining marks, such as accents, and zero-width spaces and joiners. The selector
+ * U+FE0F widens the character before it, so it counts as one column.
+ */
 const NO_WIDTH = /(?!\uFE0F)[\p{Mn}\p{Me}\u200B-\u200D]/u;
 /** The indent of the rows that continue an indented line. */
 const HANGING = 4;
@@ -20,6 +24,7 @@ export function widthOf(text: string): number {
 }
 
 function characterWidth(character: string): number {
+  // A shortcut for Latin text. The first combining mark is U+0300, and all wide characters come later.
   if (character < '\u0300') return 1;
   if (NO_WIDTH.test(character)) return 0;
   return WIDE.test(character) ? 2 : 1;
@@ -46,20 +51,24 @@ export function clipped(text: string, columns: number): string {
 /** Breaks a line into rows, at spaces if possible. The rest of an indented line is indented further. */
 export function folded(line: string, columns: number): readonly string[] {
   const indent = line.length - line.trimStart().length;
+  // A margin takes at most a quarter of the terminal.
   const margin = (width: number): string => ' '.repeat(Math.min(width, Math.floor(columns / 4)));
   const hanging = margin(indent === 0 ? 0 : indent + HANGING);
   const rows: string[] = [];
   let rest = line.trim();
-  let before = margin(indent);
-  while (widthOf(before + rest) > columns && rest !== '') {
-    const start = startOf(rest, columns - before.length);
-    const space = rest.lastIndexOf(' ', start.length);
-    rows.push((before + (space > 0 ? rest.slice(0, space) : start)).trimEnd());
+  let rowMargin = margin(indent);
+  while (widthOf(rowMargin + rest) > columns && rest !== '') {
+    const fitting = startOf(rest, columns - rowMargin.length);
+    const space = rest.lastIndexOf(' ', fitting.length);
+    const text = space > 0 ? rest.slice(0, space) : fitting;
+    rows.push((rowMargin + text).trimEnd());
     // A character that is wider than the terminal is dropped.
-    rest = rest.slice(space > 0 ? space : Math.max(start.length, 1)).trimStart();
-    before = hanging;
+    rest = rest.slice(Math.max(text.length, 1)).trimStart();
+    rowMargin = hanging;
   }
-  return rest === '' && rows.length > 0 ? rows : [...rows, (before + rest).trimEnd()];
+  // Even an empty line gets a row.
+  if (rest !== '' || rows.length === 0) rows.push((rowMargin + rest).trimEnd());
+  return rows;
 }
 
 /** Keeps the first `most` rows. If there are more, the last one ends with `…`. */

@@ -10,8 +10,9 @@ const LINES_PER_STEP = 50;
 /** The lines of one event, each marked with `console:`. They are not wrapped, because they may be tables. */
 export function linesUnder(event: Pick<TraceEvent, 'n'>, output: ConsoleLines): string[] {
   const lines = output.get(event.n) ?? [];
-  const [half, more] = [LINES_PER_STEP / 2, lines.length - LINES_PER_STEP];
-  // A long log is in the middle of a state, so both ends stay.
+  const half = LINES_PER_STEP / 2;
+  const more = lines.length - LINES_PER_STEP;
+  // A long log is in the middle of a state, so both ends stay. To leave out just one line would save no room.
   const shown =
     more > 1 ? [...lines.slice(0, half), `… ${more} more lines`, ...lines.slice(-half)] : lines;
   return shown.map((line) => `    console: ${line}`);

@@ -21,6 +21,18 @@ interface FoldedLine {
   readonly rows: readonly string[];
 }
 
+/** The folded lines of a report, by part. A step or an item of the closing is a line with those under it. */
+interface FoldedReport {
+  readonly heading: readonly FoldedLine[];
+  readonly lead: readonly FoldedLine[];
+  /** The lines of `lead` with the headline and with the place to look. */
+  readonly keyLines: readonly FoldedLine[];
+  readonly steps: readonly (readonly FoldedLine[])[];
+  /** The faulty one of `steps`; empty if there is none. */
+  readonly faulty: readonly FoldedLine[];
+  readonly closing: readonly (readonly FoldedLine[])[];
+}
+
 /**
  * Returns as much of a report as fits. With `Infinity` rows, that is the whole report.
  *
@@ -32,44 +44,9 @@ export function fittedReport(
   paint: Painter,
   { keepsCommands = false } = {},
 ): readonly string[] {
-  const fold = (lines: readonly string[]): readonly FoldedLine[] =>
-    lines.map(plainly).map((text) => ({
-      text,
-      rows: widthOf(text) <= size.columns ? [text] : foldLine(text, size.columns),
-    }));
-  const { id, name, title } = failed.scenario;
-  const parts = reportParts(failed);
-  const heading = fold([`${id} ${name}: ${title}`]);
-  const lead = fold(parts.lead);
-  const steps = groupByIndent(unwrapped(parts.steps)).map(fold);
-  const closing = groupByIndent(parts.closing, '  ').map(fold);
-  const faulty = steps.find(([head]) => head?.text.startsWith(FAULTY_MARK)) ?? [];
-  // Of the quoted lines of code, the first matters most. Each begins with its line number, and its values follow.
-  const quoted = lead.filter(({ text }) => isQuotedRow(text));
-  const secondQuote = quoted.findIndex(({ text }, at) => at > 0 && /^ +\d/.test(text));
-  const laterQuotes = secondQuote < 0 ? [] : quoted.slice(secondQuote);
-  // The headline is not always the first line: the report of "no progress" begins with the cause.
-  const needed = [failed.focus?.place, headlineOf(failed.run)];
-  const essential = [
-    ...lead.slice(0, 1),
-    ...faulty.slice(0, 1),
-    ...lead.filter((_, at) => needed.includes(parts.lead[at])),
-  ];
-  const blankLines = steps.filter(([head]) => head?.text === '');
-  const stepTexts = steps.filter((step) => !blankLines.includes(step));
-  // If there is a faulty step, the late steps matter more than the early ones.
-  const stepsByImportance = faulty.length > 0 ? stepTexts.toReversed() : stepTexts;
-  const granted = shareRows(size.rows, {
-    firstRowOnly: [...essential, ...heading, ...quoted.slice(0, 1)],
-    asFarAsFits: [
-      ...essential,
-      ...lead.filter((line) => !laterQuotes.includes(line)),
-      ...faulty,
-      ...heading,
-      ...laterQuotes,
-    ],
-    allOrNothing: [...stepsByImportance, ...closing, ...blankLines],
-  });
+  const report = foldReport(failed, size.columns);
+  const { heading, lead, steps, faulty, closing } = report;
+  const granted = shareRows(size.rows, rankLines(report));
   const lastShown = faulty.findLast((line) => granted.get(line));
   return [heading, lead, ...steps, ...closing].flat().flatMap((line) => {
     // If later lines of the faulty step are left out, an extra row makes `firstRows` end this line with an ellipsis.
@@ -80,6 +57,49 @@ export function fittedReport(
     if (isSkippedRow(line.text)) return rows.map((row) => paint('dim', row));
     return line === lead[0] ? rows.map((row) => paint('red', row)) : rows;
   });
+}
+
+function foldReport(failed: FailureDetails, columns: number): FoldedReport {
+  const fold = (lines: readonly string[]): readonly FoldedLine[] =>
+    lines.map(plainly).map((text) => ({
+      text,
+      rows: widthOf(text) <= columns ? [text] : foldLine(text, columns),
+    }));
+  const { id, name, title } = failed.scenario;
+  const parts = reportParts(failed);
+  const heading = fold([`${id} ${name}: ${title}`]);
+  const lead = fold(parts.lead);
+  // The headline is not always the first line: the report of "no progress" begins with the cause.
+  const keyTexts = [failed.focus?.place, headlineOf(failed.run)];
+  const keyLines = lead.filter((_, at) => keyTexts.includes(parts.lead[at]));
+  const steps = groupByIndent(unwrapped(parts.steps)).map(fold);
+  const faulty = steps.find(([head]) => head?.text.startsWith(FAULTY_MARK)) ?? [];
+  const closing = groupByIndent(parts.closing, '  ').map(fold);
+  return { heading, lead, keyLines, steps, faulty, closing };
+}
+
+/** Puts the lines of a report in the order of their importance. */
+function rankLines({ heading, lead, keyLines, steps, faulty, closing }: FoldedReport): RowClaims {
+  const essential = [...lead.slice(0, 1), ...faulty.slice(0, 1), ...keyLines];
+  // Of the quoted lines of code, the first matters most. Each begins with its line number, and its values follow.
+  const quoted = lead.filter(({ text }) => isQuotedRow(text));
+  const secondQuote = quoted.findIndex(({ text }, at) => at > 0 && /^ +\d/.test(text));
+  const laterQuotes = secondQuote < 0 ? [] : quoted.slice(secondQuote);
+  const blankLines = steps.filter(([head]) => head?.text === '');
+  const stepTexts = steps.filter((step) => !blankLines.includes(step));
+  // If there is a faulty step, the late steps matter more than the early ones.
+  const stepsByImportance = faulty.length > 0 ? stepTexts.toReversed() : stepTexts;
+  return {
+    firstRowOnly: [...essential, ...heading, ...quoted.slice(0, 1)],
+    asFarAsFits: [
+      ...essential,
+      ...lead.filter((line) => !laterQuotes.includes(line)),
+      ...faulty,
+      ...heading,
+      ...laterQuotes,
+    ],
+    allOrNothing: [...stepsByImportance, ...closing, ...blankLines],
+  };
 }
 
 /** Folds a line. The faulty step begins with a mark in place of its indent, and is folded as if it had the indent. */

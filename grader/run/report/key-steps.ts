@@ -13,6 +13,9 @@ const STEPS_SHOWN = 6;
 /** Fewer equal steps are shown one by one. */
 const REPETITIONS_MIN = 3;
 
+/** The indent or the mark before the number of an event, as in `  #7` or `> #7`. */
+const EVENT_START = /^[> ] (?=#\d)/m;
+
 /** A step that a report can show. */
 export interface ReportedStep {
   readonly n: number;
@@ -54,8 +57,8 @@ export function eventsNamedIn(sentences: readonly string[]): number[] {
 export function eventsOfRows(rows: readonly string[]): { n: number; text: string }[] {
   return unwrapped(rows)
     .join('\n')
-    .split(/^[> ] (?=#\d)/m)
-    .slice(1)
+    .split(EVENT_START)
+    .slice(1) // Drops the heading before the first event.
     .map((text) => ({ n: Number.parseInt(text.slice(1), 10), text: text.trimEnd() }));
 }
 
@@ -95,6 +98,7 @@ export function withFaultyStep(steps: readonly string[], keySteps: readonly stri
   const [, faulty] = splitAtFaulty(keySteps);
   const [n] = eventsNamedIn(faulty);
   if (n === undefined) return [...steps];
+  // The first line of the step begins as in `  #7: ` or `  #7 at 120 ms: `.
   const isFaulty = (line: string): boolean => new RegExp(`^ {2}#${n}[: ]`).test(line);
   return steps.some(isFaulty)
     ? steps.map((line) => (isFaulty(line) ? FAULTY_MARK + line.trimStart() : line))
@@ -111,8 +115,9 @@ function groupRepetitions(
   const groups: Repetitions[] = [];
   for (const step of steps) {
     const last = groups.at(-1);
-    if (last?.[0].shape === step.shape && !standsAlone(step) && !standsAlone(last[0]))
-      last.push(step);
+    const isRepetition =
+      last?.[0].shape === step.shape && !standsAlone(step) && !standsAlone(last[0]);
+    if (isRepetition) last.push(step);
     else groups.push([step]);
   }
   return groups.flatMap((group): Repetitions[] =>

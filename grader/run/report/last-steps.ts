@@ -8,7 +8,7 @@ import type { Verdict } from '../verdict.ts';
 import { type ConsoleLines, linesUnder } from './console-lines.ts';
 import { type Cycle, cycleAtEnd, newestOf, shapeOf, shapeOfAny } from './cycle.ts';
 import { firstNeglectedDuty } from './stall/neglected-duties.ts';
-import { describeEvent, isIdle, lastSteps, lostWriteLines } from './story.ts';
+import { describeEvent, isIdle, lastSteps, lostWriteLines, type Skipped } from './story.ts';
 import { type RunEvents, sleepers } from './timers.ts';
 
 const STEPS_SHOWN = 12;
@@ -36,12 +36,12 @@ export function describeLastSteps(
     ...lostWriteLines(event, events),
     ...linesUnder(event, output),
   ];
+  const describeOrSkip = (event: TraceEvent | Skipped): readonly string[] =>
+    event.kind === 'skipped' ? describeEvent(event) : describe(event);
   const lines =
     verdict === 'no progress'
       ? withoutRepetitions(recording, from, describe)
-      : lastSteps(events.slice(from)).flatMap((event) =>
-          event.kind === 'skipped' ? describeEvent(event) : describe(event),
-        );
+      : lastSteps(events.slice(from)).flatMap(describeOrSkip);
   return ['Last steps:', ...lines.map((line) => `  ${line}`)];
 }
 
@@ -65,7 +65,8 @@ function stalledEnd(all: readonly TraceEvent[], from: number): StalledEnd {
   const repeated = new Set(cycle?.steps.map(shapeOf));
   const others = events.filter((event) => !repeated.has(shapeOf(event)));
   const shown = cycle === null ? [] : roundToShow(cycle);
-  const room = from > 0 && cycle !== null ? STEPS_BETWEEN : STEPS_SHOWN - shown.length;
+  const isStartShown = from > 0;
+  const room = isStartShown && cycle !== null ? STEPS_BETWEEN : STEPS_SHOWN - shown.length;
   const before = lastSteps(newestOf(others, shapeOf), room).flatMap((event) =>
     event.kind === 'skipped' ? [] : [event],
   );
@@ -118,10 +119,9 @@ export function stallOf(recording: RunEvents): Stall | null {
     };
   }
   const { events, before, cycle, shown } = stalledEnd(recording.events, 0);
-  const step =
-    before.findLast((event) => event.kind !== 'puppet' && !isIdle(event)) ??
-    before.at(-1) ??
-    shown[0];
+  const lastBusyStep = before.findLast((event) => event.kind !== 'puppet' && !isIdle(event));
+  // If nothing comes before the cycle, its first step is chosen.
+  const step = lastBusyStep ?? before.at(-1) ?? shown[0];
   if (step === undefined) return null;
   if (cycle === null)
     return { step, text: 'Nothing new happens after this step, and the time runs out.' };

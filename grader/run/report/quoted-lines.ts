@@ -21,13 +21,24 @@ export const VALUES_WIDTH = 89;
 /** The columns for the code, which is indented less. */
 export const CODE_WIDTH = VALUES_WIDTH + 2;
 
+/** The end of a line that opens a value: `send(`, `[`, `send({`, `return {` or `= {`. The `) {` of a block does not. */
+const OPENS_VALUE = /(?:[([]|(?:[\w([]|return |[=:,] ){)$/;
+/** A comment up to the end of a line. */
+const LINE_COMMENT = /(^| )\/\/ .*/;
+
 /** A line of a file, trimmed. A line that only opens a value, such as `send({`, comes with the lines of that value. */
 export function codeAt(text: string, line: number): readonly string[] {
   const [first = '', ...rest] = text.split(/\r\n?|\n/).slice(line - 1);
   const start = first.trim();
-  const isOpen = /(?:[([]|(?:[\w([]|return |[=:,] ){)$/.test(start);
-  const end = isOpen ? rest.findIndex((one) => one.search(/\S/) <= first.search(/\S/)) : -1;
-  return [start, ...rest.slice(0, end + 1).map((one) => one.trim().replace(/(^| )\/\/ .*/, ''))];
+  if (!OPENS_VALUE.test(start)) return [start];
+  // The value ends in the first line that is not indented further.
+  const end = rest.findIndex((later) => indentOf(later) <= indentOf(first));
+  return [start, ...rest.slice(0, end + 1).map((later) => later.trim().replace(LINE_COMMENT, ''))];
+}
+
+/** Returns -1 for a blank line. */
+function indentOf(line: string): number {
+  return line.search(/\S/);
 }
 
 export function quotedLine(line: number, code: readonly string[], values = ''): QuotedLine {
@@ -52,6 +63,7 @@ export function quotedRows({ line, code, values }: QuotedLine): string[] {
   return [`${number} │ ${code}`, ...(values ? [`${' '.repeat(number.length)} │   ${values}`] : [])];
 }
 
+/** True for a row of {@link quotedRows}: `  12 │ …`, or `     │ …` with the values. */
 export function isQuotedRow(row: string): boolean {
   return /^ +\d* │ /.test(row);
 }

@@ -39,7 +39,8 @@ export function describeKeySteps(
   const centre = events.find(({ n }) => n === faulty) ?? events.findLast(isHandlerCall);
   if (centre === undefined || ended === null) return [];
   const isStall = ended.verdict === 'no progress';
-  const end = isStall ? centre : (events.findLast(isHandlerCall) ?? centre);
+  const lastCall = events.findLast(isHandlerCall) ?? centre;
+  const end = isStall ? centre : lastCall;
   // Always shown: the events that the report's sentences name, the one that the last step contradicts, and the end.
   const named = [...eventsNamedIn([ended.text, ...code]), ended.since ?? end.n, end.n];
   const isNear = ({ n }: TraceEvent): boolean =>
@@ -57,6 +58,7 @@ export function describeKeySteps(
       label,
       text: sentenceOf(event),
       shape: shapeOf(event),
+      // A step in which the student's code has printed something is preferred, and so is one that loses a write.
       relevance: relevance + (printed.length > 0 ? 1 : 0),
       output: printed,
       details: () => [...describeAfter(`${label}: `, event), ...under],
@@ -99,6 +101,7 @@ function sentenceOf(event: TraceEvent): string {
   if (event.kind === 'step') return stepSentence(event);
   if (event.kind === 'fault')
     return `${nameOf(event.server)} ${inputText(event.input)}, and its handler fails`;
+  // The full description of any other event, without a label, and on one line.
   return describeAfter('', event).join(' ').replace(/ +/g, ' ');
 }
 

@@ -24,5 +24,7 @@ export function gradeCommand(
 
 /** Quotes a string as a single shell argument, if necessary. */
 export function shellWord(text: string): string {
-  return /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+  const isPlain = /^[\w./-]+$/.test(text);
+  // A shell has no escapes between single quotes. So `'\''` ends the quotes, adds a quote, and opens them again.
+  return isPlain ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

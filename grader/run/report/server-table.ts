@@ -41,16 +41,7 @@ export function serverTable(events: readonly TraceEvent[]): string[] {
       ? wrap([indexLine(server, state)])
       : [],
   );
-  const writes = [...servers].flatMap(([server, { disk, state }]) => {
-    const write = state && lastWriteOf(server, events);
-    const facts = [
-      ...(write ? [`write ${write} is in flight; its disk has ${diskText(disk)}`] : []),
-      ...heldBy(server, state)
-        .slice(0, HELD_SHOWN)
-        .map((message) => `holds ${heldText(message)}`),
-    ];
-    return facts.length === 0 ? [] : wrap([`${nameOf(server)}: ${facts.join('; ')}`]);
-  });
+  const writes = [...servers].flatMap(([id, server]) => writeLines(id, server, events));
   const lines = [
     ...aligned([HEADINGS, ...rows]),
     ...leaders,
@@ -58,6 +49,21 @@ export function serverTable(events: readonly TraceEvent[]): string[] {
     ...configurationLines(servers),
   ];
   return [SERVERS_HEADING, ...lines.map((line) => `  ${line}`)];
+}
+
+/** In lab 2H, the write that a server has in flight, and the first messages that it holds until a write is done. */
+function writeLines(
+  server: ServerId,
+  { disk, state }: FinalServer,
+  events: readonly TraceEvent[],
+): string[] {
+  const write = state && lastWriteOf(server, events);
+  const held = heldBy(server, state).slice(0, HELD_SHOWN);
+  const facts = [
+    ...(write ? [`write ${write} is in flight; its disk has ${diskText(disk)}`] : []),
+    ...held.map((message) => `holds ${heldText(message)}`),
+  ];
+  return facts.length === 0 ? [] : wrap([`${nameOf(server)}: ${facts.join('; ')}`]);
 }
 
 /** The newest configurations that are joint or have learners, each with the servers that use it. */
@@ -81,12 +87,12 @@ function serversAfter(events: readonly TraceEvent[]): ReadonlyMap<ServerId, Fina
   for (const event of events) {
     if (event.kind !== 'step' && event.kind !== 'crash') continue;
     const { disk = emptyDisk } = servers.get(event.server) ?? {};
-    servers.set(
-      event.server,
-      event.kind === 'crash'
-        ? { disk, state: null }
-        : { disk: diskAfter(disk, event.effects), state: event.crashed ? null : event.state },
-    );
+    if (event.kind === 'crash') {
+      servers.set(event.server, { disk, state: null });
+    } else {
+      const state = event.crashed ? null : event.state;
+      servers.set(event.server, { disk: diskAfter(disk, event.effects), state });
+    }
   }
   return servers;
 }

@@ -46,6 +46,7 @@ export function describeShortRun(
   const fails = ended.verdict === 'no progress' ? 'stalls' : 'fails like this';
   const what = ended.blame.rule === undefined ? fails : 'breaks this rule';
   const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
+  // Drops the heading "Last steps:", because this part gets its own.
   const [, ...timedSteps] = isTimed
     ? describeLastSteps(ended.verdict, { run, events: all }, output, untimed)
     : [];

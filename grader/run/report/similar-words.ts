@@ -19,6 +19,7 @@ export function didYouMean(typed: string, known: readonly string[]): string {
   return best === undefined || scoreOf(best) < SIMILARITY_MIN ? '' : ` Did you mean "${best}"?`;
 }
 
+/** The pairs of adjacent letters, with `-` for both ends. `log` has `-l`, `lo`, `og` and `g-`. */
 function pairsOf(word: string): ReadonlySet<string> {
   return new Set([...`-${word}`].map((letter, at) => letter + (word[at] ?? '-')));
 }

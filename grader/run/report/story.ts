@@ -96,9 +96,9 @@ export function lastSteps(
   count = STEPS_SHOWN,
 ): readonly (TraceEvent | Skipped)[] {
   const newestFirst = events.toReversed();
-  const better = newestFirst.filter((event) => event === events.at(-1) || !isIdle(event));
-  const others = newestFirst.filter((event) => event !== events.at(-1) && isIdle(event));
-  const picked = new Set([...better, ...others].slice(0, count));
+  const important = newestFirst.filter((event) => event === events.at(-1) || !isIdle(event));
+  const idle = newestFirst.filter((event) => event !== events.at(-1) && isIdle(event));
+  const picked = new Set([...important, ...idle].slice(0, count));
 
   const excerpt: (TraceEvent | Skipped)[] = [];
   let skipped = 0;
@@ -231,7 +231,9 @@ function firstLine(effects: readonly Effect[]): readonly [line: string, length: 
     if (writeIn(first.message) !== null) return [`begins write ${writeIn(first.message)}`, 1];
     const text = sentText(first.message);
     const receivers = receiversOfSame(effects, text);
-    return [`sends ${text.replace(' (', ` to ${namesOf(receivers)} (`)}`, receivers.length];
+    // The receivers go between the name of the message and its fields.
+    const addressed = text.replace(' (', ` to ${namesOf(receivers)} (`);
+    return [`sends ${addressed}`, receivers.length];
   }
   if (first.type === 'apply') {
     const indexes = countConsecutiveApplies(effects);
@@ -313,8 +315,9 @@ export function wrap(texts: readonly string[]): string[] {
     const lines: string[] = [];
     let line = indent;
     for (const word of piecesOf(text)) {
-      const longer = line.trim() === '' ? line + word : `${line} ${word}`;
-      if (longer.length <= COLUMNS_MAX || line.trim() === '') {
+      const isFirstWord = line.trim() === '';
+      const longer = isFirstWord ? line + word : `${line} ${word}`;
+      if (longer.length <= COLUMNS_MAX || isFirstWord) {
         line = longer;
       } else {
         lines.push(line);
@@ -335,7 +338,7 @@ export function unwrapped(lines: readonly string[]): string[] {
   return whole;
 }
 
-/** Splits a text where a line may end. */
+/** Splits a text where a line may end: after each comma and semicolon, and within a long piece at each space. */
 function piecesOf(text: string): string[] {
   return text
     .split(/(?<=[,;]) /)

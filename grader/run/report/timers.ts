@@ -67,8 +67,10 @@ interface Sleeper {
 export function sleepers({ run, events }: RunEvents): readonly Sleeper[] {
   const timers = timersAfter(events, (step) => needsTimer(step, run));
   return [...timers].flatMap(([server, { armed, last, asleepSince: since }]) => {
+    if (since === null) return [];
     // A follower may wait on its heartbeat timer for a while, and set the election timer only after that.
-    if (since === null || (armed.length > 0 && last.at - since.at <= TIMEOUT_MAX_MS)) return [];
+    const mayStillSetTimer = armed.length > 0 && last.at - since.at <= TIMEOUT_MAX_MS;
+    if (mayStillSetTimer) return [];
     const { role, currentTerm } = last.state;
     const missing = role === 'leader' ? 'no timer' : 'no election timer';
     const step = `#${since.n} (${handlerOf(since.input)})`;

@@ -60,6 +60,7 @@ export function messageName(message: Message): string {
   return message.type === 'Custom' && extensionText(message) !== null ? message.name : message.type;
 }
 
+/** The fields of a message of labs 2F to 2H; `null` for any other message. */
 function extensionText(message: Message): string | null {
   if (writeIn(message) !== null) return `write ${writeIn(message)}`;
   const term = `term ${message.term}`;
@@ -72,6 +73,7 @@ function extensionText(message: Message): string | null {
   if (hasName(message, 'TransferLeadership')) return `target ${nameOf(message.body.to)}`;
   if (!hasName(message, 'Reconfigure')) return null;
   const { voters, learners } = message.body;
+  // `showVoters` returns `null` if there are no learners.
   return showVoters({ servers: learners, voters: [voters] }) ?? `voters ${namesOf(voters)}`;
 }
 
@@ -95,6 +97,7 @@ export function snapshotText(snapshot: Snapshot): string {
 export function entriesText(first: number, entries: readonly LogEntry[]): string {
   if (entries.length === 0) return 'no entries';
   const parts: string[] = [];
+  // `start` is the first entry of the current term. The loop goes one past the end, which closes the last group.
   let start = 0;
   for (let place = 1; place <= entries.length; place += 1) {
     const term = entries[start]?.term;

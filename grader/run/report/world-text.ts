@@ -18,6 +18,7 @@ export function worldText({ text, change }: WorldEvent): string {
       return `the clock of ${nameOf(change.server)} runs at ${rounded(change.rate)} times the normal speed`;
     case 'weather': {
       const [from, to] = change.link?.map(nameOf) ?? [];
+      // In lab 2H, the link from a server to itself stands for its disk.
       if (from !== undefined && from === to)
         return `the disk of ${from} changes: ${weatherText(change.weather)}`;
       const where = from === undefined ? 'the network' : `the link from ${from} to ${to}`;
@@ -30,6 +31,7 @@ export function worldText({ text, change }: WorldEvent): string {
 
 /** `delay 1–10 ms, 20 % lost, 5 % delayed by 200–2000 ms` */
 function weatherText({ delay, loss, duplicate, late, lateDelay }: Weather): string {
+  // Equal bounds are shown once: `5 ms`, not `5–5 ms`.
   const range = (ms: readonly number[]): string => `${[...new Set(ms.map(rounded))].join('–')} ms`;
   const shares = [
     [loss, 'lost'],

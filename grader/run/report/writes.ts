@@ -27,14 +27,19 @@ export function writeDoneBy(input: Input): number | null {
  * Returns the number of a server's newest write in flight after one of its events; `null` if there is none. After a
  * crash, this is the write that is lost.
  *
- * @param before - The result for the server's previous event.
+ * @param earlierWrite - The result for the server's previous event.
  */
-export function writeAfter(event: TraceEvent, before: number | null): number | null {
-  if (event.kind !== 'step') return before;
+export function writeAfter(event: TraceEvent, earlierWrite: number | null): number | null {
+  if (event.kind !== 'step') return earlierWrite;
   // A restart ends all writes, and a notice ends those up to its number.
-  const isOver = event.before === null || (writeDoneBy(event.input) ?? 0) >= (before ?? 0);
-  let write = isOver ? null : before;
-  for (const one of event.effects) if (one.type === 'send') write = writeIn(one.message) ?? write;
+  const isRestart = event.before === null;
+  const doneUpTo = writeDoneBy(event.input) ?? 0;
+  const isDone = earlierWrite !== null && earlierWrite <= doneUpTo;
+  let write = isRestart || isDone ? null : earlierWrite;
+  // Each notice that the step sends begins a newer write.
+  for (const effect of event.effects) {
+    if (effect.type === 'send') write = writeIn(effect.message) ?? write;
+  }
   return write;
 }
 
@@ -56,10 +61,12 @@ export function stalledWrites(events: readonly TraceEvent[]): readonly StepEvent
     if (event.kind !== 'step') continue;
     const { server, input, crashed } = event;
     if (crashed || writeDoneBy(input) !== null) begun.delete(server);
-    if (!crashed && !begun.has(server) && writeAfter(event, null) !== null)
-      begun.set(server, event);
+    if (crashed || begun.has(server)) continue;
+    const beginsWrite = writeAfter(event, null) !== null;
+    if (beginsWrite) begun.set(server, event);
   }
-  return [...begun.values()].filter(({ at }) => at + STALL_MS < (events.at(-1)?.at ?? 0));
+  const end = events.at(-1)?.at ?? 0;
+  return [...begun.values()].filter(({ at }) => at + STALL_MS < end);
 }
 
 export function isCrash(event: TraceEvent): boolean {
@@ -139,10 +146,11 @@ export function isReleased(message: Message, { before, state }: StepEvent): bool
   return copiesIn(before, message) > copiesIn(state, message);
 }
 
-/** The field of a state that holds a message. */
+/** The field of a state that holds a message; empty if there is none. */
 export function fieldWith(message: Message, state: ServerState): string {
   const has = (value: unknown): boolean => messagesIn(value).some((one) => sameJson(one, message));
-  return Object.entries(state).find(([, value]) => has(value))?.[0] ?? '';
+  const [field = ''] = Object.entries(state).find(([, value]) => has(value)) ?? [];
+  return field;
 }
 
 /**

@@ -53,8 +53,10 @@ interface ClusterPoint {
   messages: readonly number[];
   /** The number that identifies this state's set of facts. */
   readonly facts: number;
+  /** The numbers of commands and restarts so far, which the world limits. */
   readonly commands: number;
   readonly restarts: number;
+  /** The steps that lead to this state. */
   path: Path | null;
   /** True if an otherwise equal state has a superset of these messages, so this one need not be visited. */
   isCovered: boolean;
@@ -69,6 +71,7 @@ const INPUTS: readonly TriedInput[] = [
   { type: 'electionTimeout' },
   { type: 'heartbeatTimeout' },
 ];
+/** The numbers of those inputs, and that of the first command. */
 const [RESTART, ELECTION, HEARTBEAT, COMMANDS] = [0, 1, 2, 3] as const;
 
 export class ExhaustiveSearch {
@@ -134,8 +137,9 @@ export class ExhaustiveSearch {
   /** Starts a server in the initial state, which is the only one in `#next` at that time. */
   #boot(place: number): void {
     const at = this.#next.pop();
-    const transition = at === undefined ? null : this.#transition(at, place, RESTART);
-    if (at !== undefined && transition !== null) this.#follow(at, place, transition);
+    if (at === undefined) return; // An earlier server could not start.
+    const transition = this.#transition(at, place, RESTART);
+    if (transition !== null) this.#follow(at, place, transition);
   }
 
   /** Tries every input in a state. */
@@ -193,9 +197,9 @@ export class ExhaustiveSearch {
     if (input === RESTART) return true;
     if (state === null) return false;
     if (input === HEARTBEAT) return timers.includes('heartbeat');
-    return (
-      input !== ELECTION || (timers.includes('election') && state.currentTerm < this.world.terms)
-    );
+    if (input === ELECTION)
+      return timers.includes('election') && state.currentTerm < this.world.terms;
+    return true;
   }
 
   /** Calls the handler. If it fails, this notes the failure and returns `null`. */
@@ -261,7 +265,8 @@ export class ExhaustiveSearch {
    * step includes the past of its server. The facts matter only to a step that adds some.
    */
   #judge({ facts }: ClusterPoint, path: Path): void {
-    const key = pairOf(path.last.number, path.last.facts.length === 0 ? 0 : facts);
+    const addsFacts = path.last.facts.length > 0;
+    const key = pairOf(path.last.number, addsFacts ? facts : 0);
     if (this.#judged.has(key)) return;
     this.#judged.add(key);
     const events = transitionsOf(path).flatMap((transition) => transition.events);
@@ -271,7 +276,8 @@ export class ExhaustiveSearch {
     const isExcused = [CRASHES, handlerOf(path.last.action.input)].some((name) =>
       this.#options.past?.includes(name),
     );
-    if (isWrong || !(isAddressed || isExcused)) this.#fail(path);
+    const hasCrashed = !isAddressed && !isExcused;
+    if (isWrong || hasCrashed) this.#fail(path);
   }
 
   /**
@@ -298,6 +304,7 @@ export class ExhaustiveSearch {
       waiting.push(...more);
     };
     take(place, HEARTBEAT);
+    // `take` appends the new messages to `waiting`, so this loop delivers them too.
     for (const message of waiting) take(this.#receiverOf(message), this.#arrivalOf(message));
   }
 

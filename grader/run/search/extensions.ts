@@ -66,11 +66,15 @@ export class RandomAdministrator {
     const random = this.#random;
     const log = state ?? emptyDisk;
     const present = configurationAt(log, lastIndex(log), info.initial).servers;
-    const [first = id, ...others] = random.shuffle(random.chance(PRESENT) ? present : servers);
-    const some = (all: readonly ServerId[], share = random.pick(SHARES)): readonly ServerId[] =>
-      all.filter(() => random.chance(share));
-    const voters = [first, ...some(others)];
-    return { voters, learners: some(others.filter((server) => !voters.includes(server))) };
+    const eligible = random.chance(PRESENT) ? present : servers;
+    const [first = id, ...others] = random.shuffle(eligible);
+    const drawSome = (all: readonly ServerId[]): readonly ServerId[] => {
+      const share = random.pick(SHARES);
+      return all.filter(() => random.chance(share));
+    };
+    // A configuration needs at least one voter.
+    const voters = [first, ...drawSome(others)];
+    return { voters, learners: drawSome(others.filter((server) => !voters.includes(server))) };
   }
 }
 
@@ -91,8 +95,8 @@ export function throughPreVote(
     if (server === timeout.server || state?.role !== 'follower' || state.leaderId === null)
       continue;
     // A Raft may end a lease with either timer.
-    if (!run.take({ does: 'heartbeatTimeout', server }))
-      run.take({ does: 'electionTimeout', server });
+    const hasFired = run.take({ does: 'heartbeatTimeout', server });
+    if (!hasFired) run.take({ does: 'electionTimeout', server });
   }
   // Drops the messages that those timeouts caused.
   run.fresh();

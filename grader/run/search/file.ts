@@ -39,7 +39,8 @@ export function scheduleText(schedule: Schedule): string {
     ...(healing && { healing }),
   }).map(([name, value]) => `  ${JSON.stringify(name)}: ${JSON.stringify(value)},`);
   const lines = steps.map((step) => `    ${JSON.stringify(step)}`).join(',\n');
-  return ['{', ...head, `  "steps": [${lines === '' ? '' : `\n${lines}\n  `}]`, '}', ''].join('\n');
+  const list = lines === '' ? '[]' : `[\n${lines}\n  ]`;
+  return ['{', ...head, `  "steps": ${list}`, '}', ''].join('\n');
 }
 
 /** Returns the first version of the format that has all the fields and values which this schedule uses. */
@@ -93,11 +94,15 @@ function checkReferences({ servers, puppets, initial, steps, healing }: Schedule
   requireKnown(initial, '`initial`');
   const linked = [...(healing?.servers ?? []), ...(healing?.links?.flat() ?? [])];
   requireKnown(linked, '`healing`');
-  if (healing && puppets.some((one) => one !== ADMINISTRATOR || linked.includes(one))) {
+  // A liveness check allows only one puppet: the administrator, as long as the check does not connect it.
+  const hindersCheck = (puppet: ServerId): boolean =>
+    puppet !== ADMINISTRATOR || linked.includes(puppet);
+  if (healing && puppets.some(hindersCheck)) {
     throw new ScheduleError(
       '`healing` needs a cluster without `puppets`, because puppets do not act on their own',
     );
   }
+  // The id 0 stands for the boot of the cluster.
   const earlier = new Set([0]);
   for (const [place, step] of steps.entries()) {
     const where = `\`steps[${place}]\``;

@@ -15,6 +15,9 @@ const RETRY = 100_000;
 /** The time between two commands during the fault `load`, in milliseconds. Lab 2B demands 100 entries per second. */
 export const LOAD_MS = 10;
 
+/** Stands for the accepted command until there is one. No leader has this term. */
+const NO_COMMAND = { term: -1, index: 0 };
+
 interface GoalOptions extends Healing {
   /** The first configuration of the run. */
   readonly initial: readonly ServerId[];
@@ -26,7 +29,7 @@ export class Goal {
   readonly #group: readonly Machine[];
   readonly #options: GoalOptions;
   /** The first command that the latest leader accepted. The group must apply this one, but not those after it. */
-  #accepted = { term: -1, index: 0 };
+  #accepted = NO_COMMAND;
   #nextCommandAt = Number.NEGATIVE_INFINITY;
   /** A cache for `#membersOf`. Under load, a log gets too long to search for its configuration at each event. */
   #known: (Pick<ServerState, 'log' | 'snapshot'> & { servers: readonly ServerId[] }) | null = null;
@@ -77,6 +80,7 @@ export class Goal {
   #propose(leader: Machine): void {
     const { now, events } = this.#cluster;
     if (now < this.#nextCommandAt) return;
+    // The number of events makes each command unique.
     const effects = this.#cluster.input(leader, { type: 'clientRequest', command: `h${events}` });
     const accepted = effects.find((effect) => effect.type === 'accepted');
     if (accepted !== undefined && this.#needsCommand(leader)) this.#accepted = accepted;
@@ -123,7 +127,8 @@ export class Goal {
 
 /** The running leader with the highest term. */
 export function leaderAmong(machines: readonly Machine[]): Machine | undefined {
-  let [leader, term]: [Machine | undefined, number] = [undefined, -1];
+  let leader: Machine | undefined;
+  let term = -1;
   for (const machine of machines) {
     const { booted, state } = machine;
     if (booted === null || state?.role !== 'leader' || state.currentTerm <= term) continue;

@@ -50,6 +50,7 @@ export class RandomInputs {
   /** The sum of the frequencies of all actions. */
   readonly #sum: number;
   readonly #administrator: RandomAdministrator;
+  /** True once the walk has had its burst. */
   #hasBurst = false;
 
   constructor(run: SearchRun, profile: WalkProfile, random: Stream) {
@@ -102,9 +103,9 @@ export class RandomInputs {
       );
     }
     const all = run.fresh();
-    const to = all.map(({ origin }) => origin.to);
+    const receivers = all.map(({ origin }) => origin.to);
     return all.filter(
-      ({ origin }, at) => to.indexOf(origin.to) === at || to.lastIndexOf(origin.to) === at,
+      ({ origin: { to } }, at) => receivers.indexOf(to) === at || receivers.lastIndexOf(to) === at,
     );
   }
 
@@ -144,8 +145,10 @@ export class RandomInputs {
     const isOdd = state === null || random.chance(ODD_CHANGE);
     if (isOdd)
       return Array.from({ length: random.int(0, servers.length) }, () => random.pick(servers));
-    const now = configurationAt(state, lastIndex(state), info.initial).servers;
-    const one = random.pick(servers);
-    return now.includes(one) ? now.filter((server) => server !== one) : [...now, one];
+    const members = configurationAt(state, lastIndex(state), info.initial).servers;
+    const changed = random.pick(servers);
+    return members.includes(changed)
+      ? members.filter((server) => server !== changed)
+      : [...members, changed];
   }
 }

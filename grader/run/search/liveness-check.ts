@@ -61,18 +61,7 @@ export interface LivenessCheckOptions extends Healing {
  */
 export function checkLiveness(cluster: Cluster, options: LivenessCheckOptions): void {
   const { servers, links = [], patienceMs, run } = options;
-  const linked = [...servers, ...links.flat()];
-  const group = cluster.machines.filter(({ id }) => linked.includes(id));
-  const network = controlOf(cluster);
-  const isWhole = servers.length === run.servers.length - run.puppets.length;
-  if (isWhole) network.heal();
-  else network.partition(servers);
-  for (const [from, to] of links) network.mend(from, to);
-  for (const machine of group) {
-    if (machine.booted === null) cluster.restart(machine);
-    // A slow disk finishes the write that the schedule has left in flight.
-    else if (machine.writes?.awaited) cluster.write(machine, machine.writes.awaited);
-  }
+  const group = connectGroup(cluster, options);
   const longest = Math.max(...group.map(({ state }) => (state === null ? 0 : lastIndex(state))));
   // A log can end at a huge index, for example after a snapshot. So the number of events limits the extra time.
   const limitMs = patienceMs ?? LIMIT_MS + Math.min(longest, cluster.events) * ENTRY_MS;
@@ -87,13 +76,8 @@ export function checkLiveness(cluster: Cluster, options: LivenessCheckOptions): 
     while (!isDone()) {
       const isFlooded = cluster.events > lastEvent;
       if (!isFlooded && faults.advance(until)) continue;
-      // The servers have not made it. In labs 2F and 2G, that is no failure if they have no majority any more: a leader
-      // may have acted on an earlier request, and moved on to voters outside the group.
-      const connected = group.filter(({ id }) => servers.includes(id));
-      const possibleVoters = (): readonly ServerId[] =>
-        isWhole || leaderAmong(group) !== undefined ? servers : electorate(connected, run);
-      if (isExtended(run) && !majorityTest(cluster.machines, run, options)(possibleVoters()))
-        return;
+      // The servers have not made it.
+      if (isExtended(run) && !stillHasMajority(cluster, group, options)) return;
       if (isFlooded) {
         const flood = `after ${withCommas(EVENTS_MAX)} events between ${namesOf(servers)}`;
         throw new RunEnded('out of budget', `${flood}, ${missing()}`);
@@ -109,6 +93,43 @@ export function checkLiveness(cluster: Cluster, options: LivenessCheckOptions): 
   }
   wait(limitMs, () => goal.isReached());
   faults.end();
+}
+
+/** Sets the links of a liveness check, and starts its servers that are down. Returns all servers that have a link. */
+function connectGroup(cluster: Cluster, options: LivenessCheckOptions): readonly Machine[] {
+  const { servers, links = [] } = options;
+  const linked = [...servers, ...links.flat()];
+  const group = cluster.machines.filter(({ id }) => linked.includes(id));
+  const network = controlOf(cluster);
+  if (connectsAll(options)) network.heal();
+  else network.partition(servers);
+  for (const [from, to] of links) network.mend(from, to);
+  for (const machine of group) {
+    if (machine.booted === null) cluster.restart(machine);
+    // A slow disk finishes the write that the schedule has left in flight.
+    else if (machine.writes?.awaited) cluster.write(machine, machine.writes.awaited);
+  }
+  return group;
+}
+
+function connectsAll({ servers, run }: LivenessCheckOptions): boolean {
+  return servers.length === run.servers.length - run.puppets.length;
+}
+
+/**
+ * In labs 2F and 2G, the connected servers can lose their majority during the check: a leader may act on an earlier
+ * request, and move on to voters outside the group. A stall is then no failure.
+ */
+function stillHasMajority(
+  cluster: Cluster,
+  group: readonly Machine[],
+  options: LivenessCheckOptions,
+): boolean {
+  const { servers, run } = options;
+  const hasMajority = majorityTest(cluster.machines, run, options);
+  if (connectsAll(options) || leaderAmong(group) !== undefined) return hasMajority(servers);
+  const connected = group.filter(({ id }) => servers.includes(id));
+  return hasMajority(electorate(connected, run));
 }
 
 function describeLinks(links: readonly OneWayLink[]): string[] {
@@ -141,8 +162,10 @@ export function startTimers(cluster: Cluster, events: readonly TraceEvent[]): vo
   const { now, machines } = cluster;
   for (const { id, alarms } of machines) {
     for (const timer of ['election', 'heartbeat'] as const) {
-      if (alarms[timer].stop())
-        alarms[timer].set(now + timerDelay(lastDelay(events, id, timer), 1));
+      const wasSet = alarms[timer].stop();
+      if (!wasSet) continue;
+      const clockRate = 1;
+      alarms[timer].set(now + timerDelay(lastDelay(events, id, timer), clockRate));
     }
   }
   // Removes the old deadlines that have passed from the queue of events. They fire no timer any more.
@@ -187,9 +210,10 @@ export function majorityTest(
     if (base > outdated) configurations.add(held?.snapshot ?? { servers: run.initial });
     // The log of a wrong Raft can have holes.
     const log: readonly (LogEntry | undefined)[] = held?.log ?? [];
-    for (const [place, entry] of log.entries())
-      if (entry?.payload.kind === 'config' && base + place >= outdated)
-        configurations.add(entry.payload);
+    for (const [place, entry] of log.entries()) {
+      const index = base + place + 1;
+      if (entry?.payload.kind === 'config' && index > outdated) configurations.add(entry.payload);
+    }
   }
   const voters = [...configurations].flatMap((one) => votersOf(one, run));
   return (group) => unconvinced(voters, group) === undefined;

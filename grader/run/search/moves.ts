@@ -47,12 +47,15 @@ export function makeMoves(run: SearchRun, profile: WalkProfile, random: Stream):
       run.take({ does: 'deliver', message: origin });
       return run.fresh();
     }
+    // Moves have no lasting partition, so all servers count as linked.
     if (!random.chance(ELECTION)) return inputs.give(inputs.draw(() => true));
     return inputs.give({ does: 'electionTimeout', server: random.pick(servers) });
   };
 
-  let left = profile.length;
-  for (let messages: readonly SentMessage[] = run.fresh(); !run.hasFailed; messages = start()) {
+  let stepsLeft = profile.length;
+  // The first move spreads the messages that the run has just sent. Each later one begins with `start`.
+  let messages: readonly SentMessage[] = run.fresh();
+  while (!run.hasFailed) {
     const share = random.pick(shares);
     const sender = messages[0]?.origin.from;
     const reach = servers.filter((server) => server === sender || random.chance(share));
@@ -60,8 +63,10 @@ export function makeMoves(run: SearchRun, profile: WalkProfile, random: Stream):
     const crashAfter = random.chance(STEPS_PER_MOVE * profile.crash)
       ? random.int(0, EFFECTS_MAX)
       : undefined;
-    left -= 1 + spread(run, messages, { reach, hops, crashAfter });
-    if (left <= 0) return;
+    const deliveries = spread(run, messages, { reach, hops, crashAfter });
+    stepsLeft -= 1 + deliveries;
+    if (stepsLeft <= 0) return;
+    messages = start();
   }
 }
 

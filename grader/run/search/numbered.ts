@@ -10,8 +10,10 @@ export class Numbered<T> {
     const text = canonical(value);
     const known = this.#numbers.get(text);
     if (known !== undefined) return known;
-    this.#numbers.set(text, this.#values.length);
-    return this.#values.push(value) - 1;
+    const number = this.#values.length;
+    this.#numbers.set(text, number);
+    this.#values.push(value);
+    return number;
   }
 
   /** The value with a number that {@link numberOf} returned. */

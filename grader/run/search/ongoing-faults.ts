@@ -41,8 +41,11 @@ export class OngoingFaults {
   readonly #cluster: Cluster;
   readonly #group: readonly Machine[];
   readonly #despite: readonly Hindrance[];
+  /** The requests that arrive again, once their term is old. */
   readonly #requests: readonly Letter[];
+  /** The servers whose clocks are slow now. */
   #slow: readonly Machine[] = [];
+  /** The time of the next noise, in microseconds. */
   #noiseAt = 0;
 
   constructor(cluster: Cluster, group: readonly Machine[], options: OngoingFaultOptions) {
@@ -81,7 +84,8 @@ export class OngoingFaults {
     const cluster = this.#cluster;
     if (!this.#has('load') && this.#requests.length === 0) return cluster.advance(until);
     if (cluster.now >= this.#noiseAt && leaderAmong(this.#group) === undefined) this.#makeNoise();
-    return cluster.advance(Math.min(until, cluster.now + TICK)) || cluster.now < until;
+    const hadEvent = cluster.advance(Math.min(until, cluster.now + TICK));
+    return hadEvent || cluster.now < until;
   }
 
   end(): void {

@@ -32,6 +32,7 @@ export function stepsOf(
 ): readonly ScheduleStep[] {
   const steps: ScheduleStep[] = [];
   const origins = new Map<string, MessageOrigin>();
+  // Remembers the first step that has sent each message, so that a later step can deliver it.
   const note = (id: number, sent: readonly Message[]): void => {
     const messages = sent.map((message) => ({ message }));
     for (const { origin, message } of withOrigins(id, messages)) {
@@ -44,8 +45,10 @@ export function stepsOf(
     note(steps.length, [message]);
   }
   transitionsOf(path).forEach(({ action, sent }, place) => {
-    const id = place < start.servers ? 0 : steps.length + 1;
-    if (id > 0) steps.push(stepOf(id, action, origins));
+    // A boot is no step of a schedule. Its messages have the step id 0.
+    const isBoot = place < start.servers;
+    const id = isBoot ? 0 : steps.length + 1;
+    if (!isBoot) steps.push(stepOf(id, action, origins));
     note(id, sent);
   });
   return last === undefined ? steps : [...steps, stepOf(steps.length + 1, last, origins)];

@@ -42,8 +42,10 @@ export function judgeOf(
   if (isSafetyRule(rule) || failedAfterHarmless)
     return { ...judged, properties: safetyRulesOf(properties) };
   if (sampledRule === undefined || sampledRule.id !== rule?.id) return judged;
-  const own = sampledRule.only((event) => 'input' in event && handlerOf(event.input) === handler);
-  return { ...judged, properties: [...properties, own] };
+  const forHandler = sampledRule.only(
+    (event) => 'input' in event && handlerOf(event.input) === handler,
+  );
+  return { ...judged, properties: [...properties, forHandler] };
 }
 
 export interface PlayedSchedule {
@@ -67,7 +69,11 @@ export function playSchedule(
   patienceMs?: number,
 ): PlayedSchedule {
   const player = new Player(schedule, judged);
-  const steps = schedule.steps.filter((step) => player.take(step));
+  const steps: ScheduleStep[] = [];
+  for (const step of schedule.steps) {
+    const tookPlace = player.take(step);
+    if (tookPlace) steps.push(step);
+  }
   const untimed = player.events.length;
   if (schedule.healing !== undefined) player.checkLiveness(schedule.healing, patienceMs);
   return { steps, events: player.events, untimed, ended: player.ended };
@@ -83,6 +89,8 @@ const register: StateMachine = {
 const STEP_TIME = 1;
 /** The step id for messages that are sent outside any step, such as in a liveness check. No step can deliver them. */
 const NO_STEP = -1;
+/** The step id for messages that are sent when the servers first start. */
+const BOOT = 0;
 
 /** A cluster in which only the given steps happen, except in a liveness check. */
 export class Player {
@@ -113,7 +121,7 @@ export class Player {
       ...(calling === undefined ? {} : { calling }),
     });
     this.#scheduled = new ScheduledCluster(this.#cluster, () => !this.#isCheckingLiveness);
-    this.#try(0, () => this.#cluster.start());
+    this.#try(BOOT, () => this.#cluster.start());
   }
 
   /** The servers with their states, disks and timers. */
@@ -156,7 +164,9 @@ export class Player {
   checkLiveness(healing: Healing, patienceMs?: number): void {
     const cluster = this.#cluster;
     const run = this.#run;
-    if (this.ended !== null || !majorityTest(this.machines, run, healing)(healing.servers)) return;
+    if (this.ended !== null) return;
+    const hasMajority = majorityTest(this.machines, run, healing);
+    if (!hasMajority(healing.servers)) return;
     const after = this.events.length;
     const ended = this.#try(NO_STEP, () => {
       startTimers(cluster, this.events);

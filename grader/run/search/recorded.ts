@@ -21,6 +21,7 @@ export function scheduleOf({ run, events }: Recording): Schedule {
  * lost. In a schedule, a lost message never arrives.
  */
 function withoutLostCopies(steps: readonly ScheduleStep[]): readonly ScheduleStep[] {
+  // The steps are visited from the last to the first, so this has the messages of all later ones.
   const later = new Set<string>();
   const kept = steps.toReversed().filter((step) => {
     if ('server' in step || step.does === 'say') return true;
@@ -105,14 +106,13 @@ class ScheduleReader {
 type RealServerStep = Exclude<ScheduleStep, { readonly does: 'say' }>;
 
 /** The last index that the state machine has applied after a step. */
-function appliedAfter({ input, effects }: StepEvent, before: number): number {
-  return effects.reduce(
-    (last, effect) => {
-      if (effect.type === 'apply') return effect.index;
-      return effect.type === 'restore' ? effect.snapshot.lastIncludedIndex : last;
-    },
-    input.type === 'restart' ? 0 : before,
-  );
+function appliedAfter({ input, effects }: StepEvent, appliedBefore: number): number {
+  let applied = input.type === 'restart' ? 0 : appliedBefore;
+  for (const effect of effects) {
+    if (effect.type === 'apply') applied = effect.index;
+    if (effect.type === 'restore') applied = effect.snapshot.lastIncludedIndex;
+  }
+  return applied;
 }
 
 /**

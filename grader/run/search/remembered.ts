@@ -54,6 +54,7 @@ export function pastAfter(past: ServerPast, event: StepEvent, isExtended: boolea
   const message = input.type === 'deliver' ? input.message : null;
   const isSameTerm = before !== null && before.currentTerm === state.currentTerm;
   const { votes, preVotes, acks } = isSameTerm ? past : noPast;
+  // Only a message of the current term counts as a vote or an acknowledgement.
   const current = message?.term === state.currentTerm ? message : null;
   return {
     given: withAll(past.given, effects.flatMap(votesIn)),
@@ -108,6 +109,7 @@ function votesIn(effect: Effect): readonly string[] {
 
 function preVotesIn(message: Message | null): readonly ServerId[] {
   if (message?.type !== 'Custom' || message.name !== 'PreVoteResponse') return [];
+  // The body can be any JSON, even `null`. `Object` makes it safe to read a field.
   return Object(message.body).granted === true ? [message.from] : [];
 }
 
@@ -155,7 +157,8 @@ function factsIn(effect: Effect): readonly unknown[] {
   if (effect.type !== 'send' || effect.message.type !== 'AppendEntriesRequest') return [];
   const { entries, prevLogIndex, prevLogTerm, term, from } = effect.message;
   const sent = entries.map((entry, place) => {
-    return ['entry', prevLogIndex + place + 1, entry, entries[place - 1]?.term ?? prevLogTerm];
+    const termBefore = entries[place - 1]?.term ?? prevLogTerm;
+    return ['entry', prevLogIndex + place + 1, entry, termBefore];
   });
   return [['leads', from, term], ...sent];
 }

@@ -24,9 +24,11 @@ export function shortestRun(
   const isProperty = rules.some(({ id }) => id === wholeRuleOf(rule?.id ?? ''));
   if (recording === null) return null;
   const isError = verdict === 'crashed' || verdict === 'endless loop';
-  const isUntimed = (isProperty || isError) && recording.events.length <= EVENTS_MAX;
-  const schedule = recording.schedule ?? (isUntimed ? scheduleOf(recording) : null);
-  if (schedule === null) return null;
+  const canBecomeSchedule = (isProperty || isError) && recording.events.length <= EVENTS_MAX;
+  // A run that a search has found already has a schedule.
+  if (!recording.schedule && !canBecomeSchedule) return null;
+  const schedule = recording.schedule ?? scheduleOf(recording);
+  // `shrink` calls this before each attempt. It never ends the search, and only signals to the watchdog.
   const isOver = (): boolean => {
     alive?.();
     return false;

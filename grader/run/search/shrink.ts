@@ -67,7 +67,9 @@ function failedSchedule(
 }
 
 class Shrinker {
+  /** The simplest schedule so far that fails in the same way. */
   #best: FailedSchedule;
+  /** The part of the budget that the attempts have used. */
   #events = 0;
   readonly #options: ShrinkOptions;
 
@@ -85,7 +87,8 @@ class Shrinker {
       // Without the administrator, another Raft would play.
       if (isExtended(smaller) !== isExtended(this.#best.schedule)) continue;
       // Without a server in the liveness check, no Raft makes progress.
-      if ((smaller.healing ?? smaller).servers.length > 0) this.#try(smaller);
+      const remaining = smaller.healing?.servers ?? smaller.servers;
+      if (remaining.length > 0) this.#try(smaller);
     }
     for (const link of this.#best.schedule.healing?.links ?? [])
       this.#try(withoutLink(this.#best.schedule, link));
@@ -111,11 +114,14 @@ class Shrinker {
   /** Leaves out chunks of steps, from half of them down to single ones, until every single one is needed. */
   #leaveOutSteps(): void {
     let size = this.#best.schedule.steps.length;
-    do size = Math.max(1, Math.floor(size / 2));
-    while (this.#leaveOutChunks(size) || size > 1);
+    let isShorter: boolean;
+    do {
+      size = Math.max(1, Math.floor(size / 2));
+      isShorter = this.#leaveOutChunks(size);
+    } while (isShorter || size > 1);
   }
 
-  /** Tries to leave out each chunk of this size, from the last to the first. */
+  /** Tries to leave out each chunk of this size, from the last to the first. Returns true if any could go. */
   #leaveOutChunks(size: number): boolean {
     let isShorter = false;
     let end = this.#best.schedule.steps.length;

@@ -112,25 +112,29 @@ export function withPlainNames({ servers, initial, steps, healing, ...run }: Sch
     servers: servers.map(plain),
     initial: initial.map(plain),
     ...(healing && { healing: withServers(healing, (list) => list.map(plain)) }),
-    steps: steps.map((old): ScheduleStep => {
-      const step = withLists(old, (list) => list.map(plain)) ?? old;
-      if (step.does === 'say') {
-        const { message: said } = step;
-        if (!isAdminRequest(said)) return step;
-        const request =
-          said.name === 'Reconfigure' ? said : { ...said, body: { to: plain(said.body.to) } };
-        return { ...step, message: requestTo(plain(said.to), request) };
-      }
-      if ('server' in step) return { ...step, server: plain(step.server) };
-      const { from, to } = step.message;
-      return { ...step, message: { ...step.message, from: plain(from), to: plain(to) } };
-    }),
+    steps: steps.map((step) => renameServersIn(step, plain)),
   };
+}
+
+function renameServersIn(old: ScheduleStep, rename: (server: ServerId) => ServerId): ScheduleStep {
+  const step = withLists(old, (list) => list.map(rename)) ?? old;
+  if (step.does === 'say') {
+    const { message: said } = step;
+    if (!isAdminRequest(said)) return step;
+    // `withLists` has renamed the body of a `Reconfigure`. That leaves the target of a transfer.
+    const request =
+      said.name === 'Reconfigure' ? said : { ...said, body: { to: rename(said.body.to) } };
+    return { ...step, message: requestTo(rename(said.to), request) };
+  }
+  if ('server' in step) return { ...step, server: rename(step.server) };
+  const { from, to } = step.message;
+  return { ...step, message: { ...step.message, from: rename(from), to: rename(to) } };
 }
 
 /** Numbers the steps from 1. */
 export function renumbered(schedule: Schedule): Schedule {
   const places = new Map(schedule.steps.map(({ id }, place) => [id, place + 1]));
+  // The id 0 stands for the boot of the cluster, and stays.
   const numberOf = (id: number): number => places.get(id) ?? 0;
   const steps = schedule.steps.map((step): ScheduleStep => {
     const id = numberOf(step.id);

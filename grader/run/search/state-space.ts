@@ -70,6 +70,7 @@ export class StateSpace {
   readonly points = new Numbered<ServerPoint>();
   readonly messages = new Numbered<Message>();
   readonly facts = new Numbered<unknown>();
+  /** The number of the next transition. */
   #count = 0;
   readonly #isExtended: boolean;
   readonly #judged: Judged;
@@ -92,6 +93,7 @@ export class StateSpace {
         return [id, machine];
       }),
     );
+    // A transition is computed only once, so the handlers always get the same random number.
     const random = Object.freeze(() => 0.5);
     this.#environments = new Map(
       servers.map((id) => [

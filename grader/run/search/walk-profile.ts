@@ -40,6 +40,10 @@ export interface WalkProfile {
 export const EFFECTS_MAX = 4;
 /** The probability that a walk has a burst. */
 const BURSTS = 0.2;
+/** The probability that a burst consists of commands, if the Raft has a log. Otherwise it has election timeouts. */
+const COMMAND_BURST = 0.9;
+/** The probability that the servers have {@link NAMES}, and not {@link ODD_NAMES}. */
+const PLAIN_NAMES = 0.9;
 /** The sizes of bursts. They cross powers of two and of ten, where batches and windows tend to end. */
 const BURST_SIZES = [20, 70, 70, 140];
 /** The sizes of the clusters. Three servers find most bugs, and find them fastest. */
@@ -56,7 +60,7 @@ export function clusterOf(
   features: readonly Feature[],
   random: Stream,
 ): Pick<RunInfo, 'servers' | 'initial'> {
-  const names = random.chance(0.9) ? NAMES : random.shuffle(ODD_NAMES);
+  const names = random.chance(PLAIN_NAMES) ? NAMES : random.shuffle(ODD_NAMES);
   const servers = names.slice(0, random.pick(SIZES));
   const waiting = features.includes('membership') ? random.int(0, servers.length - 1) : 0;
   return { servers, initial: servers.slice(0, servers.length - waiting) };
@@ -65,10 +69,12 @@ export function clusterOf(
 /** Draws a profile for the steps that a Raft with these features must handle. */
 export function walkProfileOf(features: readonly Feature[], random: Stream): WalkProfile {
   const has = (feature: Feature): boolean => features.includes(feature);
+  // Both scale a frequency by a random factor. With `sometimes`, a walk may also lack the action.
   const often = (frequency: number): number => frequency * random.pick([0.3, 1, 1, 3]);
   const sometimes = (feature: Feature, frequency: number): number =>
     has(feature) ? frequency * random.pick([0, 0.3, 1, 3]) : 0;
-  const repeated = has('replication') && random.chance(0.9) ? 'clientRequest' : 'electionTimeout';
+  const repeated =
+    has('replication') && random.chance(COMMAND_BURST) ? 'clientRequest' : 'electionTimeout';
   return {
     length: random.pick([60, 120, 240]),
     actions: [

@@ -27,13 +27,15 @@ export function walk(run: SearchRun, profile: WalkProfile, random: Stream): void
     side.includes(one) === side.includes(other);
   const withCrash = <Step extends NextStep | NextInput>(step: Step): Step =>
     random.chance(profile.crash) ? { ...step, crashAfter: random.int(0, EFFECTS_MAX) } : step;
-  const oneOfTheNewest = (messages: SentMessage[]): SentMessage | undefined => {
-    const last = messages.length - 1;
-    return messages.splice(random.int(Math.max(0, last + 1 - NEWEST), last), 1)[0];
+  /** Removes one of the newest messages from a list, and returns it. */
+  const takeRecent = (messages: SentMessage[]): SentMessage | undefined => {
+    const place = random.int(Math.max(0, messages.length - NEWEST), messages.length - 1);
+    return messages.splice(place, 1)[0];
   };
+  /** Draws the message that arrives next. Returns `undefined` if a server gets another input instead. */
   const arrival = (): SentMessage | undefined => {
-    if (waiting.length > 0 && !random.chance(profile.hurry)) return oneOfTheNewest(waiting);
-    if (late.length > 0 && random.chance(LATE)) return oneOfTheNewest(late);
+    if (waiting.length > 0 && !random.chance(profile.hurry)) return takeRecent(waiting);
+    if (late.length > 0 && random.chance(LATE)) return takeRecent(late);
     return run.sent.length > 0 && random.chance(profile.echo) ? random.pick(run.sent) : undefined;
   };
   /** Takes a step, and returns the messages that it caused. */
@@ -52,7 +54,8 @@ export function walk(run: SearchRun, profile: WalkProfile, random: Stream): void
   const send = (messages: readonly SentMessage[]): void => {
     for (const sent of messages) {
       const isLost = !areLinked(sent.origin.from, sent.origin.to) || random.chance(profile.loss);
-      (isLost ? late : waiting).push(sent);
+      if (isLost) late.push(sent);
+      else waiting.push(sent);
     }
   };
 

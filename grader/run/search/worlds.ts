@@ -49,6 +49,7 @@ const SHORTEST_STATES_MAX = 100_000;
 
 /** Searches each world until a failure is found or all states are visited. */
 export class WorldSearch implements Search {
+  /** This search has no random runs, so it counts neither them nor their steps. */
   readonly runs = 0;
   readonly steps = 0;
   readonly proved: string[] = [];

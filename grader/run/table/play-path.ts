@@ -37,12 +37,21 @@ export interface PlayedPath {
  */
 export function playPath(inputs: readonly Input[], options: FindOptions): PlayedPath {
   const { properties, sampledRule, excuse } = options;
+  // The run sets these three while it goes on. The first two decide which steps the specification judges.
   let isLast = false;
   let hasBrokenHarmlessRule = false;
   let end: PlayedPath['end'] = null;
   const scenario: Scenario = {
-    ...{ id: options.scenario.id, name: 'table', title: '', story: '', kind: 'safety' },
-    ...{ points: 0, seeds: 1, sometimes: [], setup: () => SETUP },
+    id: options.scenario.id,
+    // A scenario must have these fields, but nobody sees or grades this one.
+    name: 'table',
+    title: '',
+    story: '',
+    kind: 'safety',
+    points: 0,
+    seeds: 1,
+    sometimes: [],
+    setup: () => SETUP,
     play(world) {
       for (const [at, input] of inputs.entries()) {
         isLast = at === inputs.length - 1;
@@ -77,7 +86,7 @@ function give(world: World, input: Input): void {
   else if (input.type === 'takeSnapshot') world.takeSnapshot(SERVER, input.index, input.data);
   else if (input.type === 'restart') world.restart(SERVER);
   else world.goesOff(SERVER, input.type === 'electionTimeout' ? 'election' : 'heartbeat');
-  world.run(1);
+  world.run(1); // A puppet's message takes one millisecond.
   // No election has begun. A Raft may start its elections from the heartbeat timer instead, so that one fires too.
   if (input.type === 'electionTimeout' && world.state(SERVER).currentTerm === currentTerm)
     world.goesOff(SERVER, 'heartbeat');

@@ -127,8 +127,8 @@ function takesSnapshot({ server, input, before, state, run: { initial } }: DutyS
   const { index } = input;
   if (index <= snapshotIndex(before) || index > before.lastApplied) return null;
   // A server that joins cannot know the first configuration, which a snapshot would need.
-  const known = configurationAt(before, index, initial.includes(server) ? initial : []);
-  return known.servers.length === 0
-    ? null
-    : { text: `took no snapshot at the applied index ${index}` };
+  const knownInitial = initial.includes(server) ? initial : [];
+  const { servers } = configurationAt(before, index, knownInitial);
+  if (servers.length === 0) return null;
+  return { text: `took no snapshot at the applied index ${index}` };
 }

@@ -22,6 +22,7 @@ export const preVoteDuties: readonly Duty[] = [asksAllVoters, grantsPreVote, use
 const waitMs = 2 * TIMEOUT_MAX_MS;
 
 function asksAllVoters(step: DutyStep): DutyOutcome {
+  // Without a receiver, this tells whether the step asks anybody.
   const asks = (to?: ServerId): boolean => sentIn(step, 'Custom', to)?.name === 'PreVoteRequest';
   if (hasLeader(step)) return 'met';
   if (step.input.type !== 'electionTimeout' || !asks()) return null;
@@ -34,8 +35,8 @@ function asksAllVoters(step: DutyStep): DutyOutcome {
 function grantsPreVote(step: DutyStep): DutyOutcome {
   const { got, before, at, heardAt } = step;
   const sent = sentIn(step, 'Custom');
-  if (hasLeader(step) || (sent && hasName(sent, 'PreVoteResponse') && sent.body.granted))
-    return 'met';
+  const hasGranted = sent !== null && hasName(sent, 'PreVoteResponse') && sent.body.granted;
+  if (hasLeader(step) || hasGranted) return 'met';
   if (!got || !hasName(got, 'PreVoteRequest') || at - heardAt <= TIMEOUT_MAX_MS) return null;
   // Negative if the asker's log is older than the voter's.
   const logOrder =
@@ -49,7 +50,8 @@ function grantsPreVote(step: DutyStep): DutyOutcome {
 function usesPreVotes(step: DutyStep): DutyOutcome {
   const { server, got, before, state, voters, preVotes } = step;
   if (hasLeader(step) || state.currentTerm > before.currentTerm) return 'met';
-  if (!got || !hasName(got, 'PreVoteResponse') || unconvinced(voters, [server, ...preVotes]))
-    return null;
+  if (!got || !hasName(got, 'PreVoteResponse')) return null;
+  const hasMajority = !unconvinced(voters, [server, ...preVotes]);
+  if (!hasMajority) return null;
   return { text: 'had a majority of the pre-votes, but started no election', waitMs };
 }
