@@ -80,10 +80,7 @@ function readAndCompile(files: ModelFiles, parse: Parse): Model {
     let found = known.get(name);
     if (found === undefined) {
       const file = `${name}.tla`;
-      const path = [dirname(module), ...folders]
-        .map((folder) => join(folder, file))
-        .find((candidate) => existsSync(candidate));
-      const text = modules[file] ?? (path === undefined ? null : readFileSync(path, 'utf8'));
+      const text = modules[file] ?? readFromFirstFolder(file, [dirname(module), ...folders]);
       found = text === null ? null : parse(text, file);
       known.set(name, found);
     }
@@ -99,4 +96,10 @@ function readAndCompile(files: ModelFiles, parse: Parse): Model {
   const withoutProperties = files.stepsOnly ? { invariants: [], properties: [] } : {};
   const parsedConfig = { ...parseConfig(text, basename(config)), ...withoutProperties };
   return compileModel(root, parsedConfig, library, files);
+}
+
+/** Reads a file from the first folder that has it; `null` if none does. */
+function readFromFirstFolder(file: string, folders: readonly string[]): string | null {
+  const path = folders.map((folder) => join(folder, file)).find((each) => existsSync(each));
+  return path === undefined ? null : readFileSync(path, 'utf8');
 }

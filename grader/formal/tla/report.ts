@@ -35,7 +35,9 @@ export function reportLines(
   tlc?: string,
 ): string[] {
   const { outcome, coverage, unreached, variables, unchecked } = report;
-  const trace = counterexample ?? ('trace' in outcome ? traceLines(outcome.trace, variables) : []);
+  const states = 'trace' in outcome ? outcome.trace : [];
+  const trace = counterexample ?? traceLines(states, variables);
+  // A search sees all states, and so can say more than random walks.
   const searched = 'counts' in report;
   const skipped = unchecked.length === 0 ? [] : [uncheckedLine(unchecked, tlc)];
   const successOfAll = searched ? 'All properties hold.' : 'No violation found.';
@@ -74,13 +76,13 @@ function walkedLine({ behaviours, generated, longest }: WalkCounts): string {
 
 /** Lists the parts of a model that the check did not exercise. Editors can open their `file:line:column`. */
 function unreachedLines(all: readonly Unreached[]): string[] {
-  const of = (kind: Unreached['kind']) => all.filter((each) => each.kind === kind);
+  const ofKind = (kind: Unreached['kind']) => all.filter((each) => each.kind === kind);
   const section = (title: string, places: readonly Unreached[]) =>
     places.length === 0 ? [] : [title, ...places.map(unreachedLine)];
   const always = all.filter(({ kind }) => kind === 'always TRUE' || kind === 'always FALSE');
   return [
-    ...section('Definitions that are used but were never evaluated:', of('definition')),
-    ...section('Expressions that were never evaluated:', of('never')),
+    ...section('Definitions that are used but were never evaluated:', ofKind('definition')),
+    ...section('Expressions that were never evaluated:', ofKind('never')),
     ...section('Conditions with the same result every time:', always),
   ];
 }
@@ -88,7 +90,8 @@ function unreachedLines(all: readonly Unreached[]): string[] {
 function unreachedLine({ kind, at, within, text }: Unreached): string {
   const place = `  ${at.file}:${at.line}:${at.column}`;
   if (kind === 'definition') return `${place}  ${text}`;
-  return `${place}  ${within}: ${kind === 'never' ? '' : `${kind}: `}${text}`;
+  if (kind === 'never') return `${place}  ${within}: ${text}`;
+  return `${place}  ${within}: ${kind}: ${text}`;
 }
 
 /** Lists the actions that were taken. Only a search knows how many of their states were new. */

@@ -41,8 +41,13 @@ export function checkModel(model: Model, manner: CheckManner): Report | WalkRepo
   return withGoals(model, report);
 }
 
+/** Returns a seeded function that draws an integer from 0 to `below - 1`. */
 export function randomOf(seed: number): (below: number) => number {
   const generator = xoroshiro128plus(seed);
   generator.jump(); // The first numbers of close seeds are alike.
-  return (below) => Math.floor(((generator.next() >>> 0) / 2 ** 32) * below);
+  return (below) => {
+    // `>>> 0` reads the 32 random bits as an unsigned integer, so the fraction is at least 0 and less than 1.
+    const fraction = (generator.next() >>> 0) / 2 ** 32;
+    return Math.floor(fraction * below);
+  };
 }

@@ -43,16 +43,19 @@ export class Clues {
     const isNothingNew = names.every((name) => this.#failing.get(previous)?.includes(name));
     if (isNothingNew) return;
     for (const name of names) this.broken.add(name);
-    const group = this.#groups.get(names.join()) ?? new Map<number, readonly TraceState[]>();
-    this.#groups.set(names.join(), group.set(behaviour, [...walk, state]));
+    const key = names.join();
+    const group = this.#groups.get(key) ?? new Map<number, readonly TraceState[]>();
+    group.set(behaviour, [...walk, state]);
+    this.#groups.set(key, group);
   }
 
   /** Chooses the path from which an extra walk starts: a random group, and a random path in it. */
   prefix(random: (below: number) => number): readonly TraceState[] {
     const group = [...this.#groups.values()][random(this.#groups.size)];
-    const path = (group && [...group.values()][random(group.size)]) ?? [];
+    const path = group === undefined ? undefined : [...group.values()][random(group.size)];
+    // `random(2)` is 0 or 1, so half of the walks go no step back.
     const stepsBack = random(2) * random(STEPS_BACK);
-    return path.slice(0, Math.max(1, path.length - stepsBack));
+    return path?.slice(0, Math.max(1, path.length - stepsBack)) ?? [];
   }
 }
 

@@ -38,7 +38,7 @@ export function applyReplacements(
   const originals = new Map(constants.map(({ name }) => [name, scope.find(name)]));
   // The variables and constants, which an INSTANCE could substitute.
   const declaredNames = [...variables, ...originals.keys()].filter(
-    (name) => originals.get(name)?.kind !== 'operator' && originals.get(name)?.kind !== 'builtin',
+    (name) => !isDefinition(originals.get(name)),
   );
   // Values come first, because `A <- B  B = 1` gives A the value 1.
   const ordered = constants.toSorted((a, b) => Number('value' in b.to) - Number('value' in a.to));
@@ -58,17 +58,24 @@ export function applyReplacements(
           message: `${to.definition} cannot replace ${name}, because it is replaced itself`,
         };
       }
-      if ('body' in old && 'body' in by && old.params.length !== by.params.length) {
+      const areOperators = old.kind === 'operator' && by.kind === 'operator';
+      if (areOperators && old.params.length !== by.params.length) {
         const params = old.params.map((param) => param.name).join(', ') || 'none';
         const message = `${by.name} replaces ${name} in ${module}, so it needs the same parameters: ${params}`;
         return { at: by.at, message };
       }
       scope.replace(old, replacementChooser(old, by, declaredNames));
-    } else if (old.kind === 'operator' || old.kind === 'builtin') {
+    } else if (isDefinition(old)) {
+      // A declared constant needs no replacement: `constantOf` has already given it its value.
       scope.replace(old, { kind: 'value', value: valueOfSetting(to.value) });
     }
     return [];
   });
+}
+
+/** True for an operator, whether a module defines it or it is built in. */
+function isDefinition(binding: Binding | undefined): boolean {
+  return binding?.kind === 'operator' || binding?.kind === 'builtin';
 }
 
 /**
@@ -88,7 +95,8 @@ function replacementChooser(
     if (own === old || own.kind !== 'operator' || old.kind !== 'operator') return by;
     const changed = declaredNames.find((name) => {
       const outer = old.scope.find(name);
-      return own.scope.find(name) !== outer && uses(by, outer);
+      const isSubstituted = own.scope.find(name) !== outer;
+      return isSubstituted && uses(by, outer);
     });
     if (changed === undefined) return by;
     const why = `replacing ${old.name} is not supported here: its replacement reads ${changed}, which an INSTANCE substitutes`;

@@ -38,7 +38,8 @@ export function partsOf(compiler: Compiler, formula: Formula): FormulaPart[] {
     }
     case 'apply': {
       const inner = expandNames(compiler, formula);
-      if (inner.expr !== expr) return partsOf(compiler, inner);
+      const wasExpanded = inner.expr !== expr;
+      if (wasExpanded) return partsOf(compiler, inner);
       break;
     }
   }
@@ -60,9 +61,10 @@ function mentions(compiler: Compiler, formula: Formula, types: readonly Expr['ty
   const { expr, scope } = formula;
   if (types.includes(expr.type)) return true;
   const formulas = formulasIn(expr);
-  if (formulas.some((one) => mentions(compiler, { expr: one, scope }, types))) return true;
+  if (formulas.some((part) => mentions(compiler, { expr: part, scope }, types))) return true;
   const inner = operatorBody(compiler, formula);
-  return inner.expr !== expr && mentions(compiler, inner, types);
+  const isCall = inner.expr !== expr;
+  return isCall && mentions(compiler, inner, types);
 }
 
 /** Returns the direct parts that may be temporal formulas. Definitions of a LET count even if they are unused. */
@@ -105,7 +107,8 @@ function isFairness(compiler: Compiler, formula: Formula): boolean {
       return isFairness(compiler, { expr: expr.body, scope });
     default: {
       const inner = operatorBody(compiler, formula);
-      return inner.expr !== expr && isFairness(compiler, inner);
+      const isCall = inner.expr !== expr;
+      return isCall && isFairness(compiler, inner);
     }
   }
 }

@@ -11,6 +11,12 @@ import { FiniteSet, Text, type Value } from '../values/value.ts';
 import type { Model } from './model.ts';
 import type { CheckResult, CheckSummary } from './outcome.ts';
 
+/** The prefix under which a model wraps an action: the `MC` of `MCRestart`, or the `Wide` of `WideRestart`. */
+const WRAPPER_PREFIX = /^(MC|Wide)/;
+
+/** The action in which a model updates its open goals. */
+const GOAL_ACTION = 'WatchGoals';
+
 /** Returns the goals that no state has reached so far; none for any other module. */
 export function openGoals(model: Model): readonly string[] {
   const key = hasGoals(model) ? model.definition('OpenGoals') : null;
@@ -25,7 +31,7 @@ export function openGoals(model: Model): readonly string[] {
 export function allowsAction(model: Model): (action: string) => boolean {
   if (!hasGoals(model)) return () => true;
   const allowed = textsIn(model.definition('AllowedActions'));
-  return (action) => allowed.includes(action.replace(/^(MC|Wide)/, '')) || isAddedByModel(action);
+  return (action) => allowed.includes(action.replace(WRAPPER_PREFIX, '')) || isAddedByModel(action);
 }
 
 /**
@@ -43,15 +49,16 @@ export function withGoals<Summary extends CheckSummary>(model: Model, report: Su
   };
 }
 
+/** True if the model uses a module `MCRaft` or `MCService`, and that module defines the action for the goals. */
 function hasGoals({ modules }: Model): boolean {
-  return modules.some(
-    ({ name, text }) => /^MC(Raft|Service)$/.test(name) && text.includes('\nWatchGoals =='),
-  );
+  return modules
+    .filter(({ name }) => name === 'MCRaft' || name === 'MCService')
+    .some(({ text }) => text.includes(`\n${GOAL_ACTION} ==`));
 }
 
 /** True for an action that a model adds to the standard ones, which are `MC...`, `Wide...` and `WatchGoals`. */
 function isAddedByModel(action: string): boolean {
-  return !/^(MC|Wide|WatchGoals$)/.test(action);
+  return !WRAPPER_PREFIX.test(action) && action !== GOAL_ACTION;
 }
 
 /** True if the check ran to its end and found no violation. The failed assertion of `ModelGoals.tla` counts as that. */

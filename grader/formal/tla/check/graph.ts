@@ -13,6 +13,7 @@ import { search } from './search.ts';
 export function stateGraph(model: Model, stateLimit: number): string | null {
   const states = new Map<string, readonly Value[]>();
   const steps = new Map<string, readonly TraceState[]>();
+  // Without properties, symmetry and view, the search stops at no violation and merges no states.
   const unchecked = { invariants: [], steps: [], initials: [], checkDeadlock: false };
   const { outcome, variables } = search(
     { ...model, ...unchecked, symmetry: [], view: null },
@@ -30,7 +31,8 @@ export function stateGraph(model: Model, stateLimit: number): string | null {
   const initial = initialStates(model);
   const nodes = [...states].map(([key, values]) => {
     const lines = variables.map((name, index) => `${name} = ${show(values[index] ?? false)}`);
-    return `  ${numbers.get(key)} [label=${quoted(lines)}${initial.has(key) ? ', style=filled' : ''}]`;
+    const style = initial.has(key) ? ', style=filled' : '';
+    return `  ${numbers.get(key)} [label=${quoted(lines)}${style}]`;
   });
   const edges = [...steps].flatMap(([from, successors]) =>
     successors
@@ -61,5 +63,7 @@ function initialStates({ machine, initial, search: hook }: Model): ReadonlySet<s
 
 /** Returns a DOT string literal with one line for each text. */
 function quoted(lines: readonly string[]): string {
-  return `"${lines.map((line) => line.replace(/[\\"]/g, '\\$&')).join('\\n')}"`;
+  // Puts a backslash before each backslash and each quote.
+  const escaped = lines.map((line) => line.replace(/[\\"]/g, '\\$&'));
+  return `"${escaped.join('\\n')}"`;
 }

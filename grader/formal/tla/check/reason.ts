@@ -28,11 +28,17 @@ export function reasonFor(
   isShown: (at: Place) => boolean = () => true,
 ): Reason {
   const search = new ReasonSearch(compiler, expr.at, isShown);
-  search.visit(expr, env, false);
+  const valueOfProperty = false;
+  search.visit(expr, env, valueOfProperty);
   return search;
 }
 
 const TEXT_MAX = 200;
+
+/** A comment of TLA+: `\* to the end of the line`, or `(* between brackets *)`. */
+const COMMENT = /\\\*.*|\(\*[\s\S]*?\*\)/g;
+/** A bullet at the start of a text, which is `\/ ` or `/\ `, or a space at its end. */
+const FIRST_BULLET_OR_LAST_SPACE = /^ ?(\\\/|\/\\) | $/g;
 
 /** Leaves out the values that are too long to print whole. */
 export function withShortValues({ at, values }: Reason): Reason {
@@ -42,17 +48,20 @@ export function withShortValues({ at, values }: Reason): Reason {
 /** Puts a reason into words, such as `log[i] = <<>> is false for i = s1`. */
 export function reasonText({ at, values }: Reason, modules: Iterable<Module>): string {
   const text = [...modules].find((module) => module.at.file === at.file)?.text ?? '';
-  const before = text.split('\n', at.line - 1).join('\n').length;
-  const start = at.line === 1 ? at.column - 1 : before + at.column;
+  // Lines and columns count from 1. Each line but the first begins after the line feed that ends the earlier lines.
+  const earlierLines = text.split('\n', at.line - 1).join('\n');
+  const lineStart = at.line === 1 ? 0 : earlierLines.length + 1;
+  const start = lineStart + at.column - 1;
   // Cuts the expression out of its module, and puts it on one line, without comments and without a leading bullet.
   const part = text
     .slice(start, start + (at.length ?? 0))
-    .replace(/\\\*.*|\(\*[\s\S]*?\*\)/g, '')
+    .replace(COMMENT, '')
     .replace(/\s+/g, ' ')
-    .replace(/^ ?(\\\/|\/\\) | $/g, '');
+    .replace(FIRST_BULLET_OR_LAST_SPACE, '');
   const short = part.length <= TEXT_MAX ? part : `${part.slice(0, TEXT_MAX)}...`;
   const pairs = [...values].map(([name, value]) => `${name} = ${brief(value)}`);
-  return `${short || 'it'} is false${pairs.length === 0 ? '' : ` for ${pairs.join(', ')}`}`;
+  const forValues = pairs.length === 0 ? '' : ` for ${pairs.join(', ')}`;
+  return `${short || 'it'} is false${forValues}`;
 }
 
 /** Descends into a formula, and evaluates its parts again. `at` and `values` hold the reason found so far. */
@@ -77,15 +86,18 @@ class ReasonSearch implements Reason {
     switch (expr.type) {
       case 'and':
       case 'or': {
-        if (value === (expr.type === 'and')) return;
+        const dependsOnAllItems = expr.type === 'and' ? value : !value;
+        if (dependsOnAllItems) return;
         const decisive = expr.items.find((item) => this.#holds(item, env) === value);
         if (decisive !== undefined) this.visit(decisive, env, value);
         return;
       }
       case 'forall':
-      case 'exists':
-        if (value === (expr.type === 'exists')) this.#quantified(expr, env, value);
+      case 'exists': {
+        const hasDecisiveElement = expr.type === 'exists' ? value : !value;
+        if (hasDecisiveElement) this.#quantified(expr, env, value);
         return;
+      }
       case 'implies':
         if (!value) this.visit(expr.right, env, value);
         return;
@@ -119,7 +131,8 @@ class ReasonSearch implements Reason {
     const { loops, inner } = compileLoops(this.#compiler, bounds, env);
     const { text } = this.#compiler.test(body, inner);
     const visit = writeLoops(this.#compiler, loops, () => `if (${text} === ${value}) return true;`);
-    program.run(program.define(`${visit} return false;`))();
+    const bindDecidingElements = program.run(program.define(`${visit} return false;`));
+    bindDecidingElements();
     this.#note(
       bounds.flatMap(({ names }) => names),
       inner,

@@ -72,10 +72,14 @@ class BreadthFirstSearch {
   #depth = 0;
   /** The index of the state whose successors are being generated; -1 while the initial states are generated. */
   #parent = -1;
+  /** The number of successors of that state so far. */
   #successors = 0;
   /** The successors of that state so far. They are collected only for the option `visit`. */
   #successorsToVisit: TraceState[] = [];
-  /** True while the properties of a generated state are evaluated. */
+  /**
+   * True while the properties of a generated state are evaluated. An error leaves it set, and the trace of that error
+   * then ends with this state.
+   */
   #isJudging = false;
   #outcome: CheckResult | null = null;
 
@@ -114,8 +118,12 @@ class BreadthFirstSearch {
     };
     hook.action = -1;
     this.#check.setLevel(0);
+    // `initial` and `next` return true if `#found` has ended the search.
     if (initial()) return;
     this.#check.requireInitialState(this.#generated);
+
+    // The states are stored level by level, and `levelEnd` is the index of the first state of the next level. The
+    // initial states have level 1, which is what `TLCGet("level")` returns while their successors of level 2 are made.
     let levelEnd = this.#states.size;
     this.#level = 2;
     this.#check.setLevel(1);
@@ -145,34 +153,45 @@ class BreadthFirstSearch {
     }
   }
 
-  #counts(done: number): StateCounts {
+  /** @param expanded - The number of states that have left the queue. */
+  #counts(expanded: number): StateCounts {
     return {
       generated: this.#generated,
       distinct: this.#seen.size,
-      queued: Math.max(0, this.#states.size - done),
+      queued: Math.max(0, this.#states.size - expanded),
       depth: this.#depth,
     };
   }
 
   /** Handles a generated state, the machine's next state. Returns whether the search is over. */
   #found(): boolean {
-    const { machine, invariants, steps, initials, search: hook } = this.#model;
+    const { machine, invariants, steps, initials } = this.#model;
     const check = this.#check;
-    const initial = this.#parent < 0;
+    const isInitial = this.#parent < 0;
     check.made();
     this.#isJudging = true;
     this.#generated += 1;
     this.#successors += 1;
-    if (!initial && this.#allows?.(machine.next as Value[], this.#level - 1) === false)
-      return false;
-    if (this.#visit !== undefined && !initial) this.#successorsToVisit.push(check.last());
-    const isInModel = check.isInModel(initial);
+    if (!isInitial) {
+      const step = this.#level - 1;
+      if (this.#allows?.(machine.next as Value[], step) === false) return false;
+      if (this.#visit !== undefined) this.#successorsToVisit.push(check.last());
+    }
+    const isInModel = check.isInModel(isInitial);
     // A state outside the constraints is checked, but never stored. So it counts as new each time.
     const isNew = !isInModel || this.#addIfNew();
     if (isInModel && isNew) this.#depth = this.#level;
     if (isNew && this.#broken(invariants, 'invariant')) return true;
-    if (initial ? this.#broken(initials, 'initial') : this.#broken(steps, 'step')) return true;
+    if (isInitial && this.#broken(initials, 'initial')) return true;
+    if (!isInitial && this.#broken(steps, 'step')) return true;
     if (!isInModel || !isNew) return false;
+    return this.#store();
+  }
+
+  /** Stores the generated state, which is new. Returns whether a limit of states or of memory ends the search. */
+  #store(): boolean {
+    const { machine, search: hook } = this.#model;
+    const check = this.#check;
     check.countAsNew();
     if (this.#states.size >= this.#limit) {
       this.#outcome = { kind: 'limit', limit: this.#limit };
@@ -181,7 +200,8 @@ class BreadthFirstSearch {
     this.#states.add(machine.next, this.#parent, hook.action);
     const { size } = this.#states;
     check.setStoredStates(size);
-    if (size % STATES_BETWEEN_MEMORY_CHECKS !== 0 || !this.#isMemoryFull?.()) return false;
+    const isOutOfMemory = size % STATES_BETWEEN_MEMORY_CHECKS === 0 && this.#isMemoryFull?.();
+    if (!isOutOfMemory) return false;
     this.#outcome = { kind: 'limit', limit: size, isOfMemory: true };
     return true;
   }

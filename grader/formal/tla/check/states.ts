@@ -7,14 +7,19 @@
 import { idOf, valueWith } from '../values/table.ts';
 import type { Value } from '../values/value.ts';
 
+/** The number of integers before the values in a row: the index of the parent, and that of the action. */
+const HEADER = 2;
+
 /** An append-only list of states. */
 export class States {
+  /** The number of integers in a row. */
   readonly #width: number;
+  /** All rows, one after the other. The array is doubled when it is full. */
   #rows = new Int32Array(1 << 12);
   #size = 0;
 
   constructor(variables: number) {
-    this.#width = variables + 2;
+    this.#width = HEADER + variables;
   }
 
   get size(): number {
@@ -32,16 +37,16 @@ export class States {
     const rows = this.#rows;
     rows[start] = parent;
     rows[start + 1] = action;
-    for (let index = 0; index < this.#width - 2; index += 1) {
-      rows[start + 2 + index] = idOf(values[index] as Value);
+    for (let index = 0; index < this.#width - HEADER; index += 1) {
+      rows[start + HEADER + index] = idOf(values[index] as Value);
     }
     this.#size += 1;
   }
 
   /** Copies the values of a state into an array. */
   read(state: number, values: (Value | undefined)[]): void {
-    const start = state * this.#width + 2;
-    for (let index = 0; index < this.#width - 2; index += 1) {
+    const start = state * this.#width + HEADER;
+    for (let index = 0; index < this.#width - HEADER; index += 1) {
       values[index] = valueWith(this.#rows[start + index] ?? 0);
     }
   }

@@ -61,6 +61,7 @@ export class Permutation {
     return (this.#sortedNames.get(set) ?? this.#sorted(set)).isOwnImage;
   }
 
+  /** Sorts the elements of a set by their images. Only a set of names is cached, and can count as its own image. */
   #sorted(set: FiniteSet): Sorted {
     const { elements } = set;
     const order = elements
@@ -90,11 +91,14 @@ function compareImages(p: Permutation, one: Value, q: Permutation, other: Value)
   if (one instanceof Func && other instanceof Func) {
     const { domain } = one;
     const [first, second] = [p.orderOf(domain), q.orderOf(other.domain)];
-    const isSame = domain === other.domain && p.mapsToItself(domain) && q.mapsToItself(domain);
-    const keys = isSame
-      ? 0
-      : compareLists(p, [domain.elements, first], q, [other.domain.elements, second]);
-    return keys || compareLists(p, [one.values, first], q, [other.values, second]);
+    // The domains decide first. The values decide only if both images have the same domain.
+    const areDomainsSurelyEqual =
+      domain === other.domain && p.mapsToItself(domain) && q.mapsToItself(domain);
+    if (!areDomainsSurelyEqual) {
+      const byKeys = compareLists(p, [domain.elements, first], q, [other.domain.elements, second]);
+      if (byKeys !== 0) return byKeys;
+    }
+    return compareLists(p, [one.values, first], q, [other.values, second]);
   }
   if (one instanceof FiniteSet && other instanceof FiniteSet) {
     if (one.size !== other.size) return one.size - other.size;
@@ -106,6 +110,7 @@ function compareImages(p: Permutation, one: Value, q: Permutation, other: Value)
 /** Values, and the order in which to compare them. */
 type Ordered = readonly [values: readonly Value[], order: readonly number[]];
 
+/** Compares the images of two lists: first their lengths, and then item by item. */
 function compareLists(
   p: Permutation,
   [ones, first]: Ordered,
@@ -125,6 +130,7 @@ function compareLists(
 /** Returns all permutations that result from applying the given ones after each other, except the identity. */
 export function permutationGroup(permutations: readonly Func[]): Permutation[] {
   const moved = [...new Set(permutations.flatMap(({ domain }) => domain.elements))];
+  // Extends each permutation to all moved values, so that any two can be composed.
   const generators = permutations.map((func) =>
     functionOf(new Map(moved.map((value) => [value, imageOf(func, value)])), NOWHERE),
   );
@@ -132,12 +138,8 @@ export function permutationGroup(permutations: readonly Func[]): Permutation[] {
   // The loop also visits the functions that it adds, so it ends when no composition is new.
   for (const func of all) {
     for (const generator of generators) {
-      all.add(
-        funcOf(
-          func.domain,
-          func.values.map((value) => imageOf(generator, value)),
-        ),
-      );
+      const composed = func.values.map((value) => imageOf(generator, value));
+      all.add(funcOf(func.domain, composed));
     }
   }
   return [...all]
@@ -162,6 +164,7 @@ export function representative(
 ): readonly Value[] {
   let best = IDENTITY;
   for (const permutation of permutations) {
+    // The first variable whose two images differ decides which permutation gives the lesser state.
     for (const value of row) {
       const difference = compareImages(permutation, value, best, value);
       if (difference > 0) break;

@@ -59,14 +59,18 @@ interface Visit {
  * how often it was evaluated, and how often it was TRUE (`held`) and FALSE (`failed`).
  */
 function visit(part: unknown, given: Visit): void {
-  if (Array.isArray(part)) for (const item of part) visit(item, given);
-  if (typeof part !== 'object' || part === null || Array.isArray(part)) return;
+  if (Array.isArray(part)) {
+    for (const item of part) visit(item, given);
+    return;
+  }
+  if (typeof part !== 'object' || part === null) return;
   if (isExpr(part)) {
     const tally = given.reach.find(part);
     if (tally?.evaluated === 0) {
       given.note(part, 'never');
       return;
     }
+    // Only the guards of actions are reported as constant. A literal TRUE or FALSE is constant on purpose.
     if (tally?.guards && part.type !== 'boolean') noteIfConstant(part, tally, given);
     if (part.type === 'and' || part.type === 'or') {
       visitItems(part.items, given);
