@@ -37,6 +37,7 @@ function actionStep(
 ): CompiledAction {
   switch (expr.type) {
     case 'and':
+      // Compiles from the last conjunct to the first, because each one is part of the continuation of the one before.
       return expr.items.reduceRight<CompiledAction>((after, item, index) => {
         if (item.type !== 'forall') return compileAction(compiler, item, env, after);
         return universalStep(compiler, item, { env, before: expr.items.slice(0, index) }, after);
@@ -154,6 +155,7 @@ function appliedStep(
 ): CompiledAction {
   const binding = resolve(compiler, expr, env);
   if (binding?.kind === 'operator' && !binding.recursive && !binding.isFunction) {
+    // Compiling the call as a guard reports the wrong number of arguments.
     if (binding.params.length !== expr.args.length) return guard(compiler, expr, env, then);
     const call = sharedStep(compiler, binding, { args: expr.args, env }, then);
     if (call !== null) return call;
@@ -292,7 +294,9 @@ export function splitAction(
       return withThunksCleared(compiler, entered.thunks, body);
     }
   }
-  const action = split.actions.push({ name, at: expr.at }) - 1;
+  // The expression cannot be split further, so it is one action.
+  const action = split.actions.length;
+  split.actions.push({ name, at: expr.at });
   const step = compileAction(compiler, expr, env, then);
   return `(${compiler.program.constant(split.begin)}(${action}) && ${step})`;
 }
@@ -300,6 +304,7 @@ export function splitAction(
 interface Splitting {
   readonly env: Env;
   readonly then: CompiledAction;
+  /** The name of the innermost definition around the expression. */
   readonly name: string;
   readonly split: Split;
 }

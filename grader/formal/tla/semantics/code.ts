@@ -154,7 +154,11 @@ export function constant(
     outerRegister: NO_REGISTER,
     lazy,
     reads: 0n,
-    sort:
-      typeof result === 'number' ? 'integer' : typeof result === 'boolean' ? 'truth' : undefined,
+    sort: sortOf(result),
   };
+}
+
+function sortOf(result: Result): Sort | undefined {
+  if (typeof result === 'number') return 'integer';
+  return typeof result === 'boolean' ? 'truth' : undefined;
 }

@@ -12,7 +12,15 @@
  * `program.name()` returns a new name for a JavaScript variable. A `lazy` value may be a set that is not listed yet.
  */
 import type { Expr, ExprOf } from '../syntax/ast.ts';
-import { CONSTANT, type Code, type Compiler, combine, type Env, hideOwnRegisters } from './code.ts';
+import {
+  CONSTANT,
+  type Code,
+  type Compiler,
+  combine,
+  type Env,
+  hideOwnRegisters,
+  NO_REGISTER,
+} from './code.ts';
 import { compileLoops, writeLoops } from './loops.ts';
 
 /** `\E x \in S : P` and `\A x \in S : P` */
@@ -24,6 +32,7 @@ export function quantifier(
   const loops = compileLoops(compiler, bounds, env);
   const test = compiler.test(body, loops.inner);
   const exists = type === 'exists';
+  // `\E` is TRUE at the first element that satisfies the body, and `\A` is FALSE at the first one that does not.
   const stops = exists ? test.text : `!${test.text}`;
   const loopText = writeLoops(compiler, loops.loops, () => `if (${stops}) return ${exists};`);
   const text = compiler.program.define(`${loopText} return ${!exists};`);
@@ -72,13 +81,14 @@ export function filter(
   const [source] = loops.sets;
   // A lazy result runs `P` later, when variables and registers may have changed. So it must depend on neither.
   const isConstant = parts.every(
-    ({ level, outerRegister }) => level === CONSTANT && !Number.isFinite(outerRegister),
+    ({ level, outerRegister }) => level === CONSTANT && outerRegister === NO_REGISTER,
   );
   const mayBeInfinite = source?.lazy && isConstant;
   const infiniteCase = mayBeInfinite
     ? `if (isInfinite(${loop?.set})) ` +
       `return filtered(${loop?.set}, (${value}) => { ${loop?.bind(value)} return ${test.text}; }); `
     : '';
+  // A finite set is evaluated into a variable first, because it is itself the result if all its elements pass.
   const loopOverSet = loop === undefined ? [] : [{ ...loop, set, isSet: true }];
   const loopText = writeLoops(
     compiler,

@@ -96,6 +96,7 @@ class ExpressionCompiler implements Compiler {
     const fail = () => {
       throw new SpecError([complaint]);
     };
+    // Only the facts of the constant are used. Its value does not matter, because the text throws.
     return { ...constant(this, false), text: `${this.program.constant(fail)}()` };
   }
 
@@ -132,14 +133,9 @@ class ExpressionCompiler implements Compiler {
    */
   enabled(action: Expr, env: Env): Code {
     const { now, next, versions } = this.machine;
-    const step = this.program.run(
-      compileAction(
-        this,
-        action,
-        { ...env, primed: false, settled: false, shifts: primesOf(env) },
-        'true',
-      ),
-    );
+    const inner: Env = { ...env, primed: false, settled: false, shifts: primesOf(env) };
+    const stopAtFirstSuccessor: CompiledAction = 'true';
+    const step = this.program.run(compileAction(this, action, inner, stopAtFirstSuccessor));
     const run = () => {
       const [before, after] = [now.slice(), next.slice()];
       // `(ENABLED A)'` asks whether `A` is enabled in the next state.

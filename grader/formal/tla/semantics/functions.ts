@@ -105,6 +105,7 @@ export function record(
   );
   if (domain.size !== fields.length)
     return compiler.refuse({ at, message: 'a record cannot have two fields with the same name' });
+  // `funcInOrder` takes the values in the order of the sorted field names.
   const codes = inOrder(domain).map((key) => {
     const field = fields.find(({ name }) => internText(name) === key);
     return field === undefined
@@ -135,6 +136,7 @@ export function records(
 export function fieldOf(compiler: Compiler, { of, name, at }: ExprOf<'field'>, env: Env): Code {
   const { program } = compiler;
   const target = compiler.code(of, env);
+  // Each `r.name` has its own cache for the index of the field. It starts empty.
   const field: FieldAccess = { key: internText(name), seen: null, place: -1 };
   const text = `field(${target.text}, ${program.constant(field)}, ${program.constant(at)})`;
   return combine(compiler, [target], text);
@@ -172,6 +174,7 @@ function updateOf(compiler: Compiler, { path, value, at }: Update, env: Env): Co
     // Otherwise, find the index of the key, and replace the value there. A key outside the domain changes nothing.
     const [func, place] = [`r[${machine.register()}]`, `r[${machine.register()}]`];
     const changed = change(`${func}.values[${place}]`, depth + 1);
+    // A string key is a field name, and `placeOfField` throws if the record lacks it.
     const find = path[depth]?.type === 'string' ? 'placeOfField' : 'placeOf';
     return (
       `(${func} = func(${old}, ${program.constant(at)}), ` +

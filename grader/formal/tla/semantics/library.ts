@@ -29,7 +29,9 @@ function applied(of: Result, key: Value, at: Place): Value {
 /** A field name in an expression `r.name`, with the position of the field in the last record accessed. */
 export interface FieldAccess {
   readonly key: Text;
+  /** The domain of that record; `null` before the first access. */
   seen: FiniteSet | null;
+  /** The index of `key` in that domain; -1 if it is not there. */
   place: number;
 }
 
@@ -73,6 +75,7 @@ function divisor(value: number, at: Place): number {
   throw new ValueError(at, `the divisor is ${value}; it must be greater than 0`);
 }
 
+/** `one % other`. It is never negative, unlike JavaScript's `%`: `-1 % 3` is 2. */
 function remainder(one: number, other: number, at: Place): number {
   return one - other * Math.floor(one / divisor(other, at));
 }

@@ -58,15 +58,18 @@ function plainTest({ compiler, element }: MembershipTest, set: Code, at: Expr['a
 function rewriteTest(query: MembershipTest, set: Expr, env: Env): Code | null {
   const { reach, program } = query.compiler;
   const test = inExpression(query, set, env);
-  return test && reach ? { ...test, text: reach.counted(program, set, test.text) } : test;
+  if (test === null || reach === null) return test;
+  return { ...test, text: reach.counted(program, set, test.text) };
 }
 
 function inExpression(query: MembershipTest, set: Expr, env: Env): Code | null {
   switch (set.type) {
     case 'filter':
       return inFilter(query, set, env);
-    case 'if':
-      return inCases(query, { ...set, arms: [{ ...set, value: set.yes }], other: set.no }, env);
+    case 'if': {
+      const arms = [{ test: set.test, value: set.yes }];
+      return inCases(query, { arms, other: set.no, at: set.at }, env);
+    }
     case 'case':
       return inCases(query, set, env);
     case 'let':
@@ -91,9 +94,9 @@ function inFilter(query: MembershipTest, set: ExprOf<'choose' | 'filter'>, env: 
   const { loops, sets, inner, first } = compileLoops(compiler, [set.bound], env);
   const [[loop], [source]] = [loops, sets];
   if (loop === undefined || source === undefined) return null;
-  const inSource =
-    rewriteTest(query, set.bound.set, env) ??
-    (source.lazy ? plainTest(query, source, loop.at) : null);
+  // The rewriting is only needed if `S` is lazy, or hides another such filter.
+  let inSource = rewriteTest(query, set.bound.set, env);
+  if (inSource === null && source.lazy) inSource = plainTest(query, source, loop.at);
   if (inSource === null) return null;
   const test = compiler.test(set.body, inner);
   const text = compiler.program.define(
@@ -113,9 +116,11 @@ function inCases(
   const answers = inEach(query, sets, env);
   if (answers === null) return null;
   const tests = arms.map(({ test }) => compiler.test(test, env));
+  // The answer for OTHER comes after those of the arms.
+  const otherwise = answers[arms.length]?.text ?? `noArm(${compiler.program.constant(at)})`;
   const text = tests.reduceRight(
     (rest, test, n) => `${test.text} ? ${answers[n]?.text} : ${rest}`,
-    answers[arms.length]?.text ?? `noArm(${compiler.program.constant(at)})`,
+    otherwise,
   );
   return combine(compiler, [...tests, ...answers], `(${text})`, TRUTH);
 }

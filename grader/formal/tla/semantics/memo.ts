@@ -34,8 +34,11 @@ export function memoize(compiler: Compiler, code: Code, params: readonly number[
   const answers = new KnownAnswers();
   let [lookups, hits] = [0, 0];
   const evaluate = (): Result => {
-    if (lookups >= TRIAL_LOOKUPS && hits * 2 < lookups) return run();
+    const isCacheUseless = lookups >= TRIAL_LOOKUPS && hits * 2 < lookups;
+    if (isCacheUseless) return run();
     lookups += 1;
+
+    // Computes the key.
     fingerprint.reset();
     for (let place = 0; place < readNow.length; place += 1) {
       fingerprint.add(idOf(now[readNow[place] as number] as Value));
@@ -46,12 +49,14 @@ export function memoize(compiler: Compiler, code: Code, params: readonly number[
     for (const register of params) fingerprint.add(idOf(registers[register] as Value));
     fingerprint.finish();
     const { high, low } = fingerprint;
+
     const slot = answers.find(high, low);
     if (answers.isUsed(slot)) {
       hits += 1;
       return valueWith(answers.ids[slot] as number);
     }
     const value = run();
+    // The cache stores ids, and a lazy set has none.
     if (value instanceof LazySet) return value;
     if (answers.size < ANSWERS_MAX) answers.add({ high, low, id: idOf(value) });
     return value;

@@ -115,6 +115,7 @@ export class Elaboration {
     for (const { name, at } of module.extends) {
       for (const [each, binding] of this.namesOf(name, at)) {
         const old = names.get(each) ?? binding;
+        // Standard modules share operators, such as the `+` of Naturals and Integers, but each has its own binding.
         const isSame = old === binding || (old.kind === 'builtin' && binding.kind === 'builtin');
         if (this.#shared.isStrict && !isSame)
           this.#refuse({ at, message: `${name} gives ${each} a second meaning; rename one` });
@@ -179,16 +180,17 @@ export class Elaboration {
     }
     if (this.#shared.isStrict) checkNew(unit.name, unit.at, scope, this.#refuse);
     const { params } = unit;
-    let known: Scope | null = null;
+    // The scope for a use without arguments is always the same, and so is made only once.
+    let withoutArgs: Scope | null = null;
     const open = (args: readonly Binding[]): Scope => {
-      if (known !== null && args.length === 0) return known;
+      if (withoutArgs !== null && args.length === 0) return withoutArgs;
       let inner = scope;
       params.forEach((param, index) => {
         inner = inner.with(param.name, args[index] ?? { kind: 'missing', why: param.name });
       });
       const opened = new Scope(this.#shared.base);
       for (const [name, binding] of this.#instantiate(unit, inner)) opened.bind(name, binding);
-      if (args.length === 0) known = opened;
+      if (args.length === 0) withoutArgs = opened;
       return opened;
     };
     bind(unit.name, { kind: 'instance', params, open }, unit.local);
@@ -201,6 +203,7 @@ export class Elaboration {
    * for the expression after WITH, or else for the same name in `scope`.
    */
   #instantiate(unit: Instance, scope: Scope): ModuleNames {
+    // The constants and variables that the module declares. `substituted` collects them during the elaboration.
     const parameters = new Set<string>();
     const substituted = (name: string): Binding => {
       parameters.add(name);
@@ -210,7 +213,10 @@ export class Elaboration {
         return scope.find(name) ?? { kind: 'missing', why };
       }
       const { value } = given;
-      if (value.type === 'apply' && value.args.length === 0 && value.prefix.length === 0) {
+      // In `WITH x <- y`, `x` gets the very binding of `y`, so a variable stays a variable.
+      const isPlainName =
+        value.type === 'apply' && value.args.length === 0 && value.prefix.length === 0;
+      if (isPlainName) {
         const binding = scope.find(value.name);
         if (binding !== undefined) return binding;
       }
@@ -222,6 +228,7 @@ export class Elaboration {
     };
     const instance = new Elaboration(this.#shared, declared, new Map(this.#inner));
     const names = instance.namesOf(unit.module, unit.at);
+    // A module that was not found has no names. `namesOf` has reported that, and one error is enough.
     for (const { name, value } of unit.substitutions) {
       if (parameters.has(name) || names.size === 0) continue;
       this.#refuse({ at: value.at, message: `${unit.module} has no constant or variable ${name}` });
@@ -242,10 +249,10 @@ function exportsOf(
   names: ModuleNames,
   parameters: ReadonlySet<string>,
 ): ModuleNames {
+  const seesParameter = (binding: Binding): boolean =>
+    binding.kind === 'operator' && [...parameters].some((name) => binding.scope.find(name));
   const needsCopy = (binding: Binding): boolean =>
-    unit.name !== null ||
-    unit.local ||
-    (binding.kind === 'operator' && [...parameters].some((name) => binding.scope.find(name)));
+    unit.name !== null || unit.local || seesParameter(binding);
   const defined = [...names].filter(([name]) => !parameters.has(name));
   return new Map(
     defined.map(([name, binding]) => [name, needsCopy(binding) ? { ...binding } : binding]),

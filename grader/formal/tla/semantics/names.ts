@@ -179,6 +179,7 @@ function oncePerState(compiler: Compiler, code: Code, env: Env): Code {
   const { program } = compiler;
   const { text } = memoize(compiler, code);
   const version = `versions[${level === ACTION ? 1 : 0}]`;
+  // No counter is ever -1, so the first use replaces this placeholder.
   const cache = program.constant({ version: -1, value: false });
   const make = program.define(
     `const value = ${text}; ${cache}.value = value; ${cache}.version = ${version}; return value;`,
@@ -195,15 +196,16 @@ export function withThunksCleared(
   thunks: readonly Thunk[],
   text: string,
 ): string {
-  const own = thunks.flatMap((each) => each.registers);
-  if (own.length === 0) return text;
-  const statements = own.map((register) => `r[${register}] = undefined;`);
+  const registers = thunks.flatMap((each) => each.registers);
+  if (registers.length === 0) return text;
+  const statements = registers.map((register) => `r[${register}] = undefined;`);
   return program.define(`${statements.join(' ')} return ${text};`);
 }
 
 function builtin(compiler: Compiler, binding: Builtin, { expr, env }: Use): Code {
   const { args, at } = expr;
   if (args.length !== binding.arity) return compiler.refuse(wrongCount(expr, binding.arity));
+  // `binding.operator` is the index of an argument that is itself an operator. That one is compiled separately.
   const values = args.filter((_, index) => index !== binding.operator);
   const parts = values.map((arg) => compiler.code(arg, env));
   const operator = binding.operator === undefined ? undefined : args[binding.operator];
@@ -215,8 +217,8 @@ function builtin(compiler: Compiler, binding: Builtin, { expr, env }: Use): Code
   const all = applied === null ? parts : [...parts, applied.code];
   const { lazy = false, sort } = binding;
   const code = combine(compiler, all, text, { lazy, sort });
-  // An operator with an effect, such as Print, claims to depend on everything, so that nothing caches it.
   if (binding.everyTime !== true) return code;
+  // An operator with an effect, such as Print, claims to depend on everything, so that nothing caches it.
   return {
     ...code,
     text,
@@ -250,7 +252,10 @@ function builtinText(
     return `${program.constant(apply)}(${[...parts.map((part) => part.text), place].join(', ')})`;
   }
   const runs = parts.map((part) => compiler.run(part));
-  return `${program.constant(make?.(runs, at, operator ?? (() => false), compiler.machine))}()`;
+  // A builtin without an operator among its arguments never calls this placeholder.
+  const applyOperator = operator ?? (() => false);
+  const evaluate = make?.(runs, at, applyOperator, compiler.machine);
+  return `${program.constant(evaluate)}()`;
 }
 
 /** Returns JavaScript for an argument that must be an integer. */

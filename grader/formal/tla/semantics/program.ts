@@ -10,6 +10,12 @@ import type { EvaluateNow } from './builtin.ts';
 import { library } from './library.ts';
 import type { Memory } from './memory.ts';
 
+/** The length of the longest text that is copied, and not wrapped in a function. */
+const SHORT_TEXT_MAX = 40;
+
+/** The name of a constant or a function in the text, such as `k7` or `f12`. */
+const CONSTANT_OR_FUNCTION = /\b[kf]\d+\b/g;
+
 /** The generated code of one model. It works on the arrays of one `Memory`, called the machine. */
 export class Program {
   readonly #machine: Memory;
@@ -33,7 +39,8 @@ export class Program {
 
   /** Returns JavaScript that evaluates a text once, and keeps the value in a new slot of the constants `K`. */
   once(text: string): string {
-    return `(K[${this.#constants.push(undefined) - 1}] ??= ${this.short(text)})`;
+    const slot = this.#constants.push(undefined) - 1;
+    return `(K[${slot}] ??= ${this.short(text)})`;
   }
 
   /** Returns a new name for a local variable. */
@@ -49,6 +56,7 @@ export class Program {
 
   /** Defines a function with this body, and returns its name. */
   function(body: string, params: readonly string[] = []): string {
+    // Reserves a slot in `F`. The generated code stores the function there, so that later texts can call it.
     const number = this.#functions.push(undefined) - 1;
     const name = `f${number}`;
     this.#unlinked.set(
@@ -60,7 +68,7 @@ export class Program {
 
   /** Returns `text` if it is short enough to copy, and otherwise a call to a function that evaluates it. */
   short(text: string): string {
-    return text.length > 40 ? this.define(`return ${text};`) : text;
+    return text.length > SHORT_TEXT_MAX ? this.define(`return ${text};`) : text;
   }
 
   /** Returns a closure that evaluates a text. The first call creates the functions. */
@@ -89,9 +97,10 @@ export class Program {
     const pending = this.#unlinked;
     const body = `${[...pending.values()].join('\n')}\nreturn () => ${text};`;
     const declarations = [`const {${Object.keys(library).join(', ')}} = library;`];
-    for (const name of new Set(body.match(/\b[kf]\d+\b/g))) {
+    for (const name of new Set(body.match(CONSTANT_OR_FUNCTION))) {
       if (pending.has(name)) continue;
-      declarations.push(`const ${name} = ${name.startsWith('k') ? 'K' : 'F'}[${name.slice(1)}];`);
+      const array = name.startsWith('k') ? 'K' : 'F';
+      declarations.push(`const ${name} = ${array}[${name.slice(1)}];`);
     }
     const { now, next, registers, versions } = this.#machine;
     const make = new Function(

@@ -58,6 +58,7 @@ export function callRoutine(
   if (operator.isFunction) return wholeFunction(compiler, operator, env);
   const routine = compileRoutine(compiler, operator, env);
   const values = args.map((arg) => compiler.value(arg, env));
+  // If the whole call is primed, all arguments read the next state, and none counts as primed itself.
   const primedArg = env.primed
     ? undefined
     : args.find((_, index) => values[index]?.level === ACTION);
@@ -125,6 +126,8 @@ function compileRoutine(compiler: Compiler, operator: Operator, env: Env): Routi
   const context = contextKey(env);
   const routine = known.get(context);
   if (routine !== undefined) return routine;
+
+  // Gives each parameter a register.
   const { machine } = compiler;
   const first = machine.free;
   const { names, body } = paramsAndBody(compiler, operator);
@@ -135,40 +138,58 @@ function compileRoutine(compiler: Compiler, operator: Operator, env: Env): Routi
     scope = scope.with(name, { kind: 'register', register, ...primes });
     return register;
   });
-  // The routine owns the registers from `first` to before `end`. `depth` counts its calls that are running.
-  const frame = { params, first, end: machine.free, depth: 0 };
+
   // With mutual recursion, the other definitions are compiled now, and keep this guess. If it wrongly said that the
   // next state is not read, they would cache values that can still change.
-  const level =
-    !env.settled && isMutual(operator) && readsNext(operator, env.primed) ? ACTION : CONSTANT;
+  const mayStillChange = !env.settled && isMutual(operator) && readsNext(operator, env.primed);
+  const level = mayStillChange ? ACTION : CONSTANT;
+  // The routine is stored before its body is compiled, so that the recursive calls in the body find it. The arrow
+  // function is needed because `call` exists only after that.
   const created: Routine = { first, level, code: null, call: (args) => call(args) };
-  // The routine is stored before its body is compiled, so that the recursive calls in the body find it.
   known.set(context, created);
   const code = compiler.code(body, { ...env, scope });
-  frame.end = machine.free;
   created.code = hideOwnRegisters(code, first);
-  const run = compiler.run(code);
-  const { registers } = machine;
-  const call = (args: readonly Value[]): Result => {
-    const saved = frame.depth === 0 ? [] : registers.slice(frame.first, frame.end);
-    frame.depth += 1;
+  const call = makeCall(compiler, operator, code, { params, first, end: machine.free });
+  return created;
+}
+
+/** The registers of a routine. It owns those from `first` to before `end`, and `params` hold its parameters. */
+interface Frame {
+  readonly params: readonly number[];
+  readonly first: number;
+  readonly end: number;
+}
+
+/** Returns the `call` of a routine. It assigns the parameters, runs the body, and restores the caller's registers. */
+function makeCall(
+  compiler: Compiler,
+  operator: Operator,
+  body: Code,
+  frame: Frame,
+): Routine['call'] {
+  const run = compiler.run(body);
+  const { registers } = compiler.machine;
+  // The number of calls of this routine that are running. The outermost one has no caller's values to save.
+  let depth = 0;
+  return (args) => {
+    const saved = depth === 0 ? [] : registers.slice(frame.first, frame.end);
+    depth += 1;
     try {
-      if (frame.depth > DEPTH_MAX) throw tooDeepError(operator);
+      if (depth > DEPTH_MAX) throw tooDeepError(operator);
       frame.params.forEach((register, index) => {
         registers[register] = args[index];
       });
       return run();
     } catch (error) {
       // Only the outermost call has room on the stack to make an error.
-      throw frame.depth === 1 && isStackOverflow(error) ? tooDeepError(operator) : error;
+      throw depth === 1 && isStackOverflow(error) ? tooDeepError(operator) : error;
     } finally {
-      frame.depth -= 1;
+      depth -= 1;
       saved.forEach((value, index) => {
         registers[frame.first + index] = value;
       });
     }
   };
-  return created;
 }
 
 /**

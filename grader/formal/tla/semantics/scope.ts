@@ -97,7 +97,8 @@ export class Scope {
   find(name: string): Binding | undefined {
     const binding = this.#names.get(name);
     if (binding === undefined) return this.#around?.find(name);
-    return this.#replaced.get(originOf(binding))?.(binding) ?? binding;
+    const chooseReplacement = this.#replaced.get(originOf(binding));
+    return chooseReplacement === undefined ? binding : chooseReplacement(binding);
   }
 
   bind(name: string, binding: Binding): void {

@@ -51,9 +51,8 @@ export function sharedCall(compiler: Compiler, operator: Operator, use: SharedCa
   const inner = bodyScope(operator);
   const canEvaluateFirst = operator.params.every(({ name }, index) => {
     const arg = args[index];
-    return (
-      arg !== undefined && (isAlreadyValue(compiler, arg, env) || needs(operator.body, name, inner))
-    );
+    if (arg === undefined) return false;
+    return isAlreadyValue(compiler, arg, env) || needs(operator.body, name, inner);
   });
   if (!canEvaluateFirst) return null;
   const values = args.map((arg) => compiler.code(arg, env));
@@ -76,6 +75,7 @@ function isAlreadyValue(compiler: Compiler, arg: Expr, env: Env): boolean {
   if (arg.type === 'number' || arg.type === 'boolean' || arg.type === 'string') return true;
   if (arg.type !== 'apply' || arg.args.length > 0) return false;
   const kind = resolve(compiler, arg, env)?.kind;
+  // A primed variable does not count, because it may have no value yet.
   return kind === 'value' || kind === 'register' || (kind === 'variable' && !env.primed);
 }
 
@@ -156,8 +156,9 @@ export function sharedStep(
   const { program } = compiler;
   const name = actionNames.get(operator) ?? compileSharedAction(compiler, operator, env);
   actionNames.set(operator, name);
-  const given = [...codes.map(({ text }) => text), then];
-  return `${name}(${given.map((text) => program.function(`return ${text};`)).join(', ')})`;
+  const texts = [...codes.map(({ text }) => text), then];
+  const functionNames = texts.map((text) => program.function(`return ${text};`));
+  return `${name}(${functionNames.join(', ')})`;
 }
 
 /**

@@ -125,7 +125,8 @@ function containsMatch(expr: Expr, scope: Scope, test: Test): boolean {
   const searched = withoutMatch.get(test) ?? new WeakSet();
   withoutMatch.set(test, searched);
   const seen = new Set<object>();
-  const isNew = (binding: Binding): boolean => {
+  // Marks a definition as seen, and returns whether it still has to be searched.
+  const markIfNew = (binding: Binding): boolean => {
     if (searched.has(binding) || seen.has(binding)) return false;
     seen.add(binding);
     return true;
@@ -136,14 +137,14 @@ function containsMatch(expr: Expr, scope: Scope, test: Test): boolean {
     const inner = part as Expr;
     if ('type' in part && test(inner, around)) return true;
     const binding = inner.type === 'apply' ? lookUp(inner, around) : null;
-    if (binding?.kind === 'operator' && isNew(binding)) {
+    if (binding?.kind === 'operator' && markIfNew(binding)) {
       if (search(binding.body, bodyScope(binding))) return true;
     }
-    if (binding?.kind === 'thunk' && isNew(binding)) {
+    if (binding?.kind === 'thunk' && markIfNew(binding)) {
       if (search(binding.expr, binding.scope)) return true;
     }
-    const own = inside(around, localNames(inner));
-    return Object.values(part).some((item) => search(item, own));
+    const scopeOfParts = inside(around, localNames(inner));
+    return Object.values(part).some((item) => search(item, scopeOfParts));
   };
   if (search(expr, scope)) return true;
   // There was no match, so later searches with this test can skip all definitions that this one has seen.
@@ -209,13 +210,14 @@ function needsInLet({ units, body }: ExprOf<'let'>, name: string, scope: Scope):
     scope,
     definitions.map((definition) => definition.name),
   );
+  // The expressions that are always evaluated. A definition can use only earlier ones, so the loop goes backwards.
   const needed = [body];
   for (const definition of definitions.toReversed()) {
     const isValue = definition.params.length === 0 && !definition.isFunction;
-    if (isValue && needed.some((one) => needs(one, definition.name, inner)))
+    if (isValue && needed.some((expr) => needs(expr, definition.name, inner)))
       needed.push(definition.body);
   }
-  return needed.some((one) => needs(one, name, inner));
+  return needed.some((expr) => needs(expr, name, inner));
 }
 
 /** True if `expr` is the name itself, or a call that always evaluates an argument that needs the name. */
