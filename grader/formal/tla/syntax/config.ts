@@ -37,6 +37,7 @@ export interface Config {
   readonly checkDeadlock: boolean;
 }
 
+/** The sections that take a list of names, and those that take a single name. */
 type Lists = 'invariants' | 'properties' | 'constraints' | 'actionConstraints';
 type Singles = 'specification' | 'init' | 'next' | 'symmetry' | 'view' | 'alias';
 
@@ -82,12 +83,15 @@ export function parseConfig(text: string, file: string): Config {
   }).config();
 }
 
+/** A string in quotes, which is captured, or any white space other than a space, a tab, CR and LF. */
+const STRING_OR_UNUSUAL_SPACE = /("(?:\\.|[^"\\\n])*")|[^\S \t\r\n]/g;
+
 /**
  * Replaces the unusual spaces outside strings, such as a form feed or a no-break space. TLC takes one for the end of the
  * configuration, and would silently skip the properties after it.
  */
 export function withPlainSpaces(text: string): string {
-  return text.replace(/("(?:\\.|[^"\\\n])*")|[^\S \t\r\n]/g, (_, string?: string) => string ?? ' ');
+  return text.replace(STRING_OR_UNUSUAL_SPACE, (_, string?: string) => string ?? ' ');
 }
 
 /**
@@ -95,21 +99,27 @@ export function withPlainSpaces(text: string): string {
  * `(*` inside a string starts none.
  */
 function tokensOf(text: string, file: string): Token[] {
+  // The alternatives, in order: `(*`, `\* a comment`, `"a string"`, `<-`, an integer, a word, any other character.
   const outsideComment = /\(\*|\\\*.*|"(?:\\.|[^"\\])*"|<-|-?\d+(?!\w)|\w+|\S/gs;
+  // `(*` or `*)`
   const insideComment = /\(\*|\*\)/g;
   const tokens: Token[] = [];
   let commentDepth = 0;
   text.split('\n').forEach((line, index) => {
-    for (let column = 0; ; ) {
+    let column = 0;
+    for (;;) {
       const pattern = commentDepth > 0 ? insideComment : outsideComment;
       pattern.lastIndex = column;
       const match = pattern.exec(line);
       if (match === null) return;
       column = pattern.lastIndex;
-      if (match[0] === '(*') commentDepth += 1;
-      else if (commentDepth > 0) commentDepth -= 1;
-      else if (!match[0].startsWith('\\*'))
-        tokens.push({ text: match[0], at: { file, line: index + 1, column: match.index + 1 } });
+      const [token] = match;
+      const closesComment = commentDepth > 0 && token === '*)';
+      const isLineComment = token.startsWith('\\*');
+      if (token === '(*') commentDepth += 1;
+      else if (closesComment) commentDepth -= 1;
+      else if (!isLineComment)
+        tokens.push({ text: token, at: { file, line: index + 1, column: match.index + 1 } });
     }
   });
   return tokens;
@@ -126,7 +136,7 @@ class ConfigReader {
   }
 
   config(): Config {
-    const one: Record<Singles, ConfigName | null> = {
+    const nameIn: Record<Singles, ConfigName | null> = {
       specification: null,
       init: null,
       next: null,
@@ -134,7 +144,7 @@ class ConfigReader {
       view: null,
       alias: null,
     };
-    const many: Record<Lists, ConfigName[]> = {
+    const namesIn: Record<Lists, ConfigName[]> = {
       invariants: [],
       properties: [],
       constraints: [],
@@ -144,20 +154,26 @@ class ConfigReader {
     let checkDeadlock = true;
     while (this.#peek() !== null) {
       const { text, at } = this.#take();
-      const [single, list] = isKeyword(text) ? [singles[text], lists[text]] : [];
-      if (single !== undefined && one[single] !== null)
-        throw specError(at, `${text} appears twice`);
-      if (single !== undefined) one[single] = this.#name();
-      else if (list !== undefined) while (this.#isName()) many[list].push(this.#name());
-      else if (/^CONSTANTS?$/.test(text)) while (this.#isName()) constants.push(this.#assignment());
-      else if (text === 'CHECK_DEADLOCK') checkDeadlock = this.#boolean();
-      else if (unsupported.includes(text)) throw specError(at, `${text} is not supported`);
-      else throw specError(at, `${text} is not a keyword of a configuration file`);
+      if (!isKeyword(text)) throw specError(at, `${text} is not a keyword of a configuration file`);
+      const [single, list] = [singles[text], lists[text]];
+      if (single !== undefined) {
+        if (nameIn[single] !== null) throw specError(at, `${text} appears twice`);
+        nameIn[single] = this.#name();
+      } else if (list !== undefined) {
+        while (this.#isName()) namesIn[list].push(this.#name());
+      } else if (text === 'CONSTANT' || text === 'CONSTANTS') {
+        while (this.#isName()) constants.push(this.#assignment());
+      } else if (text === 'CHECK_DEADLOCK') {
+        checkDeadlock = this.#boolean();
+      } else {
+        throw specError(at, `${text} is not supported`);
+      }
     }
-    if (one.specification !== null && (one.init ?? one.next) !== null) {
-      throw specError(one.specification.at, 'use either SPECIFICATION, or INIT and NEXT');
+    const hasInitOrNext = nameIn.init !== null || nameIn.next !== null;
+    if (nameIn.specification !== null && hasInitOrNext) {
+      throw specError(nameIn.specification.at, 'use either SPECIFICATION, or INIT and NEXT');
     }
-    return { ...one, ...many, constants, checkDeadlock };
+    return { ...nameIn, ...namesIn, constants, checkDeadlock };
   }
 
   #boolean(): boolean {
@@ -220,7 +236,7 @@ class ConfigReader {
       items.push(this.#setting());
       if (this.#peek()?.text === ',') this.#take();
     }
-    this.#take();
+    this.#take(); // The closing brace.
     return { type: 'set', items };
   }
 }

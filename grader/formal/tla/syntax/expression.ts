@@ -24,7 +24,7 @@ export function boundsOf(trees: readonly Tree[], letUnits: LetUnits): Bound[] {
 
 /** Returns the name of an operator, whether it is a word or a symbol. */
 export function operatorName(tree: Tree, arity: number): string {
-  if (!/_op_symbol$/.test(tree.type)) return tree.text;
+  if (!tree.type.endsWith('_op_symbol')) return tree.text;
   const sign = tree.part(0).type;
   if (sign === 'minus' && arity === 1) return '-.';
   return signs[sign] ?? tree.text;
@@ -47,6 +47,7 @@ class ExpressionReader {
   }
 
   bound(tree: Tree): Bound {
+    // `intro` is the part before `\in`: names such as `x, y`, or one pattern such as `<<x, y>>`.
     const intro = tree.fields('intro');
     const pattern = intro[0]?.type === 'tuple_of_identifiers';
     const names = pattern ? (intro[0]?.all('identifier') ?? []) : intro;
@@ -176,6 +177,7 @@ class ExpressionReader {
     prev_func_val: (_, at) => ({ type: 'old', at }),
     tuple_literal: (tree, at) => ({
       type: 'tuple',
+      // The first part is `<<`, and the last is `>>`.
       items: this.#exprs(tree.parts.slice(1, -1)),
       at,
     }),
@@ -282,7 +284,8 @@ class ExpressionReader {
     const logical =
       second === undefined ? this.#unary(sign, first, at) : this.#binary(sign, [first, second], at);
     if (logical !== null) return logical;
-    const name = sign === 'minus' && second === undefined ? '-.' : (signs[sign] ?? text);
+    const isUnaryMinus = sign === 'minus' && second === undefined;
+    const name = isUnaryMinus ? '-.' : (signs[sign] ?? text);
     return { type: 'apply', prefix: [], name, args: this.#exprs(operands), at };
   }
 
@@ -303,6 +306,7 @@ class ExpressionReader {
 
   /** Reads a logical operator with two operands, or `\X`. Returns `null` for any other sign. */
   #binary(sign: string, [first, second]: readonly [Tree, Tree], at: Place): Expr | null {
+    // These are functions, so that an operand is read only by a case that needs it.
     const [left, right] = [() => this.expr(first), () => this.expr(second)];
     switch (sign) {
       case 'land':
@@ -341,12 +345,14 @@ function reference(name: string, at: Place): Expr {
   return { type: 'apply', prefix: [], name, args: [], at };
 }
 
+/** Reads a number such as `\b101` or `\hFF`. Its first two characters name the base. */
 function digits(tree: Tree, base: number): number {
   return Number.parseInt(tree.text.slice(2), base);
 }
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', f: '\f' };
 
+/** Returns the text of a string literal: without its quotes, and with `\n`, `\"` and the like replaced. */
 function unescaped(text: string): string {
   return text.slice(1, -1).replace(/\\(.)/g, (_, char: string) => escapes[char] ?? char);
 }

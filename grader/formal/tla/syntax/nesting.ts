@@ -12,7 +12,10 @@ export const TREE_DEPTH_MAX = 500;
  */
 const OPEN_MAX = 200;
 
-/** Matches a bullet (`/\` or `\/`, in any spelling), or the label of a proof step, such as `<2>` with its level. */
+/**
+ * Matches a bullet (`/\` or `\/`, in any spelling), or the label of a proof step, such as `<2>` or `<+>`. It captures
+ * the level of a label. The tuple `<<2>>` is no label.
+ */
 const BULLET_OR_STEP = /\/\\|\\\/|[∧∨]|\\land|\\lor|(?<!<)<(\d+|\+)>/g;
 
 export function nestedTooDeeply(at: Place): SpecError {
@@ -33,11 +36,17 @@ export function checkLists(source: Source): void {
   const levels = new Set<string>();
   let lineStart = 0;
   source.copy.split('\n').forEach((line, row) => {
-    for (const { 1: level, index } of line.matchAll(BULLET_OR_STEP)) {
-      if (level === undefined) {
+    for (const match of line.matchAll(BULLET_OR_STEP)) {
+      const { index } = match;
+      const level = match[1];
+      const isBullet = level === undefined;
+      if (isBullet) {
         while ((openColumns.at(-1) ?? -1) >= index) openColumns.pop();
         openColumns.push(index);
-      } else levels.add(level === '+' ? `${row}:${index}` : level);
+      } else {
+        // Each `<+>` is stored under its position, so that it differs from all others.
+        levels.add(level === '+' ? `${row}:${index}` : level);
+      }
       if (openColumns.length + levels.size > OPEN_MAX) {
         throw nestedTooDeeply(source.placeOf(lineStart + index, { row, column: index }));
       }

@@ -70,6 +70,7 @@ const INVISIBLE = /(?![ \t-\r])[\p{Cc}\p{Cf}\p{Z}]/u;
 
 /** Names the first invisible character that the grammar has refused. Returns `null` if there is none. */
 function invisibleError(root: Node, source: Source): Error | null {
+  // A module ends with a line `====`. Characters after it do not matter.
   const footer = source.copy.lastIndexOf('====');
   for (const node of root.descendantsOfType('ERROR')) {
     const [first = ''] = source.slice(node.startIndex, node.endIndex);
@@ -87,7 +88,8 @@ function invisibleError(root: Node, source: Source): Error | null {
 function syntaxError(root: Node, source: Source): Error {
   const node = firstError(root);
   const at = source.placeOf(node.startIndex, node.startPosition);
-  const line = source.slice(node.startIndex, node.endIndex).trim().split(/\r?\n/)[0] ?? '';
+  const refusedText = source.slice(node.startIndex, node.endIndex).trim();
+  const [line = ''] = refusedText.split(/\r?\n/);
   const detail = node.isMissing ? `: ${node.type} is missing` : ` at: ${line.slice(0, 60)}`;
   return new SpecError([{ at, message: `syntax error${detail}`, kind: 'syntax' }]);
 }
@@ -109,15 +111,15 @@ function moduleOf(tree: Tree, text: string): Module {
     text,
     at: tree.at,
     extends: imports.map(({ text, at }) => ({ name: text, at })),
-    units: tree.parts.flatMap((part) => unitsOf(part, false)),
+    units: tree.parts.flatMap((part) => unitsOf(part)),
   };
 }
 
 /** Converts one part of a module or of a LET. Returns nothing for separator lines and proofs. */
-function unitsOf(tree: Tree, local: boolean): Unit[] {
+function unitsOf(tree: Tree, { local = false }: { readonly local?: boolean } = {}): Unit[] {
   switch (tree.type) {
     case 'local_definition':
-      return tree.parts.flatMap((part) => unitsOf(part, true));
+      return tree.parts.flatMap((part) => unitsOf(part, { local: true }));
     case 'operator_definition':
       return [operatorOf(tree, local)];
     case 'function_definition':
@@ -125,6 +127,7 @@ function unitsOf(tree: Tree, local: boolean): Unit[] {
     case 'instance':
       return [instanceOf(tree, { name: null, params: [], local, at: tree.at })];
     case 'module_definition': {
+      // `I(x) == INSTANCE M`. The last two parts are the `==` and the instance.
       const [name, ...params] = tree.parts.slice(0, -2);
       if (name === undefined) throw tree.odd('it has no name');
       const head = { name: name.text, params: params.map(paramOf), local, at: tree.at };
@@ -143,10 +146,12 @@ function unitsOf(tree: Tree, local: boolean): Unit[] {
     case 'theorem': {
       const statement = tree.field('statement');
       const body = expressionOf(statement, letUnits);
+      // `ASSUME ... PROVE ...` is no formula, so its name is not defined.
       const named = statement.type === 'assume_prove' ? [] : namedFormula(tree, body);
       return [...named, { type: 'theorem', body, at: tree.at }];
     }
     case 'module':
+      // Only the outermost module keeps the text of the file.
       return [{ type: 'module', module: moduleOf(tree, ''), at: tree.at }];
     default:
       return [];
@@ -160,7 +165,7 @@ function namedFormula({ parts, at }: Tree, body: Expr): Unit[] {
   return [{ type: 'definition', name, params: [], body, local: false, isFunction: false, at }];
 }
 
-const letUnits = (tree: Tree): Unit[] => unitsOf(tree, false);
+const letUnits = (tree: Tree): Unit[] => unitsOf(tree);
 
 function operatorOf(tree: Tree, local: boolean): Definition {
   const params = tree.fields('parameter').map(paramOf);
@@ -200,6 +205,7 @@ function instanceOf(tree: Tree, head: Head): Instance {
     ...head,
     module: tree.part(0).text,
     substitutions: tree.all('substitution').map((substitution) => ({
+      // The arity 2 makes a `-` the infix minus.
       name: operatorName(substitution.part(0), 2),
       value: expressionOf(substitution.part(-1), letUnits),
     })),

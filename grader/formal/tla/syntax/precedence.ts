@@ -100,7 +100,7 @@ function conflictsOf(applied: SignApplication): Complaint[] {
     ...beginningWith(right).map((after) => complaint(applied, after.left, after)),
     right === null ? null : minusComplaint(applied, right),
   ];
-  return found.filter((one) => one !== null);
+  return found.filter((conflict) => conflict !== null);
 }
 
 /**
@@ -117,7 +117,8 @@ function endingWith(tree: Tree | null): SignApplication[] {
 function beginningWith(tree: Tree | null): SignApplication[] {
   if (tree === null) return [];
   // `f[x]` and `r.name` bind tighter than any operator.
-  if (/^(function_evaluation|record_value)$/.test(tree.type)) return beginningWith(tree.part(0));
+  if (tree.type === 'function_evaluation' || tree.type === 'record_value')
+    return beginningWith(tree.part(0));
   const applied = asSignApplication(tree);
   if (applied === null || applied.left === null) return [];
   return [applied, ...beginningWith(applied.left)];
@@ -131,9 +132,10 @@ function complaint(
 ): Complaint | null {
   const [first, second] = [precedenceOf(before), precedenceOf(after)];
   const isOneTighter = first.low > second.high || first.high < second.low;
-  if (isOneTighter || (before.sign.type === after.sign.type && first.associates)) return null;
+  const isAssociativeChain = before.sign.type === after.sign.type && first.associates;
+  if (isOneTighter || isAssociativeChain) return null;
   const signs = [before.sign, ...signsIn(operand), after.sign];
-  const foreign = signs.map(foreignOperatorComplaint).find((one) => one !== null);
+  const foreign = signs.map(foreignOperatorComplaint).find((found) => found !== null);
   if (foreign !== undefined) return foreign;
   const [one, other] = [before.sign.text, after.sign.text];
   const areRelations = first.high === RELATION && second.high === RELATION;
@@ -179,10 +181,14 @@ function suggestForRelations(before: SignApplication, after: SignApplication): s
 /** Shows both ways to add parentheses, such as `(a \/ b) /\ c or a \/ (b /\ c)`. */
 function suggestParentheses(before: SignApplication, after: SignApplication): string {
   const [one, other] = [before.sign.text, after.sign.text];
-  const applyFirst = (operand: string) => `${before.left === null ? '' : 'a '}${one} ${operand}`;
+  // A prefix operator has no `a` on its left, and a postfix operator has no `c` on its right.
+  const applyFirst = (operand: string) =>
+    before.left === null ? `${one} ${operand}` : `a ${one} ${operand}`;
   const applySecond = (operand: string) =>
     after.right === null ? `${operand}${other}` : `${operand} ${other} c`;
-  return `${applySecond(`(${applyFirst('b')})`)} or ${applyFirst(`(${applySecond('b')})`)}`;
+  const groupedLeft = applySecond(`(${applyFirst('b')})`);
+  const groupedRight = applyFirst(`(${applySecond('b')})`);
+  return `${groupedLeft} or ${groupedRight}`;
 }
 
 /** Refuses `a * -b`: after an operator that binds tighter, a minus sign could also be the infix minus. */

@@ -13,6 +13,9 @@ export const TAB_SIZE = 8;
 /**
  * The characters that the grammar and SANY read differently. The grammar counts the two UTF-16 units of an emoji as one
  * column, and a byte order mark as none. It fails on a NUL in a comment, and on an unusual space outside a module.
+ *
+ * The first alternative matches half of an emoji, a NUL, or the control character "next line". The second matches all
+ * white space outside ASCII, which includes the byte order mark.
  */
 const MISREAD = /[\uD800-\uDFFF\0\u0085]|[^\S \t-\r]/g;
 
@@ -68,6 +71,7 @@ export class Source {
     this.file = file;
     this.text = withLineFeeds(saved);
     this.copy = this.text.replace(MISREAD, STAND_IN).split('\n').map(expandTabs).join('\n');
+    // Records the origins: a tab has an entry for each space that replaces it, and any other character has one.
     let column = 0;
     for (let origin = 0; origin <= this.text.length; origin += 1) {
       const character = this.text[origin];
@@ -84,8 +88,9 @@ export class Source {
 
   /** The place in the file of an index of the copy. Its column counts characters, so a tab is one. */
   placeOf(index: number, { row, column }: CopyPosition): Place {
-    const before = this.#originOf(index) - this.#originOf(index - column);
-    return { file: this.file, line: row + 1, column: before + 1 };
+    const lineStart = index - column;
+    const charactersBefore = this.#originOf(index) - this.#originOf(lineStart);
+    return { file: this.file, line: row + 1, column: charactersBefore + 1 };
   }
 
   #originOf(index: number): number {

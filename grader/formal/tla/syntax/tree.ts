@@ -28,7 +28,7 @@ export class Tree {
     const parts: Tree[] = [];
     if (cursor.gotoFirstChild()) {
       do {
-        if (cursor.nodeIsNamed && !/comment$/.test(cursor.nodeType)) {
+        if (cursor.nodeIsNamed && !cursor.nodeType.endsWith('comment')) {
           parts.push(new Tree(cursor, source, depth + 1));
         }
       } while (cursor.gotoNextSibling());
