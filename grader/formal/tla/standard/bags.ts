@@ -78,6 +78,7 @@ function unionOfAll(bags: Result, at: Place): Value {
 function subBags(value: Result, at: Place): Value {
   let bags: Copies[] = [new Map()];
   for (const [key, count] of copiesOf(value, at)) {
+    // Each bag so far gives one without this element, and one for each number of copies from 1 to `count`.
     bags = bags.flatMap((copies) => [
       copies,
       ...Array.from({ length: count }, (_, index) => new Map([...copies, [key, index + 1]])),

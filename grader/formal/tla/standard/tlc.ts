@@ -26,6 +26,7 @@ function single(key: Result, value: Result, at: Place): Value {
 function merge(one: Result, other: Result, at: Place): Value {
   const [first, second] = [func(one, at), func(other, at)];
   const pairs = new Map<Value, Value>();
+  // The first function comes last, so that its values overwrite those of the second.
   for (const { domain, values } of [second, first]) {
     domain.elements.forEach((key, index) => {
       pairs.set(key, values[index] as Value);
@@ -37,6 +38,7 @@ function merge(one: Result, other: Result, at: Place): Value {
 /** `Permutations(set)` */
 function permutations(set: Result, at: Place): FiniteSet {
   const { elements } = finiteSet(set, at);
+  // Builds all orders of the elements, by inserting each one at every place of every order so far.
   let orders: Value[][] = [[]];
   for (const element of elements) {
     orders = orders.flatMap((order) =>

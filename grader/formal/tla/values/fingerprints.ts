@@ -50,12 +50,14 @@ function insert(highs: Int32Array, lows: Int32Array, high: number, low: number):
  * (`highs[i]`, `lows[i]`). If a slot holds another fingerprint, the next slot is tried.
  */
 export function slotOf(highs: Int32Array, lows: Int32Array, high: number, low: number): number {
+  // The length is a power of two, so `& mask` is the remainder of a division by it.
   const mask = highs.length - 1;
   let slot = (high ^ (low >>> 7)) & mask;
-  while ((highs[slot] !== 0 || lows[slot] !== 0) && (highs[slot] !== high || lows[slot] !== low)) {
+  for (;;) {
+    const isEmpty = highs[slot] === 0 && lows[slot] === 0;
+    if (isEmpty || (highs[slot] === high && lows[slot] === low)) return slot;
     slot = (slot + 1) & mask;
   }
-  return slot;
 }
 
 /**
@@ -66,7 +68,7 @@ export class Fingerprint {
   high = 0;
   low = 0;
 
-  /** Starts a new list. */
+  /** Starts a new list, from two arbitrary numbers. */
   reset(): void {
     this.high = 0x3c6ef372;
     this.low = 0x1b873593;

@@ -18,10 +18,14 @@ export function compare(one: Value, other: Value): number {
   if (one instanceof ModelValue && other instanceof ModelValue) {
     return one.name < other.name ? -1 : 1;
   }
+  // Only two different Booleans are left. FALSE comes first.
   return one === false ? -1 : 1;
 }
 
-/** Returns a number for the kind of a value. Values of different kinds are ordered by it. */
+/**
+ * Returns a number for the kind of a value. Values of different kinds are ordered by it: model values (0), Booleans
+ * (1), integers (2), strings (3), sets (4) and functions (5).
+ */
 export function kindOf(value: Value): number {
   if (typeof value === 'object') return value.kind;
   return typeof value === 'number' ? 2 : 1;

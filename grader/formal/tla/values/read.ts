@@ -13,15 +13,24 @@ export class UnreadableValue extends Error {
 export function readValue(text: string): Value {
   const reader = new ValueReader(text);
   const value = reader.value();
-  reader.expect('');
+  reader.expect(END);
   return value;
 }
 
+/** The token at the end of the text. */
+const END = '';
+
+/**
+ * Skips spaces, and captures one token. The alternatives, in order: `<<`, `>>`, `|->`, `:>`, `@@`, an integer, a string
+ * in quotes, a word, a bracket or a comma, and the end of the text. The flag `y` makes it match only at `lastIndex`.
+ */
 const TOKEN = /\s*(<<|>>|\|->|:>|@@|-?\d+|"(?:[^"\\]|\\.)*"|\w+|[{}[\](),]|$)/y;
 
 class ValueReader {
   readonly #text: string;
+  /** The index in the text just after `#token`. */
   #at = 0;
+  /** The token that is read next. */
   #token = '';
 
   constructor(text: string) {
@@ -44,13 +53,16 @@ class ValueReader {
     }
   }
 
+  /** Consumes this token, and throws if another one comes. */
   expect(token: string): void {
     if (this.#token !== token) this.#fail();
-    if (token !== '') this.#next();
+    if (token !== END) this.#next();
   }
 
+  /** Reads an integer, a string, a Boolean or a model value. */
   #simple(token: string): Value {
     if (/^-?\d/.test(token)) return Number(token);
+    // Drops the quotes, and the backslash of each escape.
     if (token.startsWith('"')) return internText(token.slice(1, -1).replace(/\\(.)/g, '$1'));
     if (token === 'TRUE' || token === 'FALSE') return token === 'TRUE';
     if (!/^\w/.test(token)) this.#fail();
@@ -105,6 +117,7 @@ class ValueReader {
   }
 }
 
+/** The punctuation of `[a |-> 1, b |-> 2]` or of `(a :> 1 @@ b :> 2)`. */
 interface Pairs {
   readonly open: string;
   readonly close: string;

@@ -58,6 +58,7 @@ export function equal(one: Value, other: Value, at: Place): boolean {
     }
   }
   if (one instanceof FiniteSet && other instanceof FiniteSet && one.size > 0 && other.size > 0) {
+    // Called only because it throws if the elements cannot be compared.
     equal(least(one), least(other), at);
   }
   return false;
@@ -104,10 +105,12 @@ export function setOf(values: readonly Value[], at: Place): FiniteSet {
   return values.length === 1 ? setOfSorted(values) : setOfSorted(sortById(values));
 }
 
+/** A list up to this length gets an insertion sort, and a longer one the built-in sort. */
+const INSERTION_SORT_MAX = 24;
+
 /** Sorts values by id and removes duplicates. */
 function sortById(values: readonly Value[]): Value[] {
-  // A long list gets the built-in sort, and a short one an insertion sort.
-  if (values.length > 24) {
+  if (values.length > INSERTION_SORT_MAX) {
     const all = values.slice().sort((one, other) => idOf(one) - idOf(other));
     return all.filter((value, index) => index === 0 || value !== all[index - 1]);
   }
@@ -184,6 +187,7 @@ export function intersection(one: Result, other: Result, at: Place): Result {
     return filterSet(finiteSet(first, at), (value) => isElement(value, rest, at));
   const has = (value: Value, where: Place) =>
     isElement(value, one, where) && isElement(value, other, where);
+  // To list the result, filter a finite one of the two. If both are infinite, the result cannot be listed.
   const [finite, filter] = isInfinite(one) ? [other, one] : [one, other];
   const list = (where: Place) =>
     filterSet(finiteSet(finite, where), (value) => isElement(value, filter, where));
@@ -202,6 +206,7 @@ export function difference(one: Result, other: Result, at: Place): Result {
     return new LazySet(name, has, isInfinite(one) ? null : list);
   }
   const set = finiteSet(one, at);
+  // Removing one element needs no copy if the table already has the result.
   if (other instanceof FiniteSet && other.size === 1) {
     const place = set.indexOf(other.elements[0] as Value);
     return place < 0 ? set : setWithout(set, place);
@@ -247,6 +252,7 @@ export function unionOfAll(sets: Result, at: Place): Result {
   return setOf(all, at);
 }
 
+/** True for a lazy set, and false for a listed one. Throws for any other value. */
 function isLazy(set: Result, at: Place): boolean {
   if (set instanceof LazySet) return true;
   if (set instanceof FiniteSet) return false;

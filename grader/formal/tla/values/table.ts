@@ -12,7 +12,9 @@ import { FiniteSet, Func, ModelValue, type Obj, Text, type Value } from './value
 
 /** A hash table of objects. Objects with the same slot form a linked list. */
 class Table {
+  /** All objects and large integers, in the order of their ids. */
   readonly #objects: (Obj | number)[] = [];
+  /** The first object in each slot. The length is a power of two, so `& (length - 1)` maps a hash to a slot. */
   #heads: (Obj | null)[] = new Array(1 << 12).fill(null);
 
   /** Returns the head of the list that contains every object with this hash. */
@@ -35,8 +37,9 @@ class Table {
 
   /** Assigns an id to a number. Numbers are not looked up by hash. */
   addNumber(value: number): number {
+    const id = this.nextId;
     this.#objects.push(value);
-    return this.#objects.length * 2 - 1;
+    return id;
   }
 
   at(id: number): Obj | number {
@@ -93,6 +96,7 @@ export function valueWith(id: number): Value {
   return object === FALSE ? false : object;
 }
 
+/** The constants of the hashes are arbitrary. */
 function hashOf(value: Value): number {
   if (typeof value === 'number') return Math.imul(value + 0x51ed27, 0x2c1b3c6d);
   if (typeof value === 'boolean') return value ? 0x3d4d51cb : 0x1b56c4e9;
@@ -104,6 +108,7 @@ function hashTerm(value: Value, index: number): number {
   return scatter(hashOf(value) ^ Math.imul(index + 1, 0x9e3779b1));
 }
 
+/** The hash function FNV-1a. Strings and model values use different numbers for `start`. */
 function hashOfText(text: string, start: number): number {
   let hash = start;
   for (let index = 0; index < text.length; index += 1) {

@@ -59,6 +59,7 @@ export class FiniteSet {
   /** The elements' indexes (`order`) and values (`ordered`), sorted as in `order.ts`. Computed on first use. */
   order: readonly number[] | null = null;
   ordered: readonly Value[] | null = null;
+  /** The index of each element. Computed on first use. */
   #places: Map<Value, number> | null = null;
 
   constructor(id: number, hash: number, elements: readonly Value[]) {
@@ -72,13 +73,15 @@ export class FiniteSet {
     return this.elements.length;
   }
 
-  /** Returns the index of an element, or -1. */
+  /** Returns the index of an element, or a negative number if it is not in the set. */
   indexOf(value: Value): number {
     const { elements } = this;
+    // In the set `1..n`, the number i has the index i - 1.
     if (this.form === 'tuple') {
       const index = typeof value === 'number' ? value - 1 : -1;
       return index < elements.length ? index : -1;
     }
+    // A small set is searched from the start, and a larger one gets a map.
     if (elements.length <= 8) {
       for (let index = 0; index < elements.length; index += 1) {
         if (elements[index] === value) return index;
@@ -145,12 +148,13 @@ export class LazySet {
     this.has = has;
     this.sets = sets;
     let listed: FiniteSet | null = null;
-    this.list =
-      list &&
-      ((at) => {
+    if (list === null) this.list = null;
+    else {
+      this.list = (at) => {
         listed ??= list(at);
         return listed;
-      });
+      };
+    }
   }
 }
 
