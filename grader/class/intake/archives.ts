@@ -116,10 +116,12 @@ async function filesOfClass(zip: ZipFile): Promise<readonly HandedInFile[]> {
     const path = isArchive(name) ? unusedPath(name, files) : name;
     const parts = path.split('/');
     const ignoredAt = parts.findIndex(isIgnored);
-    const folder = parts.slice(0, ignoredAt + 1).join('/');
     // Keeps one file of each ignored folder, to show that there is a folder such as .git.
-    if (ignored.has(folder)) continue;
-    if (ignoredAt >= 0) ignored.add(folder);
+    if (ignoredAt >= 0) {
+      const folder = parts.slice(0, ignoredAt + 1).join('/');
+      if (ignored.has(folder)) continue;
+      ignored.add(folder);
+    }
     if (!limit.admits(parts)) continue;
     const isTwice = files.has(path) && (isCode(path) || isGo(path));
     files.set(path, isTwice ? refused(path, 'occurs twice') : fileInZip(zip, entry, path));
@@ -145,10 +147,10 @@ class FileLimit {
     let folder = '';
     for (const name of parts.slice(0, LEVELS_COUNTED)) {
       const path = `${folder}/${name}`;
-      const files = this.#files.get(path);
-      if (files !== undefined || isExportName(name)) {
-        this.#files.set(path, (files ?? 0) + 1);
-        return (files ?? 0) <= FILES_MAX;
+      if (this.#files.has(path) || isExportName(name)) {
+        const counted = this.#files.get(path) ?? 0;
+        this.#files.set(path, counted + 1);
+        return counted <= FILES_MAX;
       }
       const names = this.#names.get(folder) ?? new Set();
       if (names.size > FILES_MAX && !names.has(name)) return false;
@@ -186,11 +188,14 @@ async function filesInZip(zip: ZipFile): Promise<readonly HandedInFile[]> {
   return [...files.values()];
 }
 
+/** The bits of a Unix file mode that hold the type of the file, and two of their values. */
+const UNIX_TYPE = { mask: 0o170000, link: 0o120000, file: 0o100000 } as const;
+
 function fileInZip(zip: ZipFile, entry: Entry, path: string): HandedInFile {
-  // Zip files from Unix store the type of a file in the upper half of its attributes.
-  const type = (entry.externalFileAttributes >>> 16) & 0o170000;
-  if (type === 0o120000) return refused(path, 'is a link', 'forbidden');
-  if (type !== 0 && type !== 0o100000) return refused(path, 'is not a file', 'forbidden');
+  // Zip files from Unix store the type of a file in the upper half of its attributes. Others have 0 there.
+  const type = (entry.externalFileAttributes >>> 16) & UNIX_TYPE.mask;
+  if (type === UNIX_TYPE.link) return refused(path, 'is a link', 'forbidden');
+  if (type !== 0 && type !== UNIX_TYPE.file) return refused(path, 'is not a file', 'forbidden');
   const read = async (): Promise<Buffer> => {
     if (entry.isEncrypted()) {
       const text = 'the archive has a password. Pack it without one.';
@@ -206,10 +211,14 @@ function fileInZip(zip: ZipFile, entry: Entry, path: string): HandedInFile {
   return { path, size: entry.uncompressedSize, read };
 }
 
+const UTF8_FLAG = 0x800;
+
 /** Decodes an entry's name. Archives from a Mac use UTF-8 without setting the UTF-8 flag. */
 function nameOf({ generalPurposeBitFlag, fileNameRaw, extraFields }: Entry): string {
-  const flags = isUtf8(fileNameRaw) ? generalPurposeBitFlag | 0x800 : generalPurposeBitFlag;
-  return getFileNameLowLevel(flags, fileNameRaw, extraFields, false);
+  const flags = isUtf8(fileNameRaw) ? generalPurposeBitFlag | UTF8_FLAG : generalPurposeBitFlag;
+  // With this setting, yauzl turns the backslashes of Windows into slashes.
+  const strictFileNames = false;
+  return getFileNameLowLevel(flags, fileNameRaw, extraFields, strictFileNames);
 }
 
 /** Lists the files of a tar. A tar has no table of contents, so all files that may be needed stay in memory. */
@@ -219,10 +228,11 @@ async function filesInTar(bytes: Buffer): Promise<readonly HandedInFile[]> {
   Readable.from([bytes]).pipe(entries);
   for await (const entry of entries) {
     const path = pathInTar(entry.header.name);
-    const isNeeded =
-      ([isCode, isGo].some((is) => is(originalName(path))) || isModule(path) || isArchive(path)) &&
-      !path.split('/').some(isIgnored);
+    const original = originalName(path);
+    const mayHoldWork = isCode(original) || isGo(original) || isModule(path) || isArchive(path);
+    const isNeeded = mayHoldWork && !path.split('/').some(isIgnored);
     const content = isNeeded ? await buffer(entry) : Buffer.of();
+    // Discards unread content. Otherwise the stream never reaches the next entry.
     entry.resume();
     if (entry.header.type === 'directory') continue;
     // tar stores a file that it has already packed as a hard link.
@@ -236,6 +246,7 @@ async function filesInTar(bytes: Buffer): Promise<readonly HandedInFile[]> {
   return [...files.values()];
 }
 
+/** Returns `raft.ts` for `./raft.ts`. */
 function pathInTar(name: string): string {
   return name.replace(/^(\.\/)+/, '').normalize('NFC');
 }

@@ -41,9 +41,10 @@ export function attemptsOf(parts: readonly Part[]): readonly (readonly Part[])[]
   const numbers = [...new Set(versions.map(({ version }) => version))].sort((a, b) => a - b);
   return numbers.slice(-ATTEMPTS_MAX).map((number) => {
     const latest = new Map<string, (typeof versions)[number]>();
-    for (const one of versions) {
-      const known = latest.get(one.name)?.version ?? -1;
-      if (one.version <= number && one.version >= known) latest.set(one.name, one);
+    for (const upload of versions) {
+      const latestVersion = latest.get(upload.name)?.version ?? -1;
+      if (upload.version <= number && upload.version >= latestVersion)
+        latest.set(upload.name, upload);
     }
     return [...latest.values()].map(({ part }) => part);
   });

@@ -22,17 +22,19 @@ export async function handedInClass(
   earlier: readonly ClassSubmission[],
 ): Promise<HandedInClass> {
   const skeleton = source.skeleton === undefined ? undefined : await skeletonFiles(source.skeleton);
-  const listed = await findSubmissions(source.folder, earlier, skeleton);
-  if (listed.ownerList === '') return listed;
-  const named = await findSubmissions(source.folder, earlier, skeleton, false);
+  const byList = await findSubmissions(source.folder, earlier, skeleton);
+  if (byList.ownerList === '') return byList;
+  const readsOwners = false;
+  const byNames = await findSubmissions(source.folder, earlier, skeleton, readsOwners);
   const earlierIds = new Set(earlier.map(({ id }) => id));
   const countKnown = ({ submissions }: HandedInClass): number => {
     const matched = list === null ? [] : withClassList(submissions, list).submissions;
     const onList = matched.filter(({ attempts, match }) => attempts.length > 0 && match !== 'none');
     return onList.length + submissions.filter(({ id }) => earlierIds.has(id)).length;
   };
-  const lead = countKnown(listed) - countKnown(named);
-  const isListed = lead > 0 || (lead === 0 && listed.ownerList === STUD_IP);
-  (isListed ? named : listed).close();
-  return isListed ? listed : named;
+  const lead = countKnown(byList) - countKnown(byNames);
+  const listWins = lead > 0 || (lead === 0 && byList.ownerList === STUD_IP);
+  const [winner, loser] = listWins ? [byList, byNames] : [byNames, byList];
+  loser.close();
+  return winner;
 }

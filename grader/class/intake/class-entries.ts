@@ -58,6 +58,7 @@ function fileOnDisk(path: string, size: number): ClassEntry {
   return {
     ...entryOf(name, [file]),
     open: async () => {
+      // Only a zip can be read in place. Other archives are read into memory.
       if (extname(name).toLowerCase() !== '.zip') return entriesOf(await allFilesIn(file));
       const { files, close } = await openZip(path);
       return { ...entriesOf(files), close };
@@ -90,6 +91,7 @@ function entriesOf(files: readonly HandedInFile[]): ClassEntries {
 /** Returns an entry whose files are known. */
 function entryOf(name: string, files: readonly HandedInFile[]): ClassEntry {
   const [first] = files;
+  // The paths in a folder are longer than its name: `ada/raft.ts` for `ada`.
   const isFolder = first?.path !== name;
   const inner = isFolder
     ? files.map((file) => ({ ...file, path: file.path.slice(name.length + 1) }))

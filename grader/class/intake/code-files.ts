@@ -49,16 +49,18 @@ export function isWorkFile(name: string): boolean {
   return isText(name) || isGo(name) || isModule(name) || extname(name) === '.wasm';
 }
 
-/** After `log-7.ts`, Canvas adds a UUID instead of a number. */
+/** After `log-7.ts`, Canvas adds a UUID instead of a number. Such a file is newer than all numbered ones. */
 const RANDOM_VERSION = /-[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}(?=\.)/;
+
+/** Matches `raft-1.zip` or `raft-2.tar.gz`. The groups are the start, the number and the ending. */
+const NUMBERED_VERSION = /^(.+?)-(\d+)(\.\w+(?:\.\w+)?)$/;
 
 /** Separates the name of a file from its version. Canvas calls the file of a second attempt `raft-1.zip`. */
 export function versionOf(file: string): { readonly name: string; readonly version: number } {
   if (RANDOM_VERSION.test(file)) {
     return { name: file.replace(RANDOM_VERSION, ''), version: Number.MAX_SAFE_INTEGER };
   }
-  const [, start = '', version = '0', ending = ''] =
-    /^(.+?)-(\d+)(\.\w+(?:\.\w+)?)$/.exec(file) ?? [];
+  const [, start = '', version = '0', ending = ''] = NUMBERED_VERSION.exec(file) ?? [];
   return start === ''
     ? { name: file, version: 0 }
     : { name: `${start}${ending}`, version: Number(version) };

@@ -62,17 +62,19 @@ export async function findCohort(
   const { folder, attempt } = source;
   const list = source.list === null ? null : tidied(source.list);
   const handedIn = await handedInClass(source, list, earlier);
-  const { ignored, close } = handedIn;
+  const { close } = handedIn;
   const found = handedIn.submissions.map((one) => withListedLogin(one, list ?? []));
   // Maps the ids of the new submissions to them, including the ids that an earlier release gave them.
   const current = new Map(found.flatMap((one) => allIds(one, earlier).map((id) => [id, one])));
+  // Adds the earlier submissions whose ids the new export lacks.
   const kept = new Map([...begun, ...earlier].map((one) => [one.id, one]));
   const all = [...found, ...[...kept.values()].filter(({ id }) => !current.has(id))];
   all.sort((one, other) => (one.id < other.id ? -1 : 1));
-  const { submissions, partners, conflicts, unknownGroups } =
+  const matching: ListMatching =
     list === null
       ? { submissions: withoutReplaced(all), partners: [], conflicts: [], unknownGroups: [] }
       : withClassList(all, list);
+  const { submissions } = matching;
   if (found.length === 0) {
     close();
     throw new ClassError(
@@ -83,32 +85,45 @@ export async function findCohort(
     list === null || earlier.length === 0 ? earlier : withClassList(earlier, list).submissions;
   const graded = submissions.map((one) => {
     // A submission replaces the earlier one with its id, and any earlier one of its students that has no successor.
-    const replaced = matchedEarlier.filter((old) =>
-      current.has(old.id)
-        ? current.get(old.id)?.id === one.id
-        : !one.isEarlier && shareStudent(old, one),
-    );
+    const replaced = matchedEarlier.filter((old) => {
+      const successor = current.get(old.id);
+      if (successor !== undefined) return successor.id === one.id;
+      return !one.isEarlier && shareStudent(old, one);
+    });
     return withCountingAttempts(one, replaced, attempt);
   });
-  const undisputed = submissions.filter(({ id }) => !conflicts.some((one) => one.id === id));
-  const strangers = undisputed.filter(({ match }) => match === 'none').map(({ id }) => id);
-  const guesses = submissions
-    .filter(({ match }) => match === 'partial')
-    .map(({ id, people }) => `${id} → ${people.map((one) => one.name ?? idFor(one)).join(' + ')}`);
-  const hasAbsent = submissions.some(({ attempts }) => attempts.length === 0);
   const remarks = [
     ...layoutRemarks(handedIn),
     ...remark(
       'Times that cannot be read, so the last attempt is unknown; use --attempt best, or export in English',
       unreadableTimes(found),
     ),
-    ...remark('Ignored, because it is not a submission', ignored),
+    ...remark('Ignored, because it is not a submission', handedIn.ignored),
     ...remark(
       'Kept from the earlier grading; --whole-class drops them',
       submissions
         .filter(({ isEarlier, isUngraded }) => isEarlier && !isUngraded)
         .map(({ id }) => id),
     ),
+    ...matchRemarks(matching, list ?? []),
+  ];
+  return { submissions: graded, remarks, close };
+}
+
+type ListMatching = ReturnType<typeof withClassList>;
+
+/** The lines about submissions whose students are unknown or doubtful, and about groups. */
+function matchRemarks(
+  { submissions, partners, conflicts, unknownGroups }: ListMatching,
+  list: readonly Person[],
+): readonly string[] {
+  const undisputed = submissions.filter(({ id }) => !conflicts.some((one) => one.id === id));
+  const strangers = undisputed.filter(({ match }) => match === 'none').map(({ id }) => id);
+  const guesses = submissions
+    .filter(({ match }) => match === 'partial')
+    .map(({ id, people }) => `${id} → ${people.map((one) => one.name ?? idFor(one)).join(' + ')}`);
+  const hasAbsent = submissions.some(({ attempts }) => attempts.length === 0);
+  return [
     ...conflicts.map(describeConflict),
     ...remark('Not on the class list', strangers),
     ...remark(
@@ -118,17 +133,13 @@ export async function findCohort(
     ...remark(`These ${CANVAS_GROUPS}`, hasAbsent ? canvasGroups(submissions) : []),
     ...remark(
       'Several students have the name of these; rename each submission to the login of its student',
-      namesakesAmong(submissions, list ?? []),
+      namesakesAmong(submissions, list),
     ),
     ...remark('Matched to the class list by a part of the name; check these', guesses),
     ...remark("Group members who get the points of a partner's submission", partners),
-    ...remark(
-      `Groups with more than ${GROUP_MAX} members share no points`,
-      tutorialsIn(list ?? []),
-    ),
+    ...remark(`Groups with more than ${GROUP_MAX} members share no points`, tutorialsIn(list)),
     ...remark('Several submissions from the same student; keep only one', doublesIn(undisputed)),
   ];
-  return { submissions: graded, remarks, close };
 }
 
 /** Returns the id and the time of each submission with a time that could not be read. */
@@ -154,12 +165,11 @@ function layoutRemarks({
   submissions,
 }: HandedInClass): readonly string[] {
   // If the owner list has only names and no ids, several uploads may be from different students with one name.
-  const repeated = submissions.filter(
-    ({ people, attempts }) =>
-      ownerList !== '' &&
-      people.flatMap(keysOf).length === 0 &&
-      (attempts.length > 1 || repeaters.some(({ name }) => name === people[0]?.name)),
-  );
+  const repeated = submissions.filter(({ people, attempts }) => {
+    const hasOnlyNames = ownerList !== '' && people.flatMap(keysOf).length === 0;
+    if (!hasOnlyNames) return false;
+    return attempts.length > 1 || repeaters.some(({ name }) => name === people[0]?.name);
+  });
   return [
     ...remark('Found the submissions in this folder', [guessedPlace].filter(Boolean)),
     ...remark('Took the owners of the files from this list', [ownerList].filter(Boolean)),

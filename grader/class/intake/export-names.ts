@@ -35,10 +35,11 @@ const PLATFORMS: readonly (readonly RegExp[])[] = [
     /^(?<name>[\p{L}\p{M}\p{N}_]+?)_(?:(?<late>LATE|late)_)?(?<canvas>\d+)_(?<file>(?:text|link)\.html)$/u,
   ],
   // Brightspace: `39451-12345 - Ada Lovelace - Nov 30, 2026 1015 PM`, a folder or the start of a file's name. The time
-  // can be in any language: it has a year, and does not end like a file. Other exports have no time.
+  // can be in any language: it has 8 to 60 characters without ` - `, contains a year, and does not end like a file.
   [
     /^(?<number>\d+-\d+) - (?<name>.+?) - (?<time>(?=(?:(?! - ).)*20\d\d)(?:(?! - ).){8,60})(?<!\.(?:[a-z]\w+|7z))(?: - (?<file>.+))?$/is,
   ],
+  // Brightspace without a time: `39451-12345 - Ada Lovelace - raft.zip`.
   [/^(?<number>\d+-\d+) - (?<name>.+?) - (?<file>.+\.\w+)$/s],
   // Sakai: `Lovelace, Ada(ada)`, a folder. A browser adds `(1)` to a second download.
   [/^(?<name>[^(]+, [^(]+?) ?\((?!\d\))(?<login>[^()]+)\)(?<file>)$/],
@@ -66,13 +67,14 @@ export function readExportNames(
   const readings = PLATFORMS.map((patterns) =>
     texts.flatMap((text) => {
       const name = readExportName(text, patterns);
-      return name === null || (name.attempt !== null && !mayBeBlackboard)
-        ? []
-        : [[text, name] as const];
+      if (name === null) return [];
+      const isBlackboard = name.attempt !== null;
+      return isBlackboard && !mayBeBlackboard ? [] : [[text, name] as const];
     }),
   );
   const names = new Map<string, ExportName>();
-  for (const [text, name] of readings.sort((one, other) => other.length - one.length).flat()) {
+  const mostMatchesFirst = readings.sort((one, other) => other.length - one.length);
+  for (const [text, name] of mostMatchesFirst.flat()) {
     if (!names.has(text)) names.set(text, name);
   }
   return withTimesRead(withoutSharedIds(names));
@@ -94,6 +96,7 @@ function withTimesRead(names: ReadonlyMap<string, ExportName>): ReadonlyMap<stri
  * platform's: `Li, Al (late)` and `Wu, Bo (late)`, or `al_20261130_2215_raft.zip` and `bo_20261130_0915_raft.zip`.
  */
 function withoutSharedIds(names: ReadonlyMap<string, ExportName>): ReadonlyMap<string, ExportName> {
+  // The people's names for each id.
   const owners = new Map<string | undefined, Set<string | undefined>>();
   const idOf = ({ person }: ExportName): string | undefined => person.login ?? person.canvas;
   for (const one of names.values()) {
@@ -121,6 +124,7 @@ function readExportName(text: string, patterns: readonly RegExp[]): ExportName |
     return {
       id: parts.join('_'),
       person: defined({ name, login, canvas, moodle }),
+      // Only Canvas's patterns have the group `late`.
       isLate: 'late' in found ? late !== undefined : null,
       submitted: time ?? null,
       file,

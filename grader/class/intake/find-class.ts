@@ -102,6 +102,7 @@ async function isSkeleton(holder: ClassEntry, skeleton: ReadonlySet<string>): Pr
   const code = files.filter(
     ({ path }) => isWorkFile(path) && !isTest(path) && roots.some((root) => path.startsWith(root)),
   );
+  // With far more files than the skeleton, it counts as changed, and the files are not read.
   if (code.length === 0 || code.length > 2 * skeleton.size) return false;
   for (const { size, read } of code) {
     if (size > FILE_MAX || !skeleton.has(checksumOf(`${await read()}`))) return false;
@@ -110,13 +111,14 @@ async function isSkeleton(holder: ClassEntry, skeleton: ReadonlySet<string>): Pr
 }
 
 /**
- * Searches a level and the levels below it for the class. Returns `null` if there is none, and leaves the level open.
+ * Searches a level and the levels below it for the class.
  *
  * @returns `null` if there is no class. The level stays open then.
  */
 async function classIn(level: ClassEntries, descent: Descent): Promise<FoundClass | null> {
   const { depth, readsOwners } = descent;
   const here: FoundClass = { ...level, pathParts: [], beside: [] };
+  // A level is the class if an owner list or a platform names its students.
   const isPlain = !isExport(level.entries) && !isProject(level.entries);
   const place = { isPlain, isTop: depth === 0 };
   const owned = readsOwners ? await ownedFilesIn(level.entries, place) : null;
@@ -172,7 +174,8 @@ async function joinedExports(
   for (const holder of holders) {
     const part = await classBelow(holder, descent);
     if (part !== null) parts.push(part);
-    const names = readExportNames(part?.entries.map(({ name }) => name) ?? [], true);
+    const mayBeBlackboard = true;
+    const names = readExportNames(part?.entries.map(({ name }) => name) ?? [], mayBeBlackboard);
     const ids = [...names.values()].map(({ id }) => id);
     if (ids.length === 0 || ids.some((id) => seen.has(id))) {
       close();
@@ -242,7 +245,7 @@ function mayHoldRaft(entry: ClassEntry): Promise<boolean> {
   );
 }
 
-/** The words with which students name the parts and versions of a project. */
+/** The words with which students name the parts and versions of a project, also `v2`, `lab2a` and `2b`. */
 const PROJECT_WORD =
   /^(raft|kv|skeleton|reference|solution|src|dist|build|out|docs|spec|tests?|backup|bak|copy|old|new|final|draft|working|first|second|last|latest|my|of|(v|version|attempt|try|labs?|part)\d*[a-z]?|\d[a-z])$/;
 
@@ -250,14 +253,19 @@ const PROJECT_WORD =
 function areStudents(holders: readonly ClassEntry[]): boolean {
   const names = holders.map(({ name }) => wordsOf(withoutEnding(name)));
   // The words that tell the names apart: `v1` and `v2` for `ada-v1` and `ada-v2`.
-  const own = names.map((words) =>
+  const distinctive = names.map((words) =>
     words.filter((word) => !names.every((other) => other.includes(word))),
   );
-  const isVersion = (words: readonly string[], at: number): boolean =>
-    words.every((word) => PROJECT_WORD.test(word) || /^\d+$/.test(word)) &&
-    // `student 1` and `1001` are people, but `Version 1` is not.
-    (names[at] ?? []).some((word) => PROJECT_WORD.test(word) && word !== 'raft');
-  return holders.length > FEW || own.filter((words, at) => !isVersion(words, at)).length > 1;
+  const isVersion = (words: readonly string[], at: number): boolean => {
+    const hasNoName = words.every((word) => PROJECT_WORD.test(word) || /^\d+$/.test(word));
+    // A number needs a project word beside it: `student 1` and `1001` are people, but `Version 1` is not.
+    const hasProjectWord = (names[at] ?? []).some(
+      (word) => PROJECT_WORD.test(word) && word !== 'raft',
+    );
+    return hasNoName && hasProjectWord;
+  };
+  if (holders.length > FEW) return true;
+  return distinctive.filter((words, at) => !isVersion(words, at)).length > 1;
 }
 
 function wordsOf(name: string): readonly string[] {

@@ -49,9 +49,11 @@ export async function findCode(
   const found: Omit<FoundPart, 'unused'>[] = [];
   for (const { file: main } of formsOf(name)) {
     // Rules 3 and 4 as a number. The lowest is the best.
-    const distance = ({ path }: HandedInFile): number =>
-      2 * Number(folder === null || folderOf(path) !== folderOf(posix.join(folder, main))) +
-      Number(posix.basename(path) !== posix.basename(main));
+    const distance = ({ path }: HandedInFile): number => {
+      const isBesideRaft = folder !== null && folderOf(path) === folderOf(posix.join(folder, main));
+      const hasExactName = posix.basename(path) === posix.basename(main);
+      return (isBesideRaft ? 0 : 2) + (hasExactName ? 0 : 1);
+    };
     const candidates = namesakesOf(main, files).toSorted(
       (a, b) => distance(a) - distance(b) || a.path.length - b.path.length,
     );
@@ -66,11 +68,14 @@ export async function findCode(
       found.push({ path: file.path, code, isUntouched: isUntouched(code, skeleton) });
     }
   }
+  // Applies rule 1. `found` is already in the order of the other rules.
   const changed = found.filter((one) => !one.isUntouched);
-  const own = changed.filter(({ code }) => !isServiceStub((path) => code.get(path)?.toString()));
-  const [best] = [...own, ...changed, ...found];
+  const written = changed.filter(
+    ({ code }) => !isServiceStub((path) => code.get(path)?.toString()),
+  );
+  const [best] = [...written, ...changed, ...found];
   if (best === undefined) throw missing(expectedIn(files, name), files);
-  const others = own.filter((one) => !includes(best, one)).map(({ path }) => path);
+  const others = written.filter((one) => !includes(best, one)).map(({ path }) => path);
   const unused = new Set([...others, ...(await otherVersions(best.code, files, skeleton))]);
   return { ...best, unused: [...unused].slice(0, MOST.named).map(printable) };
 }

@@ -30,6 +30,7 @@ export async function findModule(
   const candidates = files
     .filter((file) => isNamed(file) || isModule(file.path))
     .sort((a, b) => distance(a) - distance(b) || a.path.length - b.path.length);
+  // Matches a first line such as `---- MODULE Specify ----`.
   const header = new RegExp(`-{4,}\\s*MODULE\\s+${posix.basename(name, '.tla')}\\b`);
   const found: (Pick<FoundPart, 'path' | 'isUntouched'> & { readonly content: Buffer })[] = [];
   for (const [at, file] of candidates.slice(0, MOST.read).entries()) {
@@ -38,14 +39,15 @@ export async function findModule(
       if (!(error instanceof UnreadableError) || (at === 0 && isNamed(file))) throw error;
       return null;
     });
-    if (content === null || !(isNamed(file) || header.test(`${content}`))) continue;
+    if (content === null) continue;
+    if (!isNamed(file) && !header.test(`${content}`)) continue;
     const isUntouched = known.skeleton.has(checksumOf(`${content}`));
     found.push({ path: file.path, content, isUntouched });
   }
-  const own = found.filter(({ isUntouched }) => !isUntouched);
-  const [best] = [...own, ...found];
+  const changed = found.filter(({ isUntouched }) => !isUntouched);
+  const [best] = [...changed, ...found];
   if (best === undefined) throw missing(name, files);
-  const others = own.filter(({ content }) => !content.equals(best.content));
+  const others = changed.filter(({ content }) => !content.equals(best.content));
   const unused = others.slice(0, MOST.named).map(({ path }) => printable(path));
   const { content, ...part } = best;
   return { ...part, code: new Map([[name, content]]), unused };

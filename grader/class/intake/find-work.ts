@@ -62,7 +62,8 @@ export async function findWork(
     if (found instanceof UnreadableError) lost.set(name, found);
     else work = withPart(work, name, found);
   }
-  const [problem = null] = work.problem === null ? lost.values() : [work.problem];
+  const [firstLost = null] = lost.values();
+  const problem = work.problem ?? firstLost;
   if (problem !== null && work.code.size === 0) throw problem;
   const notes = [...lost].map(([name, error]) => lostNote(name, error));
   return { ...work, notes: [...work.notes, ...notes] };
@@ -71,6 +72,7 @@ export async function findWork(
 /** Adds the files of a part, such as `kv.ts`, to the work, with notes on a renamed file and on ignored versions. */
 function withPart(work: FoundWork, part: string, found: FoundPart): FoundWork {
   const { file: name } = formAmong(part, (file) => found.code.has(file));
+  // False if the file was handed in under another name, such as `kv (1).ts`.
   const isInPlace = `/${found.path}`.endsWith(`/${name}`);
   const { path, isUntouched, unused } = found;
   // Without a Raft, an untouched part must not make the submission look as if it had something to grade.
@@ -82,12 +84,11 @@ function withPart(work: FoundWork, part: string, found: FoundPart): FoundWork {
       ? []
       : [`${printable(path)} was graded. Another version was ignored: ${unused.join(', ')}.`]),
   ];
+  // Without a Raft, the first part decides the folder. For `ada/kv/kv.go` it is `ada`, where `kv.ts` would be.
+  const plainPath = isInPlace ? `${path.slice(0, -name.length)}${part}` : path;
   return {
     ...work,
-    folder:
-      work.code.size === 0
-        ? folderOf(isInPlace ? `${path.slice(0, -name.length)}${part}` : path)
-        : work.folder,
+    folder: work.code.size === 0 ? folderOf(plainPath) : work.folder,
     code: joined(work.code, found.code, name),
     notes,
     hasUnusedFiles: work.hasUnusedFiles || unused.length > 0,

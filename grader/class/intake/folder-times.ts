@@ -10,9 +10,11 @@ const DATE_AND_CLOCK = /^(.*20\d\d.*?)(?<!\d)(\d{1,2})(?: ?[h._:] ?)?(\d\d)(\D*)
  * the text itself if it is unknown or ambiguous.
  */
 export function folderTime(text: string, order?: DateOrder): string {
+  // Blackboard's notation has only digits and hyphens.
   const [, day, ...clock] = /^(\d{4}-\d\d-\d\d)-(\d\d)-(\d\d)-(\d\d)$/.exec(text) ?? [];
   if (day !== undefined) return `${day}T${clock.join(':')}`;
   try {
+    // The time is read and written as UTC, so that it stays the same.
     const time = readTime(plainTime(withColon(text), order), 'Z');
     return new Date(time).toISOString().slice(0, 19);
   } catch (error) {
@@ -30,6 +32,7 @@ export function folderDateOrder(texts: readonly string[]): DateOrder | undefined
   return other === undefined ? order : undefined;
 }
 
+/** Turns the `1015 PM` after a date into `10:15 PM`. */
 function withColon(text: string): string {
   return text.replace(DATE_AND_CLOCK, '$1 $2:$3$4');
 }

@@ -7,7 +7,10 @@ import { GO_FILE, isGo, versionOf } from './code-files.ts';
 import type { HandedInFile } from './handed-in.ts';
 import { checkCodeSize, utf8Of } from './imported-files.ts';
 
-/** The path of a package in a subfolder, in quotes. Each import of one has it. Other strings that match do no harm. */
+/**
+ * The path of a package in a subfolder, such as `"raft/log"`, but not `"raft/contract"`. Each import of one has it.
+ * Other strings that match do no harm.
+ */
 const IMPORT = /["`]raft\/(?!contract["`/])([\w-]+(?:\/[\w-]+)*)["`]/gi;
 
 /**
@@ -30,7 +33,8 @@ export async function goFiles(
   let bytes = 0;
   // The set grows while the loop runs, because each file adds the folders that it imports.
   for (const folder of folders) {
-    for (const file of sourcesIn(posix.relative(`/${home}`, `/${folder}`), main, files)) {
+    const fromHome = posix.relative(`/${home}`, `/${folder}`);
+    for (const file of sourcesIn(fromHome, main, files)) {
       const path = file === main ? name : posix.join(folder, goName(file.path));
       bytes += file.size;
       checkCodeSize(bytes, name === GO_FILE ? RAFT_FILE : SERVICE_FILE);
@@ -47,7 +51,8 @@ export async function goFiles(
       if (first === undefined) firstVersions.set(plain, text);
       else if (areVersions(first, text)) continue;
       // Two different files can have the same path after renaming. The second one gets a number.
-      code.set(code.has(path) ? path.replace(/\.go$/, `-${code.size}.go`) : path, content);
+      const unusedPath = code.has(path) ? path.replace(/\.go$/, `-${code.size}.go`) : path;
+      code.set(unusedPath, content);
       for (const [, imported = ''] of text.matchAll(IMPORT)) folders.add(imported);
     }
   }
@@ -86,6 +91,7 @@ const CONTRACT = /^\uFEFF?package contract\s*$/m;
 
 /** Returns `log.go` for `log (1).go`, `log.go.txt` and `log.txt`. */
 function goName(path: string): string {
+  // `originalName` takes `log.txt` for `log.ts`.
   return posix.basename(originalName(path)).replace(/\.ts$/, '.go');
 }
 
@@ -94,7 +100,10 @@ export function plainGoName(path: string): string {
   return versionOf(goName(path)).name.toLowerCase();
 }
 
-/** A declaration at the top level. The groups are the type of a method's receiver, and the declared name. */
+/**
+ * A declaration at the top level, such as `func (r *Raft) vote`. The groups are the type of a method's receiver, and
+ * the declared name. It skips `init` and `_`, which Go allows several times.
+ */
 const DECLARED = /^(?:func(?: \(\w+ \*?(\w+)\))?|type|var|const) (?!(?:init|_)\b)(\w+)/gm;
 
 /**

@@ -36,7 +36,9 @@ export function checkedFiles(files: Iterable<HandedInFile>): readonly HandedInFi
   const folders = new Set<string>();
   for (const file of files) {
     const parts = file.path.split('/');
-    if (parts.includes('..') || /^(\/|[a-z]:)/i.test(file.path)) {
+    // An absolute path begins with `/`, or with a drive such as `C:`.
+    const isAbsolute = /^(\/|[a-z]:)/i.test(file.path);
+    if (parts.includes('..') || isAbsolute) {
       const text = `the archive contains a file outside its folder: ${printable(file.path)}`;
       throw new UnreadableError('a path out of the archive', text, null, 'forbidden');
     }

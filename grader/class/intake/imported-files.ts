@@ -10,7 +10,7 @@ import { UnreadableError } from './unreadable.ts';
 /** The maximum size of the code, in bytes. The whole reference is 0.2 MB. */
 export const CODE_MAX = 4_000_000;
 
-/** A relative path in quotes. Each import has one. Other strings that match do no harm. */
+/** A relative path in quotes, such as `'./log.ts'`. Each import has one. Other strings that match do no harm. */
 const IMPORT = /(["'`])(\.\.?(?:\/[^"'`\p{Cc}]*)?)\1/gu;
 
 /**
@@ -38,6 +38,7 @@ export async function importedFiles(
   const code = new Map<string, Buffer>();
   const waiting: [path: string, file: HandedInFile][] = [[name, main]];
   let bytes = 0;
+  // The list grows while the loop runs, because each file adds the files that it imports.
   for (const [path, file] of waiting) {
     if (code.has(path)) continue;
     bytes += file.size;
@@ -84,6 +85,7 @@ function namesFor(path: string): readonly string[] {
   ];
 }
 
+/** Returns the form in which similar paths are equal: `log.ts` for `Log (1).ts`. */
 function fold(path: string): string {
   return originalName(path).normalize('NFC').toLowerCase();
 }

@@ -117,17 +117,14 @@ export function withClassList(
     ),
     common: commonWords(submissions),
   };
+
+  // Looks up the people of each submission on the list.
   const filled = submissions.map((one) => ({
     ...(groups.has(one) ? { ...one, ...groups.get(one) } : matched(one, context)),
     exported: one.people,
   }));
   const known = withoutReplaced(filled, isListedAs);
-  const conflicts = known.flatMap(({ id, exported = [] }) =>
-    exported.flatMap((record) => {
-      const people = identifiedBy(record, candidatesFor(record, id, context.list));
-      return people.length > 1 ? { id, record, people } : [];
-    }),
-  );
+  const conflicts = findConflicts(known, context.list);
   const conflicting = new Set(conflicts.map(({ record }) => record));
   const unknownGroups = findUnknownGroups(known, {
     exportHasGroups: groups.size > 0,
@@ -137,6 +134,8 @@ export function withClassList(
   const contested = new Set(
     unknownGroups.length > 0 ? listed : conflicts.flatMap(({ people }) => people),
   );
+
+  // Finds the people on the list who have no part in any submission.
   const present = new PeopleIndex(
     known.flatMap(({ people, match }) =>
       match === 'none' ? [] : people.filter((one) => !conflicting.has(one)),
@@ -161,6 +160,19 @@ export function withClassList(
   );
   const all = [...shared, ...absent].sort((one, other) => (one.id < other.id ? -1 : 1));
   return { submissions: all, partners: partners.map(idFor), conflicts, unknownGroups };
+}
+
+/** Returns the export's records that name several people on the list. */
+function findConflicts(
+  submissions: readonly ClassSubmission[],
+  list: PeopleIndex,
+): readonly MatchConflict[] {
+  return submissions.flatMap(({ id, exported = [] }) =>
+    exported.flatMap((record) => {
+      const people = identifiedBy(record, candidatesFor(record, id, list));
+      return people.length > 1 ? { id, record, people } : [];
+    }),
+  );
 }
 
 /**
@@ -248,7 +260,7 @@ function matched(
   { list, inTeams, exported, common }: MatchContext,
 ): ClassSubmission {
   const { id, people } = submission;
-  // Names that somebody typed, such as `ada+bob`.
+  // Splits names that somebody typed, such as `ada+bob`, `ada & bob` or `ada_and_bob`.
   const typed = id
     .split(/[+&]|(?<![\p{L}\p{N}])and(?![\p{L}\p{N}])/u)
     .map((name) => ({ name, person: defined({}) }));
@@ -288,28 +300,24 @@ export function withoutReplaced(
   const current = all.filter(({ isEarlier, match }) => !isEarlier && match !== 'partial');
   return all.flatMap((submission) => {
     if (!submission.isEarlier || submission.match === 'partial') return submission;
+    // People who are not on the list can only be compared by their ids.
+    const areSame = submission.match === 'none' ? isSamePerson : isSame;
     const isReplaced = (person: Person): boolean =>
-      current.some(({ people }) =>
-        people.some((one) => (submission.match === 'none' ? isSamePerson : isSame)(one, person)),
-      );
+      current.some(({ people }) => people.some((one) => areSame(one, person)));
     if (!submission.people.some(isReplaced)) return submission;
     const people = submission.people.filter((person) => !isReplaced(person));
     return people.length === 0 ? [] : { ...submission, people, exported: people };
   });
 }
 
-/** Words that students add to their names in the name of a file. */
+/** Words that students add to their names in the name of a file. Single letters and words with a digit count too. */
 const USUAL_WORD =
   /\d|^(.|and|raft|labs?|project|final|main|master|skeleton|submission|solution|copy|late)$/u;
 
 /** Returns the words that are in the names of more than two submissions. */
 function commonWords(all: readonly ClassSubmission[]): ReadonlySet<string> {
-  return new Set(
-    moreOftenThan(
-      2,
-      all.flatMap(({ id }) => [...new Set(wordsOf(id))]),
-    ),
-  );
+  const words = all.flatMap(({ id }) => [...new Set(wordsOf(id))]);
+  return new Set(moreOftenThan(2, words));
 }
 
 /**
@@ -337,6 +345,7 @@ function withPartners(
   known: readonly ClassSubmission[],
   missing: readonly Person[],
 ): readonly ClassSubmission[] {
+  // For each missing person, the submission to join.
   const owners = missing.map(({ group }) => {
     const [only, other] = known.filter(({ people }) => people.some((one) => one.group === group));
     return other === undefined ? only : undefined;

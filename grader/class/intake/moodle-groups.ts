@@ -25,12 +25,15 @@ export function foreignNumbers(
   const owners = new Map(numbered(others).map((one) => [one.moodle, one]));
   const shared = numbered(records).filter(({ moodle }) => owners.has(moodle));
   const foreign = shared.filter((one) => !hasName(one, owners.get(one.moodle) ?? {}));
-  return new Set(2 * foreign.length < shared.length ? [] : foreign.map(({ moodle }) => moodle));
+  const mostAgree = 2 * foreign.length < shared.length;
+  return new Set(mostAgree ? [] : foreign.map(({ moodle }) => moodle));
 }
 
 /** True if the names are hidden. In anonymous marking, everybody is called "Participant", in the site's language. */
 function isAnonymous(all: readonly Person[]): boolean {
+  // Removes the group from a name such as `Team Red-Participant`.
   const [name = '', ...others] = all.map((one) => one.name?.replace(/^.*-/, ''));
+  // A single name cannot be compared with others, so it must be that word in a known language.
   if (others.length === 0) return /^(part[ie]cipante?|teilnehmer.*|deelnemer)$/i.test(name);
   return others.every((other) => other === name);
 }

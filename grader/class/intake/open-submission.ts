@@ -56,6 +56,7 @@ export async function hashOf(
   opener: OpeningOptions,
 ): Promise<string> {
   const hashes: string[] = [];
+  // The attempt `null` stands for a student who handed in nothing.
   for (const attempt of attempts.length === 0 ? [null] : attempts) {
     hashes.push(await withOpen(attempt, opener, async ({ hash }) => hash));
   }
@@ -78,7 +79,7 @@ export async function withOpen<T>(
 ): Promise<T> {
   const { desk, skeleton, chosen, labs = [], hasOldHash = false } = options;
   if (desk === undefined) {
-    return withDesk(options, (own) => withOpen(attempt, { ...options, desk: own }, use));
+    return withDesk(options, (newDesk) => withOpen(attempt, { ...options, desk: newDesk }, use));
   }
   const { reader } = desk;
   const openOne = async (one: Openable | null): Promise<OpenSubmission> => {
@@ -120,8 +121,8 @@ export async function withOpen<T>(
  * module is enough, even without a Raft.
  */
 function lackOf({ problem, notes, code }: OpenedFiles): string | null {
-  if (problem !== null && code.size > 0) return null;
-  return problem?.message ?? (notes.includes(UNTOUCHED) ? 'it is the unchanged skeleton.' : null);
+  if (problem !== null) return code.size > 0 ? null : problem.message;
+  return notes.includes(UNTOUCHED) ? 'it is the unchanged skeleton.' : null;
 }
 
 /** Starts a reader in a new temporary folder. Both exist until `use` is done. */
@@ -152,10 +153,10 @@ function remove(folder: string): Promise<void> {
 /** Lets the reader find the work in an attempt, and writes the code that it returns into the folder `path`. */
 async function open(
   attempt: Pick<Attempt, 'files'> | null,
-  one: Pick<OpenSubmission, 'path' | 'reader'> &
+  options: Pick<OpenSubmission, 'path' | 'reader'> &
     Required<Pick<OpeningOptions, 'skeleton' | 'chosen' | 'labs' | 'hasOldHash'>>,
 ): Promise<OpenedFiles> {
-  const { path: to, reader, skeleton, chosen, labs, hasOldHash } = one;
+  const { path: to, reader, skeleton, chosen, labs, hasOldHash } = options;
   const folder = dirname(to);
   try {
     if (attempt === null) throw new UnreadableError(NOTHING, 'nothing was handed in.');

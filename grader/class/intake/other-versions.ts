@@ -14,6 +14,7 @@ import { UnreadableError } from './unreadable.ts';
 /** The maximum number of other main files that are read, of files that are compared, and of those that are returned. */
 const MOST = { mains: 5, compared: 200, returned: 5 } as const;
 
+/** Matches the paths in a folder `contract`, which belongs to the kit. */
 const CONTRACT = /(^|\/)contract\//;
 
 /**
@@ -51,10 +52,11 @@ async function otherPart(
   code: ReadonlyMap<string, Buffer>,
   files: readonly HandedInFile[],
 ): Promise<readonly Buffer[]> {
-  const own = files.filter(({ path }) => !CONTRACT.test(path));
+  const ofStudent = files.filter(({ path }) => !CONTRACT.test(path));
+  // The main files that `code` lacks, in the languages that can be handed in.
   const mains = MAIN_CODE.flatMap(formsOf)
     .filter(({ file, language }) => !code.has(file) && supportsIn(language, 'pack'))
-    .flatMap(({ file }) => namesakesOf(file, own).map((main) => ({ main, file })));
+    .flatMap(({ file }) => namesakesOf(file, ofStudent).map((main) => ({ main, file })));
   const contents: Buffer[] = [];
   for (const { main, file } of mains.slice(0, MOST.mains)) {
     try {

@@ -55,10 +55,12 @@ export async function ownedFilesIn(
   const lists = level.filter(({ name, isFolder }) => !isFolder && /^[^.].*\.csv$/i.test(name));
   const ofStudIp = lists.filter(({ name }) => place.isTop && name === STUD_IP);
   const isStudIp = ofStudIp.length > 0;
-  const candidates = isStudIp || !place.isPlain ? ofStudIp : lists.slice(0, LISTS_MAX);
+  const triesOtherLists = !isStudIp && place.isPlain;
+  const candidates = triesOtherLists ? lists.slice(0, LISTS_MAX) : ofStudIp;
   for (const list of candidates) {
     const listed = await peopleByPath(list).catch((error: unknown) => {
       if (error instanceof ClassError && isStudIp) {
+        // Replaces the advice, which follows the semicolon.
         const [cause] = error.message.split('; ');
         throw new ClassError(`${cause}; correct ${STUD_IP}, or remove it from the export`);
       }
@@ -66,7 +68,7 @@ export async function ownedFilesIn(
       throw error;
     });
     if (listed === null) continue;
-    const paths = await expandFolders(level, '', foldersOf([...listed.keys()]));
+    const paths = await expandFolders(level, foldersOf([...listed.keys()]));
     const work = [...paths].filter(([, { name, isFolder }]) => isFolder || isWork(name));
     const owned = work.flatMap(([path, entry]) => {
       const owner = listed.get(path);
@@ -98,15 +100,16 @@ async function peopleByPath(list: ClassEntry): Promise<ReadonlyMap<string, Liste
   const table = readTable(await file.read(), list.name);
   const columnAt = (at: number): readonly string[] =>
     table.rows.map(({ cells }) => cells[at] ?? '');
+  // The columns with file names. An email address can also end like a file.
   const columns = [...(table.rows.at(-1)?.cells.keys() ?? [])].filter((at) =>
     columnAt(at).some((cell) => isWork(cell) && !cell.includes('@')),
   );
   // Takes the column with the longest texts, because Stud.IP has both the name and the path of each file.
-  const [path] = columns.sort(
+  const [pathColumn] = columns.sort(
     (one, other) => `${columnAt(other)}`.length - `${columnAt(one)}`.length,
   );
-  if (path === undefined) return null;
-  const paths = new Map(table.rows.map(({ line, cells }) => [line, cells[path] ?? '']));
+  if (pathColumn === undefined) return null;
+  const paths = new Map(table.rows.map(({ line, cells }) => [line, cells[pathColumn] ?? '']));
   const { students } = classListOf(withoutColumns(table, columns));
   if (new Set(students.map(({ row }) => paths.get(row.line))).size < students.length) {
     throw new ClassError(`${list.name} has several rows for one file`);
@@ -114,16 +117,23 @@ async function peopleByPath(list: ClassEntry): Promise<ReadonlyMap<string, Liste
   const times = students.flatMap(({ submitted }) => submitted ?? []);
   // Dates with dots, such as `01.12.2026`, begin with the day.
   const order = mostMatch(times, /^\d\d?\.\d/) ? 'dmy' : folderDateOrder(times);
-  const timeOf = (text: string): string =>
-    /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/.test(text)
-      ? text.replace(' ', 'T')
-      : folderTime(text.replace(/(?<=\d:\d\d):\d\d/, ''), order);
+  const timeOf = (text: string): string => {
+    const isIso = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/.test(text);
+    if (isIso) return text.replace(' ', 'T');
+    const withoutSeconds = text.replace(/(?<=\d:\d\d):\d\d/, '');
+    return folderTime(withoutSeconds, order);
+  };
   return new Map(
     students.map(({ row, person, submitted }) => [
-      `${paths.get(row.line)}`.replaceAll('\\', '/').replace(/^\.?\//, ''),
+      withPlainSlashes(`${paths.get(row.line)}`),
       { person, submitted: submitted === null ? null : timeOf(submitted) },
     ]),
   );
+}
+
+/** Returns `ada/raft.ts` for `.\ada\raft.ts` and `/ada/raft.ts`. */
+function withPlainSlashes(path: string): string {
+  return path.replaceAll('\\', '/').replace(/^\.?\//, '');
 }
 
 function withoutColumns({ file, rows }: CsvTable, columns: readonly number[]): CsvTable {
@@ -144,16 +154,19 @@ function foldersOf(paths: readonly string[]): ReadonlySet<string> {
 /** Returns the entries by their paths, with the content of these folders in place of the folders. */
 async function expandFolders(
   level: readonly ClassEntry[],
-  above: string,
   folders: ReadonlySet<string>,
+  above = '',
 ): Promise<ReadonlyMap<string, ClassEntry>> {
   const paths = new Map<string, ClassEntry>();
   for (const entry of level.filter(({ name }) => !isIgnored(name))) {
     const path = `${above}${entry.name.normalize('NFC')}`;
     const inner = entry.isFolder && folders.has(path) ? await entry.open().catch(() => null) : null;
-    if (inner === null) paths.set(path, entry);
-    for (const one of await expandFolders(inner?.entries ?? [], `${path}/`, folders))
-      paths.set(...one);
+    if (inner === null) {
+      paths.set(path, entry);
+      continue;
+    }
+    const below = await expandFolders(inner.entries, folders, `${path}/`);
+    for (const [innerPath, innerEntry] of below) paths.set(innerPath, innerEntry);
   }
   return paths;
 }
@@ -176,11 +189,13 @@ function withoutCommonFolder(path: string, paths: readonly string[]): string {
  * version of each stays, and all get the time of the last upload.
  */
 function withWholeAttempts(owned: readonly OwnedEntry[]): ReadonlyMap<ClassEntry, FileOwner> {
+  // The paths of each student's loose files.
   const loosePaths = new Map<string, string[]>();
   for (const [, { person }, path] of owned.filter(([{ name }]) => !isArchive(name))) {
     const key = JSON.stringify(person);
     loosePaths.set(key, [...(loosePaths.get(key) ?? []), path]);
   }
+  // Goes through the uploads from the oldest to the newest.
   const files = new Map<string, readonly [ClassEntry, FileOwner]>();
   const lastTimes = new Map<string, string | null>();
   const timeOf = ([, { submitted }]: OwnedEntry): string => submitted ?? '';

@@ -25,9 +25,11 @@ export interface RaftFinder {
   offersRaft(code: ReadonlyMap<string, Buffer>): boolean;
 }
 
+/** Matches a line that begins with `export const raft`, or with `export { raft }`. */
 const EXPORTS_RAFT = /^[^\S\r\n]*export(\s+(const|let|var)\s+raft\b|\s*\{[^}]*\braft\b[^}]*\})/m;
 /** An `export *` might re-export `raft`. */
 const EXPORTS_ALL = /^[^\S\r\n]*export\s*\*/m;
+/** Matches a call of `contract.Serve(` in Go, unless a slash, as of a comment, comes before it in its line. */
 const SERVES = /^[^/\r\n]*\bcontract\.Serve\(/m;
 
 /** In the order of `LANGUAGES`. */

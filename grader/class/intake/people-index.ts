@@ -13,8 +13,9 @@ export class PeopleIndex {
   constructor(all: readonly Person[]) {
     this.#all = all;
     for (const [at, person] of all.entries()) {
-      const starts = keysOf(person).phrases.flatMap((phrase) => wordsOf(phrase).slice(0, 1));
-      for (const key of new Set([...exactKeys(person), ...starts, ...wordsOf(person.name ?? '')])) {
+      const firstWords = keysOf(person).phrases.flatMap((phrase) => wordsOf(phrase).slice(0, 1));
+      const keys = new Set([...exactKeys(person), ...firstWords, ...wordsOf(person.name ?? '')]);
+      for (const key of keys) {
         const places = this.#places.get(key) ?? [];
         places.push(at);
         this.#places.set(key, places);

@@ -41,7 +41,7 @@ export function keysOf(person: Person): PersonKeys {
   if (known !== undefined) return known;
   const { name = '', login = '', email = '', student = '' } = person;
   const words = wordsOf(name);
-  // The last name can come first: `Vries Jan de` or `de Vries Jan`.
+  // The last name can come first: `Vries Jan de` or `de Vries Jan`. So the words are rotated by one, in each direction.
   const turned = [-1, 1].map((at) => [...words.slice(at), ...words.slice(0, at)].join(' '));
   const phrasesOf = (...texts: string[]): string[] =>
     texts.map(phraseOf).filter((one) => one.trim() !== '');
@@ -89,8 +89,9 @@ export function findPerson(id: string, person: Person, all: readonly Person[]): 
 export function identifiedBy(record: Person, all: readonly Person[]): readonly Person[] {
   const [first, ...others] = all.filter((one) => isSamePerson(record, one));
   if (first === undefined) return [];
-  const named = first.name === undefined ? [] : namesakesOf(record.name ?? '', all);
-  const rivals = [...others, ...(named.includes(first) ? [] : named)];
+  // The record's name points to other people only if it is not also the name of the first.
+  const namesakes = first.name === undefined ? [] : namesakesOf(record.name ?? '', all);
+  const rivals = namesakes.includes(first) ? others : [...others, ...namesakes];
   return [first, ...new Set(rivals.filter((one) => !isSamePerson(one, first)))];
 }
 
@@ -123,15 +124,13 @@ function findNamed(text: string, all: readonly Person[]): Person | undefined {
   );
   const people = [...new Set(longest.map(({ person }) => person))];
   // Only an id in the text tells people with the same name apart, as in `Chen_Wei_wchen1`.
-  const [person, other] = areNamesakes(people)
-    ? people.filter((one) =>
-        keysOf(one).idPhrases.some((id) => longest.some(({ key }) => key === id)),
-      )
-    : people;
+  const hasIdInText = (candidate: Person): boolean =>
+    keysOf(candidate).idPhrases.some((id) => longest.some(({ key }) => key === id));
+  const [person, other] = areNamesakes(people) ? people.filter(hasIdInText) : people;
   if (person === undefined || other !== undefined) return undefined;
   if (!isWeakMatch(text, person)) return person;
   // A first name is not enough if the text also names somebody else: `Bob Smith` may be Robert Smith, and not the
-  // student with the login `bob`.
+  // student with the login `bob`. Initials and numbers name nobody, so a word needs two letters in a row.
   const others = new Set(otherWordsIn(text, [person]).filter((word) => /\p{L}{2}/u.test(word)));
   const namesOther = all.some(({ name = '' }) => wordsOf(name).some((word) => others.has(word)));
   return namesOther ? undefined : person;
@@ -181,6 +180,7 @@ function nameKeys(name: string): readonly string[] {
       .normalize('NFC')
       .toLowerCase()
       .replace(/[^\p{L}\p{M}\p{N}]/gu, '');
+  // Without a comma, the last word is the last name.
   const [last = '', first = ''] = name.includes(',')
     ? name.split(',')
     : [name.replace(/^.* /, ''), name.slice(0, Math.max(0, name.lastIndexOf(' ')))];

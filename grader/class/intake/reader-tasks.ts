@@ -65,7 +65,9 @@ export const OPEN: Task<OpenInput, OpenOutput> = {
 function isCodeFile(file: unknown): file is OpenOutput['code'][number] {
   if (!Array.isArray(file) || file.length !== 2) return false;
   const [name, content] = file;
+  // Base64 makes the content a third longer.
   if (!isText(name) || !isText(content, 2 * CODE_MAX)) return false;
+  // Only the path is checked, so the size and `read` are placeholders.
   const [checked, ...others] = checkedFiles([{ path: name, size: 0, read: refuse }]);
   return checked !== undefined && others.length === 0 && !name.includes('\\');
 }

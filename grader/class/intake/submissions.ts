@@ -97,6 +97,7 @@ export async function findSubmissions(
     mayBeBlackboard,
   );
   const blackboard = await blackboardLogins(entries, names);
+  // The uploads, grouped by their owners.
   const found = new Map<string, Upload & { readonly parts: Part[] }>();
   const ignored = [...beside];
   const nested: string[] = [];
@@ -118,6 +119,8 @@ export async function findSubmissions(
     if (same === undefined) found.set(upload.owner, { ...upload, parts: [upload.part] });
     else same.parts.push(upload.part);
   }
+
+  // Makes a submission from the uploads of each owner.
   const logins = await loginsOf(entries, earlier);
   const ids = distinctIds([...found.values()].map(({ name }) => idOf(name)));
   const submissions = [...found.values()].map(({ name, people, parts }, at): ClassSubmission => {
@@ -144,12 +147,12 @@ function distinctIds(ids: readonly string[]): readonly string[] {
   const all = new Set(ids);
   const used = new Set<string>();
   return ids.map((id) => {
-    let own = id;
-    for (let count = 2; used.has(own) || (own !== id && all.has(own)); count += 1) {
-      own = `${id} (${count})`;
-    }
-    used.add(own);
-    return own;
+    // A numbered id must also differ from the original ids that come later.
+    const isTaken = (name: string): boolean => used.has(name) || (name !== id && all.has(name));
+    let distinct = id;
+    for (let count = 2; isTaken(distinct); count += 1) distinct = `${id} (${count})`;
+    used.add(distinct);
+    return distinct;
   });
 }
 
@@ -163,6 +166,7 @@ async function loginsOf(
   entries: readonly ClassEntry[],
   earlier: readonly ClassSubmission[],
 ): Promise<ReadonlyMap<string, string>> {
+  // The names of the folders that are Git repositories.
   const names: string[] = [];
   for (const { name, isFolder, open } of entries) {
     if (!isFolder || isIgnored(name)) continue;
@@ -197,6 +201,7 @@ async function blackboardLogins(
   entries: readonly ClassEntry[],
   names: ReadonlyMap<string, ExportName>,
 ): Promise<ReadonlyMap<string, string>> {
+  // For `gradebook_Raft_ada_attempt_2026…`, the owner is `gradebook_Raft_ada`. Its end is probably the login.
   const starts = [...names.values()].flatMap(({ attempt }) => attempt ?? []);
   const owners = starts.map((attempt) => attempt.slice(0, attempt.lastIndexOf('_attempt_')));
   const common = commonStart(owners, '_');
@@ -248,12 +253,14 @@ function identifyUpload(
   const exported = names.get(name);
   if (exported !== undefined) {
     const { id, person, file, attempt, ...about } = exported;
-    const part = { entry, ...about, file: isFolder ? '' : file || name };
+    const fileName = file === '' ? name : file;
+    const part = { entry, ...about, file: isFolder ? '' : fileName };
     const login = blackboard.get(attempt ?? '');
     if (login !== undefined) return { owner: login, name: login, people: [{ login }], part };
     return { owner: id.normalize('NFC'), name: id, people: [person], part };
   }
   if (!isFolder && !isArchive(name) && !isWorkFile(name)) return null;
+  // Only Gradescope has metadata. Without it, the submission was named by hand, and has no people.
   const { people = [], submitted = null } = metadata.get(name) ?? {};
   const [first] = people;
   const number = first?.student ?? first?.email ?? name;

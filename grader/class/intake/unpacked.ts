@@ -11,6 +11,7 @@ export class Unpacked {
   readonly files: readonly HandedInFile[];
   /** The errors of the archives that could not be opened. */
   readonly problems: readonly UnreadableError[];
+  /** The number of archives that were opened on all levels so far. */
   readonly #opened: number;
   #deeper: Promise<Unpacked> | undefined;
 
@@ -34,6 +35,7 @@ export class Unpacked {
     return this.#deeper;
   }
 
+  /** Returns a level in which the wanted archives are replaced with their contents. */
   async open(isWanted: (path: string) => boolean): Promise<Unpacked> {
     const all: HandedInFile[] = [];
     const problems = [...this.problems];
