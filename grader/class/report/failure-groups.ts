@@ -71,9 +71,12 @@ function groupsOf(lab: LabGrade['id'], all: readonly StoredSubmission[]): readon
     const group = groups.get(key) ?? { lab, reasons: [], members };
     groups.set(key, group);
     const same = group.reasons.find((one) => one.name === name);
-    if (same === undefined) group.reasons.push(reason);
-    for (const scenario of reason.scenarios) same?.scenarios.add(scenario);
-    for (const handler of reason.handlers) same?.handlers.add(handler);
+    if (same === undefined) {
+      group.reasons.push(reason);
+      continue;
+    }
+    for (const scenario of reason.scenarios) same.scenarios.add(scenario);
+    for (const handler of reason.handlers) same.handlers.add(handler);
   }
   return [...groups.values()]
     .map((group) => ({ ...group, reasons: group.reasons.sort(bySize) }))

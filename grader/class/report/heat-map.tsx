@@ -138,7 +138,8 @@ function Cell({ submission, grade }: VerdictCellProps) {
   const { id, verdict, passed, seeds, violation, failure } = grade;
   if (verdict === 'passed') return <td class="pass">passed</td>;
   const [letter, color] = cellOf(grade);
-  const title = `${(violation ?? failure)?.rule?.id ?? shownVerdict(grade)}, ${passed} of ${seeds} seeds passed`;
+  const cause = (violation ?? failure)?.rule?.id ?? shownVerdict(grade);
+  const title = `${cause}, ${passed} of ${seeds} seeds passed`;
   return (
     <td class={color}>
       <SubmissionLink to={submission} file={`${FAILURES_PAGE}#${id}`} title={title}>
@@ -155,10 +156,11 @@ function cellOf(grade: ScenarioGrade): readonly [letter: string, color: Color] {
   // `U` marks an unsafe run. A violation without events comes from a wrong TLA+ formula, which loses no data.
   if (violation?.events && isSafetyRule(violation.rule)) return ['U', 'fail'];
   const [letter, color] = CELLS[isNotPlayed(failure) ? 'not judged' : verdict];
-  return [letter, passed + excused > 0 && color === 'fail' ? 'part' : color];
+  const hasEarningSeeds = passed + excused > 0;
+  return [letter, hasEarningSeeds && color === 'fail' ? 'part' : color];
 }
 
-/** A CSS class defined in style.ts. */
+/** A CSS class defined in style.ts. `part` marks a failed scenario in which some seeds earned points. */
 type Color = 'pass' | 'habit' | 'part' | 'fail' | 'none';
 
 /** Each failure has a letter besides its color, because not everybody can tell the colors apart. */

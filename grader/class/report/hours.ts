@@ -16,6 +16,7 @@ export type Hours = ReadonlyMap<string, number>;
 export function hoursIn(text: string, graded: readonly string[]): Hours {
   const [, line = ''] = /^[ \t\uFEFF/*]*Hours:(.*)$/m.exec(text) ?? [];
   const series = new Set(graded.map(seriesOf));
+  // Finds each word that a number follows, as in `2A 6`, `2B: 9.5` or `2C = 4,5`.
   const found = line.matchAll(/\b(\w+)\b(?=[\s:=]*(\d{1,3}(?:[.,]\d+)?))/g);
   return new Map(
     [...found]

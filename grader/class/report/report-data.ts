@@ -88,12 +88,16 @@ export function percentOf({ results }: Pick<StoredSubmission, 'results'>): numbe
 /** Returns the reasons why a person should look at a submission. */
 export function concernsOf(one: StoredSubmission): readonly string[] {
   const { match, hasUnusedFiles, results } = one;
+  const hasNoPoints = results.earned === 0 && results.points > 0;
+  // The reason why a submission is unreadable also explains all its labs.
+  const isReadable = one.unreadable === null;
+  // Each item is a text if the concern applies.
   const concerns = [
-    problemOf(one) ?? (results.earned === 0 && results.points > 0 && zeroRemark(results.labs)),
+    problemOf(one) ?? (hasNoPoints && zeroRemark(results.labs)),
     ...unplayableLabs(results).map(
-      ([lab, error]) => one.unreadable === null && `lab ${lab} cannot run: ${reasonOf(error)}`,
+      ([lab, error]) => isReadable && `lab ${lab} cannot run: ${reasonOf(error)}`,
     ),
-    ...results.labs.map((lab) => one.unreadable === null && unplayedRemark(lab)),
+    ...results.labs.map((lab) => isReadable && unplayedRemark(lab)),
     isCutShort(results) && CUT_SHORT,
     one.hasSkippedUpload && 'an earlier upload was graded, because the last one has no Raft',
     match === 'contested' && CONTESTED,
@@ -111,6 +115,7 @@ function unplayedRemark({ id, scenarios }: LabGrade): string | null {
   if (oldRemark !== null) return oldRemark;
   if (verdict === 'not judged' && text.startsWith(`Lab ${id} needs a Raft in TypeScript`))
     return `lab ${id} needs TypeScript`;
+  // If a main file is missing, the text of the verdict is its name.
   const isMissing =
     verdict === 'not written yet' && MAIN_CODE.flatMap(formsOf).some(({ file }) => file === text);
   return isMissing ? `lab ${id} has no ${text}` : null;
@@ -155,5 +160,6 @@ export function problemOf({ unreadable, results }: StoredSubmission): string | n
 
 /** Returns the first sentence of an error without its source location, which differs between submissions. */
 function reasonOf(text: string): string {
+  // Removes a start such as `raft.ts:12: `, and everything from the end of the first sentence or line.
   return text.replace(/^\S+:\d+: |\.(\s.*)?$|\n.*/gs, '');
 }

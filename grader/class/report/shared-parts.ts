@@ -58,6 +58,7 @@ function sharedLines(one: ComparedCode, other: ComparedCode): ReadonlyMap<number
   for (const { hash, lines } of rarest) {
     const others = places.get(hash) ?? [];
     for (const [at, line] of lines.entries()) {
+      // Pairs the lines in their order. Surplus lines get the last one of the other submission.
       const same = others[at] ?? others.at(-1);
       if (same !== undefined && !shared.has(line)) shared.set(line, same);
     }
@@ -88,11 +89,15 @@ function partsOf(
 /** Returns the files to show: those with shared code, or all if none has any, up to a maximum length. */
 export function shownTexts({ texts }: Side): readonly MarkedText[] {
   const isMarked = texts.some(({ parts }) => parts.length > 0);
+  const shown: MarkedText[] = [];
+  // Files that are not shown count towards the length, too.
   let length = 0;
-  return texts.filter(({ text, parts }) => {
-    length += text.length;
-    return (parts.length > 0 || !isMarked) && length <= SHOWN_MAX;
-  });
+  for (const file of texts) {
+    length += file.text.length;
+    const isRelevant = file.parts.length > 0 || !isMarked;
+    if (isRelevant && length <= SHOWN_MAX) shown.push(file);
+  }
+  return shown;
 }
 
 /** A piece of a file. */

@@ -97,6 +97,7 @@ function countPasses(all: readonly StoredSubmission[]): ReadonlyMap<string, numb
   return passes;
 }
 
+/** The mean, rounded to one decimal place; 0 without numbers. */
 function mean(numbers: readonly number[]): number {
   const sum = numbers.reduce((total, one) => total + one, 0);
   return Math.round((10 * sum) / Math.max(1, numbers.length)) / 10;
@@ -104,6 +105,7 @@ function mean(numbers: readonly number[]): number {
 
 export function median(numbers: readonly number[]): number {
   const sorted = [...numbers].sort((one, other) => one - other);
+  // The middle number, or the two middle ones if their count is even. `>> 1` halves, and rounds down.
   const middle = sorted.slice((sorted.length - 1) >> 1, (sorted.length >> 1) + 1);
   return mean(middle);
 }

@@ -105,8 +105,9 @@ function GradeRow({ one, labs, before }: GradeRowProps) {
 /** The largest loss of a lab. A click shows the others. */
 function Losses({ lab }: { readonly lab: LabGrade }) {
   const [largest, ...others] = lossLines(lab);
+  if (largest === undefined) return null;
   const head = `${lab.id}${lostByKind(lab).cap > 0 ? ' (capped)' : ''}: ${largest}`;
-  if (others.length === 0) return largest === undefined ? null : <div>{head}</div>;
+  if (others.length === 0) return <div>{head}</div>;
   return (
     <details>
       <summary>{head}</summary>
