@@ -16,6 +16,7 @@ import { goRuns } from './go-runs.ts';
 import type { CodeFingerprint } from './syntax-file.ts';
 import { type CodeText, textsIn } from './texts.ts';
 
+/** The number of consecutive hashes of which the smallest is kept. */
 const WINDOW = 10;
 /**
  * The length of a fingerprint, in hexadecimal digits. With eight, two submissions rarely share a fingerprint by chance.
@@ -47,15 +48,15 @@ export async function fingerprintsOfKnown(
   skeleton: ReadonlySet<string>,
 ): Promise<readonly string[]> {
   const files = await withoutTests(folder);
-  const whole: CodeText[] = [];
+  const bundles: CodeText[] = [];
   for (const main of mainsAmong(files)) {
     const { script } = await scriptOf(folder, { main, minify: true });
     const { code } = await bundle(folder, { main, minify: true });
-    whole.push(
+    bundles.push(
       ...[script, `export default ${code}`].map((text) => ({ path: main, text, linesBefore: 0 })),
     );
   }
-  return winnow(await runsOf([...files, ...whole]), skeleton).map(({ hash }) => hash);
+  return winnow(await runsOf([...files, ...bundles]), skeleton).map(({ hash }) => hash);
 }
 
 /** The code of one of the kit's Rafts. A submission needs no such filter: it holds only the files that it imports. */
@@ -71,7 +72,9 @@ function winnow(
   const chosen = new Map<string, Set<number>>();
   for (const all of files) {
     const runs = all.filter(({ hash }) => !skeleton.has(hash));
-    for (let at = 0; at === 0 || at + WINDOW <= runs.length; at += 1) {
+    // A file with fewer runs than a window still has one window.
+    const lastStart = Math.max(0, runs.length - WINDOW);
+    for (let at = 0; at <= lastStart; at += 1) {
       const [least] = runs
         .slice(at, at + WINDOW)
         .sort((one, other) => (one.hash < other.hash ? -1 : 1));

@@ -24,10 +24,11 @@ const SEPARATORS = [',', ';'];
 export function goRuns(source: string): readonly SyntaxRun[] {
   const labels: string[] = [];
   const lines: number[] = [];
-  let [line, before] = [1, 0];
+  let line = 1;
+  let previousStart = 0;
   for (const token of goTokens(source)) {
-    line += source.slice(before, token.at).split('\n').length - 1;
-    before = token.at;
+    line += source.slice(previousStart, token.at).split('\n').length - 1;
+    previousStart = token.at;
     if (!counts(token)) continue;
     labels.push(labelOf(token));
     lines.push(line);

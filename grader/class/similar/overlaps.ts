@@ -25,10 +25,12 @@ export function* overlaps(sets: readonly Uint32Array[], percentMin: number): Gen
   const hits = new Uint32Array(sets.length);
   for (const [at, set] of sets.entries()) {
     const required = Math.ceil((percentMin * set.length) / 100);
+    // For each fingerprint, the sets that have it. The longest lists come first, and are skipped.
     const lists = Array.from(set, (print) => index.setsWith(print)).sort(
       (one, other) => other.length - one.length,
     );
     const skipped = lists.splice(0, Math.floor(SKIPPED * required));
+    // The sets that are in at least one of the other lists.
     const met: number[] = [];
     for (const list of lists) {
       for (const other of list) {
@@ -39,11 +41,11 @@ export function* overlaps(sets: readonly Uint32Array[], percentMin: number): Gen
     for (const other of met) {
       const isCandidate = (hits[other] ?? 0) + skipped.length >= required;
       hits[other] = 0;
-      const larger = sets[other] ?? set;
+      const otherSet = sets[other] ?? set;
       // Each pair is reported once: by its smaller set, or by the first of two sets of the same size.
-      const isReporter = set.length === larger.length ? at < other : set.length < larger.length;
+      const isReporter = set.length === otherSet.length ? at < other : set.length < otherSet.length;
       if (!isCandidate || !isReporter) continue;
-      const percent = Math.floor((100 * sharedBy(set, larger)) / set.length);
+      const percent = Math.floor((100 * sharedBy(set, otherSet)) / set.length);
       if (percent < percentMin) continue;
       yield { first: Math.min(at, other), second: Math.max(at, other), percent };
     }

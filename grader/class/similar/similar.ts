@@ -47,6 +47,7 @@ export function similarGroups<One extends Fingerprinted>(
       group.members.push(...other.members);
       group.pairs.push(...other.pairs);
       group.rest += other.rest;
+      // `pair.one` is not in the map yet if its group is new.
       for (const member of [pair.one, ...other.members]) groupOf.set(member, group);
     }
     group.pairs.push(pair);
@@ -68,7 +69,8 @@ interface GrowingGroup<One> {
 }
 
 function byId(one: Fingerprinted, other: Fingerprinted): number {
-  return one.id === other.id ? 0 : one.id < other.id ? -1 : 1;
+  if (one.id === other.id) return 0;
+  return one.id < other.id ? -1 : 1;
 }
 
 function bySimilarity(
@@ -105,7 +107,8 @@ export function copiesOfEarlier<One extends Authored>(
   const closest = new Map<One, SimilarPair<One>>();
   for (const pair of similarPairs([...all, ...earlier])) {
     const { one, other } = pair;
-    if (!current.has(one) || current.has(other) || haveSameAuthor(one, other)) continue;
+    const isAcrossClasses = current.has(one) && !current.has(other);
+    if (!isAcrossClasses || haveSameAuthor(one, other)) continue;
     const known = closest.get(one);
     if (known === undefined || bySimilarity(pair, known) < 0) closest.set(one, pair);
   }
