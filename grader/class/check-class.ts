@@ -51,6 +51,7 @@ export async function checkClass(check: ClassCheck): Promise<number> {
   const sandbox = atLeast(chosen, CLASS_LEVEL) ? chosen : CLASS_LEVEL;
   const opener: OpeningOptions = { ...check, sandbox, skeleton };
   const { submissions, remarks, close } = await findCohort(check);
+  // The queue only limits the number of batches at a time. Each batch starts its own reader.
   const queue = new WorkQueue({ size: check.jobs, open: () => null });
   try {
     const size = Math.min(BATCH_MAX, Math.ceil(submissions.length / check.jobs));
@@ -106,8 +107,9 @@ function isReady({ unreadable, broken }: CheckedSubmission): boolean {
 function brokenLines(all: readonly CheckedSubmission[], labs: readonly Lab[]): readonly string[] {
   return MAIN_CODE.flatMap((main) => {
     const ids = all.filter(({ broken }) => broken.includes(main)).map(({ id }) => id);
-    const part = ` for the ${kindOfFile(main).noun}`;
-    const points = `0 points${otherFilesOf(labs).length === 0 ? '' : part}`;
+    const forPart = ` for the ${kindOfFile(main).noun}`;
+    const gradesOnlyRaft = otherFilesOf(labs).length === 0;
+    const points = gradesOnlyRaft ? '0 points' : `0 points${forPart}`;
     return ids.length === 0 ? [] : [`Cannot run, and will get ${points}: ${ids.join(', ')}.`];
   });
 }
@@ -149,12 +151,14 @@ function checkOne(
     // A part, such as the service, has another file in each language: `kv.ts` or `kv/kv.go`.
     const nameOf = (part: string): string => formAmong(part, has).file;
     const parts = [RAFT_FILE, ...otherFilesOf(labs)].filter((name) => code.has(nameOf(name)));
+    // Builds and loads each part that is code.
     const errors = new Map<string, string>();
     for (const main of MAIN_CODE.filter((name) => parts.includes(name))) {
       const lab = labs.find((one) => fileOf(one) === main);
       const error = await loadingError(open, main, lab, opener);
       if (error !== null) errors.set(main, error);
     }
+    // Writes the submission's line.
     const faults = [...(problem === null ? [] : [problem.message]), ...errors.values()];
     const gradable = parts.filter((name) => !errors.has(name)).map(nameOf);
     const [first = '', ...others] = gradable;
@@ -163,6 +167,7 @@ function checkOne(
         ? [`found ${[posix.join(folder, first), ...others].join(' and ')}.`, ...notes]
         : [...faults, ...gradable.map((name) => `(${name} is still graded.)`)];
     const line = sentences.join(' ');
+    // Lists the labs that need another file than the Raft, if that file is missing.
     const lostLabs = labs.flatMap((lab) => {
       const file = nameOf(fileOf(lab));
       const isMissing = code.size > 0 && !isRaftLab(lab) && !has(file);
@@ -196,5 +201,6 @@ async function loadingError(
     .finally(() => code.close());
   // An endless loop outside all handlers is in the code that runs while the file loads.
   const hangs = isKilled(result) && result.verdict === 'endless loop' && result.handler === null;
-  return isUnloaded(result) || hangs ? result.text.replace(/\.?$/, '.') : null;
+  if (!isUnloaded(result) && !hangs) return null;
+  return result.text.endsWith('.') ? result.text : `${result.text}.`;
 }

@@ -22,11 +22,13 @@ export function compare(
   before: Grading,
   after: Grading,
 ): { readonly moved: number; readonly lines: readonly string[] } {
+  // The field `regrade` only says whether grades were reused, so it is not compared.
   const settings = differences(
     { ...before.manifest, regrade: null },
     { ...after.manifest, regrade: null },
   );
   const lines = settings.length === 0 ? [] : [`Different settings: ${settings.join('; ')}.`];
+  // The loop removes each submission that both gradings have. The rest is only in `after`.
   const others = new Map(after.all.map((stored) => [stored.id, stored]));
   const isSameKit = before.manifest.kitHash === after.manifest.kitHash;
   const absence = (id: string, present: Grading, absent: Grading): string =>
@@ -62,8 +64,8 @@ function changesOf(one: StoredSubmission, other: StoredSubmission, isSameKit: bo
     changesOfLab(labOf(one.results, id), labOf(other.results, id)),
   );
   if (changes.length === 0) return [];
-  const code = causeOf(one.hash === other.hash, isSameKit);
-  const head = `${one.id}: ${one.results.earned} of ${one.results.points} → ${other.results.earned} of ${other.results.points} points; ${code}`;
+  const cause = causeOf(one.hash === other.hash, isSameKit);
+  const head = `${one.id}: ${one.results.earned} of ${one.results.points} → ${other.results.earned} of ${other.results.points} points; ${cause}`;
   const problems = [
     ...problemOf('could not be graded before', one),
     ...problemOf('cannot be graded now', other),
@@ -96,14 +98,14 @@ function changesOfLab(one: LabGrade | undefined, other: LabGrade | undefined): s
   const ids = new Set([...one.scenarios, ...other.scenarios].map(({ id }) => id));
   const scenarioOf = (lab: LabGrade, wanted: string): ScenarioGrade | undefined =>
     lab.scenarios.find(({ id }) => id === wanted);
-  const changed = (['deduction', 'cap'] as const).flatMap((kind) => {
+  const lossChanges = (['deduction', 'cap'] as const).flatMap((kind) => {
     const both = [one, other].map((lab) => lossesOf(lab).find((loss) => loss.kind === kind));
     const texts = both.map((loss) => loss?.text ?? `no ${kind}.`);
     return both[0]?.points === both[1]?.points ? [] : `lab ${one.id}: ${texts.join(' → ')}`;
   });
   return [
     ...[...ids].flatMap((id) => changeOf(id, scenarioOf(one, id), scenarioOf(other, id))),
-    ...changed,
+    ...lossChanges,
   ];
 }
 

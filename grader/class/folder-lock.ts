@@ -52,15 +52,16 @@ export async function owning<Result>(
   await mkdir(folder, { recursive: true }).catch(refuseFolder(folder));
   for (let tries = 1; ; tries++) {
     const file = join(folder, `${CLAIM}${randomUUID()}`);
-    const own = await claimAt(file).catch(refuseFolder(folder));
+    const claim = await claimAt(file).catch(refuseFolder(folder));
     try {
       const rival = await rivalOf(folder, file);
       if (rival === null) {
-        own.confirm();
-        return await work(() => {
+        claim.confirm();
+        const checkOwner = (): void => {
           if (existsSync(file)) return;
           throw new ClassError(`another grading has taken over ${folder}; let that one finish`);
-        });
+        };
+        return await work(checkOwner);
       }
       if (rival.isOwner || tries === TRIES) {
         const who = printable(`process ${rival.pid} on ${rival.host}`);
@@ -69,7 +70,7 @@ export async function owning<Result>(
         );
       }
     } finally {
-      own.withdraw();
+      claim.withdraw();
     }
     await wait(randomInt(10, 100));
   }
@@ -79,6 +80,7 @@ export async function owning<Result>(
 async function claimAt(file: string): Promise<{ confirm(): void; withdraw(): void }> {
   const { pid } = process;
   let claim: FolderClaim = { host: hostname(), system: thisSystem(), pid, start: startOf(pid) };
+  // The counter makes each text differ from the last, so that other commands see the heartbeat.
   let renewals = 0;
   const text = (): string => JSON.stringify({ ...claim, renewals: renewals++ });
   writeFileSync(file, text());
@@ -116,10 +118,10 @@ function claimIn(file: string): Partial<FolderClaim> {
 /** True if the process that wrote a claim still runs. Returns `null` if this system cannot tell. */
 function isRunning({ system, pid, start }: Partial<FolderClaim>): boolean | null {
   if (system !== thisSystem() || pid === undefined) return null;
-  const now = startOf(pid);
-  if (now !== null) return now === start;
+  const actualStart = startOf(pid);
+  if (actualStart !== null) return actualStart === start;
   try {
-    // The signal 0 only asks whether the id is in use.
+    // The signal 0 only asks whether the id is in use. If it is, it may belong to another process by now.
     process.kill(pid, 0);
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ESRCH') return false;

@@ -15,8 +15,9 @@ export function folderNameOf(id: string): string {
 
 /** Returns the id of the submission in a folder. */
 export async function idInFolder(parent: string, name: string): Promise<string> {
-  if (!/-[\da-f]{8}$/.test(name)) return name;
-  // Reading the submission reports a damaged record.
+  const endsWithHash = /-[\da-f]{8}$/.test(name);
+  if (!endsWithHash) return name;
+  // A damaged record is ignored here. It is reported later, when the submission is read.
   const id: unknown = await readFile(join(parent, name, 'submission.json'), 'utf8')
     .then((text) => JSON.parse(text).submission)
     .catch(() => null);

@@ -122,18 +122,15 @@ async function gradeCohort(
     regrade: earlier === null ? null : regradeOf(earlier.from.manifest, earlier.only),
   });
   const base = await baseOf(grading);
-  const given = await Promise.all([grading.skeleton, ...base].map(skeletonRuns));
-  const known: KnownCode = {
-    files: await skeletonFiles(grading.skeleton),
-    runs: new Set(given.flatMap((runs) => [...runs])),
-    reference: new Set(grading.reference),
-  };
+  const known = await readKnownCode(grading, base);
   const directory = await ResultsDirectory.begin(out, manifest, { ...grading, checkOwner });
   // The file is called `manifest.json`, so this name exists only on a disk that ignores case.
   if (existsSync(join(out, 'MANIFEST.JSON'))) refuseCaseTwins(submissions, out);
   // `--resume` needs these folders if this grading is interrupted.
   await rememberEarlierClasses(directory, grading.earlierClasses);
   await rememberFolders(directory, BASE_FILE, base);
+
+  // Finds the submissions that have no grade in this folder yet.
   const done = new Set(await directory.ids());
   const opener: OpeningOptions = { ...grading, skeleton: known.files };
   await refuseChanged(
@@ -151,6 +148,8 @@ async function gradeCohort(
   const before = submissions.length - ungraded.length;
   const total = submissions.length;
   if (before > 0) print(`Already graded: ${before} of ${total}.`);
+
+  // A regrade copies the grades that still hold.
   const privateDiffers =
     earlier !== null && earlier.from.manifest.privateHash !== manifest.privateHash;
   if (privateDiffers)
@@ -165,6 +164,8 @@ async function gradeCohort(
   if (reused > 0) {
     print(`Reused the unchanged grades of ${earlier?.from.path}: ${reused} of ${total}.`);
   }
+
+  // Grades the rest, and records who is still without a grade.
   const { faults, postponed } = await gradeAll(grading, directory, { waiting, total, known });
   await writeSummaries(directory, grading);
   const absent = ungraded.filter(({ isUngraded }) => isUngraded).map(({ id }) => id);
@@ -183,11 +184,22 @@ async function gradeCohort(
   };
 }
 
+/** @param base - The folders of released solutions. */
+async function readKnownCode(grading: ClassGrading, base: readonly string[]): Promise<KnownCode> {
+  const given = await Promise.all([grading.skeleton, ...base].map(skeletonRuns));
+  return {
+    files: await skeletonFiles(grading.skeleton),
+    runs: new Set(given.flatMap((runs) => [...runs])),
+    reference: new Set(grading.reference),
+  };
+}
+
 /** Returns the folders of released solutions: those given, or else those of the resumed or of the earlier grading. */
 async function baseOf({ base, resume, out, earlier }: ClassGrading): Promise<readonly string[]> {
   if (base !== undefined) return base;
-  const begun = resume ? await rememberedBase([out]) : [];
-  return begun.length > 0 || earlier === null ? begun : rememberedBase([earlier.from.path]);
+  const remembered = resume ? await rememberedBase([out]) : [];
+  if (remembered.length > 0 || earlier === null) return remembered;
+  return rememberedBase([earlier.from.path]);
 }
 
 /** Throws if two submissions would share a folder on a disk that ignores case. */
@@ -287,7 +299,10 @@ function updateRecord(files: SubmissionFiles, submission: ClassSubmission): Subm
   // The export's time and late mark apply only if its one attempt is the one that was graded.
   const attempt = attempts.length === 1 && !stored.hasSkippedUpload ? attempts[0] : undefined;
   const submitted = stored.submitted ?? attempt?.submitted ?? null;
-  const isLate = attempt?.isLate === false ? false : (stored.isLate ?? attempt?.isLate ?? null);
+  // If the export has this code on time, an earlier late mark no longer counts.
+  const isOnTime = attempt?.isLate === false;
+  const isLate = isOnTime ? false : (stored.isLate ?? attempt?.isLate ?? null);
+  // A record with `canvasFile` has version 3 of the format.
   const upload = canvasFile && { version: 3, canvasFile };
   const record = { ...stored, people, exported, match, ...upload, submitted, isLate };
   return new Map([...files, ['submission.json', `${JSON.stringify(record, null, 2)}\n`]]);
@@ -333,8 +348,8 @@ async function gradeAll(
     done += 1;
     gradedNow += 1;
     const seconds = ((now() - started) / 1000).toFixed(1);
-    const left = ((now() - begun) / gradedNow) * (work.total - done);
-    const line = `${progressText(done, work.total)} ${id}  ${text}  ${seconds} s${leftText(left)}`;
+    const millisecondsLeft = ((now() - begun) / gradedNow) * (work.total - done);
+    const line = `${progressText(done, work.total)} ${id}  ${text}  ${seconds} s${leftText(millisecondsLeft)}`;
     await directory.addTimings(csv([[id, seconds]]));
     print(visible(line));
   };

@@ -62,15 +62,16 @@ export interface KnownCode {
 export async function gradeOne(
   settings: GradingSettings,
   directory: ResultsDirectory,
-  one: {
+  task: {
     readonly submission: ClassSubmission;
     readonly jobs: number;
     readonly known: KnownCode;
   },
 ): Promise<string> {
-  const { submission, jobs, known } = one;
+  const { submission, jobs, known } = task;
   const { id, people, exported, match, attempts, canvasFile } = submission;
   const graded: GradedAttempt[] = [];
+  // A student who handed in nothing gets a grade too. The attempt `null` stands for that.
   for (const attempt of attempts.length === 0 ? [null] : attempts) {
     const grade = async (open: OpenSubmission): Promise<GradedAttempt> => ({
       ...(await gradeAttempt(settings, { id, open, jobs, known })),
@@ -85,19 +86,33 @@ export async function gradeOne(
     other.grade.earned >= first.grade.earned ? other : first,
   );
   const hash = graded.map((attempt) => attempt.hash).join('-');
+  // The format of submission.json has version 3 with `canvasFile`, 2 with several attempts, and otherwise 1.
   const owners = { people, exported, match, ...(canvasFile && { version: 3, canvasFile }) };
+  const hasSeveral = graded.length > 1;
   // Each attempt gets a submission.json. Only that of the best one has the owners, and the hash of all attempts.
   const files = graded.flatMap((attempt, at) => {
-    const { grade: _, files: own, ...facts } = attempt;
-    const place = graded.length > 1 && { attempt: at + 1, attempts: graded.length };
-    const head = { version: place ? 2 : 1, submission: id };
-    const record = { ...head, ...facts, ...(attempt === best && { hash, ...owners }), ...place };
-    const all = new Map([['submission.json', `${JSON.stringify(record, null, 2)}\n`], ...own]);
-    return attempt === best ? [...all] : asOtherAttempt(all, attemptFolder(at + 1));
+    const { grade: _, files: attemptFiles, ...facts } = attempt;
+    const isBest = attempt === best;
+    const record = {
+      version: hasSeveral ? 2 : 1,
+      submission: id,
+      ...facts,
+      ...(isBest && { hash, ...owners }),
+      ...(hasSeveral && { attempt: at + 1, attempts: graded.length }),
+    };
+    const recordText = `${JSON.stringify(record, null, 2)}\n`;
+    const all = new Map([['submission.json', recordText], ...attemptFiles]);
+    return isBest ? [...all] : asOtherAttempt(all, attemptFolder(at + 1));
   });
   await directory.store(id, new Map(files));
   return summary(best.grade);
 }
+
+/** Matches the code, and the JSON and text files at the top: `code/raft.ts`, `result.json`, `staff.txt`. */
+const KEPT_FILE = /^(code\/|\w+\.(json|txt)$)/;
+
+/** Matches a path such as `submissions/ada/code`. The group is the folder of the submission. */
+const CODE_PATH = /(submissions\/[^/\n]+)\/code\b/g;
 
 /**
  * Moves the grade, the code and the texts of an attempt into a subfolder, and drops its other files. The replay
@@ -105,12 +120,10 @@ export async function gradeOne(
  */
 function asOtherAttempt(files: SubmissionFiles, folder: string): [string, string | Buffer][] {
   return [...files]
-    .filter(([name]) => /^(code\/|\w+\.(json|txt)$)/.test(name))
+    .filter(([name]) => KEPT_FILE.test(name))
     .map(([name, content]) => [
       `${folder}/${name}`,
-      name === 'staff.txt'
-        ? `${content}`.replace(/(submissions\/[^/\n]+)\/code\b/g, `$1/${folder}/code`)
-        : content,
+      name === 'staff.txt' ? `${content}`.replace(CODE_PATH, `$1/${folder}/code`) : content,
     ]);
 }
 
@@ -121,7 +134,7 @@ interface GradedAttempt extends Omit<SubmissionRecord, 'people'> {
 
 async function gradeAttempt(
   settings: GradingSettings,
-  one: {
+  task: {
     readonly id: string;
     readonly open: OpenSubmission;
     readonly jobs: number;
@@ -129,7 +142,7 @@ async function gradeAttempt(
   },
 ): Promise<Omit<GradedAttempt, 'submitted' | 'isLate'>> {
   const { labs, programs, seedChoice, sandbox, traces, courseFile } = settings;
-  const { id, open, jobs, known } = one;
+  const { id, open, jobs, known } = task;
   const { path: folder, reader, hash, problem, code, hasUnusedFiles } = open;
   // If the reader gave up, the machine may be at fault. This throws unless a new reader can compile the test Raft.
   if (problem?.reason === TOO_MUCH) await bundleTestRaft(settings);

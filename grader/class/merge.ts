@@ -59,9 +59,11 @@ async function writeAll(
   if ((await namesIn(out)).length > 0) {
     throw new ClassError(`${out} is not empty; name another folder`);
   }
+  // The draft lies beside `out`, even if that path ends with a slash.
   const unfinished = `${out.replace(/[\\/]+$/, '')}.unfinished`;
   const manifest = { ...first.manifest, shard: null };
   const count = await owning(unfinished, async (checkOwner) => {
+    // Removes the files of an interrupted merge.
     const left = (await namesIn(unfinished)).filter((name) => !name.startsWith(CLAIM));
     for (const name of left) await rm(join(unfinished, name), { recursive: true });
     const merged = await ResultsDirectory.begin(unfinished, manifest, {
@@ -83,6 +85,7 @@ async function writeAll(
       );
       await writeSummaries(merged, others);
     } catch (error) {
+      // This throws if another command has taken over the folder. Its files must not be removed then.
       checkOwner();
       await rm(unfinished, { recursive: true, force: true });
       throw error;
@@ -114,11 +117,12 @@ function checkShards(shards: readonly ResultsDirectory[]): void {
     }
     paths.set(shard.index, path);
   }
-  const of = first.manifest.shard?.of ?? 0;
-  const missing = Array.from({ length: of }, (_, at) => at + 1).filter((at) => !paths.has(at));
+  const count = first.manifest.shard?.of ?? 0;
+  const indexes = Array.from({ length: count }, (_, at) => at + 1);
+  const missing = indexes.filter((index) => !paths.has(index)).map((index) => `${index}/${count}`);
   if (missing.length === 0) return;
   throw new ClassError(
-    `no results for shard ${missing.map((at) => `${at}/${of}`).join(', shard ')}; grade each shard with --shard, then name all ${of} results folders`,
+    `no results for shard ${missing.join(', shard ')}; grade each shard with --shard, then name all ${count} results folders`,
   );
 }
 

@@ -70,8 +70,8 @@ export async function classListOf(from: ResultsDirectory): Promise<readonly Pers
     const others = index.near(person).filter((one) => one !== person);
     return identifiedBy(person, others).length >= 2;
   };
-  const people = matched.flatMap(({ people: own, exported = [] }) =>
-    own.filter((person) => {
+  const people = matched.flatMap(({ people: owners, exported = [] }) =>
+    owners.filter((person) => {
       const isFromExport = exported.some((one) => isDeepStrictEqual(one, person));
       return !(isFromExport && namesSeveral(person));
     }),
@@ -96,10 +96,8 @@ export async function submissionsOf(from: ResultsDirectory): Promise<readonly Cl
     const { id, people, exported = people, unreadable, canvasFile } = stored;
     if (unreadable === NOTHING) continue;
     const { otherAttempts = [] } = await from.withAttempts(stored);
-    const attempts = [
-      stored,
-      ...otherAttempts.filter(({ storedAs = id }) => from.hasCode(storedAs)),
-    ]
+    const othersWithCode = otherAttempts.filter(({ storedAs = id }) => from.hasCode(storedAs));
+    const attempts = [stored, ...othersWithCode]
       .sort((one, other) => (one.attempt ?? 0) - (other.attempt ?? 0))
       .map(({ folder = id, submitted, isLate, hasSkippedUpload }): Attempt => {
         const code = join(from.path, 'submissions', folder, 'code');

@@ -21,7 +21,11 @@ export async function rememberFolders(
   await directory.writeSummary(file, lines.join(''));
 }
 
-/** @param results - The paths of results folders. They need not exist yet. */
+/**
+ * Reads the recorded paths, and returns them relative to the working directory.
+ *
+ * @param results - The paths of results folders. They need not exist yet.
+ */
 export async function rememberedFolders(
   results: readonly string[],
   file: string,
@@ -30,7 +34,7 @@ export async function rememberedFolders(
   for (const folder of results) {
     const text = await readFile(join(folder, file), 'utf8').catch(() => '');
     for (const line of text.split(/\r?\n/).filter(Boolean)) {
-      paths.add(relative('', resolve(folder, line)) || '.');
+      paths.add(relative('.', resolve(folder, line)) || '.');
     }
   }
   return [...paths];

@@ -47,22 +47,10 @@ export async function writeSummaries(
   const before = await Promise.all(
     gradings.map(async (one) => ({ name: basename(one.path), all: await readBrief(one) })),
   );
-  const earlier: ReportedCode[] = [];
-  for (const one of earlierClasses) {
-    for (const id of await one.ids()) {
-      earlier.push({ ...(await one.readCode(id)), earlierClass: one.path });
-    }
-  }
+  const earlier = await readEarlierCode(earlierClasses);
   const shown = withDistinctNames(all);
   const similar = similarCode(shown, earlier);
-  const labs = labsOf(all).map(({ id }) => id);
-  const hours: Hours[] = [];
-  for (const { id } of all) {
-    const texts = await Promise.all(
-      MAIN_CODE.flatMap(formsOf).map(({ file }) => directory.readText(id, `code/${file}`)),
-    );
-    hours.push(new Map(texts.flatMap((text) => [...hoursIn(text ?? '', labs)])));
-  }
+  const hours = await readHours(directory, all);
   await rememberEarlierClasses(directory, earlierClasses);
   if (!hasGaps) await directory.writeSummary('grades.csv', gradesCsv(all, ungraded));
   await directory.writeSummary(
@@ -82,6 +70,34 @@ export async function writeSummaries(
     (pair, at) => [`${at + 1}.html`, () => pairPage(directory, pair)] as const,
   );
   await directory.replaceFolder('similar', pages);
+}
+
+async function readEarlierCode(
+  earlierClasses: readonly ResultsDirectory[],
+): Promise<readonly ReportedCode[]> {
+  const earlier: ReportedCode[] = [];
+  for (const directory of earlierClasses) {
+    for (const id of await directory.ids()) {
+      earlier.push({ ...(await directory.readCode(id)), earlierClass: directory.path });
+    }
+  }
+  return earlier;
+}
+
+/** Reads the hours that each student has written into the main files. */
+async function readHours(
+  directory: ResultsDirectory,
+  all: readonly StoredSubmission[],
+): Promise<readonly Hours[]> {
+  const labs = labsOf(all).map(({ id }) => id);
+  const hours: Hours[] = [];
+  for (const { id } of all) {
+    const texts = await Promise.all(
+      MAIN_CODE.flatMap(formsOf).map(({ file }) => directory.readText(id, `code/${file}`)),
+    );
+    hours.push(new Map(texts.flatMap((text) => [...hoursIn(text ?? '', labs)])));
+  }
+  return hours;
 }
 
 async function pairPage(
@@ -114,18 +130,20 @@ function gradesCsv(
     ['submission', ...fields, 'points', 'earned', ...labs.map((id) => `lab ${id}`), 'remark'],
     ...rows.map((row) => {
       const { id, people, match } = row;
-      const known = fields.map((field) =>
+      const personCells = fields.map((field) =>
         people.flatMap((person) => person[field] ?? []).join('; '),
       );
-      if (!('results' in row))
-        return [id, ...known, '', '', ...labs.map(() => ''), 'not graded yet'];
+      if (!('results' in row)) {
+        const emptyPoints = ['', '', ...labs.map(() => '')];
+        return [id, ...personCells, ...emptyPoints, 'not graded yet'];
+      }
       const { results } = row;
       const scores = results.labs.map((lab) => lab.earned);
       const problem = unplayable(results) ?? (isCutShort(results) ? CUT_SHORT : '');
       const [remark = ''] = problem.split('\n');
       return [
         id,
-        ...known,
+        ...personCells,
         results.points,
         results.earned,
         ...scores,

@@ -43,14 +43,25 @@ const OFFSETS: ReadonlyMap<string, string> = new Map(
   ),
 );
 
+/** A zone such as `CET`, `MESZ` or `MSK`. Months and weekdays such as `OCT` and `SAT` only look like one. */
+const ABBREVIATION = /\b(?!OCT|OKT|OTT|OUT|SET|SEPT|SAT)(?:[A-Z]{1,4}T|MES?Z|MSK)/;
+
+/** An offset such as `+01:00`, `-0500` or `GMT+1`. */
+const OFFSET = /(?<![A-Za-z])(?:UTC|GMT)? ?[+-]\d\d?(?::?\d\d)?/;
+
 /**
  * Matches the time zone at the end of a text: `Z`, `UTC`, `GMT`, an abbreviation such as `CET`, or an offset such as
- * `+01:00`, `GMT+1` or `+0100 (CET)`. Months and weekdays such as `OCT` and `SAT` only look like abbreviations.
- *
- * The zone must follow a time of day or a whole date, so that the end of `30-11-2026` is not taken for an offset.
+ * `+01:00`, `GMT+1` or `+0100 (CET)`. The first group is the zone.
  */
-const ZONE =
-  /(?<=:\d\d[^-]*|\d{4}-\d\d-\d\d ?)((?<![A-Z])Z|UTC|GMT|\b(?!OCT|OKT|OTT|OUT|SET|SEPT|SAT)(?:[A-Z]{1,4}T|MES?Z|MSK)|(?<![A-Za-z])(?:UTC|GMT)? ?[+-]\d\d?(?::?\d\d)?)(?: [A-Z]{3,4}| \(.*\))?$/;
+const ZONE = new RegExp(
+  [
+    // The zone must follow a time of day or a whole date, so that the end of `30-11-2026` is not taken for an offset.
+    /(?<=:\d\d[^-]*|\d{4}-\d\d-\d\d ?)/.source,
+    `((?<![A-Z])Z|UTC|GMT|${ABBREVIATION.source}|${OFFSET.source})`,
+    // A second name for the same zone, such as ` CET` or ` (CET)`.
+    /(?: [A-Z]{3,4}| \(.*\))?$/.source,
+  ].join(''),
+);
 
 /** A time of day such as `22:15`, `T22:15:00`, `10:15 p.m.` or `22:15 Uhr`. */
 const CLOCK = /T?(\d\d?:\d\d(?::[\d.]+)?)\s*(?:([ap])\.?\s?m\b|Uhr\b)?/i;
@@ -69,16 +80,17 @@ const UNKNOWN = 'is in an unknown notation or language';
  * @throws ClassError if the text is not a time, or is ambiguous.
  */
 export function readTime(text: string, zone?: string): number {
-  const { zone: own, name } = partsOf(text);
+  const { zone: stated, name } = partsOf(text);
   const clock = clockOf(text);
-  const assumed = zone?.includes('/') ? offsetIn(zone, clock) : zone;
+  const assumedOffset = zone?.includes('/') ? offsetIn(zone, clock) : zone;
   // CST usually means -06:00. If the assumed zone is at +08:00, it means China Standard Time.
-  const isChinese = own === 'CST' && /\+0?8/.test(assumed ?? '');
-  const written = isChinese ? zone : (OFFSETS.get(own ?? '') ?? own);
+  const isChinese = stated === 'CST' && /\+0?8/.test(assumedOffset ?? '');
+  const written = isChinese ? zone : (OFFSETS.get(stated ?? '') ?? stated);
   const used = written ?? name ?? zone ?? refuse(text, 'has no time zone');
   // A zone with a slash is a name such as `Europe/Berlin`. When its clocks go back, one hour occurs twice. The earlier
   // time counts then.
   if (used.includes('/')) return Math.min(...timesOf(used, clock));
+  // The start of 1970 in a zone is the difference from UTC: -1 hour for `+01:00`.
   const time = clock + Date.parse(`1970/1/1 00:00 ${used}`);
   return Number.isNaN(time) ? refuse(text, 'does not exist') : time;
 }
@@ -178,21 +190,23 @@ function partsOf(text: string): {
     (_, hour, minute, second = '00') => `${hour}:${minute}:${second}`,
   );
   const zone = ZONE.exec(usual)?.[1];
-  if (zone !== undefined && !/^(Z|UTC|GMT)$|\d/.test(zone) && !OFFSETS.has(zone)) {
+  const isAbbreviation = zone !== undefined && !/^(Z|UTC|GMT)$|\d/.test(zone);
+  if (isAbbreviation && !OFFSETS.has(zone)) {
     refuse(text, `has the time zone ${zone}, which is unknown or has several meanings`);
   }
   const local = usual.replace(ZONE, '');
-  const [, clock, half] = CLOCK.exec(local) ?? [];
+  const [, clock, amOrPm] = CLOCK.exec(local) ?? [];
   return {
     date: local.replace(CLOCK, ' '),
-    clock: half === undefined ? clock : `${clock} ${half.toLowerCase()}m`,
+    clock: amOrPm === undefined ? clock : `${clock} ${amOrPm.toLowerCase()}m`,
     zone,
     name,
   };
 }
 
 function ambiguityOf(date: string): string {
-  return `can begin with the day or with the ${Number(/\d+/.exec(date)) > 12 ? 'year' : 'month'}`;
+  const firstNumber = Number(/\d+/.exec(date));
+  return `can begin with the day or with the ${firstNumber > 12 ? 'year' : 'month'}`;
 }
 
 /** The date, such as `2026/11/30`, for each order in which it exists. */
@@ -204,23 +218,20 @@ type DateReadings = ReadonlyMap<DateOrder, string>;
  * @param time - The whole text, for error messages.
  */
 function readingsOf(date: string, time: string): DateReadings {
-  const words = wordsOf(date);
-  // The languages that know all words of the date, such as `lundi` and `novembre`.
-  const fitting =
-    words.length === 0 ? [] : languages().filter((one) => words.every((word) => one.has(word)));
-  // Languages can disagree: `listopada` is October in Croatian, and November in Polish.
-  const [month, ...others] = new Set(
-    fitting.flatMap((one) => words.flatMap((word) => one.get(word) ?? [])),
-  );
-  if ((words.length > 0 && fitting.length === 0) || others.length > 0) refuse(time, UNKNOWN);
+  const month = namedMonthIn(date, time);
   const numbers = (date.match(/\d+/g) ?? []).map(Number);
   const count = numbers.length + (month === undefined ? 0 : 1);
-  if (count !== 3)
-    refuse(time, count === 2 && /\p{L}|^\s*\d\d?\D/u.test(date) ? 'has no year' : UNKNOWN);
+  if (count !== 3) {
+    // `Nov 30` and `30.11.` lack the year. `2026-11` has no word and no short first number, and lacks something else.
+    const lacksYear = count === 2 && /\p{L}|^\s*\d\d?\D/u.test(date);
+    refuse(time, lacksYear ? 'has no year' : UNKNOWN);
+  }
   const [a = 0, b = 0, c = 0] = numbers;
   // A number above 31 is a year. The order is certain if the month is a word, or if such a year comes first.
-  const named = month === undefined ? undefined : a > 31 ? dayOf(a, month, b) : dayOf(b, month, a);
-  const certain = named ?? (a > 31 ? dayOf(a, b, c) : undefined);
+  const beginsWithYear = a > 31;
+  let certain: string | undefined;
+  if (month !== undefined) certain = beginsWithYear ? dayOf(a, month, b) : dayOf(b, month, a);
+  else if (beginsWithYear) certain = dayOf(a, b, c);
   const days: readonly (readonly [DateOrder, string])[] = [
     ['dmy', certain ?? dayOf(c, b, a)],
     ['mdy', certain ?? dayOf(c, a, b)],
@@ -229,6 +240,24 @@ function readingsOf(date: string, time: string): DateReadings {
   ];
   const readings = new Map(days.flatMap(([order, day]) => (day ? [[order, day] as const] : [])));
   return readings.size > 0 ? readings : refuse(time, 'does not exist');
+}
+
+/**
+ * Returns the number of the month that a date names by a word; `undefined` if it names none.
+ *
+ * @param time - The whole text, for error messages.
+ */
+function namedMonthIn(date: string, time: string): number | undefined {
+  const words = wordsOf(date);
+  if (words.length === 0) return undefined;
+  // The languages that know all words of the date, such as `lundi` and `novembre`.
+  const fitting = languages().filter((language) => words.every((word) => language.has(word)));
+  // Languages can disagree: `listopada` is October in Croatian, and November in Polish.
+  const [month, ...others] = new Set(
+    fitting.flatMap((language) => words.flatMap((word) => language.get(word) ?? [])),
+  );
+  if (fitting.length === 0 || others.length > 0) refuse(time, UNKNOWN);
+  return month;
 }
 
 /** Returns a date such as `2026/11/30`; empty if the day does not exist. */

@@ -52,6 +52,7 @@ export async function readUngraded(
   const details = names.includes(DETAILS) ? await readDetails(join(directory.path, DETAILS)) : [];
   const known = new Map(details.map((one) => [one.id, one]));
   const graded = new Set(await directory.ids());
+  // An editor may have added a byte order mark, or the line ends of Windows.
   const ids = text.split(/^\uFEFF|\r?\n/).filter((id) => id !== '' && !graded.has(id));
   return ids.map((id) => known.get(id) ?? { id, people: [] });
 }

@@ -25,14 +25,13 @@ export function unreadableSummary(all: readonly Summarized[]): {
   }
   const absent = reasons.get(NOTHING) ?? [];
   reasons.delete(NOTHING);
-  const largest = [...reasons].sort(([, one], [, other]) => other.length - one.length);
-  const unreadable = largest.reduce((sum, [, ids]) => sum + ids.length, 0);
+  const mostCommonFirst = [...reasons].sort(([, one], [, other]) => other.length - one.length);
+  const unreadable = mostCommonFirst.reduce((sum, [, ids]) => sum + ids.length, 0);
   const total = all.length - absent.length;
-  const causes = largest.map(([reason, ids]) => `${ids.length} × ${reason}`).join(', ');
+  const causes = mostCommonFirst.map(([reason, ids]) => `${ids.length} × ${reason}`).join(', ');
   // If most submissions hold several Rafts or archives, the instructor has probably named a folder above the class.
-  const crowded = [...RAFT_FINDERS.map(({ several }) => several), 'too many archives'].flatMap(
-    (one) => reasons.get(one) ?? [],
-  );
+  const crowdedReasons = [...RAFT_FINDERS.map(({ several }) => several), 'too many archives'];
+  const crowded = crowdedReasons.flatMap((reason) => reasons.get(reason) ?? []);
   const skipped = all.filter(({ hasSkippedUpload }) => hasSkippedUpload).map(({ id }) => id);
   const lines: string[] = [];
   if (unreadable > 0)

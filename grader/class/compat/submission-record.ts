@@ -23,6 +23,7 @@ export function completeRecord<Stored extends object>(
   record: Stored,
 ): typeof UNKNOWN & Stored & { readonly isOld?: true } {
   const whole = { ...UNKNOWN, ...record };
+  // Every release after 0.1.0 stores the field `unreadable`.
   return 'unreadable' in record ? whole : { ...whole, isOld: true };
 }
 
@@ -39,5 +40,6 @@ export function hasLostAttempts({
   readonly hash?: string;
   readonly attempts?: number;
 }): boolean {
+  // A hyphen joins the hashes of several attempts.
   return attempts === undefined && hash.includes('-');
 }
