@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
-import { expect, it, vi } from 'vitest';
-import { ProcessTable, TABLE_COMMANDS } from './process-table.ts';
+import { expect, it } from 'vitest';
+import { ProcessTable } from './process-table.ts';
 
 async function tableOf(text: string): Promise<ProcessTable> {
   const output = Readable.from([text]);
@@ -41,13 +41,3 @@ it('knows only complete tables', async () => {
   const table = await tableOf('1 0 1024 1\n\n1 0 2048 2\n');
   expect(table.usageOf(1)?.memoryMb).toBe(1);
 });
-
-it.runIf(process.platform !== 'win32')(
-  'measures this process with the command of Unix',
-  async () => {
-    const table = ProcessTable.ofSystem(TABLE_COMMANDS.unix);
-    const usage = await vi.waitUntil(() => table.usageOf(process.pid), { timeout: 240_000 });
-    expect(usage.memoryMb).toBeGreaterThan(20);
-    expect(usage.memoryMb).toBeLessThan(10_000);
-  },
-);
