@@ -34,13 +34,7 @@ jobs:
           node-version: ${{ matrix.node }}
       - run: npm ci
       - run: npm run demo
-      - name: Test
-        if: runner.os == 'Linux'
-        run: npm test
-      # The other tests use signals, file modes or programs of Linux. These include the known hashes of runs.
-      - name: Test the parts that need no Linux
-        if: runner.os != 'Linux'
-        run: npm test -- reference/ skeleton/ labs/ grader/checkers grader/run grader/sim grader/trace
+      - run: npm test
       - name: Pack, and install the package
         run: |
           npm pack

@@ -25,7 +25,7 @@ const COMMANDS = [
 /** Downloads Wine and starts it. If that fails, returns a warning, so that nobody assumes a pass. */
 async function installWine(env: Readonly<Record<string, string>> = {}): Promise<string> {
   const { failed, stderr } = await execa('bash', [WINE, 'install'], { reject: false, env });
-  return failed ? `\nNOT CHECKED: THE PACKAGE ON WINDOWS: Wine cannot start.\n${stderr}\n\n` : '';
+  return failed ? `\nNOT CHECKED: THE KIT ON WINDOWS: Wine cannot start.\n${stderr}\n\n` : '';
 }
 
 /** Installs the tarball for a system, and runs the commands. Returns the files that they have made. */
@@ -64,28 +64,44 @@ function comparable(path: string, bytes: Buffer): string {
     .replaceAll(/\bv\d+\.\d+\.\d+/g, '<version>');
 }
 
+async function compareWithLinux(): Promise<void> {
+  const { packed } = await import('./package.test-helper.ts');
+  const { tarball } = await packed('clone for Wine');
+  const linux = await madeOn('linux', tarball);
+  expect(JSON.parse(linux['right.json'] ?? '')).toMatchObject({
+    labs: [{ id: '2A' }, { id: '2S' }, { id: '3A' }],
+  });
+  expect(Object.keys(linux)).toEqual(
+    expect.arrayContaining(['raft.jsonl', 'service.jsonl', 'results/grades.csv']),
+  );
+  expect(await madeOn('win32', tarball)).toEqual(linux);
+}
+
+/** The clone is on drive Z: and the temporary files are on C:, so the kit and the submissions are on different drives. */
+async function runQuickTests(): Promise<void> {
+  const { must, repository, top } = await import('./package.test-helper.ts');
+  const clone = join(top, 'Ada Müller');
+  await must(top, ['git', 'clone', '-q', repository, clone]);
+  await must(clone, ['npm', 'ci', '--ignore-scripts', '--os=win32', '--cpu=x64']);
+  const vitest = ['bash', WINE, 'node', 'node_modules/vitest/vitest.mjs', 'run'];
+  const printed = await must(clone, vitest, { WINEPREFIX: join(top, 'windows') });
+  // Any skipped test would appear on this line.
+  expect(printed).toMatch(/Tests +(\d+) passed \(\1\)/);
+}
+
 it('warns with the reason if Wine cannot be installed', async () => {
   const cacheIsAFile = { XDG_CACHE_HOME: WINE };
   expect(await installWine(cacheIsAFile)).toMatch(/^NOT CHECKED: .*\n.+/m);
 });
 
-const labs = shard(['2A, 2S and 3A'], []);
-const warning = labs.length > 0 ? await installWine() : '';
+const tests = shard(
+  [
+    ['the package on Windows writes the results and traces of Linux', compareWithLinux],
+    ['the tests of npm test pass in a clone on Windows', runQuickTests],
+  ] as const,
+  [],
+);
+const warning = tests.length > 0 ? await installWine() : '';
 process.stderr.write(warning);
 
-it.each(warning === '' ? labs : [])(
-  'the package on Windows writes the results and traces of Linux, in labs %s',
-  async () => {
-    const { packed } = await import('./package.test-helper.ts');
-    const { tarball } = await packed('clone for Wine');
-    const linux = await madeOn('linux', tarball);
-    expect(JSON.parse(linux['right.json'] ?? '')).toMatchObject({
-      labs: [{ id: '2A' }, { id: '2S' }, { id: '3A' }],
-    });
-    expect(Object.keys(linux)).toEqual(
-      expect.arrayContaining(['raft.jsonl', 'service.jsonl', 'results/grades.csv']),
-    );
-    expect(await madeOn('win32', tarball)).toEqual(linux);
-  },
-  LONG_MS,
-);
+it.each(warning === '' ? tests : [])('%s', (_, test) => test(), LONG_MS);
