@@ -55,6 +55,7 @@ export const needsAnySend =
   needs.sendInstall |
   needs.sendInstalled;
 
+/** All bits are set in -1. */
 const everything = -1;
 
 /** Returns the bits of an event. */
@@ -87,6 +88,7 @@ function contentOfStep(event: StepEvent): number {
   }
 }
 
+/** The bits of a restart. It has no earlier state, so each field counts as changed; `changedFrom` covers the log. */
 const everythingChanged =
   needs.restart |
   needs.role |
@@ -108,8 +110,8 @@ function ofChange(before: ServerState, state: ServerState): number {
 }
 
 function ofDelivery(message: Message, before: ServerState): number {
-  const other = message.term !== before.currentTerm || before.role === 'candidate';
-  const bits = other ? needs.otherTerm : 0;
+  const isOtherTerm = message.term !== before.currentTerm || before.role === 'candidate';
+  const bits = isOtherTerm ? needs.otherTerm : 0;
   switch (message.type) {
     case 'AppendEntriesRequest':
       return bits | needs.append;

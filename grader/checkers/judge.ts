@@ -39,17 +39,18 @@ export function watchAll(
     // Skip losses: rules judge servers, and a server cannot observe a loss.
     if (event.kind === 'lost') return null;
     const content = contentOf(event);
-    let first: Violation | null = null;
+    let firstHarmless: Violation | null = null;
     for (let at = 0; at < watchers.length; at += 1) {
       const watcher = watchers[at] as Watcher;
-      if (watcher.needs !== undefined && (watcher.needs & content) === 0) continue;
+      const isNeeded = watcher.needs === undefined || (watcher.needs & content) !== 0;
+      if (!isNeeded) continue;
       const fault = watcher.judge(event);
       if (fault === null) continue;
       const violation = violationOf(watcher.property, event, fault);
       if (watcher.property.isFinal || isSafetyRule(violation.property)) return violation;
-      first ??= violation;
+      firstHarmless ??= violation;
     }
-    return first;
+    return firstHarmless;
   };
 }
 
@@ -57,9 +58,10 @@ function violationOf(property: Property, event: TraceEvent, fault: Fault): Viola
   if (typeof fault === 'string') return { property, event, text: fault, since: null };
   const found = { event, text: fault.text, ...('wrong' in fault && { wrong: fault.wrong }) };
   if ('isHarmless' in fault) {
+    // The violation names the harmless part of the property, with that part's id and sentence.
     return { property: { ...property, ...property.harmless }, ...found, since: null };
   }
-  // An event can also contradict itself, for example if it applies an entry twice.
+  // `since` must name an earlier event. But an event can also contradict itself, as when it applies an entry twice.
   const since = 'since' in fault && fault.since !== event.n ? fault.since : null;
   return { property, ...found, since: since ?? null };
 }

@@ -105,6 +105,7 @@ class VisitedStates {
   /** Places an operation. Returns false instead if the same operations were placed before and led to the same state. */
   placeIfNew(operation: number, after: Json): boolean {
     const state = this.#numberOf(after);
+    // Set the operation's bit for the look-up, and clear it again if the result is not new.
     this.#flip(operation);
     const hash = this.#hash(state);
     const alike = this.#seen.get(hash) ?? [];
@@ -112,6 +113,7 @@ class VisitedStates {
       this.#flip(operation);
       return false;
     }
+    // An empty list is a new one, which the map does not have yet.
     if (alike.length === 0) this.#seen.set(hash, alike);
     alike.push({ placed: this.#placed.slice(), state });
     return true;
@@ -121,6 +123,7 @@ class VisitedStates {
     this.#flip(operation);
   }
 
+  /** Toggles the bit of an operation: bit `operation % 32` of word `operation / 32`. */
   #flip(operation: number): void {
     const word = operation >>> 5;
     this.#placed[word] = (this.#placed[word] ?? 0) ^ (1 << (operation & 31));
@@ -152,10 +155,11 @@ class Furthest<O extends TimedOperation<unknown>> {
   #order: readonly PlacedCall<O>[] = [];
   #state: Json = null;
 
-  /** Records that no operation fits before this answer. */
+  /** Records that no operation fits before this answer. It keeps the latest answer, and of a tie the longest order. */
   see(missing: AnswerMoment<O>, order: readonly PlacedCall<O>[], state: Json): void {
     const at = this.#missing?.at ?? Number.NEGATIVE_INFINITY;
-    if (missing.at < at || (missing.at === at && order.length <= this.#order.length)) return;
+    const isFurther = missing.at > at || (missing.at === at && order.length > this.#order.length);
+    if (!isFurther) return;
     this.#missing = missing;
     this.#order = [...order];
     this.#state = state;

@@ -77,8 +77,9 @@ export class Timeline<O extends TimedOperation<unknown>> {
 function inOrder<O extends TimedOperation<unknown>>(operations: readonly O[]): Moment<O>[] {
   const moments = operations.flatMap((operation, number) => momentsOf(operation, number));
   return moments.sort((one, other) => {
-    const calls = Number(other.kind === 'call') - Number(one.kind === 'call');
-    return timeOf(one) - timeOf(other) || calls;
+    // At equal times, a call comes before an answer.
+    const callsFirst = Number(other.kind === 'call') - Number(one.kind === 'call');
+    return timeOf(one) - timeOf(other) || callsFirst;
   });
 }
 

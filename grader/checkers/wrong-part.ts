@@ -13,6 +13,7 @@ export function wrongPartIn(run: RunInfo, events: readonly TraceEvent[], id: str
   const broken = all.filter((property) => property.id === id);
   const judge = watchAll(broken, run);
   let wrong: WrongPart | undefined;
+  // The property must see every event, but only the result of the last step is kept.
   for (const event of events) {
     const violation = judge(event);
     if (event.kind === 'step') wrong = violation?.wrong;

@@ -24,7 +24,8 @@ export function withChunks(properties: readonly Property[]): readonly Property[]
       const requests = new Map<string, InstallSnapshotRequest>();
       return (event) => {
         const whole = event.kind === 'step' ? withWholeSnapshots(event, requests) : event;
-        return needs === undefined || (needs & contentOf(whole)) !== 0 ? check(whole) : null;
+        const isNeeded = needs === undefined || (needs & contentOf(whole)) !== 0;
+        return isNeeded ? check(whole) : null;
       };
     },
   }));
@@ -45,7 +46,9 @@ function withWholeSnapshots(
   const effects = event.effects.map((effect): Effect => {
     if (effect.type !== 'send' || state.snapshot === null) return effect;
     const chunk = chunkIn(effect.message);
-    if (chunk?.offset !== 0 || chunk.index !== state.snapshot.lastIncludedIndex) return effect;
+    const beginsOwnSnapshot =
+      chunk?.offset === 0 && chunk.index === state.snapshot.lastIncludedIndex;
+    if (!beginsOwnSnapshot) return effect;
     const { from, to, term } = effect.message;
     const { snapshot } = state;
     const message = { type: 'InstallSnapshotRequest', from, to, term, snapshot } as const;
@@ -58,7 +61,8 @@ function withWholeSnapshots(
   // A crash can prevent the response, so a new snapshot in the state also shows that this was the last chunk.
   const isLastChunk = isInstalled || state.snapshot !== event.before?.snapshot;
   const message = received !== null && isLastChunk ? requests.get(received.transfer) : undefined;
-  return { ...event, effects, ...(message && { input: { type: 'deliver', message } }) };
+  if (message === undefined) return { ...event, effects };
+  return { ...event, effects, input: { type: 'deliver', message } };
 }
 
 function isChunk(effect: Effect): boolean {
@@ -68,7 +72,9 @@ function isChunk(effect: Effect): boolean {
 interface ChunkPlace {
   /** The same for all chunks of one transfer: their receiver, their term and the snapshot's last index. */
   readonly transfer: string;
+  /** The `lastIncludedIndex` of the snapshot. */
   readonly index: unknown;
+  /** The place of the chunk in the snapshot; 0 for the first one. */
   readonly offset: unknown;
 }
 

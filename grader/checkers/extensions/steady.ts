@@ -31,10 +31,13 @@ const electionFollowsPreVote: Property = {
   watch(run) {
     /** For each server: the term for which each voter's last grant counts, and the highest term of a TimeoutNow. */
     const termsOf = perServer(() => ({ grants: new Map<ServerId, number>(), timeoutNow: -1 }));
+    /** True once any server has sent a PreVoteRequest. Until then, a report tells the student where to begin. */
     let hasAsked = false;
     return (event) => {
       if (event.kind !== 'step' || event.before === null) return null;
       const { server, before, state } = event;
+
+      // Record the grants and the TimeoutNow that the server receives.
       const terms = termsOf(server);
       const response = received(event, 'PreVoteResponse');
       if (response?.body.granted)
@@ -42,12 +45,15 @@ const electionFollowsPreVote: Property = {
       terms.timeoutNow = Math.max(terms.timeoutNow, received(event, 'TimeoutNow')?.term ?? -1);
       hasAsked ||= sent(event, 'PreVoteRequest').length > 0;
 
-      const starts = state.currentTerm > before.currentTerm && state.role !== 'follower';
-      if (!starts || terms.timeoutNow >= before.currentTerm) return null;
+      // Judge a step that starts an election.
+      const startsElection = state.currentTerm > before.currentTerm && state.role !== 'follower';
+      const hasTimeoutNow = terms.timeoutNow >= before.currentTerm;
+      if (!startsElection || hasTimeoutNow) return null;
       const others = run.servers.filter(
         (id) => id !== server && (terms.grants.get(id) ?? -1) >= before.currentTerm,
       );
       const voters = unconvinced(votersIn(before, run), [server, ...others]);
+      // A majority of each list of voters has granted the pre-vote.
       if (voters === undefined) return null;
       const text = `${nameOf(server)} started an election in term ${state.currentTerm} without winning a pre-vote.`;
       if (!hasAsked) return `${text} ${FIRST_STEP}`;
@@ -74,8 +80,8 @@ const upToDatePreVotes: Property = {
     );
     const { lastLogIndex, lastLogTerm } = request.body;
     const [index, term] = [lastIndex(event.state), lastTerm(event.state)];
-    if (!grants || lastLogTerm > term || (lastLogTerm === term && lastLogIndex >= index))
-      return null;
+    const isUpToDate = lastLogTerm > term || (lastLogTerm === term && lastLogIndex >= index);
+    if (!grants || isUpToDate) return null;
     const [voter, sender] = [nameOf(event.server), nameOf(request.from)];
     return (
       `${voter} granted a pre-vote to ${sender}, but ${sender}'s log is older. ` +
@@ -98,9 +104,12 @@ const preVotePromisesNothing: Property = {
     const cause = `because of a PreVoteRequest from ${nameOf(request.from)}`;
     if (state.votedFor !== null && state.votedFor !== before.votedFor)
       return `${nameOf(server)} set votedFor ${cause}`;
-    const isSame = state.currentTerm === before.currentTerm && state.role === before.role;
-    const restarts = effects.some((one) => one.type === 'setTimer' && one.timer === 'election');
-    return isSame && restarts ? `${nameOf(server)} restarted its election timer ${cause}` : null;
+    const keepsTermAndRole = state.currentTerm === before.currentTerm && state.role === before.role;
+    const restartsTimer = effects.some(
+      (effect) => effect.type === 'setTimer' && effect.timer === 'election',
+    );
+    if (!keepsTermAndRole || !restartsTimer) return null;
+    return `${nameOf(server)} restarted its election timer ${cause}`;
   },
 };
 
@@ -112,6 +121,7 @@ const targetHasWholeLog: Property = {
   paper: 'dissertation §3.10',
   ...HARMLESS.unsettles,
   watch(run) {
+    /** For each server: the highest index that each other server has acknowledged to it in its current term. */
     const acksOf = perServer(() => new Map<ServerId, number>());
     return (event) => {
       if (event.kind !== 'step') return null;
@@ -119,13 +129,12 @@ const targetHasWholeLog: Property = {
       const acks = acksOf(server);
       if (before?.currentTerm !== state.currentTerm) acks.clear();
       if (input.type === 'deliver' && input.message.term === state.currentTerm) {
-        const m = input.message;
-        if (
-          m.type === 'InstallSnapshotResponse' ||
-          (m.type === 'AppendEntriesResponse' && m.success)
-        ) {
-          acks.set(m.from, Math.max(acks.get(m.from) ?? 0, m.matchIndex));
-        }
+        const { message } = input;
+        const acknowledges =
+          message.type === 'InstallSnapshotResponse' ||
+          (message.type === 'AppendEntriesResponse' && message.success);
+        if (acknowledges)
+          acks.set(message.from, Math.max(acks.get(message.from) ?? 0, message.matchIndex));
       }
       for (const { to } of sent(event, 'TimeoutNow')) {
         const problem = problemOfTarget(event, to, acks.get(to) ?? 0, run);

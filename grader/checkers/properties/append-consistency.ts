@@ -84,6 +84,7 @@ function falseSuccess(
       `Request: term ${prevLogTerm}. Log: ${showTerm(termAt(state, prevLogIndex))}.`;
     return matchIndex < prevLogIndex ? harmless(text) : text;
   }
+  // The loop skips the entries that the server's snapshot covers.
   const base = snapshotIndex(state);
   for (let at = Math.max(0, base - prevLogIndex); at < entries.length; at += 1) {
     const sent = entries[at];

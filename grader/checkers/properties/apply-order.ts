@@ -108,7 +108,9 @@ export const applyOrder: Property = {
       proposals.see(event);
       if (event.kind !== 'step') return null;
       const { n, effects, server } = event;
-      if (event.before === null) machineOf(server).last = 0;
+      const isRestart = event.before === null;
+      if (isRestart) machineOf(server).last = 0;
+      /** A harmless fault, which counts only if the step has no worse one. */
       let skipped: Fault | null = null;
       for (let at = 0; at < effects.length; at += 1) {
         const effect = effects[at];
@@ -119,6 +121,7 @@ export const applyOrder: Property = {
             skipped ??= harmless(
               `${nameOf(server)} did not apply the entry at index ${machine.last + 1}`,
             );
+            // Go on as if the skipped entries had been applied.
             machine.last = effect.index - 1;
           }
           wrong = outOfOrder(event, effect, machine) ?? unproposed(server, effect);
@@ -132,7 +135,7 @@ export const applyOrder: Property = {
         }
         if (wrong !== null) return wrong;
       }
-      const wrongStart = event.before === null ? startsAhead(event, machineOf(server)) : null;
+      const wrongStart = isRestart ? startsAhead(event, machineOf(server)) : null;
       return wrongStart ?? skipped;
     };
   },
@@ -146,7 +149,8 @@ function skipsOnlyNonCommands(
 ): boolean {
   let next = last + 1;
   while (next < index && changesNoState(entryAt(state, next))) next += 1;
-  return next > last + 1 && next === index;
+  const skipsAny = next > last + 1;
+  return skipsAny && next === index;
 }
 
 /** Finds a restart whose lastApplied counts entries that only an earlier start has applied. */
@@ -180,9 +184,11 @@ function outOfOrder(
     return last === 0 ? wrong(`its state machine is empty: ${next}`) : { text: wrong(next), since };
   }
   if (index > state.commitIndex) return wrong(`its commitIndex is ${state.commitIndex}`);
-  const own = entryAt(state, index) ?? (before === null ? undefined : entryAt(before, index));
-  if (own === undefined || sameEntry(own, entry)) return null;
-  return wrong(`its log has ${showEntry(own)} there`);
+  let inLog = entryAt(state, index);
+  // A snapshot of the same step may have replaced the entry.
+  if (inLog === undefined && before !== null) inLog = entryAt(before, index);
+  if (inLog === undefined || sameEntry(inLog, entry)) return null;
+  return wrong(`its log has ${showEntry(inLog)} there`);
 }
 
 /** Finds a `restore` that takes the state machine back to an earlier index. */

@@ -33,13 +33,13 @@ export const oneServerAtATime: Property = {
   needs: needs.log,
   watch: (run) => (event) => {
     if (event.kind !== 'step') return null;
-    const wide = changesOf(event, run).find(({ old, servers }) => {
+    const tooWide = changesOf(event, run).find(({ old, servers }) => {
       const gone = old.servers.filter((server) => !servers.includes(server));
       const added = servers.filter((server) => !old.servers.includes(server));
       return new Set([...gone, ...added]).size > 1;
     });
-    if (wide === undefined) return null;
-    return `${nameOf(event.server)} changed the servers from ${namesOf(wide.old.servers)} to ${namesOf(wide.servers)} in one step`;
+    if (tooWide === undefined) return null;
+    return `${nameOf(event.server)} changed the servers from ${namesOf(tooWide.old.servers)} to ${namesOf(tooWide.servers)} in one step`;
   },
 };
 

@@ -44,13 +44,14 @@ export const clientAnswers: Property = {
     let answers = 0;
     let wrong: string | null = null;
     for (const effect of effects) {
-      if (effect.type === 'accepted') wrong ??= wrongAccept(event, input, effect);
-      else if (effect.type === 'rejected') wrong ??= wrongReject(event, input);
-      else continue;
+      if (effect.type !== 'accepted' && effect.type !== 'rejected') continue;
       answers += 1;
+      if (effect.type === 'accepted') wrong ??= wrongAccept(event, input, effect);
+      else wrong ??= wrongReject(event, input);
     }
     if (wrong !== null) return wrong;
-    if (answers === 1 || (answers === 0 && event.crashed)) return null;
+    const crashedBeforeAnswer = answers === 0 && event.crashed;
+    if (answers === 1 || crashedBeforeAnswer) return null;
     const count = answers === 0 ? 'no answer' : `${answers} answers`;
     return harmless(
       `${nameOf(server)} gave ${count} to a ${input.type} in term ${event.state.currentTerm}`,

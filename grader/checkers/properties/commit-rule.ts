@@ -5,7 +5,7 @@
  * counting, n5 with an entry of term 3 can still win term 5 and overwrite it. After one entry of term 4 is on a
  * majority, n5 cannot win any more, and everything before that entry is committed too.
  */
-import { snapshotIndex, termAt } from '../../trace/log.ts';
+import { snapshotIndex, termAt, unknownTerm } from '../../trace/log.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { needs } from '../event-mask.ts';
 import type { Property } from '../property.ts';
@@ -40,26 +40,30 @@ export const commitRule: Property = {
       const repeatsOldCommit = before.role !== 'leader' && wasCommitted(past, state);
       noteCommit(past, state);
       if (repeatsOldCommit || !actedAsLeader(event)) return null;
+
+      // The entry must be of the leader's own term, unless a snapshot has replaced it.
       const term = state.currentTerm;
       const index = state.commitIndex;
       const wrong = (why: string) =>
         `${nameOf(server)}, leader of term ${term}, committed index ${index}, but ${why}`;
       const found = termAt(state, index);
       if (found !== term && index > snapshotIndex(state)) {
-        return wrong(found < 0 ? 'its log has no entry there' : `that entry is of term ${found}`);
+        if (found === unknownTerm) return wrong('its log has no entry there');
+        return wrong(`that entry is of term ${found}`);
       }
+
+      // A majority must have the entry.
       const lacking = members.lacksAcks(event, index, (at, servers) => [
         server,
         ...acks.holders({ leader: server, term, index: at }, servers),
       ]);
       if (lacking === undefined) return null;
       const { voters: all, supporters: holders, name } = lacking;
-      const who =
-        holders.length === 0
-          ? 'nobody has'
-          : `only ${namesOf(holders)} ${holders.length === 1 ? 'has' : 'have'}`;
+      const ofWhom = name === null ? '' : `of ${name}, `;
+      const verb = holders.length === 1 ? 'has' : 'have';
+      const who = holders.length === 0 ? 'nobody has' : `only ${namesOf(holders)} ${verb}`;
       const count = `${holders.length} of ${all.length}; a majority is ${majority(all)}`;
-      return wrong(`${name === null ? '' : `of ${name}, `}${who} confirmed it (${count})`);
+      return wrong(`${ofWhom}${who} confirmed it (${count})`);
     };
   },
 };

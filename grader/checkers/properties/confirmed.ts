@@ -58,10 +58,10 @@ export function confirmAppend(
   let index = prevLogIndex;
   for (let at = 0; at < entries.length; at += 1) {
     const sent = entries[at];
-    const own = entryAt(state, index + 1);
+    const inLog = entryAt(state, index + 1);
     const isInSnapshot = index < base;
     const isStored =
-      isInSnapshot || (sent !== undefined && own !== undefined && sameEntry(sent, own));
+      isInSnapshot || (sent !== undefined && inLog !== undefined && sameEntry(sent, inLog));
     if (!isStored) break;
     index += 1;
   }

@@ -41,7 +41,8 @@ export function firstUnstoredIndex(
   if (disk.log === state.log && disk.snapshot === state.snapshot) return null;
   const end = Math.min(through, lastIndex(state));
   if (lastIndex(disk) < end) return lastIndex(disk) + 1;
-  for (let index = Math.min(event.changedFrom ?? end, end); index <= end; index += 1) {
+  const start = Math.min(event.changedFrom ?? end, end);
+  for (let index = start; index <= end; index += 1) {
     const term = termAt(state, index);
     const onDisk = termAt(disk, index);
     if (term !== unknownTerm && onDisk !== unknownTerm && term !== onDisk) return index;
@@ -78,15 +79,16 @@ export function forgottenAtRestart(
   if (state.log === disk.log) return null;
   const end = Math.max(lastIndex(state), lastIndex(disk));
   for (let index = firstIndex(disk); index <= end; index += 1) {
-    const own = entryAt(state, index);
-    const kept = entryAt(disk, index);
-    if (own !== undefined && kept !== undefined && sameEntry(own, kept)) continue;
-    const text = wrong(`${showEntry(own)} at index ${index}`, `${showEntry(kept)} there`);
-    if (own?.term === 0)
+    const inState = entryAt(state, index);
+    const onDisk = entryAt(disk, index);
+    if (inState !== undefined && onDisk !== undefined && sameEntry(inState, onDisk)) continue;
+    const text = wrong(`${showEntry(inState)} at index ${index}`, `${showEntry(onDisk)} there`);
+    // No leader has term 0, so an entry of that term is a dummy.
+    if (inState?.term === 0)
       return `${text}. Its log has one entry too many. Keep no dummy entry in the state.`;
-    return kept?.term === 0 && hasDummyEntry(disk, state)
-      ? located(`${text}. ${DUMMY_ADVICE}`, PERSIST)
-      : text;
+    if (onDisk?.term === 0 && hasDummyEntry(disk, state))
+      return located(`${text}. ${DUMMY_ADVICE}`, PERSIST);
+    return text;
   }
   return null;
 }

@@ -42,11 +42,13 @@ export const electionSafety: Property = {
       if (event.kind === 'puppet') {
         const { type, term, from } = event.message;
         const leads = type === 'AppendEntriesRequest' || type === 'InstallSnapshotRequest';
+        // A puppet is not judged. Its claim only counts against a server that leads the same term later.
         if (leads && event.direction === 'says') claimTerm(event.n, term, from);
         return null;
       }
       if (event.kind !== 'step') return null;
       const { n, server, state, effects } = event;
+      // A crash loses the new role. Then only the requests that were sent count.
       if (!event.crashed && becameLeader(event)) {
         const other = claimTerm(n, state.currentTerm, server);
         if (other !== null) {

@@ -31,11 +31,11 @@ export const needsElections: number =
  */
 export function isVisible({ crashed, effects, changedFrom }: StepEvent): boolean {
   if (!crashed) return true;
-  return effects.some((effect) =>
-    effect.type === 'apply'
-      ? changedFrom !== null && effect.index >= changedFrom
-      : (effect.type === 'send' && !isStored(effect.message)) || effect.type === 'accepted',
-  );
+  return effects.some((effect) => {
+    if (effect.type === 'send') return !isStored(effect.message);
+    if (effect.type === 'apply') return changedFrom !== null && effect.index >= changedFrom;
+    return effect.type === 'accepted';
+  });
 }
 
 /** The latest election of one server. */
@@ -71,13 +71,9 @@ export function watchElections(members: Members): Elections {
         }
         if (voteGranted && term === election.term && from !== server) election.voters.add(from);
       }
-      if (
-        becameLeader(event) &&
-        isVisible(event) &&
-        members.lacksVotes(event, voters(event)) !== undefined
-      ) {
-        electionOf(server).ownVoteTerm = state.currentTerm;
-      }
+      if (!becameLeader(event) || !isVisible(event)) return;
+      const needsOwnVote = members.lacksVotes(event, voters(event)) !== undefined;
+      if (needsOwnVote) electionOf(server).ownVoteTerm = state.currentTerm;
     },
     voters,
     wonByOwnVote: ({ server, state }) => electionOf(server).ownVoteTerm === state.currentTerm,

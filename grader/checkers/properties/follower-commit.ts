@@ -53,7 +53,8 @@ export const followerCommit: Property = {
       const leaderCommit = confirmed.told;
       const matching = confirmedIndexIn(confirmed, state.currentTerm);
       known.mayCommit = Math.max(known.mayCommit, Math.min(leaderCommit, matching));
-      if (state.commitIndex <= (before === null ? 0 : before.commitIndex)) return null;
+      const commitBefore = before === null ? 0 : before.commitIndex;
+      if (state.commitIndex <= commitBefore) return null;
 
       const fault = unjustifiedCommit(event, known, highestInCluster);
       noteCommit(known.past, state);

@@ -22,19 +22,19 @@ export const keepsATimer: Property = {
       if (event.kind !== 'step') return null;
       const { server, state, input, effects, crashed } = event;
       const armed = timersOf(server);
-      update(armed, input, effects);
+      updateTimers(armed, input, effects);
       if (armed.election || armed.heartbeat || crashed) return null;
-      const servers = votersOf(configurationAt(state, lastIndex(state), initial), {
-        puppets,
-      }).flat();
-      if (servers.length === 1 || !servers.includes(server)) return null;
+      const configuration = configurationAt(state, lastIndex(state), initial);
+      const voters = votersOf(configuration, { puppets }).flat();
+      if (voters.length === 1 || !voters.includes(server)) return null;
       const timer = state.role === 'leader' ? 'heartbeat' : 'election';
       return `${nameOf(server)} is ${state.role} in term ${state.currentTerm} and has no timer. It needs its ${timer} timer.`;
     };
   },
 };
 
-function update(
+/** Follows one step: a timeout or a restart disarms timers, and then the effects arm or cancel them. */
+function updateTimers(
   armed: Record<TimerName, boolean>,
   { type }: Input,
   effects: readonly Effect[],

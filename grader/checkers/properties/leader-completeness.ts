@@ -47,8 +47,10 @@ export const leaderCompleteness: Property = {
     // Not an array: a snapshot can skip billions of indexes.
     const committed = new Map<number, Committed>();
     const elections: Election[] = [];
+    /** The highest term in `elections`. */
     let highestTerm = -1;
 
+    /** Compares a new leader with all entries that are committed so far, and records it. */
     function elect(event: StepEvent): Fault | null {
       const { n, server, state } = event;
       const election = { server, term: state.currentTerm, state, n };
@@ -61,6 +63,7 @@ export const leaderCompleteness: Property = {
       return null;
     }
 
+    /** Records the entries that a leader commits from this index on, and compares them with earlier winners. */
     function commit(event: StepEvent, from: number): Fault | null {
       const { n, server, state } = event;
       const term = state.currentTerm;
@@ -69,11 +72,12 @@ export const leaderCompleteness: Property = {
         if (known !== undefined && known.term <= term) continue;
         const entry = entryAt(state, index);
         if (entry === undefined) continue;
-        const news = { entry, leader: server, term, n };
-        committed.set(index, news);
+        const newCommit = { entry, leader: server, term, n };
+        committed.set(index, newCommit);
+        // Usually no leader of a higher term exists yet.
         if (term >= highestTerm) continue;
         for (const election of elections) {
-          const wrong = lacks(election, news, index);
+          const wrong = lacks(election, newCommit, index);
           if (wrong !== null) return wrong;
         }
       }
@@ -93,6 +97,7 @@ export const leaderCompleteness: Property = {
   },
 };
 
+/** Finds a leader of a higher term that has a committed entry neither in its log nor in its snapshot. */
 function lacks(election: Election, committed: Committed, index: number): Fault | null {
   const { server, term, state } = election;
   if (term <= committed.term || index <= snapshotIndex(state)) return null;

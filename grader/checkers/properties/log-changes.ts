@@ -66,11 +66,10 @@ export const logChanges: Property = {
     const message = input.type === 'deliver' ? input.message : null;
     if (before === null) return null;
     // A new snapshot is judged even if the entries after it are unchanged, because keeping them can be the mistake.
-    const hasChanged =
-      event.changedFrom !== null ||
-      (message?.type === 'InstallSnapshotRequest' &&
-        !sameJson(before.snapshot, event.state.snapshot));
-    if (!hasChanged) return null;
+    if (event.changedFrom === null) {
+      const isOffered = message?.type === 'InstallSnapshotRequest';
+      if (!isOffered || sameJson(before.snapshot, event.state.snapshot)) return null;
+    }
     if (message?.type === 'AppendEntriesRequest')
       return wrongChangeByAppend(event, before, message);
     if (message?.type === 'InstallSnapshotRequest')
@@ -91,7 +90,8 @@ function wrongChangeByAppend(
   if (term < before.currentTerm) {
     return `${nameOf(server)} changed its log for an AppendEntriesRequest of term ${term}, but its own term is ${before.currentTerm}`;
   }
-  if (from <= lastIndex(before) && from < firstConflict(before, request)) {
+  const hasDeleted = from <= lastIndex(before);
+  if (hasDeleted && from < firstConflict(before, request)) {
     return (
       `${nameOf(server)} deleted its entry at index ${from} in term ${term}, but the AppendEntriesRequest of ${nameOf(request.from)} ` +
       `does not conflict with it. Deleted: ${showEntry(entryAt(before, from))}.`
@@ -154,7 +154,9 @@ function wrongChangeBySnapshot(
     if (changedFrom === null || end >= lastIndex(before)) return null;
     return `${nameOf(server)} deleted its entries after index ${end} for a snapshot in term ${request.term}, but its log has ${last}`;
   }
-  if (snapshotIndex(state) !== lastIncludedIndex || end === lastIncludedIndex) return null;
+  const hasSnapshot = snapshotIndex(state) === lastIncludedIndex;
+  const hasLaterEntries = end !== lastIncludedIndex;
+  if (!hasSnapshot || !hasLaterEntries) return null;
   return `${nameOf(server)} kept its entries after index ${lastIncludedIndex} with a snapshot in term ${request.term}, but its log did not have ${last}`;
 }
 
@@ -164,20 +166,20 @@ function wrongOwnChange(event: StepEvent, before: ServerState): string | null {
   const from = firstChange(event);
   const why = `on ${input.type === 'deliver' ? input.message.type : input.type}`;
   const term = state.currentTerm;
-  const end = lastIndex(before);
-  const last = lastIndex(state);
-  if (from <= end) {
+  const oldEnd = lastIndex(before);
+  const newEnd = lastIndex(state);
+  if (from <= oldEnd) {
     return `${nameOf(server)} deleted its entry at index ${from} ${why} in term ${term}: ${showEntry(entryAt(before, from))}`;
   }
-  if (last < from) {
-    return last < end
-      ? `${nameOf(server)} deleted its entries after index ${last} ${why} in term ${term}`
-      : null;
+  const hasAppended = from <= newEnd;
+  if (!hasAppended) {
+    if (newEnd >= oldEnd) return null;
+    return `${nameOf(server)} deleted its entries after index ${newEnd} ${why} in term ${term}`;
   }
   if (!actedAsLeader(event)) {
     return `${nameOf(server)}, a ${state.role} in term ${term}, appended an entry at index ${from} ${why}: ${showEntry(entryAt(state, from))}`;
   }
-  for (let index = from; index <= last; index += 1) {
+  for (let index = from; index <= newEnd; index += 1) {
     const entry = entryAt(state, index);
     if (entry?.term !== term) {
       return `${nameOf(server)}, leader of term ${term}, appended an entry of another term at index ${index}: ${showEntry(entry)}`;

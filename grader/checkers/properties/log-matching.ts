@@ -86,6 +86,7 @@ export const logMatching: Property = {
 
     return (event) => {
       if (event.kind === 'puppet') {
+        // A puppet is not judged. Its entries are only recorded, for comparison with later ones.
         const { message, direction } = event;
         if (direction === 'says' && message.type === 'AppendEntriesRequest')
           seeMessage(event.n, message);
@@ -93,6 +94,8 @@ export const logMatching: Property = {
       }
       if (event.kind !== 'step') return null;
       const { n, state, server, effects } = event;
+
+      // The new entries of the log, unless a crash has lost them.
       if (event.changedFrom !== null && !event.crashed) {
         const end = lastIndex(state);
         for (let index = firstChange(event); index <= end; index += 1) {
@@ -109,10 +112,13 @@ export const logMatching: Property = {
           if (wrong !== null) return wrong;
         }
       }
+
+      // The entries that the step has sent.
       for (let at = 0; at < effects.length; at += 1) {
         const effect = effects[at];
         if (effect?.type !== 'send' || effect.message.type !== 'AppendEntriesRequest') continue;
-        const wrong = effect.message.entries.length === 0 ? null : seeMessage(n, effect.message);
+        if (effect.message.entries.length === 0) continue;
+        const wrong = seeMessage(n, effect.message);
         if (wrong !== null) return wrong;
       }
       return null;
@@ -130,6 +136,7 @@ function differs(known: Sighting, place: SeenEntry): Fault | null {
     const text = `${seen(showEntry(entry))}, but ${nameOf(known.server)} had ${showEntry(known.entry)} there`;
     return { text, since };
   }
+  // If a snapshot hid the preceding term from the first sighting, this one fills it in.
   if (known.previousTerm === unknownTerm) known.previousTerm = previousTerm;
   if (previousTerm === unknownTerm || previousTerm === known.previousTerm) return null;
   const text =

@@ -45,6 +45,8 @@ export const stepDown: Property = {
       if (term < before.currentTerm || type === 'Custom') return null;
       const wrong = (why: string) =>
         `${nameOf(server)} received ${showType(type)} of term ${term} from ${nameOf(from)}, but ${why}`;
+
+      // The message has the server's own term.
       if (term === before.currentTerm) {
         const candidateHearsLeader = before.role === 'candidate' && isOfLeader(input.message);
         if (!candidateHearsLeader || state.currentTerm !== term) return null;
@@ -52,7 +54,8 @@ export const stepDown: Property = {
           ? null
           : harmless(wrong(`is still a ${state.role} in that term`));
       }
-      // A server that is not a member of its own configuration may ignore every message.
+
+      // The message has a higher term. A server that is not a member of its own configuration may ignore it.
       if (!members.of(before).includes(server)) return null;
       if (state.currentTerm < term) {
         // A server that hears from a leader may ignore a candidate (dissertation §4.2.3).
@@ -60,6 +63,7 @@ export const stepDown: Property = {
         const text = wrong(`is still in term ${state.currentTerm}`);
         return hasObeyed(event, from) ? text : harmless(text);
       }
+      // The server has adopted the term. It must be a follower now, unless it has already gone on to a later one.
       if (state.currentTerm > term || state.role === 'follower') return null;
       return wrong(`is a ${state.role} in that term instead of a follower`);
     };
