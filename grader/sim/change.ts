@@ -22,6 +22,7 @@ export function changedFrom(before: Log | null, after: Log): number | null {
   const oldBase = snapshotIndex(old);
   const newBase = snapshotIndex(after);
   if (old.log === after.log && oldBase === newBase) return null;
+  // Both logs are compared from the end of the newer snapshot on.
   const base = Math.max(oldBase, newBase);
   const oldLast = lastIndex(old);
   const newLast = lastIndex(after);
@@ -44,14 +45,14 @@ function countEqual(
   count: number,
 ): number {
   if (count > COMPARE_WHOLE) {
+    // The length of the log chooses the window, so each append moves it.
     const windows = Math.ceil(count / COMPARE_SOME);
-    const window = (right.length % windows) * COMPARE_SOME;
-    if (
+    const windowStart = (right.length % windows) * COMPARE_SOME;
+    const windowEnd = Math.min(windowStart + COMPARE_SOME, count);
+    const looksEqual =
       sameInRange(left, leftFrom, right, rightFrom, count - COMPARE_SOME, count) &&
-      sameInRange(left, leftFrom, right, rightFrom, window, Math.min(window + COMPARE_SOME, count))
-    ) {
-      return count;
-    }
+      sameInRange(left, leftFrom, right, rightFrom, windowStart, windowEnd);
+    if (looksEqual) return count;
   }
   let at = 0;
   while (at < count) {

@@ -14,6 +14,7 @@ export class WrongShape extends Error {
 
   /** The path in a handler's result. `effectAt` is -1 for the state. */
   pathInStep(effectAt: number): readonly string[] {
+    // `log[3].term` has the keys `log`, `3` and `term`.
     const keys = this.#path.match(/[^.[\]]+/g) ?? [];
     return effectAt < 0 ? keys : ['effects', `${effectAt}`, ...keys];
   }
@@ -71,7 +72,11 @@ export function json(path: string, value: unknown): void {
 /** True if each field of a value is in `fields`. It is fastest if they are in the same order. */
 export function hasOnly(value: object, fields: readonly string[]): boolean {
   let at = 0;
-  for (const name in value) if (name !== fields[at++] && !fields.includes(name)) return false;
+  for (const name in value) {
+    const isInOrder = name === fields[at];
+    if (!isInOrder && !fields.includes(name)) return false;
+    at++;
+  }
   return true;
 }
 

@@ -54,8 +54,11 @@ export class Network {
   weather: Weather;
   readonly #servers: readonly ServerId[];
   readonly #stream: Stream;
+  /** 1 for each direction that is cut, by `#linkNumber`. */
   readonly #cut: Uint8Array;
+  /** The links that have weather of their own, by `#linkNumber`. */
   readonly #links = new Map<number, Weather>();
+  /** The filters that drop messages. */
   readonly #losers = new Set<(message: Message) => boolean>();
   readonly #holds = new Set<Hold>();
 
@@ -68,11 +71,11 @@ export class Network {
 
   /** Cuts or restores one direction of a link. Servers are numbered in the order of the cluster. */
   setCut(from: number, to: number, cut: boolean): void {
-    if (from !== to) this.#cut[from * this.#servers.length + to] = cut ? 1 : 0;
+    if (from !== to) this.#cut[this.#linkNumber(from, to)] = cut ? 1 : 0;
   }
 
   isCut(from: number, to: number): boolean {
-    return this.#cut[from * this.#servers.length + to] === 1;
+    return this.#cut[this.#linkNumber(from, to)] === 1;
   }
 
   heal(): void {
@@ -88,14 +91,15 @@ export class Network {
   /** Changes the weather of one link, and returns the new weather. */
   setLinkWeather(from: number, to: number, change: Partial<Weather>): Weather {
     const weather = { ...this.#weatherOf(from, to), ...change };
-    this.#links.set(from * this.#servers.length + to, weather);
+    this.#links.set(this.#linkNumber(from, to), weather);
     return weather;
   }
 
   hasLinkWeather(from: number, to: number): boolean {
-    return this.#links.has(from * this.#servers.length + to);
+    return this.#links.has(this.#linkNumber(from, to));
   }
 
+  /** Drops all messages that `which` selects, until the returned function is called. */
   lose(which: (message: Message) => boolean): () => void {
     this.#losers.add(which);
     return () => this.#losers.delete(which);
@@ -147,12 +151,18 @@ export class Network {
     return this.#within(this.#weatherOf(from, to).delay);
   }
 
+  /** Draws a delay from a range in milliseconds, and returns it in whole microseconds. */
   #within([least, most]: Weather['delay']): number {
     return Math.round((least + this.#stream.next() * (most - least)) * 1000);
   }
 
   #weatherOf(from: number, to: number): Weather {
     if (this.#links.size === 0) return this.weather;
-    return this.#links.get(from * this.#servers.length + to) ?? this.weather;
+    return this.#links.get(this.#linkNumber(from, to)) ?? this.weather;
+  }
+
+  /** Numbers the directions of all links, like the cells of a table with a row for each sender. */
+  #linkNumber(from: number, to: number): number {
+    return from * this.#servers.length + to;
   }
 }

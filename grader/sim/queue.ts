@@ -4,6 +4,7 @@
  */
 export class Queue<T> {
   readonly #at: number[] = [];
+  /** The position of each item in the order of insertion. It decides between equal times. */
   readonly #turn: number[] = [];
   readonly #items: T[] = [];
   #turns = 0;
@@ -20,6 +21,7 @@ export class Queue<T> {
   /** Adds an item. Items with the same time come out in the order in which they were added. */
   push(at: number, item: T): void {
     const turn = this.#turns++;
+    // Make room at the end, and move this hole up past all later parents. Of equal times, the new item is the last.
     let hole = this.#items.length;
     this.#at.push(at);
     this.#turn.push(turn);
@@ -36,6 +38,7 @@ export class Queue<T> {
   /** Removes and returns the first item. Throws a RangeError if the queue is empty. */
   pop(): T {
     const first = this.#items[0];
+    // The last item leaves its place, and fills the hole that the first one leaves.
     const at = this.#at.pop();
     const turn = this.#turn.pop();
     const item = this.#items.pop();
@@ -44,15 +47,18 @@ export class Queue<T> {
     return first as T;
   }
 
+  /** Moves the hole at the root down past all children that come before this item, and puts the item there. */
   #sink(at: number, turn: number, item: T): void {
     const size = this.#items.length;
     let hole = 0;
     for (;;) {
+      // Choose the earlier of the two children.
       let child = 2 * hole + 1;
       if (child >= size) break;
       if (child + 1 < size && this.#before(child + 1, child)) child++;
       const childAt = this.#at[child] as number;
-      if (childAt > at || (childAt === at && (this.#turn[child] as number) > turn)) break;
+      const isChildLater = childAt > at || (childAt === at && (this.#turn[child] as number) > turn);
+      if (isChildLater) break;
       this.#move(child, hole);
       hole = child;
     }

@@ -31,7 +31,9 @@ interface Generator {
 
 function generatorOf(name: string): Generator {
   const start = new DataView(sha256(utf8ToBytes(name)).buffer);
-  return xoroshiro128plusFromState([0, 4, 8, 12].map((at) => start.getInt32(at, true)));
+  // The generator's state is the first 16 bytes of the hash, as four numbers of 32 bits.
+  const littleEndian = true;
+  return xoroshiro128plusFromState([0, 4, 8, 12].map((at) => start.getInt32(at, littleEndian)));
 }
 
 export class Stream {
@@ -50,6 +52,7 @@ export class Stream {
   /** A number in [0, 1), a multiple of 2^-32. */
   next(): number {
     this.#generator ??= generatorOf(this.#name);
+    // `>>> 0` reads the 32 bits as a number without a sign.
     return (this.#generator.next() >>> 0) * 2 ** -32;
   }
 

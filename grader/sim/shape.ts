@@ -198,6 +198,7 @@ function checkPersist(
   state: ServerState,
   disk: PersistentState | null,
 ): void {
+  // A handler may persist its whole state, which is already checked.
   if ((saved as unknown) === state) {
     Object.freeze(saved);
     return;
@@ -292,9 +293,10 @@ function checkSentEntries(message: AppendEntriesRequest, state: ServerState | nu
   list('message.entries', entries);
   const offset = message.prevLogIndex - (state === null ? 0 : snapshotIndex(state));
   for (let at = 0; at < entries.length; at++) {
-    // Past the end of the log, an `undefined` entry would equal `own`, so it must still be checked.
-    const own = state?.log[offset + at];
-    if (own === undefined || entries[at] !== own) checkEntryAt('message.entries', at, entries[at]);
+    // Past the end of the log, an `undefined` entry would equal `inLog`, so it must still be checked.
+    const inLog = state?.log[offset + at];
+    const isChecked = inLog !== undefined && entries[at] === inLog;
+    if (!isChecked) checkEntryAt('message.entries', at, entries[at]);
   }
   Object.freeze(entries);
 }
@@ -319,6 +321,7 @@ function checkEntry(value: LogEntry | undefined): void {
   }
   if (payload.kind === 'config') ids('payload.servers', payload.servers);
   if (payload.kind === 'command') given('payload.command', payload.command);
+  // This also freezes the entry. The path is empty, because `checkEntryAt` adds it.
   json('', value);
 }
 

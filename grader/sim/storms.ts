@@ -14,11 +14,13 @@ import type { Machine } from './machine.ts';
 
 /** The maximum number of messages per server and virtual second. No correct Raft needs this many. */
 const MESSAGES_PER_SECOND = 10_000;
+/** One second in microseconds. */
 const SECOND = 1_000_000;
 
 /** Limits all messages. */
 export class MessageBudget {
   readonly #machines: readonly Machine[];
+  /** The start of the current virtual second, in microseconds. */
   #second = 0;
 
   constructor(machines: readonly Machine[]) {
@@ -42,6 +44,7 @@ export class MessageBudget {
 export function endsInFlood(events: readonly TraceEvent[]): boolean {
   const last = events.findLast((event) => event.kind === 'step');
   if (last === undefined) return false;
+  // The budget counts within each whole second. Events have their times in milliseconds.
   const start = Math.floor(last.at / 1000) * 1000;
   const effects = events.flatMap((event) =>
     event.kind === 'step' && event.server === last.server && event.at >= start ? event.effects : [],
@@ -69,7 +72,8 @@ export class SpinBudget {
 
   see({ timer, ms }: SetTimer, event: StepEvent): void {
     const { server, input } = event;
-    if (input.type !== (timer === 'election' ? 'electionTimeout' : 'heartbeatTimeout')) return;
+    const ownTimeout = timer === 'election' ? 'electionTimeout' : 'heartbeatTimeout';
+    if (input.type !== ownTimeout) return;
     if (ms >= 1) this.#hasHadValidTime[timer] = true;
     if (this.#hasHadValidTime[timer]) return;
     const key = `${timer} ${server}`;
@@ -86,9 +90,11 @@ function sendsNeedlessly(event: StepEvent): boolean {
   const { state, input, effects } = event;
   if (!sends(event)) return false;
   if (state.role !== 'leader') return input.type === 'electionTimeout';
-  return effects.every(
-    (one) => one.type !== 'send' || (state.matchIndex[one.message.to] ?? 0) >= lastIndex(state),
-  );
+  return effects.every((effect) => {
+    if (effect.type !== 'send') return true;
+    const matchIndex = state.matchIndex[effect.message.to] ?? 0;
+    return matchIndex >= lastIndex(state);
+  });
 }
 
 /** The number of round trips that a chain of messages may have before its further answers count as echoes. */
@@ -129,6 +135,7 @@ export class EchoBudget {
   }
 
   #step(event: StepEvent): void {
+    // Events count from 1, so an input that is no message continues no exchange.
     const { n, input, sentAt = 0 } = event;
     const isAnswer = input.type === 'deliver' && isResponse(input.message) && sends(event);
     if (!isAnswer && this.#exchanges.size === 0) return;

@@ -65,6 +65,7 @@ export class Traffic {
     }
   }
 
+  /** True if the message gets past partitions and filters. Otherwise it is now lost or held. */
   #leaves(letter: Letter): boolean {
     if (!this.passes(letter)) return false;
     const taken = this.#network.takenOut(letter);

@@ -24,6 +24,7 @@ export class DiskWrites {
   readonly #pending: PersistentState[] = [];
   /** The number of finished writes. */
   #done = 0;
+  /** The notice of the last write that has begun. */
   #last: Letter | null = null;
 
   constructor(id: ServerId, start: number) {
@@ -58,10 +59,12 @@ export class DiskWrites {
    * the `persist` of the newest write that it finishes. Each `persist` of the handler becomes the sending of a notice.
    */
   carriedOut(input: Input, effects: readonly Effect[]): readonly Effect[] {
-    const finished = this.#pending.splice(0, (noticeIn(input)?.write ?? 0) - this.#done);
+    // A notice finishes all writes up to its number. For any other input, the count is not above 0, and none finishes.
+    const doneUpTo = noticeIn(input)?.write ?? 0;
+    const finished = this.#pending.splice(0, doneUpTo - this.#done);
     this.#done += finished.length;
-    const landed = finished.slice(-1).map((state): Effect => ({ type: 'persist', state }));
-    return [...landed, ...effects.map((effect) => this.#replacePersist(effect, input))];
+    const newest = finished.slice(-1).map((state): Effect => ({ type: 'persist', state }));
+    return [...newest, ...effects.map((effect) => this.#replacePersist(effect, input))];
   }
 
   #replacePersist(effect: Effect, input: Input): Effect {
