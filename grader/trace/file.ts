@@ -70,6 +70,7 @@ export function traceText({ run, events, ended }: Recorded): string {
  * @throws {@link TraceError}
  */
 export function readTrace(text: string): Trace {
+  // Drop a byte order mark, and blank lines at the end.
   const lines = text.replace(/^\uFEFF/, '').split('\n');
   while (lines.at(-1)?.trim() === '') lines.pop();
   const parser = new TraceParser();
@@ -96,6 +97,7 @@ export class TraceParser {
 
   /** Returns the event in the next line, or `null` for the header and the end. */
   add(text: string): TraceEvent | null {
+    // The validator passes the line on to the reader. Taking the event out again leaves the reader's list empty.
     this.#validator.add(text);
     return this.#reader.events.pop() ?? null;
   }

@@ -56,11 +56,9 @@ export type TraceLine = Header | EventLine | EndLine;
 
 /** The first line of a trace. */
 export function headerOf(run: RunInfo): Header {
-  return {
-    kind: 'header',
-    version: run.extended === undefined && !run.slowDisks ? 2 : 3,
-    ...runOf(run),
-  };
+  // Version 3 adds the fields `extended` and `slowDisks`. A run without them is written as version 2.
+  const fitsVersion2 = run.extended === undefined && !run.slowDisks;
+  return { kind: 'header', version: fitsVersion2 ? 2 : 3, ...runOf(run) };
 }
 
 /** Leaves out all other fields. */
@@ -105,6 +103,7 @@ export class LineWriter {
       sentAt,
       ...text,
       effects: event.effects.map((effect) => this.#effectLine(server, effect)),
+      // Each of these fields is left out if a reader can infer it.
       ...(changedFrom === startOfChange(text) ? {} : { changedFrom }),
       ...(crashed ? { crashed } : {}),
       ...(sameJson(timers, timersBefore) ? {} : { timers }),

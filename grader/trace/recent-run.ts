@@ -16,11 +16,14 @@ import { type EventLine, headerOf, LineReader, LineWriter, type TraceLine } from
 import { diskAfter, emptyDisk } from './log.ts';
 import { Timers } from './timers.ts';
 
+/** The reader's events are discarded, so it must not keep their logs for sharing. */
+const SHARES_LOGS = false;
+
 export class RecentRun {
   readonly #run: RunInfo;
   readonly #linesMax: number;
   readonly #lines: EventLine[] = [];
-  readonly #reader = new LineReader(false);
+  readonly #reader = new LineReader(SHARES_LOGS);
   readonly #past = new Past();
 
   constructor(run: RunInfo, linesMax: number) {
@@ -61,8 +64,11 @@ interface PastServer {
 class Past {
   readonly #servers = new Map<ServerId, PastServer>();
   readonly #timers = new Timers();
+  /** The last change of the links; `null` if none is cut. */
   #links: WorldEvent | null = null;
+  /** The pauses that have not ended. */
   readonly #pauses = new Map<ServerId, WorldEvent>();
+  /** The time of the last event. */
   #at = 0;
 
   add(event: TraceEvent): void {
@@ -85,6 +91,7 @@ class Past {
       ...(this.#links === null ? [] : [this.#links]),
       ...this.#pauses.values(),
     ];
+    // The numbers count up to 0.
     return events.map((event, place) => ({ ...event, n: place + 1 - events.length, at: this.#at }));
   }
 

@@ -31,13 +31,17 @@ function readEdited(text: string): unknown {
   } catch (error) {
     if (error instanceof RangeError) throw new JsonError('the brackets are nested too deeply');
     if (!(error instanceof Error && 'line' in error && 'column' in error)) throw error;
-    const what = error.message.replace(/( found)?\. \(\d+:\d+\)$/, '').replace(INVISIBLE, codeOf);
+    const what = error.message.replace(MESSAGE_END, '').replace(INVISIBLE, codeOf);
     throw new JsonError(`line ${error.line}, column ${error.column}: ${what}`);
   }
 }
 
+/** The end of the parser's messages, such as ` found. (3:14)`. Our message has the position at its start. */
+const MESSAGE_END = /( found)?\. \(\d+:\d+\)$/;
+/** A control character, a format character or a separator, such as a no-break space; but not the ordinary space. */
 const INVISIBLE = /(?! )[\p{C}\p{Z}]/gu;
 
+/** The code of a character, such as `U+00A0`. */
 function codeOf(character: string): string {
   return `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')}`;
 }
@@ -46,7 +50,8 @@ function codeOf(character: string): string {
 export function jsonTextOf(content: FileContent): string {
   if (typeof content === 'string') return content.replace(/^\uFEFF/, '');
   const [first, second] = content;
-  // JSON begins with an ASCII character, so UTF-16 without a mark has a zero in its first two bytes.
+  // The byte order mark of UTF-16 is FF FE or FE FF. JSON begins with an ASCII character, so UTF-16 without a mark has
+  // a zero in its first two bytes.
   if (first === 0xff || second === 0) return new TextDecoder('utf-16le').decode(content);
   if (first === 0xfe || first === 0) return new TextDecoder('utf-16be').decode(content);
   try {

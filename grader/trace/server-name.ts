@@ -8,7 +8,8 @@ import { ADMINISTRATOR } from './administrator.ts';
  * as a number or a word.
  */
 export function nameOf(server: ServerId): string {
-  return /^[a-z]+\d+$/i.test(server) || server === ADMINISTRATOR ? server : JSON.stringify(server);
+  const isLettersThenDigits = /^[a-z]+\d+$/i.test(server);
+  return isLettersThenDigits || server === ADMINISTRATOR ? server : JSON.stringify(server);
 }
 
 /** Several names: `s1`, `s1 and s2`, `s1, s2 and s3`, or `nobody`. */

@@ -34,6 +34,7 @@ export class SharedLogs {
 
   /** Returns the log with these entries appended. */
   extended(log: readonly LogEntry[], entries: readonly LogEntry[]): readonly LogEntry[] {
+    // The map compares by identity, so all empty logs must be one object.
     const start = log.length === 0 ? this.#empty : log;
     const known = this.#longer.get(start);
     if (known !== undefined && sameJson(known.entries, entries)) return known.log;
@@ -70,8 +71,12 @@ export function stateOfText<State extends Log>(
   if (changes === undefined) return before;
   const { log: change, ...fields } = changes;
   const after: State = { ...before, ...fields };
+
+  // The log has no change of its own, but a new snapshot may have replaced its first entries.
   if (change === undefined && after.snapshot === before.snapshot) return after;
   if (change === undefined) return { ...after, log: entriesLeft(before, after) };
+
+  // Keep the old entries between the snapshot and the change, and append the new ones.
   const first = Math.max(firstIndex(before), firstIndex(after));
   const keptCount = change.from - firstIndex(after);
   const kept = entriesBetween(before, first, first + keptCount - 1);
@@ -90,6 +95,7 @@ function logChange(before: Log, after: Log): LogChange | null {
   const kept = entriesLeft(before, after);
   // Logs are frozen, and V8 reads a copy many times faster.
   const [old, log] = [[...kept], [...after.log]];
+  // Count the equal entries at the start of both.
   let same = 0;
   while (same < log.length && (log[same] === old[same] || sameJson(log[same], old[same]))) same++;
   if (same === kept.length && same === after.log.length) return null;

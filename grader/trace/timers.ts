@@ -12,7 +12,9 @@ export function willAct({ role }: ServerState, armed: TimerTimes): boolean {
 
 /** The delay of a timer in whole microseconds. At a clock rate of 2, a timer fires after half the time. */
 export function timerDelay(ms: number, clockRate: number): number {
-  return Math.round((Math.min(Math.max(1, ms), Number.MAX_SAFE_INTEGER) * 1000) / clockRate);
+  // A timer takes at least 1 ms.
+  const boundedMs = Math.min(Math.max(1, ms), Number.MAX_SAFE_INTEGER);
+  return Math.round((boundedMs * 1000) / clockRate);
 }
 
 const NONE: TimerTimes = {};
@@ -44,6 +46,7 @@ export class Timers {
       if (effect.type === 'cancelTimer') delete times[effect.timer];
       if (effect.type !== 'setTimer') continue;
       const delay = timerDelay(effect.ms, this.#clockRates.get(server) ?? 1);
+      // Add in whole microseconds, as the simulator does, and convert back to milliseconds.
       times[effect.timer] = (Math.round(at * 1000) + delay) / 1000;
     }
     return times;

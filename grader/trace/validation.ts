@@ -42,7 +42,9 @@ export class LineValidator<Line extends { readonly kind: string }> {
   add(text: string): Line {
     this.#lines += 1;
     const line = this.#parse(text);
-    if ((line.kind === 'header') !== (this.#lines === 1)) {
+    const isHeader = line.kind === 'header';
+    const isFirst = this.#lines === 1;
+    if (isHeader !== isFirst) {
       this.refuse('line 1 must be the header, and there must be only one header');
     }
     if (this.#end !== null) this.refuse(AFTER_THE_END);
@@ -59,7 +61,9 @@ export class LineValidator<Line extends { readonly kind: string }> {
   finish(): string {
     if (this.#lines === 0) throw new TraceError(1, 'the file is empty');
     if (this.#end === null) this.refuse('the file is incomplete; its last line is missing');
-    const [{ events, hash }, found] = [this.#end, this.#lines - 2];
+    const { events, hash } = this.#end;
+    // Every line but the header and the end is an event.
+    const found = this.#lines - 2;
     if (events !== found) this.refuse(`\`events\` is ${events}, but the file has ${found} events`);
     return hash;
   }
@@ -123,6 +127,7 @@ export function complaint(errors: readonly SchemaError[], whole = 'the line'): s
 
 /** Returns `effects[0].message.term` for `/effects/0/message/term`. */
 function fieldName(pointer: string): string {
+  // A JSON Pointer escapes `/` as `~1`, and `~` as `~0`. A part with only digits is an index.
   const path = pointer
     .slice(1)
     .split('/')

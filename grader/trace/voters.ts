@@ -20,7 +20,8 @@ export function votersOf(
   { servers, voters }: Configuration,
   run: Pick<RunInfo, 'puppets'>,
 ): VoterLists {
-  return voters !== undefined && isExtended(run) && areLists(voters) ? voters : [servers];
+  const hasValidVoters = voters !== undefined && isExtended(run) && areLists(voters);
+  return hasValidVoters ? voters : [servers];
 }
 
 /** Returns the first list of voters in which the supporters are no majority; `undefined` if they win in every list. */
@@ -28,9 +29,10 @@ export function unconvinced(
   voters: VoterLists,
   supporters: readonly ServerId[],
 ): readonly ServerId[] | undefined {
-  return voters.find(
-    (list) => 2 * list.filter((id) => supporters.includes(id)).length <= list.length,
-  );
+  return voters.find((list) => {
+    const support = list.filter((id) => supporters.includes(id)).length;
+    return support <= list.length / 2;
+  });
 }
 
 /**
@@ -63,6 +65,7 @@ export function standingOf(
   members: readonly ServerId[],
   voters: VoterLists,
 ): 'learner' | 'old voter' | 'new voter' | null {
+  // A single list counts as both the old and the new one.
   const [isOld, isNew = isOld] = voters.map((list) => list.includes(server));
   if (isOld !== isNew) return isOld ? 'old voter' : 'new voter';
   return !isOld && members.includes(server) ? 'learner' : null;
