@@ -86,9 +86,8 @@ export class UnusedEdit extends Error {}
 export async function bundle(folder: string, options: BundleOptions = {}): Promise<Bundle> {
   const { script, sourceMap, sources } = await scriptOf(folder, options);
   const made = { name: basename(resolve(folder)), ...checked(script, sourceMap), sourceMap };
-  return options.isQuoted && JSON.stringify(sources).length <= SOURCES_MAX
-    ? { ...made, sources }
-    : made;
+  const keepsSources = options.isQuoted && JSON.stringify(sources).length <= SOURCES_MAX;
+  return keepsSources ? { ...made, sources } : made;
 }
 
 /**
@@ -102,6 +101,7 @@ export async function scriptOf(
   options: BundleOptions = {},
 ): Promise<{ readonly script: string } & Required<Pick<Bundle, 'sourceMap' | 'sources'>>> {
   const { main = RAFT_FILE, edits = [], minify = false, contract = contractFolder() } = options;
+  // This call only checks the compiler, so that a broken one does not look like broken code.
   await compilerPath();
   const root = await submissionRoot(folder, main);
   const texts = await editedTexts(root, edits);
@@ -121,13 +121,13 @@ export async function scriptOf(
       throw new UnusedEdit(`an edit names ${file}, but ${main} never imports it`);
   }
   // Keep the student's own files, without the contract. Sort them, because esbuild loads them in any order.
-  const own = Object.entries(sources)
+  const ownSources = Object.entries(sources)
     .filter(([file]) => isOwnFile(file))
     .sort();
   // esbuild writes the names as URLs, such as `w%C3%A4hler.ts`.
   const map: { sources: string[] } = JSON.parse(outputText(result, '.map'));
   const sourceMap = JSON.stringify({ ...map, sources: map.sources.map(decodeURIComponent) });
-  return { script: outputText(result, '.js'), sourceMap, sources: Object.fromEntries(own) };
+  return { script: outputText(result, '.js'), sourceMap, sources: Object.fromEntries(ownSources) };
 }
 
 interface EditedText {
@@ -142,8 +142,8 @@ async function submissionRoot(folder: string, name: MainFile): Promise<string> {
   const root = realFolder(folder);
   const main = await realpath(join(root, name)).catch(() => null);
   if (main === null) {
-    const missing = (await isMissing(root)) ? 'folder' : `${name} in`;
-    throw new SubmissionError(`there is no ${missing} ${folder}. ${advice}`);
+    const missing = (await isMissing(root)) ? `folder ${folder}` : `${name} in ${folder}`;
+    throw new SubmissionError(`there is no ${missing}. ${advice}`);
   }
   // A confined process may not even look at files outside the folder.
   if (!isInside(root, main)) {
@@ -155,6 +155,7 @@ async function submissionRoot(folder: string, name: MainFile): Promise<string> {
   return root;
 }
 
+/** True if there is no such folder. A folder that this process may not look at does not count as missing. */
 async function isMissing(folder: string): Promise<boolean> {
   return stat(folder).then(
     (found) => !found.isDirectory(),
@@ -224,12 +225,14 @@ function submissionFiles(files: {
         loaded.add(path);
         const edited = texts.find((text) => text.path === path);
         const file = relative(root, path).replaceAll(sep, '/');
-        const { text, problem } = edited
-          ? { ...edited, problem: undefined }
-          : await readSource(path);
+        if (edited !== undefined) {
+          sources[file] = edited.text;
+          return { contents: edited.text, loader: 'ts' };
+        }
+        const { text, problem } = await readSource(path);
         if (text === undefined) return refusal(file, problem);
         sources[file] = text;
-        return edited ? { contents: text, loader: 'ts' } : loadSource(path, file, text);
+        return loadSource(path, file, text);
       });
     },
   };
@@ -246,7 +249,9 @@ function refusal(file: string, text: string): OnLoadResult {
  */
 async function loadSource(path: string, file: string, text: string): Promise<OnLoadResult> {
   try {
-    const input = await bundlerInput(path, text, extname(path).replace(/^\.m?/, '') as Loader);
+    // The loader is named after the extension: `ts` for both `.ts` and `.mts`.
+    const loader = extname(path).replace(/^\.m?/, '') as Loader;
+    const input = await bundlerInput(path, text, loader);
     return input ?? refusal(file, COMPUTED_IMPORT);
   } catch (error) {
     if (!isBuildFailure(error)) throw error;
@@ -271,6 +276,7 @@ async function runEsbuild(input: BuildInput): Promise<BuildResult> {
       return await buildOnce(input);
     } catch (error) {
       if (isBuildFailure(error)) throw error;
+      // End esbuild's process. The next build starts a new one.
       await stop();
       if (attempt === 1) continue;
       await checkCompiler();

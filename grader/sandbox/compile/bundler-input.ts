@@ -18,7 +18,7 @@ export const LANGUAGE = { target: 'es2023', tsconfigRaw: '{}', logLevel: 'silent
  * replace that letter: `require` becomes `§equire`.
  */
 const SUSPECTS: readonly RegExp[] = [
-  // `import` as a function, except with a plain path
+  // `import(name)`, or `import` before a comment; but not `import { a }`, `import a` or `import('./log.ts')`
   /\bi(?=mport\s*[^\s\w{*'"])(?!mport\(['"][\w./-]*['"]\))/,
   // `require(...)` and `module['require'](...)`, but not the tag `@module` at the end of a comment
   /\br(?=equire\b)|\bm(?=odule\b(?!\s*\*\/))/,
@@ -74,6 +74,7 @@ function isComputedImport(node: AnyNode, script: string): boolean {
   if (path === undefined || path.type === 'Literal') return false;
   const [callee, argument] = [node.callee, path].map(({ start, end }) => script.slice(start, end));
   // A student's own function can be called `require`. esbuild resolves only paths that start with `./` or `../`.
+  // So look for a slash, and for a dot that follows a quote or a `}`, as in `'./' + name`.
   const mayBePath = /["'`}]\./.test(argument ?? '') && argument?.includes('/') === true;
   return mayBePath && /\b(require|module)\b/.test(callee ?? '');
 }

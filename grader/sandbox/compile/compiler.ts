@@ -15,7 +15,8 @@ export const COMPILER_VARIABLE = 'ESBUILD_BINARY_PATH';
 /** The time in which the program must print its version, in milliseconds. It needs a few. */
 const VERSION_MS = 60_000;
 
-let checked: string | null = null;
+/** The path of the program, once it has passed the check. */
+let checkedPath: string | null = null;
 
 /**
  * Returns the path of esbuild's program.
@@ -23,14 +24,14 @@ let checked: string | null = null;
  * @throws {@link InstallationError} if the program is missing, cannot run, or does not match the library.
  */
 export async function compilerPath(): Promise<string> {
-  if (checked !== null) return checked;
+  if (checkedPath !== null) return checkedPath;
   const { version } = await import('esbuild');
   const path = installedPath();
   const ran = spawnSync(path, ['--version'], { encoding: 'utf8', timeout: VERSION_MS });
   if (ran.status !== 0) throw broken(`${path}: ${failureOf(ran)}`);
   const found = ran.stdout.trim();
   if (found !== version) throw broken(`${path} has version "${found}" instead of ${version}`);
-  checked = path;
+  checkedPath = path;
   return path;
 }
 
@@ -51,11 +52,12 @@ export async function checkCompiler(): Promise<void> {
  * @throws {@link InstallationError} if the program is missing.
  */
 export function installedPath(): string {
-  const named = process.env[COMPILER_VARIABLE];
-  if (named !== undefined && existsSync(named)) return resolve(named);
+  const chosenPath = process.env[COMPILER_VARIABLE];
+  if (chosenPath !== undefined && existsSync(chosenPath)) return resolve(chosenPath);
   const system = `@esbuild/${process.platform}-${process.arch}`;
   const program = process.platform === 'win32' ? 'esbuild.exe' : 'bin/esbuild';
   try {
+    // The program is a dependency of esbuild's library, so it is resolved from there.
     const library = createRequire(import.meta.url).resolve('esbuild');
     return createRequire(library).resolve(`${system}/${program}`);
   } catch {

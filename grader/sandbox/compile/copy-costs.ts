@@ -60,7 +60,10 @@ export const COSTS = `((Array, Map, Math, Object, Set) => {
  */
 type CopyKind = 'elements' | 'fields' | 'nested' | 'push' | 'add' | 'unshift';
 
-/** The built-ins that copy. Those with a callback, such as `map`, already count a tick for each element. */
+/**
+ * The built-ins that copy. Each pattern matches the name of a called function, such as `Array.from` or `log.slice`.
+ * Those with a callback, such as `map`, are left out: they already count a tick for each element.
+ */
 const CALLEES: readonly (readonly [CopyKind, RegExp])[] = [
   ['elements', /^Array\.from$|\.(concat|slice|splice|flat|split|with|sort|reverse)$/],
   ['elements', /\.to(Spliced|Sorted|Reversed|Array)$/],
@@ -98,17 +101,22 @@ export function copiesIn(program: Program): readonly CopySite[] {
       if (node.properties.some(isSpread)) sites.push({ node, kind: 'fields' });
     },
     CallExpression(node) {
-      for (const [at, one] of node.arguments.entries()) {
-        if (one.type === 'SpreadElement') sites.push({ node: one.argument, kind: 'elements' });
-        else if (at > 0 && nameOf(node.callee) === 'Object.assign')
-          sites.push({ node: one, kind: 'fields' });
+      for (const [at, argument] of node.arguments.entries()) {
+        if (argument.type === 'SpreadElement') {
+          sites.push({ node: argument.argument, kind: 'elements' });
+        } else if (at > 0 && nameOf(node.callee) === 'Object.assign') {
+          // `Object.assign` copies all its arguments but the first, which is the target.
+          sites.push({ node: argument, kind: 'fields' });
+        }
       }
       if (!isOptional(node)) addIfCopying(node);
     },
     NewExpression: addIfCopying,
+    // A call that ends a chain, as in `log?.slice()`, can be wrapped after all.
     ChainExpression({ expression }) {
       if (expression.type === 'CallExpression') addIfCopying(expression);
     },
+    // `const [first, ...rest] = log` and `const { term, ...rest } = message`
     VariableDeclarator(node) {
       const { id, init } = node;
       if (!init || (id.type !== 'ArrayPattern' && id.type !== 'ObjectPattern')) return;

@@ -112,14 +112,16 @@ export function forbiddenUses(
   program: Program = syntaxOf(script),
 ): readonly ForbiddenUse[] {
   const found: { readonly name: string; readonly node: Node }[] = [];
-  const own = new Set<string>();
+  const declared = new Set<string>();
   full(program, (node) => {
-    for (const name of declaredBy(node)) own.add(name);
+    for (const name of declaredBy(node)) declared.add(name);
     const name = nameUsedBy(node);
     if (name !== null) found.push({ name, node });
   });
+  // For `Math.random`, the name that the script could declare is `Math`.
+  const isDeclared = (name: string): boolean => declared.has(name.replace(/\..*/, ''));
   return found
-    .filter(({ name }) => name === 'async' || !own.has(name.replace(/\..*/, '')))
+    .filter(({ name }) => name === 'async' || !isDeclared(name))
     .map(({ name, node }) => ({
       name,
       instead: GLOBALS[name] ?? FIELDS[name] ?? '',

@@ -3,6 +3,7 @@ import { isSystemFile } from '../files/system-files.ts';
 
 export const EXTENSIONS: readonly string[] = ['.ts', '.mts', '.js', '.mjs', '.json'];
 
+/** True for `.` and `..`, and for a path that starts with `./` or `../`. */
 export function isRelative(specifier: string): boolean {
   return /^\.\.?(\/|$)/.test(specifier);
 }
@@ -32,6 +33,7 @@ export function isIgnored(name: string): boolean {
  */
 export function isOwnFile(file: string): boolean {
   const [first = ''] = file.split('/');
+  // An absolute path begins with `file:`, with a drive such as `C:`, or with `/`. In the last case `first` is empty.
   const isAbsolute = /^(file:|[a-z]:|)$/i.test(first);
   return !isAbsolute && first !== '..' && first !== 'contract';
 }
@@ -51,7 +53,9 @@ export function notRelative(specifier: string, isOfNode: boolean): string {
       'Remove the import. A handler gets data only from its arguments, and acts only through effects.'
     );
   }
-  if (/^[/\\]|:/.test(specifier)) return outside(specifier);
+  // `/etc/passwd`, `C:\raft\log.ts` or `https://…`
+  const isAbsolute = /^[/\\]|:/.test(specifier);
+  if (isAbsolute) return outside(specifier);
   return (
     `"${specifier}" is a package. A submission may import only its own files and the contract. ` +
     'Remove the import, or put the code into a file beside raft.ts and import it as "./file.ts".'

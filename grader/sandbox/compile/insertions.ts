@@ -27,8 +27,9 @@ export function columnBefore(
   let addedSoFar = 0;
   for (const [line, column, length] of insertions) {
     if (line !== position.line) continue;
-    if (position.column < column + addedSoFar) break;
-    if (position.column < column + addedSoFar + length) return column;
+    const insertionStart = column + addedSoFar;
+    if (position.column < insertionStart) break;
+    if (position.column < insertionStart + length) return column;
     addedSoFar += length;
   }
   return position.column - addedSoFar;
@@ -38,6 +39,7 @@ export function columnBefore(
 export function withoutGuard(code: string, insertions: readonly Insertion[]): string {
   // The last line belongs to the guard.
   const lines = code.split('\n').slice(0, -1);
+  // The insertions are removed from left to right, so each one is at its original column when its turn comes.
   for (const [line, column, length, replaced = ''] of insertions) {
     const text = lines[line - 1] ?? '';
     lines[line - 1] =

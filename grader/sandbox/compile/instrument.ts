@@ -79,22 +79,24 @@ export function instrument(
   exportsName: string,
   program: Program = parse(script, { ecmaVersion: 'latest' }),
 ): Instrumented {
-  // Each of these constants holds the name of a variable in the generated code. All names begin with `own`.
-  const own = unusedStart(script);
-  const [ticks, stop, thrown] = [`${own}ticks`, `${own}stop`, `${own}thrown`];
+  // Each of these constants holds the name of a variable in the generated code. All names begin with `prefix`.
+  const prefix = unusedStart(script);
+  const [ticks, stop, thrown] = [`${prefix}ticks`, `${prefix}stop`, `${prefix}thrown`];
   /** The variable for a stack overflow that the script has caught, and the function that recognizes such an error. */
-  const [full, isFull] = [`${own}full`, `${own}isFull`];
-  const variables = `${own}variables`;
-  const [limit, costs, copied] = [`${own}limit`, `${own}costs`, `${own}copied`];
+  const [full, isFull] = [`${prefix}full`, `${prefix}isFull`];
+  /** The function that reads the script's top-level variables. */
+  const variables = `${prefix}variables`;
+  /** The limit on ticks in this call, the cost functions of `COSTS`, and the function that charges a copy. */
+  const [limit, costs, copied] = [`${prefix}limit`, `${prefix}costs`, `${prefix}copied`];
   /** The free copies, and the cost, that are left in this call. */
-  const [free, left] = [`${own}free`, `${own}left`];
+  const [free, left] = [`${prefix}free`, `${prefix}left`];
   const tick = `++${ticks}>${limit}&&${stop}()`;
   // This code stores the exception `thrown` in `full` if it is a stack overflow. It stores first and tests afterwards,
   // because the call to `isFull` can itself overflow the stack. The exception then counts as a stack overflow.
   const note = `const before=${full};${full}=${thrown};if(!${isFull}(${thrown}))${full}=before`;
   // Each evaluation gets a copy of the console. So `console.log = …` works, and servers share nothing through it.
-  const [shared, copy] = /\bconsole\b/.test(script)
-    ? [`const ${own}console=console;`, `let console={...${own}console};`]
+  const [keepConsole, copyConsole] = /\bconsole\b/.test(script)
+    ? [`const ${prefix}console=console;`, `let console={...${prefix}console};`]
     : ['', ''];
   // The head defines the guard's helpers, and opens the function that runs the script. `copied(cost, value)` charges
   // the cost of a copy and returns the value. If the budget is used up, it sets the limit to 0, so the next tick
@@ -105,8 +107,8 @@ export function instrument(
     text:
       `(()=>{const ${stop}=()=>{const error=new Error(${JSON.stringify(endlessLoopText())});` +
       `error.name="EndlessLoop";throw error},${isFull}=(error)=>error instanceof RangeError&&` +
-      `error.message===${JSON.stringify(FULL_STACK_TEXT)};const ${costs}=${COSTS};${shared}` +
-      `return function(){"use strict";${copy}let ${ticks}=0,${full}=null,${variables},` +
+      `error.message===${JSON.stringify(FULL_STACK_TEXT)};const ${costs}=${COSTS};${keepConsole}` +
+      `return function(){"use strict";${copyConsole}let ${ticks}=0,${full}=null,${variables},` +
       `${limit}=${TICKS_PER_CALL_MAX},${left}=${COPY_COST_MAX},${free}=${FREE_COPIES};` +
       `const ${copied}=(cost,value)=>{if(--${free}<0&&(${left}-=cost(value))<0)${limit}=0;return value};`,
   };
@@ -117,6 +119,7 @@ export function instrument(
     return rest ? [{ at: node.end, text: `,{}=${open}${rest}))` }] : around(node, open, '))');
   });
   // The calls of `copied` must lie inside the brackets of a tick. So they close before those, and open after them.
+  // `copies` has inner nodes first, which is the order for closing. The order for opening is the reverse.
   const copyClosings = copies.flatMap((copy) => copy.slice(-1));
   const copyOpenings = copies.flatMap((copy) => copy.slice(0, -1)).reverse();
   const patches = [
@@ -152,15 +155,15 @@ const FULL_STACK_TEXT = 'Maximum call stack size exceeded';
 /**
  * Wraps each `try` block in another `try`, so that the guard sees every exception before the script can catch it.
  *
- * @param look - The guard's `catch` clause, which throws the exception again.
+ * @param clause - The guard's `catch` clause, which throws the exception again.
  */
-function catchPatches(program: Program, look: string): Patch[] {
+function catchPatches(program: Program, clause: string): Patch[] {
   const patches: Patch[] = [];
   simple(program, {
     TryStatement: ({ block, handler, finalizer }) => {
-      patches.push(...around(block, '{try', `${look}}`));
+      patches.push(...around(block, '{try', `${clause}}`));
       // A `finally` with a `return` drops the exceptions of the `catch` before it.
-      if (handler && finalizer) patches.push(...around(handler.body, '{try', `${look}}`));
+      if (handler && finalizer) patches.push(...around(handler.body, '{try', `${clause}}`));
     },
   });
   return patches;
@@ -237,6 +240,7 @@ function locate(script: string, patches: readonly Patch[]): Insertion[] {
   let line = 1;
   let lineStart = 0;
   return patches.map(({ at, text, replaced }) => {
+    // Advance to the line that contains the offset.
     for (;;) {
       const lineEnd = script.indexOf('\n', lineStart);
       if (lineEnd === -1 || lineEnd >= at) break;

@@ -13,11 +13,16 @@ import { simple } from 'acorn-walk';
 import type { Patch } from './insertions.ts';
 
 /**
- * Matches the last character of each rejected text. `import` and `eval` also match before a backtick, because
- * `escapePatches` can turn a tagged template into a call.
+ * Matches the last character of each rejected text. Its three alternatives are:
+ *
+ * - the second dash in the start of an HTML comment;
+ * - the `>` after two dashes;
+ * - the last letter of `import` or `eval`, if a `(`, a comment or a backtick follows. The backtick counts because
+ *   `escapePatches` can turn a tagged template into a call.
  */
 const REJECTED = /(?<=<!-)-|(?<=--)>|(?:(?<=impor)t|(?<=eva)l)(?=\s*(?:[(`]|\/[/*]))/g;
 
+/** The Unicode escape of an ASCII character, such as `\u003e` for `>`. */
 const escaped = (character: string): string => `\\u00${character.charCodeAt(0).toString(16)}`;
 /** Writes a value as JavaScript that SES accepts. */
 const literal = (value: unknown): string => JSON.stringify(value).replace(REJECTED, escaped);
@@ -31,7 +36,8 @@ export function escapePatches(script: string, program: Program): Patch[] {
     for (let inside = at; inside < at + replaced.length; inside++) patches.delete(inside);
     patches.set(at, { at, text, replaced });
   };
-  for (const { index, 0: last } of script.matchAll(REJECTED)) replace(index, last, escaped(last));
+  for (const { index, 0: character } of script.matchAll(REJECTED))
+    replace(index, character, escaped(character));
   simple(program, {
     // A decrement directly before `>` looks like the end of an HTML comment. An operator cannot be escaped, so add a
     // space.
@@ -47,6 +53,7 @@ export function escapePatches(script: string, program: Program): Patch[] {
     // them, and call the original tag with the result.
     TaggedTemplateExpression: ({ quasi: { start, end, quasis } }) => {
       const raw = quasis.map(({ value }) => value.raw);
+      // Each part is tested with a backtick behind it, as the last one has in the script.
       if (!raw.some((text) => isRejected(`${text}\``))) return;
       replace(start, '`', `(...(([...s],...v)=>(s.raw=${literal(raw)},[s,...v]))\``);
       replace(end - 1, '`', '`)');

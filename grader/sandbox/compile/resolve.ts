@@ -65,6 +65,8 @@ export function resolveImport(request: ImportRequest): Resolution {
   // A submission may have its own copy of the contract, as the skeleton does. The kit's file replaces that copy.
   if (kitContractFile !== null && isInside(join(folder, 'contract'), wanted))
     return { path: kitContractFile };
+
+  // Look for the file, but only in the submission and in the kit's contract.
   const isAllowed = [folder, contract].some((allowed) => isInside(allowed, wanted));
   const found = isAllowed ? findFile(wanted) : null;
   if (found !== null && isInside(contract, found)) return { path: found };
@@ -76,6 +78,7 @@ export function resolveImport(request: ImportRequest): Resolution {
       problem: `"${specifier}" is not a TypeScript, JavaScript or JSON file. Remove the import.`,
     };
   }
+
   // An import of the contract works even if its path leads nowhere, as after a student has moved the folder.
   if (kitContractFile !== null) return { path: kitContractFile };
   // If a file was found here, a symbolic link has led out of the folder.
@@ -92,6 +95,6 @@ function findFile(wanted: string): string | null {
 function contractFile(wanted: string, contract: string): string | null {
   if (basename(wanted) === 'contract') return join(contract, 'index.ts');
   const file = `${basename(wanted).replace(/\.[jt]s$/, '')}.ts`;
-  const known = basename(dirname(wanted)) === 'contract' && CONTRACT_FILES.includes(file);
-  return known && existsSync(join(contract, file)) ? join(contract, file) : null;
+  const isContractFile = basename(dirname(wanted)) === 'contract' && CONTRACT_FILES.includes(file);
+  return isContractFile && existsSync(join(contract, file)) ? join(contract, file) : null;
 }

@@ -11,6 +11,8 @@ import { full } from 'acorn-walk';
 const VALUES_MAX = 200_000;
 /** In a collection with more parts, a sample of at most this size stands for all. */
 const SAMPLE = 1_000;
+/** The length of the shortest part in JSON: a digit and a comma. */
+const PART_LENGTH = '0,'.length;
 /** The fractions of its multiples are irregular. So a sample that uses them does not follow a pattern in the data. */
 const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
 
@@ -45,13 +47,15 @@ export function declaredVariables(statement: Statement): readonly Identifier[] {
  * whole, or reading it throws, the function keeps that size and does not measure the variable again.
  */
 export function measurerOf(variables: () => object): () => readonly (readonly [string, number])[] {
-  const final = new Map<string, number>();
+  const finalSizes = new Map<string, number>();
   return () =>
     Object.entries(variables()).map(([name, value]) => {
-      const known = final.get(name);
-      const { size, isWhole } = known === undefined ? sizeOf(value) : { size: known };
-      if (!isWhole) final.set(name, size);
-      return [`\`${name}\``, size];
+      const label = `\`${name}\``;
+      const finalSize = finalSizes.get(name);
+      if (finalSize !== undefined) return [label, finalSize];
+      const { size, isWhole } = sizeOf(value);
+      if (!isWhole) finalSizes.set(name, size);
+      return [label, size];
     });
 }
 
@@ -62,23 +66,28 @@ export function measurerOf(variables: () => object): () => readonly (readonly [s
  * only a sample. The `weight` of a visited value is the number of values that it stands for.
  */
 function sizeOf(root: unknown): { readonly size: number; readonly isWhole?: boolean } {
-  const [values, seen] = [[{ value: root, weight: 1 }], new Set<unknown>()];
-  let [size, read] = ['0,'.length, 0];
+  /** The values to visit. The list grows while the loop runs. */
+  const values = [{ value: root, weight: 1 }];
+  const seen = new Set<unknown>();
+  let size = PART_LENGTH;
+  let read = 0;
   try {
     for (const { value, weight } of values) {
       if (typeof value === 'string') size += weight * value.length;
-      if (Object(value) !== value || seen.has(value)) continue;
+      const isPrimitive = Object(value) !== value;
+      if (isPrimitive || seen.has(value)) continue;
       seen.add(value);
       const parts: unknown[] = [];
       for (const part of partsOf(value as object)) {
-        size += weight * '0,'.length;
+        size += weight * PART_LENGTH;
         if (++read > VALUES_MAX) return { size };
         parts.push(part);
       }
       // Divide the parts into groups of `step`, and visit one part of each group. The outer loop reaches them later.
       const step = Math.ceil(parts.length / SAMPLE);
       for (let nth = 0; nth * step < parts.length; nth++) {
-        const at = Math.floor((nth + ((nth * GOLDEN_RATIO) % 1)) * step);
+        const fractionOfGroup = (nth * GOLDEN_RATIO) % 1;
+        const at = Math.floor((nth + fractionOfGroup) * step);
         values.push({ value: parts[at], weight: weight * step });
       }
     }

@@ -18,7 +18,10 @@ import { type TransformResult, transform } from 'esbuild';
 export const RUN_LENGTH = 26;
 
 const MODULE = { ecmaVersion: 'latest', sourceType: 'module' } as const;
-/** An import or export after the first comments. Such a text is no expression. */
+/**
+ * Matches a text that begins with `import x`, `import {`, `export *` or the like. Such a text is no expression. The
+ * first group skips white space and block comments.
+ */
 const MODULE_START = /^(?:\s|\/\*[^*]*\*+(?:[^*/][^*]*\*+)*\/)*(?:import|export)(?:\s+\w|\s*[{*])/;
 
 /** A run of consecutive syntax nodes, or of tokens of Go. */
@@ -34,7 +37,7 @@ export interface SyntaxRun {
  * @throws RangeError if the code is nested too deeply.
  */
 export async function syntaxRuns(text: string): Promise<readonly SyntaxRun[]> {
-  const result = await minified(text, 'external');
+  const result = await minified(text, { sourcemap: 'external' });
   if (result === null) return [];
   const map = new SourceMap(JSON.parse(result.map));
   const nodes: string[] = [];
@@ -54,8 +57,9 @@ export async function syntaxRuns(text: string): Promise<readonly SyntaxRun[]> {
 
 /** Returns the syntax nodes without their lines, which is much faster than {@link syntaxRuns}. */
 export async function syntaxNodes(text: string): Promise<readonly string[]> {
-  const result = await minified(text, false);
-  const program = result && (parsedAs('module', result.code) ?? parsedAs('commonjs', result.code));
+  const result = await minified(text, { sourcemap: false });
+  if (result === null) return [];
+  const program = parsedAs('module', result.code) ?? parsedAs('commonjs', result.code);
   const nodes: string[] = [];
   if (program !== null) full(program, (node) => nodes.push(labelOf(node)));
   return nodes;
@@ -75,6 +79,7 @@ export function hashedRuns(parts: readonly string[], length: number): readonly s
   // Maps each part to a number, so that there is less to hash. Most parts are in many runs, and occur many times.
   const known = new Map<string, number>();
   const numbers = Uint32Array.from(parts, (part) => {
+    // The first 8 hexadecimal digits of the hash are 32 bits.
     const number = known.get(part) ?? Number.parseInt(hash('sha256', part).slice(0, 8), 16);
     known.set(part, number);
     return number;
@@ -85,7 +90,7 @@ export function hashedRuns(parts: readonly string[], length: number): readonly s
 /** Returns `null` if the text is not JavaScript or TypeScript. */
 async function minified(
   text: string,
-  sourcemap: 'external' | false,
+  { sourcemap }: { readonly sourcemap: 'external' | false },
 ): Promise<TransformResult | null> {
   // esbuild turns newer syntax, such as a decorator, into syntax that acorn can read.
   const options = { loader: 'ts', target: 'es2023', minify: true, logLevel: 'silent' } as const;

@@ -11,13 +11,17 @@ import checksums from './contract-checksums.json' with { type: 'json' };
 import { isInside, realFolder } from './paths.ts';
 import { readSource } from './source.ts';
 
+/** The checksum of each file of the contract, by its name. */
 const handedOut: ReadonlyMap<string, string> = new Map(Object.entries(checksums));
+
+/** A block comment, or a line comment. */
+const COMMENT = /\/\*[\s\S]*?\*\/|\/\/.*/g;
 
 export const CONTRACT_FILES: readonly string[] = [...handedOut.keys()];
 
 /** A checksum of the types alone: comments, spaces and line ends do not count. */
 export function checksumOf(text: string): string {
-  const code = text.replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '').replace(/\s+/g, ' ');
+  const code = text.replace(COMMENT, '').replace(/\s+/g, ' ');
   return createHash('sha256').update(code).digest('hex');
 }
 
@@ -28,6 +32,7 @@ export async function contractNotes(folder: string): Promise<readonly string[]> 
   for (const [file, checksum] of handedOut) {
     const path = await realpath(join(root, 'contract', file)).catch(() => null);
     if (path === null) continue;
+    // A link out of the folder is not read, and counts as a change.
     const { text } = isInside(root, path) ? await readSource(path) : {};
     if (text !== undefined && [checksum, EARLIER_CHECKSUM].includes(checksumOf(text))) continue;
     notes.push(

@@ -11,8 +11,8 @@ export const SOURCES_MAX = 1_000_000;
 const NESTING_MAX = 200;
 
 export function tooLarge(size: number): string {
-  const [is, may] = [size, FILE_MAX].map((bytes) => withCommas(Math.ceil(bytes / 1024)));
-  return `the file has ${is} KB, but only ${may} KB are allowed. Split it, or remove everything that your Raft does not need.`;
+  const [found, allowed] = [size, FILE_MAX].map((bytes) => withCommas(Math.ceil(bytes / 1024)));
+  return `the file has ${found} KB, but only ${allowed} KB are allowed. Split it, or remove everything that your Raft does not need.`;
 }
 
 /** Returns a sentence for the student if brackets are nested too deeply. */

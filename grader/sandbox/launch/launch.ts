@@ -68,16 +68,16 @@ export function launch(level: SandboxLevel, options: LaunchOptions): Launch {
     ...[permissionFlag(), '--no-warnings', ...readPermissions(files)],
     ...(starts === undefined ? [] : ['--allow-child-process']),
   ];
+  // Without the flag below, WebAssembly reserves 10 GB of address space for each instance.
+  const limitsAddressSpace = level === 'os' || Number.isFinite(userLimit('address space'));
+  const wasmFlags = limitsAddressSpace ? ['--disable-wasm-trap-handler'] : [];
   const flags = [
     '--enable-source-maps',
     ...FOR_SHORT_LIVED_DATA,
     ...FOR_VARIED_RUNS,
     `--max-old-space-size=${memoryMb}`,
     ...(atLeast(level, 'process') ? permissions : []),
-    // Otherwise WebAssembly reserves 10 GB of address space for each instance.
-    ...(level === 'os' || Number.isFinite(userLimit('address space'))
-      ? ['--disable-wasm-trap-handler']
-      : []),
+    ...wasmFlags,
   ];
   const node: Launch = {
     command: process.execPath,
@@ -107,6 +107,10 @@ const RESERVED_MB = 8_192;
 
 const SYSTEM_FOLDERS = ['/usr', '/lib', '/lib32', '/lib64', '/bin'];
 
+/** An absolute path that ends in `.so`, or has a version after that: `/opt/conda/lib/libnode.so.115`. */
+const SHARED_LIBRARY = /^\/.*\.so(\.|$)/;
+
+/** The result of `librariesOfNode`, after its first call. */
 let libraries: readonly string[] | null = null;
 
 /** The shared libraries of this Node that are outside the system's folders, such as conda's `libnode.so`. */
@@ -114,7 +118,7 @@ function librariesOfNode(): readonly string[] {
   // Without `excludeNetwork`, the report looks up the name of every open connection.
   const report = Object.assign(process.report, { excludeNetwork: true });
   libraries ??= (report.getReport() as { readonly sharedObjects: readonly string[] }).sharedObjects
-    .filter((path) => /^\/.*\.so(\.|$)/.test(path))
+    .filter((path) => SHARED_LIBRARY.test(path))
     .map((path) => resolve(path))
     .filter((path) => !SYSTEM_FOLDERS.some((folder) => isInside(folder, path)));
   return libraries;
@@ -127,6 +131,7 @@ function confineNode(
 ): Launch {
   const command = realpathSync(node.command);
   const bytes = Math.min((memoryMb + RESERVED_MB) * 1_048_576, userLimit('address space'));
+  // The options of `prlimit` for the address space, and for the size of a written file.
   const limits = [`--as=${bytes}`, '--fsize=0'];
   return withBubblewrap(
     { ...node, command },

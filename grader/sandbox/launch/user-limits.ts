@@ -29,11 +29,13 @@ export const OF_A_PROCESS: readonly UserLimit[] = [
 ];
 export const OF_A_BUILD: readonly UserLimit[] = [...OF_A_PROCESS, 'file size'];
 
+/** The text of {@link LIST}, once it has been read. */
 let listed: string | undefined;
 
 /** Returns infinity if there is no limit. Sizes are in bytes, and times in seconds. */
 export function userLimit(name: UserLimit): number {
   listed ??= existsSync(LIST) ? readFileSync(LIST, 'utf8') : '';
+  // A line such as `Max open files  1024  4096  files` has the soft limit first. `unlimited` does not match.
   const [, soft] = new RegExp(`^Max ${name} +(\\d+)`, 'm').exec(listed) ?? [];
   return Number(soft ?? Number.POSITIVE_INFINITY);
 }

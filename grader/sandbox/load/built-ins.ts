@@ -127,11 +127,12 @@ export function ownGlobals({ code }: Bundle): Readonly<Record<string, unknown>> 
     rawJSON: json.rawJSON,
     isRawJSON: json.isRawJSON,
   };
-  const own = Object.defineProperty({}, Symbol.toStringTag, { value: 'JSON' });
+  // As in the native `JSON`, the functions are not enumerable.
+  const ownJson = Object.defineProperty({}, Symbol.toStringTag, { value: 'JSON' });
   for (const [name, value] of Object.entries(functions)) {
-    Object.defineProperty(own, name, { value, writable: true, configurable: true });
+    Object.defineProperty(ownJson, name, { value, writable: true, configurable: true });
   }
-  return { DisposableStack, SuppressedError, JSON: own };
+  return { DisposableStack, SuppressedError, JSON: ownJson };
 }
 
 /**
@@ -151,6 +152,7 @@ export interface Scoped {
 export function scoped(bundle: Bundle, names: readonly string[]): Scoped {
   const head = `(function(){const undefined=void 0,{${names.join(',')}}=this;return `;
   const source = `${head}${bundle.code}\n})\n//# sourceURL=${SCRIPT_NAME}`;
+  // The wrapper's head counts as one more insertion, at line 1 and column 0.
   const insertions = [[1, 0, head.length] as const, ...bundle.insertions];
   return { source, bundle: { ...bundle, insertions } };
 }
@@ -160,12 +162,19 @@ export function scoped(bundle: Bundle, names: readonly string[]): Scoped {
  * of the process, such as `TextEncoder`, are `undefined` for it, as they are in a compartment. This is no protection.
  */
 export function unconfined(bundle: Bundle): Scoped & { readonly globals: object } {
-  const own = { ...ownGlobals(bundle), console: consoleWith(printCall), structuredClone: clone };
-  const hidden = [...new Set(bundle.code.match(/[A-Za-z_$][\w$]*/g))].filter(
+  const replaced = {
+    ...ownGlobals(bundle),
+    console: consoleWith(printCall),
+    structuredClone: clone,
+  };
+  // Every word of the code that could be the name of a variable.
+  const words = new Set(bundle.code.match(/[A-Za-z_$][\w$]*/g));
+  const hidden = [...words].filter(
     (word) => word in globalThis && word !== 'undefined' && !GLOBAL_NAMES.includes(word),
   );
   const globals = Object.create(null);
   for (const word of hidden) globals[word] = undefined;
-  Object.assign(globals, own);
-  return { ...scoped(bundle, [...new Set([...Object.keys(own), ...hidden])]), globals };
+  Object.assign(globals, replaced);
+  const names = new Set([...Object.keys(replaced), ...hidden]);
+  return { ...scoped(bundle, [...names]), globals };
 }

@@ -60,6 +60,7 @@ const stacks = new WeakMap<object, string>();
 
 /** Returns all frames of an error, as `error.stack` had them before `lockDown`. */
 export function completeStack(error: Error): string | undefined {
+  // V8 may call `ownStack` only when `stack` is first read, so read it before the look-up.
   const { stack } = error;
   return stacks.get(error) ?? stack;
 }
@@ -94,7 +95,9 @@ export interface Confined {
 export function confine(bundle: Bundle): Confined {
   const { source, bundle: moved } = scoped(bundle, GLOBAL_NAMES);
   const globals = { ...ownGlobals(bundle), ...provided };
+  // `__options__` tells SES that the argument holds options, and is not itself the object of globals.
   const compartment = new Compartment({ globals, __options__: true });
+  // Remove every global that is not on the list.
   const names = new Set(GLOBAL_NAMES);
   for (const name of Reflect.ownKeys(compartment.globalThis)) {
     if (typeof name !== 'string' || !names.has(name)) {

@@ -28,6 +28,7 @@ const MUTATION_TEXTS = [
   /^Attempt.* (readonly property|not extensible)|^Unable to delete property|^Array length is not writable/,
 ];
 
+/** Finds the handler and the lab in the message of a stub, as in "`takeSnapshot` (lab 2D)". */
 const NOT_WRITTEN_TEXT = /`([^`]*)` \(lab ([^)]*)\)/;
 
 export function explainError(error: unknown, bundle: Bundle): Explanation {
@@ -57,11 +58,17 @@ export function explainError(error: unknown, bundle: Bundle): Explanation {
 
 /** The parts of V8's messages that differ between versions of Node.js or name the loop guard, each with a common text. */
 const VARYING: readonly (readonly [RegExp, string])[] = [
+  // The guard's wrapper around a copy: `$$copied(...)`
   [/\$\$\w*copied\(\.\.\.\)/g, '(intermediate value)'],
+  // `number 3 is not a function`
   [/^(?:number|boolean|bigint|object) (\S+ is not a function)$/, '$1'],
+  // `string "a b" is not a function`
   [/^string "(.*)"( is not a function)$/s, '$1$2'],
+  // `#<Object> is not a function` and `[object Array] is not a function`
   [/^(?:#<\w+>|\[object \w+\])( is not a function)$/, 'object$1'],
+  // The value at the end: `… or undefined: 3`
   [/^(The comparison function must be either a function or undefined): .*/s, '$1'],
+  // The place at the end: `… JSON at position 7 (line 1 column 8)`
   [/( JSON at position \d+) \(line \d+ column \d+\)$/, '$1'],
 ];
 
@@ -91,7 +98,7 @@ function display(value: unknown): string {
   }
 }
 
-/** A search explains thousands of errors. */
+/** The parsed source map of each bundle. It is kept because a search explains thousands of errors. */
 const maps = new WeakMap<Bundle, TraceMap>();
 
 /**
@@ -99,21 +106,23 @@ const maps = new WeakMap<Bundle, TraceMap>();
  * file follows, if there is one: `assert.ts:4, called in log.ts:57`.
  */
 function placeOf(stack: string, bundle: Bundle): string | null {
-  const named = scriptAddresses.reduce((text, one) => text.replaceAll(one, SCRIPT_NAME), stack);
-  const positions = named.matchAll(/submission\.bundle\.js:(\d+):(\d+)/g);
+  let frames = stack;
+  for (const address of scriptAddresses) frames = frames.replaceAll(address, SCRIPT_NAME);
+  // A frame ends with `submission.bundle.js:12:34`. Its column counts from 1, and that of a source map from 0.
+  const positions = frames.matchAll(/submission\.bundle\.js:(\d+):(\d+)/g);
   let first: { readonly file: string; readonly line: number | null } | null = null;
   for (const [, line, column] of positions) {
     const map = maps.get(bundle) ?? new TraceMap(bundle.sourceMap);
     maps.set(bundle, map);
     const position = { line: Number(line), column: Number(column) - 1 };
-    const { source: file, line: found } = originalPositionFor(map, {
+    const { source: file, line: sourceLine } = originalPositionFor(map, {
       line: position.line,
       column: columnBefore(position, bundle.insertions),
     });
     if (file === null || !isOwnFile(file)) continue;
-    if (first === null) first = { file, line: found };
+    if (first === null) first = { file, line: sourceLine };
     else if (file !== first.file) {
-      return `${first.file}:${first.line}, called in ${file}:${found}`;
+      return `${first.file}:${first.line}, called in ${file}:${sourceLine}`;
     }
   }
   return first === null ? null : `${first.file}:${first.line}`;

@@ -111,8 +111,9 @@ const ON_SLOW_DISK: WantedExport = {
 /**
  * Returns the exported Raft, without calling it.
  *
- * @param name - The export that the lab wants; `true` means `extended`. If `extended` or `pipelined` is missing, `raft`
- *   is used instead. If `onSlowDisk` is missing, the result is a stub that reports "not written yet".
+ * @param name - The export that the lab wants; `true` means `extended`, and `false` means `raft`. If `extended` or
+ *   `pipelined` is missing, `raft` is used instead. If `onSlowDisk` is missing, the result is a stub that reports "not
+ *   written yet".
  * @throws SubmissionError if there is none, or if it lacks a handler.
  */
 export function checkedRaft(exported: unknown, name: ExportChoice = 'raft'): Raft {
@@ -121,7 +122,8 @@ export function checkedRaft(exported: unknown, name: ExportChoice = 'raft'): Raf
       return exportedHandlers(exported, ON_SLOW_DISK) as Raft;
     return { ...checkedRaft(exported), restart: () => notWrittenYet(name, '2H') };
   }
-  const wanted = name === true ? 'extended' : name || RAFT.name;
-  const hasOwn = isObject(exported) && wanted in exported;
-  return exportedHandlers(exported, hasOwn ? { ...RAFT, name: wanted } : RAFT) as Raft;
+  const givenName = name || RAFT.name;
+  const wanted = givenName === true ? 'extended' : givenName;
+  const hasWanted = isObject(exported) && wanted in exported;
+  return exportedHandlers(exported, hasWanted ? { ...RAFT, name: wanted } : RAFT) as Raft;
 }

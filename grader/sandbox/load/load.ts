@@ -92,6 +92,7 @@ export function loadWith<Handlers extends object>(
     // A spread would give each start of a server an object of a new shape, which slows down every step.
     return Object.assign({ beginCall, endCall }, handlers);
   };
+  // Start the code once, so that loading fails now if it throws or lacks an export.
   boot();
   return {
     boot,

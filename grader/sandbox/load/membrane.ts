@@ -19,24 +19,27 @@ type Handler = (first: unknown, second: unknown, third?: unknown, fourth?: unkno
 
 /** Wraps the handlers of a submission. */
 export function membraneAround(raft: Raft, guarded: Guarded): Raft {
-  const made: Record<string, Handler> = {};
+  const wrapped: Record<string, Handler> = {};
   for (const { name, count } of HANDLERS) {
     const handler: unknown = Reflect.get(raft, name);
     if (typeof handler !== 'function') continue;
     const call = callerOf(handler as Handler, raft, count);
-    made[name] =
-      name === 'restart'
-        ? (disk, env) => copier.copyOut(call(frozen(disk), env), NO_STATE, guarded.ticks)
-        : (state, second, third, fourth) => {
-            const before = state as AnyState;
-            // A frozen state needs no copy.
-            const given = Object.isFrozen(before) ? before : copyOf(before);
-            const returned = call(given, frozen(second), third, fourth);
-            if (given !== before) repeatChanges(given, before);
-            return copier.copyOut(returned, { before, given }, guarded.ticks);
-          };
+    if (name === 'restart') {
+      // A restart gets the disk in place of a state.
+      wrapped[name] = (disk, env) =>
+        copier.copyOut(call(frozen(disk), env), NO_STATE, guarded.ticks);
+      continue;
+    }
+    wrapped[name] = (state, second, third, fourth) => {
+      const before = state as AnyState;
+      // A frozen state needs no copy.
+      const given = Object.isFrozen(before) ? before : copyOf(before);
+      const returned = call(given, frozen(second), third, fourth);
+      if (given !== before) repeatChanges(given, before);
+      return copier.copyOut(returned, { before, given }, guarded.ticks);
+    };
   }
-  return made as unknown as Raft;
+  return wrapped as unknown as Raft;
 }
 
 const NO_STATE = { before: null, given: null } as const;
@@ -61,6 +64,7 @@ function callerOf(handler: Handler, raft: Raft, count: 2 | 3 | 4): Handler {
 function repeatChanges(given: AnyState, before: AnyState): void {
   let fields = 0;
   for (const _ in given) fields++;
+  // `sameFields` is much faster than the search, and usually nothing has changed.
   const changed = sameFields(given, before)
     ? undefined
     : FIELDS.find((field) => given[field] !== before[field]);

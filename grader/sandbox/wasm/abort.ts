@@ -27,12 +27,14 @@ const NEARLY_FULL = (MEMORY_MB - 64) * 2 ** 20;
 
 /** The messages that each language's runtime prints when it panics. The groups are the reason and its place. */
 const PANICS = [
-  // Go: a reason that no code can recover from, and then a stack.
+  // Go: `panic: <reason>` or `fatal error: <reason>`, and then a stack. The place is its first line that names a file
+  // of the student, such as `raft/log.go:17`, and not one of `raft/contract/`.
   /^(?:fatal error|panic): (?<reason>.*)(?:[\s\S]*?^\traft\/(?!contract\/)(?<file>\S+):(?<line>\d+))?/m,
-  // Rust before 1.73, and since.
+  // Rust before 1.73: `panicked at '<reason>', src/log.rs:17:5`
   / panicked at '(?<reason>[\s\S]*?)', (?<file>[^'\n]+):(?<line>\d+):\d+$/m,
+  // Rust since 1.73: `panicked at src/log.rs:17:5:`, and the reason on the next lines.
   / panicked at (?<file>.+):(?<line>\d+):\d+:\n(?<reason>[\s\S]*?)\n?(?:\nnote: run with|\nstack backtrace:|$)/,
-  // `assert` in C and C++.
+  // `assert` in C and C++: `Assertion failed: index > 0 (log.c: term_at: 17)`
   /(?<reason>Assertion failed: .*) \((?<file>[^(\n]+?): \S+: (?<line>\d+)\)$/m,
 ];
 
@@ -42,7 +44,9 @@ export function abortOf(
   { printed, memoryBytes }: { readonly printed: string; readonly memoryBytes: number },
 ): Abort {
   const message = error instanceof Error ? error.message : 'an exception';
-  if (/^(Maximum call stack size exceeded|too much recursion)/.test(message)) {
+  // V8 has the first of these messages, and Firefox the second.
+  const isStackOverflow = /^(Maximum call stack size exceeded|too much recursion)/.test(message);
+  if (isStackOverflow) {
     return new Abort('overflows its stack', 'a recursion does not end');
   }
   const panic = PANICS.map((pattern) => pattern.exec(printed)).find((found) => found !== null);

@@ -28,6 +28,7 @@ export class WasmInstance {
   readonly #memory = new WasmMemory(() => this.#exports?.memory.buffer ?? new ArrayBuffer(0));
   /** Keeps the first bytes of a character until the next write brings the rest. */
   readonly #printDecoder = new TextDecoder();
+  // The following fields belong to the current call. `ask` sets them, and the module's imports use them.
   #line = '';
   #lineBytes = 0;
   #reply: string | null = null;
@@ -88,7 +89,9 @@ export class WasmInstance {
   #print(bytes: Uint8Array): void {
     if (this.#printedBytes < SHOWN_MAX) {
       const shown = bytes.subarray(0, SHOWN_MAX - this.#printedBytes);
-      this.printed += this.#printDecoder.decode(shown, { stream: shown.length === bytes.length });
+      // After a cut, no further bytes can complete the last character.
+      const isWhole = shown.length === bytes.length;
+      this.printed += this.#printDecoder.decode(shown, { stream: isWhole });
     }
     this.#printedBytes += bytes.length;
     if (this.#printedBytes > BYTES_MAX) {

@@ -21,6 +21,7 @@ export class WasmMemory {
   readonly #bufferOf: () => ArrayBuffer;
   #bytes = new Uint8Array();
   #view = new DataView(this.#bytes.buffer);
+  /** The same memory as a `Buffer`, for texts; `null` in a browser. */
   #texts: Buffer | null = null;
 
   constructor(bufferOf: () => ArrayBuffer) {
@@ -45,11 +46,13 @@ export class WasmMemory {
   }
 
   read(at: number, length: number): string {
+    // This call checks the range, and renews `#texts` if the memory has grown.
     this.view(at, length);
     return this.#texts?.toString('utf8', at, at + length) ?? decoder.decode(this.bytes(at, length));
   }
 
   write(at: number, length: number, text: string): void {
+    // As in `read`.
     this.view(at, length);
     if (this.#texts === null) encoder.encodeInto(text, this.bytes(at, length));
     else this.#texts.write(text, at);

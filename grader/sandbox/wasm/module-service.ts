@@ -52,11 +52,13 @@ type ApartService = ReturnType<NonNullable<ServiceSubject['apart']>>;
  */
 export function moduleService(code: WasmBundle, options: ModuleSubjectOptions = {}): ModuleService {
   const instantiate = compileModule(fromBase64(code.wasm));
-  const slotsOf = (seed: number, isHeard = false): Slots =>
-    new Slots({ instantiate, seed }, isHeard);
+  const slotsOf = (seed: number, { printsOutput = false } = {}): Slots =>
+    new Slots({ instantiate, seed }, printsOutput);
   const optional = optionalHandlers(instantiate);
   const serviceHandlers = optional.includes('timeout') ? [...SERVICE, 'timeout'] : SERVICE;
+  /** The last call of any node. */
   let last: PastCall | null = null;
+  /** The total length of all calls and replies so far. */
   let characters = 0;
 
   /**
@@ -71,12 +73,14 @@ export function moduleService(code: WasmBundle, options: ModuleSubjectOptions = 
     return (): BootedService => {
       const slot = free.pop() ?? starts++;
       const slots = instances[slot % instances.length] as Slots;
-      let before: PastCall | null = null;
+      /** The last call of this node. */
+      let previous: PastCall | null = null;
       const handlers = booted(serviceHandlers, start, (line, random) => {
-        if (options.forgets && before !== null) before.before = null;
-        last = { line, drawn: [], before };
+        // Cut the chain of earlier calls, so that their memory is freed.
+        if (options.forgets && previous !== null) previous.before = null;
+        last = { line, drawn: [], before: previous };
         const reply = slots.ask(slot, last, random);
-        before = last;
+        previous = last;
         characters += line.length + reply.length;
         afterCall?.(slots);
         return reply;
@@ -84,11 +88,12 @@ export function moduleService(code: WasmBundle, options: ModuleSubjectOptions = 
       return { ...handlers, close: () => free.push(slot) };
     };
   };
+
   // Explains why the last step differs between two instances.
   const cause = (): string => (last !== null && varies(last, slotsOf) ? MAP_LOOP : GLOBAL);
   // Creates an instance for one run. `afterCall` lets the diagnosis inspect it, at once and after each call.
   const watched = (afterCall?: AfterCall, start = 'start'): PlayedModule => {
-    const slots = slotsOf(0, !options.confined);
+    const slots = slotsOf(0, { printsOutput: !options.confined });
     // After "brief", the replies leave out most of the state. A real server does not need it, and the cost of encoding
     // it grows with the store.
     if (options.forgets && optional.includes('brief')) {
@@ -151,7 +156,10 @@ function argumentsOf(
 ): readonly unknown[] {
   const { raft, limits } = env as Partial<ServiceEnvironment>;
   const status = raft ? [raft.role, raft.currentTerm, raft.leaderId, raft.commitIndex] : [];
-  if (name === 'start') return [env.id, env.servers, ...status, ...(limits ? [limits] : [])];
+  if (name === 'start') {
+    const ofNode = [env.id, env.servers, ...status];
+    return limits ? [...ofNode, limits] : ofNode;
+  }
   if (name !== 'receive') return [...status, ...inputs];
   const { from, body } = inputs[0] as Packet;
   return [...status, from, body];

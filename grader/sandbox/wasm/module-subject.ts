@@ -40,6 +40,8 @@ const SEEDS = 32;
 
 /** The error of the counter in Go's contract. */
 const ENDLESS_LOOP = 'a loop does not end';
+/** The error of a stub: "not written yet: `<handler>` (lab 2D)". The groups are the handler and the lab. */
+const NOT_WRITTEN = /^not written yet: `([^`]*)` \(lab ([^)]*)\)/;
 const MAP_LOOP =
   'The cause is a loop over a map, whose order is random. Loop over a slice, such as `s.peers()`, or sort the keys.';
 export const GLOBAL =
@@ -75,10 +77,12 @@ export interface WatchedModule<S> {
  */
 export function moduleSubject(code: WasmBundle, options: ModuleSubjectOptions = {}): ModuleSubject {
   const instantiate = compileModule(fromBase64(code.wasm));
-  const slotsOf = (seed: number, isHeard = false): Slots =>
-    new Slots({ instantiate, seed }, isHeard);
+  const slotsOf = (seed: number, { printsOutput = false } = {}): Slots =>
+    new Slots({ instantiate, seed }, printsOutput);
   const hasCustom = optionalHandlers(instantiate).includes('handleCustom');
+  /** The last call of any server. */
   let last: PastCall | null = null;
+
   /** Returns a `boot` that spreads the servers over these instances. A server that restarts moves to the next one. */
   const bootIn = (
     instances: readonly Slots[],
@@ -102,11 +106,14 @@ export function moduleSubject(code: WasmBundle, options: ModuleSubjectOptions = 
       });
     };
   };
+
   // Explains why the last step differs between two instances.
   const cause = (): string => (last !== null && varies(last, slotsOf) ? MAP_LOOP : GLOBAL);
+  // Creates two instances with other seeds, on which the grader repeats a run.
   const apart = (): ApartSubject => ({ boot: bootIn([slotsOf(1), slotsOf(2)]), explain, cause });
+  // Creates an instance for one run. `afterCall` lets the diagnosis inspect it, at once and after each call.
   const watched = (afterCall?: (slots: Slots) => void): Subject => {
-    const slots = slotsOf(0, !options.confined);
+    const slots = slotsOf(0, { printsOutput: !options.confined });
     afterCall?.(slots);
     const boot = bootIn([slots], afterCall);
     return { boot, explain, forRun: () => watched(afterCall), apart };
@@ -122,9 +129,9 @@ export function moduleSubject(code: WasmBundle, options: ModuleSubjectOptions = 
 export function optionalHandlers(instantiate: Instantiate): readonly unknown[] {
   const hello = { line: JSON.stringify(['hello', PROTOCOL]), drawn: [], before: null };
   try {
-    const { protocol, optional } = parseReply(
-      new Slots({ instantiate, seed: 0 }, false).ask(0, hello),
-    );
+    const printsOutput = false;
+    const slots = new Slots({ instantiate, seed: 0 }, printsOutput);
+    const { protocol, optional } = parseReply(slots.ask(0, hello));
     if (protocol === PROTOCOL) return Array.isArray(optional) ? optional : [];
   } catch (error) {
     if (!(error instanceof Abort)) throw error;
@@ -163,6 +170,7 @@ export function callLines(): Pick<Booted, 'beginCall'> & { lineOf(call: unknown[
   return {
     beginCall(limits) {
       end = limits === 'short' ? ' ' : '';
+      // The module counts its own ticks, so there are none to report.
       return 0;
     },
     lineOf: (call) => JSON.stringify(call) + end,
@@ -191,6 +199,7 @@ function booted(hasCustom: boolean, ask: (call: PastCall, random: () => number) 
       return step({ line: lineOf([name, ...rest]), drawn: [], before }, state, env);
     };
   }
+  // A restart has a disk in place of a state, and no earlier call.
   raft['restart'] = (disk: PersistentState | null, env: Environment): Step => {
     const line = lineOf(['restart', disk, env.id, env.servers]);
     return step({ line, drawn: [], before: null }, disk, env);
@@ -205,7 +214,7 @@ export function explain(thrown: unknown): Explanation {
     return { kind: 'exception', name: 'Error', message: `${thrown}`, where: null };
   const { name, message, where } = thrown;
   if (message === ENDLESS_LOOP) return { kind: 'endless-loop', name, message, where };
-  const [, handler, lab = null] = /^not written yet: `([^`]*)` \(lab ([^)]*)\)/.exec(message) ?? [];
+  const [, handler, lab = null] = NOT_WRITTEN.exec(message) ?? [];
   if (handler === undefined) return { kind: 'abort', name, message, where };
   return { kind: 'not-written', name, message, where, handler, lab };
 }

@@ -49,10 +49,7 @@ export type Instantiate = (
 export function compileModule(bytes: Uint8Array): Instantiate {
   const module = compiled(bytes);
   const imports = WebAssembly.Module.imports(module);
-  const foreign = imports.find(
-    ({ module: from, name, kind }) =>
-      kind !== 'function' || (from !== WASI && !(from === 'raft' && OWN_IMPORTS.includes(name))),
-  );
+  const foreign = imports.find((link) => !isProvided(link));
   if (foreign !== undefined) {
     const text = `the module imports the ${foreign.kind} ${foreign.module}.${foreign.name}, which the host does not have. Build it for WASI preview 1. ${SEE}`;
     throw new SubmissionError(text, null, 'forbidden');
@@ -70,6 +67,12 @@ export function compileModule(bytes: Uint8Array): Instantiate {
     const wasi = Object.fromEntries(imports.map(({ name }) => [name, wasiOf(name)]));
     return new WebAssembly.Instance(module, { raft, [WASI]: wasi }).exports;
   };
+}
+
+/** True for an import that the host has: any function of WASI, or one of the kit's own. */
+function isProvided({ module, name, kind }: WasmLink): boolean {
+  if (kind !== 'function') return false;
+  return module === WASI || (module === 'raft' && OWN_IMPORTS.includes(name));
 }
 
 function compiled(bytes: Uint8Array): object {
@@ -90,26 +93,32 @@ function compiled(bytes: Uint8Array): object {
  * memory section, and replaces it.
  */
 function withMemoryLimit(bytes: Uint8Array): Uint8Array {
+  // A module begins with a zero byte and `asm`.
+  if (String.fromCharCode(...bytes.subarray(1, 4)) !== 'asm') return bytes;
   let at = HEADER_LENGTH;
   // Reads a number in LEB128: seven bits in each byte, lowest first. The eighth bit says that another byte follows.
   const readNumber = (): number => {
-    let [value, byte] = [0, 128];
-    for (let shift = 0; byte >= 128 && shift < 35; shift += 7) {
-      byte = bytes[at++] ?? 0;
+    let value = 0;
+    // A number of 32 bits has at most five bytes.
+    for (let shift = 0; shift < 5 * 7; shift += 7) {
+      const byte = bytes[at++] ?? 0;
       value += (byte % 128) * 2 ** shift;
+      if (byte < 128) break;
     }
     return value;
   };
-  while (at < bytes.length && String.fromCharCode(...bytes.subarray(1, 4)) === 'asm') {
+  while (at < bytes.length) {
     const [begin, id, length] = [at, readNumber(), readNumber()];
     const end = at + length;
     if (id === MEMORY_SECTION) {
+      // The section has the number of memories. Each has flags (0 or 1 for an ordinary one), and its sizes in pages.
       const [count, hasMaximum, least] = [readNumber(), readNumber(), readNumber()];
       if (count !== 1 || hasMaximum > 1 || least > PAGES_MAX) {
         const text = `the module must have one memory of 32 bits, not shared, with at most ${MEMORY_MB} MB.`;
         throw new SubmissionError(text);
       }
-      const most = Math.min(hasMaximum === 1 ? readNumber() : PAGES_MAX, PAGES_MAX);
+      const declaredMost = hasMaximum === 1 ? readNumber() : PAGES_MAX;
+      const most = Math.min(declaredMost, PAGES_MAX);
       // One memory, the flag "has a maximum", and both sizes in two bytes of LEB128 each.
       const section = [
         1,

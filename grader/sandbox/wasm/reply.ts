@@ -68,6 +68,7 @@ export function stepOf(reply: ReplyFields, before: ServerState | PersistentState
     if (type === 'send' && isRecord(message)) expandEntries(message, known);
   }
   const whole = expandState(state, known) as ServerState;
+  // Only a state has a role; a disk has none of these fields. `whole` and `state` are the same object.
   if (before !== null && 'role' in before) {
     for (const name of KEPT) {
       if (sameJson(before[name], whole[name])) state[name] = before[name];

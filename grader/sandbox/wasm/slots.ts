@@ -20,15 +20,15 @@ export interface PastCall {
 
 export class Slots {
   readonly #options: InstanceOptions;
-  readonly #isHeard: boolean;
+  readonly #printsOutput: boolean;
   #instance: WasmInstance | null = null;
   /** The last call of each slot. */
   #held: (PastCall | null)[] = [];
 
-  /** @param isHeard - Passes on the module's output to `console`. */
-  constructor(options: InstanceOptions, isHeard: boolean) {
+  /** @param printsOutput - Passes on the module's output to `console`. */
+  constructor(options: InstanceOptions, printsOutput: boolean) {
     this.#options = options;
-    this.#isHeard = isHeard;
+    this.#printsOutput = printsOutput;
   }
 
   /**
@@ -41,6 +41,7 @@ export class Slots {
     this.#instance ??= new WasmInstance(this.#options);
     const instance = this.#instance;
     try {
+      // A start has no earlier call, and needs no state.
       if (call.before !== null && this.#held[slot] !== call.before) {
         for (const earlier of callsUpTo(call.before))
           instance.ask(slot, earlier.line, replayingRandom(earlier));
@@ -57,12 +58,14 @@ export class Slots {
       this.#held = [];
       throw error;
     } finally {
-      if (this.#isHeard && instance.printed !== '')
+      // `console.log` adds a line break of its own.
+      if (this.#printsOutput && instance.printed !== '')
         console.log('%s', instance.printed.replace(/\n$/, ''));
     }
   }
 }
 
+/** All calls since the server's start, oldest first. */
 export function callsUpTo(last: PastCall): readonly PastCall[] {
   const calls: PastCall[] = [];
   for (let call: PastCall | null = last; call !== null; call = call.before) calls.push(call);

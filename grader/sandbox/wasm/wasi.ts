@@ -17,7 +17,12 @@ const CHARACTER_DEVICE = 2n;
 const CLOCKS = [0, 1, 2, 3];
 /** The nanoseconds that pass whenever the module reads a clock. */
 const TICK = 1_000n;
+/** The sizes of the structures that `poll_oneoff` reads and writes. */
 const [SUBSCRIPTION_BYTES, EVENT_BYTES] = [48, 32];
+/** The offset of each field in a subscription. `id` is a descriptor or a clock; only a clock has the last two. */
+const SUBSCRIPTION = { userdata: 0, type: 8, id: 16, timeout: 24, flags: 40 } as const;
+/** The byte order of WebAssembly, as an argument for a `DataView`. */
+const LITTLE_ENDIAN = true;
 
 interface WasiEvent {
   readonly userdata: bigint;
@@ -31,9 +36,9 @@ export class Wasi {
   readonly #print: (bytes: Uint8Array) => void;
   /** The rights of the open descriptors: an empty input, the output and the error. */
   readonly #rights = new Map(
-    [RIGHT.read, RIGHT.write, RIGHT.write].map((own, fd) => [
+    [RIGHT.read, RIGHT.write, RIGHT.write].map((access, fd) => [
       fd,
-      own | RIGHT.filestat | RIGHT.poll,
+      access | RIGHT.filestat | RIGHT.poll,
     ]),
   );
   #now = 0n;
@@ -49,7 +54,8 @@ export class Wasi {
   functionOf(name: string): HostFunctions[string] {
     const known = Object.hasOwn(this.#functions, name) ? this.#functions[name] : undefined;
     if (known !== undefined) return known;
-    if (!/^(fd|path|sock)_/.test(name)) return () => ERRNO.nosys;
+    const takesDescriptor = /^(fd|path|sock)_/.test(name);
+    if (!takesDescriptor) return () => ERRNO.nosys;
     const errno = name.startsWith('sock_') ? ERRNO.notsock : ERRNO.notcapable;
     return (fd: number) => this.#denial(fd) || errno;
   }
@@ -72,7 +78,7 @@ export class Wasi {
     clock_time_get: (clock: number, _precision: bigint, to: number) => {
       if (!CLOCKS.includes(clock)) return ERRNO.inval;
       this.#now += TICK;
-      this.#memory.view(to, 8).setBigUint64(to, this.#now, true);
+      this.#memory.view(to, 8).setBigUint64(to, this.#now, LITTLE_ENDIAN);
       return 0;
     },
     poll_oneoff: (from: number, to: number, count: number, stored: number) =>
@@ -90,10 +96,12 @@ export class Wasi {
       this.#denial(fd, RIGHT.read) || this.#put(read, 0),
     fd_write: (fd: number, parts: number, count: number, written: number) =>
       this.#denial(fd, RIGHT.write) || this.#put(written, this.#write(parts, count)),
+    // The words are the type of the file, its rights, and the rights that it passes on.
     fd_fdstat_get: (fd: number, to: number) =>
       this.#denial(fd) || this.#putWords(to, CHARACTER_DEVICE, this.#rights.get(fd) ?? 0n, 0n),
     fd_fdstat_set_rights: (fd: number, rights: bigint, inherited: bigint) =>
       this.#denial(fd, rights) || (inherited === 0n ? this.#open(fd, rights) : ERRNO.notcapable),
+    // The words are the device, the inode, the type, the number of links, the size, and three times.
     fd_filestat_get: (fd: number, to: number) =>
       this.#denial(fd, RIGHT.filestat) ||
       this.#putWords(to, 0n, 0n, CHARACTER_DEVICE, 1n, 0n, 0n, 0n, 0n),
@@ -129,7 +137,9 @@ export class Wasi {
     const view = this.#memory.view(parts, count * 8);
     let total = 0;
     for (let at = parts; at < parts + count * 8; at += 8) {
-      const bytes = this.#memory.bytes(view.getUint32(at, true), view.getUint32(at + 4, true));
+      const pointer = view.getUint32(at, LITTLE_ENDIAN);
+      const length = view.getUint32(at + 4, LITTLE_ENDIAN);
+      const bytes = this.#memory.bytes(pointer, length);
       this.#print(bytes);
       total += bytes.length;
     }
@@ -150,7 +160,10 @@ export class Wasi {
     for (let at = 0; at < count; at++) {
       const { userdata, errno, type, due } = this.#eventOf(from + at * SUBSCRIPTION_BYTES);
       if (due > earliest) continue;
-      this.#putWords(to + stored++ * EVENT_BYTES, userdata, BigInt(errno | (type << 16)), 0n, 0n);
+      // An event's second word has the error number in its lowest 16 bits, and then the type.
+      const errnoAndType = BigInt(errno | (type << 16));
+      this.#putWords(to + stored * EVENT_BYTES, userdata, errnoAndType, 0n, 0n);
+      stored++;
     }
     this.#now = earliest;
     return stored;
@@ -159,27 +172,32 @@ export class Wasi {
   /** The event for the subscription at this address. A descriptor is always ready. */
   #eventOf(at: number): WasiEvent {
     const view = this.#memory.view(at, SUBSCRIPTION_BYTES);
-    const [type, id] = [view.getUint8(at + 8), view.getUint32(at + 16, true)];
-    const event = { userdata: view.getBigUint64(at, true), type, errno: 0, due: this.#now };
+    const type = view.getUint8(at + SUBSCRIPTION.type);
+    const id = view.getUint32(at + SUBSCRIPTION.id, LITTLE_ENDIAN);
+    const userdata = view.getBigUint64(at + SUBSCRIPTION.userdata, LITTLE_ENDIAN);
+    const event = { userdata, type, errno: 0, due: this.#now };
     if (type === EVENT.read) return { ...event, errno: this.#denial(id, RIGHT.poll | RIGHT.read) };
     if (type === EVENT.write)
       return { ...event, errno: this.#denial(id, RIGHT.poll | RIGHT.write) };
     if (type !== EVENT.clock || !CLOCKS.includes(id)) return { ...event, errno: ERRNO.inval };
-    const isAbsolute = view.getUint8(at + 40) % 2 === 1;
-    const due = view.getBigUint64(at + 24, true) + (isAbsolute ? 0n : this.#now);
+    // The lowest flag says that the timeout is a point in time, and not a duration.
+    const isAbsolute = view.getUint8(at + SUBSCRIPTION.flags) % 2 === 1;
+    const timeout = view.getBigUint64(at + SUBSCRIPTION.timeout, LITTLE_ENDIAN);
+    const due = isAbsolute ? timeout : this.#now + timeout;
     return due > this.#now ? { ...event, due } : event;
   }
 
   /** Writes a number of 32 bits. */
   #put(at: number, value: number): 0 {
-    this.#memory.view(at, 4).setUint32(at, value, true);
+    this.#memory.view(at, 4).setUint32(at, value, LITTLE_ENDIAN);
     return 0;
   }
 
   /** Writes a structure as words of 64 bits. */
   #putWords(at: number, ...words: readonly bigint[]): 0 {
     const view = this.#memory.view(at, words.length * 8);
-    for (const [index, word] of words.entries()) view.setBigUint64(at + index * 8, word, true);
+    for (const [index, word] of words.entries())
+      view.setBigUint64(at + index * 8, word, LITTLE_ENDIAN);
     return 0;
   }
 }

@@ -114,6 +114,7 @@ export class Copier {
   #copyAnyState(fields: Fields, old: Fields): Fields {
     const copy: Fields = {};
     for (const key in fields) {
+      // The `null` only reserves the place of a large field, so that the copy keeps the order of the keys.
       define(copy, key, LARGE.includes(key) ? null : this.#copyField(fields[key], old[key]));
     }
     for (const key of LARGE)
@@ -134,7 +135,7 @@ export class Copier {
    */
   readonly #copyContractField = (value: unknown, old: unknown): unknown => {
     if (value === old) return old;
-    if (isArray(value) && isArray(old)) return this.#copyArrayOnce(value, 2, old, true);
+    if (isArray(value) && isArray(old)) return this.#copyArrayOnce(value, 2, old, FINDS_CLONES);
     return this.#isCloneOf(value, old) ? old : this.#copyValue(value, 2);
   };
 
@@ -153,7 +154,8 @@ export class Copier {
     const names = Object.keys(old);
     let count = 0;
     for (const name in value) {
-      if (name !== names[count++] || !this.#isCloneOf(value[name], old[name])) return false;
+      if (name !== names[count] || !this.#isCloneOf(value[name], old[name])) return false;
+      count++;
     }
     return count === names.length;
   }
@@ -168,7 +170,7 @@ export class Copier {
     return copy;
   }
 
-  /** Copies an effect. The three most frequent kinds have faster code of their own. */
+  /** Copies an effect. The three most frequent kinds have faster code, if they have their usual number of fields. */
   #copyEffect(effect: unknown, state: Fields): unknown {
     if (!isFields(effect)) return this.#copyValue(effect, 2);
     if (effect['type'] === 'setTimer' && countOf(effect) === 3) {
@@ -285,12 +287,11 @@ export class Copier {
     const copy = this.#shallowCopy(source);
     for (let at = 0; at < copy.length; at++) {
       const element = copy[at];
-      if (element !== old[at] || typeof element === 'function' || typeof element === 'symbol') {
-        copy[at] =
-          findsClones && this.#isCloneOf(element, old[at])
-            ? old[at]
-            : this.#copyValue(element, depth + 1);
-      }
+      const isUnchanged =
+        element === old[at] && typeof element !== 'function' && typeof element !== 'symbol';
+      if (isUnchanged) continue;
+      const isClone = findsClones && this.#isCloneOf(element, old[at]);
+      copy[at] = isClone ? old[at] : this.#copyValue(element, depth + 1);
     }
     return copy;
   }
@@ -310,7 +311,11 @@ export class Copier {
   }
 }
 
+/** The fields of a state that can be large. */
 const LARGE: readonly string[] = ['log', 'snapshot'];
+/** The value for the parameter `findsClones`, see `#copyElements`. */
+const FINDS_CLONES = true;
+/** Stands in for an old state if there is none. It has no fields, not even inherited ones. */
 const NOTHING: Fields = freeze({ __proto__: null });
 const NO_ELEMENTS: readonly unknown[] = freeze([]);
 

@@ -16,18 +16,21 @@ export const VALUES_MAX = 1_000_000;
 /** The maximum number of characters in one step. */
 export const TEXT_MAX = 16_000_000;
 
+/** @param takesAnyName - Allows a field named `__proto__`. */
 export function refusalOf(returned: unknown, takesAnyName: boolean): Refused {
-  const found = search(returned, '', { depth: 0, left: VALUES_MAX, text: TEXT_MAX, takesAnyName });
+  const budget = { depth: 0, valuesLeft: VALUES_MAX, charactersLeft: TEXT_MAX, takesAnyName };
+  const found = search(returned, '', budget);
   return new Refused(found ?? 'a value changes while it is read');
 }
 
 interface Budget {
   readonly depth: number;
   readonly takesAnyName: boolean;
-  left: number;
-  text: number;
+  valuesLeft: number;
+  charactersLeft: number;
 }
 
+/** Returns the first problem in a value, or `null`. `path` is empty for the returned value itself. */
 function search(value: unknown, path: string, budget: Budget): string | null {
   const name = path === '' ? 'the returned value' : path;
   switch (typeof value) {
@@ -36,8 +39,8 @@ function search(value: unknown, path: string, budget: Budget): string | null {
     case 'symbol':
       return `${name} is a symbol, which JSON cannot hold`;
     case 'string':
-      budget.text -= value.length;
-      return budget.text < 0
+      budget.charactersLeft -= value.length;
+      return budget.charactersLeft < 0
         ? `${name} is too long: the texts of a step may have ${withCommas(TEXT_MAX)} characters`
         : null;
     case 'object':
@@ -53,10 +56,11 @@ function searchObject(value: object, path: string, name: string, budget: Budget)
   const kind = kindOf(value);
   if (kind !== null) return `${name} is ${kind}, which JSON cannot hold. ${remedyFor(value)}`;
   const size = Array.isArray(value) ? value.length : 0;
-  if (size > budget.left) return tooLarge(name);
+  if (size > budget.valuesLeft) return tooLarge(name);
   for (const key of Object.keys(value)) {
-    if (--budget.left < 0) return tooLarge(name);
-    const inner = Array.isArray(value) ? `${path}[${key}]` : path === '' ? key : `${path}.${key}`;
+    if (--budget.valuesLeft < 0) return tooLarge(name);
+    const fieldPath = path === '' ? key : `${path}.${key}`;
+    const inner = Array.isArray(value) ? `${path}[${key}]` : fieldPath;
     if (key === '__proto__' && !budget.takesAnyName)
       return `${inner} has a name that is not allowed`;
     const property = Object.getOwnPropertyDescriptor(value, key);
@@ -65,8 +69,8 @@ function searchObject(value: object, path: string, name: string, budget: Budget)
     const within: Budget = { ...budget, depth: budget.depth + 1 };
     const found = search(property.value, inner, within);
     if (found !== null) return found;
-    budget.left = within.left;
-    budget.text = within.text;
+    budget.valuesLeft = within.valuesLeft;
+    budget.charactersLeft = within.charactersLeft;
   }
   return null;
 }

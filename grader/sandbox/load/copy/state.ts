@@ -63,6 +63,7 @@ export function sameFields(one: AnyState, other: AnyState): boolean {
   );
 }
 
+/** A copy of this empty object has every field, which gives us their names. */
 const blank = {} as AnyState;
 
 export const FIELDS = Object.keys(copyOf(blank)) as readonly (keyof ServerState)[];
@@ -73,6 +74,7 @@ const names: ReadonlySet<string> = new Set(FIELDS);
 export function hasStateFields(fields: object): fields is AnyState {
   let count = 0;
   for (const name in fields) {
+    // The fields are usually in the contract's order, which saves the look-up.
     if (name !== FIELDS[count] && !names.has(name)) return false;
     count++;
   }
