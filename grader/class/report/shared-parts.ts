@@ -89,13 +89,12 @@ function partsOf(
 /** Returns the files to show: those with shared code, or all if none has any, up to a maximum length. */
 export function shownTexts({ texts }: Side): readonly MarkedText[] {
   const isMarked = texts.some(({ parts }) => parts.length > 0);
+  const relevant = isMarked ? texts.filter(({ parts }) => parts.length > 0) : texts;
   const shown: MarkedText[] = [];
-  // Files that are not shown count towards the length, too.
   let length = 0;
-  for (const file of texts) {
+  for (const file of relevant) {
     length += file.text.length;
-    const isRelevant = file.parts.length > 0 || !isMarked;
-    if (isRelevant && length <= SHOWN_MAX) shown.push(file);
+    if (length <= SHOWN_MAX) shown.push(file);
   }
   return shown;
 }
