@@ -22,6 +22,8 @@ import { raftForDebugging, serviceForDebugging } from './load-code.ts';
 import { playServiceScenario } from './service-run.ts';
 
 const WIDTH = 80;
+/** The columns that the quoted code gets even after a long path. */
+const QUOTE_WIDTH_MIN = 30;
 
 /**
  * Runs the scenarios of the labs, and prints the code that none of them ran. Returns whether all scenarios passed.
@@ -85,15 +87,17 @@ async function printUnrun(
   const lines = unrun.map(async (code, at) => {
     const head = `  ${places[at]?.padEnd(width)}  `;
     const text = await quoteUnrunCode(code, folder);
-    const room = Math.max(30, WIDTH - head.length);
+    const room = Math.max(QUOTE_WIDTH_MIN, WIDTH - head.length);
     return plainly(head + (text.length > room ? `${text.slice(0, room - 1)}…` : text));
   });
+  const caveat =
+    passed < grades.length ? ' A run ends at its failure, so later code may be listed.' : '';
   print([
     ...(unrun.length === 0
       ? []
       : ['No scenario ran this code:', ...(await Promise.all(lines)), '']),
     `${ran} of ${all} ${summary}`,
-    `${passed} of ${counted(grades.length, 'scenario')} passed.${passed < grades.length ? ' A run ends at its failure, so later code may be listed.' : ''}`,
+    `${passed} of ${counted(grades.length, 'scenario')} passed.${caveat}`,
   ]);
   return passed === grades.length;
 }
@@ -106,7 +110,7 @@ function placeOf({ place: { file, line }, lastLine }: UnrunCode, folder: string)
 async function quoteUnrunCode({ place, uncalled }: UnrunCode, folder: string): Promise<string> {
   if (uncalled !== null) return `all of ${uncalled}`;
   const lines = (await readFile(join(folder, place.file), 'utf8'))
-    .replace(/^\uFEFF/, '')
+    .replace(/^\uFEFF/, '') // A byte order mark.
     .split(/\r\n?|\n/);
   return lines[place.line - 1]?.slice(place.column).trim() ?? '';
 }

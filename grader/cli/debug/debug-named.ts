@@ -45,14 +45,20 @@ const services = serviceLabs(allLabs);
 export async function debugNamed(name: string, options: NamedOptions): Promise<0 | 1> {
   const { folder, seed, raft } = options;
   requireSupport(usualLabs({ scenario: [name] }), 'debug');
-  const named = serviceLabsWith(name);
-  const labs = raft === undefined ? named : onOwnRaft(named, [raft]);
+
+  // A scenario of the service.
+  const matching = serviceLabsWith(name);
+  const labs = raft === undefined ? matching : onOwnRaft(matching, [raft]);
   if (labs.length > 0) return debugServiceScenario(labs, options);
-  const text =
-    existsSync(name) && !raftCourse.some((lab) => hasScenario(lab, name))
-      ? await readTraceText(name)
-      : '';
-  if (isServiceTrace(text)) return debugServiceTrace(name, text, options);
+
+  // A trace of the service. If a file has the name of a scenario, the name means the scenario.
+  const isFile = existsSync(name) && !raftCourse.some((lab) => hasScenario(lab, name));
+  if (isFile) {
+    const text = await readTraceText(name);
+    if (isServiceTrace(text)) return debugServiceTrace(name, text, options);
+  }
+
+  // A scenario, a schedule or a trace of a Raft.
   checkWork(
     folder,
     allLabs.filter((lab) => hasScenario(lab, name)),
@@ -63,6 +69,7 @@ export async function debugNamed(name: string, options: NamedOptions): Promise<0
   return 0;
 }
 
+/** Starts the debugger for the code's language. Only TypeScript has an `original`. */
 function debugRaft(
   found: FoundRun,
   code: DebuggedSubmission,
@@ -92,9 +99,9 @@ function hasScenario({ scenarios }: Lab, name: string): boolean {
  * scenario of the same name, the name means that one, and the result is empty.
  */
 function serviceLabsWith(name: string): readonly Lab[] {
-  if (serviceLabs(usualLabs({ scenario: [name] })).length > 0) {
-    return selectLabs({ from: services, scenario: [name] });
-  }
+  // The labs of the service are optional, so `usualLabs` includes one only for an id such as 3A.2.
+  const isServiceId = serviceLabs(usualLabs({ scenario: [name] })).length > 0;
+  if (isServiceId) return selectLabs({ from: services, scenario: [name] });
   if (raftCourse.some((lab) => hasScenario(lab, name))) return [];
   return services
     .map((lab) => ({ ...lab, scenarios: lab.scenarios.filter((one) => one.name === name) }))

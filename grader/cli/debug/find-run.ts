@@ -100,7 +100,8 @@ export async function findRun(
   if (seed !== undefined) throw new UsageError(`${file} holds one run. Leave out --seed.`);
   const text = await readTraceText(file);
   // A trace can be named `.json` too, but its first line is a header.
-  const isSchedule = /\.json$/i.test(file) && !/^.*"kind"\s*:\s*"header"/.test(text);
+  const startsWithHeader = /^.*"kind"\s*:\s*"header"/.test(text);
+  const isSchedule = /\.json$/i.test(file) && !startsWithHeader;
   try {
     const run = isSchedule
       ? quietly(() => runOfSchedule(readSchedule(text), submission))
@@ -151,21 +152,22 @@ function failingSeed(
  */
 function runOfSchedule(schedule: Schedule, { subject, specification }: LoadedSubmission): Recorded {
   const fitting = labsOfSchedule(labs, schedule);
-  const newest =
-    isExtended(schedule) || schedule.slowDisks
-      ? firstLabWith(fitting, [])
-      : newestLab(fitting, { subject });
-  const own = fitting.find(({ id }) => schedule.scenario.startsWith(id)) ?? newest;
+  // A schedule of labs 2F to 2H takes the first lab that fits it. `firstLabWith` throws if there is none.
+  const isOfLaterLab = isExtended(schedule) || schedule.slowDisks;
+  const newest = isOfLaterLab ? firstLabWith(fitting, []) : newestLab(fitting, { subject });
+  const savingLab = fitting.find(({ id }) => schedule.scenario.startsWith(id)) ?? newest;
   const { properties, sampledRule } = searchRules(newest, specification);
-  const { healing: _, ...steps } = schedule;
+  const { healing: _, ...withoutLivenessCheck } = schedule;
   const first = playSchedule(schedule, {
     subject,
-    properties: searchRules(own, specification).properties,
+    properties: searchRules(savingLab, specification).properties,
   });
   // `ended` is `null` if a run passes.
   const second = first.ended === null ? playSchedule(schedule, { subject, properties }) : first;
   const third =
-    second.ended === null ? playSchedule(steps, { subject, properties: [sampledRule] }) : second;
+    second.ended === null
+      ? playSchedule(withoutLivenessCheck, { subject, properties: [sampledRule] })
+      : second;
   const { events, ended } = third.ended === null ? second : third;
   return { run: runOf(schedule), events, ended: ended === null ? null : endingOf(ended) };
 }

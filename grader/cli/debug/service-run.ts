@@ -32,8 +32,9 @@ export function playServiceScenario(
   scenario: ServiceScenario,
   code: Pick<ServiceRunChoice, 'subject' | 'raft'>,
 ): ScenarioGrade {
+  const checksDeterminism = false;
   const play = (_: unknown, at: number) =>
-    playServiceRun({ ...code, scenario, seed: at + 1 }, false);
+    playServiceRun({ ...code, scenario, seed: at + 1 }, checksDeterminism);
   return gradeScenario(
     scenario,
     quietly(() => Array.from({ length: scenario.seeds }, play)),
@@ -47,10 +48,12 @@ export function serviceRunToDebug(
   chosen?: number,
 ): FoundServiceRun {
   const grade = chosen === undefined ? playServiceScenario(scenario, code) : null;
-  const seed = chosen ?? (grade?.violation ?? grade?.failure)?.seed ?? 1;
+  const failure = grade?.violation ?? grade?.failure;
+  const seed = chosen ?? failure?.seed ?? 1;
   const played = quietly(() => playService({ ...code, scenario, seed, record: true }));
   const { raft: subject } = code;
   const shortest = quietly(() => shortestServiceRun(played, code)?.trace ?? null);
+  // `played.recording` has the steps of the student's Raft, if that is to blame.
   const found =
     subject &&
     played.recording &&

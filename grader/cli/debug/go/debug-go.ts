@@ -104,10 +104,13 @@ async function completeModule(folder: string): Promise<void> {
   const has = (path: string): boolean => existsSync(join(folder, path));
   if (has('go.mod') && !/^module raft\s/m.test(readFileSync(join(folder, 'go.mod'), 'utf8')))
     return;
+  // A contract that is already there gets no further files.
+  const hasContract = has('contract/contract.go');
   const missing = Object.entries(goLibrary()).filter(
-    ([path]) => !has(path) && (path === 'go.mod' || !has('contract/contract.go')),
+    ([path]) => !has(path) && (path === 'go.mod' || !hasContract),
   );
   await writeFiles(folder, new Map(missing));
+  // The message names a folder once: `contract/contract.go` becomes `contract/`.
   const names = new Set(missing.map(([path]) => path.replace(/\/.*/, '/')));
   if (names.size > 0) print(['', `Added ${[...names].join(' and ')}, which the test needs.`]);
 }
@@ -115,8 +118,10 @@ async function completeModule(folder: string): Promise<void> {
 /** Returns the command that starts Delve, if it is installed. `go install` often puts it outside the PATH. */
 export function findDelve(): string | undefined {
   const { stdout } = spawnSync(findGo().command, ['env', 'GOBIN', 'GOPATH'], { cwd: tmpdir() });
-  const [bin, paths = ''] = `${stdout}`.split(/\r?\n/);
-  const installed = join(bin || join(paths.split(delimiter)[0] ?? '', 'bin'), 'dlv');
+  const [goBin, goPath = ''] = `${stdout}`.split(/\r?\n/);
+  // `go install` writes to GOBIN, or else to `bin` in the first folder of GOPATH.
+  const [firstFolder = ''] = goPath.split(delimiter);
+  const installed = join(goBin || join(firstFolder, 'bin'), 'dlv');
   return ['dlv', installed].find((command) => spawnSync(command, ['version']).status === 0);
 }
 

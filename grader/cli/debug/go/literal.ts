@@ -7,14 +7,25 @@
  */
 import { goLibrary } from '../../../grade/go/library.ts';
 
+/** Matches a parameter such as `index int`, and captures its type. */
+const PARAMETER = /\w+ ([^,]+)/g;
+/**
+ * Matches a line of a struct, such as `From, To ServerID`, and captures its names and its type. An embedded struct has
+ * only a name.
+ */
+const FIELD_LINE = /^\t(\w+(?:, \w+)*)(?: +(\S+))?$/gm;
+
 export class GoLiterals {
   readonly #contract = Object.values(goLibrary()).join('\n');
 
   /** Returns `TakeSnapshot(3, "7")` for the method `TakeSnapshot`. */
   call(method: string, args: readonly unknown[]): string {
-    const [, list = ''] = new RegExp(`^\\t${method}\\((.*)\\)$`, 'm').exec(this.#contract) ?? [];
-    const parameters = [...list.matchAll(/\w+ ([^,]+)/g)];
-    return `${method}(${parameters.map(([, type = ''], at) => this.of(type, args[at])).join(', ')})`;
+    // Matches the method in its interface, and captures the list of parameters.
+    const signature = new RegExp(`^\\t${method}\\((.*)\\)$`, 'm');
+    const [, list = ''] = signature.exec(this.#contract) ?? [];
+    const parameters = [...list.matchAll(PARAMETER)];
+    const literals = parameters.map(([, type = ''], at) => this.of(type, args[at]));
+    return `${method}(${literals.join(', ')})`;
   }
 
   /**
@@ -44,9 +55,11 @@ export class GoLiterals {
 
   /** Returns `Name: value` for each field of a struct. Fields without a value are left out. */
   #fields(struct: string, value: object): readonly string[] {
-    const [body = ''] = new RegExp(`^type ${struct} struct .*?^}`, 'ms').exec(this.#contract) ?? [];
-    const fields = [...body.matchAll(/^\t(\w+(?:, \w+)*)(?: +(\S+))?$/gm)].flatMap(
-      ([, names = '', type]) => names.split(', ').map((name) => ({ name, type })),
+    // The declaration ends at the first `}` at the start of a line.
+    const declaration = new RegExp(`^type ${struct} struct .*?^}`, 'ms');
+    const [body = ''] = declaration.exec(this.#contract) ?? [];
+    const fields = [...body.matchAll(FIELD_LINE)].flatMap(([, names = '', type]) =>
+      names.split(', ').map((name) => ({ name, type })),
     );
     return fields.flatMap(({ name, type }) => {
       // The fields of an embedded struct lie in the same object.
@@ -64,6 +77,8 @@ export class GoLiterals {
  * or a byte order mark, so the first is replaced and the second is escaped.
  */
 function quoted(text: string): string {
-  if (text.includes('"') && !/[`\p{C}]/u.test(text)) return `\`${text}\``;
+  // `\p{C}` matches control and other invisible characters, and `\p{Cs}` half of a surrogate pair.
+  const fitsInBackticks = !/[`\p{C}]/u.test(text);
+  if (text.includes('"') && fitsInBackticks) return `\`${text}\``;
   return JSON.stringify(text.replace(/\p{Cs}/gu, '\ufffd')).replaceAll('\ufeff', '\\ufeff');
 }

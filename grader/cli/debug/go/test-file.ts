@@ -21,6 +21,11 @@ import { checkOutput } from '../../common/files.ts';
 import { GoLiterals } from './literal.ts';
 import type { ServerCall } from './server-calls.ts';
 
+/** Matches the place after the name in `linkname servedRestart`, `var servedRestart` and `:= servedRestart`. */
+const AFTER_SERVED_RESTART = /(?<=(linkname|var|:=) servedRestart)/g;
+/** Matches a file such as `raft_test.go`. Go ignores files that begin with `.` or `_`. */
+const TEST_FILE = /^[^._].*_test\.go$/;
+
 /** The statements of a test that differ between a Raft and a service. */
 interface TestBody {
   /** Declares `env`. */
@@ -42,7 +47,7 @@ export interface GoStepTest {
   readonly isEndless: boolean;
 }
 
-/** The name of a handler in Go. */
+/** The name of a handler in Go: `client.receive` becomes `Receive`. `start` and `restart` are no methods, and stay. */
 export function methodOf(handler: string): string {
   const name = handler.replace(/^\w+\./, '');
   return /^(re)?start$/.test(name) ? handler : name.charAt(0).toUpperCase() + name.slice(1);
@@ -57,15 +62,12 @@ export async function writeStepTest(folder: string, test: GoStepTest): Promise<s
   const place = join(folder, dirname(file));
   const path = earlierTest(place) ?? freePath(place);
   const files = [...((await compiler?.sources()) ?? [])];
-  const code = files
-    .flatMap(([one, text]) => (dirname(one) === dirname(file) ? [text] : []))
-    .join('\n');
-  const body = (test.part === RAFT_FILE ? raftBody : serviceBody)(test.calls, code);
+  const ofMainPackage = files.filter(([source]) => dirname(source) === dirname(file));
+  const code = ofMainPackage.map(([, text]) => text).join('\n');
+  const body = test.part === RAFT_FILE ? raftBody(test.calls, code) : serviceBody(test.calls, code);
   // A test that the student has kept may declare `servedRestart` too, so the name gets this file's number.
-  const text = testText(test, body).replace(
-    /(?<=(linkname|var|:=) servedRestart)/g,
-    basename(path).replace(/\D/g, ''),
-  );
+  const fileNumber = basename(path).replace(/\D/g, '');
+  const text = testText(test, body).replace(AFTER_SERVED_RESTART, fileNumber);
   checkOutput(path);
   writeFileSync(path, `${headingOf(text)}\n${text}`);
   return path;
@@ -82,7 +84,7 @@ function headingOf(text: string): string {
 
 /** Returns the path of the test that an earlier command wrote, if any. Throws a UsageError if it was changed. */
 function earlierTest(folder: string): string | undefined {
-  for (const name of readdirSync(folder).filter((one) => /^[^._].*_test\.go$/.test(one))) {
+  for (const name of readdirSync(folder).filter((file) => TEST_FILE.test(file))) {
     const path = join(folder, name);
     if (!statSync(path, { throwIfNoEntry: false })?.isFile()) continue;
     const [heading, ...lines] = readFileSync(path, 'utf8').split(/\r?\n/);
@@ -110,6 +112,7 @@ function freePath(folder: string): string {
  * @param serve - `Serve` or `ServeService`. If the code calls it several times, the last call counts.
  */
 function findStartFunctions(code: string, serve: string): readonly (string | undefined)[] {
+  // Matches `contract.Serve(restart)` outside a comment. It captures the arguments if they are all plain names.
   const calls = new RegExp(`^[^/\\n]*\\bcontract\\.${serve}\\((?:([\\w\\s,]+)\\))?`, 'gm');
   const [, names = ''] = [...code.matchAll(calls)].at(-1) ?? [];
   return Array.from(names.matchAll(/\w+/g), ([name]) =>
@@ -194,6 +197,8 @@ function testText({ title, calls, isEndless }: GoStepTest, body: TestBody): stri
   ]);
   const [beforeLast = '', last = ''] = steps.pop() ?? [];
   const watching = isEndless ? END_LOOP : logging;
+  // A control character, such as a line break, must not get into a comment of the test.
+  const inOneLine = (text: string): string => text.replace(/\p{C}/gu, ' ');
   return `
 package main
 
@@ -205,7 +210,7 @@ import (
 	"raft/contract"
 )
 ${linked}
-// The inputs of ${calls[0]?.env.id.replace(/\p{C}/gu, ' ')} in ${title.replace(/\p{C}/gu, ' ')}.
+// The inputs of ${calls[0] && inOneLine(calls[0].env.id)} in ${inOneLine(title)}.
 // The test logs the result of the last step, and checks no rule of Raft.
 func ${STEP_TEST}(t *testing.T) {
 	drawn := []float64{${calls.flatMap(({ drawn }) => drawn).join(', ')}}
