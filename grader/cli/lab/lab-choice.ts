@@ -39,10 +39,10 @@ interface LabFlags {
  */
 export async function labsToPlay(
   id: string | undefined,
-  { folder, test = '', course: named, past, raft, coverage, ui, watch }: LabFlags,
+  { folder, test = '', course: courseFile, past, raft, coverage, ui, watch }: LabFlags,
 ): Promise<{ readonly labs: readonly Lab[]; readonly course: readonly Lab[] }> {
   const selection = { lab: id === undefined ? [] : [id], scenario: test === '' ? [] : [test] };
-  const applied = await openCourse(named);
+  const applied = await openCourse(courseFile);
   const inOwnLanguage = (lab: Lab): Lab =>
     labInLanguage(lab, codeIn(folder, fileOf(lab)).language.id);
   const offered = labsOnOffer(applied, selection).map(inOwnLanguage);
@@ -55,8 +55,10 @@ export async function labsToPlay(
   const played = coverage ? labsFor('--coverage', selected) : selected;
   const labs = raft === undefined ? played : onOwnRaft(selected, raft);
   // The screen of `--watch` can go on to any lab of the course.
-  await beginLabs(folder, [...labs, ...((watch && applied?.labs) || [])]);
+  const reachable = watch && applied !== null ? applied.labs : [];
+  await beginLabs(folder, [...labs, ...reachable]);
   checkWork(folder, labs);
+  // `--raft own` needs a Raft beside the service. Without labs, `checkWork` asks for a Raft.
   if (raft !== undefined) checkWork(folder, []);
   if (coverage && labs.some(isRaftLab)) requireLanguage(folder, '--coverage');
   const track = applied === null ? trackOf(labs) : null;

@@ -68,9 +68,9 @@ export function loadBundles(
     const { work } = loaded.find(({ main }) => main === fileOf(labOf(batch, labs))) ?? {};
     if (work === undefined) throw new Error(`the code of lab ${batch.lab} is not loaded`);
     // With `--raft own`, the service runs on the student's Raft, which is loaded at its first use.
-    const own = batch.onOwnRaft ? new Map(bundles).get(RAFT_FILE) : undefined;
-    ownRaft ??= own && quietly(() => loadRaft(own, optionsFor(own)));
-    const raft = own && ownRaft;
+    const raftCode = batch.onOwnRaft ? new Map(bundles).get(RAFT_FILE) : undefined;
+    if (raftCode) ownRaft ??= quietly(() => loadRaft(raftCode, optionsFor(raftCode)));
+    const raft = raftCode ? ownRaft : undefined;
     return batchHandler(work, { labs, specification, raft })(batch, ...callbacks);
   };
 }

@@ -28,8 +28,8 @@ export async function runOwnScenarios(file: string, options: OwnScenariosOptions
   if (!existsSync(file)) {
     throw new UsageError(`There is no ${file}. Name the file with your scenarios: --file <file>`);
   }
-  const { subjects: named, raft, ...others } = options;
-  const subjects = withRafts(await subjectsOf(named), raft);
+  const { subjects: subjectsFile, raft, ...others } = options;
+  const subjects = withRafts(await subjectsOf(subjectsFile), raft);
   const { path: tests, inputs } = await buildFile(resolve(file)).catch((error: unknown) => {
     if (error instanceof InstallationError) throw error;
     throw new UsageError(`${file} has the errors above.`); // esbuild has printed them.
@@ -47,14 +47,20 @@ export async function runOwnScenarios(file: string, options: OwnScenariosOptions
   return scoreOf(run).points === 100 && run.setAside.length === 0 ? 0 : 1;
 }
 
-/** @param inputs - The files that the scenarios import, relative to the kit's root. */
+/** Matches a path in a lab's folder, such as `labs/2A/`. `labs/timed/` is no lab: `labs/search.ts` imports it. */
+const IN_A_LAB = /^labs\/(?!timed\/)[^/]+\//;
+
+/**
+ * Returns a file that the scenarios import from the folder of another lab, if there is one.
+ *
+ * @param inputs - The files that the scenarios import, relative to the kit's root.
+ */
 function fileOfAnotherLab(file: string, inputs: readonly string[]): string | undefined {
-  const named = (path: string): string => relative(inProject('.'), path).replaceAll(sep, '/');
-  const own = named(dirname(file));
-  // `labs/timed/` is no lab: `labs/search.ts` imports it.
+  const fromProject = (path: string): string => relative(inProject('.'), path).replaceAll(sep, '/');
+  const ownFolder = fromProject(dirname(file));
   return inputs
-    .map((input) => named(resolve(ROOT, input)))
-    .find((path) => /^labs\/(?!timed\/)[^/]+\//.test(path) && !path.startsWith(`${own}/`));
+    .map((input) => fromProject(resolve(ROOT, input)))
+    .find((path) => IN_A_LAB.test(path) && !path.startsWith(`${ownFolder}/`));
 }
 
 /** The test subjects with only some of the Rafts. */

@@ -52,9 +52,9 @@ export async function runLabs(selected: readonly Lab[], options: LabOptions): Pr
     showsOutput: test !== undefined,
     isWatched: watch === true,
   };
-  const { length } = [...earlier, ...labs].flatMap(({ scenarios }) => scenarios);
+  const scenarioCount = [...earlier, ...labs].flatMap(({ scenarios }) => scenarios).length;
   // The screen of `--watch` can go on to any later lab of the course.
-  const workers = courseWorkers(course ?? labs, () => codeWorkers(Math.min(jobs, length)));
+  const workers = courseWorkers(course ?? labs, () => codeWorkers(Math.min(jobs, scenarioCount)));
   await printBuildNotes(folder);
   const running = new AbortController();
   try {

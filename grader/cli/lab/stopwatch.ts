@@ -35,7 +35,8 @@ export class Stopwatch {
   }
 
   onCall(handler: string): void {
-    this.#handler = ++this.#calls % SAMPLE === 0 ? handler : null;
+    this.#calls += 1;
+    this.#handler = this.#calls % SAMPLE === 0 ? handler : null;
     if (this.#handler !== null) this.#called = performance.now();
   }
 

@@ -24,7 +24,7 @@ export async function openLabs(labs: readonly Lab[], folder: string): Promise<bo
  */
 export function runVitest(args: readonly string[], env: NodeJS.ProcessEnv = {}): number {
   const program = join(folderOf('vitest'), 'vitest.mjs');
-  if (args.includes('--ui')) folderOf('@vitest/ui');
+  if (args.includes('--ui')) folderOf('@vitest/ui'); // Throws if the package is missing.
   const options = { cwd: ROOT, stdio: 'inherit', env: { ...process.env, ...env } } as const;
   // An update keeps the students' vitest.config.ts, which may be older than this list.
   const exclude = `--exclude=${SYSTEM_FILES_GLOB}`;

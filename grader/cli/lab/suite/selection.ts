@@ -32,9 +32,12 @@ export interface RequestedTests {
   readonly filePatterns: readonly string[];
 }
 
+/** Matches a backslash that escapes a character in a pattern, as in `2A\.11`. */
+const ESCAPE = /\\(?=\W)/g;
+
 export function selectionOf(run: RequestedTests, all: readonly LabFile[]): TestSelection {
   const { labs, filters, pattern, filePatterns } = run;
-  const text = [...filters, pattern, ...filePatterns].join(' ').replace(/\\(?=\W)/g, '');
+  const text = [...filters, pattern, ...filePatterns].join(' ').replace(ESCAPE, '');
   // If labs are missing although there is no filter, the user has clicked the others in an editor.
   const isClick = filters.length === 0 && pattern === '' && labs.length < all.length;
   // A name that several labs have, such as `search`, selects none.
@@ -55,7 +58,9 @@ export function mentions(text: string, id: string): boolean {
  * have at least two words, because a single word can match by chance.
  */
 function isName(pattern: string, name: string): boolean {
+  // The label stands before the first colon: `Step 3`, or `2A.11 one-vote-per-term`.
   const [, label = '', title] = /^(.*?): (.*)/.exec(name) ?? [];
   const names = [name, title, ...(label.startsWith('Step ') ? [] : label.split(' '))];
-  return /\S[ -]\S/.test(pattern) && names.includes(pattern.replace(/\\(?=\W)/g, '').trim());
+  const hasTwoWords = /\S[ -]\S/.test(pattern);
+  return hasTwoWords && names.includes(pattern.replace(ESCAPE, '').trim());
 }

@@ -6,7 +6,10 @@ import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { readStarters } from '../../../publish/handout/starters.ts';
 
-/** A call of `notWrittenYet` outside a comment. A formatter may have changed its quotes and lines. */
+/**
+ * Matches a call such as `notWrittenYet('commitTo', '2B')` outside a comment, and captures the name and the lab. A
+ * formatter may have changed its quotes and lines.
+ */
 const STUB = /^[^/*\n]*[nN]otWrittenYet\(\s*['"]([\w.]+)['"],\s*['"](\w+)['"]/gm;
 
 interface SkeletonStub {
@@ -30,6 +33,7 @@ export async function stubsOf(folder: string): Promise<readonly SkeletonStub[]> 
     for (const [, name = '', lab = ''] of `${given}`.matchAll(STUB)) {
       const left = [...text.matchAll(STUB)].find((match) => match[1] === name);
       const where = left ? `${file}:${text.slice(0, left.index).split('\n').length}` : null;
+      // Matches `function name` and `const name`, and Go's `func name` and `func (s *Server) name`.
       const declaration = `\\b(function|const|func( \\(.*\\))?) ${name.split('.').at(-1)}\\b`;
       stubs.push({ name, lab, where, exists: new RegExp(declaration).test(text) });
     }
