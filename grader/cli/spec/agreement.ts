@@ -28,13 +28,14 @@ export function addAgreement(program: CommandUnknownOpts): void {
       const jar = await tlcJar();
       const known = await readAgreement();
       let found = { ...known, verdicts: [] as typeof known.verdicts };
-      for (const one of cases) {
-        const expected = known.verdicts.find(({ name }) => name === one.job.name);
-        if (names.length > 0 && !names.includes(one.job.name)) {
+      for (const testCase of cases) {
+        const expected = known.verdicts.find(({ name }) => name === testCase.job.name);
+        // A case that is not selected keeps its stored verdict.
+        if (names.length > 0 && !names.includes(testCase.job.name)) {
           found = { ...found, verdicts: found.verdicts.concat(expected ?? []) };
           continue;
         }
-        const { tlc, verdict } = await tlcVerdict(one, { jar, out: inKit('out/agreement') });
+        const { tlc, verdict } = await tlcVerdict(testCase, { jar, out: inKit('out/agreement') });
         found = { tlc, verdicts: [...found.verdicts, verdict] };
         const same = isDeepStrictEqual(verdict, expected);
         print([`${same ? paint('green', 'pass') : paint('red', 'FAIL')}  ${verdict.name}`]);

@@ -14,5 +14,6 @@ import { join } from 'node:path';
 export function predatesLink(folder: string, root: string, extensions: boolean): boolean {
   const has = (file: string): boolean => existsSync(join(folder, file));
   if (root === 'DiskLink') return !has('DiskLink.tla');
+  // A copy with `steps.json` is not that old, so its missing `Link.tla` is an error.
   return !extensions && !has('Link.tla') && !has('steps.json');
 }

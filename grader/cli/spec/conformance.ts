@@ -22,14 +22,15 @@ export function addConformance(program: CommandUnknownOpts): void {
     .addHelpText('after', '\nExample:\n  npx raft-lab spec conformance skeleton --model Conflicts')
     .action(async (folder, { model: models, states, part }) => {
       const { serveTasks, TaskProcess } = await import('../../grade/process/task-process.ts');
+      // The command starts itself with `--part` for each model. Such a child process only answers its task.
       if (part) return serveTasks((task: ModelTask) => compareOn(task).catch(refusalOf));
       // Each model has its own core and memory.
       const all = await Promise.all(
         models.map(async (model) => {
           const args = [RAFT_LAB, 'spec', 'conformance', '--part'];
-          const own = new TaskProcess<ModelTask, Compared | string>({ args });
-          const answer = await own.ask({ folder, model, stateLimit: states });
-          own.close();
+          const child = new TaskProcess<ModelTask, Compared | string>({ args });
+          const answer = await child.ask({ folder, model, stateLimit: states });
+          child.close();
           if (typeof answer === 'string') throw new UsageError(answer);
           return answer;
         }),

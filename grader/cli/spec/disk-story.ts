@@ -42,7 +42,8 @@ export function diskStory(
 function stepLines(before: SpecState, after: SpecState, placed: (action: string) => string) {
   const last = variable(after, 'lastStep');
   const [action, id] = [nameOf(field(last, 'action')), nameOf(field(last, 'server'))];
-  const input = /^(Handle|Lose)/.test(action) ? messageOf(field(last, 'input')) : null;
+  const isAboutMessage = /^(Handle|Lose)/.test(action);
+  const input = isAboutMessage ? messageOf(field(last, 'input')) : null;
   const onDisk = (name: string) => (state: SpecState) =>
     stateText((key) => field(variableOf(state, name, id), key));
   const inMemory = (state: SpecState) => {

@@ -22,7 +22,11 @@ import type { Value } from '../../formal/tla/values/value.ts';
 export const CHOICES =
   'Remains|Answers|Replications|RetryIndexes|ReplyIndexes|Installs|RestartIndexes|MayDisregard|FirstEntries';
 
-/** Matches the replacements that the kit's models make in a configuration. Any other one is the user's. */
+/**
+ * Matches the replacements that the kit's models make in a configuration. Any other one is the user's. The kit's
+ * replacement has the operator's name with a prefix (`Answers <- MCAnswers`) or with `AndLose` behind it, or it is
+ * `MCNoopFirst` or `BackByOne`.
+ */
 const OF_THE_KIT = new RegExp(
   String.raw`\b(${CHOICES}|VoteCounts|Step|Receive)\s*<-\s*((MC|Wide|Any|Few|No)\1|\1AndLose|MCNoopFirst|BackByOne)\b`,
   'g',
@@ -81,6 +85,7 @@ export async function foreignStep(
  */
 function ownJob({ job, modules }: CheckedRun, config: string): Job {
   const relations = modules.flatMap(({ name }) => RELATIONS[name] ?? []);
+  // `[Next]_vars` becomes `Next \/ UNCHANGED vars`, which means the same.
   const next = (relations.length > 0 ? relations : ['[Next]_vars'])
     .join(' \\/ ')
     .replace(/\[(\w+)\]_/g, '$1 \\/ UNCHANGED ');
@@ -95,11 +100,11 @@ OwnStepsHandle(m) == (m \notin inNetwork \/ messages \subseteq inNetwork) /\ Own
 OwnStepsNext == ${next}
 ====`;
   const rest = config.replace(/\b(SPECIFICATION|INIT|NEXT)\s+\w+/g, '');
-  const own = 'CONSTANTS Replications <- OwnStepsReplications Handle <- OwnStepsHandle';
+  const replacements = 'CONSTANTS Replications <- OwnStepsReplications Handle <- OwnStepsHandle';
   return {
     ...job,
     root: 'OwnSteps',
-    config: `${own}\nINIT Init NEXT OwnStepsNext\n${rest}`,
+    config: `${replacements}\nINIT Init NEXT OwnStepsNext\n${rest}`,
     modules: { ...job.modules, 'OwnSteps.tla': text },
   };
 }
@@ -115,7 +120,8 @@ function firstRefused(model: Model, { states, endsInError }: CheckedRun): number
   });
   if (at >= 0) return at;
   const last = states.at(-1) ?? {};
-  return endsInError && !tryActions(model, last, {}).includes('error') ? states.length : null;
+  const isErrorOfModel = endsInError && !tryActions(model, last, {}).includes('error');
+  return isErrorOfModel ? states.length : null;
 }
 
 function isInitial(model: Model, state: SpecState): boolean {
@@ -132,8 +138,10 @@ function isInitial(model: Model, state: SpecState): boolean {
 function leadsTo(model: Model, before: SpecState, after: SpecState): boolean {
   const left = messagesIn(after);
   const gone = messagesIn(before).filter((m) => !left.includes(m));
+  // The candidates for the lost messages: none, all that are gone, or all but one that was handled.
   const losses = [[], gone, ...gone.map((handled) => gone.filter((m) => m !== handled))];
   return losses.some((lost) => {
+    // The states before each loss. The first still has all lost messages, and each further one has one fewer.
     const between = lost.map((_, n) => ({ ...after, messages: set([...left, ...lost.slice(n)]) }));
     const path = [before, ...between];
     return path.every((state, n) => tryActions(model, state, path[n + 1] ?? after).includes(true));

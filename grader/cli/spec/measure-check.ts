@@ -81,6 +81,7 @@ export async function measureCheck(
   args: readonly string[],
   options: MeasureOptions,
 ): Promise<0 | 1> {
+  // The first argument may name the module. All others name mistakes.
   const target = TARGETS.find(({ name }) => name === args[0]) ?? RAFT;
   const names = args.slice(target.name === args[0] ? 1 : 0);
   try {
@@ -90,28 +91,25 @@ export async function measureCheck(
       ' Name the folder of the specification: --folder <folder>',
     );
     const parse = await tlaParser();
-    const right = parse(text.toString(), file);
+    const correct = parse(text.toString(), file);
     const library = (name: string) => {
       const path = specFile(options.folder, `${name}.tla`);
       return existsSync(path) ? parse(readFileSync(path, 'utf8'), `${name}.tla`) : null;
     };
-    const all = mistakesOf(right, withParents(right, library));
+    const all = mistakesOf(correct, withParents(correct, library));
     const sample = options.all ? all : sampleOf(all, options.sample);
-    const chosen = names.length === 0 ? sample : named(names, all);
+    const chosen = names.length === 0 ? sample : selectMistakes(names, all);
     if (options.list) print(chosen.flatMap((mistake) => mistakeLines(mistake)));
     else if (options.out !== undefined)
-      await writeWrong(right, chosen, { ...options, out: options.out });
+      await writeWrong(correct, chosen, { ...options, out: options.out });
     else return await measure({ target, all, chosen, isNamed: names.length > 0 }, options);
     return 0;
   } catch (error) {
-    if (
-      !(
-        error instanceof SpecError ||
-        error instanceof ValueError ||
-        error instanceof CorrectSpecFails
-      )
-    )
-      throw error;
+    const isErrorInSpec =
+      error instanceof SpecError ||
+      error instanceof ValueError ||
+      error instanceof CorrectSpecFails;
+    if (!isErrorInSpec) throw error;
     print([
       error.message,
       'Mistakes can only be measured in a specification that passes: npx raft-lab spec',
@@ -120,7 +118,8 @@ export async function measureCheck(
   }
 }
 
-function named(names: readonly string[], all: readonly SpecMistake[]): SpecMistake[] {
+/** Returns the mistakes with these ids, and all mistakes in the definitions with these names. */
+function selectMistakes(names: readonly string[], all: readonly SpecMistake[]): SpecMistake[] {
   const matches = (name: string, { id, definition }: SpecMistake) =>
     name === id || name === definition;
   const unknown = names.find((name) => !all.some((mistake) => matches(name, mistake)));
@@ -134,7 +133,7 @@ function named(names: readonly string[], all: readonly SpecMistake[]): SpecMista
 
 /** For `--out`: writes a copy of the specification with one mistake in it. */
 async function writeWrong(
-  right: Module,
+  correct: Module,
   [mistake, ...others]: readonly SpecMistake[],
   { folder, out }: { readonly folder: string; readonly out: string },
 ): Promise<void> {
@@ -145,7 +144,7 @@ async function writeWrong(
   if (isInside(folder, out))
     throw new UsageError(`${out} is inside ${folder}. Name a folder outside it.`);
   await cp(folder, out, { recursive: true });
-  await writeFile(join(out, right.at.file), textWith(right.text, mistake));
+  await writeFile(join(out, correct.at.file), textWith(correct.text, mistake));
   print([
     ...mistakeLines(mistake),
     `To check it: npx raft-lab spec --folder ${JSON.stringify(out)}`,
@@ -173,6 +172,7 @@ async function measure(
   const outcomes = await outcomesWithProgress(chosen, models, options.jobs ?? usableCores());
   for (const [mistake, outcome] of outcomes) {
     const reason = survivors.get(keyOf(mistake))?.reason;
+    // The outcome of a survivor is `null`.
     if (outcome === null && reason !== undefined)
       print(mistakeLines(mistake, `is safe. ${reason}`));
     else if (isNamed && outcome !== null) print(mistakeLines(mistake, outcomeText(outcome)));
@@ -211,7 +211,7 @@ async function trialModels(
   if (unknown !== undefined) {
     throw new UsageError(`The default check has no model ${unknown}. Models: ${names.join(', ')}.`);
   }
-  const kept = process.env['RAFT_LAB_BUILT'];
+  const kept = process.env['RAFT_LAB_BUILT']; // The folder of the build cache.
   const models: TrialModel[] = [];
   for (const { job, walks } of jobs.filter((one) => only?.includes(one.job.name) ?? true)) {
     const loaded = await loadJob(folder, job, kept === undefined ? {} : { kept });

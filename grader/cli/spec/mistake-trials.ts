@@ -36,6 +36,7 @@ const OUT_OF_MEMORY: ModelVerdict = { kind: 'crashed', reason: 'The check ran ou
 
 /** Runs in a checker's process: answers each order of the parent. */
 export async function serveTrials(): Promise<void> {
+  // The checker generates thousands of short functions. Inlining them costs V8 more time than it saves.
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
   const opened = tlaParser().then((parse) => new MistakeChecker(parse));
   serveTasks(async ({ group, mistake }: TrialOrder) => {

@@ -33,15 +33,15 @@ export async function foreignLine(
   const { job, modules, states } = run;
   const names = modules.map(({ name }) => name);
   if (!names.includes('RaftProperties') || names.includes('MadeUp')) return undefined;
-  const kept = process.env['RAFT_LAB_BUILT'];
+  const kept = process.env['RAFT_LAB_BUILT']; // The folder of the build cache.
   // A refinement such as RefinesRaft does not compile with the replacements of `foreignStep`.
-  const manner = { stepsOnly: true, ...(kept !== undefined && { kept }) };
-  const at = await foreignStep(run, (one) => loadJob(folder, one, manner));
+  const loadOptions = { stepsOnly: true, ...(kept !== undefined && { kept }) };
+  const at = await foreignStep(run, (ownJob) => loadJob(folder, ownJob, loadOptions));
   if (at === null) return undefined;
-  const own = extensionIn(modules) ?? 'Raft.tla';
-  if (at === 0) return `The kit cannot play this run from Init of ${own}, so it gives no verdict.`;
+  const file = extensionIn(modules) ?? 'Raft.tla';
+  if (at === 0) return `The kit cannot play this run from Init of ${file}, so it gives no verdict.`;
   const subject = at < states.length ? `${nameStep(at)} is` : 'The error is in';
-  return `${subject} a step of ${job.root} that ${own} lacks, so the run says nothing about your Raft.`;
+  return `${subject} a step of ${job.root} that ${file} lacks, so the run says nothing about your Raft.`;
 }
 
 /** True if an error is in `Raft.tla` or an extension. */
@@ -78,7 +78,7 @@ export function stepThrows(model: Model, { job, states }: CheckedRun): boolean {
   if (last?.length !== machine.variables.length || propertyThrows(model, run)) return false;
   machine.random = randomOf(1);
   machine.next.fill(undefined);
-  search.found = () => false;
+  search.found = () => false; // Accepts no successor, so that `next` tries all steps.
   try {
     for (let left = needsWalks(job) ? DRAWS : 1; left > 0; left -= 1) {
       machine.set(last, []);

@@ -45,7 +45,8 @@ export function isLinkProved(
   function isTopicProved(name: string): boolean {
     const own = open.filter(({ topic }) => topic.name === name);
     for (const obligation of own) {
-      progress.show(`${++done} of ${open.length}: ${linkTitle(obligation)}`);
+      done += 1;
+      progress.show(`${done} of ${open.length}: ${linkTitle(obligation)}`);
       const verdict = solver.proveLink(obligation.smt);
       progress.clear();
       if (verdict !== 'proved') return fails(describeFailure(obligation, verdict));

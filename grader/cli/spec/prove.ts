@@ -23,13 +23,14 @@ Examples:
   npx raft-lab spec prove
   npx raft-lab spec prove --smt proof.smt2 && cvc5 --full-saturate-quant --rlimit-per=2000000 proof.smt2`,
     )
-    .action(async ({ folder: own, extensions, smt }, command) => {
+    .action(async ({ folder: ownFolder, extensions, smt }, command) => {
       if (checker().simulate) {
         throw new UsageError('spec prove must search its models in full. Leave out --simulate.');
       }
       const { checkProof, writeObligations } = await import('./check-proof.ts');
       // `spec --folder mine prove` must not prove the kit's own folder.
-      const folder = command.getOptionValueSource('folder') === 'cli' ? own : checker().folder;
+      const folder =
+        command.getOptionValueSource('folder') === 'cli' ? ownFolder : checker().folder;
       if (smt === undefined)
         process.exitCode = await checkProof({ ...checker(), folder }, extensions);
       else await writeObligations(folder, extensions, smt);

@@ -45,6 +45,7 @@ function logEvents(step: ModelTransition): readonly string[] {
   const logOf = (state: SpecState, id: string) =>
     members(part(variable(state, 'leaderLog'), termOf(id)));
   const leaders = members(variable(after, 'leaders')).map(word);
+  // `leaderLog` has a log for each term with a leader, so a new log means an election.
   const terms = (state: SpecState) => members(variable(state, 'leaderLog')).length;
   if (terms(after) > terms(before)) {
     return leaders
@@ -66,6 +67,7 @@ function logEvents(step: ModelTransition): readonly string[] {
       ? `${id} commits up to index ${index}`
       : `${id} follows in term ${termOf(id)}, and learns that index ${index} is committed`;
   });
+  // A follower has stepped down, or has learned a new term. Only the first one is named.
   const led = members(variable(before, 'leaders')).map(word);
   const followers = [
     ...led.filter((id) => !leaders.includes(id)),
@@ -78,7 +80,9 @@ function logEvents(step: ModelTransition): readonly string[] {
 /** Describes what a step does to the services: applied entries, other changes of state, reads and snapshots. */
 function serverEvents(step: ModelTransition): readonly string[] {
   const stateOf = (id: string) => stateText(part(variable(step.after, 'replicated'), id));
+  // A restart resets `lastApplied` to 0, and applies nothing.
   const moved = changed(step, 'lastApplied').filter(([, index]) => index !== 0);
+  // The states that have changed although no entry was applied.
   const outside = changed(step, 'lastApplied').length > 0 ? [] : changed(step, 'replicated');
   return [
     ...moved.map(([id, index]) => `${id} has applied index ${word(index)}: ${stateOf(id)}`),

@@ -36,12 +36,16 @@ export async function describeEnding(
       nameStep: byState,
     };
   }
+
+  // A counterexample of the service, or of the slow disk.
   const variables = Object.keys(ending.trace[0]?.variables ?? {});
   const ofService = isOfService(variables) ? readStates(ending.trace) : undefined;
   if (ofService) return { lines: serviceStory(ofService), nameStep: byNumber };
   const ofDisk = isOfDisk(variables) ? readStates(ending.trace) : undefined;
   const told = ofDisk && diskStory(ofDisk);
   if (told) return { lines: told, nameStep: byNumber };
+
+  // A counterexample of Raft, or any other.
   const states = isOfRaft(variables) ? readStates(ending.trace) : undefined;
   const broken = `${ending.property} does not hold.`;
   const story = states && (await describeCounterexample({ name, states, broken }, file, origin));
