@@ -37,16 +37,18 @@ export async function runDemo(): Promise<boolean> {
 }
 
 async function showReference(): Promise<boolean> {
-  const { length } = labs.flatMap(({ scenarios }) => scenarios);
+  const count = labs.flatMap(({ scenarios }) => scenarios).length;
+  const scenariosPerDot = Math.ceil(count / DOTS_MAX);
   print([
-    `Grading the reference without the bug: ${length} scenarios on a simulated unreliable network.`,
+    `Grading the reference without the bug: ${count} scenarios on a simulated unreliable network.`,
   ]);
   process.stdout.write('  ');
   let done = 0;
   const grade = await gradeFolder(inKit('reference'), {
     // One line that grows works in a terminal and in a log.
     onScenario: () => {
-      if (++done % Math.ceil(length / DOTS_MAX) === 0) process.stdout.write('.');
+      done += 1;
+      if (done % scenariosPerDot === 0) process.stdout.write('.');
     },
   });
   process.stdout.write('\n');
@@ -64,7 +66,8 @@ export async function wrongRaftLines(): Promise<readonly string[] | null> {
   if (mutant === undefined || lab === undefined || scenario === undefined) return null;
   const subject = load(await codeOf(mutant));
   const submission = { folder: mutant.id, subject, specification: () => null };
-  const [failure] = failuresOf([playScenario(lab, scenario, submission, 1)]);
+  const seeds = 1;
+  const [failure] = failuresOf([playScenario(lab, scenario, submission, seeds)]);
   if (failure === undefined) return null;
   const { details, traces } = describeFailure(failure, lab, submission);
   // The wrong Raft has no folder, so no command can play it again.

@@ -44,6 +44,7 @@ export async function searchInParts(options: PartsOptions): Promise<SearchReport
   });
   const end = performance.now() + seconds * 1000;
   const states = new Map<number, SearchState>();
+  /** The number of the last part that a worker has taken. */
   let begun = 0;
   /** The last part that still matters. */
   let last = job.isExhaustive ? 1 : Number.POSITIVE_INFINITY;
@@ -57,11 +58,15 @@ export async function searchInParts(options: PartsOptions): Promise<SearchReport
       const { state, result } = report;
       if (part > last) return;
       if (result.verdict !== 'passed') {
-        [failure, last] = [report, part - 1];
+        failure = report;
+        last = part - 1;
         // The runs of later parts do not count: their number depends on the speed of the workers.
         for (const other of states.keys()) if (other > part) states.delete(other);
       }
-      if (state !== null) onProgress([...states.set(part, state).values()]);
+      if (state !== null) {
+        states.set(part, state);
+        onProgress([...states.values()]);
+      }
       // A part that ends without a single step shows that no server can start, so later parts are useless.
       if (state?.isDone && state.steps === 0) last = Math.min(last, part);
     } while (isWanted(part) && !states.get(part)?.isDone);
@@ -69,7 +74,10 @@ export async function searchInParts(options: PartsOptions): Promise<SearchReport
   try {
     await Promise.all(
       workers.map(async (worker) => {
-        while (isWanted(begun + 1)) await searchPart(worker, ++begun);
+        while (isWanted(begun + 1)) {
+          begun += 1;
+          await searchPart(worker, begun);
+        }
       }),
     );
     return failure;
