@@ -30,6 +30,7 @@ export interface ScreenContent {
 export class FullScreen {
   readonly #content: ScreenContent;
   #isShown = false;
+  /** True while another program has the terminal. See `lend`. */
   #isLent = false;
 
   constructor(content: ScreenContent) {
@@ -46,6 +47,7 @@ export class FullScreen {
   readonly draw = (): void => {
     if (!this.#isShown) return;
     const rows = this.#content.rowsFor(this.size);
+    // Before each row, two escape sequences move the cursor to its start, and erase it.
     process.stdout.write(rows.map((row, at) => `\x1b[${at + 1}H\x1b[2K${row}`).join(''));
   };
 
@@ -100,7 +102,9 @@ export class FullScreen {
   };
 
   readonly #end = (signal: NodeJS.Signals): void => {
-    if (!this.#isLent || signal !== 'SIGINT') process.exit(128 + constants.signals[signal]);
+    if (this.#isLent && signal === 'SIGINT') return;
+    // By convention, a signal gives the exit code 128 plus its number.
+    process.exit(128 + constants.signals[signal]);
   };
 
   /** Handles Ctrl-C and Ctrl-Z, for which a terminal in raw mode sends no signal, and passes on all other keys. */
@@ -109,7 +113,7 @@ export class FullScreen {
     if (ctrl && name === 'c') this.#end('SIGINT');
     else if (ctrl && name === 'z' && process.platform !== 'win32') {
       this.#leave();
-      process.kill(0, 'SIGTSTP');
+      process.kill(0, 'SIGTSTP'); // 0 means the whole process group, as with Ctrl-Z in a shell.
       // This line runs when the process continues, or at once if no shell can stop it.
       this.#enter();
     } else this.#content.onKey(ctrl ? `ctrl-${name}` : name);

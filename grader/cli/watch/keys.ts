@@ -14,6 +14,7 @@ import { hasReport, type ScreenState } from './views.ts';
  * @param key - A name as `readline` gives it, such as `h` or `pagedown`.
  */
 export function afterKey(state: ScreenState, key: string, size: TerminalSize): ScreenState {
+  // The key of the current view leads back to the verdict.
   const show = (view: ScreenState['view']): ScreenState => ({
     ...state,
     view: view === state.view ? 'verdict' : view,
@@ -48,10 +49,8 @@ function withNextHint(state: ScreenState): ScreenState {
   const { lab, grade, failure } = results.next;
   const rule = failure?.run.rule?.id ?? '';
   const language = (isRaftLab(lab) ? state.language : state.serviceLanguage)?.id;
-  const [ofScenario, ofRule] = [
-    hintsFor(grade.id, { handoutOf, scriptOf }, allLabs, optionalHints, language),
-    hintsFor(rule, undefined, [lab], lab.isOptional ? optionalHints : [], language),
-  ];
+  const ofScenario = hintsFor(grade.id, { handoutOf, scriptOf }, allLabs, optionalHints, language);
+  const ofRule = hintsFor(rule, undefined, [lab], lab.isOptional ? optionalHints : [], language);
   // The first stage says what happened, and comes from the scenario's hint. The later stages say where to look, and
   // come from the hint of the broken rule if there is one.
   const [first] = ofScenario.length > 0 ? ofScenario : ofRule;

@@ -75,7 +75,9 @@ export function screenRows(
 
 function bodySize({ columns, rows }: TerminalSize): TerminalSize {
   if (rows < ROWS_FOR_TITLE) return { columns, rows };
-  return { columns, rows: rows - (rows < ROWS_FOR_STATUS ? 2 : 5) };
+  // The title and the keys take two rows. The steps, the line below them and the status take three more.
+  const frameRows = rows < ROWS_FOR_STATUS ? 2 : 5;
+  return { columns, rows: rows - frameRows };
 }
 
 interface ScreenBody {
@@ -95,6 +97,7 @@ export function bodyOf(given: ScreenState, screen: TerminalSize, paint: Painter)
     return { rows: verdictRows(state, size, paint), height: size.rows, scroll: 0, place: '' };
   }
   const { above, page } = pageOf(state, { ...size, rows: VERDICT_ROWS }, paint);
+  // The verdict stays above the page only if it takes less than half of the rows.
   const pinned = size.rows > 2 * above.length ? above : [];
   const height = size.rows - pinned.length;
   const scroll = Math.max(0, Math.min(state.scroll, page.length - height));
@@ -121,6 +124,7 @@ function titleOf(results: LabResults, columns: number): readonly Span[] {
   const room = columns - widthOfSpans(progress);
   const titles = lab === undefined ? ['All labs'] : [`Lab ${lab.id} ${lab.title}`, `Lab ${lab.id}`];
   const title = titles.find((text) => text.length <= room);
+  // If no title fits beside the progress of all labs, only the current lab shows its progress.
   if (title === undefined)
     return [['bold', titles.at(-1) ?? ''], ...progress.filter((_, at) => shown[at] === lab)];
   return [['bold', title.padEnd(room)], ...progress];
@@ -134,7 +138,7 @@ function stepsOf(results: LabResults): readonly Span[] {
     const text = past.length === 0 ? 'Selected scenarios' : `Without the rule ${past.join(', ')}`;
     return [['dim', text]];
   }
-  const marks = lab === undefined ? [] : pathOf(lab, true).map((step) => markOf(step, results));
+  const marks = lab === undefined ? [] : pathOf(lab, isWhole).map((step) => markOf(step, results));
   const { step = null } = next ?? {};
   return step === null
     ? marks
@@ -174,13 +178,11 @@ function keysOf(state: ScreenState, columns: number): readonly Span[] {
   const { results, view, hint } = state;
   const { next } = results;
   const hasRun = next?.failure != null;
+  const hasFurtherStage = view === 'hint' && hint !== null && hint.stage + 1 < hint.stages.length;
+  // Each key has a name, and says whether it does something now.
   const keys = [
     ['r', 'rerun', true],
-    [
-      'h',
-      view === 'hint' && hint !== null && hint.stage + 1 < hint.stages.length ? 'more' : 'hint',
-      next !== null,
-    ],
+    ['h', hasFurtherStage ? 'more' : 'hint', next !== null],
     ['f', view === 'report' ? 'back' : 'full report', hasReport(state)],
     ['o', 'picture', hasRun],
     ['l', view === 'list' ? 'back' : 'list', true],
@@ -190,16 +192,16 @@ function keysOf(state: ScreenState, columns: number): readonly Span[] {
     ['q', 'quit', true],
   ] as const;
   const active = keys.filter(([, , isActive]) => isActive);
-  const named = (nameOf: (name: string) => string, gap: string): readonly Span[] =>
+  const labelled = (nameOf: (name: string) => string, gap: string): readonly Span[] =>
     active.flatMap(([key, name], at): Span[] => [
       ['bold', at === 0 ? key : gap + key],
       ['dim', nameOf(name)],
     ]);
-  const forms = [
-    named((name) => ` ${name}`, '  '),
-    named((name) => ` ${name.split(' ').at(-1)}`, ' '),
-  ];
-  return forms.find((form) => widthOfSpans(form) <= columns) ?? named(() => '', ' ');
+  const withFullNames = labelled((name) => ` ${name}`, '  ');
+  if (widthOfSpans(withFullNames) <= columns) return withFullNames;
+  const withLastWords = labelled((name) => ` ${name.split(' ').at(-1)}`, ' ');
+  if (widthOfSpans(withLastWords) <= columns) return withLastWords;
+  return labelled(() => '', ' ');
 }
 
 function widthOfSpans(spans: readonly Span[]): number {

@@ -29,7 +29,7 @@ import { passedText, stubLines } from '../../run/report/lab-screen.ts';
 import { briefly, measurementsOf, type Painter } from '../../run/report/terminal.ts';
 import { plainly, visible } from '../../run/report/visible.ts';
 
-/** A text with its colour. */
+/** A text with its colour; `null` is plain text. */
 export type Span = readonly [style: Parameters<Painter>[0] | null, text: string];
 
 export interface ScreenState {
@@ -39,6 +39,7 @@ export interface ScreenState {
   readonly scroll: number;
   /** The hint that was opened last. `stage` starts at 0. */
   readonly hint: {
+    /** The scenario and the rule to which it belongs. */
     readonly about: string;
     readonly stages: readonly (readonly string[])[];
     readonly stage: number;
@@ -54,6 +55,9 @@ export interface ScreenState {
 
 /** Type errors and warnings each get at most this share of the rows above a report. */
 const NOTES_SHARE = 0.25;
+const WARNING_ROWS_MAX = 2;
+/** An empty row follows the notes if their share is at least this many rows. */
+const ROWS_FOR_GAP = 3;
 
 /** True if `debug` can play the failure that the screen shows. */
 export function canDebug({ results: { next, onOwnRaft }, language }: ScreenState): boolean {
@@ -74,7 +78,8 @@ export function hasReport({ results: { next, typeErrors, printed } }: ScreenStat
 export function nextLab({ results }: ScreenState): Lab | undefined {
   const { labs, isPlaying, isWhole, next, passedBefore } = results;
   const wasDone = labs.every(({ scenarios }) => scenarios.every(({ id }) => passedBefore.has(id)));
-  return labAfter(results, isPlaying && isWhole && next === null && wasDone ? labs : undefined);
+  const countsAsDone = isPlaying && isWhole && next === null && wasDone;
+  return countsAsDone ? labAfter(results, labs) : labAfter(results);
 }
 
 /** The mark of a lab, a step or a scenario: passed, failed, or not played yet. */
@@ -102,10 +107,10 @@ export function verdictRows(
   const most = Math.floor(size.rows * NOTES_SHARE);
   const notes = [
     ...text(typeErrorsOf(results), most),
-    ...text(warningsOf(results), Math.min(most, 2)),
+    ...text(warningsOf(results), Math.min(most, WARNING_ROWS_MAX)),
     ...text(next?.whyFirst && done.length === 0 ? [['yellow', next.whyFirst]] : [], most),
   ];
-  const above = notes.length === 0 || most < 3 ? notes : [...notes, ''];
+  const above = notes.length === 0 || most < ROWS_FOR_GAP ? notes : [...notes, ''];
   const rows = size.rows - above.length;
   if (next?.failure == null || done.length > 0)
     return [...above, ...text(newsOf(results, done), rows)];
@@ -136,16 +141,7 @@ function warningsOf(results: LabResults): readonly Span[] {
  */
 function newsOf(results: LabResults, [heading, ...tries]: readonly string[]): readonly Span[] {
   const { next, labs, isPlaying } = results;
-  const stubs =
-    next === null
-      ? []
-      : styled(
-          null,
-          stubLines([
-            next.grade,
-            ...stubGradesOf(next, results).filter((grade) => grade !== next.grade),
-          ]),
-        );
+  const stubs = stubsToWrite(results);
   const grades = labs.flatMap((lab) => gradesOf(lab, results));
   const measured = styled(null, measurementsOf(grades));
   if (heading !== undefined) {
@@ -168,6 +164,14 @@ function newsOf(results: LabResults, [heading, ...tries]: readonly string[]): re
     ...styled('green', [...savedLines(results), passedText(grades)]),
     ...styled(null, results.printed),
   ];
+}
+
+/** Names the stubs that the student must write, beginning with that of the next failure. */
+function stubsToWrite(results: LabResults): readonly Span[] {
+  const { next } = results;
+  if (next === null) return [];
+  const others = stubGradesOf(next, results).filter((grade) => grade !== next.grade);
+  return styled(null, stubLines([next.grade, ...others]));
 }
 
 /** A page, and the verdict that stays above it. `size.rows` limits only the verdict. */

@@ -187,6 +187,7 @@ class WatchScreen {
     // A failure without a replay command is a saved schedule, whose id is the path of its file.
     const what =
       replay === null ? [join(folder, scenario.id)] : [scenario.id, '--seed', `${run.seed}`];
+    // `process.argv[1]` is the script of this command.
     const args = [...process.argv.slice(1, 2), 'debug', ...what, `--folder=${folder}`];
     if (onOwnRaft) args.push('--raft', 'own');
     await this.#screen.lend(async () => {
