@@ -29,6 +29,7 @@ type BareEvent =
       readonly type: `${TimerName}Timeout`;
       readonly timer: TimerName;
       readonly server: BareServer;
+      /** The timer's count in `settings` when this timeout was queued. It fires only if that is still the count. */
       readonly setting: number;
     };
 
@@ -91,6 +92,7 @@ export class BareLoop {
   #carryOut(server: BareServer, effects: readonly Effect[]): void {
     for (const effect of effects) {
       if (effect.type === 'send') {
+        // A message takes 1 to 10 ms. All times here are in microseconds.
         const delay = Math.round((1 + this.#network.next() * 9) * 1000);
         this.#queue.push(this.now + delay, { type: 'deliver', message: effect.message });
       } else if (effect.type === 'setTimer') {
@@ -99,6 +101,7 @@ export class BareLoop {
         const at = this.now + Math.round(effect.ms * 1000);
         this.#queue.push(at, { type: TIMEOUTS[timer], timer, server, setting });
       } else if (effect.type === 'cancelTimer') {
+        // The timeout stays in the queue, and is now outdated.
         server.settings[effect.timer]++;
       }
     }

@@ -24,6 +24,8 @@ const CLIENTS = 4;
 /** A follower has caught up when it has all that it missed, and lags by at most this many entries: one full message. */
 const BEHIND_MAX = 64;
 const POLL_MS = 100;
+/** Matches the line that `cluster` prints for each server that starts: `s1  http://127.0.0.1:8001  process 4711`. */
+const SERVER_LINE = /(s\d) {2}(\S+) {2}process (\d+)\n/g;
 
 interface ServerStatus {
   readonly id: string;
@@ -55,6 +57,7 @@ async function copyWithoutChapter16(copy: string): Promise<void> {
   await cp(inKit('reference'), copy, { recursive: true });
   await rm(join(copy, 'flow'), { recursive: true });
   const main = join(copy, 'raft.ts');
+  // Empties each line that names `withFlowControl`.
   await writeFile(main, readFileSync(main, 'utf8').replaceAll(/^.*withFlowControl.*$/gm, ''));
 }
 
@@ -104,28 +107,33 @@ async function returnUnderLoad(
   follower: string,
   bytes: number,
 ): Promise<string> {
-  const before = await cluster.leader();
+  const leaderBefore = await cluster.leader();
   await cluster.type(`start ${follower}`, `${follower}  http`);
   const [began, readBefore] = [performance.now(), cluster.bytesReadBy(follower)];
   const seconds = (): number => (performance.now() - began) / 1000;
+
   const over = new AbortController();
   const load = Array.from({ length: CLIENTS }, async () => {
     while (!over.signal.aborted) await cluster.put('small', 'v', over.signal);
   });
+
+  // The follower gets 30 seconds, and one more for each 2 MB.
   const secondsMax = 30 + bytes / 2_000_000;
-  let [hasCaughtUp, term] = [false, before.currentTerm];
+  let [hasCaughtUp, term] = [false, leaderBefore.currentTerm];
   while (!hasCaughtUp && seconds() < secondsMax) {
     await delay(POLL_MS);
-    const all = await cluster.statuses();
-    const goal = Math.max(before.commitIndex, ...all.map((one) => one.commitIndex - BEHIND_MAX));
-    hasCaughtUp = all.some((one) => one.id === follower && one.commitIndex >= goal);
-    term = Math.max(term, ...all.map((one) => one.currentTerm));
+    const statuses = await cluster.statuses();
+    const newestCommit = Math.max(...statuses.map(({ commitIndex }) => commitIndex));
+    const goal = Math.max(leaderBefore.commitIndex, newestCommit - BEHIND_MAX);
+    hasCaughtUp = statuses.some(({ id, commitIndex }) => id === follower && commitIndex >= goal);
+    term = Math.max(term, ...statuses.map(({ currentTerm }) => currentTerm));
   }
+
   const time = `${hasCaughtUp ? 'caught up in' : 'still behind after'} ${seconds().toFixed(1)} s`;
   const multiple = ((cluster.bytesReadBy(follower) - readBefore) / bytes).toFixed(2);
   over.abort();
   await Promise.all(load);
-  return `${time}, got ${multiple} times the store, ${counted(term - before.currentTerm, 'election')}`;
+  return `${time}, got ${multiple} times the store, ${counted(term - leaderBefore.currentTerm, 'election')}`;
 }
 
 /** The command `cluster` with three servers, as a user runs it. */
@@ -133,6 +141,7 @@ class ClusterCommand {
   readonly #process;
   readonly #servers = new Map<string, { readonly address: string; readonly pid: number }>();
   #output = '';
+  /** The address of the last known leader. */
   #leader = '';
   /** The peak memory in MB: of the command, and of its largest server. */
   readonly #peak = { command: 0, server: 0 };
@@ -142,10 +151,7 @@ class ClusterCommand {
     this.#process = execa(process.execPath, args, { all: true, reject: false });
     this.#process.all.on('data', (text: Buffer) => {
       this.#output += text;
-      // The command prints a line for each server that starts: `s1  http://127.0.0.1:8001  process 4711`.
-      for (const [, id = '', address = '', pid] of this.#output.matchAll(
-        /(s\d) {2}(\S+) {2}process (\d+)\n/g,
-      )) {
+      for (const [, id = '', address = '', pid] of this.#output.matchAll(SERVER_LINE)) {
         this.#servers.set(id, { address, pid: Number(pid) });
       }
     });
@@ -169,11 +175,14 @@ class ClusterCommand {
     return answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
   }
 
+  /** Waits until there is a leader, and remembers its address for later writes. */
   async leader(): Promise<ServerStatus> {
     for (;;) {
       const leader = (await this.statuses()).find(({ role }) => role === 'leader');
-      this.#leader = this.#servers.get(leader?.id ?? '')?.address ?? this.#leader;
-      if (leader !== undefined) return leader;
+      if (leader !== undefined) {
+        this.#leader = this.#servers.get(leader.id)?.address ?? this.#leader;
+        return leader;
+      }
       await this.#wait(POLL_MS);
     }
   }
@@ -185,7 +194,7 @@ class ClusterCommand {
       const answer = await sent.catch(() => null);
       await answer?.body.dump();
       if (answer?.statusCode === 200) return;
-      await this.leader();
+      await this.leader(); // The leader may have changed.
     }
   }
 
@@ -212,7 +221,8 @@ class ClusterCommand {
   }
 
   async #wait(ms: number): Promise<void> {
-    if ((this.#process.exitCode ?? this.#process.signalCode) !== null) throw this.#failure();
+    const hasEnded = this.#process.exitCode !== null || this.#process.signalCode !== null;
+    if (hasEnded) throw this.#failure();
     await delay(ms);
   }
 

@@ -17,6 +17,9 @@ interface Places {
 }
 
 const ROUNDS = 3;
+/** Captures the number of states from our checker's last line of progress, which has ` 1234 distinct, 0 left`. */
+const DISTINCT_STATES = / (\d+) distinct, 0 left/;
+/** The arguments for Node.js that start our checker. */
 const OURS = ['grader/cli/raft-lab.mjs', 'spec', '--states', '100000000'];
 
 /** Checks a model with both, and yields their times and numbers of states. Throws if one of them finds an error. */
@@ -30,22 +33,21 @@ export async function* measureChecker(name: string, places: Places): AsyncGenera
     const tlc = await costOf('java', java, folder);
     const ours = await costOf(process.execPath, [...OURS, name], '.');
     rounds.push({ tlc, ours });
-    const states = [
-      countsOf(tlc.output)?.distinct,
-      / (\d+) distinct, 0 left/.exec(ours.output)?.[1],
-    ];
+    const states = [countsOf(tlc.output)?.distinct, DISTINCT_STATES.exec(ours.output)?.[1]];
     if (endingOf(tlc.output).kind !== 'holds' || !ours.output.includes('All properties hold.')) {
       throw new Error(`${name} does not hold:\n${tlc.output}\n${ours.output}`);
     }
     if (round === 0) yield `${name}, distinct states of TLC / ours: ${states.join(' / ')}`;
   }
-  for (const [what, by, digits] of ROWS) {
-    const { tlc, ours } = median(rounds, (round) => round.tlc[by] / round.ours[by]);
-    const of = (cost: Cost) => cost[by].toFixed(digits);
-    yield `${(tlc[by] / ours[by]).toFixed(1).padStart(8)}  ${what}, TLC / ours (${of(tlc)} / ${of(ours)})`;
+  for (const [what, field, digits] of ROWS) {
+    const { tlc, ours } = median(rounds, (round) => round.tlc[field] / round.ours[field]);
+    const ratio = (tlc[field] / ours[field]).toFixed(1).padStart(8);
+    const format = (cost: Cost) => cost[field].toFixed(digits);
+    yield `${ratio}  ${what}, TLC / ours (${format(tlc)} / ${format(ours)})`;
   }
 }
 
+/** The rows of the output: a label, the field of the cost, and the number of decimals. */
 const ROWS = [
   ['seconds until the verdict', 'seconds', 2],
   ['seconds of processor time', 'processor', 2],

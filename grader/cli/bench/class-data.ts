@@ -29,6 +29,7 @@ export async function writeSamples(folder: string): Promise<void> {
   }
 }
 
+/** Makes up student number `at`. First and last names repeat, as in a real class. */
 function studentAt(at: number): { readonly name: string; readonly login: string } {
   return { name: `Given${at % 97} Family${at % 389}`, login: `student${at}` };
 }
@@ -86,13 +87,13 @@ export async function writeResults(graded: string, folder: string, size: number)
     const real = readFingerprints((await directory.readText(sample.id, 'syntax.txt')) ?? '');
     // A copier keeps 85% of the previous student's fingerprints. The others keep the sample's first fingerprints nearly
     // always, and its last ones nearly never. That imitates idioms, of which some are common and some rare.
-    prints =
-      at % COPIER === COPIER - 1
-        ? keepOrReplace(prints, () => 0.85, random)
-        : keepOrReplace(real, (place) => (1 - place / real.length) ** 2, random);
+    const isCopier = at % COPIER === COPIER - 1;
+    prints = isCopier
+      ? keepOrReplace(prints, () => 0.85, random)
+      : keepOrReplace(real, (place) => (1 - place / real.length) ** 2, random);
     const { name, login } = studentAt(at);
-    const own = submissionFolder(folder, login);
-    await writeCode(join(submissionFolder(graded, sample.id), 'code'), join(own, 'code'), at);
+    const target = submissionFolder(folder, login);
+    await writeCode(join(submissionFolder(graded, sample.id), 'code'), join(target, 'code'), at);
     const labs = sample.results.labs.map((lab, place) =>
       addNoise(random.pick(samples).results.labs[place] ?? lab, random),
     );
@@ -104,9 +105,9 @@ export async function writeResults(graded: string, folder: string, size: number)
       earned,
     };
     const record = { hash: login, people: [{ name, login }], unreadable: null };
-    await writeFile(join(own, 'result.json'), JSON.stringify(results, null, 2));
-    await writeFile(join(own, 'submission.json'), JSON.stringify(record));
-    await writeFile(join(own, 'syntax.txt'), prints.map(fingerprintText).join('\n'));
+    await writeFile(join(target, 'result.json'), JSON.stringify(results, null, 2));
+    await writeFile(join(target, 'submission.json'), JSON.stringify(record));
+    await writeFile(join(target, 'syntax.txt'), prints.map(fingerprintText).join('\n'));
   }
 }
 
@@ -116,17 +117,11 @@ function keepOrReplace(
   probability: (place: number) => number,
   random: Stream,
 ): readonly CodeFingerprint[] {
-  return prints.map((print, place) =>
-    random.chance(probability(place))
-      ? print
-      : {
-          ...print,
-          hash: random
-            .int(0, 2 ** 31)
-            .toString(16)
-            .padStart(8, '0'),
-        },
-  );
+  return prints.map((print, place) => {
+    if (random.chance(probability(place))) return print;
+    const hash = random.int(0, 2 ** 31);
+    return { ...print, hash: hash.toString(16).padStart(8, '0') };
+  });
 }
 
 /** Changes the message counts and failure texts of a grade at random, because those of real students all differ. */

@@ -38,13 +38,19 @@ export async function costOf(
   const began = performance.now();
   const running = execa(command, args, { cwd, reject: false, all: true });
   const { pid = -1 } = running;
-  if (until !== undefined)
-    running.stdout.on('data', (text) => `${text}`.includes(until) && running.kill());
+  if (until !== undefined) {
+    running.stdout.on('data', (text) => {
+      if (`${text}`.includes(until)) running.kill();
+    });
+  }
+  // Worker threads of the program may start child processes, whose time counts too.
+  const hasWorkers = true;
   const seen = { processor: 0, memory: 0 };
   const sampler = setInterval(() => {
     // The total can drop for a moment, when a child has ended and its time is not yet added to its parent. So we keep
     // the largest sample.
-    seen.processor = Math.max(seen.processor, (usageOf(pid, true)?.processorMs ?? 0) / 1_000);
+    const processorMs = usageOf(pid, hasWorkers)?.processorMs ?? 0;
+    seen.processor = Math.max(seen.processor, processorMs / 1_000);
     seen.memory = Math.max(seen.memory, peakMemory(pid));
   }, SAMPLE_MS);
   const { all: output, failed } = await running;
@@ -56,7 +62,9 @@ export async function costOf(
 export function peakMemory(pid: number): number {
   try {
     const status = readFileSync(`/proc/${pid}/status`, 'utf8');
-    return Number(/^VmHWM:\s+(\d+) kB$/m.exec(status)?.[1] ?? 0) / KB_PER_MB;
+    // Linux states the peak in a line such as `VmHWM:    51200 kB`.
+    const kilobytes = /^VmHWM:\s+(\d+) kB$/m.exec(status)?.[1] ?? 0;
+    return Number(kilobytes) / KB_PER_MB;
   } catch {
     return 0;
   }

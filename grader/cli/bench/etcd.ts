@@ -23,6 +23,7 @@ const CLIENTS = [1, 16, 64];
 const ROUNDS = 5;
 /** The duration of a turn. */
 const SECONDS = 3;
+/** The numbers of the three servers of a store. */
 const MEMBERS = [0, 1, 2];
 const KEYS = 1000;
 /** The numbers of keys in a large and in a small store, and the number of clients that write to them. */
@@ -89,7 +90,8 @@ export async function* compareLanguages(
     for (const keys of [KEYS, FEW_KEYS]) {
       const loadOn = (store: Store): WriteLoad => ({ store, keys, clients: 16 });
       for (const store of stores) await fill(loadOn(store));
-      if (keys === KEYS) for (const store of stores) await warmUp(loadOn(store));
+      const isFirstSize = keys === KEYS;
+      if (isFirstSize) for (const store of stores) await warmUp(loadOn(store));
       const about = `of the writes in TypeScript, with ${keys.toLocaleString('en-US')} keys`;
       yield await compare(loadOn(stores[0]), loadOn(stores[1]), about);
     }
@@ -147,10 +149,11 @@ async function compare(one: WriteLoad, other: WriteLoad, about: string): Promise
 
 /** Measures the writes per second. */
 async function rateOf(load: WriteLoad, duration = SECONDS): Promise<number> {
-  await leaderOf(load.store);
+  await leaderOf(load.store); // An election must not count as time for writes.
   const began = performance.now();
   const seconds = (): number => (performance.now() - began) / 1000;
-  return (await write(load, () => seconds() < duration)) / seconds();
+  const writes = await write(load, () => seconds() < duration);
+  return writes / seconds();
 }
 
 /** Lets all clients write, cycling through the keys, as long as `goesOn` is true. Returns the number of writes. */
@@ -178,6 +181,7 @@ async function write(
   return writes;
 }
 
+/** Waits until the store has a leader, and returns its address. */
 async function leaderOf(store: Store): Promise<string> {
   for (;;) {
     const leader = await store.leader();

@@ -19,6 +19,7 @@ export async function* measureLevels(program: string, bundle: Bundle): AsyncGene
     rounds.push(paces);
   }
   const ratio = (level: SandboxLevel, time: keyof Pace): string => {
+    // A pace is a time per event, so this is the ratio of the events per second at `level` to those at `none`.
     const ofRound = (paces: ReadonlyMap<SandboxLevel, Pace>): number =>
       (paces.get('none')?.[time] ?? 0) / (paces.get(level)?.[time] ?? 0);
     return median(rounds.map(ofRound), (value) => value).toFixed(2);

@@ -144,7 +144,7 @@ function engine(reference: LoadedRaft, load: Load, properties: readonly Property
   cluster.start();
   return measure(load, {
     runUntil(at) {
-      while (cluster.advance(at));
+      while (cluster.advance(at)); // Each call processes one event.
     },
     propose(command) {
       const leader = cluster.machines.find(({ state }) => state?.role === 'leader');
@@ -166,11 +166,14 @@ interface Benchmarked {
 /** Waits for a leader, fills the logs with `entries` commands, and then times proposals at a steady rate. */
 function measure({ seconds, rate, entries }: Load, subject: Benchmarked): Figure {
   subject.runUntil(1_000_000);
+
+  // The commands come in batches of 50, with 30 ms for each batch, and 2 s at the end for the followers to catch up.
   for (let command = 1; command <= entries; command++) {
     subject.propose(command);
     if (command % 50 === 0) subject.runUntil(subject.now() + 30_000);
   }
   subject.runUntil(subject.now() + 2_000_000);
+
   const from = subject.now();
   const eventsBefore = subject.events();
   const start = performance.now();

@@ -34,7 +34,8 @@ const sample = labs.flatMap(({ scenarios, properties }) =>
   scenarios.filter((_, at) => at % 5 === 0).map((scenario) => ({ scenario, properties })),
 );
 
-const { bundle, confined } = JSON.parse(readFileSync(0, 'utf8')) as Order;
+const STANDARD_INPUT = 0;
+const { bundle, confined } = JSON.parse(readFileSync(STANDARD_INPUT, 'utf8')) as Order;
 if (confined) await lockDown();
 const subject = load(bundle, { confined });
 playSample(WARM_UP);

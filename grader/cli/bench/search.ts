@@ -53,11 +53,11 @@ function searchFor(
   let time = 0;
   while (failed === null && time < limit) {
     const [found, spent] = timed(() => {
-      for (let walk = 1; walk < WALKS; walk++) {
-        const early = search.advance();
-        if (early !== null) return early;
+      for (let walk = 0; walk < WALKS; walk++) {
+        const failure = search.advance();
+        if (failure !== null) return failure;
       }
-      return search.advance();
+      return null;
     });
     failed = found;
     time += spent;
@@ -69,7 +69,7 @@ function searchFor(
 async function* findMutants(lab: Lab): AsyncGenerator<string> {
   const times: Measured[] = [];
   const missed: string[] = [];
-  for (const mutant of mutants.filter((one) => one.lab === lab.id)) {
+  for (const mutant of mutants.filter((each) => each.lab === lab.id)) {
     if ((await failedRun(mutant)) === null) continue;
     const search = new RandomSearch({ ...(await optionsFor(mutant, lab)), seed: 1 });
     const { failed, time } = searchFor(LIMIT, search);
@@ -109,7 +109,7 @@ async function* findFigure8(): AsyncGenerator<string> {
     const search = new RandomSearch({
       ...options,
       harmOnly: true,
-      hasProbes: false,
+      hasProbes: false, // No liveness checks.
       past: [CRASHES, STALLS],
       seed,
     });

@@ -37,17 +37,19 @@ export async function* measureService(): AsyncGenerator<string> {
 async function* playOnRafts(): AsyncGenerator<string> {
   const subject = loadService(await bundle(inKit('reference'), { main: SERVICE_FILE }));
   const all = onOwnRaft(allLabs, ['own']).flatMap((lab) => lab.scenarios.filter(isServiceScenario));
-  const random = all.filter(({ search }) => search !== undefined);
+  const searches = all.filter(({ search }) => search !== undefined);
   // A service needs a Raft that survives crashes. The variants for labs 2F to 2H are left out.
   const rafts = variants.filter(
-    (one) =>
-      !one.isExtended && !one.hasSlowDisk && labsOf(one).some((lab) => hasFeature(lab, 'crashes')),
+    (raft) =>
+      !raft.isExtended &&
+      !raft.hasSlowDisk &&
+      labsOf(raft).some((lab) => hasFeature(lab, 'crashes')),
   );
   let [runs, failures] = [0, 0];
   for (const [place, variant] of rafts.entries()) {
     const raft = load(await codeOf(variant));
     const takesSnapshots = labsOf(variant).some((lab) => hasFeature(lab, 'snapshots'));
-    for (const scenario of variant.id === 'reference' ? all : random) {
+    for (const scenario of variant.id === 'reference' ? all : searches) {
       // From lab 3C on, the service needs snapshots.
       if (!takesSnapshots && scenario.id >= '3C') continue;
       const { verdict, text } = playService({ scenario, seed: place + 1, subject, raft });

@@ -1,5 +1,6 @@
 /** Tables with the spread of many measurements. */
 
+/** The number of the largest values that are listed by name. */
 const LONGEST = 10;
 
 /** A named measurement. */
@@ -11,8 +12,11 @@ export interface Measured {
 /** Returns a row with the median, the 90th percentile and the maximum, followed by `what`. */
 export function spreadLine(what: string, measured: readonly Measured[], digits = 0): string {
   const values = measured.map(({ value }) => value).sort((one, other) => one - other);
-  const at = (part: number) => values[Math.ceil(values.length * part) - 1]?.toFixed(digits) ?? '–';
-  const cells = [at(0.5), at(0.9), at(1)].map((cell) => cell.padStart(9));
+  const quantile = (part: number): string => {
+    const index = Math.ceil(values.length * part) - 1;
+    return values[index]?.toFixed(digits) ?? '–';
+  };
+  const cells = [quantile(0.5), quantile(0.9), quantile(1)].map((cell) => cell.padStart(9));
   return `${cells.join('')}  ${what}`;
 }
 

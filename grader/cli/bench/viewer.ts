@@ -155,7 +155,7 @@ async function longRun(length: number): Promise<string> {
     if (leader !== undefined)
       cluster.input(leader, { type: 'clientRequest', command: events.length });
     const until = cluster.now + PAUSE;
-    while (cluster.advance(until));
+    while (cluster.advance(until)); // Each call processes one event.
   }
   return traceText({ run, events, ended: null });
 }

@@ -56,17 +56,15 @@ export async function* compareWaits(own: string, other: string): AsyncGenerator<
     waits.push({ theirs, ours });
     yield ratioLine(ours.processor, theirs.processor, `${raft.lab} ${raft.id}, processor time`);
   }
-  for (const [of, name] of [
+  for (const [field, name] of [
     ['seconds', 'by the clock'],
     ['processor', 'in processor time'],
   ] as const) {
-    const [ours, theirs] = [
-      waits.map(({ ours }) => ours[of]),
-      waits.map(({ theirs }) => theirs[of]),
-    ];
+    const ours = waits.map((wait) => wait.ours[field]);
+    const theirs = waits.map((wait) => wait.theirs[field]);
     yield ratioLine(
-      median(ours, Number),
-      median(theirs, Number),
+      median(ours, (time) => time),
+      median(theirs, (time) => time),
       `the median wait ${name}, this clone / ${other}`,
     );
     yield ratioLine(Math.max(...ours), Math.max(...theirs), `the longest wait ${name}`);

@@ -55,6 +55,7 @@ export async function* measureSaves(wrong: FailingFolder): AsyncGenerator<string
   const { folder, lab, name } = wrong;
   const file = join(folder, wrong.file);
   const workers = await inWorkers(defaultJobs());
+  // Each call of `whenShown` replaces these two, so that the rounds' next results or error settle its promise.
   let listen = (_results: LabResults): void => {};
   let fail = (_error: unknown): void => {};
   /** Waits for the next results that meet a condition, lays out their screen, and returns the time after that. */
@@ -64,6 +65,7 @@ export async function* measureSaves(wrong: FailingFolder): AsyncGenerator<string
       listen = (results) => {
         if (!isWanted(results)) return;
         const state = { results, scroll: 0, hint: null, notice: null, usualFolder: usualRaft() };
+        // The rows are not printed. They are laid out only because that work is part of the student's wait.
         screenRows({ ...state, view: 'verdict' }, { columns: 80, rows: 24 }, (_, text) => text);
         listen = () => {};
         resolve(performance.now());
@@ -90,8 +92,10 @@ export async function* measureSaves(wrong: FailingFolder): AsyncGenerator<string
       const steps = (await whenShown(({ next }) => next?.failure?.steps !== undefined)) - saved;
       times.push({ verdict, steps });
     }
-    const text = (of: 'verdict' | 'steps'): string =>
-      `${seconds(median(times, (time) => time[of])[of])} (at most ${seconds(Math.max(...times.map((time) => time[of])))})`;
+    const text = (until: 'verdict' | 'steps'): string => {
+      const waits = times.map((time) => time[until]);
+      return `${seconds(median(waits, (wait) => wait))} (at most ${seconds(Math.max(...waits))})`;
+    };
     yield `Lab ${lab} on ${name}, median of ${SAVES} saves:`;
     yield `  from a save to the verdict of the last failure: ${text('verdict')}`;
     yield `  from a save to its shortest run: ${text('steps')}`;
