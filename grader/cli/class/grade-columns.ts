@@ -28,6 +28,9 @@ import type { Course } from '../../grade/course/course.ts';
 import { UsageError } from '../command-line.ts';
 import { columnChoice, readList } from '../common/list-options.ts';
 
+/** Splits `2A+2B=Raft lab` into the labs and the column. A comma can take the place of the plus. */
+const LABS_AND_COLUMN = /^(\w+(?:[+,]\w+)*)=(.+)$/s;
+
 export interface ColumnOptions {
   readonly to?: string;
   readonly lab?: readonly string[];
@@ -59,7 +62,8 @@ export async function inOwnColumns(
   const choice = chooseColumns(options, course, labIdsOf(all));
   if (file !== undefined) {
     const list = await readExport(file, options);
-    for (const line of describeList(list, true)) remarks.print(line);
+    const isExport = true;
+    for (const line of describeList(list, isExport)) remarks.print(line);
     return fillExport(all, list, { ...selectColumns(choice, options, all), to, remarks });
   }
   // Canvas and Moodle can also import named columns without an export.
@@ -73,6 +77,7 @@ export async function inOwnColumns(
     );
     return withOwnColumns(all, to, selected, remarks);
   }
+  // The caller fills the worksheet, and applies --out-of to it.
   if (to === 'moodle-worksheet' && into === undefined) return null;
   const platformNeedsExport = to === 'blackboard' || to === 'brightspace';
   const asksForOwnColumns = into !== undefined || outOf !== undefined;
@@ -101,20 +106,21 @@ export async function scaledColumns(
     const keptCells = changes.flat().filter(({ grade }) => grade === null);
     const keptBy = grouped(keptCells, ({ student }) => [student]);
     return (student) =>
-      targets.map((target) => ({
-        ...target,
-        title: target.column.title,
-        kept: keptBy(student).find((cell) => cell.target === target)?.before || undefined,
-      }));
+      targets.map((target) => {
+        const keptCell = keptBy(student).find((cell) => cell.target === target);
+        // An empty cell counts as no entry.
+        return { ...target, title: target.column.title, kept: keptCell?.before || undefined };
+      });
   }
   const { wanted, outOf } = choice;
   const columns = wanted
     .filter(({ labs }) => labs.every((lab) => graded.includes(lab)))
     .map(({ column, labs, points }) => ({
       title: column,
-      labs: labs.length === 0 ? graded : labs,
+      labs: labs.length === 0 ? graded : labs, // A column that names no lab has them all.
       points: outOf ?? points,
     }));
+  // --out-of alone scales the sum of all labs.
   if (columns.length === 0 && outOf !== null)
     return () => [{ title: UNNAMED_COLUMN, labs: graded, points: outOf }];
   return () => columns;
@@ -172,7 +178,7 @@ async function readExport(file: string, options: ColumnOptions): Promise<ClassLi
 
 /** Parses a value of `--into`: `Raft lab`, `2A=Raft lab` or `2A+2B=Raft lab`. */
 function parseInto(word: string): WantedColumn {
-  const [, labs, column = word] = /^(\w+(?:[+,]\w+)*)=(.+)$/s.exec(word) ?? [];
+  const [, labs, column = word] = LABS_AND_COLUMN.exec(word) ?? [];
   return { column, points: null, labs: [...new Set(labs?.toUpperCase().split(/[+,]/))] };
 }
 
@@ -181,6 +187,7 @@ export function pointsOf(text: string | undefined): number | null {
   if (text === undefined) return null;
   const [points = 0, other] = numbersIn(text);
   if (other !== undefined) {
+    // With four decimals, the second reading cannot be taken for thousands.
     const exact = Number.isInteger(other) ? other : other.toFixed(4);
     throw new UsageError(
       `--out-of ${text} can mean ${points} or ${other}. Write ${points} or ${exact}.`,

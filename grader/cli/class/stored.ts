@@ -37,11 +37,11 @@ export function addRescore(group: CommandUnknownOpts): void {
     .requiredOption('--out <folder>', 'new folder for the results')
     .addOption(courseOption())
     .addHelpText('after', '\nExample:\n  npx raft-lab class rescore results --out results-2')
-    .action(async (results, { out, course: named }) => {
+    .action(async (results, { out, course: courseFlag }) => {
       const { rescore } = await import('../../class/merge.ts');
       const { openCourseOfResults } = await import('../common/course.ts');
       const { openResults } = await import('../common/stored-results.ts');
-      const course = await openCourseOfResults(named);
+      const course = await openCourseOfResults(courseFlag);
       if (course === null) {
         throw new UsageError('There is no course.yaml here. Name the file: --course <file>');
       }
@@ -66,10 +66,10 @@ export function addMerge(group: CommandUnknownOpts): void {
       'after',
       '\nExample:\n  npx raft-lab class merge part-1 part-2 part-3 part-4 --out results',
     )
-    .action(async (parts, { out, earlier, course: named }) => {
+    .action(async (parts, { out, earlier, course: courseFlag }) => {
       const { merge } = await import('../../class/merge.ts');
       const { openCourseOfResults } = await import('../common/course.ts');
-      const course = await openCourseOfResults(named);
+      const course = await openCourseOfResults(courseFlag);
       const count = await merge(parts, out, {
         course,
         earlierClasses: await openEarlier(earlier, parts),
@@ -117,12 +117,12 @@ Examples:
   npx raft-lab class report results-2A results-2B results
   npx raft-lab class report results --earlier ../2025/results`,
     )
-    .action(async (paths, { earlier, course: named }) => {
+    .action(async (paths, { earlier, course: courseFlag }) => {
       const { openCourseOfResults } = await import('../common/course.ts');
       const { openResults } = await import('../common/stored-results.ts');
       const { isRescored } = await import('../../class/rescored.ts');
       const { writeSummaries } = await import('../../class/summaries.ts');
-      const course = await openCourseOfResults(named);
+      const course = await openCourseOfResults(courseFlag);
       const directories = await Promise.all(paths.map((path) => openResults(path, course)));
       const last = directories.at(-1);
       if (last === undefined) return;

@@ -54,7 +54,9 @@ export async function writeFeedbackZip(
     );
   const sources = { directories, audience, columnsOf };
   if (to === CANVAS_FEEDBACK) return canvasFeedbackZip(all, ids, sources, remarks);
-  if ((options.export ?? options.worksheet) === undefined)
+
+  // The rest is for Moodle.
+  if (options.export === undefined && options.worksheet === undefined)
     warnOfWorksheetMaximum(all, columns, remarks);
   const texts = new Map<string, string>();
   for (const account of all)
@@ -77,10 +79,12 @@ function warnOfWorksheetMaximum(
     const { points, possible } = totalOf(account.labs.filter(({ id }) => labs.includes(id)));
     return points !== null && points > possible;
   };
+  // Without columns, the feedback states one sum of all labs.
   const sums = columns.length === 0 ? [{ labs: labIdsOf(all) }] : columns;
+  const aboveMaximum = all.filter((account) => sums.some((sum) => isAbove(account, sum)));
   remarks.warn(
     'this feedback states a grade above the maximum, which a worksheet cannot have. If you import one, add --worksheet <csv>',
-    all.filter((one) => sums.some((sum) => isAbove(one, sum))).map(({ id }) => printable(id)),
+    aboveMaximum.map(({ id }) => printable(id)),
   );
 }
 
