@@ -28,9 +28,9 @@ export interface AnnouncedService {
  */
 export async function chooseService(raft: string, reads?: ReadMode): Promise<AnnouncedService> {
   const folder = folderAround(raft);
-  const own = codeIn(folder, SERVICE_FILE);
-  const file = join(folder, own.file);
-  if (reads === undefined && own.exists) {
+  const studentsCode = codeIn(folder, SERVICE_FILE);
+  const file = join(folder, studentsCode.file);
+  if (reads === undefined && studentsCode.exists) {
     const build = () => compile(folder, { main: SERVICE_FILE });
     const code = await whileBuilding(folder, build, [SERVICE_FILE]);
     const service = quietly(() => loadChoice({ kind: 'own', code }));

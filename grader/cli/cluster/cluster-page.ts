@@ -23,7 +23,8 @@ export function startClusterPage(
 ): Promise<Server> {
   /** The clients without an open operation. They are reused, because a new one needs a log entry for its session. */
   const idle: RealClient[] = [];
-  return startPageServer(0, async (request, response) => {
+  const anyFreePort = 0;
+  return startPageServer(anyFreePort, async (request, response) => {
     switch (`${request.method} ${request.url}`) {
       case 'GET /':
         answer(response, 200, 'text/html', await viewerFile('grader/viewer/cluster/cluster.tsx'));
@@ -45,7 +46,7 @@ export function startClusterPage(
 function sendEvents({ live }: RealCluster, response: ServerResponse): void {
   openStream(response);
   let unreadMax: number | undefined;
-  const end = live.watch((lines) => {
+  const stopWatching = live.watch((lines) => {
     const text = lines.map((line) => `data: ${JSON.stringify(line)}\n`).join('');
     // The first batch has the servers' whole logs, and can be large. So its size is added to the limit.
     unreadMax ??= text.length + UNREAD_MAX;
@@ -53,7 +54,7 @@ function sendEvents({ live }: RealCluster, response: ServerResponse): void {
     if (response.writableLength > unreadMax) response.destroy();
     else response.write(`${text}\n`);
   });
-  response.on('close', end);
+  response.on('close', stopWatching);
 }
 
 /** Writes or reads a key, and returns the answer as JSON. */
@@ -64,6 +65,7 @@ async function askStore(
 ): Promise<string> {
   const operation = await operationOf(request);
   const client = idle.pop() ?? cluster.openClient();
+  // Closing the client ends its call without an answer.
   const timer = setTimeout(() => client.close(), ANSWER_MAX_MS);
   const found = await client.call(operation);
   clearTimeout(timer);
@@ -76,6 +78,7 @@ async function askStore(
 }
 
 async function operationOf(request: IncomingMessage): Promise<Operation> {
+  // The address of a key is `/kv/<key>`, with no further slash and no query.
   const [, name] = /^\/kv\/([^/?]+)$/.exec(request.url ?? '') ?? [];
   if (name === undefined) throw new HttpError(404, 'There is no such page.');
   const key = unescaped(name);

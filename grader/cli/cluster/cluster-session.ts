@@ -92,17 +92,21 @@ function runServers(plan: ClusterPlan, input: NodeJS.ReadableStream): Promise<0 
     print([submission.announcement, ...(data === undefined ? [] : [dataLine(data)])]);
     print([raftLine(plan), ...introduction(cluster, address), ...HELP]);
     if (options.open) await openInBrowser(address);
+
     await actUntilStopped(act, input);
+
     page.close();
     page.closeAllConnections();
     const real = await cluster.stop();
     const serviceCode = reportService(cluster);
-    if (data?.isNew === false) {
+    const startedWithOldData = data !== undefined && !data.isNew;
+    if (startedWithOldData) {
       print(['The servers have stopped. The rules are checked only if the disks start empty.']);
       return serviceCode;
     }
     const { subject } = submission;
-    return (await reportRealRun(real, { command: 'cluster', folder, subject })) || serviceCode;
+    const raftCode = await reportRealRun(real, { command: 'cluster', folder, subject });
+    return raftCode === 0 ? serviceCode : raftCode;
   });
 }
 
@@ -137,6 +141,7 @@ function addressLine(cluster: RealCluster, server: ServerId): string {
   return `${server}  ${cluster.addressOf(server)}  process ${cluster.pidOf(server)}`;
 }
 
+/** Carries out each line of the input, until the line `stop` or a signal such as Ctrl-C. */
 async function actUntilStopped(
   act: (command: string) => Promise<void>,
   input: NodeJS.ReadableStream,

@@ -7,6 +7,7 @@ import { loadAnyService } from '../../worker/load-any-service.ts';
 
 /** @throws SubmissionError if the submission's service cannot be loaded. */
 export function loadChoice(choice: ServiceChoice): ChosenService {
+  // With `forgets`, a WebAssembly module keeps no history of its calls. A real server never returns to an old state.
   const subject =
     choice.kind === 'own'
       ? loadAnyService(choice.code, { forgets: true })
