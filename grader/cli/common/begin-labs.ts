@@ -30,6 +30,7 @@ export async function beginLabs(folder: string, labs: readonly Lab[]): Promise<v
  */
 export async function prepareWork(folder: string, labs: readonly Lab[]): Promise<void> {
   const lacking = labs.filter((lab) => !codeIn(folder, fileOf(lab)).exists);
-  if (languageIn(folder) !== undefined) await beginLabs(folder, lacking);
+  const hasRaft = languageIn(folder) !== undefined;
+  if (hasRaft) await beginLabs(folder, lacking);
   checkWork(folder, labs);
 }

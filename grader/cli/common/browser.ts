@@ -10,7 +10,8 @@ const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
  * binary.
  */
 export function findBrowser(): string | undefined {
-  for (const name of [process.env['RAFT_LAB_CHROMIUM'] ?? [], NAMES].flat()) {
+  const preferred = process.env['RAFT_LAB_CHROMIUM'];
+  for (const name of preferred === undefined ? NAMES : [preferred, ...NAMES]) {
     const found = spawnSync('which', [name], { encoding: 'utf8' });
     if (found.status === 0) return found.stdout.trim();
   }

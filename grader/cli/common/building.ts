@@ -37,7 +37,9 @@ export async function whileBuilding<Built>(
   line: StatusLine = new ProgressLine(),
 ): Promise<Built> {
   const codes = parts.map((part) => codeIn(folder, part));
-  if (!codes.some(({ exists, compiler }) => exists && compiler)) return await build();
+  // Only code in Go needs a compiler of the machine.
+  const hasGoCode = codes.some(({ exists, compiler }) => exists && compiler !== undefined);
+  if (!hasGoCode) return await build();
   line.show(BUILDING);
   const repeating = setInterval(() => line.show(BUILDING), REPEAT_MS);
   try {
@@ -58,8 +60,12 @@ export function announced(workers: Workers, line: StatusLine): Workers {
     open(folder, signal, mains = [RAFT_FILE]) {
       const open = () => workers.open(folder, signal, mains);
       const current: StatusLine = {
-        show: (text) => signal.aborted || line.show(text),
-        clear: () => signal.aborted || line.clear(),
+        show(text) {
+          if (!signal.aborted) line.show(text);
+        },
+        clear() {
+          if (!signal.aborted) line.clear();
+        },
       };
       return whileBuilding(folder, open, mains, current);
     },

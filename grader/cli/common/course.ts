@@ -90,7 +90,9 @@ export async function openWholeCourse(
   apply = applyCourse,
 ): Promise<AppliedCourse | null> {
   const applied = await openCourse(named, apply);
-  if (!applied?.course.labs.some(({ withheld }) => withheld > 0)) return applied;
+  if (applied === null) return null;
+  const isStudentsCopy = applied.course.labs.some(({ withheld }) => withheld > 0);
+  if (!isStudentsCopy) return applied;
   throw new CourseError(
     `${applied.course.file} is the students' copy, which lacks the private scenarios. Name your own file with --course.`,
   );
@@ -120,7 +122,8 @@ export function labsOnOffer(applied: AppliedCourse | null, selection: Selection)
   refuseDropped(applied.course, selection);
   return allLabs.flatMap((lab) => {
     const counting = applied.labs.find(({ id }) => id === lab.id);
-    if (counting !== undefined || !isNamed(lab, selection)) return counting ?? [];
+    if (counting !== undefined) return [counting];
+    if (!isNamed(lab, selection)) return [];
     console.error(`Lab ${lab.id} does not count in this course.`);
     return [lab];
   });

@@ -15,12 +15,15 @@ export const encodingOption = () =>
 export const columnsOption = () =>
   new Option('--columns <field=column...>', 'columns of the list, such as name=Alumno login=3');
 
+/** Matches the comma in `name=Alumno,login=3`, but not one inside a heading, as in `name=Last, First`. */
+const COMMA_BEFORE_FIELD = /,(?=\w+=)/;
+
 /** Reads the words of `--columns`. */
 export function columnChoice(words: readonly string[] = []): ColumnChoice {
   const choice = new Map<ListField, string>();
-  for (const pair of words.flatMap((word) => word.split(/,(?=\w+=)/))) {
+  for (const pair of words.flatMap((word) => word.split(COMMA_BEFORE_FIELD))) {
     const [, name, column] = /^(\w+)=(.+)$/s.exec(pair) ?? [];
-    const field = LIST_FIELDS.find((one) => one === name);
+    const field = LIST_FIELDS.find((known) => known === name);
     if (field === undefined || column === undefined || choice.has(field)) {
       throw new UsageError(
         `--columns cannot use "${pair}". Write <field>=<heading or number>, once for each field. The fields are ${LIST_FIELDS.join(', ')}.`,
@@ -55,7 +58,7 @@ export async function readRoster(
   from?: ResultsDirectory,
 ): Promise<readonly Person[] | null> {
   if (roster === undefined) {
-    if ((columns ?? encoding) === undefined) return null;
+    if (columns === undefined && encoding === undefined) return null;
     const option = columns === undefined ? '--encoding' : '--columns';
     throw new UsageError(`${option} needs a class list. Add --roster <csv>`);
   }

@@ -9,8 +9,10 @@ import { print } from './terminal.ts';
 const LOG_MS = 10_000;
 
 export class ProgressLine {
+  /** True while the terminal's current line has our text. */
   #isShown = false;
-  #logged = performance.now();
+  /** The time and the text of the last line in a log. */
+  #loggedAt = performance.now();
   #loggedText = '';
 
   show(text: string): void {
@@ -18,8 +20,8 @@ export class ProgressLine {
       this.clear();
       process.stdout.write(text.slice(0, process.stdout.columns - 1));
       this.#isShown = true;
-    } else if (text !== this.#loggedText && performance.now() - this.#logged > LOG_MS) {
-      this.#logged = performance.now();
+    } else if (text !== this.#loggedText && performance.now() - this.#loggedAt > LOG_MS) {
+      this.#loggedAt = performance.now();
       this.#loggedText = text;
       print([text]);
     }

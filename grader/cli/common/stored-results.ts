@@ -29,17 +29,18 @@ async function notesOn(
       ? []
       : ['was graded with a course file, and keeps those points. To read the file, add --course.'];
   }
+  // The first submission stands for all.
   const [first] = await stored.ids();
   const graded = first === undefined ? [] : (await stored.read(first)).results.labs;
   return manifest.labs.flatMap(({ id, scenarios: played }) => {
-    const rules = applied.course.labs.find((one) => one.id === id);
+    const rules = applied.course.labs.find((lab) => lab.id === id);
     if (rules === undefined) return [`has lab ${id}, which does not count and is left out.`];
     // The course may give a weight to a scenario that was added after the grading.
     const playedOrDropped = [...played, ...rules.drop];
     const missing = Object.entries(rules.weights)
       .filter(([, weight]) => weight !== 0)
-      .map(([named]) => named)
-      .filter((named) => !playedOrDropped.some((one) => isSameId(one, named)));
+      .map(([weighted]) => weighted)
+      .filter((weighted) => !playedOrDropped.some((known) => isSameId(known, weighted)));
     // A grading with --scenario lacks scenarios on purpose.
     const isWhole = graded.some((lab) => lab.id === id && isWholeLab(lab));
     if (missing.length === 0 || !isWhole) return [];

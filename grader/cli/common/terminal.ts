@@ -13,6 +13,7 @@ export function print(lines: readonly string[]): void {
 export function paint(style: Style, text: string): string {
   const { NO_COLOR, FORCE_COLOR } = process.env;
   const wanted = FORCE_COLOR !== undefined ? FORCE_COLOR !== '0' : process.stdout.isTTY === true;
-  if (!wanted || (NO_COLOR !== undefined && NO_COLOR !== '')) return text;
+  const forbidden = NO_COLOR !== undefined && NO_COLOR !== '';
+  if (!wanted || forbidden) return text;
   return styleText(style, text, { validateStream: false });
 }

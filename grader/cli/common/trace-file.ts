@@ -19,6 +19,7 @@ export async function readTraceText(path: string): Promise<string> {
   const content = await read(path, ' To record a run: npx raft-lab grade <folder> --trace <file>');
   const maxOutputLength = SIZE_MB * 1_000_000;
   if (content.length > maxOutputLength) throw tooLarge(path);
+  // Every gzip file begins with these two bytes.
   const isCompressed = content[0] === 0x1f && content[1] === 0x8b;
   try {
     return jsonTextOf(isCompressed ? gunzipSync(content, { maxOutputLength }) : content);
