@@ -22,10 +22,10 @@ Examples:
 Exit code: 0 if all is well, 1 if a correct Raft fails a private scenario, 2 for
 a mistake in a file, 3 if there is no Raft to run the private scenarios on.`,
     )
-    .action(async ({ course: named, ...options }) => {
+    .action(async ({ course: courseFlag, ...options }) => {
       const { openCourse } = await import('../common/course.ts');
       const { checkCourse } = await import('./check-course.ts');
-      const applied = await openCourse(named);
+      const applied = await openCourse(courseFlag);
       if (applied === null) {
         throw new UsageError(
           'There is no course.yaml here. To write one: npx raft-lab course init',

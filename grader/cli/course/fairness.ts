@@ -48,27 +48,33 @@ export async function playOnCorrectRafts(
       }),
   );
   const source = await readableSpec();
-  for (const [at, { id, lacks, isExtended, hasSlowDisk = false, code }] of rafts.entries()) {
+  for (const [at, raft] of rafts.entries()) {
+    const { id, code } = raft;
     const loaded = loadBundle(id, await code(), compiledOnce(source));
-    // A Raft that lacks a feature, such as snapshots, is correct only for the labs without it.
-    for (const one of all.filter(({ lab }) => lacks === undefined || !hasFeature(lab, lacks))) {
-      const { lab, scenario } = one;
-      // Each of the kit's Rafts is made for one group of labs: 2F and 2G (the feature `steady`), 2H (`disks`), or the
-      // others. An instructor's own Raft has no `isExtended`, and plays all labs.
-      if (isExtended !== undefined && isExtended !== hasFeature(lab, 'steady')) continue;
-      if (isExtended !== undefined && hasSlowDisk !== hasFeature(lab, 'disks')) continue;
+    for (const fairness of all.filter(({ lab }) => isCorrectFor(raft, lab))) {
+      const { lab, scenario } = fairness;
       onProgress(`Raft ${at + 1} of ${rafts.length}: ${scenario.id} on ${id}`);
       try {
-        const { violation, failure } = playScenario(lab, scenario, loaded, one.seeds);
+        const { violation, failure } = playScenario(lab, scenario, loaded, fairness.seeds);
         const run = violation ?? failure;
-        one.played.push(id);
-        if (run !== null) one.failed.push({ raft: id, run });
+        fairness.played.push(id);
+        if (run !== null) fairness.failed.push({ raft: id, run });
       } catch (error) {
+        // This throws. It reports an error in the scenario's own code as the instructor's mistake.
         blameScenario(scenario, `on ${id}`)(error);
       }
     }
   }
   return all;
+}
+
+function isCorrectFor({ lacks, isExtended, hasSlowDisk = false }: CorrectRaft, lab: Lab): boolean {
+  // A Raft that lacks a feature, such as snapshots, is correct only for the labs without it.
+  if (lacks !== undefined && hasFeature(lab, lacks)) return false;
+  // An instructor's own Raft has no `isExtended`, and plays all labs.
+  if (isExtended === undefined) return true;
+  // Each of the kit's Rafts is made for one group of labs: 2F and 2G (the feature `steady`), 2H (`disks`), or the rest.
+  return isExtended === hasFeature(lab, 'steady') && hasSlowDisk === hasFeature(lab, 'disks');
 }
 
 /** Describes the result of one private scenario: `ok`, `UNFAIR`, or `open` if no Raft could run it. */

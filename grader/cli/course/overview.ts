@@ -36,7 +36,7 @@ export function overview(course: Course, labs: readonly Lab[]): readonly string[
 /** A line with a lab's points, and then lines for the scenarios that the course adds, weights or drops. */
 function labLines({ id, title, scenarios }: Lab, rules: CourseLab): readonly string[] {
   const weights = new Map(
-    Object.entries(rules.weights).map(([one, by]) => [one.toUpperCase(), by]),
+    Object.entries(rules.weights).map(([scenarioId, weight]) => [scenarioId.toUpperCase(), weight]),
   );
   const due = rules.due === null ? '' : `, due ${rules.due}`;
   const changed = scenarios.flatMap((scenario) => {
@@ -48,14 +48,16 @@ function labLines({ id, title, scenarios }: Lab, rules: CourseLab): readonly str
     const line = `  ${scenario.id} ${scenario.name}: ${[...facts, pointsOf([scenario])].join(', ')}`;
     return facts.length === 0 ? [] : [line];
   });
-  const { length } = scenarios.filter(({ isDropped }) => !isDropped);
+  const count = scenarios.filter(({ isDropped }) => !isDropped).length;
   // A dropped scenario stays in the lab, without points, if other scenarios depend on it.
-  const stillRun = scenarios.filter(({ isDropped }) => isDropped).map((one) => one.id);
+  const stillRun = scenarios.filter(({ isDropped }) => isDropped);
   return [
-    `Lab ${id} ${title}: ${pointsOf(scenarios)} in ${counted(length, 'scenario')}${due}`,
+    `Lab ${id} ${title}: ${pointsOf(scenarios)} in ${counted(count, 'scenario')}${due}`,
     ...changed,
     ...(rules.drop.length === 0 ? [] : [`  Dropped: ${rules.drop.join(', ')}`]),
-    ...stillRun.map((one) => `  ${one} is still run. If it fails, others can be "not judged".`),
+    ...stillRun.map(
+      (dropped) => `  ${dropped.id} is still run. If it fails, others can be "not judged".`,
+    ),
   ];
 }
 
@@ -69,12 +71,14 @@ function lateText(late: CourseLatePolicy | null): string {
   if (late === null) return 'no deduction';
   const { percentPerDay, graceMinutes, freeDays, daysMax, budgetDays, extensions = {} } = late;
   const extended = Object.keys(extensions).length;
+  // A course file without `daysMax` gets this value.
+  const hasNoLimit = daysMax === Number.MAX_SAFE_INTEGER;
   return [
     `${percentPerDay}% per day`,
     ...(graceMinutes === 0 ? [] : [`${counted(graceMinutes, 'minute')} of grace`]),
     ...(freeDays === 0 ? [] : [counted(freeDays, 'free day')]),
     ...(budgetDays === undefined ? [] : [`a budget of ${counted(budgetDays, 'day')}`]),
-    ...(daysMax === Number.MAX_SAFE_INTEGER ? [] : [`no points after ${counted(daysMax, 'day')}`]),
+    ...(hasNoLimit ? [] : [`no points after ${counted(daysMax, 'day')}`]),
     ...(extended === 0 ? [] : [counted(extended, 'extension')]),
   ].join(', ');
 }
