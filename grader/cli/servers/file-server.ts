@@ -11,18 +11,23 @@ const BROWSER_WAIT_MS = 20_000;
 export async function serveFile(file: string, use: (url: string) => Promise<void>): Promise<void> {
   // Pages have solutions and grades, and other users of this machine can reach the port.
   const secret = randomUUID();
-  const server = await startPageServer(0, async ({ url = '' }, response) => {
-    const [, key, ...names] = unescaped(url.replace(/\?.*/, '')).split(/[/\\]/);
+  const anyFreePort = 0;
+  const server = await startPageServer(anyFreePort, async ({ url = '' }, response) => {
+    // An address is `/<secret>/<path below the file's folder>`. A backslash separates names too, as it does on Windows.
+    const withoutQuery = url.replace(/\?.*/, '');
+    const [, key, ...names] = unescaped(withoutQuery).split(/[/\\]/);
     const path = join(dirname(file), ...names);
-    const content =
-      key === secret && !names.includes('..') && (await readFile(path).catch(() => null));
-    if (!content) return answer(response, 404, 'text/plain', 'There is no such page.');
+    const isAllowed = key === secret && !names.includes('..');
+    const content = isAllowed ? await readFile(path).catch(() => null) : null;
+    if (content === null) return answer(response, 404, 'text/plain', 'There is no such page.');
     response.on('close', () => server.emit('served'));
     if (path.endsWith('.gz')) answer(response, 200, 'application/gzip', content);
     else answer(response, 200, path.endsWith('.html') ? 'text/html' : 'text/plain', `${content}`);
   });
+  const signal = AbortSignal.timeout(BROWSER_WAIT_MS);
+  const servedOrTimedOut = once(server, 'served', { signal }).catch(() => {});
   await Promise.all([
-    once(server, 'served', { signal: AbortSignal.timeout(BROWSER_WAIT_MS) }).catch(() => {}),
+    servedOrTimedOut,
     use(`${addressOf(server)}${secret}/${encodeURIComponent(basename(file))}`),
   ]).finally(() => server.close().closeAllConnections());
 }

@@ -42,6 +42,7 @@ export async function startPlayServer(
   );
   const stop = watchSaves(folder, (file) => {
     // The page itself saves runs as `schedules/played…`. They do not change the code.
+    // The dot in the pattern matches a slash or a backslash.
     if (/^schedules.played/.test(file)) return;
     for (const page of pages) page.write('data: changed\n\n');
   });
@@ -137,11 +138,9 @@ async function save(folder: string, text: string): Promise<string> {
     const schedule = readSchedule(text);
     const file = await saveSchedule(folder, 'played', schedule);
     // A run for labs 2F to 2H needs its lab in the command, because `raft-lab lab` alone runs only 2A to 2E.
-    const named =
-      isExtended(schedule) || schedule.slowDisks
-        ? ` ${labsOfSchedule(allLabs, schedule)[0]?.id}`
-        : '';
-    return `Saved as ${file}. \`raft-lab lab${named}\` plays it first.`;
+    const needsLab = isExtended(schedule) || schedule.slowDisks;
+    const labArgument = needsLab ? ` ${labsOfSchedule(allLabs, schedule)[0]?.id}` : '';
+    return `Saved as ${file}. \`raft-lab lab${labArgument}\` plays it first.`;
   } catch (error) {
     if (error instanceof ScheduleError) throw new HttpError(400, error.message);
     throw error;

@@ -44,6 +44,7 @@ export async function runSite(usualFolder: string, flags: SiteFlags): Promise<0 
   const applied = await openCourse(flags.course);
   const course = applied === null ? undefined : publicCourse(applied);
   // The port is checked before the folder is emptied. If it is in use, another server may be showing that folder.
+  // Without --serve, `port` and `warning` are not used.
   const { port = 0, warning = [] } = serve ? await sitePort(SITE_PORT, flags.port) : {};
   if (out === undefined) await rm(usualFolder, { recursive: true, force: true });
   else checkNewFolder(out);
@@ -52,6 +53,7 @@ export async function runSite(usualFolder: string, flags: SiteFlags): Promise<0 
   // it saves.
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
   const maker = await SiteMaker.open(folder, audience, { url, course, jobs });
+
   // A site for students never gets a draft, because it must be searched for parts of the solution before it is served.
   if (!serve || audience === 'students') {
     const code = await finish(maker, folder);
@@ -60,6 +62,8 @@ export async function runSite(usualFolder: string, flags: SiteFlags): Promise<0 
     else print(HOW_TO_SERVE);
     return 0;
   }
+
+  // Serve a draft at once. Only a site in the folder of --out is then completed.
   print(['Making the home page…']);
   await maker.draft();
   const server = await startSiteServer(folder, maker, port);

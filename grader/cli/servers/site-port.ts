@@ -17,14 +17,17 @@ export interface SitePort {
  * @throws UsageError if there is none.
  */
 export async function sitePort(usual: number, wanted?: number): Promise<SitePort> {
+  const first = wanted ?? usual;
   const last = wanted ?? usual + PORTS_MAX - 1;
-  for (let port = wanted ?? usual; ; port += 1) {
+  for (let port = first; ; port += 1) {
     try {
+      // Test whether the port is free, by starting a server on it and stopping it again.
       const server = await startPageServer(port, async (_, response) => void response.end());
       await new Promise((resolve) => server.close(resolve).closeAllConnections());
-      return { port, warning: port === (wanted ?? usual) ? [] : warningOf(usual, port) };
+      return { port, warning: port === first ? [] : warningOf(usual, port) };
     } catch (error) {
-      if (!(error instanceof UsageError) || port === last) throw error;
+      const isPortTaken = error instanceof UsageError;
+      if (!isPortTaken || port === last) throw error;
     }
   }
 }
