@@ -22,9 +22,15 @@ interface CommandAlias {
 /** Today an unreadable submission causes exit code 3. The old commands gave it 0 points, and exited with 0. */
 const UNREADABLE_IS_GRADED = { 3: 0 };
 
+/** Matches `--jobs`, whose value is the next word, but not `--jobs=2`. */
+const FLAG_WITHOUT_VALUE = /^--[^=]+$/;
+/** Matches the flag's name in `--panel` and in `--panel=rafts.json`. */
+const PANEL_FLAG = /^--panel(?==|$)/;
+
 /** The aliases, by the first word of the old command line. */
 const ALIASES: ReadonlyMap<string, CommandAlias> = new Map(
   Object.entries({
+    // Today's `grade` has no --out. With that flag, the old one graded a class.
     grade: {
       needs: /^--out(=|$)/,
       now: ['class', 'grade'],
@@ -74,9 +80,11 @@ export function inCurrentSpelling(program: CommandUnknownOpts, args: Words): Cur
  */
 function forClass(words: Words): Words {
   const flags = ['--failures', '--audience'];
-  return words.filter(
-    (word, at) => !flags.some((flag) => isFlag(word, flag) || words[at - 1] === flag),
-  );
+  return words.filter((word, at) => {
+    const isDroppedFlag = flags.some((flag) => isFlag(word, flag));
+    const isDroppedValue = flags.some((flag) => words[at - 1] === flag);
+    return !isDroppedFlag && !isDroppedValue;
+  });
 }
 
 /**
@@ -92,9 +100,10 @@ function withOneList(words: Words): Words {
 /** Turns the argument of `test-lab` into `--file <file>`. It named a file, or a folder that contains scenarios.ts. */
 function withFileFlag(words: Words): Words {
   // The argument is the first word that is neither a flag nor a flag's value. Every flag of this command has a value.
-  const at = words.findIndex(
-    (word, place) => !word.startsWith('-') && !/^--[^=]+$/.test(words[place - 1] ?? ''),
-  );
+  const at = words.findIndex((word, place) => {
+    const isValueOfFlag = FLAG_WITHOUT_VALUE.test(words[place - 1] ?? '');
+    return !word.startsWith('-') && !isValueOfFlag;
+  });
   const path = words[at];
   if (path === undefined) return words;
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory();
@@ -106,13 +115,14 @@ function withFileFlag(words: Words): Words {
  */
 function with2T(words: Words): Words {
   const others = words.filter((word) => word !== '--no-lab2t');
-  return others.length < words.length ? others : ['--with', '2T', ...words];
+  const hasNoLab2T = others.length < words.length;
+  return hasNoLab2T ? others : ['--with', '2T', ...words];
 }
 
 /** Rewrites `panel` and `--panel` as `subjects` and `--subjects`. The test subjects of lab 2T were called a panel. */
 function withSubjects(words: Words): Words {
   return words.map((word, at) =>
-    at === 0 && word === 'panel' ? 'subjects' : word.replace(/^--panel(?==|$)/, '--subjects'),
+    at === 0 && word === 'panel' ? 'subjects' : word.replace(PANEL_FLAG, '--subjects'),
   );
 }
 

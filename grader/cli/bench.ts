@@ -26,6 +26,7 @@ Examples:
   npx raft-lab bench --site ../older-kit
   npx raft-lab bench --search 600`;
 
+/** An option with an optional value, such as `--catch-up`, is `true` if the command line gives it no value. */
 export function addBench(program: CommandUnknownOpts): void {
   program
     .command('bench', { hidden: true }) // See docs/contributors/measuring.md.
@@ -94,7 +95,7 @@ export function addBench(program: CommandUnknownOpts): void {
       } else if (others.class !== undefined) {
         await measureClasses(others.class === true ? ['check', 'report'] : [others.class]);
       } else if (others.go !== undefined) {
-        await measureInGo(others.go === true ? [] : others.go, others.service === true);
+        await measureInGo(others.go === true ? [] : others.go, { isService: others.service });
       } else if (others.service) {
         await measureLab3();
       } else if (viewer) {
@@ -174,7 +175,10 @@ async function measureLab3(): Promise<void> {
   for await (const line of measureService()) print([line]);
 }
 
-async function measureInGo(scenarios: readonly string[], isService: boolean): Promise<void> {
+async function measureInGo(
+  scenarios: readonly string[],
+  { isService }: { readonly isService: boolean | undefined },
+): Promise<void> {
   const { canMeasure } = await import('./bench/cost.ts');
   const { measureGo, measureGoService } = await import('./bench/go.ts');
   if (!canMeasure) throw new UsageError('bench --go needs Linux.');
@@ -190,7 +194,8 @@ async function measurePictures(): Promise<void> {
 async function measureWritesAgainstEtcd(): Promise<void> {
   const { compareWithEtcd } = await import('./bench/etcd.ts');
   const { prepareSubmission, withDisks } = await import('./cluster/prepare-submission.ts');
-  const submission = await prepareSubmission(inKit('reference'), 'log');
+  const reads = 'log'; // As with `--reads log`, the servers run the kit's service.
+  const submission = await prepareSubmission(inKit('reference'), reads);
   if (submission === null) return;
   print(['Measuring. Each figure is the median of several rounds.', '']);
   await withDisks(async (disks) => {

@@ -101,8 +101,8 @@ Exit code: 0 if everybody has a grade, 1 after an error in the kit, 2 for a wron
 command line, 3 if some submissions could not be read. With --check, 3 also means
 that some cannot run and will get 0 points.`,
     )
-    .action(async (folder, all) => {
-      const { out, resume = false, shard, sandbox, jobs, traces, open, ...options } = all;
+    .action(async (folder, flags) => {
+      const { out, resume = false, shard, sandbox, jobs, traces, open, ...options } = flags;
       const { check = false, roster, columns, encoding, attempt, earlier, ...selection } = options;
       const { isSubmission } = await import('../class/grade-class.ts');
       const { readShard } = await import('../class/shard.ts');
@@ -119,6 +119,7 @@ that some cannot run and will get 0 points.`,
       const list = await readRoster({ roster, columns, encoding }, folder);
       const source = { folder, attempt, list };
       const warning = dueDateWarning(course?.course, labs);
+
       if (check) {
         await checkAll({ ...source, labs, sandbox, jobs: jobs ?? defaultJobs() });
         print(warning);
@@ -194,7 +195,7 @@ Examples:
   npx raft-lab class regrade results submissions --only latest --out results-2
   npx raft-lab class regrade results submissions --only failed --out results-2`,
     )
-    .action(async (results, folder, all) => {
+    .action(async (results, folder, flags) => {
       const {
         out,
         only,
@@ -205,15 +206,15 @@ Examples:
         encoding,
         earlier,
         wholeClass = false,
-        course: named,
+        course: courseFlag,
         ...options
-      } = all;
+      } = flags;
       const { ResultsDirectory } = await import('../class/directory.ts');
       const { asScoredBy, requireCourse } = await import('../class/rescored.ts');
       const { courseFileFrom, openWholeCourse } = await import('./common/course.ts');
       const { classListOf, labsOf, seedChoiceOf } = await import('../class/regrade.ts');
       const { allLabs } = await import('../../labs/optional.ts');
-      const course = await openWholeCourse(named);
+      const course = await openWholeCourse(courseFlag);
       // The earlier results, with the points of the current course file. They supply the settings of the regrade.
       const from = await asScoredBy(course, await ResultsDirectory.open(results));
       requireCourse(course, from);
@@ -253,7 +254,7 @@ async function gradeAll(grading: GradeAll): Promise<void> {
   const { referenceFingerprints } = await import('../publish/handout/fingerprints.ts');
   await checkGrading(grading.sandbox);
   const kit = await thisKit();
-  const { graded, before, faults, postponed, absent, unreadable, remarks } = await gradeClass({
+  const outcome = await gradeClass({
     jobs: defaultJobs(),
     ...grading,
     programs: await buildPrograms(),
@@ -263,13 +264,15 @@ async function gradeAll(grading: GradeAll): Promise<void> {
     now: () => performance.now(),
     print: (line) => console.log(line),
   });
+  const { graded, before: reused, faults, postponed, absent, unreadable, remarks } = outcome;
   const { out } = grading;
   print([
     '',
-    `Graded ${counted(graded, 'submission')}, reused ${before}.`,
+    `Graded ${counted(graded, 'submission')}, reused ${reused}.`,
     ...remarks.map(plainly),
     `See ${out}/report.html and ${out}/grades.csv.`,
   ]);
+  // If several of these cases apply, the last one decides the exit code.
   if (unreadable > 0) process.exitCode = UNREADABLE;
   if (faults.length > 0) {
     const names = faults.join(', ');

@@ -81,42 +81,51 @@ export async function run(
   try {
     const { args: words, exitCodes } = inCurrentSpelling(program, args);
     await program.parseAsync(words.length === 0 ? ['--help'] : words, { from: 'user' });
+    // A command line of an earlier release keeps the exit code that it had then.
     process.exitCode = exitCodes[Number(process.exitCode)] ?? process.exitCode;
   } catch (error) {
-    if (error instanceof CommanderError) {
-      process.exitCode = error.exitCode === 0 ? 0 : 2;
-    } else if (
-      error instanceof UsageError ||
-      error instanceof ClassError ||
-      error instanceof CourseError ||
-      error instanceof PrivateScenarioError
-    ) {
-      console.error(`error: ${error.message}`);
-      process.exitCode = 2;
-    } else if (error instanceof InstallationError) {
-      console.error(`installation error: ${error.message}`);
-      process.exitCode = 2;
-    } else if (error instanceof Error && 'code' in error && error.code === 'ERR_MODULE_NOT_FOUND') {
-      console.error(`installation error: ${error.message}. ${REINSTALL}`);
-      process.exitCode = 2;
-    } else if (error instanceof Error && 'code' in error && DISK_ERRORS.has(error.code)) {
-      console.error(`error: ${DISK_ERRORS.get(error.code)} (${error.message})`);
-      process.exitCode = 1;
-    } else if (
-      error instanceof Error &&
-      'code' in error &&
-      'path' in error &&
-      PATH_ERRORS.has(error.code)
-    ) {
-      console.error(`error: Cannot use ${error.path}: ${PATH_ERRORS.get(error.code)}`);
-      process.exitCode = 2;
-    } else if (isDenial(error)) {
-      console.error(`installation error: ${machineError(error.message).message}`);
-      process.exitCode = 2;
-    } else {
-      throw error;
-    }
+    process.exitCode = reportError(error);
   }
+}
+
+/** Prints an error that the user can fix, and returns its exit code. Throws any other error again. */
+function reportError(error: unknown): 0 | 1 | 2 {
+  // Commander has already printed its message. It also throws after --help and --version, with the exit code 0.
+  if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
+  if (
+    error instanceof UsageError ||
+    error instanceof ClassError ||
+    error instanceof CourseError ||
+    error instanceof PrivateScenarioError
+  ) {
+    console.error(`error: ${error.message}`);
+    return 2;
+  }
+  if (error instanceof InstallationError) {
+    console.error(`installation error: ${error.message}`);
+    return 2;
+  }
+
+  // The remaining errors come from Node.js or the operating system, and have a code.
+  if (!(error instanceof Error && 'code' in error)) throw error;
+  if (error.code === 'ERR_MODULE_NOT_FOUND') {
+    console.error(`installation error: ${error.message}. ${REINSTALL}`);
+    return 2;
+  }
+  if (DISK_ERRORS.has(error.code)) {
+    console.error(`error: ${DISK_ERRORS.get(error.code)} (${error.message})`);
+    return 1;
+  }
+  if ('path' in error && PATH_ERRORS.has(error.code)) {
+    console.error(`error: Cannot use ${error.path}: ${PATH_ERRORS.get(error.code)}`);
+    return 2;
+  }
+  // The system has denied a resource, such as memory.
+  if (isDenial(error)) {
+    console.error(`installation error: ${machineError(error.message).message}`);
+    return 2;
+  }
+  throw error;
 }
 
 /** Messages for disk errors, by error code. */

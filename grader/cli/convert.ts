@@ -29,7 +29,7 @@ Examples:
 
 docs/look-up/grading-formats.md describes the formats.`,
     )
-    .action(async (files, { out, course: named, safetyCap = null, ...conversion }) => {
+    .action(async (files, { out, course: courseFlag, safetyCap = null, ...conversion }) => {
       const { checkOutput, readResultsFile } = await import('./common/files.ts');
       const { convert, sourceOf } = await import('./common/formats.ts');
       const { cappedAt } = await import('../run/points.ts');
@@ -37,7 +37,8 @@ docs/look-up/grading-formats.md describes the formats.`,
       if (out !== undefined) checkOutput(out);
       const { openCourse } = await import('./common/course.ts');
       const { weighLabs } = await import('../grade/course/apply.ts');
-      const course = findsCourse || named !== undefined ? await openCourse(named, weighLabs) : null;
+      const usesCourse = findsCourse || courseFlag !== undefined;
+      const course = usesCourse ? await openCourse(courseFlag, weighLabs) : null;
       const all = await Promise.all(
         files.map(async (file) => {
           const stored = await readResultsFile(file);

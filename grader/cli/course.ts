@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, join, normalize } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { COURSE_FILES } from '../grade/course/course.ts';
 import { UsageError } from './command-line.ts';
@@ -26,15 +26,16 @@ function addInit(group: CommandUnknownOpts): void {
       'after',
       '\nExample:\n  npx raft-lab course init\n\ndocs/teachers/course-file.md describes the file.',
     )
-    .action(async (named) => {
+    .action(async (path) => {
       const { allLabs: labs } = await import('../../labs/optional.ts');
       const { exampleCourse, SCHEMA_FILE, schemaText } = await import('../grade/course/example.ts');
-      const file = /\.ya?ml$/i.test(named) ? named : join(named, COURSE_FILES[0]);
+      // A path that does not end in .yaml or .yml names the folder for the file.
+      const file = /\.ya?ml$/i.test(path) ? path : join(path, COURSE_FILES[0]);
       const folder = dirname(file);
       // A folder must not have both course.yaml and course.yml, so either one is in the way of the other.
       const usual = COURSE_FILES.map((name) => join(folder, name));
-      const mustBeFree = usual.includes(join(file)) ? usual : [file];
-      const taken = mustBeFree.find((one) => existsSync(one));
+      const mustBeFree = usual.includes(normalize(file)) ? usual : [file];
+      const taken = mustBeFree.find((candidate) => existsSync(candidate));
       if (taken !== undefined) {
         throw new UsageError(`${taken} already exists. Edit it, or name another file.`);
       }

@@ -32,8 +32,9 @@ export function addDoctor(program: CommandUnknownOpts): void {
       new Option('--language <name>', 'go: fail unless Go works').choices(SKELETON_LANGUAGES),
     )
     .action(async ({ language }) => {
-      const go = await checkGo(language === 'go');
-      const { healthy, lines } = diagnose(await problemsOfLevels(), undefined, go);
+      const asksForGo = language === 'go';
+      const go = await checkGo(asksForGo);
+      const { healthy, lines } = diagnose(await problemsOfLevels(), process.versions.node, go);
       const warnings = lowLimits(OF_A_BUILD).map((low) => `A grading can stop, because ${low}`);
       print([...warnings, ...lines]);
       process.exitCode = healthy ? 0 : 1;
@@ -66,7 +67,8 @@ async function problemsOfLevels(): Promise<LevelProblems> {
   const problems = new Map<SandboxLevel, string>();
   for (const level of SANDBOX_LEVELS) {
     await checkGrading(level).catch((error: unknown) => {
-      problems.set(level, whyNot(level) ?? (error instanceof Error ? error.message : `${error}`));
+      const message = error instanceof Error ? error.message : `${error}`;
+      problems.set(level, whyNot(level) ?? message);
     });
   }
   return problems;
@@ -82,17 +84,18 @@ interface GoState {
  * Checks that Go is installed. If the user needs Go, this also grades a small Raft in Go, and a failure is a problem.
  * Go is needed if the command line asks for it, the user's code is in Go, or the course allows Go.
  *
- * @param isNamed - True with `--language go`.
+ * @param asksForGo - True with `--language go`.
  */
-async function checkGo(isNamed: boolean): Promise<GoState> {
+async function checkGo(asksForGo: boolean): Promise<GoState> {
   const { findGo } = await import('../grade/go/toolchain.ts');
   const { codeIn } = await import('../grade/code.ts');
   const { MAIN_CODE } = await import('../run/lab-kinds.ts');
   const { whileBuilding } = await import('./common/building.ts');
   const { isCourseInGo } = await import('./common/course.ts');
   const folder = usualRaft();
-  const isNeeded =
-    isNamed || MAIN_CODE.some((main) => codeIn(folder, main).compiler) || (await isCourseInGo());
+  // Only code in Go needs a compiler of the machine.
+  const hasGoCode = () => MAIN_CODE.some((main) => codeIn(folder, main).compiler !== undefined);
+  const isNeeded = asksForGo || hasGoCode() || (await isCourseInGo());
   try {
     const { version } = findGo();
     if (isNeeded) await whileBuilding(folder, () => checkGrading(CLASS_LEVEL, 'go'), MAIN_CODE);
@@ -116,9 +119,9 @@ export function diagnose(
   const [major = 0, minor = 0] = version.split('.').map(Number);
   const [majorMin, minorMin] = NODE_MIN;
   const recent = major > majorMin || (major === majorMin && minor >= minorMin);
+  const defaultLevelsWork = [...DEFAULT_OF.keys()].every((level) => !problems.has(level));
   return {
-    healthy:
-      recent && !go?.isProblem && [...DEFAULT_OF.keys()].every((level) => !problems.has(level)),
+    healthy: recent && !go?.isProblem && defaultLevelsWork,
     lines: [
       `Node.js ${version}: ${recent ? 'works' : `too old. Install ${NODE_MIN.join('.')} or later.`}`,
       ...(go === undefined ? [] : [go.line]),
@@ -135,8 +138,7 @@ export function diagnose(
 function levelLines(level: SandboxLevel, problem: string | undefined): readonly string[] {
   const state = problem === undefined ? 'works' : `does not work here: ${problem}`;
   const use = DEFAULT_OF.get(level);
-  return [
-    `  ${level}: ${state}${use === undefined || problem !== undefined ? '' : `, default for ${use}`}`,
-    `      ${BUYS[level]}`,
-  ];
+  const isWorkingDefault = use !== undefined && problem === undefined;
+  const note = isWorkingDefault ? `, default for ${use}` : '';
+  return [`  ${level}: ${state}${note}`, `      ${BUYS[level]}`];
 }

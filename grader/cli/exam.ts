@@ -32,6 +32,7 @@ export function addExam(program: CommandUnknownOpts): void {
     });
 }
 
+/** Lists the test files of the exam tier, each as its path without the suffix. */
 async function catalogues(): Promise<readonly string[]> {
   const { filesOf } = await import('../publish/handout/files.ts');
   const { inKit } = await import('./places.ts');
@@ -41,6 +42,7 @@ async function catalogues(): Promise<readonly string[]> {
   return paths.filter((path) => path.endsWith(SUFFIX)).map((path) => path.slice(0, -SUFFIX.length));
 }
 
+/** Accepts `k/n`, such as `2/6`, where both are integers and 1 ≤ k ≤ n. */
 function parseShard(text: string): string {
   const [, part = '', parts = ''] = /^([1-9]\d*)\/([1-9]\d*)$/.exec(text) ?? [];
   if (part !== '' && Number(part) <= Number(parts)) return text;

@@ -15,6 +15,9 @@ import { handoutOf, scriptOf, usualRaft } from './places.ts';
 /** The titles of stages 2 and 3, for the line that offers the next stage. */
 const LATER_STAGES = ['Where to look', 'The usual mistakes'];
 
+/** Matches the id of a lab or of a scenario, even an incomplete one: `2A`, `2A.` or `2a.3`. */
+const LIKE_AN_ID = /^\d[a-z](\.\d*)?$/i;
+
 export function addHint(program: CommandUnknownOpts): void {
   program
     .command('hint')
@@ -46,8 +49,9 @@ Examples:
       const [heading, ...paragraphs] = stages[stage - 1] ?? [];
       if (heading === undefined)
         throw new UsageError(`${name} has only stage 1. Leave out --stage.`);
-      const option = folder === usualRaft() ? '' : ` --folder ${shellWord(folder)}`;
-      const next = `${LATER_STAGES[stage - 1]}: npx raft-lab hint ${shellWord(name)} --stage ${stage + 1}${option}`;
+      const folderFlag = folder === usualRaft() ? '' : ` --folder ${shellWord(folder)}`;
+      const nextCommand = `npx raft-lab hint ${shellWord(name)} --stage ${stage + 1}${folderFlag}`;
+      const next = `${LATER_STAGES[stage - 1]}: ${nextCommand}`;
       print([
         ...wrapText(heading).map((line) => paint('bold', line)),
         ...paragraphs.flatMap((paragraph) => ['', ...wrapText(paragraph)]),
@@ -69,10 +73,10 @@ async function idToSelectLab(name: string): Promise<string> {
   if (hintsFor(name).length > 0) return name;
   const scenarios = optionalLabs.flatMap((lab) => lab.scenarios);
   const key = name.replaceAll('-', '').toLowerCase();
-  const named =
-    scenarios.find((one) => one.name.replaceAll('-', '') === key) ??
+  const scenarioOrLab =
+    scenarios.find((scenario) => scenario.name.replaceAll('-', '') === key) ??
     optionalLabs.find((lab) => hintsFor(name, undefined, [lab]).length > 0);
-  return named?.id ?? name;
+  return scenarioOrLab?.id ?? name;
 }
 
 /** Throws an error that says why a name has no hint, and what to type instead. */
@@ -87,7 +91,7 @@ async function refuseName(name: string): Promise<never> {
     );
   }
   // If the name looks like an id, `selectLabs` throws a better error, which lists the ids of all scenarios.
-  if (/^\d[a-z](\.\d*)?$/i.test(name)) selectLabs({ scenario: [name] });
+  if (LIKE_AN_ID.test(name)) selectLabs({ scenario: [name] });
   const { allLabs } = await import('../../labs/optional.ts');
   const similar = similarNames(name, allLabs);
   const advice =

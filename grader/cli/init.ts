@@ -76,32 +76,36 @@ async function makeStudentsFolder(out: string, options: InitOptions): Promise<vo
   else checkNewFolder(out);
   const lab2T = options.with !== undefined || hasLab2T(out);
   if (lab2T && IS_PACKAGE) throw needsClone('A folder with lab 2T');
+
   const course = await openCourse(options.course);
   const language = options.update
     ? await keptLanguage(out, options.language)
     : (options.language ?? languageOf(course?.course));
   const courseFile = course === null ? new Map() : await publicCourseFile(out, course);
   // An update without a course keeps the folder's course file, and so its points.
-  const counting = course ?? (await openCourse(courseFileIn(out)));
+  const courseInForce = course ?? (await openCourse(courseFileIn(out)));
   const notes = await writeStudentsFolder(out, {
     lab2T,
     language,
-    course: counting?.labs,
+    course: courseInForce?.labs,
     courseFile,
   });
   if (notes.length > 0) print([...notes, '']);
-  // The package was searched when it was built.
+
+  // The package was searched for leaks when it was built.
   if (!IS_PACKAGE && (await hasLeaks(out))) {
     print([`DO NOT HAND OUT ${out}. It contains parts that no student may get.`]);
     process.exitCode = 1;
     return;
   }
+
   const contents = lab2T
     ? 'For lab 2T, it contains correct and wrong Rafts as minified code. The reference service is in it as minified code, too.'
     : 'It contains no code from the reference Raft. The reference service is in it as minified code.';
-  const later = 'Lab 2T is not in it; to add it later, use --update --with 2T.';
+  const canAdd2T = !lab2T && !IS_PACKAGE;
+  const advice = canAdd2T ? ' Lab 2T is not in it; to add it later, use --update --with 2T.' : '';
   print([
-    `The students' folder is ${out}. ${contents}${lab2T || IS_PACKAGE ? '' : ` ${later}`}`,
+    `The students' folder is ${out}. ${contents}${advice}`,
     'In that folder, start with:',
     '  npm ci',
     ...(language === 'go' ? ['  npx raft-lab doctor'] : []),
@@ -119,7 +123,8 @@ async function keptLanguage(out: string, asked?: SkeletonLanguage): Promise<Skel
   const { languageIn } = await import('../grade/code.ts');
   const found = languageIn(join(out, 'skeleton'));
   const language = SKELETON_LANGUAGES.find((id) => id === found?.id);
-  if (language !== undefined && (asked ?? language) === language) return language;
+  const asksForAnother = asked !== undefined && asked !== language;
+  if (language !== undefined && !asksForAnother) return language;
   throw new UsageError(
     `The Raft in ${out} is in ${found?.name}, and --update cannot change that. Make a new folder without --update.`,
   );

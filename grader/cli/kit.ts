@@ -43,26 +43,28 @@ function addGradescope(group: CommandUnknownOpts): void {
       'after',
       '\nExample:\n  npx raft-lab kit gradescope --out autograder.zip --lab 2A --salt <word>',
     )
-    .action(async ({ out, lab = [], leaderboard = false, course: named, language, ...options }) => {
-      const { autograderZip } = await import('../publish/handout/autograder.ts');
-      const { checkOutput } = await import('./common/files.ts');
-      const { selectLabs } = await import('./common/selection.ts');
-      const { labsOnOffer, openCourse } = await import('./common/course.ts');
-      const course = await openCourse(named);
-      const selected = selectLabs({ lab, from: labsOnOffer(course, { lab }) });
-      const labs = lab.length === 0 ? [] : selected.map(({ id }) => id);
-      checkOutput(out);
-      await writeFile(
-        out,
-        await autograderZip({ labs, course, languages: language, leaderboard, ...options }),
-      );
-      print([`The autograder is ${out}. Upload it in Gradescope under "Configure Autograder".`]);
-      if (course?.course.labs.some(({ privateFiles }) => privateFiles.length > 0)) {
-        print([
-          'Its folder private/ has your private scenarios. Keep it from students, and out of a GitHub action.',
-        ]);
-      }
-    });
+    .action(
+      async ({ out, lab = [], leaderboard = false, course: courseFlag, language, ...options }) => {
+        const { autograderZip } = await import('../publish/handout/autograder.ts');
+        const { checkOutput } = await import('./common/files.ts');
+        const { selectLabs } = await import('./common/selection.ts');
+        const { labsOnOffer, openCourse } = await import('./common/course.ts');
+        const course = await openCourse(courseFlag);
+        const selected = selectLabs({ lab, from: labsOnOffer(course, { lab }) });
+        const labs = lab.length === 0 ? [] : selected.map(({ id }) => id);
+        checkOutput(out);
+        await writeFile(
+          out,
+          await autograderZip({ labs, course, languages: language, leaderboard, ...options }),
+        );
+        print([`The autograder is ${out}. Upload it in Gradescope under "Configure Autograder".`]);
+        if (course?.course.labs.some(({ privateFiles }) => privateFiles.length > 0)) {
+          print([
+            'Its folder private/ has your private scenarios. Keep it from students, and out of a GitHub action.',
+          ]);
+        }
+      },
+    );
 }
 
 function addClassroom50(group: CommandUnknownOpts): void {
@@ -81,7 +83,7 @@ Example:
 
 docs/teachers/autograders.md has all steps.`,
     )
-    .action(async ({ out, lab = [], course: named, ...options }) => {
+    .action(async ({ out, lab = [], course: courseFlag, ...options }) => {
       const { classroom50Files } = await import('../publish/handout/classroom50/bundle.ts');
       const { writeFiles } = await import('../publish/handout/files.ts');
       const { checkNewFolder } = await import('./common/files.ts');
@@ -89,13 +91,13 @@ docs/teachers/autograders.md has all steps.`,
       const { hasLeaks } = await import('./init.ts');
       const { labsOnOffer, openCourse } = await import('./common/course.ts');
       const { publicCourseText } = await import('../grade/course/public-part.ts');
-      const applied = await openCourse(named);
+      const applied = await openCourse(courseFlag);
       const selected = selectLabs({ lab, from: labsOnOffer(applied, { lab }) });
       const labs = lab.length === 0 ? [] : selected.map(({ id }) => id);
       const course = applied && { publicCourse: publicCourseText(applied.course, applied.known) };
       checkNewFolder(out);
       await writeFiles(out, await classroom50Files({ labs, ...course, ...options }));
-      // The package was searched when it was built.
+      // The package was searched for leaks when it was built.
       if (!IS_PACKAGE && (await hasLeaks(out))) {
         print([`DO NOT PUBLISH ${out}. It contains parts that no student may get.`]);
         process.exitCode = 1;

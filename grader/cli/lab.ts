@@ -6,6 +6,7 @@ import { needsClone } from './common/clone-only.ts';
 import { courseOption, jobsOption, RAFT_PLACE } from './common/options.ts';
 import { inProject, usualRaft } from './places.ts';
 
+/** The options that only lab 2T has, and those that do not work with it. */
 const ONLY_2T = ['file', 'subjects'];
 const NOT_2T = ['folder', 'watch', 'past', 'open', 'coverage', 'ui', 'course'];
 
@@ -65,12 +66,14 @@ Examples:
     )
     .action(async (id, { file, subjects, raft, jobs, ui, coverage, ...options }, command) => {
       const is2T = id?.toUpperCase() === TESTING_LAB;
-      const wrong = (is2T ? NOT_2T : ONLY_2T).find(
-        (name) => command.getOptionValueSource(name) === 'cli',
-      );
-      if (wrong !== undefined) {
-        throw new UsageError(`--${wrong} ${is2T ? 'does not work with' : 'is only for'} lab 2T.`);
+      const forbidden = is2T ? NOT_2T : ONLY_2T;
+      const misplaced = forbidden.find((name) => command.getOptionValueSource(name) === 'cli');
+      if (misplaced !== undefined) {
+        throw new UsageError(
+          `--${misplaced} ${is2T ? 'does not work with' : 'is only for'} lab 2T.`,
+        );
       }
+
       if (is2T) {
         const { runOwnScenarios } = await import('./lab/own-scenarios.ts');
         const { test } = options;
@@ -82,6 +85,7 @@ Examples:
         });
         return;
       }
+
       if (ui && openLabs === undefined) throw needsClone('--ui');
       const { labsToPlay } = await import('./lab/lab-choice.ts');
       const { labs, course } = await labsToPlay(id, { ...options, raft, coverage, ui });

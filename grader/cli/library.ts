@@ -97,11 +97,13 @@ export async function playScenario(
   const id = scenario.toUpperCase();
   const session = await openSession(folder, { scenarios: [id], seed, seeds: 1, sandbox, jobs: 1 });
   try {
-    const { result, steps } = await session.describe(id, seed, 0);
+    // The description needs no trace, because `record` delivers one of any length.
+    const traceUpTo = 0;
+    const { result, steps } = await session.describe(id, seed, traceUpTo);
     let trace = '';
     await session.record(result, async (piece) => {
       trace += piece;
-      return true;
+      return true; // Asks for the next piece.
     });
     return toPlayedScenario(result, steps, trace);
   } finally {
@@ -152,9 +154,9 @@ async function playOwn(
   checkCounts({ seed });
   const subject = await tryToLoad(folder);
   if (subject instanceof SubmissionError)
-    return toPlayedScenario(resultOfLoadError(subject, scenario, seed), [], '');
+    return { ...verdictOf(resultOfLoadError(subject, scenario, seed)), steps: [], trace: '' };
   const result = play({ scenario, seed, subject, properties, record: true });
-  const { steps, shorter } = describeFailedRun(result, { subject, properties }, {});
+  const { steps, shorter } = describeFailedRun(result, { subject, properties });
   const { recording } = result;
   const trace = recording === null ? '' : traceText({ ...recording, ended: result });
   // If a shorter run fails too, `steps` describes that run. The text of the failure must then come from it as well.

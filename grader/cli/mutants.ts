@@ -112,11 +112,12 @@ async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions)
   const { writeCatalogue } = await import('../mutants/catalogue.ts');
   const { isService } = await import('../mutants/services.ts');
   const { labs, rafts } = await selectTested(options);
-  const isMixed =
-    rafts.some(({ kind }) => kind === 'variant') || new Set(rafts.map(isService)).size > 1;
-  if (out !== undefined && isMixed)
+  const hasVariants = rafts.some(({ kind }) => kind === 'variant');
+  const hasRaftsAndServices = rafts.some(isService) && !rafts.every(isService);
+  if (out !== undefined && (hasVariants || hasRaftsAndServices))
     throw new UsageError('--out needs either wrong Rafts or wrong services. Select one kind.');
   if (options.explained) refuseServices(labs, '--explained');
+
   const choice = {
     ...(options.scenario && {
       only: labs.flatMap(({ scenarios }) => scenarios.map(({ id }) => id)),
@@ -139,6 +140,7 @@ async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions)
           : [resultLine(result), ...blameLines(result)],
       ),
   });
+
   const survivors = out === undefined ? [] : await writeCatalogue(out, results, choice);
   if (renewsScenarios) {
     print(['', `Renewed ${out}. Mutants without a killer: ${survivors.join(', ') || 'none'}.`]);
@@ -147,7 +149,7 @@ async function testLabs({ bases, seeds, jobs, out, ...options }: MutantsOptions)
   }
   print(['', ...summary(results, labs)]);
   const explained = !options.explained || (await explainAll(results));
-  const isWrong = results.some((one) => isMisjudged(one) || isFoundByLuck(one));
+  const isWrong = results.some((result) => isMisjudged(result) || isFoundByLuck(result));
   process.exitCode = explained && !isWrong ? 0 : 1;
 }
 
@@ -191,23 +193,24 @@ async function selectGenerated({ mutant: ids, lab, sample, sampleSeed }: Mutants
   const { requireSupport, selectLabs } = await import('./common/selection.ts');
   const labs = lab === undefined ? allLabs : selectLabs({ lab });
   if (lab !== undefined) requireSupport(labs, 'mutants');
-  const own = hosts.filter((host) =>
-    labsOf(host).some(({ id }) => labs.some((one) => one.id === id)),
-  );
-  const all = (await Promise.all(own.map(mutantsOfHost))).flat();
+  // A host is a correct Raft or service, from which mutants are generated.
+  const labIds = labs.map(({ id }) => id);
+  const hostsOfLabs = hosts.filter((host) => labsOf(host).some(({ id }) => labIds.includes(id)));
+  const all = (await Promise.all(hostsOfLabs.map(mutantsOfHost))).flat();
   const unknown = ids?.find((name) => name !== 'fields' && all.every(({ id }) => id !== name));
   if (unknown !== undefined) {
     throw new UsageError(
       `There is no generated mutant ${unknown}${lab === undefined ? '' : ' in these labs'}. An id is host/file:line:column:number, such as ${all[0]?.id}, and changes when its line moves.`,
     );
   }
+
   const ofStryker = all.filter(({ field }) => field === undefined);
   const drawn = new Set(
     ids ? [] : sampleOf(ofStryker, { count: sample ?? SAMPLE, seed: sampleSeed }),
   );
-  const hasFields = ids?.includes('fields') ?? sample === undefined;
+  const wantsFields = ids === undefined ? sample === undefined : ids.includes('fields');
   const chosen = all.filter(
-    (one) => drawn.has(one) || ids?.includes(one.id) || (hasFields && one.field),
+    (mutant) => drawn.has(mutant) || ids?.includes(mutant.id) || (wantsFields && mutant.field),
   );
   print([`Running ${chosen.length} of ${all.length} generated mutants.`]);
   return chosen;
@@ -253,27 +256,32 @@ async function selectTested(options: Omit<MutantsOptions, 'bases'>) {
       : 'grader/mutants/catalogues/mutants.md lists them all, and grader/mutants/catalogues/wrong-services.md the services.';
     throw new UsageError(`There is no Raft ${unknown}. ${advice}`);
   }
+
   const namesNoLab = options.lab === undefined && options.scenario === undefined;
-  const selected = options.services
-    ? serviceLabs(allLabs)
-    : namesNoLab
-      ? allRaftLabs
-      : selectLabs(options);
+  let selected: readonly Lab[];
+  if (options.services) selected = serviceLabs(allLabs);
+  else if (namesNoLab) selected = allRaftLabs;
+  else selected = selectLabs(options);
   requireSupport(selected, 'mutants');
-  const plays = (one: TestedRaft, { id }: Lab): boolean =>
-    one.kind === 'mutant' ? one.lab === id : labsOf(one).some((lab) => lab.id === id);
-  const rafts = all.filter((one) => {
-    if (names.length > 0) return names.includes(one.id);
-    return (one.kind === 'variant') === variants && selected.some((lab) => plays(one, lab));
+
+  // A mutant belongs to one lab, while a variant plays all labs for which it is correct.
+  const plays = (raft: TestedRaft, { id }: Lab): boolean =>
+    raft.kind === 'mutant' ? raft.lab === id : labsOf(raft).some((lab) => lab.id === id);
+  const wantedKind = variants ? 'variant' : 'mutant';
+  const rafts = all.filter((raft) => {
+    if (names.length > 0) return names.includes(raft.id);
+    return raft.kind === wantedKind && selected.some((lab) => plays(raft, lab));
   });
   // A mutant is a list of edits to a correct Raft. An edit breaks when the text that it replaces has changed.
   const broken = findBrokenEdits(rafts);
   if (broken.length > 0) {
     throw new UsageError(['Fix these edits in grader/mutants:', ...broken].join('\n'));
   }
+
+  // If the command line names only Rafts, they decide which labs run.
   const labs =
     namesNoLab && names.length > 0
-      ? allLabs.filter((lab) => rafts.some((one) => plays(one, lab)))
+      ? allLabs.filter((lab) => rafts.some((raft) => plays(raft, lab)))
       : selected;
   return { labs, rafts };
 }
@@ -290,21 +298,21 @@ async function explainAll(results: readonly MutationResult[]): Promise<boolean> 
   const { loadSpecification } = await import('../formal/conformance/spec-source.ts');
   const { specVerdict, verdictLine, verdictSummary } = await import('../mutants/spec-verdict.ts');
   const spec = await loadSpecification();
-  const all = [];
+  const verdicts = [];
   print(['']);
   const { NO_SLOW_DISKS } = await import('../formal/conformance/run-reader.ts');
   // The specification has no slow disks, so it cannot judge the Rafts of lab 2H.
-  const judged = results.filter(
-    ({ raft }) => !(raft.kind === 'mutant' ? raft.lab === '2H' : raft.hasSlowDisk),
-  );
+  const isOf2H = (raft: TestedRaft) =>
+    raft.kind === 'mutant' ? raft.lab === '2H' : raft.hasSlowDisk;
+  const judged = results.filter(({ raft }) => !isOf2H(raft));
   if (judged.length < results.length) print([NO_SLOW_DISKS]);
   if (judged.length === 0) return false;
   for (const result of judged) {
     const verdict = await specVerdict(result, { spec, labs });
     if (verdict === null) continue;
     print([verdictLine(verdict)]);
-    all.push(verdict);
+    verdicts.push(verdict);
   }
-  print(verdictSummary(all));
-  return all.every(({ kind }) => kind !== 'not explained');
+  print(verdictSummary(verdicts));
+  return verdicts.every(({ kind }) => kind !== 'not explained');
 }

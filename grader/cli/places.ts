@@ -13,6 +13,9 @@ import { ROOT } from '../sandbox/root.ts';
 /** The program of the command in a clone. */
 export const RAFT_LAB: string = join(ROOT, 'grader/cli/raft-lab.mjs');
 
+/** Matches `scenarios.md`, and source files such as `scenarios.ts`. It does not match tests, such as `lab.test.ts`. */
+const SCENARIO_FILE = /^(scenarios\.md|[\w-]+\.ts)$/;
+
 /** Makes a path in the kit relative to the current folder, so that commands work from any folder. */
 export function inKit(path: string): string {
   return fromHere(join(ROOT, path));
@@ -26,7 +29,9 @@ export function inProject(path: string): string {
 /** The folder of the user's Raft, for commands that name none. */
 export function usualRaft(): string {
   const skeleton = inProject('skeleton');
-  return !existsSync(skeleton) && languageIn('.') !== undefined ? '.' : skeleton;
+  if (existsSync(skeleton)) return skeleton;
+  const hasRaftHere = languageIn('.') !== undefined;
+  return hasRaftHere ? '.' : skeleton;
 }
 
 /** The handout of a lab: the user's copy, or else the kit's. */
@@ -40,13 +45,12 @@ export function handoutOf(lab: string): string {
  * A clone has the scenarios in `.ts` files. A students' folder and the package list them in `scenarios.md`.
  */
 export function scriptOf(lab: string, id: string): string | undefined {
-  // Matches the scenario's heading in Markdown, or its quoted id in code. An id after `basis:` or `needsCode:` only
-  // refers to the scenario.
-  const start = new RegExp(`^### ${id} |(?<!(?:[bB]asis|needsCode): .*)'${id}'`);
+  const headingInMarkdown = `^### ${id} `;
+  // Matches `'2A.3'`, but not after `basis:` or `needsCode:`, where the id only refers to the scenario.
+  const idInCode = `(?<!(?:[bB]asis|needsCode): .*)'${id}'`;
+  const start = new RegExp(`${headingInMarkdown}|${idInCode}`);
   for (const folder of [inProject(`labs/${lab}`), inKit(`labs/${lab}`)].filter(existsSync)) {
-    for (const name of readdirSync(folder).filter((one) =>
-      /^(scenarios\.md|[\w-]+\.ts)$/.test(one),
-    )) {
+    for (const name of readdirSync(folder).filter((file) => SCENARIO_FILE.test(file))) {
       const lines = readFileSync(join(folder, name), 'utf8').split('\n');
       const at = lines.findIndex((line) => start.test(line));
       if (at >= 0) return `${join(folder, name)}:${at + 1}`;

@@ -30,12 +30,11 @@ Examples:
       const { checkCompiler } = await import('../sandbox/compile/compiler.ts');
       const { codeIn } = await import('../grade/code.ts');
       const { stories, beside } = options;
-      for (const raft of [
-        ...(stories ? [] : [folder]),
-        ...(beside === undefined ? [] : [beside]),
-      ]) {
+      const rafts = stories ? [] : [folder];
+      if (beside !== undefined) rafts.push(beside);
+      for (const raft of rafts) {
         checkSubmission(raft);
-        // A missing compiler must stop the command, not the page.
+        // Asking for the version throws if the compiler is missing. That must stop the command, not the page.
         codeIn(raft).compiler?.version();
       }
       await checkCompiler();

@@ -39,6 +39,7 @@ export async function replayOn(file: string, folder: string): Promise<0 | 1> {
   // No scenario is played. The labs only tell the session what to load: the service, or the Raft if there are none.
   const labs = isServiceTrace(text) ? serviceLabs(allLabs) : [];
   await prepareWork(folder, labs);
+  // This throws if the file is not a valid trace.
   await inReader(file, VALIDATE_TRACE, { text });
   const session = await openAnnounced({
     folder,

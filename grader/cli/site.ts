@@ -46,11 +46,16 @@ Examples:
 /** Parses the address of a folder on the web, and ends it with `/`. */
 function siteUrl(text: string): string {
   const url = URL.canParse(text) ? new URL(text) : null;
-  // An address with a password, a query or a fragment is longer than its origin and path.
-  if (url === null || !/^https?:$/.test(url.protocol) || url.href !== url.origin + url.pathname) {
+  if (url === null || !isPlainWebAddress(url)) {
     throw new InvalidArgumentError(
       'It must be a plain address, such as https://example.edu/raft/.',
     );
   }
-  return url.href.replace(/\/?$/, '/');
+  return url.href.endsWith('/') ? url.href : `${url.href}/`;
+}
+
+function isPlainWebAddress({ protocol, href, origin, pathname }: URL): boolean {
+  const isOnWeb = protocol === 'http:' || protocol === 'https:';
+  // An address with a password, a query or a fragment is longer than its origin and path.
+  return isOnWeb && href === origin + pathname;
 }

@@ -57,7 +57,8 @@ Examples:
         if (serve) return serveChecks();
         const { checkSpec } = await import('./spec/check-models.ts');
         const { weakenings, simulate, coverage, dot } = options;
-        const isDefault = names.length === 0 && !(weakenings ?? simulate ?? coverage ?? dot);
+        const selectsMode = [weakenings, simulate, coverage, dot].some(Boolean);
+        const isDefault = names.length === 0 && !selectsMode;
         process.exitCode = await (isDefault ? checkAll(options) : checkSpec(names, options));
       }
     });
