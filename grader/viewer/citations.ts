@@ -23,6 +23,7 @@ const PAGES = [
   '§11 §12',
 ].map((page) => page.split(' '));
 
+/** Matches `§5.2`, `Section 5.2` or `Figure 8`. The groups are the sign or word, and the number. */
 const CITATION = /(§|\bSection\s|\bFigure\s)([1-9]\d*(?:\.\d+)*)/g;
 /** Matches the text before a citation of the dissertation: "dissertation " or, in a list, "dissertation §4.1 and ". */
 const DISSERTATION_PREFIX = /dissertation,?\s(?:(?:§|Figure\s)[\d.]+(?:,|\sand)\s)*$/i;
@@ -45,9 +46,10 @@ export function splitAtCitations(text: string): readonly TextPiece[] {
     end = index + cited.length;
     const place = `${sign.startsWith('Figure') ? 'F' : '§'}${number}`;
     const page = PAGES.findIndex((places) => places.includes(place)) + 1;
+    const isInPaper = page > 0;
     // A section or a figure that the paper does not have must be in the dissertation.
     const isDissertation =
-      page === 0 ||
+      !isInPaper ||
       DISSERTATION_PREFIX.test(text.slice(0, index)) ||
       DISSERTATION_SUFFIX.test(text.slice(end));
     pieces.push({ text: cited, href: isDissertation ? DISSERTATION : `${PAPER}#page=${page}` });

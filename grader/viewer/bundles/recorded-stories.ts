@@ -18,13 +18,14 @@ import { recordStory } from '../stories/record.ts';
 /** The file with the recorded stories. In the students' folder, it is next to the built grader. */
 export const STORIES_FILE = 'stories.json.gz';
 
+/** The cached result of {@link recordedStories}. */
 let text: Promise<string> | null = null;
 
 /** The stories as JSON: a list of `AnyStory`. Plays them once, or reads the prebuilt file in a handout. */
 export function recordedStories(): Promise<string> {
-  const before = fileURLToPath(new URL(STORIES_FILE, import.meta.url));
-  text ??= existsSync(before)
-    ? Promise.resolve(gunzipSync(readFileSync(before)).toString())
+  const prebuilt = fileURLToPath(new URL(STORIES_FILE, import.meta.url));
+  text ??= existsSync(prebuilt)
+    ? Promise.resolve(gunzipSync(readFileSync(prebuilt)).toString())
     : recordAll();
   return text;
 }

@@ -143,6 +143,7 @@ async function examples(): Promise<SpecExamples> {
   const texts = definitionsIn(await readFile(join(SPEC, 'weakenings', 'Weakenings.tla'), 'utf8'));
   const models = MODELS.map(async ({ title, weakenings: _, ...change }): Promise<SmallModel> => {
     const { root, config } = await modelJob(SPEC, change.model);
+    // `weaken` applies the page's constants, checks and guide. With empty `breaks`, it breaks no rule.
     return {
       title,
       root: change.guide === undefined ? root : 'Guides',

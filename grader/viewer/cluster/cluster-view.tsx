@@ -16,7 +16,7 @@ import { KeyForm, type KeyStore } from './key-form.tsx';
 import type { Live } from './live.ts';
 
 /** The picture stops following the cluster when the user scrolls back by more than this many pixels. */
-const END = 200;
+const SCROLL_BACK_MAX = 200;
 
 /** The servers do not report idle heartbeats, so the page does not know how much time a timer has left. */
 const SHOWN = RING_DETAILS.filter((detail) => detail !== 'timers');
@@ -104,7 +104,7 @@ function LiveLanes({ live, actions }: { readonly live: Live; readonly actions: R
         onScrollCapture={({ target }) => {
           if (!(target instanceof Element)) return;
           const { scrollLeft, clientWidth, scrollWidth } = target;
-          if (scrollLeft + clientWidth < scrollWidth - END) live.hold();
+          if (scrollLeft + clientWidth < scrollWidth - SCROLL_BACK_MAX) live.hold();
         }}
       >
         <Lanes runView={runView} failure={null} />
@@ -132,9 +132,10 @@ function processActions(cluster: ClusterAtEvent, onCommand: (text: string) => vo
         isPossible,
         run: () => onCommand(`${command} ${server}`),
       });
+      const isUp = state !== null;
       return [
-        state === null ? act('Start', 'start') : act('Kill', 'kill'),
-        isPaused ? act('Resume', 'resume') : act('Pause', 'pause', state !== null),
+        isUp ? act('Kill', 'kill') : act('Start', 'start'),
+        isPaused ? act('Resume', 'resume') : act('Pause', 'pause', isUp),
         act('Partition', 'cut', !isAlone),
       ];
     },

@@ -15,6 +15,7 @@ import { clusterAt } from '../ring/cluster-at.ts';
 /** The number of events in the picture. */
 const EVENTS_MAX = 300;
 
+/** A run without servers. The page shows it until the first header arrives. */
 const NO_RUN: RunInfo = {
   scenario: 'cluster',
   seed: 1,

@@ -63,6 +63,8 @@ const LOST_BEFORE = 20;
 const NEIGHBOURS = 24;
 /** The arrow of a write runs this many pixels below the middle of its lane. */
 const WRITE_BELOW = 14;
+/** The width of an arrow whose sending event is not in the trace. */
+const WITHOUT_SENDER = 40;
 /** The width of an arrow that leaves the picture. */
 const LEAVING = 100;
 /** The maximum length of an arrow. If the sender is further away, the arrow does not start at it. */
@@ -73,9 +75,9 @@ const LENGTH_MAX = 2400;
  * The arrows of the preceding columns are placed too, so that the labels avoid theirs.
  */
 export function arrowsOf(part: number, layout: Layout): readonly Arrow[] {
-  const own = columnsOf(layout, part);
+  const columnsOfPart = columnsOf(layout, part);
   const arrows = arrowsAt(columnsOf(layout, part, NEIGHBOURS), layout);
-  return arrows.filter(({ column }) => own.includes(column));
+  return arrows.filter(({ column }) => columnsOfPart.includes(column));
 }
 
 /**
@@ -83,7 +85,9 @@ export function arrowsOf(part: number, layout: Layout): readonly Arrow[] {
  * other and the event labels. If there is room, they also avoid the bands of the servers and the names above them.
  */
 export function arrowsAt(columns: readonly Column[], layout: Layout): readonly Arrow[] {
+  /** The boxes of all texts that have a position. Each arrow adds its label. */
   const taken = columns.flatMap((column) => labelBoxOf(column, layout));
+  // A box across the whole picture for each band, including the text above it.
   const bands = layout.rows.map(({ y }) => ({ x: 0, y: y - 24, width: layout.width, height: 34 }));
   const last = columns.at(-1);
   const isEnd = last !== undefined && last === layout.columns.at(-1) && last.fold === undefined;
@@ -110,11 +114,12 @@ type UnplacedArrow = Omit<Arrow, 'textAt'> & { readonly textPlaces: readonly [Po
 function arrowTo(column: Column, layout: Layout): readonly UnplacedArrow[] {
   const { moment, x } = column;
   const message = column.fold === undefined ? messageOf(moment) : null;
+  // The notice of a write gets its arrow from `writeTo`.
   if (message !== null && writeIn(message) !== null) return [];
   const sender = rowOf(layout, message?.from ?? null);
   const receiver = rowOf(layout, moment.server);
   if (message === null || sender === undefined || receiver === undefined) return [];
-  const start = moment.sender === null ? x - 40 : xOf(layout, moment.sender.event.n);
+  const start = moment.sender === null ? x - WITHOUT_SENDER : xOf(layout, moment.sender.event.n);
   const from = { x: Math.max(start, x - LENGTH_MAX), y: sender.y };
   const isLost = moment.event.kind === 'lost';
   const end = { x, y: receiver.y };
@@ -131,16 +136,18 @@ function arrowTo(column: Column, layout: Layout): readonly UnplacedArrow[] {
 /** The place of the cross of a lost message: on its way, just before the lane of its receiver. */
 export function endOfLost(from: Point, to: Point): Point {
   const height = Math.abs(to.y - from.y);
-  // A message to oneself stays in its lane.
+  // The cross is at least halfway. This matters for a message to oneself, whose height is 0.
   return between(from, to, Math.max(0.5, 1 - LOST_BEFORE / height));
 }
 
 /** Returns the arrow of the write that ends in this column, because it is done or because a crash loses it. */
 function writeTo(column: Column, layout: Layout): readonly UnplacedArrow[] {
-  const { event, write } = column.moment;
+  if (column.fold !== undefined) return [];
+  const { moment } = column;
+  const { event, write } = moment;
+  if (isCrash(event)) return writeLine(write, moment, column, layout);
   const isDone = event.kind === 'step' && event.effects[0]?.type === 'persist';
-  const ended = isCrash(event) ? write : isDone ? writeDoneBy(event.input) : null;
-  return column.fold === undefined ? writeLine(ended, column.moment, column, layout) : [];
+  return isDone ? writeLine(writeDoneBy(event.input), moment, column, layout) : [];
 }
 
 /** Returns the arrows of the writes that are still in flight in the last column. They leave the picture. */
@@ -172,7 +179,8 @@ function writeLine(
     if (message === undefined) continue;
     const to = { x: column.x, y: row.y + WRITE_BELOW };
     const from = { ...to, x: Math.max(xOf(layout, start.event.n), to.x - LENGTH_MAX) };
-    const [id, isLost] = [`write ${last.event.n} ${write}`, isCrash(last.event)];
+    const id = `write ${last.event.n} ${write}`;
+    const isLost = isCrash(last.event);
     return [{ id, column, message, from, to, isLost, text: '', textPlaces: [to] }];
   }
   return [];
@@ -185,11 +193,12 @@ function arrowsFrom(column: Column, layout: Layout): readonly UnplacedArrow[] {
   const sender = rowOf(layout, server);
   if (event.kind !== 'step' || sender === undefined) return [];
   return event.effects.flatMap((effect, at) => {
-    const receiver = effect.type === 'send' ? rowOf(layout, effect.message.to) : undefined;
-    if (effect.type !== 'send' || receiver === undefined) return [];
+    if (effect.type !== 'send') return [];
     const { message } = effect;
-    if (writeIn(message) !== null) return [];
+    const receiver = rowOf(layout, message.to);
+    if (receiver === undefined || writeIn(message) !== null) return [];
     const from = { x, y: sender.y };
+    // The arrow ends halfway to the receiver's lane. Its label is beside the tip, or a line higher or lower.
     const to = between(from, { x: x + 2 * LEAVING, y: receiver.y }, 0.5);
     const text = arrowLabel(message);
     const beside = { x: to.x + 6 + widthOf(text) / 2, y: to.y + 4 };
@@ -227,7 +236,8 @@ function labelBoxOf({ moment, label, x, fold }: Column, layout: Layout): readonl
   const lines = [...(label.cause === null ? [] : [label.cause]), ...label.did];
   if (row === undefined || lines.length === 0) return [];
   const width = Math.max(...lines.map(widthOf));
-  const height = lines.length * LINE_HEIGHT + (changesLog(moment.event) ? 18 : 0);
+  const logHeight = changesLog(moment.event) ? 18 : 0;
+  const height = lines.length * LINE_HEIGHT + logHeight;
   return [{ x: x - width / 2, y: row.y + LABEL_TOP - 11, width, height }];
 }
 

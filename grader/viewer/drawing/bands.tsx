@@ -33,7 +33,9 @@ function visibleBands({ row: { lane }, layout, part: { from, to } }: BandsProps)
   return lane.bands.flatMap((band, at) => {
     const x = at === 0 ? 0 : xOf(layout, band.from);
     const end = xOf(layout, lane.bands[at + 1]?.from ?? Number.POSITIVE_INFINITY);
-    return end <= from || x >= to || end <= x ? [] : [{ ...band, x, end }];
+    const isOffScreen = end <= from || x >= to;
+    const isEmpty = end <= x;
+    return isOffScreen || isEmpty ? [] : [{ ...band, x, end }];
   });
 }
 
@@ -69,8 +71,10 @@ export function BandTexts(props: BandsProps) {
     <>
       {visibleBands(props).map(({ from, role, term, x, end }) => {
         const text = role === 'down' ? 'down' : `${role}, term ${term}`;
+        // The label stays at the left edge of the screen while its band scrolls past.
         const start = Math.max(x, part.screen) + 8;
-        if (end - start < text.length * 6 + 4) return null;
+        const textWidth = text.length * 6 + 4;
+        if (end - start < textWidth) return null;
         return (
           <text key={from} class="band-text" x={start} y={row.y - BAND_HEIGHT[role] / 2 - 5}>
             {text}
@@ -87,7 +91,9 @@ function TimerGaps({ row: { lane, y, isBusy }, layout, part: { from, to } }: Ban
     <>
       {lane.gaps.map((gap) => {
         const [x, end] = [xOf(layout, gap.from), xOf(layout, gap.to)];
-        if (end - x < 4 || end <= from || x >= to) return null;
+        const isTooShort = end - x < 4;
+        const isOffScreen = end <= from || x >= to;
+        if (isTooShort || isOffScreen) return null;
         const band = lane.bands.findLast((one) => one.from <= gap.from);
         const under = y + BAND_HEIGHT[band?.role ?? 'follower'] / 2 + 4;
         const text = `no timer since #${gap.from}`;

@@ -17,13 +17,13 @@ export interface DiskAtEvent {
 export function disksAt(lane: Lane, { event, server }: RunMoment): readonly DiskAtEvent[] {
   const { disk } = serverAt(lane, event.n);
   const effects = event.kind === 'step' && server === lane.server ? event.effects : [];
-  const written = effects.findLastIndex(({ type }) => type === 'persist');
-  if (written < 0) return [{ label: 'disk', disk }];
+  const lastPersist = effects.findLastIndex(({ type }) => type === 'persist');
+  if (lastPersist < 0) return [{ label: 'disk', disk }];
   const { disk: before } = serverAt(lane, event.n - 1);
-  const sent = effects.findIndex(({ type }) => type === 'send');
-  const earlier: DiskAtEvent =
-    sent >= 0 && sent < written
-      ? { label: 'disk when it sends', disk: diskAfter(before, effects.slice(0, sent)) }
-      : { label: 'disk before', disk: before };
+  const firstSend = effects.findIndex(({ type }) => type === 'send');
+  const sendsBeforePersist = firstSend >= 0 && firstSend < lastPersist;
+  const earlier: DiskAtEvent = sendsBeforePersist
+    ? { label: 'disk when it sends', disk: diskAfter(before, effects.slice(0, firstSend)) }
+    : { label: 'disk before', disk: before };
   return [earlier, { label: 'disk after', disk }];
 }

@@ -47,11 +47,14 @@ export function Entry({
     ...(isCommitted ? ['committed'] : []),
     ...(isStored ? [] : ['not on disk']),
   ].join(', ');
+  const classes = [
+    'entry',
+    isCommitted && 'committed',
+    !isStored && 'unstored',
+    isBehind && 'behind',
+  ];
   return (
-    <td
-      class={`entry${isCommitted ? ' committed' : ''}${isStored ? '' : ' unstored'}${isBehind ? ' behind' : ''}`}
-      title={facts}
-    >
+    <td class={classes.filter(Boolean).join(' ')} title={facts}>
       <span
         class={entry.payload.kind === 'config' ? 'config' : undefined}
         style={{ background: termColour(entry.term) }}

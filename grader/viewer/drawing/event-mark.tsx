@@ -12,7 +12,10 @@ import {
 } from './layout.ts';
 import { termColour } from './terms.ts';
 
+/** The number of entries that are shown of a changed log, each as a small box with its term. */
 const CELLS_SHOWN = 5;
+/** The distance between the left edges of two such boxes, in pixels. */
+const CELL_STEP = 17;
 
 export function EventMark({
   column,
@@ -24,6 +27,7 @@ export function EventMark({
   readonly column: Column;
   readonly layout: Layout;
   readonly isFailure: boolean;
+  /** True if the last change of the student's code has affected this event. */
   readonly isChanged: boolean;
   readonly onChoose: () => void;
 }) {
@@ -59,7 +63,7 @@ export function EventMark({
       {isShortened && (
         <text
           class="cause"
-          x={x - (cells.length / 2) * 17 - 8}
+          x={x - (cells.length / 2) * CELL_STEP - 8}
           y={cellsTop + 11.5}
           text-anchor="middle"
         >
@@ -67,7 +71,7 @@ export function EventMark({
         </text>
       )}
       {cells.map(({ term }, at) => {
-        const left = x + (at - cells.length / 2) * 17;
+        const left = x + (at - cells.length / 2) * CELL_STEP;
         const index = changesLog(event) ? lastIndex(event.state) - cells.length + at + 1 : 0;
         return (
           <g key={index} class="cell">

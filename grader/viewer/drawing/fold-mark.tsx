@@ -3,6 +3,9 @@ import { type Fold, foldRange, foldWords } from './folds.ts';
 import { FOLD_WIDTH, LINE_HEIGHT, NETWORK_HEIGHT } from './layout.ts';
 import type { RunView } from './run-view.ts';
 
+/** The CSS classes of the panel's four lines: the range of events, two lines of description, and "unfold". */
+const LINE_CLASSES = ['cause', 'did', 'did', 'link'];
+
 export function FoldMark({
   runView,
   fold,
@@ -24,7 +27,7 @@ export function FoldMark({
       {[foldRange(fold), ...foldWords(fold), 'unfold'].map((line, at) => (
         <text
           key={line}
-          class={['cause', 'did', 'did', 'link'][at]}
+          class={LINE_CLASSES[at]}
           x={x}
           y={middle + (at - 1.3) * (LINE_HEIGHT + 2)}
           text-anchor="middle"

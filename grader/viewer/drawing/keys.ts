@@ -40,6 +40,7 @@ export function moveByKey(runView: RunCursor, { key, shiftKey }: KeyboardEvent):
 
 /** Calls a function for each key that is meant for the page. The function returns true if it has used the key. */
 export function useKeys(act: (event: KeyboardEvent) => boolean): void {
+  // The listener is added only once, but must call the function of the newest render.
   const latest = useRef(act);
   latest.current = act;
   useLayoutEffect(() => {
@@ -51,13 +52,17 @@ export function useKeys(act: (event: KeyboardEvent) => boolean): void {
   }, []);
 }
 
-/** False if the key is meant for a text field or the browser. */
+/** The keys that move a slider, such as `ArrowLeft` and `PageUp`. */
+const SLIDER_KEY = /^(Arrow|Page|Home|End)/;
+
+/** False if the key is meant for a text field, a slider or the browser. */
 function isForPage({ target, ctrlKey, metaKey, altKey, key }: KeyboardEvent): boolean {
+  if (ctrlKey || metaKey || altKey) return false;
   const isSlider = target instanceof HTMLInputElement && target.type === 'range';
+  if (isSlider) return !SLIDER_KEY.test(key);
   // A presenter's remote control sends PageUp and PageDown. They must work even while a drop-down has the focus.
   const fields = key.startsWith('Page') ? 'input, textarea' : 'input, textarea, select';
-  const isTyped = isSlider
-    ? /^(Arrow|Page|Home|End)/.test(key)
-    : target instanceof HTMLElement && (target.isContentEditable || target.matches(fields));
-  return !isTyped && !ctrlKey && !metaKey && !altKey;
+  const isInField =
+    target instanceof HTMLElement && (target.isContentEditable || target.matches(fields));
+  return !isInField;
 }

@@ -48,11 +48,13 @@ export function labelOf({ event, previous, write }: RunMoment): Label {
       return { cause: null, did: crash };
     case 'fault':
       return { cause: causeText(event.input), did: ['fails here'] };
-    case 'step':
+    case 'step': {
+      const isFirstStart = event.input.type === 'restart' && previous === null;
       return {
-        cause: event.input.type === 'restart' && previous === null ? null : causeText(event.input),
+        cause: isFirstStart ? null : causeText(event.input),
         did: [...actionLabels(event), ...(event.crashed ? crash : [])],
       };
+    }
   }
 }
 
@@ -80,6 +82,7 @@ function causeText(input: Input): string | null {
 function actionLabels(event: StepEvent): readonly string[] {
   const { before, effects } = event;
   if (before === null) return [];
+  // Given no earlier write, `writeAfter` returns only one that this step begins.
   const begun = writeAfter(event, null);
   return [
     ...roleLabels(event),
@@ -93,10 +96,10 @@ function actionLabels(event: StepEvent): readonly string[] {
 
 /** The label for messages that wait for a write (lab 2H): `holds a reply` or `holds 2 messages`; none if none wait. */
 export function holdLabels(held: readonly Message[]): readonly string[] {
-  const [one, many] = held.every(({ type }) => type.endsWith('Response'))
-    ? ['a reply', 'replies']
-    : ['a message', 'messages'];
-  return held.length === 0 ? [] : [`holds ${held.length === 1 ? one : `${held.length} ${many}`}`];
+  if (held.length === 0) return [];
+  const areReplies = held.every(({ type }) => type.endsWith('Response'));
+  if (held.length === 1) return [areReplies ? 'holds a reply' : 'holds a message'];
+  return [`holds ${held.length} ${areReplies ? 'replies' : 'messages'}`];
 }
 
 /** The committed entries, and the applied ones if they differ. */
@@ -113,8 +116,10 @@ function commitLabels({ before, state, effects }: StepEvent): readonly string[] 
 }
 
 function roleLabels({ before, state, effects }: StepEvent): readonly string[] {
-  const asks = effects.some((one) => one.type === 'send' && hasName(one.message, 'PreVoteRequest'));
-  if (asks && before?.role !== 'leader') return ['asks for pre-votes'];
+  const asksForPreVotes = effects.some(
+    (one) => one.type === 'send' && hasName(one.message, 'PreVoteRequest'),
+  );
+  if (asksForPreVotes && before?.role !== 'leader') return ['asks for pre-votes'];
   const isNewTerm = before?.currentTerm !== state.currentTerm;
   if (state.role === 'candidate') return isNewTerm ? ['starts election'] : [];
   if (state.role === before?.role) return [];
@@ -134,11 +139,11 @@ function logLabels({ before, state, changedFrom }: StepEvent): readonly string[]
   const snapshot = snapshotIndex(state);
   const snapshots = snapshot > snapshotIndex(before) ? [`snapshot 1–${snapshot}`] : [];
   if (changedFrom === null) return snapshots;
-  const [old, now] = [lastIndex(before), lastIndex(state)];
+  const [oldLast, newLast] = [lastIndex(before), lastIndex(state)];
   return [
     ...snapshots,
-    ...(changedFrom <= old ? [`removes ${range(changedFrom, old)}`] : []),
-    ...(changedFrom <= now ? [`appends ${range(changedFrom, now)}`] : []),
+    ...(changedFrom <= oldLast ? [`removes ${range(changedFrom, oldLast)}`] : []),
+    ...(changedFrom <= newLast ? [`appends ${range(changedFrom, newLast)}`] : []),
   ];
 }
 
@@ -153,11 +158,13 @@ export function arrowLabel(message: Message, receiver: ServerState | null = null
     message.type === 'AppendEntriesRequest' &&
     receiver !== null &&
     message.prevLogIndex + message.entries.length < lastIndex(receiver);
+  // These labels end in a question mark, which takes no comma: `vote? term 2`.
+  const isQuestion = message.type === 'RequestVoteRequest' || hasName(message, 'PreVoteRequest');
   return [
     messageLabel(message),
     ...(endsBeforeLog ? [`prev ${message.prevLogIndex}`] : []),
     ...(omitsTerm ? [] : [`term ${message.term}`]),
-  ].join(message.type === 'RequestVoteRequest' || hasName(message, 'PreVoteRequest') ? ' ' : ', ');
+  ].join(isQuestion ? ' ' : ', ');
 }
 
 function messageLabel(message: Message): string {
@@ -203,6 +210,7 @@ export function configurationLabel(
   configuration: Configuration,
   listed: (servers: readonly string[]) => string,
 ): string {
+  // The word "voters" is left out: `old voters` becomes `old`.
   const lines = partsOf(configuration).map(([name, servers]) =>
     `${name.replace(/ ?voters/, '')} ${listed(servers)}`.trim(),
   );

@@ -92,8 +92,8 @@ function placesOf(halves: readonly number[]): readonly number[] {
   const places: number[] = [];
   let x = MARGIN;
   for (const [at, half] of halves.entries()) {
-    const before = halves[at - 1];
-    x += before === undefined ? half : Math.max(GAP_MIN, before + half + 10);
+    const previousHalf = halves[at - 1];
+    x += previousHalf === undefined ? half : Math.max(GAP_MIN, previousHalf + half + 10);
     places.push(x);
   }
   return places;
@@ -109,8 +109,9 @@ function halfWidthOf({ label: { cause, did }, fold }: Omit<Column, 'x'>): number
 export function filling(layout: Layout, room: number): Layout {
   const { columns, width } = layout;
   const gaps = columns.length - 1;
-  const length = width - END - (columns[0]?.x ?? 0);
-  const extra = Math.min((room - width) / gaps, GAP_MAX - length / gaps);
+  const averageGap = (width - END - (columns[0]?.x ?? 0)) / gaps;
+  /** The pixels that each gap gains. */
+  const extra = Math.min((room - width) / gaps, GAP_MAX - averageGap);
   if (gaps < 1 || extra <= 0) return layout;
   return {
     ...layout,
@@ -121,12 +122,14 @@ export function filling(layout: Layout, room: number): Layout {
 
 /** Stacks the rows of the servers. Each row is as high as its tallest label needs. */
 function rowsOf(lanes: readonly Lane[], columns: readonly Column[]): readonly Row[] {
+  /** For each server, the height of its tallest label in lines. */
   const lines = new Map<ServerId, number>();
   for (const { moment, label } of columns) {
     const { server, event } = moment;
     if (server === null) continue;
-    const height =
-      label.did.length + (label.cause === null ? 0 : 1) + (changesLog(event) ? 1.5 : 0);
+    const causeLines = label.cause === null ? 0 : 1;
+    const logLines = changesLog(event) ? 1.5 : 0;
+    const height = label.did.length + causeLines + logLines;
     lines.set(server, Math.max(lines.get(server) ?? 0, height));
   }
   let top = NETWORK_HEIGHT;
@@ -170,6 +173,7 @@ export function xOf({ columns, width }: Layout, n: number): number {
   if (isInFold) return next.x + FOLD_WIDTH / 2;
   if (before === undefined) return 0;
   if (before.moment.event.n === n) return before.x;
+  // The event has no column. It goes into the middle of the free space between its neighbours.
   const left = before.x + (before.fold === undefined ? 0 : FOLD_WIDTH / 2);
   if (after === undefined) return left;
   const foldHalf = after.fold === undefined ? 0 : FOLD_WIDTH / 2;
@@ -189,10 +193,12 @@ export function spaceFor(
 ): number | null {
   const width = widthOf(text);
   let right = xOf(layout, stretch.to) - SPACE;
-  const columns = layout.columns.filter(
-    ({ moment: { event, server: own }, fold }) =>
-      (own === server || fold !== undefined) && event.n >= stretch.from && event.n <= stretch.to,
-  );
+  const columns = layout.columns.filter(({ moment, fold }) => {
+    // A fold covers the lanes of all servers.
+    const isInLane = moment.server === server || fold !== undefined;
+    return isInLane && moment.event.n >= stretch.from && moment.event.n <= stretch.to;
+  });
+  // Moves `right` to the left, past one label after another, until the text fits between it and the next label.
   for (const column of columns.reverse()) {
     const { x } = column;
     const half = halfWidthOf(column);

@@ -7,6 +7,7 @@ import type { Band, Picture } from './picture.ts';
 import type { RunView } from './run-view.ts';
 import { termColour } from './terms.ts';
 
+/** The height of a server's line, in pixels. */
 const LINE = 9;
 const THICKNESS: Readonly<Record<Band['role'], number>> = {
   down: 0,
@@ -21,23 +22,23 @@ export function Overview({ runView }: { readonly runView: RunView }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const { picture, moments } = runView.selection.value;
   const room = runView.room.value;
-  const last = picture.moments.length;
+  const eventCount = picture.moments.length;
   useLayoutEffect(() => {
     if (canvas.current !== null) draw(canvas.current, picture);
   }, [picture, room]);
   const { current } = runView;
-  const place = ((current.value?.event.n ?? last) / last) * 100;
+  const cursorPercent = ((current.value?.event.n ?? eventCount) / eventCount) * 100;
   return (
     <div class="overview" aria-hidden="true">
       <canvas
         ref={canvas}
         style={{ height: `${picture.lanes.length * LINE}px` }}
         onClick={({ offsetX, currentTarget }) => {
-          const n = (offsetX / currentTarget.clientWidth) * last;
+          const n = (offsetX / currentTarget.clientWidth) * eventCount;
           runView.show(moments.find(({ event }) => event.n >= n) ?? moments.at(-1));
         }}
       />
-      <i style={{ left: `${place}%` }} />
+      <i style={{ left: `${cursorPercent}%` }} />
     </div>
   );
 }

@@ -116,6 +116,7 @@ export function pictureOf({
   const moments: RunMoment[] = [];
   const numbered = new Map<number, RunMoment>();
   const timers = new Timers();
+  /** For each timer, the longest time for which any server has set it. */
   const longest = new Map<string, number>();
   for (const event of events) {
     const server = serverOf(event);
@@ -237,10 +238,8 @@ class LaneBuilder implements Omit<Lane, 'usesDisk'> {
       this.#becomes({ from: event.n, role: isLearner ? 'learner' : role, term });
       // A learner, or a server that waits to be added or was removed, starts no election.
       const needsTimer = voters.flat().includes(this.server);
-      if (!needsTimer || willAct(event.state, armed)) this.#endGap(event.n);
-      else if (this.gaps.at(-1)?.to !== Number.POSITIVE_INFINITY) {
-        this.gaps.push({ from: event.n, to: Number.POSITIVE_INFINITY });
-      }
+      if (needsTimer && !willAct(event.state, armed)) this.#beginGap(event.n);
+      else this.#endGap(event.n);
     }
   }
 
@@ -250,6 +249,13 @@ class LaneBuilder implements Omit<Lane, 'usesDisk'> {
     if (last?.role !== band.role || last.term !== band.term) this.bands.push(band);
   }
 
+  /** Begins a gap at event `n`, unless one is open already. */
+  #beginGap(n: number): void {
+    const isOpen = this.gaps.at(-1)?.to === Number.POSITIVE_INFINITY;
+    if (!isOpen) this.gaps.push({ from: n, to: Number.POSITIVE_INFINITY });
+  }
+
+  /** Ends the open gap at event `n`, if there is one. */
   #endGap(n: number): void {
     const last = this.gaps.at(-1);
     if (last?.to === Number.POSITIVE_INFINITY) this.gaps[this.gaps.length - 1] = { ...last, to: n };

@@ -69,16 +69,17 @@ export class RunView {
    */
   #follow(x: number): void {
     const room = this.room.value;
-    const most = Math.max(0, this.layout.value.width - room);
-    const left = Math.min(this.left.peek(), most);
+    const leftMax = Math.max(0, this.layout.value.width - room);
+    const left = Math.min(this.left.peek(), leftMax);
     const [first, last] = [left + EDGE, left + room - EDGE];
+    // The distance of `x` from the range `first` to `last`: negative to its left, and 0 within it.
     const overshoot = Math.min(0, x - first) + Math.max(0, x - last);
     // A jump leaves most of the room to earlier events. At the opening event, the later ones matter as much.
     const isOpening = this.#chosen.peek() === null && this.selection.peek().opening !== undefined;
     const jump = x - room * (isOpening ? 0.4 : 0.75);
     const isNear = Math.abs(overshoot) < room / 4;
     const wanted = Math.round(isNear && !isOpening ? left + overshoot : jump);
-    this.left.value = Math.max(0, Math.min(wanted, most));
+    this.left.value = Math.max(0, Math.min(wanted, leftMax));
   }
 
   /** The index of the current event among those shown. */
@@ -152,6 +153,7 @@ export class RunView {
   moveToCause(): void {
     const { moments } = this.#unfolded.value;
     let cause = this.current.value;
+    // Skips the causes that this view leaves out.
     do cause = cause?.sender ?? cause?.previous ?? null;
     while (cause !== null && !moments.includes(cause));
     this.#reveal(cause);

@@ -13,7 +13,13 @@ import { DiskRow } from './disk-row.tsx';
 import { disksAt } from './disks.ts';
 import { Entry } from './entry.tsx';
 import { firstDifference, firstDifferenceAmong } from './log-difference.ts';
-import { isAdministrator, leaderOf, type ServerAtEvent, serverAt } from './picture.ts';
+import {
+  isAdministrator,
+  leaderOf,
+  type Picture,
+  type ServerAtEvent,
+  serverAt,
+} from './picture.ts';
 import type { RunView } from './run-view.ts';
 import { termColour } from './terms.ts';
 import { TimerBars } from './timer-bars.tsx';
@@ -60,11 +66,9 @@ export function Servers({
   );
   const leader = leaderOf(servers);
   // Next to a disk, the log matters more than the timers, and a phone has room for only one of them.
-  const hasTimers =
-    disks.length === 0 &&
-    (Object.keys(picture.longestTimers).length > 0 ||
-      servers.some(({ asleepSince }) => asleepSince !== null));
+  const hasTimers = disks.length === 0 && involvesTimers(picture, servers);
   const hasPuppets = picture.lanes.some((lane) => lane.isPuppet && !isAdministrator(lane));
+  // The band knows whether a follower is a learner. The server's state does not say so.
   const roleOf = (server: ServerId): string | undefined =>
     picture.lanes.find((lane) => lane.server === server)?.bands.findLast(({ from }) => from <= n)
       ?.role;
@@ -135,6 +139,13 @@ export function Servers({
   );
 }
 
+/** True if the run sets any timer, or a server lacks one that it needs. */
+function involvesTimers({ longestTimers }: Picture, servers: readonly ShownServer[]): boolean {
+  return (
+    Object.keys(longestTimers).length > 0 || servers.some(({ asleepSince }) => asleepSince !== null)
+  );
+}
+
 /** A field that must survive a crash. If the disk has a different value, both are shown. */
 function Persistent({
   now: { state, disk, usesDisk },
@@ -148,15 +159,14 @@ function Persistent({
 }) {
   const value = (state ?? disk)[field];
   const isTerm = field === 'currentTerm';
+  const showsDisk = usesDisk && !hasRow && state !== null && disk[field] !== value;
   return (
     <td
       class="field"
       style={isTerm ? { backgroundColor: termColour((state ?? disk).currentTerm) } : undefined}
     >
       {fieldText(value)}
-      {usesDisk && !hasRow && state !== null && disk[field] !== value && (
-        <small class="differs">disk: {fieldText(disk[field])}</small>
-      )}
+      {showsDisk && <small class="differs">disk: {fieldText(disk[field])}</small>}
     </td>
   );
 }
@@ -220,8 +230,9 @@ export function isUnstored({ state, disk, usesDisk }: ServerAtEvent): boolean {
 /** The part of the logs to show: the end, or the place where they start to differ. */
 function indexesOf(logs: readonly Log[], entriesMax: number): readonly number[] {
   const last = Math.max(0, ...logs.map(lastIndex));
-  const differs = firstDifferenceAmong(logs);
-  const first = Math.max(1, Math.min(differs - 2, last - entriesMax + 1));
+  const twoBeforeDifference = firstDifferenceAmong(logs) - 2;
+  const startOfTail = last - entriesMax + 1;
+  const first = Math.max(1, Math.min(twoBeforeDifference, startOfTail));
   const count = Math.min(entriesMax, Math.max(last - first + 1, 0));
   return Array.from({ length: count }, (_, at) => first + at);
 }

@@ -17,11 +17,11 @@ const LEAD_IN = 4;
 /**
  * Selects the events of a stalled run, and the step at which the view opens.
  *
- * @param named - The step that the failure report blames, with a sentence about it. Without it, as for a trace file
+ * @param blamed - The step that the failure report blames, with a sentence about it. Without it, as for a trace file
  * that has no report, the step is searched in the trace.
  */
-export function stalledRun(picture: Picture, named?: ShownRun['opening']): ShownRun {
-  const { moment: opening, text = '' } = named ?? stallIn(picture) ?? {};
+export function stalledRun(picture: Picture, blamed?: ShownRun['opening']): ShownRun {
+  const { moment: opening, text = '' } = blamed ?? stallIn(picture) ?? {};
   if (opening === undefined) return { picture, moments: picture.moments };
   // Random losses would interrupt every repetition.
   const withoutLosses = picture.moments.filter(({ event }) => event.kind !== 'lost');

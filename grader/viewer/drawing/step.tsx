@@ -13,6 +13,9 @@ const OPTIONAL: Partial<Record<Message['type'], readonly string[]>> = {
   AppendEntriesResponse: ['conflictIndex', 'conflictTerm'],
 };
 
+/** Matches the `#12: ` at the start of an event's description. The heading shows that number separately. */
+const EVENT_NUMBER = /^#\d+: /;
+
 /** Describes the current event. If that is a closed fold (a hidden stretch of repeated events), describes the fold. */
 export function Step({
   runView,
@@ -39,7 +42,7 @@ export function Step({
             {runView.place + 1} of {moments.length} ·{' '}
             {closed === null ? `event #${moment.event.n}` : `events ${foldRange(closed)}`}
           </small>{' '}
-          {heading.replace(/^#\d+: /, '')}
+          {heading.replace(EVENT_NUMBER, '')}
         </h2>
         {lines.map((line) => (
           <p key={line}>{line}</p>

@@ -25,7 +25,8 @@ export function TimerBars({
 }) {
   // A follower or candidate may have only a heartbeat timer. "No timer" would be wrong then, so the button says "no
   // election timer".
-  const missing = state?.role === 'leader' || armed.heartbeat === undefined ? '' : 'election ';
+  const hasOnlyHeartbeat = state?.role !== 'leader' && armed.heartbeat !== undefined;
+  const missing = hasOnlyHeartbeat ? 'election ' : '';
   return (
     <span class="timers">
       {TIMERS.map((name) => {

@@ -31,8 +31,11 @@ function causesOf(moment: RunMoment): ReadonlySet<RunMoment> {
 
 /** Leaves out the first start of each server, which tells the user nothing. */
 export function withoutStarts(moments: readonly RunMoment[]): readonly RunMoment[] {
-  const first = moments.findIndex(({ event, previous }) => {
-    return event.kind !== 'step' || event.input.type !== 'restart' || previous !== null;
-  });
+  const first = moments.findIndex((moment) => !isFirstStart(moment));
+  // If the run has only starts, the last one stays, so that the view has an event to show.
   return first < 0 ? moments.slice(-1) : moments.slice(first);
+}
+
+function isFirstStart({ event, previous }: RunMoment): boolean {
+  return event.kind === 'step' && event.input.type === 'restart' && previous === null;
 }

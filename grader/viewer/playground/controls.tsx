@@ -83,9 +83,15 @@ export function MoreMenu({
   children,
 }: ControlProps & { readonly children: ComponentChildren }) {
   const schedule = playground.schedule.value;
-  const { length } = realServersOf(schedule);
+  const serverCount = realServersOf(schedule).length;
   const isPlain = exportOf(schedule) === 'raft';
+  /** Starts again with the extended Raft if the plain one is running, and the reverse. */
+  const switchRaft = (): void => {
+    const wantsExtended = isPlain;
+    playground.open(scheduleFor(serverCount, wantsExtended));
+  };
   const isolated = [...playground.isolated.value];
+  // A `partition` step reconnects a server that is partitioned already.
   const heal = (): void => {
     for (const server of isolated) playground.take({ does: 'partition', server });
   };
@@ -99,14 +105,14 @@ export function MoreMenu({
       </button>
       <button
         type="button"
-        disabled={length >= SERVERS.length}
+        disabled={serverCount >= SERVERS.length}
         onClick={() => playground.addServer()}
       >
         New server
       </button>
       <ClusterSize playground={playground} />
       {(!isPlain || playground.extensions.value.length > 0) && (
-        <button type="button" onClick={() => playground.open(scheduleFor(length, isPlain))}>
+        <button type="button" onClick={switchRaft}>
           Start again with the {isPlain ? 'extended' : 'plain'} Raft
         </button>
       )}

@@ -57,7 +57,7 @@ export function timetableOf({
   }));
 }
 
-/** Returns a function that makes a menu item. The item takes one step when it is clicked. */
+/** Returns a function that makes a menu item. The item takes one step when it is clicked, if `isPossible`. */
 function stepAction(playground: PlaygroundState) {
   return (name: string, step: NewStep, isPossible = true): RingAction => ({
     name,
@@ -82,11 +82,15 @@ function serverActions(
   // In the extended Raft (lab 2F), a follower's heartbeat timer measures its lease: the time for which it trusts its
   // leader and denies pre-votes.
   const hasLease = isExtended(schedule) && state?.role === 'follower';
-  const message = requestTo(leader?.server ?? server, {
+  // Requests go to the leader. Without one, `receiver` is only a placeholder, and their items are disabled.
+  const receiver = leader?.server ?? server;
+  const message = requestTo(receiver, {
     name: 'TransferLeadership',
     body: { to: server },
   });
-  const transfer = act('Make leader', { does: 'say', message }, message.to !== server);
+  const canTransfer = receiver !== server;
+  const transfer = act('Make leader', { does: 'say', message }, canTransfer);
+  const hasApplied = (state?.lastApplied ?? 0) > 0;
   return [
     state === null
       ? act('Restart', { does: 'restart', server })
@@ -103,10 +107,10 @@ function serverActions(
       { does: 'heartbeatTimeout', server },
       armed.heartbeat !== undefined,
     ),
-    act('Snapshot', { does: 'takeSnapshot', server, behind: 0 }, (state?.lastApplied ?? 0) > 0),
+    act('Snapshot', { does: 'takeSnapshot', server, behind: 0 }, hasApplied),
     act(
       isMember ? 'Remove' : 'Add',
-      { does: 'changeServers', server: leader?.server ?? server, servers: toggledMembers },
+      { does: 'changeServers', server: receiver, servers: toggledMembers },
       leader !== null && toggledMembers.length > 0,
     ),
     ...(hasAdministrator(schedule) ? [transfer] : []),

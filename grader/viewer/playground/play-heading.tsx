@@ -17,7 +17,7 @@ export function PlayHeading({
 }) {
   const problem = playground.problem.value;
   const failure = playground.failure.value;
-  const need = missingLab(playground);
+  const labHint = missingLab(playground);
   if (problem !== null) {
     const [first, ...details] = problem.split('\n');
     return (
@@ -32,9 +32,9 @@ export function PlayHeading({
     return (
       <>
         <h1>✗ {failure.text}</h1>
-        {need !== null && (
+        {labHint !== null && (
           <p class="seen">
-            <b>{need}</b> Until then, this failure need not be a bug.
+            <b>{labHint}</b> Until then, this failure need not be a bug.
           </p>
         )}
         {failure.rule !== null && (
@@ -58,7 +58,7 @@ export function PlayHeading({
         <span role="status">
           {cluster === null ? 'The servers are starting.' : situationText(cluster)}
         </span>{' '}
-        <b>{need ?? (cluster !== null && suggestion(playground, cluster))}</b>
+        <b>{labHint ?? (cluster !== null && suggestion(playground, cluster))}</b>
       </p>
     </>
   );

@@ -35,17 +35,18 @@ export function PlayView(props: PlayViewProps) {
   const showHelp = (): void => help.current?.showModal();
   useKeys((event) => playByKey(playground, event, showHelp));
   useLayoutEffect(() => everyFrame((ms) => playground.pass(ms)), [playground]);
-  // The lanes show how it came to a failure.
-  const hasFailed = (playground.failure.value?.verdict ?? 'not written yet') !== 'not written yet';
+  const failure = playground.failure.value;
+  const hasFailed = failure !== null && failure.verdict !== 'not written yet';
+  // Switches to the lanes while there is a failure, because they show what led to it.
   useLayoutEffect(() => {
     if (!hasFailed) return;
-    const before = view.value;
+    const viewBefore = view.value;
     view.value = 'lanes';
     return () => {
-      view.value = before;
+      view.value = viewBefore;
     };
   }, [hasFailed]);
-  const isFine = playground.failure.value === null && playground.problem.value === null;
+  const isFine = failure === null && playground.problem.value === null;
   const [Top, Middle] = compact ? (['div', 'div'] as const) : (['header', 'main'] as const);
   return (
     <div class={compact ? 'play-view compact' : 'play-view'}>

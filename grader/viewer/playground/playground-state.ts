@@ -95,7 +95,7 @@ export class PlaygroundState {
   readonly isolated = computed((): ReadonlySet<ServerId> => {
     const isolated = new Set<ServerId>();
     for (const step of this.schedule.value.steps) {
-      if (step.does === 'partition' && !isolated.delete(step.server)) isolated.add(step.server);
+      if (step.does === 'partition') toggle(isolated, step.server);
     }
     return isolated;
   });
@@ -130,8 +130,11 @@ export class PlaygroundState {
   #eventCounts: readonly number[] = [];
   /** The events before the code changed, to be compared with the new ones. */
   #oldEvents: readonly TraceEvent[] | null = null;
+  /** The number of searches so far, which is also the seed of the last one. */
   #searches = 0;
+  /** The number in the last command, as in `x = 3`. */
   #proposals = 0;
+  /** True while a menu or a dialog keeps time from passing. */
   #isSuspended = false;
   /** The kinds of the requests that the worker has not answered yet, oldest first. */
   #pending: PlayRequest['does'][] = [];
@@ -205,9 +208,9 @@ export class PlaygroundState {
   /** Undoes all steps after event `n`. */
   returnTo(n: number): void {
     this.isRunning.value = false;
-    const count = countWhile(this.#eventCounts, (end) => end < n) + 1;
+    const stepsToKeep = countWhile(this.#eventCounts, (end) => end < n) + 1;
     batch(() => {
-      while (this.schedule.value.steps.length > count) this.#undoOne();
+      while (this.schedule.value.steps.length > stepsToKeep) this.#undoOne();
     });
     this.#replay();
   }
@@ -259,7 +262,7 @@ export class PlaygroundState {
   /** Holds a message back, or lets it go. */
   toggleHold(key: string): void {
     const held = new Set(this.held.value);
-    if (!held.delete(key)) held.add(key);
+    toggle(held, key);
     this.#recordForUndo(this.schedule.value.steps.length);
     this.held.value = held;
   }
@@ -299,6 +302,7 @@ export class PlaygroundState {
     batch(() => {
       this.#now.value = now;
       if (!fromStart && steps.length === 0) return;
+      // Time has added steps, so the undone ones cannot be redone.
       if (request === 'pass') this.#undone.value = [];
       this.#eventCounts = fromStart ? ends : [...this.#eventCounts, ...ends];
       const { value } = this.schedule;
@@ -381,6 +385,12 @@ export function scheduleFor(count: number, isExtended = false): Schedule {
 
 export function realServersOf({ servers, puppets }: Schedule): readonly ServerId[] {
   return servers.filter((server) => !puppets.includes(server));
+}
+
+/** Removes an item from a set, or adds it if it is not there. */
+function toggle(set: Set<string>, item: string): void {
+  if (set.has(item)) set.delete(item);
+  else set.add(item);
 }
 
 function changesText(count: number): string {

@@ -29,7 +29,8 @@ async function save(played: TimedSchedule): Promise<string> {
   return response.text();
 }
 
-async function codeAt<Code>(path: string): Promise<Code | CodeVersion> {
+/** Fetches a built Raft. `Missing` is the type of the server's answer if it has none; `never` if it always has one. */
+async function codeAt<Missing>(path: string): Promise<Missing | CodeVersion> {
   try {
     const response = await fetch(path);
     return response.ok ? await response.json() : { problem: await response.text() };
@@ -58,6 +59,7 @@ async function loadCode(): Promise<void> {
   } else playground.load(code.bundle);
 }
 
+/** Loads the other Raft, if there is one, and lets it follow the user's steps. */
 async function loadOther(): Promise<void> {
   const code = await codeAt<null>('/beside');
   if (code === null) return;

@@ -32,18 +32,21 @@ const TITLE = 'A Raft cluster';
 const EVENTS_ALONE = 400;
 
 const { code, opening, primers }: SitePlay = await (await fetch('assets/play.json')).json();
-const wanted = location.hash.slice(1);
+/** The fragment of the address, without its `#`. */
+const fragment = location.hash.slice(1);
+/** True if the page is in an iframe of the site. */
+const isFramed = self !== top;
 
 async function loadStories(): Promise<readonly AnyStory[]> {
   return (await fetch('assets/stories.json')).json();
 }
 
 async function app(): Promise<VNode> {
-  const primer = primers.find(({ id }) => id === wanted);
+  const primer = primers.find(({ id }) => id === fragment);
   if (primer !== undefined) return <PrimerView reading={new Reading(primer)} exits={[]} />;
   const playground = code === null ? null : newPlayground('assets/worker.js');
   if (code !== null) playground?.load(code);
-  if (wanted === 'home' && playground !== null) {
+  if (fragment === 'home' && playground !== null) {
     start(playground);
     const absent = { beside: null, onSave: null, onStories: null };
     return (
@@ -59,7 +62,7 @@ async function app(): Promise<VNode> {
       beside={signal(null)}
       first={await firstView(playground)}
       loadStories={loadStories}
-      openStory={self === top ? undefined : ({ id }) => top?.location.assign(pageOf(id))}
+      openStory={isFramed ? ({ id }) => top?.location.assign(pageOf(id)) : undefined}
       openLab={() => top?.location.assign(new URL('lab.html', location.href))}
       save={null}
     />
@@ -73,7 +76,7 @@ function pageOf(id: string): URL {
 /** Shows the story that the URL names. Otherwise runs the cluster, or lists the stories if there is no Raft. */
 async function firstView(playground: PlaygroundState | null): Promise<PlaygroundView> {
   const stories = await loadStories();
-  const story = stories.find(({ id }) => id === wanted);
+  const story = stories.find(({ id }) => id === fragment);
   if (story !== undefined) return viewOfStory(story);
   if (playground === null) return { does: 'choose', stories };
   start(playground);
@@ -103,6 +106,5 @@ function pauseWhenUnattended(playground: PlaygroundState): void {
   });
 }
 
-// `self !== top` means that the page is in an iframe of the site.
-document.body.classList.toggle('framed', self !== top);
+document.body.classList.toggle('framed', isFramed);
 render(await app(), document.getElementById('app') as HTMLElement);

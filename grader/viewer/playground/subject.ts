@@ -30,6 +30,7 @@ export function subjectOf(submission: CompiledCode): Subject {
     return { raft: checkedRaft(exports, name), beginCall, endCall };
   };
   // Starts one server now, so that an invalid export fails here and not in the middle of a run.
-  boot(0);
+  const firstServer = 0;
+  boot(firstServer);
   return { boot, explain: (thrown) => explainError(thrown, bundle) };
 }

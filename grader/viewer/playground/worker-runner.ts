@@ -41,6 +41,7 @@ export class WorkerRunner implements ServerRunner {
     this.#end();
     this.#worker = typeof this.#source === 'string' ? new Worker(this.#source) : this.#source();
     this.#worker.onmessage = ({ data }: MessageEvent<PlayResponse>) => {
+      // If the code cannot run, the requests that are left may never get a response.
       this.#unanswered = data.does === 'refused' ? 0 : Math.max(0, this.#unanswered - 1);
       this.#watch();
       this.onResponse(data);

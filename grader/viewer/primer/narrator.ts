@@ -80,6 +80,7 @@ export class Narrator {
   say(text: string, during?: () => void): void {
     const textAt = this.#stage.events.length;
     during?.();
+    // The parts with odd indexes stood between asterisks.
     const words = splitAtDefinitions(text).filter((_, at) => at % 2 === 1);
     this.#shows = [...this.#shows, ...words.flatMap((word) => EXPLAINS[word] ?? [])];
     this.scenes.push({ text, textAt, events: this.#stage.events.length, shows: this.#shows });
@@ -94,6 +95,7 @@ export class Narrator {
   click(targets: readonly ServerId[], nameOf: (target: ServerId) => string): ServerId {
     const [first = '', ...others] = targets;
     const wanted = this.#wanted[this.#chosen.length];
+    // A click that is not prescribed takes the first target here. Each other target gets a branch of its own.
     if (wanted === undefined) this.forks.push(...others.map((other) => [...this.#chosen, other]));
     const target = wanted ?? first;
     this.#chosen.push(target);
@@ -132,6 +134,7 @@ export function recordPrimer({ id, title, shows, chapters }: Primer, raft: Judge
   let explained = shows;
   const recorded = chapters.map((chapter): RecordedChapter => {
     const branches = branchesOf(chapter, raft, chapter.preview ?? explained);
+    // A preview shows details without explaining them, so they do not carry over.
     if (chapter.preview === undefined) explained = branches[0]?.scenes.at(-1)?.shows ?? explained;
     return { title: chapter.title, branches };
   });

@@ -27,6 +27,7 @@ export function PrimerView({ reading, exits }: PrimerProps) {
     else return false;
     return true;
   });
+  // Several branches can offer the same move, so only the first one for a target counts.
   const actionsOf = (target: string): readonly RingAction[] =>
     reading.moves
       .filter((move) => move.target === target)
@@ -109,6 +110,9 @@ function Outcome({ outcome, guess }: { readonly outcome: string; readonly guess:
 function Replies({ reading, exits }: PrimerProps) {
   const first = useRef<HTMLButtonElement>(null);
   const replies = repliesOf(reading, exits);
+  // "Skip" is not highlighted. Of the exits after the last scene, only the first one is.
+  const isHighlighted = (at: number): boolean =>
+    !reading.isBeforeText && (at === 0 || !reading.isOver);
   return (
     <div class="story-buttons">
       <button
@@ -123,7 +127,7 @@ function Replies({ reading, exits }: PrimerProps) {
           key={at}
           ref={at === 0 ? first : null}
           type="button"
-          class={reading.isBeforeText || (reading.isOver && at > 0) ? undefined : 'main'}
+          class={isHighlighted(at) ? 'main' : undefined}
           onClick={() => {
             first.current?.focus();
             run();

@@ -127,7 +127,8 @@ export class Reading {
     this.now.value += (gap * ms) / realTimeBefore(next, gap);
     if (this.now.value < next.at) return;
     const rest = this.#picture.value.moments.slice(shown, this.scene.value.events);
-    this.#show(shown + rest.filter(({ event }) => event.at === next.at).length);
+    const simultaneous = rest.filter(({ event }) => event.at === next.at);
+    this.#show(shown + simultaneous.length);
   }
 
   /**
@@ -200,7 +201,9 @@ export class Reading {
       this.place.value = place;
       this.guess.value = null;
       const { textAt, events } = this.scene.value;
-      this.#show(this.#isStill ? events : (this.scenes[place - 1]?.events ?? textAt));
+      // The first scene starts at its text: the reader does not see the steps that set up the chapter.
+      const start = this.scenes[place - 1]?.events ?? textAt;
+      this.#show(this.#isStill ? events : start);
     });
   }
 
@@ -224,5 +227,7 @@ function realTimeBefore(event: TraceEvent, gap: number): number {
   const input = 'input' in event ? event.input.type : event.kind;
   if (['clientRequest', 'crash', 'restart', 'world'].includes(input)) return PROMPT;
   const flying = Math.min(gap, DELAY);
-  return Math.max(1, Math.min(WAIT_MAX, (FLIGHT * flying) / DELAY + IDLE * (gap - flying)));
+  const realTime = (FLIGHT * flying) / DELAY + IDLE * (gap - flying);
+  // The result is never 0, because `pass` divides by it.
+  return Math.max(1, Math.min(WAIT_MAX, realTime));
 }

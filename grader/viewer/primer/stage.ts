@@ -119,6 +119,7 @@ export class ChapterStage {
     return this.waitUntil(() => this.#player.now >= end).settle();
   }
 
+  /** The timeouts of all servers. The simulator counts in microseconds; a timer that is not set is due at infinity. */
   #timeouts(): readonly DueStep[] {
     return this.#player.machines.flatMap(({ id: server, alarms }): DueStep[] => [
       { step: { does: 'electionTimeout', server }, at: alarms.election.due / 1000 },
@@ -136,7 +137,8 @@ export class ChapterStage {
     const isLost = step.does === 'deliver' && this.stateOf(step.message.to) === null;
     this.#steps += 1;
     const next = { ...step, ...(isLost && { does: 'lose' }), id: this.#steps } as ScheduleStep;
-    if (!player.take(next, Math.max(at, player.now)) || player.ended !== null) {
+    const isTaken = player.take(next, Math.max(at, player.now));
+    if (!isTaken || player.ended !== null) {
       const reason = player.ended?.message ?? 'it is impossible';
       throw new Error(`${this.run.scenario}, ${JSON.stringify(next)}: ${reason}`);
     }

@@ -17,6 +17,7 @@ export const majorities: PrimerChapter = {
   title: 'Majorities',
   servers: FIVE,
   play(stage, tell) {
+    /** Returns the `decide` function of a question: it submits the command, and says whether s1 commits it. */
     const commits = (command: string) => (): string => {
       submit(stage, command);
       return yesIf(stage.committedOn('s1').includes(command));
@@ -131,6 +132,7 @@ export const terms: PrimerChapter = {
       () => {
         stage.take(proposes('s1', 'x = 5'), proposes(leader, 'x = 9')).settle();
         stage.take(beats(leader)).settle();
+        // `slice` skips the first entry, `x = 3`, which both have committed.
         const committed = ['s1', leader].flatMap((server) => stage.committedOn(server).slice(1));
         return committed.length > 1 ? 'Both' : committed.join();
       },
@@ -150,7 +152,9 @@ export const whoMayLead: PrimerChapter = {
   servers: THREE,
   play(stage, tell) {
     begin(stage, 'x = 3');
-    submit(stage.take(partitions('s3')), 'x + 1');
+    // s3 is partitioned while `x + 1` is committed. The second `partitions` reconnects it.
+    stage.take(partitions('s3'));
+    submit(stage, 'x + 1');
     stage.take(partitions('s3'));
     tell.say('In this cluster, s3 has missed a committed entry, and now the leader crashes.', () =>
       stage.take(crashes('s1')),
@@ -200,7 +204,8 @@ export const stillWrong: PrimerChapter = {
           'The servers have read their logs from their disks, and carried out both commands.',
       },
       () => {
-        electSuccessor(stage.take(...THREE.map(restarts)), null);
+        stage.take(...THREE.map(restarts));
+        electSuccessor(stage, null);
         submit(stage, 'x + 1');
         return stage.valueOn(stage.leader);
       },

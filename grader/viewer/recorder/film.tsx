@@ -41,11 +41,12 @@ export function filmOf(lines: readonly TraceLine[] | null, faulty?: NamedStep): 
   // A run that breaks a rule opens at its last event anyway, and that event is already marked as the failure.
   const candidates = isStalled ? picture.moments : picture.moments.slice(0, -1);
   const moment = candidates.find(({ event }) => event.n === faulty?.n);
-  const named = moment && { moment, text: 'The report names this step.' };
+  const blamed = moment && { moment, text: 'The report names this step.' };
   // If the report says nothing about its step, `stalledRun` searches the trace for the reason of the stall.
   const isExplained = Boolean(faulty?.cause || faulty?.place);
-  const stalled = isStalled ? stalledRun(picture, isExplained ? named : undefined) : null;
-  return { recorded, picture, stalled, opening: stalled?.opening ?? named };
+  const explained = isExplained ? blamed : undefined;
+  const stalled = isStalled ? stalledRun(picture, explained) : null;
+  return { recorded, picture, stalled, opening: stalled?.opening ?? blamed };
 }
 
 /** Draws a run as lanes or as a ring. Below that, it describes the current step and the servers after it. */
@@ -62,10 +63,10 @@ export function FilmView({
   readonly isTimed: boolean;
 }) {
   const failure = useMemo(() => failureOf(film), [film]);
-  const applies = useMemo(() => film.recorded.events.some(isApplying), [film]);
+  const hasAppliedAny = useMemo(() => film.recorded.events.some(isApplying), [film]);
   const isAboutDisk = film.recorded.ended?.rule?.id === durability.id;
   const n = runView.current.value?.event.n ?? 0;
-  const machines = applies ? clusterAt(film.picture, n).servers : null;
+  const machines = hasAppliedAny ? clusterAt(film.picture, n).servers : null;
   return (
     <>
       {kind === 'lanes' ? (
@@ -114,9 +115,9 @@ export function failureOf({
   if (ended.verdict === 'no progress') return null;
   // In lab 2H, a server holds a message back until its write is done. If it sends the message too early, the earlier
   // event is the step that created the message. The report blames that step, so the view opens there.
-  const held = run.slowDisks && ended.rule?.id === durability.id ? opening : undefined;
-  const n = held?.moment.event.n ?? ended.since;
+  const isSentTooEarly = run.slowDisks && ended.rule?.id === durability.id;
+  const earlier = isSentTooEarly && opening !== undefined ? opening.moment.event.n : ended.since;
   // The page's heading explains the failure. If a handler has thrown (`fault`), the event's own text says so.
   const text = moment.event.kind === 'fault' ? '' : 'The run fails here.';
-  return { moment, since: n === null ? null : (moments[n - 1] ?? null), text };
+  return { moment, since: earlier === null ? null : (moments[earlier - 1] ?? null), text };
 }

@@ -72,7 +72,8 @@ function showCurrentLane(): void {
   if (!lanes || !mark) return;
   const { top, height } = lanes.getBoundingClientRect();
   const y = mark.top - top;
-  if (y < 0.1 * height || y > 0.85 * height) lanes.scrollBy(0, y - height / 3);
+  const isWellInView = y >= 0.1 * height && y <= 0.85 * height;
+  if (!isWellInView) lanes.scrollBy(0, y - height / 3);
 }
 
 function showCode(): void {

@@ -4,8 +4,14 @@
  */
 import type { ShownFunction } from '../../run/report/listing.ts';
 
-/** A comment, a string or a name, in TypeScript or Go. */
-const TOKEN = /(\/\/.*|\/\*.*?(?:\*\/|$)|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[#$\p{IDC}]+)/u;
+/** A line comment, or a block comment up to its end or the end of the line. */
+const COMMENT = /\/\/.*|\/\*.*?(?:\*\/|$)/u;
+/** A string in double or single quotes, which may contain escapes. */
+const STRING = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'/u;
+/** A name, such as `lastIndex` or `#state`. `IDC` is Unicode's class of the characters in identifiers. */
+const NAME = /[#$\p{IDC}]+/u;
+/** Splits a line of TypeScript or Go. Comments and strings stay whole, so that no name in them becomes a link. */
+const TOKEN = new RegExp(`(${COMMENT.source}|${STRING.source}|${NAME.source})`, 'u');
 
 interface FunctionCodeProps {
   readonly shown: ShownFunction;
@@ -63,7 +69,7 @@ function isUse(name: string, within: ShownFunction, lineIndex: number): boolean 
   return lineIndex > 0 || name !== within.name;
 }
 
-/** The id of a line, such as `commit.ts:16`. */
+/** The id of a line, such as `commit.ts:16`. It is the function's `place` with another line number. */
 function idOf({ place, lines }: ShownFunction, line = lines[0]?.line): string {
   return place.replace(/\d+$/, `${line}`);
 }

@@ -17,6 +17,8 @@ const OUTCOMES = { waiting: 'waits', done: '✓ done', refused: 'refused', unkno
  * depends on the ring's motion: `clock` for a simulation, and `samples` for real servers.
  */
 const FRESH = { clock: 40, samples: 1_000 };
+/** The request's route keeps the same distance from both ends as from a server of this size. */
+const ROUTE_SCALE = 0.75;
 
 export function ClientBox({ context }: { readonly context: RingContext }) {
   const { picture, n, coming, seating } = context.frame;
@@ -73,7 +75,7 @@ function Exchange({
     motion === 'steps' ? event.n === step : at - event.at < FRESH[motion];
   /** The CSS variables for an animation from one point to another. */
   const flight = (start: RingPoint, end: RingPoint) => {
-    const { from, to } = routeBetween(start, end, 0.75);
+    const { from, to } = routeBetween(start, end, ROUTE_SCALE);
     return { '--from': moveTo(from), '--to': moveTo(to) };
   };
   const isDone = outcome === 'done';

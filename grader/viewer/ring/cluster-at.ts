@@ -51,7 +51,8 @@ const newest = new WeakMap<Picture, ClusterAtEvent>();
 
 /** Returns the cluster after event number `n`. For the end of the run, pass infinity. */
 export function clusterAt(picture: Picture, n: number): ClusterAtEvent {
-  if (n < (picture.moments.at(-1)?.event.n ?? n)) return clusterAfter(picture, n);
+  const last = picture.moments.at(-1);
+  if (last !== undefined && n < last.event.n) return clusterAfter(picture, n);
   const cluster = newest.get(picture) ?? clusterAfter(picture, n);
   newest.set(picture, cluster);
   return cluster;
@@ -81,13 +82,13 @@ function clusterAfter({ run, lanes, moments }: Picture, n: number): ClusterAtEve
 
 function ringServer(lane: Lane, n: number, isPaused: boolean): RingServer {
   const { server, isPuppet, moments } = lane;
-  const then = serverAt(lane, n);
+  const atEvent = serverAt(lane, n);
   const last = moments[countWhile(moments, ({ event }) => event.n <= n) - 1];
-  const facts = { ...then, server, isPuppet, isPaused, write: last?.write ?? null };
-  if (last === undefined || then.state === null) {
+  const facts = { ...atEvent, server, isPuppet, isPaused, write: last?.write ?? null };
+  if (last === undefined || atEvent.state === null) {
     return { ...facts, countdown: null, applied: [] };
   }
-  const countdown = countdownOf(last, then.state.role === 'leader' ? 'heartbeat' : 'election');
+  const countdown = countdownOf(last, atEvent.state.role === 'leader' ? 'heartbeat' : 'election');
   return { ...facts, countdown, applied: appliedUpTo(last) };
 }
 
@@ -137,16 +138,17 @@ function commandIn({ payload }: LogEntry): readonly Json[] {
 
 /** The groups of servers between which no message passes in either direction. */
 export function groupsOf({ servers, cut }: ClusterAtEvent): readonly (readonly ServerId[])[] {
-  const left = new Set(servers.map(({ server }) => server));
+  const ungrouped = new Set(servers.map(({ server }) => server));
   const groups: ServerId[][] = [];
-  for (const first of left) {
+  for (const first of ungrouped) {
     const group = [first];
-    left.delete(first);
-    for (const one of group) {
-      for (const other of left) {
-        if (isCut(cut, one, other) && isCut(cut, other, one)) continue;
+    ungrouped.delete(first);
+    // This loop also visits the servers that it adds, so the group gets everyone that is linked through others.
+    for (const member of group) {
+      for (const other of ungrouped) {
+        if (isCut(cut, member, other) && isCut(cut, other, member)) continue;
         group.push(other);
-        left.delete(other);
+        ungrouped.delete(other);
       }
     }
     groups.push(group);

@@ -47,6 +47,7 @@ export function useFrame(runView: RunView, motion: RingMotion): RingFrame {
   const { n: current = 0, at = 0 } = event ?? {};
   /** The number of the last event whose animation has ended, or that needed none. */
   const settled = useRef(current);
+  // Nothing reads this counter. Changing it makes the component render again.
   const [, setRenders] = useState(0);
   const isAnimated = motion === 'steps' && event !== undefined && hasCause(event);
   const hasMovedForward = current > settled.current;

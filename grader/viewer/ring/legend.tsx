@@ -26,14 +26,12 @@ export function RingLegend({
         )
       : leaderOf(servers) !== null && servers.length > 1;
   const hasUncommitted = states.some((state) => state.commitIndex < lastIndex(state));
+  const hasCommitted = states.some((state) => state.commitIndex > snapshotIndex(state));
   const signs = [
     ['timer', hasTimers && servers.some(({ countdown }) => countdown !== null)],
     ['heartbeat', hasTimers && hasHeartbeats],
     ['reply', hasTimers && hasHeartbeats],
-    [
-      'committed',
-      hasUncommitted || states.some((state) => state.commitIndex > snapshotIndex(state)),
-    ],
+    ['committed', hasUncommitted || hasCommitted],
     ['uncommitted', hasUncommitted],
     ['not on disk', servers.some(isUnstored)],
   ] as const;

@@ -67,8 +67,9 @@ export function logLayout(
   width: number,
   { shows, isWhole, longest }: LogNeeds,
 ): LogLayout {
-  const { name, entry, ...beside } = width < WIDE_MIN ? NARROW : WIDE;
-  const machine = shows.includes('state machines') ? beside.machine : 0;
+  const widths = width < WIDE_MIN ? NARROW : WIDE;
+  const { name, entry } = widths;
+  const machine = shows.includes('state machines') ? widths.machine : 0;
   // A narrow table leaves out the disks, except in a prepared run.
   const hasDisks = shows.includes('disks') && (width >= DISK_MIN || longest !== undefined);
   const disk = hasDisks ? DISK : 0;
@@ -76,6 +77,7 @@ export function logLayout(
   const fitting = (each: number): number =>
     Math.max(2, Math.floor((width - name - machine - disk) / each));
   const last = Math.max(longest ?? 0, ...logs.map(lastIndex));
+  /** The width that a dense table would have left beside its entries. */
   const spare = width - name - last * DENSE_ENTRY;
   const wantsDense = isWhole && shows.includes('terms');
   const fitsAnyway = last <= fitting(entry);

@@ -14,6 +14,7 @@ import { remOf, useSize } from './size.ts';
 import { COMMIT_WORDS, diskText, entryText, machineText, roleText, voteText } from './texts.ts';
 
 interface LogRowProps {
+  /** The server to which the row belongs. */
   readonly one: RingServer;
   readonly columns: readonly number[];
   readonly shows: readonly RingDetail[];
@@ -29,9 +30,13 @@ export function LogTable({
   const logs = servers.map(({ state, disk }) => state ?? disk);
   const { indexes: columns, isDense, ...widths } = logLayout(logs, width, needs);
   const [hasMachines, hasDisks] = [widths.machine > 0, widths.disk > 0];
-  const shows = wanted.filter(
-    (detail) => (detail !== 'disks' || hasDisks) && (detail !== 'state machines' || hasMachines),
-  );
+  const shows = wanted.filter((detail) => {
+    if (detail === 'disks') return hasDisks;
+    return detail === 'state machines' ? hasMachines : true;
+  });
+  /** True if the table skips some indexes just before this column. */
+  const followsGap = (index: number, place: number): boolean =>
+    index > (columns[place - 1] ?? index) + 1;
   // If the disks have no column, a sentence below the table reports each disk that is behind its server's memory.
   const unsaved = wanted.includes('disks') && !hasDisks ? servers.filter(isUnsaved) : [];
   return (
@@ -44,7 +49,7 @@ export function LogTable({
             </th>
             {columns.map((index, place) => (
               <th key={index} scope="col">
-                {index > (columns[place - 1] ?? index) + 1 ? `… ${index}` : index}
+                {followsGap(index, place) ? `… ${index}` : index}
               </th>
             ))}
             {hasMachines && (
@@ -149,7 +154,8 @@ function LogCell({ one, index, shows }: Omit<LogRowProps, 'columns'> & { readonl
   const commit = index <= (state?.commitIndex ?? 0) ? 'committed' : 'uncommitted';
   // A server that is down does not know which entries are committed.
   const status = state !== null && shows.includes('commits') ? commit : undefined;
-  const isStored = !one.usesDisk || index < snapshotIndex(disk) || termAt(disk, index) === term;
+  const isOnDisk = index < snapshotIndex(disk) || termAt(disk, index) === term;
+  const isStored = isOnDisk || !one.usesDisk;
   return (
     <div
       key={term}

@@ -72,6 +72,7 @@ function moveInMenu(event: TargetedKeyboardEvent<HTMLElement>, close: () => void
   event.stopPropagation();
   const items = [...event.currentTarget.querySelectorAll('button')];
   const place = items.findIndex((item) => item.matches(':focus'));
+  // The focus wraps around: `at(-1)` is the last item, and `%` leads from there to the first.
   const to = { ArrowDown: place + 1, ArrowUp: place - 1, Home: 0, End: -1 }[event.key];
   if (to !== undefined) items.at(to % items.length)?.focus();
   else if (event.key === 'Escape' || event.key === 'Tab') close();

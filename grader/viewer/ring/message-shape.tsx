@@ -25,7 +25,9 @@ export function MessageShape({
     return <Entries entries={message.entries} hasTerms={shows.includes('terms')} />;
   }
   if (isAdminRequest(message)) return <Pill look={look} text={arrowLabel(message)} />;
-  const isAck = 'matchIndex' in message && !('success' in message && !message.success);
+  // Only the replies to AppendEntries and InstallSnapshot have a `matchIndex`, and only the former can fail.
+  const isRejection = 'success' in message && !message.success;
+  const isAck = 'matchIndex' in message && !isRejection;
   return <Pill look={look} text={isAck ? 'ok' : shortened(arrowLabel(message), 12)} />;
 }
 

@@ -45,11 +45,12 @@ function Trail({ transit, context }: { readonly transit: Transit; readonly conte
   const { journey, route } = transit;
   const hasArrived = journey.end?.kind === 'step';
   const part = hasArrived ? 1 : progressOf(transit, context.frame, undefined).part;
+  const arrowhead = hasArrived ? 'm-7-4 7 4-7 4' : '';
   const length = Math.hypot(route.to.x - route.from.x, route.to.y - route.from.y) * part;
   return (
     <path
       class={`ring-route ${colourOf(journey)}`}
-      d={`M0 0H${length}${hasArrived ? 'm-7-4 7 4-7 4' : ''}`}
+      d={`M0 0H${length}${arrowhead}`}
       transform={`translate(${route.from.x} ${route.from.y}) rotate(${degreesOf(route)})`}
     />
   );
@@ -73,7 +74,7 @@ function MessageInFlight({
   // True if CSS animates the message's departure from its sender. The first render decides this. Otherwise a message
   // that appeared while the clock ran would depart again when the clock stops.
   const setsOut = useRef(frame.motion === 'steps' && !isStill).current;
-  const [owner, shape] = useMemo(() => {
+  const [menuAttributes, shape] = useMemo(() => {
     const body = (
       <Body key="body" journey={journey} route={route} context={context} isStill={isStill}>
         {expected?.isHeld && <text y={-19}>held</text>}
@@ -83,13 +84,14 @@ function MessageInFlight({
   }, [transit]);
   // For a user who prefers reduced motion, a message does not follow the clock, but waits near its sender.
   const isParked = frame.motion === 'clock' && prefersStill() && !isStill;
-  const spot = along(route, isParked ? Math.min(0.3, transit.lostAfter ?? 1) : part);
+  const parkedPart = Math.min(0.3, transit.lostAfter ?? 1);
+  const spot = along(route, isParked ? parkedPart : part);
   return (
     <g
       class={`ring-message ${colourOf(journey)}${isLost ? ' is-lost' : ''}${setsOut ? ' sets-out' : ''}`}
       data-still={isStill || undefined}
       style={{ transform: moveTo(spot), '--from': moveTo(route.from) }}
-      {...owner}
+      {...menuAttributes}
     >
       <title>{messageTitle(journey, context.shows)}</title>
       {shape}
@@ -142,7 +144,9 @@ export function MessageSamples({ context }: { readonly context: RingContext }) {
     const sample = (): void => {
       const found = samplesOf(newest.current, since);
       since = newest.current.n;
+      // If both lists are empty, keeping the old one saves a render.
       setSamples((old) => (old.length + found.length === 0 ? old : found));
+      // Waits until the requests and then the replies have flown. If there were none, it looks again soon.
       timer = setTimeout(sample, found.length === 0 ? TRAVEL / 2 : 2.5 * TRAVEL);
     };
     sample();

@@ -6,12 +6,11 @@ import { useId, useRef } from 'preact/hooks';
 export function MoreButton({ children }: { readonly children: ComponentChildren }) {
   const id = useId();
   const card = useRef<HTMLDivElement>(null);
+  /** Puts the menu below the button, aligned with its right edge. It keeps at least 260 pixels of room to the left. */
   const place = (button: Element): void => {
     const { bottom, right } = button.getBoundingClientRect();
-    card.current?.style.setProperty(
-      'inset',
-      `${bottom + 6}px ${Math.min(innerWidth - right, innerWidth - 260)}px auto auto`,
-    );
+    const fromRight = Math.min(innerWidth - right, innerWidth - 260);
+    card.current?.style.setProperty('inset', `${bottom + 6}px ${fromRight}px auto auto`);
   };
   return (
     <>

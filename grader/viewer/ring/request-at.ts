@@ -23,6 +23,7 @@ export function requestAt({ moments }: Picture, n: number): RequestAtEvent | nul
     const command = commandOf(asked);
     if (command === undefined) continue;
     const request = { command, server: asked.server, asked };
+    // This is the newest request. Its outcome is in its own event, or in a later one of the same server.
     for (const { event, server } of moments.slice(place, count)) {
       const outcome = server === asked.server ? outcomeIn(event, asked) : null;
       if (outcome !== null) return { ...request, outcome, answered: event };
@@ -38,6 +39,7 @@ function commandOf({ input }: StepEvent): Json | undefined {
   return input.type === 'clientRequest' ? input.command : undefined;
 }
 
+/** Returns the outcome that an event of the asked server decides; `null` if the request is still waiting after it. */
 function outcomeIn(event: TraceEvent, asked: StepEvent): RequestAtEvent['outcome'] | null {
   if (event.kind !== 'step') return event.kind === 'crash' ? 'unknown' : null;
   const accepted = asked.effects.find((effect) => effect.type === 'accepted');

@@ -52,17 +52,22 @@ export function seatingOf(
   const count = servers.length;
   const isTogether = groups.every((group) => stretchStarts(group, servers).length <= 1);
   const order = isTogether ? servers : groups.flat();
+  /** The point at a seat's angle. `place` counts seats from the first one, and can lie between two. */
   const at = (place: number, radius: number): RingPoint => {
-    const angle = 2 * Math.PI * (place / count - (count === 2 ? 0.25 : 0));
+    const turnsBack = count === 2 ? 0.25 : 0;
+    const angle = 2 * Math.PI * (place / count - turnsBack);
     return { x: radius * Math.sin(angle), y: -radius * Math.cos(angle) };
   };
-  const seats = new Map(order.map((one, place) => [one, at(place, count > 1 ? RING_RADIUS : 0)]));
+  // A single server sits in the centre.
+  const seatRadius = count > 1 ? RING_RADIUS : 0;
+  const seats = new Map(order.map((server, place) => [server, at(place, seatRadius)]));
   // Each side but the largest gets a fence. It begins and ends half a seat beyond the side's servers.
   const smaller = groups.toSorted((one, other) => other.length - one.length).slice(1);
   const fences = smaller.map((group): Fence => {
     const [first = 0] = stretchStarts(group, order);
     return [at(first - 0.5, FENCE_RADIUS), at(first + group.length - 0.5, FENCE_RADIUS)];
   });
+  // The more servers there are, the smaller each one is drawn.
   const scale = Math.min(1.2, (5 / count) ** 0.55);
   const top = -RING_RADIUS - LABEL * scale;
   const lowest = Math.max(...[...seats.values()].map(({ y }) => y + LABEL * scale));
@@ -74,11 +79,13 @@ export function seatingOf(
 /** The positions in the circle at which a stretch of neighbours from this group begins. One means they sit together. */
 function stretchStarts(group: readonly ServerId[], order: readonly ServerId[]): readonly number[] {
   const isIn = order.map((server) => group.includes(server));
-  return isIn.flatMap((is, place) => (is && !isIn.at(place - 1) ? [place] : []));
+  // `at(-1)` is the last seat, which is the neighbour of the first.
+  return isIn.flatMap((isMember, place) => (isMember && !isIn.at(place - 1) ? [place] : []));
 }
 
 /** The route from the edge of one server to the edge of another. */
 export function routeBetween(from: RingPoint, to: RingPoint, scale: number): RingRoute {
+  // `|| 1` avoids a division by 0 for a message that a server sends to itself.
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
   const at = (distance: number): RingPoint => ({

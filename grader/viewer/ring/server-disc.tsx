@@ -42,6 +42,8 @@ export function ServerDisc({
   // A follower's label says more if it can: that it is a learner, votes in only one half of a joint configuration, or
   // is no member.
   const standing = members.includes(server) ? standingOf(server, members, voters) : 'not a member';
+  // The role is on the outer side of the disc: below it in the lower half of the ring, and otherwise above it.
+  const isInLowerHalf = seat.y > 1;
   return (
     <g
       class="ring-server"
@@ -72,12 +74,12 @@ export function ServerDisc({
       )}
       <g
         class="ring-role"
-        style={{ '--side': seat.y > 1 ? 1 : -1, '--outward': seat.y > 1 ? 0 : seat.x / 10 }}
+        style={{ '--side': isInLowerHalf ? 1 : -1, '--outward': isInLowerHalf ? 0 : seat.x / 10 }}
       >
         <RoleTag role={role === 'follower' ? (standing ?? role) : role} />
       </g>
       {writes.length > 0 && (
-        <g class="ring-write" style={{ '--side': seat.y > 1 ? -1 : 1 }}>
+        <g class="ring-write" style={{ '--side': isInLowerHalf ? -1 : 1 }}>
           <Pill look="ring-reply" text={writes.join(' ')} />
         </g>
       )}
@@ -112,6 +114,7 @@ function dotsOf(state: ServerState, { picture: { run }, cluster }: RingContext['
     const granted = list.filter((id) => state.votesGranted.includes(id));
     return dots(list, granted);
   });
+  // Puts a `null` between each two groups.
   return groups.flatMap((group) => [null, ...group]).slice(1);
 }
 

@@ -46,7 +46,8 @@ export function serverTitle(one: RingServer, shows: readonly RingDetail[]): stri
 
 /** Labels for lab 2H: whether a write is under way or lost, and how many messages wait for it. */
 export function writeTexts({ server, state, write }: RingServer): readonly string[] {
-  const texts = write === null ? [] : [state === null ? 'write lost' : 'writing…'];
+  const status = state === null ? 'write lost' : 'writing…';
+  const texts = write === null ? [] : [status];
   return [...texts, ...holdLabels(heldBy(server, state))];
 }
 
@@ -102,7 +103,8 @@ export function machineText({ state, applied }: RingServer, { moments }: Picture
   for (const { event } of moments) {
     if (event.kind !== 'step' || event.input.type !== 'clientRequest') continue;
     const isCalculator = valueAfter([event.input.command]) !== null;
-    return (isCalculator ? valueAfter([]) : null) ?? '–';
+    const initialValue = isCalculator ? valueAfter([]) : null;
+    return initialValue ?? '–';
   }
   return '–';
 }
@@ -112,25 +114,34 @@ export function entryText({ payload }: LogEntry): string {
   if (payload.kind === 'command') return commandText(payload.command);
   if (payload.kind === 'noop') return 'no-op';
   // A cell has room for two short lines. The legend names the halves of a joint configuration.
-  const [old, next] = partsOf(payload);
-  if (old === undefined || next?.[0] !== 'new voters')
+  const parts = new Map(partsOf(payload));
+  const [oldVoters, newVoters] = [parts.get('old voters'), parts.get('new voters')];
+  if (oldVoters === undefined || newVoters === undefined)
     return configurationLabel(payload, membersText);
-  return `${membersText(old[1])} and\n${membersText(next[1])}`;
+  return `${membersText(oldVoters)} and\n${membersText(newVoters)}`;
 }
 
 /** The members of a configuration, with three or more consecutive names as a range: `s1–s3 s5`. */
 export function membersText(servers: readonly ServerId[]): string {
-  const runs: ServerId[][] = [];
-  for (const server of servers.toSorted((one, other) =>
+  const sorted = servers.toSorted((one, other) =>
     one.localeCompare(other, 'en', { numeric: true }),
-  )) {
-    const run = runs.at(-1);
-    const next = run?.at(-1)?.replace(/\d+$/, (digits) => `${Number(digits) + 1}`);
-    if (next === server) run?.push(server);
-    else runs.push([server]);
+  );
+  const ranges: ServerId[][] = [];
+  for (const server of sorted) {
+    const range = ranges.at(-1) ?? [];
+    const previous = range.at(-1);
+    if (previous !== undefined && nextName(previous) === server) range.push(server);
+    else ranges.push([server]);
   }
-  const names = runs.map((run) => run.map(nameOf));
-  return names.map((run) => (run.length < 3 ? run.join(' ') : `${run[0]}–${run.at(-1)}`)).join(' ');
+  return ranges
+    .map((range) => range.map(nameOf))
+    .map((names) => (names.length < 3 ? names.join(' ') : `${names[0]}–${names.at(-1)}`))
+    .join(' ');
+}
+
+/** Adds 1 to the number at the end of a name: `s2` gives `s3`. */
+function nextName(server: ServerId): ServerId {
+  return server.replace(/\d+$/, (digits) => `${Number(digits) + 1}`);
 }
 
 /** The state of the cluster in one or two sentences. */
@@ -151,12 +162,12 @@ export function situationText(cluster: ClusterAtEvent): string {
   if (majoritySide === undefined) {
     return `No majority: without ${majorities}, nothing can be committed.`;
   }
-  const here = active.filter(({ server }) => majoritySide.includes(server));
-  const leader = leaderOf(here);
+  const inMajority = active.filter(({ server }) => majoritySide.includes(server));
+  const leader = leaderOf(inMajority);
   if (leader !== null) {
     return `${nameOf(leader.server)} is the leader of term ${leader.state.currentTerm}.`;
   }
-  const candidates = here.filter(({ state }) => state?.role === 'candidate');
+  const candidates = inMajority.filter(({ state }) => state?.role === 'candidate');
   if (candidates.length > 0) {
     const names = namesOf(candidates.map(({ server }) => server));
     return `${names} ${candidates.length === 1 ? 'asks' : 'ask'} for votes. A leader needs ${needed}.`;

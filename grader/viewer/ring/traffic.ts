@@ -79,7 +79,9 @@ export function transitsOf(
 ): readonly Transit[] {
   if (script !== undefined) return scriptedTransits(frame, script);
   const { picture, n, coming } = frame;
+  /** For each link, the number of its messages that are drawn so far. */
   const counts = new Map<string, number>();
+  // The search goes back far enough to find every message of the timetable.
   const from = timetable.reduce((least, { sentAt }) => Math.min(least, sentAt), n - SEARCHED);
   const present = journeysBetween(picture, from, n + SEARCHED).filter((journey) =>
     isPresent(journey, frame),
@@ -95,8 +97,9 @@ export function transitsOf(
     const isForgotten =
       end === null && expected === undefined && (newer > 0 || isStale(journey, frame));
     const isComing = coming !== null && end?.n === coming.n;
+    const isCrowdedOut = newer >= QUEUE_MAX && !isComing;
     const route = routeOf(journey, frame);
-    if (route === null || isForgotten || (newer >= QUEUE_MAX && !isComing)) return [];
+    if (route === null || isForgotten || isCrowdedOut) return [];
     counts.set(link, newer + 1);
     return [{ journey, route, expected, lostAfter: lossOf(journey, route, frame), newer }];
   });
@@ -177,28 +180,40 @@ export function lossOf(
  * @param now - The virtual time in milliseconds, if the run has a clock.
  */
 export function progressOf(
-  { journey: { start, end, message }, expected, lostAfter, newer, isStill }: Transit,
+  { journey, expected, lostAfter, newer, isStill }: Transit,
   { n, coming, motion }: RingFrame,
   now: number | undefined,
 ): { readonly part: number; readonly isLost: boolean } {
+  const { end, message } = journey;
   if (isStill) {
     if (isAdminRequest(message)) return { part: 0, isLost: false };
     const part = lostAfter ?? STILL[isReply(message) ? 'reply' : 'request'];
     return { part, isLost: lostAfter !== null };
   }
+  /** The position at which the message ends. */
   const last = lostAfter ?? 1;
   const isClock = motion === 'clock' && now !== undefined;
   const isEnding = end !== null && end.n <= (coming?.n ?? n);
   // Only a lost message is still drawn after its last event has taken effect.
   if (!isClock && isEnding) return { part: last, isLost: end.n <= n };
-  const recordedEnd = end?.kind === 'lost' ? Math.max(end.at, start.at + DELAY_MIN) : end?.at;
-  const delay = (expected?.at ?? recordedEnd ?? start.at) - start.at;
-  const byTime = now === undefined || delay <= 0 ? null : (now - start.at) / delay;
+  const byTime = partByTime(journey, expected, now);
   // Without a running clock, the messages of a route queue up, the oldest in front.
   const inQueue = WAITING + GAP * newer;
   const part = isClock && byTime !== null ? byTime : Math.max(byTime ?? 0, inQueue);
   if (expected?.isHeld) return { part: Math.min(part, last, HELD), isLost: false };
   return { part: Math.min(part, last), isLost: isClock && lostAfter !== null && part >= last };
+}
+
+/** The part of its time of flight that a message has spent; `null` if there is no clock, or that time is unknown. */
+function partByTime(
+  { start, end }: Journey,
+  expected: Expected | undefined,
+  now: number | undefined,
+): number | null {
+  const recordedEnd = end?.kind === 'lost' ? Math.max(end.at, start.at + DELAY_MIN) : end?.at;
+  const endsAt = expected?.at ?? recordedEnd;
+  if (now === undefined || endsAt === undefined || endsAt <= start.at) return null;
+  return (now - start.at) / (endsAt - start.at);
 }
 
 /**

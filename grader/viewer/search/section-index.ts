@@ -53,6 +53,16 @@ const WEIGHTS: readonly (readonly [RegExp, number])[] = [
 ];
 /** Multiplies the score of a section if the query is exactly one of its names, such as "Figure 8". */
 const NAMED = 20;
+/** Matches a query that is one word in lower case, such as `snapshot`. */
+const PLAIN_WORD = /^[a-z]+ ?$/;
+/** Matches a title up to the end of its first number (`Figure 8`), or one that is an identifier (`commitIndex`). */
+const NAME_IN_TITLE = /^.*?\d[\w.]*|^\w+[A-Z]\w*$/;
+/** Matches where a compound splits: the hyphen in `pre-vote`, or the place before the capital in `commitIndex`. */
+const PART_BOUNDARY = /-|(?<=[a-z])(?=[A-Z])/;
+/** Matches a sentence of up to about 200 characters. Of a longer one, it matches a piece of whole words. */
+const SENTENCE = /\S.{0,200}?[.?] |\S.{0,200}\S*/g;
+/** Matches a text that is too long. The group is its first 200 characters, up to the end of a word. */
+const LONG_TEXT = /^(.{200}\S*) .*/;
 
 /** Returns the search, which gives the ten best sections. */
 export function indexSections(all: readonly SiteSection[]): (query: string) => SectionHit[] {
@@ -72,18 +82,24 @@ export function indexSections(all: readonly SiteSection[]): (query: string) => S
   const weights = all.map(({ url }) => WEIGHTS.find(([start]) => start.test(url))?.[1] ?? 1);
   return (query) => {
     // A single word in lower case is not taken as a name: "snapshot" asks for the topic, and "Snapshot" for the type.
-    const name = /^[a-z]+ ?$/.test(query) ? null : normalize(query);
+    const name = PLAIN_WORD.test(query) ? null : normalize(query);
     const results = index.search(query, {
       tokenize: (text) => text.match(WORD) ?? [],
+      // A word with a hyphen is also searched by its parts. Any other word is searched only as a whole.
       processTerm: (word) => (word.includes('-') ? stemsIn(word) : stemsIn(word)[0]),
+      // The user may still be typing the last word.
       prefix: (term, at, terms) => at === terms.length - 1 && term.length > 2,
+      // A long word may have one wrong letter.
       fuzzy: (term) => (term.length > 7 ? 1 : false),
       // `d` is the least score for a word that occurs at all. With its default, a long page would win because it has
       // all words somewhere.
       bm25: { k: 1.2, b: 0.6, d: 0 },
       boost: { page: 0.5 },
       boostTerm: (term) => (term === 'raft' ? 0.1 : 1),
-      boostDocument: (id) => (weights[id] ?? 1) * (name && names[id]?.includes(name) ? NAMED : 1),
+      boostDocument: (id) => {
+        const isNamed = name && names[id]?.includes(name);
+        return (weights[id] ?? 1) * (isNamed ? NAMED : 1);
+      },
     });
     return results.slice(0, 10).map(({ id, terms }) => ({ ...(all[id] as SiteSection), terms }));
   };
@@ -91,7 +107,7 @@ export function indexSections(all: readonly SiteSection[]): (query: string) => S
 
 /** The names of a section: its whole title, and the number or identifier at its start (`2B.10`, `Figure 8`). */
 function namesOf({ page, heading }: SiteSection): readonly string[] {
-  const start = (heading || page).match(/^.*?\d[\w.]*|^\w+[A-Z]\w*$/) ?? [];
+  const start = (heading || page).match(NAME_IN_TITLE) ?? [];
   return [`${page} ${heading}`, ...start].map(normalize);
 }
 
@@ -102,7 +118,7 @@ function normalize(name: string): string {
 
 /** The stem of a word, and then those of its parts: "commit index" finds `commitIndex`, and "noop" finds "no-op". */
 export function stemsIn(word: string): string[] {
-  const parts = word.split(/-|(?<=[a-z])(?=[A-Z])/);
+  const parts = word.split(PART_BOUNDARY);
   const words = parts.length > 1 ? [parts.join(''), ...parts] : parts;
   const stems = words.filter((one) => !STOP_WORDS.has(one.toLowerCase())).map(stemmer);
   return stems.map((stem) => SYNONYMS.get(stem) ?? stem);
@@ -110,12 +126,11 @@ export function stemsIn(word: string): string[] {
 
 /** Returns about 200 characters of a hit. In a long section, they begin at the sentence that matches most terms. */
 export function excerpt({ text, terms }: SectionHit): string {
-  const sentences =
-    text.length < 300 ? [text] : (text.match(/\S.{0,200}?[.?] |\S.{0,200}\S*/g) ?? []);
+  const sentences = text.length < 300 ? [text] : (text.match(SENTENCE) ?? []);
   const counts = sentences.map((sentence) => {
     const stems = sentence.match(WORD)?.flatMap(stemsIn);
     return terms.filter((term) => stems?.includes(term)).length;
   });
   const best = sentences[counts.indexOf(Math.max(...counts))] ?? '';
-  return text.slice(text.indexOf(best)).replace(/^(.{200}\S*) .*/, '$1 …');
+  return text.slice(text.indexOf(best)).replace(LONG_TEXT, '$1 …');
 }

@@ -57,7 +57,8 @@ export function RoleBands({
       {spans.map(({ server, role, term, start, end }) => {
         const x = start === 0 ? 0 : positionOf(layout, start);
         const right = positionOf(layout, end);
-        if (right <= Math.max(x, from) || x >= to) return null;
+        const isVisible = right > Math.max(x, from) && x < to;
+        if (!isVisible) return null;
         const height = Math.min(BAND_HEIGHT[role], 18);
         const top = (layout.lanes.get(server) ?? 0) - height / 2;
         const text = role === 'down' ? role : `${role}, term ${term}`;
@@ -91,10 +92,12 @@ export function CutLinks({ selection: { film }, layout }: LanePartProps) {
   const yOf = (server = ''): number => layout.lanes.get(server) ?? 0;
   const lines = changes.flatMap(({ n, cut }, at) =>
     film.servers.slice(1).flatMap((lower, place) => {
-      const pair = [film.servers[place], lower];
-      if (!cut.some((link) => link.every((node) => pair.includes(node)))) return [];
+      const upper = film.servers[place];
+      const isCut = cut.some((link) => link.every((node) => node === upper || node === lower));
+      if (!isCut) return [];
+      // The line runs midway between the two lanes, until the next change of the network.
       const end = positionOf(layout, changes[at + 1]?.n ?? Infinity);
-      return `M${positionOf(layout, n)} ${(yOf(pair[0]) + yOf(lower)) / 2 + 4}H${end}`;
+      return `M${positionOf(layout, n)} ${(yOf(upper) + yOf(lower)) / 2 + 4}H${end}`;
     }),
   );
   return <path class="cut-links" d={lines.join('')} />;

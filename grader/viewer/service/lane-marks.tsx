@@ -21,20 +21,25 @@ export function PacketArrows({
   return (
     <>
       {packetArrows(layout, from, to).map(({ moment, start, end, text, textAt }) => {
-        const { event, isDuplicate } = moment;
+        const { event } = moment;
         const isLost = event.kind === 'lost';
         const isCurrent = moment === current || senderOf(event) === current?.event.n;
-        const kind = event.kind === 'log' ? 'copy' : isDuplicate ? 'again' : '';
         return (
           <ArrowLine
             key={event.n}
             arrow={{ from: start, to: end, isLost, text, textAt }}
-            kind={`packet ${kind} ${isCurrent ? 'current' : ''}`}
+            kind={`packet ${arrowKind(moment)} ${isCurrent ? 'current' : ''}`}
           />
         );
       })}
     </>
   );
+}
+
+/** The CSS class for entries that a follower copies, or a packet that arrives again. Other packets have none. */
+function arrowKind({ event, isDuplicate }: ServiceMoment): string {
+  if (event.kind === 'log') return 'copy';
+  return isDuplicate ? 'again' : '';
 }
 
 /**
@@ -57,8 +62,7 @@ export function StepMarks({
         const isFault = moment === film.fault;
         const isContradicted =
           event.n === film.ended.since && film.ended.verdict === 'wrong' && !isFault;
-        // The label of an event without a lane is at the top. In a client's lane, it is closer to its dot.
-        const below = y === undefined ? 14 : y + (y < layout.divide && !isFault ? 17 : 24);
+        const labelTop = labelY(y, layout.divide, isFault);
         return (
           // biome-ignore lint/a11y/noStaticElementInteractions: the keys and buttons reach every step
           <g
@@ -83,7 +87,7 @@ export function StepMarks({
                 key={text}
                 class={event.kind === 'service' || event.kind === 'client' ? 'did' : 'cause'}
                 x={x}
-                y={below + 13 * at}
+                y={labelTop + 13 * at}
                 text-anchor="middle"
               >
                 {text}
@@ -94,4 +98,14 @@ export function StepMarks({
       })}
     </>
   );
+}
+
+/**
+ * The baseline of the first line of a label, given the y position of its dot. The label of an event without a lane is
+ * at the top. In a client's lane, it is closer to its dot, except for the large dot of the failing step.
+ */
+function labelY(dotY: number | undefined, divide: number, isFault: boolean): number {
+  if (dotY === undefined) return 14;
+  const isClient = dotY < divide;
+  return dotY + (isClient && !isFault ? 17 : 24);
 }

@@ -13,7 +13,7 @@ import type { ServiceFilm } from './service-film.ts';
 const NETWORK_TEXT_MAX = 44;
 const PACKET_LABEL_MAX = 12;
 
-/** The lines under the mark of an event: its input, and then its effects other than packets. */
+/** The lines under the mark of an event: its input, and then its effects other than packets. At most two. */
 export function markTexts(moment: ServiceMoment): readonly string[] {
   const { event, log, parts } = moment;
   switch (event.kind) {
@@ -28,9 +28,10 @@ export function markTexts(moment: ServiceMoment): readonly string[] {
       const { state, cause } = event;
       if (cause.does === 'restart') return ['restarts'];
       if (state.role === 'leader' && log.role !== 'leader') return ['elected'];
-      const [last, hadLast] = [lastIndexOf(state), lastIndexOf(log)];
+      const [last, lastBefore] = [lastIndexOf(state), lastIndexOf(log)];
       if (state.snapshotIndex > log.snapshotIndex) return [`snapshot ${state.snapshotIndex}`];
-      if (last !== hadLast || state.entries.at(-1)?.term !== log.entries.at(-1)?.term) {
+      const isLastReplaced = state.entries.at(-1)?.term !== log.entries.at(-1)?.term;
+      if (last !== lastBefore || isLastReplaced) {
         return [`${cause.does === 'noop' ? 'no-op' : 'entry'} ${last}`];
       }
       if (state.commitIndex > log.commitIndex) return [`commits ${state.commitIndex}`];

@@ -58,9 +58,10 @@ export function selectSteps(
   film: ServiceFilm,
   nameOf: (count: number) => string,
 ): ServiceSelection {
-  const moments = film.moments.filter(
-    (moment) => moment === film.fault || !(moment.isQuiet || film.stall?.repetitions.has(moment)),
-  );
+  const moments = film.moments.filter((moment) => {
+    const isLeftOut = moment.isQuiet || film.stall?.repetitions.has(moment);
+    return moment === film.fault || !isLeftOut;
+  });
   return { name: nameOf(moments.length), film, moments, calls: film.calls, hasPackets: true };
 }
 

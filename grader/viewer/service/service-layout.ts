@@ -44,6 +44,7 @@ export function serviceLayoutOf(selection: ServiceSelection): ServiceLayout {
   const clients = [...new Set(actors)].filter((node) => !film.servers.includes(node)).sort(compare);
   if (clients.length > CLIENTS_IN_VIEW) {
     const { call, explanation } = film.failed ?? {};
+    // The sort puts these three last, in this order. All others have the index -1, and keep their order.
     const blamed = [explanation?.cause?.call.client, film.fault?.node, call?.client];
     clients.sort((one, other) => blamed.indexOf(one) - blamed.indexOf(other));
   }
@@ -75,7 +76,9 @@ function columnsOf({ film, moments, calls }: ServiceSelection): {
     const { node, event } = moment;
     const texts = markTexts(moment);
     const half = Math.max(0, ...texts.map(textWidth)) / 2 + 4;
-    x = Math.max(x + SPACE.column, (taken.get(node) ?? 0) + half, barEnds.get(event.n) ?? 0);
+    const afterLabel = (taken.get(node) ?? 0) + half;
+    const afterBar = barEnds.get(event.n) ?? 0;
+    x = Math.max(x + SPACE.column, afterLabel, afterBar);
     taken.set(node, x + half);
     const call = starts.get(event.n);
     if (call !== undefined) {

@@ -57,6 +57,7 @@ export function ServiceRecorder(props: ServiceRecorderProps) {
   const cursor = useMemo(() => new ServiceCursor(selection, props.about.faulty?.n), [selection]);
   const help = useRef<HTMLDialogElement>(null);
   useKeys((event) => {
+    // The keys 1 to 4 choose a view. Any other key gives an index that does not exist.
     const chosen = selections[Number(event.key) - 1];
     if (chosen !== undefined) selection.value = chosen;
     else if (event.key === '?') help.current?.showModal();

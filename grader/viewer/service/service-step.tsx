@@ -28,6 +28,7 @@ export function ServiceStepText({ cursor, lead }: ServiceStepProps) {
     ...effects,
     ...(timer === null ? [] : [timer]),
   ];
+  /** The explanation of a stall, without the sentences that the header has already. */
   const stall = film.stall?.sentences.filter((one) => !lead?.includes(one)).join(' ');
   const isStep = event.kind === 'service' || event.kind === 'client';
   return (

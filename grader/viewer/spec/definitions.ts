@@ -14,19 +14,23 @@ export type Definitions = ReadonlyMap<string, DefinitionText>;
 
 /**
  * Matches the comment lines above a definition, its whole text, and its name. A definition begins in the first column,
- * and its further lines are indented.
+ * and its further lines are indented. In this example, the name is `IsLeader`:
+ *
+ *     \* True for a leader.
+ *     IsLeader(s) ==
+ *       role[s] = "leader"
  */
 const DEFINITION = /^((?:\\\*.*\n)*)((\w+)(?:\(.*?\))? *==.*(?:\n[ \t].*)*)/gm;
+/** Matches the `\*` at the start of each line of a comment, and the spaces after it. */
+const COMMENT_MARKER = /^\\\* */gm;
 
 export function definitionsIn(module: string): Definitions {
   return new Map(
-    [...module.matchAll(DEFINITION)].map(([, comment = '', text = '', name = ''], at, all) => {
-      const before = module.slice(0, (all[at]?.index ?? 0) + comment.length);
-      const sentence = comment
-        .replace(/^\\\* */gm, '')
-        .replace(/\s+/g, ' ')
-        .trim();
-      return [name, { comment: sentence, text, line: before.split('\n').length }];
+    [...module.matchAll(DEFINITION)].map((match) => {
+      const [, comment = '', text = '', name = ''] = match;
+      const textBefore = module.slice(0, match.index + comment.length);
+      const paragraph = comment.replace(COMMENT_MARKER, '').replace(/\s+/g, ' ').trim();
+      return [name, { comment: paragraph, text, line: textBefore.split('\n').length }];
     }),
   );
 }
@@ -34,10 +38,13 @@ export function definitionsIn(module: string): Definitions {
 /** Returns the text of a module with some of its definitions replaced. */
 export function changedText(module: string, texts: Readonly<Record<string, string>>): string {
   const definitions = definitionsIn(module);
-  return Object.entries(texts).reduce(
-    (text, [name, by]) => text.replace(definitions.get(name)?.text ?? name, () => by),
-    module,
-  );
+  let changed = module;
+  for (const [name, newText] of Object.entries(texts)) {
+    const oldText = definitions.get(name)?.text ?? name;
+    // With a function, `replace` gives a `$` in the new text no special meaning.
+    changed = changed.replace(oldText, () => newText);
+  }
+  return changed;
 }
 
 /**
@@ -50,8 +57,9 @@ export function replacements(
   breaks: Readonly<Record<string, string>>,
   mistakes: Definitions,
 ): Readonly<Record<string, string>> {
-  const texts = Object.entries(breaks).map(([of, by]) => {
-    return [of, (mistakes.get(by)?.text ?? '').replace(by, of)] as const;
+  const texts = Object.entries(breaks).map(([rule, wrongRule]) => {
+    const wrongText = mistakes.get(wrongRule)?.text ?? '';
+    return [rule, wrongText.replace(wrongRule, rule)] as const;
   });
   return Object.fromEntries(texts);
 }

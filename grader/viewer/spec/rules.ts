@@ -32,9 +32,9 @@ export function rulesOf(
 ): readonly StepRule[] {
   if (event.kind !== 'step' && event.kind !== 'lost') return [];
   const definitions = definitionsIn(checked);
-  const named = event.kind === 'lost' ? 'Lose' : (newAction ?? actionOf(event));
+  const ownAction = event.kind === 'lost' ? 'Lose' : (newAction ?? actionOf(event));
   // A custom message has no action of its own. `Handle` chooses the handler for any message, so it stands in.
-  const action = named ?? 'Handle';
+  const action = ownAction ?? 'Handle';
   if (!definitions.has(action)) return [];
   const needed = neededBy(action, definitions);
   const changed = changedIn(definitions, definitionsIn(original));

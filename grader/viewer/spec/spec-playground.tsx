@@ -105,16 +105,16 @@ function Playground({ examples }: { readonly examples: SpecExamples }) {
 /** Marks the errors in `Raft.tla`, and shows the first one. */
 function markErrors(editor: SpecEditor, response: CheckResponse | null): void {
   const complaints = response?.does === 'refuse' ? response.complaints : [];
-  const own = complaints.filter(({ at }) => at.file === 'Raft.tla');
-  editor.mark(own);
-  if (own[0] !== undefined) editor.show(own[0].at.line);
+  const inRaft = complaints.filter(({ at }) => at.file === 'Raft.tla');
+  editor.mark(inRaft);
+  if (inRaft[0] !== undefined) editor.show(inRaft[0].at.line);
 }
 
 function Result({ check, original }: { readonly check: SpecCheck; readonly original: string }) {
   const response = check.response.value;
   const checked = check.raft.value;
   const isBroken = response?.does === 'end' && !response.holds;
-  const isFault = /^(refuse|fail)$/.test(response?.does ?? '') || isBroken;
+  const isFault = response?.does === 'refuse' || response?.does === 'fail' || isBroken;
   const headline = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => {
     if (isBroken) headline.current?.scrollIntoView({ block: 'start' });

@@ -7,6 +7,7 @@ import { TourView } from './tour-view.tsx';
 const story: RecordedStory = JSON.parse(document.getElementById('flight')?.textContent ?? '');
 const tour = new Tour(story);
 tour.pauseAt(story.scenes.findLastIndex(({ isDecisive }) => isDecisive));
+// `self !== top` means that the page is in an iframe.
 document.body.classList.toggle('framed', self !== top);
 render(
   <TourView tour={tour} onTakeOver={null} onEnd={null} />,

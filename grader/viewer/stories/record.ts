@@ -35,6 +35,7 @@ function withBugOf({ bug, servers }: Story, judged: Judged): Judged {
   const { subject } = judged;
   const boot: Subject['boot'] = (server, name) => {
     if (servers[server] !== bug.server) return subject.boot(server, name);
+    // Without `name`, this starts the plain Raft, even if the other servers run another export.
     const { raft, ...booted } = subject.boot(server);
     return { ...booted, raft: bug.inject(raft) };
   };
@@ -58,7 +59,8 @@ export function recordStory(story: Story, judged: Judged): RecordedStory {
     const step = stepFor(gesture, player.inFlight);
     const next = { ...step, id: steps.length + 1 } as ScheduleStep;
     starts.push(player.events.length);
-    if (step === null || !player.take(next) || player.ended !== null) {
+    const isTaken = step !== null && player.take(next);
+    if (!isTaken || player.ended !== null) {
       const reason = player.ended?.message ?? 'it is impossible';
       throw new Error(`story ${id}, step ${next.id}, ${JSON.stringify(gesture)}: ${reason}`);
     }

@@ -2,7 +2,7 @@
 import { Cited } from '../paper.tsx';
 import { splitAtDefinitions } from '../primer/primer.ts';
 
-/** Marks the words that a text defines, and links its citations. */
+/** Marks the words that a text defines (its parts with odd indexes), and links its citations. */
 export function SceneText({ text }: { readonly text: string }) {
   return (
     <>

@@ -65,7 +65,8 @@ interface Passage {
 export function stepFor(gesture: Gesture, inFlight: InFlight): NewStep | null {
   if (!('type' in gesture)) return gesture;
   const { does, crashAfter } = gesture;
-  const sent = inFlight.newest(gesture, does === 'again');
+  const hasArrived = does === 'again';
+  const sent = inFlight.newest(gesture, hasArrived);
   if (sent === undefined) return null;
   return {
     does: does === 'getsLost' ? 'lose' : 'deliver',
@@ -117,7 +118,10 @@ export function elects(candidate: ServerId, ...voters: readonly ServerId[]): Ges
   return [timesOut(candidate), ...votes(candidate, ...voters)];
 }
 
-/** The followers get the leader's newest AppendEntries, and the leader gets their replies. */
+/**
+ * The followers get the leader's newest AppendEntries, and the leader gets their replies. Name a follower twice if it
+ * rejects the first request, and needs the retry.
+ */
 export function replicates(leader: ServerId, ...followers: readonly ServerId[]): Gesture[] {
   return followers.flatMap((follower) => [
     arrives('AppendEntriesRequest', leader, follower),

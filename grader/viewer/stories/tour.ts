@@ -50,7 +50,7 @@ export class Tour {
   #pace = PACE;
   /** The milliseconds since the last event appeared. */
   #waited = 0;
-  /** True if the scene plays to its end, although the tour is paused. */
+  /** True if the scene plays to its end, although the tour is paused. `hold` and `present` ask for that. */
   #isFinishing = false;
 
   constructor(story: RecordedStory) {
@@ -59,15 +59,16 @@ export class Tour {
     this.#whole = pictureOf({ run, events });
     this.longest = longestLog(this.#whole);
     // Hides the events of quick scenes, which only set up the story.
-    const start = story.scenes.findLast(({ isQuick }) => isQuick === true)?.events;
-    const first = start ?? run.servers.length;
+    const setUpEvents = story.scenes.findLast(({ isQuick }) => isQuick === true)?.events;
+    // Without such scenes, it hides only the start of each server.
+    const first = setUpEvents ?? run.servers.length;
     this.runView = new RunView(
       computed(() => {
         const picture = pictureOf({ run, events: events.slice(0, this.#shown.value) });
         return { picture, moments: picture.moments.slice(first) };
       }),
     );
-    this.#begin(0, true);
+    this.#begin(0, { isWhole: true });
   }
 
   /** Lets time pass, in milliseconds. The tour pauses when the user looks at an earlier event. */
@@ -79,7 +80,8 @@ export class Tour {
     if (this.#shown.value >= this.scene.value.events) this.#isFinishing = false;
     if (!this.isPlaying.value && !this.#isFinishing) return;
     this.#waited += ms;
-    if (this.#waited < this.#pace + MS_PER_CHARACTER * (this.result.value?.length ?? 0)) return;
+    const timeToReadResult = MS_PER_CHARACTER * (this.result.value?.length ?? 0);
+    if (this.#waited < this.#pace + timeToReadResult) return;
     if (this.#shown.value < this.scene.value.events) this.#show(this.#shown.value + 1);
     else this.#begin(this.place.value + 1);
   }
@@ -94,7 +96,7 @@ export class Tour {
   next(): void {
     const { events } = this.scene.value;
     if (this.#shown.value < events) this.#show(events);
-    else this.#begin(this.place.value + 1, !this.isPlaying.value);
+    else this.#begin(this.place.value + 1, { isWhole: !this.isPlaying.value });
   }
 
   /** Lets the present scene play to its end, and then pauses. */
@@ -110,7 +112,7 @@ export class Tour {
     const { events } = this.scene.value;
     this.isPlaying.value = false;
     if (this.#shown.value < events) this.#show(events);
-    else this.#begin(this.place.value + 1, prefersStill());
+    else this.#begin(this.place.value + 1, { isWhole: prefersStill() });
     this.#isFinishing = true;
     this.#pace = PACE;
   }
@@ -121,6 +123,7 @@ export class Tour {
    */
   scriptAt(n: number): MessageScript {
     const { scenes } = this.story;
+    // If the user has gone back, event `n` belongs to an earlier scene.
     const scene =
       scenes.slice(0, this.place.value).find(({ events }) => n < events) ?? this.scene.value;
     const spotlit = spotlitIn(this.#whole, scenes, scene);
@@ -135,12 +138,12 @@ export class Tour {
   /** Pauses at the end of a scene, counted from 0. */
   pauseAt(place: number): void {
     this.isPlaying.value = false;
-    this.#begin(place, true);
+    this.#begin(place, { isWhole: true });
   }
 
   /** Goes back to the end of the previous scene. */
   back(): void {
-    this.#begin(this.place.value - 1, true);
+    this.#begin(this.place.value - 1, { isWhole: true });
   }
 
   /** The steps up to the event that the user looks at. */
@@ -158,15 +161,15 @@ export class Tour {
   }
 
   /** Goes to a scene, and shows its first event, or with `isWhole` all of them. */
-  #begin(place: number, isWhole = false): void {
+  #begin(place: number, { isWhole = false } = {}): void {
     const scene = this.story.scenes[place];
     if (scene === undefined) return;
     const { text, events, isQuick = false } = scene;
     const shown = isWhole || isQuick ? events : Math.min(this.#shown.value + 1, events);
-    this.#pace = Math.max(
-      PACE,
-      (NOTICE_MS + MS_PER_CHARACTER * text.length) / (events - shown + 1),
-    );
+    // The time to read the text is spread over the pauses: one before each event to come, and one after the last.
+    const timeToRead = NOTICE_MS + MS_PER_CHARACTER * text.length;
+    const pauses = events - shown + 1;
+    this.#pace = Math.max(PACE, timeToRead / pauses);
     this.place.value = place;
     this.#show(shown);
   }
