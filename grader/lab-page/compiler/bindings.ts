@@ -52,8 +52,10 @@ function findExport(module: GraphModule, name: string, seen: Set<string>): TopLe
   const key = `${module.path} ${name}`;
   if (seen.has(key)) return undefined;
   seen.add(key);
-  const own = namedExports(module).get(name);
-  if (own !== undefined || name === 'default') return own?.(seen);
+  const findNamed = namedExports(module).get(name);
+  if (findNamed !== undefined) return findNamed(seen);
+  // `export * from` does not pass a default export on.
+  if (name === 'default') return undefined;
   return starExportedModules(module)
     .map((other) => findExport(other, name, seen))
     .find(Boolean);
@@ -72,23 +74,26 @@ type ExportFinder = (seen: Set<string>) => TopLevel | undefined;
 /** The exports that a module names itself, which are all but those of `export * from`. */
 function namedExports(module: GraphModule): ReadonlyMap<string, ExportFinder> {
   const found = new Map<string, ExportFinder>();
+  /** The finder for a top-level variable of this module, which may itself be an import. */
   const local = (name: string): ExportFinder => {
     const variable = module.scopes[0]?.set.get(name);
     return (seen) => variable && targetOf(variable, module, seen);
   };
   for (const node of module.program.body) {
     if (node.type === 'ExportAllDeclaration' && node.exported) {
+      // `export * as log from './log.js'`
       found.set(getName(node.exported), () => importedBy(module, node.source));
     } else if (node.type === 'ExportDefaultDeclaration') {
       const name = declaredName(node.declaration);
       found.set('default', name === null ? () => node : local(name));
     } else if (node.type === 'ExportNamedDeclaration') {
+      // `export const a = 1` declares variables. `export { a as b }` has specifiers, and may have a source.
       const { source, specifiers } = node;
       for (const { name } of variablesIn(node, module)) found.set(name, local(name));
-      for (const one of specifiers) {
-        const name = getName(one.local);
+      for (const specifier of specifiers) {
+        const name = getName(specifier.local);
         const passedOn: ExportFinder = (seen) => findExport(importedBy(module, source), name, seen);
-        found.set(getName(one.exported), source ? passedOn : local(name));
+        found.set(getName(specifier.exported), source ? passedOn : local(name));
       }
     }
   }
@@ -177,6 +182,7 @@ function usesOf(module: GraphModule, problems: CompileProblem[]): readonly NameU
     }
   });
   return (module.scopes[0]?.variables ?? []).flatMap((variable): readonly NameUse[] => {
+    // A reference with `init` is the declaration that gives the variable its first value, and so no use.
     const nodes = variable.references
       .filter(({ identifier, init }) => !init && !inExports.has(identifier))
       .map(({ identifier }) => identifier as Identifier);
@@ -191,8 +197,11 @@ function usesOf(module: GraphModule, problems: CompileProblem[]): readonly NameU
       const member = members.get(node);
       const isModule = 'program' in target;
       // After `import * as log`, the whole of `log.entryAt` is a use of `entryAt`.
-      const field = member && isModule && findExport(target, member.name, new Set());
-      return member && field ? { node: member.node, target: field } : { node, target };
+      if (member !== undefined && isModule) {
+        const exported = findExport(target, member.name, new Set());
+        if (exported !== undefined) return { node: member.node, target: exported };
+      }
+      return { node, target };
     });
   });
 }

@@ -20,5 +20,6 @@ export function compile(files: SourceFiles, main: MainFile = RAFT_FILE): Bundle 
     throw new SubmissionError(`there is no ${main}. Add it, with ${kindOfFile(main).exports}.`);
   }
   const { script, sourceMap } = link(modulesFrom(main, files));
+  // A bundle is named after its folder. The page has no folders, so it uses the name of the one that students edit.
   return { name: 'skeleton', ...checked(script, sourceMap), sourceMap, sources: files };
 }

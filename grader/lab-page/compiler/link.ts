@@ -64,6 +64,7 @@ export function link(modules: readonly GraphModule[]): { script: string; sourceM
   return script.result();
 }
 
+/** Replaces a statement with a semicolon, so that the statements before and after it cannot run together. */
 function removal({ start, end }: AnyNode): Replacement {
   return { start, end, text: ';' };
 }
@@ -81,6 +82,7 @@ function statementReplacements(
       return [removal(statement)];
     case 'VariableDeclaration': {
       const { kind } = statement;
+      // `using` and `await using` stay, because a `var` would not dispose of its value.
       return kind.endsWith('using') ? [] : [{ start, end: start + kind.length, text: 'var' }];
     }
     case 'ExportNamedDeclaration': {
@@ -115,19 +117,21 @@ function renamings(
   uses: readonly NameUse[],
   names: BundleNames,
 ): readonly Replacement[] {
-  const all = new Map<number, Replacement>();
+  // A later replacement at the same position overwrites the earlier one.
+  const byStart = new Map<number, Replacement>();
   // The positions of shorthand properties. If `log` is renamed, `{ log }` must become `{ log: log2 }`.
   const shorthands = new Set<number>();
   full(module.program, (node) => {
     const { start, end } = node;
     // A script has no `import.meta`. esbuild leaves it empty, too.
     if (node.type === 'MetaProperty' && node.meta.name === 'import') {
-      all.set(start, { start, end, text: '({})' });
+      byStart.set(start, { start, end, text: '({})' });
     } else if (node.type === 'ObjectExpression' || node.type === 'ObjectPattern') {
-      for (const one of node.properties)
-        if ('key' in one && one.shorthand) shorthands.add(one.start);
+      for (const property of node.properties)
+        if ('key' in property && property.shorthand) shorthands.add(property.start);
     }
   });
+  // Each identifier that declares or uses a variable of any scope, with that variable.
   const declared = module.scopes.flatMap(({ variables }) =>
     variables.flatMap((target) =>
       [...target.identifiers, ...target.references.map(({ identifier }) => identifier)].map(
@@ -138,16 +142,19 @@ function renamings(
   // `uses` comes last, so that an imported name gets the name of the value that it imports.
   for (const { node, target } of [...declared, ...uses]) {
     const { start, end } = node;
-    const [name, text] = [module.code.slice(start, end), names.of(target)];
-    if (text === name) continue;
-    all.set(start, { start, end, name, text: shorthands.has(start) ? `${name}: ${text}` : text });
+    const name = module.code.slice(start, end);
+    const newName = names.of(target);
+    if (newName === name) continue;
+    const text = shorthands.has(start) ? `${name}: ${newName}` : newName;
+    byStart.set(start, { start, end, name, text });
   }
-  return [...all.values()];
+  return [...byStart.values()];
 }
 
 /** A script, and its source map. */
 class MappedScript {
   readonly #lines: string[] = [];
+  /** For each line, the segments that map its tokens to the submission. They refer to files and names by index. */
   readonly #mappings: SourceMapSegment[][] = [];
   readonly #sources: string[] = [];
   readonly #names: string[] = [];
@@ -165,13 +172,17 @@ class MappedScript {
     /** Appends a text that stands for the module's code at `start`. For `name`, see {@link Replacement}. */
     const write = (text: string, start: number, name?: string): void => {
       for (const [at, part] of text.split('\n').entries()) {
-        if (at > 0) this.addLine('');
-        const before = this.#lines.pop() ?? '';
-        const column = (at === 0 && columns.get(start)) || 0;
+        const beginsLine = at > 0;
+        if (beginsLine) this.addLine('');
+        // Takes the last line off the script, to put it back with the part appended.
+        const lineSoFar = this.#lines.pop() ?? '';
+        const line = this.#lines.length - firstLine;
+        const column = beginsLine ? 0 : (columns.get(start) ?? 0);
         // The column in the script, and then the file, the line and the column in the submission.
-        const place = [before.length, source, this.#lines.length - firstLine, column] as const;
-        this.#lines.push(before + part);
+        const place = [lineSoFar.length, source, line, column] as const;
+        this.#lines.push(lineSoFar + part);
         if (part === '') continue;
+        // The segment of a renamed variable also has the index of its original name.
         const segment: SourceMapSegment =
           name === undefined ? [...place] : [...place, this.#names.push(name) - 1];
         this.#mappings.at(-1)?.push(segment);
@@ -179,23 +190,26 @@ class MappedScript {
     };
     /** Appends unchanged code. It writes one token at a time, so that each token gets its own mapping. */
     const copy = (from: number, to: number): void => {
-      for (let start = from, end = from + 1; end <= to; end++) {
-        if (end < to && !columns.has(end)) continue;
+      let start = from;
+      for (let end = from + 1; end <= to; end++) {
+        // `columns` has an entry wherever a token begins.
+        const endsToken = end === to || columns.has(end);
+        if (!endsToken) continue;
         write(code.slice(start, end), start);
         start = end;
       }
     };
     this.addLine('');
-    let done = 0;
+    let copiedUpTo = 0;
     const sorted = replacements.toSorted((a, b) => a.start - b.start || a.end - b.end);
     for (const { start, end, text, name } of sorted) {
-      copy(done, start);
+      copy(copiedUpTo, start);
       // The line breaks of the replaced code stay, so that all later code keeps its line.
       const lineBreaks = blank(code.slice(start, end)).replaceAll(' ', '');
       write(text + lineBreaks, start, name);
-      done = end;
+      copiedUpTo = end;
     }
-    copy(done, code.length);
+    copy(copiedUpTo, code.length);
   }
 
   result(): { script: string; sourceMap: string } {

@@ -28,6 +28,8 @@ export interface GraphModule extends ParsedModule {
 /** The modules of Node.js that students try. All others are reported as packages. */
 const NODE_MODULE =
   /^(node:.*|assert|buffer|child_process|crypto|events|fs|https?|net|os|path|perf_hooks|process|stream|timers|url|util|worker_threads)(\/|$)/;
+/** Captures the end of a path from `contract` on: `contract/index.js` in `../skeleton/contract/index.js`. */
+const CONTRACT_PATH = /(?:^|\/)(contract(?:\/[^/]+)?)$/;
 const TOP_LEVEL_AWAIT = 'Top-level await is currently not supported with the "iife" output format';
 
 /**
@@ -41,6 +43,7 @@ export function modulesFrom(main: string, files: SourceFiles): readonly GraphMod
   const known = new Map<string, GraphModule | null>();
   const ordered: GraphModule[] = [];
   const problems: CompileProblem[] = [];
+  /** Parses a file, visits the files that it imports, and then adds it to `ordered`. */
   function visit(path: string): void {
     // The result is a module, which has `code`, or a problem, which has `where`.
     const parsed = parseModule(path, files[path] ?? '');
@@ -48,16 +51,18 @@ export function modulesFrom(main: string, files: SourceFiles): readonly GraphMod
     known.set(path, module);
     if ('where' in parsed) problems.push(parsed);
     if (module === null) return;
+    const refuse = ({ start }: AnyNode, text: string): void => {
+      problems.push(problemIn(module, start, text));
+    };
     fullAncestor(module.program, (node, _, ancestors) => {
-      const refuse = (text: string): unknown => problems.push(problemIn(module, node.start, text));
       const refusal = refusalOf(node, ancestors as AnyNode[]);
-      if (refusal !== null) return refuse(refusal);
+      if (refusal !== null) return refuse(node, refusal);
       const source = sourceOf(node);
       if (source?.type !== 'Literal' || typeof source.value !== 'string') return;
       const found = resolveImport(source.value, path, files);
-      if ('problem' in found) return problems.push(problemIn(module, source.start, found.problem));
+      if ('problem' in found) return refuse(source, found.problem);
       if (!known.has(found.path)) visit(found.path);
-      return module.imported.set(source.value, known.get(found.path));
+      module.imported.set(source.value, known.get(found.path));
     });
     ordered.push(module);
   }
@@ -97,6 +102,7 @@ function resolveImport(
 ): { readonly path: string } | { readonly problem: string } {
   if (!isRelative(specifier))
     return { problem: notRelative(specifier, NODE_MODULE.test(specifier)) };
+  // Applies the specifier to the importer's folder. A `..` that leaves the submission stays at the start of the path.
   const parts = importer.split('/').slice(0, -1);
   for (const part of specifier.split('/')) {
     if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop();
@@ -104,11 +110,13 @@ function resolveImport(
   }
   const wanted = parts.join('/');
   // Any folder named `contract` means the contract, as `../skeleton/contract` does in the reference.
-  const [, inContract] = /(?:^|\/)(contract(?:\/[^/]+)?)$/.exec(wanted) ?? [];
-  const path = [wanted, ...(inContract === undefined ? [] : [inContract])]
+  const [, inContract] = CONTRACT_PATH.exec(wanted) ?? [];
+  const meanings = inContract === undefined ? [wanted] : [wanted, inContract];
+  const path = meanings
     .flatMap(candidatesFor)
-    .map((one) => one.replace(/^\//, ''))
-    .find((one) => Object.hasOwn(files, one));
+    // For the top folder, `wanted` is empty, and `/index.ts` must become `index.ts`.
+    .map((candidate) => candidate.replace(/^\//, ''))
+    .find((candidate) => Object.hasOwn(files, candidate));
   if (path !== undefined) return { path };
   return { problem: parts[0] === '..' ? outside(specifier) : noSuchFile(specifier) };
 }

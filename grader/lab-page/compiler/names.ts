@@ -27,6 +27,7 @@ export class BundleNames {
     const variables = modules.flatMap(({ scopes }) => scopes.flatMap((scope) => scope.variables));
     for (const name of [...this.#reserved, ...variables.map(({ name }) => name)])
       this.#existing.add(name);
+    // An import needs no name of its own, and a variable without a definition, such as `arguments`, keeps its name.
     const declared = variables.filter(({ defs }) => defs[0] && defs[0].type !== 'ImportBinding');
     for (const variable of declared.filter(({ scope }) => scope.type === 'module')) {
       this.#reserved.add(this.#assign(variable));
@@ -47,7 +48,9 @@ export class BundleNames {
 
   /** Chooses the name of a variable, unless it has one already, and returns it. */
   #assign({ name, identifiers: [key] }: Variable): string {
-    const chosen = this.#names.get(key) ?? (this.#reserved.has(name) ? this.#numbered(name) : name);
+    const assigned = this.#names.get(key);
+    if (assigned !== undefined) return assigned;
+    const chosen = this.#reserved.has(name) ? this.#numbered(name) : name;
     this.#names.set(key, chosen);
     return chosen;
   }

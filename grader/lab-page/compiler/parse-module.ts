@@ -25,13 +25,14 @@ export interface ParsedModule extends SourceText {
   readonly scopes: readonly Scope[];
 }
 
-/** A namespace is refused, because Sucrase would silently drop it with all its code. */
+/** Matches `namespace Log {`. A namespace is refused, because Sucrase would silently drop it with all its code. */
 const NAMESPACE = /^[ \t]*(?:export\s+)?namespace\s+[\w$.]+\s*\{/m;
 const NO_NAMESPACES =
   'this page cannot compile a namespace. Move its code into a file, and import that with `import * as`.';
 
 /** Returns the parsed file, or its first problem. `saved` is the text as the student has saved it. */
 export function parseModule(path: string, saved: string): ParsedModule | CompileProblem {
+  // Drops a byte order mark, and turns all line breaks into `\n`.
   const text = saved.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
   const file = { path, text };
   const { length } = new TextEncoder().encode(saved);
@@ -39,12 +40,14 @@ export function parseModule(path: string, saved: string): ParsedModule | Compile
   if (refusal !== null) return { text: refusal, where: `${path}:1`, lineText: '' };
   const namespace = NAMESPACE.exec(text.replace(COMMENT_OR_STRING, blank));
   if (namespace !== null) return problemAt(file, lineAt(text, namespace.index), NO_NAMESPACES);
+  // The text that an error's position refers to: the student's for Sucrase, and the compiled one for acorn.
   let code = text;
   try {
     const compiled = javaScriptOf(file);
     code = compiled.code;
     const program = parse(code, { ecmaVersion: 'latest', sourceType: 'module', ranges: true });
     const { scopes } = analyze(program as never, { ecmaVersion: 2022, sourceType: 'module' });
+    // The first scope is the global one.
     return { ...file, ...compiled, program, scopes: scopes.slice(1) };
   } catch (error) {
     if (!(error instanceof Error)) throw error;
@@ -53,6 +56,7 @@ export function parseModule(path: string, saved: string): ParsedModule | Compile
   }
 }
 
+/** Compiles a TypeScript or JSON file to JavaScript. Any other file stays as it is. */
 function javaScriptOf({ path, text }: SourceText): Pick<ParsedModule, 'code' | 'columns'> {
   const columns = new Map<number, number>();
   if (path.endsWith('.json')) return { code: jsonModule(JSON.parse(text)), columns };
@@ -64,18 +68,22 @@ function javaScriptOf({ path, text }: SourceText): Pick<ParsedModule, 'code' | '
     sourceMapOptions: { compiledFilename: path },
   });
   const mappings = decodedMappings(new TraceMap(JSON.stringify({ ...sourceMap, sources: [path] })));
-  let start = 0;
+  let lineStart = 0;
   for (const [at, line] of code.split('\n').entries()) {
-    for (const [offset, , , column = 0] of mappings[at] ?? []) columns.set(start + offset, column);
-    start += line.length + 1;
+    // A mapping has a token's column in `code`, and then its file, line and column in the source.
+    for (const [offset, , , column = 0] of mappings[at] ?? [])
+      columns.set(lineStart + offset, column);
+    lineStart += line.length + 1;
   }
   return { code, columns };
 }
 
+const IDENTIFIER = /^[a-z_$][\w$]*$/i;
+
 /** Returns the code of a module for a JSON file. It exports the value as its default, and each field by name. */
 function jsonModule(value: unknown): string {
   const fields = Object.keys(Object(value))
-    .filter((key) => key !== 'default' && /^[a-z_$][\w$]*$/i.test(key))
+    .filter((key) => key !== 'default' && IDENTIFIER.test(key))
     .map((key) => `const json_${key} = json.${key}; export { json_${key} as ${key} };`);
   return `const json = ${JSON.stringify(value)}; export default json; ${fields.join(' ')}`;
 }
@@ -95,9 +103,13 @@ const ESBUILD_MESSAGES: readonly (readonly [RegExp, string])[] = [
   [/^Cannot use keyword 'await' .*/, '"await" can only be used inside an "async" function'],
 ];
 
+/** Matches a word, one of the operators `=>`, `...`, `==`, `!=`, `===`, `!==`, `&&` and `||`, or a single character. */
+const TOKEN = /[\w$]+|=>|\.\.\.|[=!]==?|&&|\|\||\S/u;
+
 /** Rewords an error of Sucrase or acorn as esbuild would word it. `at` is the offset of the wrong token. */
 function inWordsOfEsbuild(message: string, code: string, at: number): string {
-  const [token] = /[\w$]+|=>|\.\.\.|[=!]==?|&&|\|\||\S/u.exec(code.slice(at)) ?? [];
+  const [token] = TOKEN.exec(code.slice(at)) ?? [];
+  // `Error transforming raft.ts: Unexpected token (3:7)` becomes `Unexpected token`.
   const plain = message
     .replace(/^Error transforming .*?ts: /, '')
     .replace(/ \(\d+:\d+\)$/, '')
@@ -105,9 +117,11 @@ function inWordsOfEsbuild(message: string, code: string, at: number): string {
   const [pattern, words = plain] = ESBUILD_MESSAGES.find(([known]) => known.test(plain)) ?? [];
   const translated = pattern === undefined ? plain : plain.replace(pattern, words);
   const found = token === undefined ? 'end of file' : JSON.stringify(token);
+  // With a function as the replacement, a `$` in the token has no special meaning.
   return translated.replace('$token', () => found);
 }
 
+/** Matches a line comment, a block comment, a string in single or double quotes, or a template literal. */
 const COMMENT_OR_STRING =
   /\/\/.*|\/\*[\s\S]*?\*\/|(['"])(?:\\.|(?!\1)[^\\\n])*\1|`(?:\\.|[^\\`])*`/g;
 

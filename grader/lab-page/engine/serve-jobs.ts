@@ -28,7 +28,9 @@ let lastSignSeed: number | null = null;
 
 /** Answers the page's requests for the code that begins at `main`. */
 export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly Lab[]): void {
+  /** The specification from the request `start`. */
   let source: SpecSource | null = null;
+  /** Runs jobs on the bundle that came last. */
   let doBatch: BatchHandler | null = null;
   async function outputOf(request: WebRequest): Promise<unknown> {
     switch (request.kind) {
@@ -45,6 +47,7 @@ export function serveJobs(main: MainFile, load: Loader<Bundle>, labs: readonly L
         if (bundle !== undefined) {
           // `confined` evaluates the code in a compartment of SES. In WebKit, its errors would then have no line
           // numbers, so the code runs unconfined there. The built-in objects are frozen in either case.
+          // `copied` copies the results of handlers in either case too, as a grading does.
           const work = quietly(() => load(bundle, { confined: placesEvalCode(), copied: true }));
           // A specification keeps every value that it has computed, so each bundle gets a new one.
           doBatch = batchHandler(work, { labs, specification: compiledOnce(source) });

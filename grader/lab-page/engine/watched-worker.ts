@@ -37,6 +37,7 @@ type WorkerEnd = keyof typeof TICKS_MAX;
 
 type FinalWebAnswer = Exclude<WebAnswer, { kind: 'alive' }>;
 
+/** Resolves {@link firstWorkerStart}. */
 let noteStart = (): void => {};
 /** Resolves when the page has all the files that it needs to play. */
 export const firstWorkerStart = new Promise<void>((resolve) => {
@@ -143,6 +144,7 @@ export class WatchedWorker {
     signal: AbortSignal,
     { givesSigns = this.#program.givesSigns, time }: RequestOptions = {},
   ): Promise<unknown> {
+    /** Makes one attempt. A string as the result names the limit that the worker has exceeded. */
     const ask = async (): Promise<FinalWebAnswer | WorkerEnd> => {
       const worker = await this.#ensureStarted();
       signal.throwIfAborted();
@@ -166,23 +168,26 @@ export class WatchedWorker {
 
   /** Starts the next worker. True if that takes much longer than the last start. */
   async #hasSlowedDown(): Promise<boolean> {
-    const before = this.#slowness;
+    const lastSlowness = this.#slowness;
     await this.#ensureStarted();
-    return this.#slowness >= 2 * before;
+    return this.#slowness >= 2 * lastSlowness;
   }
 
   /** Returns the worker, and starts one if there is none. It runs no student's code yet, so a failure is no verdict. */
   async #ensureStarted(): Promise<IsolatedWorker> {
     if (this.#worker !== null) return this.#worker;
     const { address, start } = this.#program;
+    // `scriptsOf` only fills the cache here, so that the download does not count as time to start.
     const [request] = await Promise.all([start(this.#inspector), scriptsOf(address)]);
     // Workers share a process, so another one can end this one while it starts.
     for (const limit of START_TICKS) {
       const worker = new IsolatedWorker(address);
       let ticks = 0;
-      const answer = await sendAndWatch(worker, request, () =>
-        ++ticks > limit ? 'job' : undefined,
-      );
+      const countTick = (): WorkerEnd | undefined => {
+        ticks += 1;
+        return ticks > limit ? 'job' : undefined;
+      };
+      const answer = await sendAndWatch(worker, request, countTick);
       if (typeof answer !== 'string' && answer.kind === 'done') {
         this.#slowness = Math.min(Math.max(1, ticks / USUAL_START_TICKS), SLOWNESS_MAX);
         this.#worker = worker;

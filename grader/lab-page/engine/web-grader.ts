@@ -91,6 +91,7 @@ export class WebGrader {
     this.#running = running;
     const before = this.#round?.results;
     this.#lastFailed = before?.next?.grade.id ?? this.#lastFailed;
+    // The page always runs all scenarios of a lab (`isWhole`), and skips no rule (`past`).
     const choice = {
       labs: [lab],
       earlier: labsBefore([lab], course),
@@ -110,7 +111,8 @@ export class WebGrader {
       before,
       signal: running.signal,
       onResults: (results) => {
-        if (results.next?.grade !== this.#results.peek()?.next?.grade) this.#flight.value = null;
+        const isOtherFailure = results.next?.grade !== this.#results.peek()?.next?.grade;
+        if (isOtherFailure) this.#flight.value = null;
         this.#results.value = results;
       },
     });
@@ -168,9 +170,7 @@ export class WebGrader {
   /** Compiles the files, and returns a runner that gives their jobs to the right workers for the lab. */
   async #open(lab: Lab, files: SourceFiles, dropped: AbortSignal): Promise<JobRunner> {
     const all = { ...files, ...this.#contract };
-    const ofRaft =
-      hasFeature(lab, 'steady') || hasFeature(lab, 'disks') ? this.#extendedQueue : this.#raftQueue;
-    const queue = isServiceLab(lab) ? this.#kvQueue : ofRaft;
+    const queue = this.#queueFor(lab);
     const bundle = await queue.run((worker) => worker.compile(all, dropped), {
       urgent: true,
     });
@@ -179,6 +179,13 @@ export class WebGrader {
     return pooledRunner({ queue, size: this.#size }, dropped, (batch, worker, time) =>
       worker.do(batch, bundle, dropped, time),
     );
+  }
+
+  #queueFor(lab: Lab): WorkQueue<WatchedWorker> {
+    if (isServiceLab(lab)) return this.#kvQueue;
+    // Labs 2F and 2G have the feature `steady`, and lab 2H has `disks`.
+    const isExtended = hasFeature(lab, 'steady') || hasFeature(lab, 'disks');
+    return isExtended ? this.#extendedQueue : this.#raftQueue;
   }
 
   #fail(error: unknown): void {

@@ -9,13 +9,17 @@ import { originalName } from '../../sandbox/files/saved-files.ts';
 import type { SourceFiles } from '../lab-site.ts';
 
 const PATH_MAX = 200;
+/** Matches a character that Windows forbids in a name, a quotation mark of any kind, or a control character. */
+const FORBIDDEN_CHARACTER = /[\\:*?"'`<>|\p{Cc}]/u;
+/** Matches the folders of a path, and a `.txt` after `.tla`: both ends of `labs/specify.tla.txt`. */
+const FOLDERS_OR_TXT = /^.*\/|(?<=\.tla)\.txt$/g;
 
 /** Returns a sentence for the user if a path cannot be that of a source file. */
 export function nameProblem(path: string): string | null {
   const parts = path.split('/');
   if (!isSource(path)) return 'The name of a file must end in .ts, such as votes.ts.';
   if (path.length > PATH_MAX) return `The name of a file can have at most ${PATH_MAX} characters.`;
-  if (parts.some((part) => part === '' || isIgnored(part)) || /[\\:*?"'`<>|\p{Cc}]/u.test(path)) {
+  if (parts.some((part) => part === '' || isIgnored(part)) || FORBIDDEN_CHARACTER.test(path)) {
     return `"${path}" cannot be the name of a file. Use letters, digits and dashes, such as vote-count.ts.`;
   }
   if (parts[0]?.toLowerCase() === 'contract')
@@ -52,7 +56,7 @@ export function isTla(path: string): boolean {
  * `Specify.tla` for `specify (1).tla.txt`. Returns `undefined` for any other file.
  */
 export function moduleIn(path: string): string | undefined {
-  const name = originalName(path.toLowerCase().replace(/^.*\/|(?<=\.tla)\.txt$/g, ''));
+  const name = originalName(path.toLowerCase().replace(FOLDERS_OR_TXT, ''));
   return modulesOf([lab2S]).find((module) => module.toLowerCase() === name);
 }
 

@@ -49,15 +49,16 @@ export function shrinkingLists(
   versions: readonly EarlierWork[],
   unstored: readonly EarlierWork[],
 ): readonly (readonly EarlierWork[])[] {
-  const isVisit = (one: EarlierWork): boolean => kindOf(one) === 'visit';
-  const droppable = versions.filter(
-    (one) => kindOf(one) !== 'replacement' || !unstored.includes(one),
-  );
-  const others = droppable.filter((one) => !isVisit(one));
-  const dropOrder = [...others, ...droppable.filter(isVisit)].reverse();
-  const shorter = dropOrder.map((_, at) =>
-    versions.filter((one) => !dropOrder.slice(0, at + 1).includes(one)),
-  );
+  const mustStay = (version: EarlierWork): boolean =>
+    kindOf(version) === 'replacement' && unstored.includes(version);
+  const oldestFirst = versions.filter((version) => !mustStay(version)).reverse();
+  const visits = oldestFirst.filter((version) => kindOf(version) === 'visit');
+  const others = oldestFirst.filter((version) => kindOf(version) !== 'visit');
+  const dropOrder = [...visits, ...others];
+  const shorter = dropOrder.map((_, at) => {
+    const dropped = dropOrder.slice(0, at + 1);
+    return versions.filter((version) => !dropped.includes(version));
+  });
   return [versions, ...shorter];
 }
 
@@ -65,12 +66,14 @@ export function shrinkingLists(
 export function isLargeDeletion(before: string, after: string): boolean {
   const shorter = Math.min(before.length, after.length);
   // The lengths of the common prefix and the common suffix. The edit lies between them.
-  let [start, end] = [0, 0];
-  while (start < shorter && before[start] === after[start]) start++;
-  while (start + end < shorter && before.at(-1 - end) === after.at(-1 - end)) end++;
-  const isLarge = (count: number): boolean =>
-    count >= DELETION_MIN[count > before.length / 2 ? 'mostOfFile' : 'any'];
-  if (!isLarge(before.length - start - end)) return false;
+  let [prefix, suffix] = [0, 0];
+  while (prefix < shorter && before[prefix] === after[prefix]) prefix++;
+  while (prefix + suffix < shorter && before.at(-1 - suffix) === after.at(-1 - suffix)) suffix++;
+  const isLarge = (deleted: number): boolean => {
+    const isMostOfFile = deleted > before.length / 2;
+    return deleted >= (isMostOfFile ? DELETION_MIN.mostOfFile : DELETION_MIN.any);
+  };
+  if (!isLarge(before.length - prefix - suffix)) return false;
   // A line that was only moved, indented or commented out is still there.
   const bare = (line: string): string => line.replace(/^[\s/]+/, '');
   const kept = new Set(after.split('\n').map(bare));

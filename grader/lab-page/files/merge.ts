@@ -14,11 +14,14 @@ export interface MergedFiles {
 
 /** Takes the changes of both versions. If both have changed a file, `mine` wins. */
 export function merged(base: SourceFiles, mine: SourceFiles, theirs: SourceFiles): MergedFiles {
-  const own = changedPaths(base, mine);
+  const changedByMe = changedPaths(base, mine);
   const entries = Object.keys({ ...mine, ...theirs }).flatMap((path) => {
-    const text = (own.includes(path) ? mine : theirs)[path];
+    const text = changedByMe.includes(path) ? mine[path] : theirs[path];
+    // The chosen version may have removed the file.
     return text === undefined ? [] : [[path, text]];
   });
-  const conflicts = own.filter((path) => ![base[path], mine[path]].includes(theirs[path]));
+  const conflicts = changedByMe.filter(
+    (path) => theirs[path] !== base[path] && theirs[path] !== mine[path],
+  );
   return { files: Object.fromEntries(entries), conflicts };
 }

@@ -15,6 +15,9 @@ import { WorkError } from './work-error.ts';
 /** The limits of a zip file. It may contain `node_modules`. The code must fit into the browser's storage. */
 const ZIP_MAX = { megabytes: 300, codeBytes: 1_000_000, rafts: 10 } as const;
 
+/** Matches the files that are for tools, such as `log.test.ts`, `vitest.config.ts`, `globals.d.ts` and any JSON. */
+const TOOL_FILE = /\.(test|test-helper|spec|config|d)\.\w+$|\.json$/;
+
 export interface PickedRaft {
   readonly files: SourceFiles;
   /** The files beside the Raft that the page has no use for, such as tests. */
@@ -23,6 +26,7 @@ export interface PickedRaft {
 
 /** A file in a zip. Its path has `/` between folders, even if Windows wrote `\`. */
 interface ZipEntry {
+  /** The name as the zip has it. */
   readonly name: string;
   readonly path: string;
   readonly size: number;
@@ -45,7 +49,8 @@ export async function looseFiles(
     const name = moduleIn(file.name) ?? originalName(file.name);
     const namesakes = Object.keys(work).filter((one) => one.split('/').at(-1) === name);
     const fitting = namesakes.length > 1 ? namesakes.filter((one) => one in shown) : namesakes;
-    const [path = name] = fitting.length === 1 ? fitting : [];
+    const [onlyFit] = fitting.length === 1 ? fitting : [];
+    const path = onlyFit ?? name;
     if (!isSource(path) && moduleIn(path) === undefined)
       refuse(
         `${file.name} is not a .ts file. Pick one zip file, or only .ts files and Specify.tla.`,
@@ -70,19 +75,21 @@ export async function raftInZip(zip: File, skeleton: SourceFiles): Promise<Picke
     );
   }
   const archive = new ZipArchive(zip.name, await bytesOf(zip));
-  // `contract/raft.ts` belongs to the kit.
-  const named = (name: string): readonly ZipEntry[] =>
+  // Finds the main file of each Raft, or else of each service. `contract/raft.ts` belongs to the kit.
+  const entriesNamed = (name: string): readonly ZipEntry[] =>
     archive.entries.filter(({ path }) => {
       const [file, folder] = path.toLowerCase().split('/').reverse();
       return file === name && folder !== 'contract';
     });
-  const hasRaft = named(RAFT_FILE).length > 0;
-  const mains = named(hasRaft ? RAFT_FILE : SERVICE_FILE);
+  const hasRaft = entriesNamed(RAFT_FILE).length > 0;
+  const mains = entriesNamed(hasRaft ? RAFT_FILE : SERVICE_FILE);
   const refuseSeveral = (some: readonly ZipEntry[]): never =>
     refuse(
       `${zip.name} has several ${hasRaft ? 'Rafts' : 'services'}: ${listOf(some.map(({ path }) => path))}. Zip only one folder.`,
     );
   if (mains.length > ZIP_MAX.rafts) refuseSeveral(mains);
+
+  // Reads them all, and chooses the one that the student has edited.
   const rafts = mains.map((main) => ({ main, ...readRaft(main, archive, mains) }));
   // The page gets the skeleton of lab 3 only when that lab is opened. Until then, it cannot tell whether the files of a
   // service beside a Raft were edited.
@@ -95,6 +102,7 @@ export async function raftInZip(zip: File, skeleton: SourceFiles): Promise<Picke
   const contents = new Set(edited.map(({ files }) => JSON.stringify(Object.entries(files).sort())));
   if (contents.size > 1) refuseSeveral(edited.map(({ main }) => main));
   const raft = edited[0] ?? rafts[0];
+
   const module = readModule(archive, raft?.main);
   if (raft === undefined && Object.keys(module).length === 0) {
     const found = archive.entries.map(({ path }) => path);
@@ -131,6 +139,7 @@ function readRaft(main: ZipEntry, archive: ZipArchive, mains: readonly ZipEntry[
     ...mains.map(folderOf).filter((one) => one.length > folder.length),
     `${folder}contract/`,
   ];
+  // The paths become relative to the folder. The main file may be spelled `Raft.ts`, and becomes `raft.ts`.
   const beside = archive.entries
     .filter(
       ({ path }) => path.startsWith(folder) && !skippedFolders.some((one) => path.startsWith(one)),
@@ -139,9 +148,8 @@ function readRaft(main: ZipEntry, archive: ZipArchive, mains: readonly ZipEntry[
       ...entry,
       path: (entry === main ? entry.path.toLowerCase() : entry.path).slice(folder.length),
     }));
-  const isOfTools = (path: string): boolean =>
-    /\.(test|test-helper|spec|config|d)\.\w+$|\.json$/.test(path);
-  const code = archive.read(beside.filter(({ path }) => isSource(path) && !isOfTools(path)));
+  const code = archive.read(beside.filter(({ path }) => isSource(path) && !TOOL_FILE.test(path)));
+  // A JSON file counts as imported if any source file has its name after a slash, as in `./limits.json`.
   const isImported = ({ path }: ZipEntry): boolean =>
     Object.values(code).some((text) => text.includes(`/${path.split('/').at(-1)}`));
   const data = beside.filter((entry) => entry.path.endsWith('.json') && isImported(entry));
@@ -163,9 +171,10 @@ class ZipArchive {
     this.#bytes = bytes;
     // The filter sees every entry, and wants none. So this lists the files without unpacking them.
     this.#unzip((entry, size) => {
+      // `.\raft\log.ts` becomes `raft/log.ts`. The entry of a folder ends in a slash, and so has an empty part.
       const path = entry.replaceAll('\\', '/').replace(/^(\.?\/)+/, '');
-      const isOwn = path.split('/').every((part) => part !== '' && !isIgnored(part));
-      if (isOwn) this.entries.push({ name: entry, path, size });
+      const isStudentsFile = path.split('/').every((part) => part !== '' && !isIgnored(part));
+      if (isStudentsFile) this.entries.push({ name: entry, path, size });
       return false;
     });
   }
@@ -199,9 +208,10 @@ class ZipArchive {
 }
 
 function checkNameAndSize(path: string, size: number): void {
-  const ofName = moduleIn(path) === undefined ? nameProblem(path) : null;
-  const problem = ofName ?? (size > FILE_MAX ? tooLarge(size) : null);
+  // The rules for names are for source files, and would refuse the TLA+ module.
+  const problem = moduleIn(path) === undefined ? nameProblem(path) : null;
   if (problem !== null) refuse(`${path}: ${problem}`);
+  if (size > FILE_MAX) refuse(`${path}: ${tooLarge(size)}`);
 }
 
 async function bytesOf(file: File): Promise<Uint8Array> {

@@ -41,12 +41,13 @@ export class NewerFormat extends Error {}
 export class WorkStore {
   /** True if data could not be read, and was moved to a key that ends in `:damaged`. */
   wasDamaged = false;
+  /** A function, because merely reading `localStorage` throws if the browser denies it. */
   readonly #storage: () => StorageWindow['localStorage'];
   readonly #prefix: string;
 
   constructor(page: StorageWindow) {
     this.#storage = () => page.localStorage;
-    // Several sites can share an origin, and with it the storage.
+    // Several sites can share an origin, and with it the storage. So each key has the page's folder in it.
     this.#prefix = `raft-lab:${page.location.pathname.replace(/[^/]*$/, '')}`;
   }
 
@@ -120,7 +121,9 @@ export class WorkStore {
       this.#write('work', work);
     } finally {
       // Stores the longest list that fits into the remaining room.
-      lists.some((versions) => this.#tryWrite('earlier', { versions }));
+      for (const versions of lists) {
+        if (this.#tryWrite('earlier', { versions })) break;
+      }
     }
   }
 
@@ -160,6 +163,7 @@ export class WorkStore {
   }
 }
 
+/** Parses JSON into an object. The object is empty if the text is no JSON. */
 function recordIn(text: string): Record<string, unknown> {
   try {
     return { ...JSON.parse(text) };

@@ -95,7 +95,7 @@ export class Work {
     this.#update(this.#files.peek());
     // A page that comes back from the browser's history has missed the events of other tabs.
     for (const event of ['storage', 'pageshow']) {
-      page.addEventListener(event, () => this.#update(this.#files.peek(), true));
+      page.addEventListener(event, () => this.#refresh());
     }
     page.addEventListener('beforeunload', (event) => {
       if (changedPaths(this.#stored, this.#files.peek()).length > 0) event.preventDefault();
@@ -121,11 +121,11 @@ export class Work {
 
   /** Adds the skeleton of lab 3 to the work, or brings it up to date. The page loads it when that lab is opened. */
   addService(skeleton: SourceFiles): void {
-    this.#update(this.#files.peek(), true);
+    this.#refresh();
     const mine = this.#files.peek();
     const isBegun = SERVICE_FILE in mine && SERVICE_FILE in this.#skeleton;
     // At the first call of a visit, the next update must compare the work with this skeleton, too.
-    this.#isUpToDate &&= this.#service !== null;
+    if (this.#service === null) this.#isUpToDate = false;
     this.#service = skeleton;
     this.#skeleton = { ...this.#site.skeleton, ...skeleton };
     // `mine` is spread twice, so that the student's files come first in the order, and also keep their text.
@@ -146,13 +146,19 @@ export class Work {
     if (files[path] === text) return;
     // Holding a key down deletes a lot in many small edits. So deletions in a row count as one, and a version is kept
     // at the edit that makes their sum large.
-    const before = this.#deleting?.path === path ? this.#deleting.files : files;
-    const isLarge = (after = ''): boolean => isLargeDeletion(before[path] ?? '', after);
+    const beforeDeleting = this.#deleting?.path === path ? this.#deleting.files : files;
+    const oldText = files[path] ?? '';
+    const isLargeInSum = (after: string): boolean =>
+      isLargeDeletion(beforeDeleting[path] ?? '', after);
     const reason = `${AUTOMATIC.deletion} in ${path}`;
-    if (isLargeDeletion(files[path] ?? '', text)) this.#keepUnlessSkeleton(files, reason);
-    else if (isLarge(text) && !isLarge(files[path])) this.#keepUnlessSkeleton(before, reason);
+    if (isLargeDeletion(oldText, text)) {
+      this.#keepUnlessSkeleton(files, reason);
+    } else if (isLargeInSum(text) && !isLargeInSum(oldText)) {
+      this.#keepUnlessSkeleton(beforeDeleting, reason);
+    }
     this.#update({ ...files, [path]: text });
-    if (text.length < (files[path]?.length ?? 0)) this.#deleting = { path, files: before };
+    // The update has cleared `#deleting`, so any edit but a deletion ends the series.
+    if (text.length < oldText.length) this.#deleting = { path, files: beforeDeleting };
   }
 
   /** Keeps the files with which a step has passed, if it has never passed before. */
@@ -239,8 +245,10 @@ export class Work {
    */
   #filesToKeep(loaded: SourceFiles): SourceFiles {
     const mine = this.#files.peek();
-    const partOf = (path: string): string =>
-      isTla(path) ? path : isOfService(path) ? SERVICE_FILE : RAFT_FILE;
+    const partOf = (path: string): string => {
+      if (isTla(path)) return path;
+      return isOfService(path) ? SERVICE_FILE : RAFT_FILE;
+    };
     const isLoaded = (path: string): boolean => partOf(path) in loaded;
     // `raft-lab pack` leaves out the files of the skeleton that nothing imports yet, so they are added again. A part
     // with a file that the skeleton lacks has a layout of its own, and gets none of them.
@@ -256,12 +264,13 @@ export class Work {
 
   /** Replaces all files. Keeps the old ones as a version unless that would add nothing, and returns whether it did. */
   #replace(files: SourceFiles, reason: string): boolean {
-    this.#update(this.#files.peek(), true);
+    this.#refresh();
     const before = this.#files.peek();
-    const isWork = [files, this.#skeleton].every((one) => changedPaths(before, one).length > 0);
-    if (isWork) this.#keepVersion(before, reason);
+    const differsFrom = (other: SourceFiles): boolean => changedPaths(before, other).length > 0;
+    const isWorthKeeping = differsFrom(files) && differsFrom(this.#skeleton);
+    if (isWorthKeeping) this.#keepVersion(before, reason);
     this.#update(files);
-    return isWork;
+    return isWorthKeeping;
   }
 
   /** Keeps a version, unless it is only the skeleton. */
@@ -294,6 +303,12 @@ export class Work {
     });
   }
 
+  /** Synchronizes everything with the storage, also the earlier versions and the last download. */
+  #refresh(): void {
+    const readsEarlier = true;
+    this.#update(this.#files.peek(), readsEarlier);
+  }
+
   #show(files: SourceFiles): void {
     if (changedPaths(this.#files.peek(), files).length === 0) return;
     this.#files.value = files;
@@ -302,6 +317,7 @@ export class Work {
 
   /** Takes the changes of other tabs from the storage, and stores those of this tab. */
   #syncWithStorage(readsEarlier: boolean): void {
+    // Merges the stored files into this tab's.
     const stored = this.#store.work();
     const theirs = stored?.files ?? this.#stored;
     const { files, conflicts } = merged(this.#stored, this.#files.peek(), theirs);
@@ -312,13 +328,21 @@ export class Work {
     this.#stored = theirs;
     this.#show(files);
     const skeleton = this.#mergeNewSkeleton(stored?.skeleton ?? this.#site.skeleton);
-    if (readsEarlier) this.#earlier.value = newestOf([...this.#unstored, ...this.#store.earlier()]);
-    if (readsEarlier) this.#downloaded.value = this.#store.downloaded() ?? this.#downloaded.peek();
+    if (readsEarlier) {
+      this.#earlier.value = newestOf([...this.#unstored, ...this.#store.earlier()]);
+      this.#downloaded.value = this.#store.downloaded() ?? this.#downloaded.peek();
+    }
+
+    // Stores the result. The versions are written too if some are new, or if the work does not fit beside them.
     const work = { files: this.#files.peek(), skeleton };
-    const isNew = stored === null || changedPaths(stored.skeleton, skeleton).length > 0;
-    const isChanged = isNew || changedPaths(theirs, work.files).length > 0;
-    if (this.#unstored.length > 0 || (isChanged && !this.#store.trySaveWork(work)))
+    const hasNewSkeleton = stored === null || changedPaths(stored.skeleton, skeleton).length > 0;
+    const isChanged = hasNewSkeleton || changedPaths(theirs, work.files).length > 0;
+    if (this.#unstored.length > 0) {
       this.#saveWithVersions(work);
+    } else if (isChanged) {
+      const isSaved = this.#store.trySaveWork(work);
+      if (!isSaved) this.#saveWithVersions(work);
+    }
     this.#stored = work.files;
     this.#isUpToDate = true;
   }

@@ -16,6 +16,7 @@ export function keepOffline(): OfflineState {
     const { serviceWorker } = navigator;
     isReady.value = serviceWorker.controller !== null;
     serviceWorker.addEventListener('controllerchange', () => {
+      // If a worker had control before, the new one belongs to a newer build.
       hasNewer.value = isReady.value;
       isReady.value = true;
     });
@@ -26,7 +27,7 @@ export function keepOffline(): OfflineState {
       scope: 'lab',
       updateViaCache: 'none',
     });
-    // A reload with Shift bypasses the worker.
+    // A reload with Shift bypasses the worker, so the page asks it to take control.
     if (serviceWorker.controller === null) registration.active?.postMessage('claim');
     await registration.update();
   }

@@ -37,9 +37,11 @@ self.addEventListener('message', (event) => event.waitUntil(self.clients.claim()
 self.addEventListener('fetch', (event) => {
   const { method, url } = event.request;
   if (method !== 'GET' || !url.startsWith(FOLDER)) return;
+  // The path within the site, without a query or a fragment.
   const path = url.slice(FOLDER.length).replace(/[?#].*/, '');
   // Some hosts redirect `lab.html` to `lab`.
   const name = [path, `${path}.html`].find((one) => Object.hasOwn(files, one));
+  // A file in `lab/` that this build lacks may be in the cache of the previous one.
   if (name !== undefined || path.startsWith('lab/'))
     event.respondWith(answer(name ?? path, event.request));
 });
@@ -81,6 +83,6 @@ async function answer(name: string, request: Request): Promise<Response> {
 
 /** Looks in this build's cache, and then in all others, for a page of the previous build. */
 async function cached(name: string): Promise<Response | undefined> {
-  const own = await caches.match(name, { cacheName: CACHE, ignoreVary: true });
-  return own ?? (await caches.match(name, { ignoreVary: true }));
+  const ofThisBuild = await caches.match(name, { cacheName: CACHE, ignoreVary: true });
+  return ofThisBuild ?? (await caches.match(name, { ignoreVary: true }));
 }

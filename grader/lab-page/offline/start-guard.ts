@@ -18,13 +18,18 @@ let hasStyles = true;
 
 // The error of a script or a style sheet does not bubble.
 addEventListener('error', onError, { capture: true });
-setTimeout(() => notice.isConnected || show('The lab takes unusually long to load.'), START_MS);
+setTimeout(() => {
+  if (!notice.isConnected) show('The lab takes unusually long to load.');
+}, START_MS);
 // Removes the notice when the lab appears after all.
-new MutationObserver(() => hasStyles && notice.remove()).observe(app, { childList: true });
+new MutationObserver(() => {
+  if (hasStyles) notice.remove();
+}).observe(app, { childList: true });
 
 function onError({ target, message }: ErrorEvent): void {
   if (app.hasChildNodes()) return;
-  hasStyles &&= !(target instanceof HTMLLinkElement);
+  if (target instanceof HTMLLinkElement) hasStyles = false;
+  // The target is the window if a script has thrown. Its message loses `Uncaught TypeError: ` and the full stop.
   const cause =
     target === window
       ? message.replace(/^Uncaught \w+: |\.$/g, '')
@@ -52,6 +57,7 @@ function show(problem: string): void {
   app.before(notice);
 }
 
+/** Appends an element to the notice. */
 function add(tag: string, textContent: string): HTMLElement {
   return notice.appendChild(Object.assign(document.createElement(tag), { textContent }));
 }

@@ -68,7 +68,9 @@ export class CodeEditor {
   constructor(edited: EditedFiles, types: TypesClient) {
     this.#edited = edited;
     this.#types = types;
-    types.status.subscribe((status) => status === 'ready' && this.#loadTools());
+    types.status.subscribe((status) => {
+      if (status === 'ready') this.#loadTools();
+    });
     this.view.dom.addEventListener('focusin', () => this.#loadTools(), { once: true });
   }
 
@@ -83,9 +85,11 @@ export class CodeEditor {
       const earlier = this.#savedStates.get(path);
       view.setState(earlier?.state ?? this.#newState(path, text));
       view.dispatch({ effects: earlier?.scroll ?? EditorView.scrollIntoView(0) });
+      // A TLA+ file can show its errors at once, because it does not wait for TypeScript.
       if (this.#tools === null && this.#edited.languageOf(path) !== undefined) this.#loadTools();
       this.#applyTools();
     }
+    // Replaces an outdated text, as a separate step of the undo history.
     const { doc } = view.state;
     const insert = view.state.toText(text);
     if (doc.eq(insert)) return;

@@ -32,6 +32,8 @@ export function CodePane({ bench, types }: BenchProps & { readonly types: TypesC
   useLayoutEffect(() => {
     if (isShown && wanted.line !== null) editor.showCursor();
   }, [editor, isShown]);
+  // Choosing a tab leaves the focus in the row of tabs, where the arrow keys work.
+  const takesFocus = false;
   return (
     <section class="code" aria-label="Code">
       <div class="file-bar">
@@ -40,7 +42,7 @@ export function CodePane({ bench, types }: BenchProps & { readonly types: TypesC
           panel="editor"
           names={[...new Set([...ofStep, ...Object.keys(files)])]}
           chosen={path}
-          onChoose={(name) => bench.open({ path: name, line: null }, false)}
+          onChoose={(name) => bench.open({ path: name, line: null }, takesFocus)}
           draw={(name) =>
             ofStep.includes(name) ? (
               <b title="This step needs this file.">{visible(name)}</b>
@@ -83,11 +85,12 @@ interface TypeStatusProps extends BenchProps {
 /** Shows the number of type errors in the open file, or else in the first file that has some. A click goes there. */
 function TypeStatus({ bench, editor, types }: TypeStatusProps) {
   const [status, errors] = [types.status.value, editor.errors.value];
-  const other = Object.entries(types.counts.value).find(
+  const otherFile = Object.entries(types.counts.value).find(
     ([path]) => path !== bench.path.value && path in bench.files.value,
   );
   // `path` is `null` if the count is that of the open file.
-  const [path = null, count = errors] = errors === 0 && other ? other : [];
+  const showsOtherFile = errors === 0 && otherFile !== undefined;
+  const [path, count] = showsOtherFile ? otherFile : [null, errors];
   const show = (): void =>
     path === null ? editor.showNextError() : bench.open({ path, line: null });
   return (

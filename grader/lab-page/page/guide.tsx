@@ -146,23 +146,7 @@ function HandoutPage({ bench }: BenchProps) {
       <HandoutText bench={bench} html={rest.value?.introduction ?? ''} />
       <p class="translation">
         You need no terminal for the commands below. “Run” replaces <code>lab</code> and{' '}
-        <code>grade</code>,{' '}
-        {isServiceLab(bench.lab.value) ? (
-          <>
-            and “Hint” replaces <code>hint</code>. Skip the other commands: running your service on
-            your own Raft, or on real servers, needs a terminal.
-          </>
-        ) : bench.tla.value === null ? (
-          <>
-            “Hint” replaces <code>hint</code>, and “Playground” replaces <code>play</code>. Skip the
-            unit tests and the other commands.
-          </>
-        ) : (
-          <>
-            and “Hint” replaces <code>hint</code>. While the toy or the calculator is open in the
-            editor, “Run” replaces <code>spec</code>.
-          </>
-        )}
+        <code>grade</code>, <OtherCommands bench={bench} />
       </p>
       {rest.value?.sections.map(({ title, html }) => (
         <details key={title} class="section">
@@ -175,6 +159,32 @@ function HandoutPage({ bench }: BenchProps) {
           Open the handout as a page
         </a>
       </p>
+    </>
+  );
+}
+
+/** The end of the note on the handout's commands, which differs for a service, a Raft and a TLA+ module. */
+function OtherCommands({ bench }: BenchProps) {
+  if (isServiceLab(bench.lab.value)) {
+    return (
+      <>
+        and “Hint” replaces <code>hint</code>. Skip the other commands: running your service on your
+        own Raft, or on real servers, needs a terminal.
+      </>
+    );
+  }
+  if (bench.tla.value === null) {
+    return (
+      <>
+        “Hint” replaces <code>hint</code>, and “Playground” replaces <code>play</code>. Skip the
+        unit tests and the other commands.
+      </>
+    );
+  }
+  return (
+    <>
+      and “Hint” replaces <code>hint</code>. While the toy or the calculator is open in the editor,
+      “Run” replaces <code>spec</code>.
     </>
   );
 }

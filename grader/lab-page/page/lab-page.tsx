@@ -113,6 +113,7 @@ addEventListener('hashchange', () => {
     history.replaceState(null, '', `#${bench.lab.value.id}`);
   });
 });
+// Ctrl+S and Ctrl+Enter run the lab.
 addEventListener(
   'keydown',
   (event) => {
@@ -137,5 +138,9 @@ const hasVerdict = computed(() => {
   const results = bench.tla.value === null ? bench.results.value : null;
   return results !== null && (results.grades.size > 0 || !results.isPlaying);
 });
-await new Promise((resolve) => hasVerdict.subscribe((has) => has && resolve(null)));
+await new Promise((resolve) =>
+  hasVerdict.subscribe((has) => {
+    if (has) resolve(null);
+  }),
+);
 await types.load(site.compilerOptions);

@@ -15,9 +15,21 @@ export interface LinkedPart {
   readonly place: EditorPlace | null;
 }
 
+const IN_BACKTICKS = /`[^`\n]+`/u;
+/** A whole path with its extension, such as `skeleton/election.ts`. */
+const FILE_PATH = /(?<![\p{L}\p{N}_./-])[\p{L}\p{N}_./-]+\.\w+/u;
+/** The lines after a path: `:32-35,39`, or `, line 3` after a TLA+ file. */
+const LINES = /(?::\d+(?:[-,:]\d+)*|(?<=\.tla|\.cfg), line \d+)/u;
 /** A name between backticks, or a file with its lines: `election.ts:32-35,39`, or `Toy.tla, line 3`. */
-const MENTION =
-  /(`[^`\n]+`|(?<![\p{L}\p{N}_./-])[\p{L}\p{N}_./-]+\.\w+(?::\d+(?:[-,:]\d+)*|(?<=\.tla|\.cfg), line \d+))/u;
+const MENTION = new RegExp(`(${IN_BACKTICKS.source}|${FILE_PATH.source}${LINES.source})`, 'u');
+
+/**
+ * Captures a path without its leading folder, and the first line number, if there is one: `election.ts` and `32` in
+ * `skeleton/election.ts:32-35`, or `Toy.tla` and `3` in `labs/2S/Toy.tla, line 3`.
+ */
+const PATH_AND_LINE = /^(?:skeleton\/|labs\/\w+\/|\.\/)?(.*?)(?:(?::|, line )(\d+)|:|$)/;
+/** Matches the text up to "Your task.", and the text from "Read:" on. */
+const AROUND_TASK = /^.*<strong>Your task\.|<strong>Read:.*/gs;
 
 /**
  * Finds the place that a name means, or returns `null`. The name can be a file (`election.ts`), a line
@@ -25,9 +37,7 @@ const MENTION =
  * `IsQuorum`).
  */
 export function placeOf(name: string, files: SourceFiles): EditorPlace | null {
-  // Splits the name into a path without its leading folder, and the first line number, if there is one.
-  const [, path = '', line] =
-    /^(?:skeleton\/|labs\/\w+\/|\.\/)?(.*?)(?:(?::|, line )(\d+)|:|$)/.exec(name) ?? [];
+  const [, path = '', line] = PATH_AND_LINE.exec(name) ?? [];
   const file = [path, `contract/${path}`].find((one) => Object.hasOwn(files, one));
   if (file !== undefined) return { path: file, line: line === undefined ? null : Number(line) };
   if (!/^\w+$/.test(name)) return null;
@@ -47,7 +57,7 @@ export function placeOf(name: string, files: SourceFiles): EditorPlace | null {
  * the step is skipped, because it also names the code of other steps.
  */
 export function namesInTask(html: string): readonly string[] {
-  const task = html.replace(/^.*<strong>Your task\.|<strong>Read:.*/gs, '');
+  const task = html.replace(AROUND_TASK, '');
   return task.match(/(?<=<code>)[^<]+/g) ?? [];
 }
 

@@ -14,6 +14,9 @@ import { unwrapped } from '../../run/report/story.ts';
 import { LinkedText } from './linked-text.tsx';
 import type { BenchProps } from './workbench.ts';
 
+/** Matches the start of a table's row: two spaces, a word, and the gap before the next column. */
+const TABLE_ROW = /^ {2}\w+ {2}/;
+
 interface LinesProps extends BenchProps {
   readonly lines: readonly string[];
 }
@@ -49,9 +52,10 @@ export function ReportDetails({
  */
 function KeySteps({ bench, lines }: LinesProps) {
   const faulty = useRef<HTMLDivElement>(null);
+  // `lines` is a new array each time, so the effect depends on its text.
   useLayoutEffect(() => makeRoomFor(faulty.current), [lines.join()]);
-  const [[_heading, ...earlier], own, later] = splitAtFaulty(lines);
-  if (own.length === 0) return <Lines bench={bench} lines={lines} />;
+  const [[_heading, ...earlier], faultyLines, later] = splitAtFaulty(lines);
+  if (faultyLines.length === 0) return <Lines bench={bench} lines={lines} />;
   return (
     <>
       {earlier.length > 0 && (
@@ -61,7 +65,7 @@ function KeySteps({ bench, lines }: LinesProps) {
         </details>
       )}
       <div class="faulty" ref={faulty}>
-        <Lines bench={bench} lines={own} />
+        <Lines bench={bench} lines={faultyLines} />
       </div>
       <Lines bench={bench} lines={later} />
     </>
@@ -92,5 +96,5 @@ function Lines({ bench, lines }: LinesProps) {
 /** The CSS classes of a line. `fixed` keeps its spaces. `columns` marks a table's row, which must not wrap. */
 function classOfLine(line: string): string {
   if (!isPreformatted(line)) return '';
-  return /^ {2}\w+ {2}/.test(line) ? 'fixed columns' : 'fixed';
+  return TABLE_ROW.test(line) ? 'fixed columns' : 'fixed';
 }

@@ -92,6 +92,7 @@ export function ScenarioReport({ bench, grade, failure, flight }: ReportProps) {
 export function PickedReport({ bench, grade }: Pick<ReportProps, 'bench' | 'grade'>) {
   const described = useSignal<Pick<ReportProps, 'failure' | 'flight'> | null>(null);
   useLayoutEffect(() => {
+    // It turns false when the grade changes or the report closes, so that a late answer is ignored.
     let isWanted = true;
     described.value = null;
     void bench.grader.report(grade.id).then((report) => {
@@ -107,12 +108,14 @@ export function PickedReport({ bench, grade }: Pick<ReportProps, 'bench' | 'grad
 
 /** The headline of the report. It shows at once from the grade, and is refined when `failure` has arrived. */
 function Verdict({ bench, grade, failure }: Omit<ReportProps, 'flight'>) {
+  // In the grade, a run that has broken a rule comes before any other failed run.
   const run = failure?.run ?? grade.violation ?? grade.failure;
   if (run === null) return null;
   const text = <LinkedText bench={bench} text={run.text} />;
   if (run.verdict === 'not written yet') return <h2>Next, write {text}</h2>;
   const mark = isSafetyRule(run.rule) ? '✗ Unsafe:' : '✗';
-  const [headline = headlineOf(run)] = failure === null ? [] : reportParts(failure).lead;
+  const lead = failure === null ? [] : reportParts(failure).lead;
+  const headline = lead[0] ?? headlineOf(run);
   return (
     <h2 class={run.isExcused ? 'habit' : 'failed'}>
       {run.isExcused ? '! Habit:' : mark} <LinkedText bench={bench} text={headline} />

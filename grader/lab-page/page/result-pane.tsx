@@ -134,7 +134,8 @@ function Outcome({ bench, results }: ResultsProps) {
   const [lab, number] = [bench.lab.value, bench.step.value];
   const shown = bench.steps.value.find(({ step }) => step?.number === number);
   // The step of the next failure, or the last step if the lab has passed. It is 0 while that is unknown.
-  const reached = next?.step?.number ?? (isPassed(lab, results) ? bench.steps.value.length : 0);
+  let reached = next?.step?.number;
+  reached ??= isPassed(lab, results) ? bench.steps.value.length : 0;
   if (shown !== undefined && isPassed(shown, results) && reached > number) {
     const goOn = (): void => {
       bench.showStep(number + 1);
@@ -185,15 +186,15 @@ function NoFailure({ bench, results }: ResultsProps) {
     );
   const { earned, points } = labGradeOf(lab, results);
   const { labs } = bench.site;
-  const after = labs[labs.findIndex(({ id }) => id === lab.id) + 1];
+  const nextLab = labs[labs.findIndex(({ id }) => id === lab.id) + 1];
   return (
     <GoodNews
       title={`Lab ${lab.id} is done: ${earned} of ${points} points`}
       text="To hand in your work, download it under “My work”."
     >
-      {after !== undefined && (
-        <a class="primary" href={`#${after.id}`}>
-          Go on to lab {after.id}: {after.title}
+      {nextLab !== undefined && (
+        <a class="primary" href={`#${nextLab.id}`}>
+          Go on to lab {nextLab.id}: {nextLab.title}
         </a>
       )}
     </GoodNews>

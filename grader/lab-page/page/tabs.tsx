@@ -25,9 +25,14 @@ export function Tabs<Name extends string>(props: TabsProps<Name>) {
     return () => observer.disconnect();
   }, [at]);
   const move = (event: KeyboardEvent): void => {
-    const to = { ArrowLeft: at - 1, ArrowRight: (at + 1) % names.length, Home: 0, End: -1 }[
-      event.key
-    ];
+    // The index of the tab that each key goes to. -1 is the last tab, so both arrows wrap around.
+    const targets: Readonly<Record<string, number>> = {
+      ArrowLeft: at - 1,
+      ArrowRight: (at + 1) % names.length,
+      Home: 0,
+      End: -1,
+    };
+    const to = targets[event.key];
     const name = to === undefined ? undefined : names.at(to);
     if (name === undefined) return;
     event.preventDefault();

@@ -5,7 +5,9 @@ import { isRaftLab } from '../../run/lab.ts';
 import { WorkMenu } from './work-menu.tsx';
 import type { BenchProps } from './workbench.ts';
 
-const RUN_KEY = /Mac|iP/.test(navigator.platform) ? '⌘ ↵' : 'Ctrl ↵';
+/** True on a Mac, an iPhone or an iPad. */
+const IS_APPLE = /Mac|iP/.test(navigator.platform);
+const RUN_KEY = IS_APPLE ? '⌘ ↵' : 'Ctrl ↵';
 
 export function TopBar({ bench, onRun }: BenchProps & { onRun(): void }) {
   return (

@@ -30,6 +30,7 @@ function linesOf(trace: string | null): readonly TraceLine[] | null {
   return lines?.map((line): TraceLine => JSON.parse(line)) ?? null;
 }
 
+/** In the lab page, the viewer has no second Raft to show `beside` the first, and cannot `save`. */
 const SHARED_PROPS = { beside: signal(null), loadStories, save: null };
 
 function showPlayground(bundle: Bundle): void {

@@ -23,6 +23,8 @@ import { type LoadedLab, loadLab } from './load-lab.ts';
 import { type EditorPlace, firstPlaceIn, namesInTask, placeOf } from './places.ts';
 
 const SERVICE_CONTRACT = 'contract/service.ts';
+/** The page always runs a whole lab, and never a selection of its scenarios. */
+const IS_WHOLE_LAB = true;
 
 /** A run of the model checker on a TLA+ example of the handout. `report` is `null` until it has ended. */
 interface ExampleCheck {
@@ -88,9 +90,10 @@ export class Workbench {
       const isNeeded = feature === null || hasFeature(this.lab.value, feature);
       return isNeeded || this.importable.value[path] !== given[path];
     });
-    return filesWhere(shown, (path) =>
-      isService ? !(path in this.site.skeleton) : !isOfService(path) && path !== SERVICE_CONTRACT,
-    );
+    return filesWhere(shown, (path) => {
+      if (isService) return !(path in this.site.skeleton);
+      return !isOfService(path) && path !== SERVICE_CONTRACT;
+    });
   });
   /** The open file: the wanted one, or the lab's main file if that is gone, for example removed in another tab. */
   readonly path = computed(() => {
@@ -109,12 +112,13 @@ export class Workbench {
     return results?.labs.at(-1)?.id === this.lab.value.id ? results : null;
   });
   /** The steps of the handout that have scenarios, each with its scenarios. */
-  readonly steps = computed(() => pathOf(this.lab.value, true));
+  readonly steps = computed(() => pathOf(this.lab.value, IS_WHOLE_LAB));
   readonly handout = computed(() => this.#data.value?.handout);
   /** True if the code has changed since the scenarios were played. */
   readonly isOutdated = computed(() => {
     const module = moduleOf(this.lab.value);
     const changed = changedPaths(this.#playedFiles.value, this.#editable.value);
+    // In a TLA+ lab, only the judged module counts, and not the examples.
     return changed.some((path) => module === null || path === module);
   });
   /** The editable files at the start of the last round. */
@@ -124,6 +128,7 @@ export class Workbench {
   readonly #data = signal<WebLabData | null>(null);
   /** Unlike {@link tla}, this stays set while another lab is open, so that its workers are kept. */
   #tla: TlaLab | null = null;
+  /** Aborts the running check of an example. */
   #checking = new AbortController();
   /** True while results may move the page. It ends at the first failure, or when the student navigates or types. */
   #isFollowing = true;
@@ -136,15 +141,18 @@ export class Workbench {
     this.grader = new WebGrader(site);
     effect(() => {
       const results = this.results.value;
-      if (results !== null) untracked(() => this.#notePassed(results));
-      if (results !== null && this.#isFollowing) untracked(() => this.#follow(results));
+      if (results === null) return;
+      // With `untracked`, only new results repeat this effect, and not the other signals that these methods read.
+      untracked(() => this.#notePassed(results));
+      if (this.#isFollowing) untracked(() => this.#follow(results));
     });
   }
 
   /** Returns the lab with an id. For an unknown id, returns the lab that was open last, or else the first one. */
   labWith(id: string): OfferedLab {
     const { labs } = this.site;
-    const last = this.#data.peek() === null ? this.work.lab : this.lab.peek().id;
+    const hasOpenLab = this.#data.peek() !== null;
+    const last = hasOpenLab ? this.lab.peek().id : this.work.lab;
     const lab = labs.find((one) => one.id === id) ?? labs.find((one) => one.id === last) ?? labs[0];
     if (lab === undefined) throw new Error('the site has no labs');
     return lab;
@@ -156,6 +164,7 @@ export class Workbench {
     try {
       const loaded = await loadLab(this.site, lab.id);
       const tla = moduleOf(loaded.lab) === null ? null : await this.#loadTla();
+      // The student may have chosen another lab meanwhile.
       if (this.loading.value === lab) this.#show(loaded, tla);
     } finally {
       if (this.loading.value === lab) this.loading.value = null;
@@ -241,6 +250,7 @@ export class Workbench {
     this.course = course;
     batch(() => {
       if (service !== null) this.work.addService(service);
+      // Labs 2F and 2G have the feature `steady`, and lab 2H has `disks`. Each feature needs further stubs.
       for (const feature of ['steady', 'disks'] as const)
         if (hasFeature(lab, feature)) this.work.addLayers(feature);
       this.lab.value = lab;
@@ -248,6 +258,7 @@ export class Workbench {
       this.tla.value = tla;
       this.showStep(1);
       this.#play();
+      // This comes last, because `showStep` ends the following.
       this.#isFollowing = true;
     });
   }
@@ -258,6 +269,7 @@ export class Workbench {
     this.#playedFiles.value = files;
     this.#playedWork = this.work.files.value;
     this.message.value = '';
+    // A check that was still running is now aborted, and will never get its report.
     if (this.checked.value?.report === null) this.checked.value = null;
     void this.grader.play(files, { lab: this.lab.value, course: this.course }, this.tla.value);
   }
@@ -265,7 +277,8 @@ export class Workbench {
   async #check(name: string, tla: TlaLab): Promise<void> {
     this.#checking.abort();
     this.#checking = new AbortController();
-    const [{ signal: dropped }, files] = [this.#checking, this.work.files.value];
+    const dropped = this.#checking.signal;
+    const files = this.work.files.value;
     this.checked.value = { name, files, report: null };
     const report = await tla.check({ name, files: this.#editable.value }, dropped);
     if (!dropped.aborted) this.checked.value = { name, files, report };
@@ -280,12 +293,14 @@ export class Workbench {
 
   /** Moves the page to the step and the line of the next failure, or to the last step if nothing fails. */
   #follow({ next, problem, isPlaying }: LabResults): void {
-    if (isPlaying && (next === null || next.grade === this.#followed)) return;
+    const hasNewFailure = next !== null && next.grade !== this.#followed;
+    if (isPlaying && !hasNewFailure) return;
     this.#followed = next?.grade;
     if (problem === null) this.showStep(next?.step?.number ?? this.steps.value.length);
     // An excused run has broken only a harmless rule. A real failure may still replace it, so the page keeps following.
     this.#isFollowing = isPlaying && next?.grade.failure?.isExcused === true;
-    const place = firstPlaceIn(problem ?? next?.grade.failure?.text ?? '', this.#editable.value);
+    const errorText = problem ?? next?.grade.failure?.text ?? '';
+    const place = firstPlaceIn(errorText, this.#editable.value);
     if (place !== null) this.wanted.value = { ...place, takesFocus: false };
   }
 }

@@ -35,13 +35,16 @@ function runChecker({ name, files }: TlaJobs['check'][0], parse: Parse): Example
   const [module, config] = [`${name}.tla`, `${name}.cfg`];
   try {
     const root = parseExample(files[module] ?? '', module, parse);
-    const model = compileModel(root, parseConfig(files[config] ?? '', config), () => null);
+    // An example is checked alone, so no other file is found as a module.
+    const findModule = (): null => null;
+    const model = compileModel(root, parseConfig(files[config] ?? '', config), findModule);
     const report = search(model, { stateLimit: EXAMPLE_MAX.states });
     const [headline = '', ...lines] = reportLines(report);
     // A module without variables only prints values, like a calculator. Its numbers of states would mean nothing.
     const isCalculator = report.variables.length === 0;
     return { holds: report.outcome.kind === 'holds', headline, lines: isCalculator ? [] : lines };
   } catch (error) {
+    // JavaScript throws a `RangeError` if the stack overflows, or an array gets too long.
     if (error instanceof RangeError) return { holds: false, headline: TOO_DEEP, lines: [] };
     if (!(error instanceof SpecError || error instanceof ValueError)) throw error;
     const [headline = '', ...lines] = error.message.split('\n');

@@ -18,6 +18,9 @@ const STANDARD = ['Append(seq, item)', 'Cardinality(set)', 'Len(seq)', 'SubSeq(s
 /** Matches the left side of a definition, such as `TermAt(s, index)` in `TermAt(s, index) == ...`. */
 const HEAD = /^\w+(?:\([^)\n]*\))?(?= *==)/gm;
 
+/** Matches the start of a comment: `\*` or `(*`. */
+const COMMENT_START = /\\\*|\(\*/;
+
 export function tlaLanguage(lint: (text: string) => Promise<readonly Complaint[]>): Extension {
   return [
     tlaHighlighting,
@@ -39,10 +42,12 @@ function completeName({ state, pos, explicit }: CompletionContext) {
   const before = state.sliceDoc(line.from, pos);
   const typed = /\w*$/.exec(before)?.[0] ?? '';
   const heads = [...(state.sliceDoc(0, line.from).match(HEAD) ?? []), ...STANDARD];
+  // For `Len(seq)`, the label is `Len`, and the detail is `(seq)`.
   const options = heads
     .filter((head) => head.startsWith(typed))
     .map((head) => ({ label: head.replace(/\(.*/, ''), detail: head.replace(/^\w+/, '') }));
-  const isBegun = /^[A-Z]\w/.test(typed) && !/\\\*|\(\*/.test(before);
-  const isWanted = explicit || (isBegun && options.every(({ label }) => label !== typed));
+  const isBegun = /^[A-Z]\w/.test(typed) && !COMMENT_START.test(before);
+  const isComplete = options.some(({ label }) => label === typed);
+  const isWanted = explicit || (isBegun && !isComplete);
   return isWanted ? { from: pos - typed.length, options, filter: false } : null;
 }

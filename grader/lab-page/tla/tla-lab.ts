@@ -41,6 +41,7 @@ export class TlaLab {
       const { id, title, definition = '' } = scenarioIn([lab], scenario);
       // A job of the kind `play` needs only the verdict. The others need the details for a report, and go first.
       const record = kind !== 'play';
+      // An exercise has the same verdict with every seed.
       const input = { text, scenario: { id, title, definition }, seed: 1, record };
       const judge = (worker: WatchedWorker) => {
         dropped.throwIfAborted();

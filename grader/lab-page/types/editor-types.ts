@@ -19,6 +19,11 @@ import type { TypesClient } from './types-client.ts';
  * wants a `boost` instead, where larger is better, so a local variable gets 0, and a global gets less.
  */
 const LOCAL_RANK = 11;
+/** The lowest `boost` that CodeMirror allows. */
+const BOOST_MIN = -99;
+
+/** Matches a text that ends in a name, or in the dot of a member: `sta`, `state.`, `log[0].`, `f().` or `entry?.`. */
+const NAME_OR_DOT = /(?:[A-Za-z_$][\w$]*|[\w\])?]\.)$/;
 
 /** The connection between the editor of one file and TypeScript. */
 export class EditorTypes {
@@ -71,8 +76,7 @@ export class EditorTypes {
 
   async #complete(context: CompletionContext): Promise<CompletionResult | null> {
     // Unless the student asks for it, the list opens only within a name, or after the dot of a member.
-    if (!context.explicit && context.matchBefore(/(?:[A-Za-z_$][\w$]*|[\w\])?]\.)$/) === null)
-      return null;
+    if (!context.explicit && context.matchBefore(NAME_OR_DOT) === null) return null;
     const position = this.#position(context.state, context.pos);
     const found = await this.#types.ask('suggestions', position);
     if (found === null) return null;
@@ -87,10 +91,12 @@ export class EditorTypes {
   #option({ name, source, rank }: NameSuggestion, position: SourcePosition): Completion {
     const option: Completion = {
       label: name,
-      boost: Math.max(LOCAL_RANK - rank, -99),
+      boost: Math.max(LOCAL_RANK - rank, BOOST_MIN),
       info: async () => {
         const details = await this.#types.ask('details', { ...position, name, source });
-        return details?.signature === name || details === null ? null : elementOf(details);
+        // A signature that only repeats the name is not worth a box.
+        if (details === null || details.signature === name) return null;
+        return elementOf(details);
       },
     };
     if (source === null) return option;
@@ -131,6 +137,7 @@ function elementOf({ signature, comment }: NameDescription): HTMLElement {
 /** Text between backticks is code. */
 function paragraphOf(text: string): HTMLElement {
   const parts = text.split(/`([^`]+)`/);
+  // `split` puts the captured code at the odd indexes.
   return element('p', ...parts.map((part, at) => (at % 2 === 0 ? part : element('code', part))));
 }
 

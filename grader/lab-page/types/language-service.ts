@@ -73,8 +73,8 @@ export class RaftLanguageService implements TypeAnswers {
       ...host,
       resolveModuleNameLiterals: (names, importer) =>
         names.map(({ text }) => {
-          const own = ts.resolveModuleName(text, importer, options, host);
-          if (own.resolvedModule !== undefined) return own;
+          const asWritten = ts.resolveModuleName(text, importer, options, host);
+          if (asWritten.resolvedModule !== undefined) return asWritten;
           return ts.resolveModuleName(
             text.replace(TO_CONTRACT, CODE_FOLDER),
             importer,
@@ -172,6 +172,7 @@ function inFolder(folder: string, texts: SourceFiles): ReadonlyMap<string, strin
   return new Map(Object.entries(texts).map(([path, text]) => [folder + path, text]));
 }
 
+/** True for `.ts` and `.js`, also with `c` or `m` before them, as in `.mts`. */
 function isScript(path: string): boolean {
   return /\.[cm]?[jt]s$/.test(path);
 }
