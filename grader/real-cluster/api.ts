@@ -43,6 +43,9 @@ export interface ApiTarget {
 /** The longest value, in bytes. */
 const VALUE_MAX = 1_000_000;
 
+/** Captures the key and the query of a URL: `x` and `was=1` in `/kv/x?was=1`. */
+const KEY_URL = /^\/kv\/([^/?]+)(?:\?(.*))?$/;
+
 const USAGE = 'Use GET, PUT, POST or DELETE /kv/<key>, or GET /status.';
 
 export function createApi(target: ApiTarget): Server {
@@ -90,9 +93,9 @@ function send(response: ServerResponse, status: number, body: Json): void {
 }
 
 async function readRequest(request: IncomingMessage): Promise<KeyRequest> {
-  const [, name, query = ''] = /^\/kv\/([^/?]+)(?:\?(.*))?$/.exec(request.url ?? '') ?? [];
-  if (name === undefined) throw new HttpError(404, USAGE);
-  const key = decoded(name);
+  const [, encodedKey, query = ''] = KEY_URL.exec(request.url ?? '') ?? [];
+  if (encodedKey === undefined) throw new HttpError(404, USAGE);
+  const key = decoded(encodedKey);
   const value = await readValue(request);
   return { operation: operationOf(request.method, key, value, query), name: nameOf(request) };
 }
@@ -150,9 +153,9 @@ function readValue(request: IncomingMessage): Promise<string> {
   });
 }
 
-function decoded(name: string): string {
+function decoded(encodedKey: string): string {
   try {
-    return decodeURIComponent(name);
+    return decodeURIComponent(encodedKey);
   } catch {
     throw new HttpError(400, 'The key has an invalid escape sequence.');
   }

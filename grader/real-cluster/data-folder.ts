@@ -94,6 +94,7 @@ function readManifest(path: string): ClusterManifest | null {
   }
   const names = listFolderSync(path);
   if (names.includes(MANIFEST)) return parseManifest(join(path, MANIFEST));
+  // A folder with only these counts as empty. A crash during the first start can leave the first two.
   const harmless = [LOCK, `${MANIFEST}.new`, '.gitignore', '.gitkeep', 'lost+found'];
   const other = names.find((name) => !harmless.includes(name));
   if (other === undefined) return null;
@@ -176,11 +177,14 @@ function takeLock(path: string): () => void {
     );
   if (fs.existsSync(file)) {
     const owner = Number(fs.readFileSync(file, 'utf8'));
-    if (!(owner > 0)) throw busy('another process');
+    // The file is still empty if its owner has just created it.
+    const hasProcessId = owner > 0;
+    if (!hasProcessId) throw busy('another process');
     if (isRunning(owner)) throw busy(`process ${owner}`);
     fs.rmSync(file, { force: true });
   }
   try {
+    // `wx` fails if the file exists, so only one of two processes gets the lock.
     fs.writeFileSync(file, `${process.pid}\n`, { flag: 'wx' });
   } catch (error) {
     throw codeOf(error) === 'EEXIST' ? busy('another process') : error;

@@ -38,6 +38,7 @@ export class EventOrder {
     const sender = input.type === 'deliver' ? input.message.from : server;
     const sent = this.#steps.get(`${sender} ${sentAt}`);
     this.#steps.set(`${server} ${at}`, head.n);
+    // A map keeps its keys in the order in which they were added.
     const [oldest] = this.#steps.keys();
     if (this.#steps.size > this.#stepsMax && oldest !== undefined) this.#steps.delete(oldest);
     return { ...head, sentAt: sent };

@@ -96,9 +96,14 @@ export class Gateway {
     }
     const client = this.#takeClient();
     void client.call(operation).then((output) => {
-      if (output === undefined) client.close();
-      else this.#idle.push({ client, since: performance.now(), commitIndex: this.#commitIndex });
-      answer(output === undefined ? failure : { status: 200, body: output });
+      // There is no output if the client has given up, or was closed.
+      if (output === undefined) {
+        client.close();
+        answer(failure);
+        return;
+      }
+      this.#idle.push({ client, since: performance.now(), commitIndex: this.#commitIndex });
+      answer({ status: 200, body: output });
     });
     return () => {
       client.close();

@@ -117,6 +117,7 @@ export class Host {
         this.#timers[effect.timer].cancel();
         break;
       default:
+        // The other effects, such as `apply`, are for the service. It reads them from the step's event.
         break;
     }
   }
@@ -145,6 +146,7 @@ export function withoutRunBudget<B extends Pick<Booted, 'beginCall'>>(booted: B)
   return {
     ...booted,
     beginCall() {
+      // A tick is a loop iteration or a function call.
       booted.beginCall('only-ticks');
       // The caller adds up the iterations that this function reports, so it reports none.
       return 0;

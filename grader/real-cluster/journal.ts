@@ -45,7 +45,9 @@ export class Journal {
   /** Writes a state. It survives a power failure only after {@link sync}. */
   write(state: PersistentState): void {
     const isNewFile = snapshotIndex(state) !== snapshotIndex(this.state ?? emptyDisk);
-    const record = { n: this.persists + 1, ...textOfState(isNewFile ? null : this.state, state) };
+    // The first record of a file has no previous state to build on, so it holds the whole state.
+    const previous = isNewFile ? null : this.state;
+    const record = { n: this.persists + 1, ...textOfState(previous, state) };
     // The previous record must be on the disk first. Otherwise a power failure could keep this one, and lose that one.
     this.sync();
     if (isNewFile) this.#snapshotSurplus = this.#file.replace([record]);

@@ -47,12 +47,13 @@ export class Links {
     this.#token = token;
     this.listener = createServer({ noDelay: true }, (socket) => {
       const reader = new FrameReader(token, PARCEL_MAX);
+      // A broken connection only loses messages. Without a listener, its error would end the process.
       socket.on('error', () => {});
-      let receipts = 0;
+      let receiptsSent = 0;
       socket.on('data', (data) => {
-        const due = Math.floor(socket.bytesRead / RECEIPT_BYTES);
-        if (due > receipts) socket.write(Buffer.alloc(due - receipts));
-        receipts = due;
+        const receiptsDue = Math.floor(socket.bytesRead / RECEIPT_BYTES);
+        if (receiptsDue > receiptsSent) socket.write(Buffer.alloc(receiptsDue - receiptsSent));
+        receiptsSent = receiptsDue;
         for (const parcel of parcelsIn(reader, data, socket)) receive(parcel);
       });
     });
@@ -78,6 +79,7 @@ export class Links {
 
   /** Opens a connection. If it breaks, the next `send` reconnects. */
   #connect(to: ServerId, port: number): LinkConnection {
+    // Each parcel that waits for the connection is a listener, so 0 lifts the limit on their number.
     const socket = connect({ port, host: '127.0.0.1', noDelay: true }).setMaxListeners(0);
     const connection = { socket, unread: 0 };
     this.#connections.set(to, connection);

@@ -43,12 +43,15 @@ export class LiveRun {
     setTimeout(() => this.#publish(), DELAY_MS).unref();
   }
 
+  /** Numbers the events that have waited long enough, and gives them to the watchers. The others keep waiting. */
   #publish(): void {
+    // The clock counts microseconds.
     const until = clock() - DELAY_MS * 1000;
     const sorted = this.#waiting.sort((one, other) => one.at - other.at);
     this.#waiting = sorted.filter(({ at }) => at > until);
     if (this.#waiting.length > 0) this.#wait();
-    const lines = sorted.slice(0, sorted.length - this.#waiting.length).map((line): EventLine => {
+    const ready = sorted.filter(({ at }) => at <= until);
+    const lines = ready.map((line): EventLine => {
       return line.kind === 'step'
         ? { ...line, ...this.#order.nextStep(line) }
         : { ...line, ...this.#order.next(line.at) };

@@ -96,10 +96,13 @@ export class NamedClients {
       await earlier?.reply;
       const output = await caller.call(operation);
       if (output === undefined) return GONE;
-      if (this.#clients.get(client)?.request === request) this.#note({ client, request, output });
+      // Meanwhile the client may have been evicted, or a later request may have come.
+      const isStillLast = this.#clients.get(client)?.request === request;
+      if (isStillLast) this.#note({ client, request, output });
       return { status: 200, body: output };
     };
     const reply = call();
+    // Deleting the name first moves it to the end of the map, as the most recently used.
     this.#clients.delete(client);
     this.#clients.set(client, { caller, request, reply });
     if (this.#clients.size > this.#options.clientsMax) this.#evictOldest();
@@ -111,6 +114,7 @@ export class NamedClients {
     if (oldest === undefined) return;
     const [client, { caller, request }] = oldest;
     this.#clients.delete(client);
+    // Forgets the output, and keeps only the number.
     this.#note({ client, request });
     caller.close();
   }

@@ -69,9 +69,12 @@ const STATUS_MS = 500;
 /** A server that has not read this many packets loses further ones. Clients repeat their requests to a paused server. */
 const UNREAD_MAX = 100;
 
+/** The default limits of the service: its sessions, and the log entries between two snapshots. */
 const SESSIONS_MAX = 10_000;
 const SNAPSHOT_EVERY = 2000;
 const CODE_FILE = 'code.json';
+/** The `n` of an event until `LiveRun` numbers it. */
+const UNNUMBERED = 0;
 
 /** False on Windows, which has no signal that suspends a process. */
 export function canPause(): boolean {
@@ -190,6 +193,7 @@ export class RealCluster {
       stdio: ['ignore', showsOutput ? 'inherit' : 'ignore', 'pipe', 'ipc'],
     });
     this.#processes.set(server, child);
+    // The reason for `onEnd`, unless the server reports another one before it exits.
     let problem = 'its process was killed';
     const startup = new Startup(child.stderr, (text) => process.stderr.write(text));
     const failure = await new Promise<string | null>((resolve) => {
@@ -200,7 +204,9 @@ export class RealCluster {
         if ('problem' in message || 'ports' in message) resolve(null);
       });
       // Records the crash on `disconnect`, because all of the server's reports have arrived by then.
-      child.on('disconnect', () => this.live.add({ kind: 'crash', n: 0, at: clock(), server }));
+      child.on('disconnect', () =>
+        this.live.add({ kind: 'crash', n: UNNUMBERED, at: clock(), server }),
+      );
       child.on('error', () => {}); // `close` follows
       child.on('close', (status, signal) => {
         // `kill` removes a process from the map before it ends it.
@@ -225,7 +231,7 @@ export class RealCluster {
       void this.#named.ask(name, operation, server).then((reply) => tell(child, { ticket, reply }));
     } else if ('problem' in message) {
       if (message.inService) this.serviceFailure ??= message.problem;
-      this.live.add({ kind: 'world', n: 0, at: clock(), text: message.problem });
+      this.live.add({ kind: 'world', n: UNNUMBERED, at: clock(), text: message.problem });
     } else {
       this.#ports.set(server, message.ports);
     }
@@ -238,6 +244,7 @@ export class RealCluster {
     const unread = (): number => this.#unread.get(child) ?? 0;
     if (unread() >= UNREAD_MAX) return;
     this.#unread.set(child, unread() + 1);
+    // The callback runs when the packet has left this process.
     child.send({ packet } satisfies ParentMessage, () => this.#unread.set(child, unread() - 1));
   }
 
@@ -292,7 +299,7 @@ export class RealCluster {
   #record(text: string, change: WorldChange): void {
     const recorded = { at: clock(), text, change };
     this.#changes.push(recorded);
-    this.live.add({ kind: 'world', n: 0, ...recorded });
+    this.live.add({ kind: 'world', n: UNNUMBERED, ...recorded });
   }
 
   #recordLinks(text: string): void {
@@ -316,7 +323,9 @@ export class RealCluster {
     const { folder, disks = folder, hasSnapshots, isWatched = false, port } = this.#options;
     const place = this.run.servers.indexOf(server);
     const [disk, recording] = [join(disks, server), join(folder, server)];
-    for (const own of [disk, recording]) mkdirSync(own, { recursive: true });
+    for (const path of [disk, recording]) mkdirSync(path, { recursive: true });
+    // A server that restarts asks for its old ports. 0 means any free port.
+    const firstPorts = { raft: 0, http: port === undefined ? 0 : port + place };
     return {
       run: this.run,
       place,
@@ -327,7 +336,7 @@ export class RealCluster {
       limits: this.#limits,
       hasSnapshots,
       reports: isWatched,
-      ports: this.#ports.get(server) ?? { raft: 0, http: port === undefined ? 0 : port + place },
+      ports: this.#ports.get(server) ?? firstPorts,
     };
   }
 }

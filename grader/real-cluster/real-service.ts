@@ -45,7 +45,9 @@ export class RealService {
   #status: RaftStatus | null = null;
   /** The packets that wait for the next turn. */
   readonly #packets: Packet[] = [];
+  /** True while a turn waits for pending I/O. */
   #isTurnScheduled = false;
+  /** True while a follower waits {@link FOLLOWER_LAG_MS} before it schedules a turn. */
   #isTurnDelayed = false;
 
   constructor(options: RealServiceOptions) {
@@ -125,9 +127,9 @@ export class RealService {
   #scheduleSnapshot(index: number, data: Json): void {
     const { id, servers, raft } = this.#options;
     const { role, matchIndex } = raft.state;
-    const isNeeded =
+    const hasSlowFollower =
       role === 'leader' && servers.some((one) => one !== id && (matchIndex[one] ?? 0) < index);
-    if (isNeeded) setTimeout(() => this.#snapshot(index, data), SNAPSHOT_DELAY_MS);
+    if (hasSlowFollower) setTimeout(() => this.#snapshot(index, data), SNAPSHOT_DELAY_MS);
     else this.#snapshot(index, data);
   }
 

@@ -46,7 +46,9 @@ export class RecordFile<T extends object> {
   append(record: T, spare = 0): number {
     const bytes = bytesOf(record);
     const grows = this.#end + bytes.length > this.#size;
+    // `concat` fills up to the given length with zeros.
     const padded = grows ? Buffer.concat([bytes], bytes.length + spare) : bytes;
+    // One call may write only a part.
     for (let done = 0; done < padded.length; ) {
       done += fs.writeSync(this.#file, padded, done, padded.length - done, this.#end + done);
     }
@@ -110,7 +112,8 @@ export function replaceFile(path: string, content: Buffer | string): void {
 function bytesOf(record: object): Buffer {
   const text = JSON.stringify(record);
   const bytes = Buffer.allocUnsafe(HEAD_BYTES + Buffer.byteLength(text));
-  bytes.writeUInt32LE(bytes.write(text, HEAD_BYTES), 0);
+  const textBytes = bytes.write(text, HEAD_BYTES);
+  bytes.writeUInt32LE(textBytes, 0);
   bytes.writeUInt32LE(crc32(bytes.subarray(HEAD_BYTES)), 4);
   return bytes;
 }

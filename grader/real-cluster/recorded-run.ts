@@ -60,6 +60,7 @@ export function judgeRealRun(real: RealRun, { subject, properties }: Judged): Re
     if (!(error instanceof RunEnded)) throw error;
     ended = error;
   }
+  /** Yields the events again, up to the last one that was judged. */
   function* replay(): Generator<TraceEvent> {
     for (const event of replayEvents(real, timeline, subject)) {
       yield event;
@@ -167,12 +168,11 @@ class RecordedServer {
     effects: readonly Effect[],
     crashedWith = Number.POSITIVE_INFINITY,
   ): readonly Effect[] {
-    const prevented = effects.findIndex((effect) => {
-      if (effect.type !== 'persist') return false;
-      if (this.#persists === crashedWith) return true;
+    for (const [at, effect] of effects.entries()) {
+      if (effect.type !== 'persist') continue;
+      if (this.#persists === crashedWith) return effects.slice(0, at);
       this.#persists += 1;
-      return false;
-    });
-    return prevented < 0 ? effects : effects.slice(0, prevented);
+    }
+    return effects;
   }
 }

@@ -37,6 +37,7 @@ export class Recorder {
   readonly #file: number;
   #bytes: number;
   #isFull: boolean;
+  /** The time of the last input. The next one gets a later time, even within the same microsecond. */
   #at = 0;
 
   constructor(folder: string, server: ServerId) {
@@ -55,7 +56,7 @@ export class Recorder {
     this.#at = at;
     if (!this.#isFull) {
       const line: RecordedInput = { at, server: this.#server, input, ...more };
-      // The line before a restart can be incomplete.
+      // A crash can leave the last line incomplete, so a restart begins a new one.
       const text = `${input.type === 'restart' ? '\n' : ''}${JSON.stringify(line)}\n`;
       this.#isFull = this.#bytes + Buffer.byteLength(text) > BYTES_MAX;
       this.#bytes += writeSync(this.#file, this.#isFull ? FULL : text);

@@ -31,8 +31,11 @@ export class Reporter {
     const step = { ...event, before, state, effects };
     if (isIdle(step)) return;
     this.#reported = state;
-    this.#isBehind = !this.#send(shortLine(this.#writer.lineOf(step)), () => {
+    const line = shortLine(this.#writer.lineOf(step));
+    const onSent = (): void => {
       this.#isBehind = false;
-    });
+    };
+    const hasRoom = this.#send(line, onSent);
+    this.#isBehind = !hasRoom;
   }
 }

@@ -62,6 +62,8 @@ export class ServerParts {
     const send = (packet: Packet): void => this.#send(packet);
     this.#id = id;
     this.#process = process;
+
+    // The connections to the parent and to the other servers.
     this.#reporter = reports
       ? new Reporter((line, done) => process.sendToParent({ line }, done))
       : null;
@@ -70,6 +72,8 @@ export class ServerParts {
       else this.#raft.deliver(parcel.message, parcel.sentAt);
     });
     this.links.isPipelined = exportOf(run) === 'pipelined';
+
+    // The Raft, and its files.
     const journal = new Journal(options.disk);
     const recorder = new Recorder(options.recording, id);
     const raft = new Host(
@@ -81,6 +85,8 @@ export class ServerParts {
     );
     this.#raft = raft;
     const restart = raft.start();
+
+    // The service, and the parts that bring HTTP requests to it.
     const parts = { servers, subject, send };
     this.#service = new RealService({ ...parts, id, limits, raft, journal, hasSnapshots });
     this.#clients = new RealClients({ ...parts, home: id, fail: throwLater });
@@ -95,6 +101,8 @@ export class ServerParts {
       status: () => this.#status(),
       addressOf: (server) => addressOf(this.#ports[server]),
     });
+
+    // The first step of the Raft is passed on only now, because the service and the gateway did not exist before.
     this.#service.start();
     this.#afterRaftStep(restart);
   }

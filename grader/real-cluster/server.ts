@@ -14,6 +14,7 @@ import { type ChosenService, failureOf, type ServiceChoice } from './service-cho
 export async function serve(loadChoice: (choice: ServiceChoice) => ChosenService): Promise<void> {
   const options: ServerOptions = JSON.parse(process.argv[2] ?? '');
   const code: ServerCode = JSON.parse(readFileSync(options.codeFile, 'utf8'));
+  // `forgets`: a WebAssembly module keeps no history of its calls, because a real server may run for days.
   const subject = loadRaft(code.raft, { forgets: true });
   const service = loadChoice(code.service);
   process.on('uncaughtException', (error) => endWith(error, subject, service));
@@ -29,8 +30,9 @@ export async function serve(loadChoice: (choice: ServiceChoice) => ChosenService
 
 /** Reports an error in a handler. Other errors are bugs in the kit, and end the process with a stack trace. */
 function endWith(error: unknown, raft: Subject, service: ChosenService): void {
-  const isHandlers = error instanceof HandlerThrew || error instanceof BadStep;
-  const inService = isHandlers && /^(service|client)\./.test(error.handler);
+  const isFromHandler = error instanceof HandlerThrew || error instanceof BadStep;
+  // The name of a handler of `kv.ts` begins with `service.` or `client.`.
+  const inService = isFromHandler && /^(service|client)\./.test(error.handler);
   const { message } = inService
     ? failureOf(service, error)
     : verdictOfError(error, (thrown) => raft.explain(thrown));

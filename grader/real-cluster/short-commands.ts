@@ -14,7 +14,8 @@ export function requestsIn(value: unknown): readonly string[] {
   if (isOperation(value)) return [operationText(value)];
   const inner = Object.values(value).flatMap(requestsIn);
   const { type, key } = value as Readonly<Record<string, unknown>>;
-  if (inner.length > 0 || typeof type !== 'string') return inner;
+  if (inner.length > 0) return inner;
+  if (typeof type !== 'string') return [];
   return [typeof key === 'string' ? `${type} ${key}` : type];
 }
 

@@ -13,6 +13,9 @@ const VALUE_MAX = 100;
 /** The number of entries that remain of a message. `cluster-view.tsx` tells the user. */
 const ENTRIES_MAX = 64;
 
+/** The name for a part that no field holds, such as an item of a list. No special rule applies to it. */
+const NO_FIELD = '';
+
 /** A cache of shortened payloads and snapshots, because a leader sends each of them many times. */
 const shortForms = new WeakMap<object, unknown>();
 
@@ -23,27 +26,28 @@ const shortForms = new WeakMap<object, unknown>();
  * cannot express a removed field, and would have the whole state with its log instead.
  */
 export function shortState<State extends object>(state: State, before: ServerState | null): State {
-  const own = Object.keys({ ...before, ...state }).filter((name) => !STATE_FIELDS.includes(name));
-  const short = own.map((name) => [name, shortValue(Reflect.get(state, name) ?? null)]);
-  return own.length === 0 ? state : { ...state, ...Object.fromEntries(short) };
+  const added = Object.keys({ ...before, ...state }).filter((name) => !STATE_FIELDS.includes(name));
+  const short = added.map((name) => [name, shortValue(Reflect.get(state, name) ?? null)]);
+  return added.length === 0 ? state : { ...state, ...Object.fromEntries(short) };
 }
 
 /** Shortens the commands, snapshots and messages in a line. */
 export function shortLine(line: EventLine): EventLine {
-  return shortPart(line, '') as EventLine;
+  return shortPart(line, NO_FIELD) as EventLine;
 }
 
 /** Shortens a part of a line, at any depth. `name` is the field that holds the part, and decides how. */
 function shortPart(part: unknown, name: string): unknown {
+  // The `data` of a snapshot and the `body` of a custom message can be any JSON.
   if (name === 'data' || name === 'body') return shortValue(part);
   if (name === 'command') {
     const requests = requestsIn(part).slice(0, VALUE_MAX).map(shortValue);
     return shortValue(requests.length === 0 ? part : requests.join(', '));
   }
-  if (Array.isArray(part)) return part.map((item) => shortPart(item, ''));
+  if (Array.isArray(part)) return part.map((item) => shortPart(item, NO_FIELD));
   if (!isRecord(part)) return part;
   if (name === 'payload' || name === 'snapshot') {
-    if (!shortForms.has(part)) shortForms.set(part, shortPart(part, ''));
+    if (!shortForms.has(part)) shortForms.set(part, shortPart(part, NO_FIELD));
     return shortForms.get(part);
   }
   const short: Record<string, unknown> = { ...part };
@@ -56,6 +60,7 @@ function shortPart(part: unknown, name: string): unknown {
 
 /** Returns about the first {@link VALUE_MAX} characters of a JSON value. An ellipsis stands for the rest. */
 function shortValue(value: unknown): unknown {
+  // The characters that are left for the whole value. Each part costs one, and a string also its length.
   let room = VALUE_MAX;
   const shorten = (part: unknown): unknown => {
     room -= 1;
@@ -68,9 +73,11 @@ function shortValue(value: unknown): unknown {
     const isList = Array.isArray(part);
     const fields: (readonly [unknown, unknown])[] = [];
     for (const key of isList ? part.keys() : Object.keys(part)) {
-      const isFull = room <= 0;
-      fields.push(isFull ? ['…', '…'] : [shorten(key), shorten(Reflect.get(part, key))]);
-      if (isFull) break;
+      if (room <= 0) {
+        fields.push(['…', '…']);
+        break;
+      }
+      fields.push([shorten(key), shorten(Reflect.get(part, key))]);
     }
     return isList ? fields.map(([, item]) => item) : Object.fromEntries(fields);
   };

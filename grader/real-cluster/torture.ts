@@ -21,6 +21,7 @@ const CLIENTS = 8;
 const READERS = 2;
 /** Few keys, so that clients contend for them. */
 const KEYS = 5;
+/** The types of operations to pick from. A type that is listed more often is picked more often. */
 const TYPES = [
   'get',
   'get',
@@ -79,6 +80,8 @@ export async function torture(
   const began = performance.now();
   const now = (): number => performance.now() - began;
   const over = (): boolean => now() >= seconds * 1000;
+
+  // Each client sends one request at a time, until the time is over or a request gets no answer.
   const callers = Array.from({ length: CLIENTS }, () => cluster.openClient());
   const history: RealCall[] = [];
   const clients = callers.map(async (caller, place) => {
@@ -96,13 +99,17 @@ export async function torture(
       await delay(requests.random.int(0, REST_MS));
     }
   });
+
+  // Meanwhile, injects one fault at a time.
   const random = new Stream(seedOf(cluster.run), 'faults');
   const faults = FAULTS.filter(({ name }) => name !== 'paused' || canPause());
   while (!over()) {
     await delay(random.int(...CALM_MS));
     const fault = random.pick(faults);
     const servers = random.shuffle(cluster.run.servers);
-    const leader = random.int(0, 1) === 0 ? await cluster.leader() : undefined;
+    // Half of the faults aim at the leader. The others, or all if there is no leader, hit a random set of servers.
+    const aimsAtLeader = random.int(0, 1) === 0;
+    const leader = aimsAtLeader ? await cluster.leader() : undefined;
     const hit =
       leader === undefined ? servers.slice(0, random.int(1, servers.length)).sort() : [leader];
     onFault(`${(now() / 1000).toFixed(1).padStart(6)} s  ${hit.join(', ')}: ${fault.name}`);
@@ -110,6 +117,8 @@ export async function torture(
     await delay(random.int(...FAULT_MS));
     await Promise.all(hit.map((server) => fault.end(cluster, server)));
   }
+
+  // Waits for the open requests. Closing a client ends its request without an answer.
   const timer = setTimeout(() => {
     for (const caller of callers) caller.close();
   }, PATIENCE_MS);
@@ -159,5 +168,7 @@ function requestsOf(
 export function longestSilence(history: readonly RealCall[]): number {
   const answered = history.flatMap(({ answer }) => (answer === null ? [] : [answer.at]));
   const times = answered.sort((one, other) => one - other);
-  return times.reduce((most, at, place) => Math.max(most, at - (times[place - 1] ?? 0)), 0);
+  // The first silence begins at time 0.
+  const silences = times.map((at, place) => at - (times[place - 1] ?? 0));
+  return silences.reduce((longest, silence) => Math.max(longest, silence), 0);
 }
