@@ -58,9 +58,11 @@ const ignore = (): void => {};
 export class ReplayedNodes {
   readonly #run: ServiceRun;
   readonly #hosts = new Map<string, ServiceHost | ClientHost>();
+  /** The number of times that each node has started. */
   readonly #starts = new Map<string, number>();
   /** The recorded `env.raft` of the call that is being repeated; `null` for a client. */
   #raft: RaftStatus | null = null;
+  /** The effects of that call. The host reports them through `stepped`. */
   #effects: ReplayedStep['effects'] = [];
 
   constructor(run: ServiceRun) {
@@ -119,8 +121,11 @@ export function firstNodeDivergence(
   subject: ServiceSubject,
   calling: (node: number, handler: string) => void = ignore,
 ): NodeDivergence | null {
-  const [nodes, fresh] = [new ReplayedNodes(run), subject.forRun?.() ?? subject];
+  const nodes = new ReplayedNodes(run);
+  // A WebAssembly module must start without the leftovers of earlier runs.
+  const fresh = subject.forRun?.() ?? subject;
   for (const event of events.filter(isNodeCall)) {
+    // A replay does not number its nodes, so the watchdog gets 0 for each.
     calling(0, handlerOfCall(event));
     const again = nodes.call(event, fresh);
     if (event.kind === 'fault') {

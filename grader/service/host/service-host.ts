@@ -38,6 +38,7 @@ export class ServiceHost extends NodeHost<ServiceState, ServiceInput, ServiceEff
   readonly #queue: LogOutput[] = [];
   /** The index in `#queue` of the first input that still waits. */
   #next = 0;
+  /** True while `take` runs. */
   #isBusy = false;
   #env: ServiceEnvironment;
 
@@ -66,7 +67,9 @@ export class ServiceHost extends NodeHost<ServiceState, ServiceInput, ServiceEff
   process(): boolean {
     const output = this.#queue[this.#next];
     if (output === undefined || this.#isBusy) return false;
-    if (++this.#next === this.#queue.length) {
+    this.#next++;
+    // Handled inputs stay in the array until all are handled.
+    if (this.#next === this.#queue.length) {
       this.#queue.length = 0;
       this.#next = 0;
     }
@@ -76,7 +79,9 @@ export class ServiceHost extends NodeHost<ServiceState, ServiceInput, ServiceEff
 
   /** Handles inputs until the queue is empty. */
   drain(): void {
-    while (this.process());
+    while (this.process()) {
+      // `process` has handled one input.
+    }
   }
 
   /** Handles an input ahead of the queue, and carries out its effects. The data in the input must be frozen. */
@@ -111,6 +116,7 @@ export class ServiceHost extends NodeHost<ServiceState, ServiceInput, ServiceEff
         return service.apply(state, input.index, input.entry, env);
       case 'restore':
         return service.restore(state, input.index, input.data, env);
+      // These two handlers are optional, but `take` has checked that the service has them.
       case 'statusChanged':
         return service.statusChanged?.(state, env) as ServiceStep<ServiceState>;
       case 'timeout':
@@ -120,9 +126,8 @@ export class ServiceHost extends NodeHost<ServiceState, ServiceInput, ServiceEff
 
   /** False for an optional handler that the service does not have. */
   #handles({ type }: ServiceInput): boolean {
-    return (
-      (type !== 'statusChanged' && type !== 'timeout') || this.booted.service[type] !== undefined
-    );
+    const isOptional = type === 'statusChanged' || type === 'timeout';
+    return !isOptional || this.booted.service[type] !== undefined;
   }
 
   #carryOut(effect: ServiceEffect): void {

@@ -74,7 +74,8 @@ export class Autopilot {
     }
     // Followers learn of a commit one round later, so that a crash can come in between.
     const hasUncommitted = reign.commitIndex < reign.entries.length;
-    if (!hasUncommitted || !this.#take({ does: 'commit', leader: leader.id })) {
+    const hasCommitted = hasUncommitted && this.#take({ does: 'commit', leader: leader.id });
+    if (!hasCommitted) {
       for (const follower of followers) this.#update(follower, reign);
     }
     return followers.length + 1 >= this.#log.majority;

@@ -44,7 +44,7 @@ export class IdealLog {
   constructor(parts: IdealLogParts) {
     this.#parts = parts;
     this.replicas = parts.servers.map((id) => new Replica(id));
-    this.majority = (parts.servers.length >> 1) + 1;
+    this.majority = Math.floor(parts.servers.length / 2) + 1;
   }
 
   replica(id: ServerId): Replica {
@@ -126,7 +126,7 @@ export class IdealLog {
         (voter) =>
           this.reaches(server, voter) &&
           voter.wouldVoteFor(server) &&
-          action.voters?.includes(voter.id) !== false,
+          (action.voters === undefined || action.voters.includes(voter.id)),
       );
       if (voters.length + 1 < this.majority) return false;
       term = Math.max(term, ...voters.map(({ currentTerm }) => currentTerm)) + 1;
@@ -212,12 +212,13 @@ export class IdealLog {
     const [leader, follower] = [this.replica(action.leader), this.replica(action.follower)];
     const { does, term } = action;
     const reign =
-      term === undefined ? leader.reigns.at(-1) : leader.reigns.find((one) => one.term === term);
+      term === undefined ? leader.reigns.at(-1) : leader.reigns.find((led) => led.term === term);
     // After a restart, a server may even get a message that it sent to itself as the leader.
     const isOwnOldMessage =
       term !== undefined && leader === follower && leader.isUp && leader.role !== 'leader';
     const arrives = isOwnOldMessage || this.reaches(leader, follower);
     if (reign === undefined || reign.term < follower.currentTerm || !arrives) return false;
+
     const upTo = Math.min(action.upTo ?? Number.POSITIVE_INFINITY, reign.entries.length);
     const matched = reign.matched.get(follower) ?? 0;
     if (does === 'learnCommit') {
@@ -230,6 +231,7 @@ export class IdealLog {
       this.#follow(follower, reign);
       this.#install(follower, reign);
     } else {
+      // `copy` is also a heartbeat, so it needs no new entries if the follower does not know this leader yet.
       const follows = follower.currentTerm === reign.term && follower.leaderId === leader.id;
       if (follows && upTo <= matched) return false;
       this.#follow(follower, reign);
@@ -257,6 +259,7 @@ export class IdealLog {
 
   #become(server: Replica, role: Role, term: number): void {
     if (server.role === role && server.currentTerm === term) return;
+    // In a new term, a follower has not voted yet. A candidate or a leader has voted for itself.
     if (term > server.currentTerm) server.votedFor = role === 'follower' ? null : server.id;
     server.role = role;
     server.currentTerm = term;
@@ -267,7 +270,8 @@ export class IdealLog {
   #applyUpTo(server: Replica, last: number): void {
     while (server.commitIndex < last) {
       const entry = server.entries[server.commitIndex] as LogEntry;
-      this.#parts.output(server.id, { type: 'apply', index: ++server.commitIndex, entry });
+      server.commitIndex++;
+      this.#parts.output(server.id, { type: 'apply', index: server.commitIndex, entry });
     }
   }
 }

@@ -28,7 +28,8 @@ export const oneReturn: ServiceProperty = {
         let harmlessFault: Fault | null = null;
         for (const effect of effects) {
           if (effect.type !== 'return' && effect.type !== 'giveUp') continue;
-          if (open.delete(node)) {
+          const wasOpen = open.delete(node);
+          if (wasOpen) {
             ends.set(node, { effect, since: n });
             continue;
           }

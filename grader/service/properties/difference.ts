@@ -26,7 +26,9 @@ export function differenceOf(
   other: unknown,
   equal: readonly [unknown, unknown] = [undefined, undefined],
 ): StateDifference | null {
-  if (one === other || (one === equal[0] && other === equal[1])) return null;
+  const areUnchanged = one === equal[0] && other === equal[1];
+  if (one === other || areUnchanged) return null;
+  // The values differ as a whole, unless both are arrays or both are objects. But a `JsonMap` can have either form.
   if (!hasParts(one) || !hasParts(other) || Array.isArray(one) !== Array.isArray(other)) {
     return byKey(one, other) ?? { path: '', one: inShort(one), other: inShort(other) };
   }
@@ -71,7 +73,8 @@ function partOf(value: unknown, key: string): unknown {
 
 function pathSegment(key: string, isIndex: boolean): string {
   if (isIndex) return `[${key}]`;
-  return /^[a-z_]\w*$/i.test(key) ? `.${key}` : `[${inShort(key)}]`;
+  const isIdentifier = /^[a-z_]\w*$/i.test(key);
+  return isIdentifier ? `.${key}` : `[${inShort(key)}]`;
 }
 
 function inShort(value: unknown): string {

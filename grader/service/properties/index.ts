@@ -61,6 +61,7 @@ export class ServiceJudge {
   readonly #watches: readonly { readonly rule: ServiceProperty; readonly watch: ServiceWatch }[];
   readonly #excuse: Excuse;
 
+  /** @param omitsZeros - True if the submission's JSON leaves out fields that are zero, as in Go. */
   constructor(run: ServiceRun, excuse: Excuse = () => false, omitsZeros = false) {
     this.#watches = serviceProperties.map((rule) => ({ rule, watch: rule.watch(run, omitsZeros) }));
     this.#excuse = excuse;
@@ -74,7 +75,7 @@ export class ServiceJudge {
       const fault = event.kind === 'service' ? watch.service?.(event) : watch.client?.(event);
       if (fault === undefined || fault === null) continue;
       // A harmless fault breaks only the harmless part of its rule.
-      const broken = (isHarmless(fault) && rule.harmless) || rule;
+      const broken = isHarmless(fault) && rule.harmless ? rule.harmless : rule;
       if (this.#excuse(broken)) continue;
       // A safety rule, which caps the points, counts before any other.
       if (broken.caps) return wrongVerdict(broken, event, fault);
@@ -108,7 +109,10 @@ export function judgeRecording(
 ): RunEnded | null {
   const judge = new ServiceJudge(run, excuse);
   let ended: RunEnded | null = null;
-  for (const event of events) ended ??= judge.see(event);
+  for (const event of events) {
+    ended = judge.see(event);
+    if (ended !== null) break;
+  }
   const late = judge.end()?.ended ?? null;
   // A violation that `end` finds has happened first. An inconclusive check counts only if nothing else has failed.
   return late?.verdict === 'wrong' ? late : (ended ?? late);
@@ -119,6 +123,7 @@ function wrongVerdict(
   event: ServiceStepEvent | ClientStepEvent,
   fault: Fault,
 ): RunEnded {
+  // A fault is a text, or an object that can also name the earlier event with which it began.
   const { text, since } = {
     since: event.n,
     ...(typeof fault === 'string' ? { text: fault } : fault),

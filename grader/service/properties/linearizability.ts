@@ -38,6 +38,7 @@ export const linearizability: ServiceProperty = {
           if (effect.type !== 'return') continue;
           const place = places.get(client) ?? -1;
           const call = calls[place];
+          // The rule `one-return` judges a return without an open call.
           if (call === undefined || call.answer !== null) continue;
           calls[place] = { ...call, answer: { at: n, output: effect.output } };
           returns.push(event);
@@ -49,6 +50,7 @@ export const linearizability: ServiceProperty = {
   },
 };
 
+/** Finds the first return that no order of the calls explains; `null` if the whole history is linearizable. */
 function firstFault(
   calls: readonly ClientCall[],
   returns: readonly ClientStepEvent[],
@@ -61,9 +63,10 @@ function firstFault(
     const text = `too many calls on the key ${JSON.stringify(whole.part)} overlap to check their order`;
     return { verdict: 'inconclusive', event: last, text };
   }
+  // Bisect: the history up to `returns[most]` is always known to be illegal.
   let [least, most] = [0, returns.length - 1];
   while (least < most) {
-    const middle = (least + most) >> 1;
+    const middle = Math.floor((least + most) / 2);
     const history = historyAt(calls, returns[middle] as ClientStepEvent);
     if (checkLinearizable(storeModel, history, STEPS_MAX).verdict === 'illegal') most = middle;
     else least = middle + 1;

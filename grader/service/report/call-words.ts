@@ -31,5 +31,7 @@ export function valueText(value: Json): string {
   if (typeof value !== 'string' || text.length <= VALUE_LENGTH_MAX) {
     return shortened(text, VALUE_LENGTH_MAX);
   }
-  return `${text.slice(0, 10)}…${text.slice(11 - VALUE_LENGTH_MAX)}`;
+  const head = text.slice(0, 10);
+  const tailLength = VALUE_LENGTH_MAX - head.length - '…'.length;
+  return `${head}…${text.slice(-tailLength)}`;
 }

@@ -30,6 +30,7 @@ export interface FailedCall {
 /** All calls, in the order in which they began. */
 export function callsIn(events: readonly ServiceEvent[]): readonly RecordedCall[] {
   const calls: RecordedCall[] = [];
+  /** For each client, the place of its open call in `calls`. */
   const open = new Map<string, number>();
   const end = (client: string, how: Partial<RecordedCall>): void => {
     const place = open.get(client) ?? -1;

@@ -6,5 +6,7 @@ import type { RunEnding } from '../../trace/event.ts';
 
 /** True if the ending has no `since`, and its sentence names the client. */
 export function isNamedInText(client: string, { since, text }: RunEnding): boolean {
-  return since === null && text.split(/[^\w-]+/).includes(client);
+  if (since !== null) return false;
+  const words = text.split(/[^\w-]+/);
+  return words.includes(client);
 }

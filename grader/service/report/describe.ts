@@ -97,10 +97,12 @@ export function describeServiceKeySteps(
 ): string[] {
   const { all, calls, failed, stall, named, withoutRepeats } = analyse(recording, output);
   const faultyEvent = all.find(({ event }) => event.n === faulty)?.event;
+  // The last event of a stall means nothing, because the time limit chose it.
+  const lastEvent = stall ? null : all.at(-1)?.event.n;
   const requiredEvents = [
     ...eventsNamedIn(code),
     ...named.map(({ event }) => event.n),
-    ...[faulty, failed?.call.calledAt, stall ? null : all.at(-1)?.event.n].flatMap((n) => n ?? []),
+    ...[faulty, failed?.call.calledAt, lastEvent].flatMap((n) => n ?? []),
   ];
   const shown = new Set(withoutRepeats);
   const steps = all
@@ -115,15 +117,20 @@ export function describeServiceKeySteps(
         event.node === faultyEvent.node;
       const isTurningPoint =
         ['crash', 'lost'].includes(event.kind) || head.includes('becomes the leader');
+      const isRelevant =
+        isTurningPoint || printed.length > 0 || (isOnFaultyServer && effects.length > 0);
       return {
         n: event.n,
         label: `#${event.n}`,
         text: clipped([head, ...effects].join('; '), SENTENCE_MAX),
+        // Without their numbers, "applies entry 3" and "applies entry 4" count as a repetition.
         shape: head.replace(/\b\d+/g, ''),
-        relevance:
-          isTurningPoint || printed.length > 0 || (isOnFaultyServer && effects.length > 0) ? 1 : 0,
+        relevance: isRelevant ? 1 : 0,
         output: printed,
-        details: () => [...stepLines(moment, isAboutTimers(recording), false), ...printed],
+        details: () => [
+          ...stepLines(moment, { showsTimers: isAboutTimers(recording), isInputKnown: false }),
+          ...printed,
+        ],
       };
     });
   const hasOtherCalls = failed !== null && relatedCalls(calls, failed).length > 1;
@@ -147,9 +154,11 @@ export function describeServiceRun(
   );
   const isLongStaleRead =
     failed !== null && cause?.kind === 'stale' && withoutRepeats.length > SHOWN.stale;
+  const shownMax = name === undefined ? SHOWN.last : SHOWN.shortest;
   const told = isLongStaleRead
     ? stepsOfStaleRead(failed.call, cause.call, all)
-    : withoutRepeats.slice(-SHOWN[name === undefined ? 'last' : 'shortest']);
+    : withoutRepeats.slice(-shownMax);
+  // `ended.since` is the event that the verdict points to.
   const isKept = (moment: ServiceMoment): boolean =>
     told.includes(moment) ||
     named.includes(moment) ||
@@ -159,16 +168,10 @@ export function describeServiceRun(
     const isInputKnown =
       moment !== all.at(-1) && told.some(({ event }) => event.n === moment.origin);
     return [
-      ...stepLines(moment, isAboutTimers(recording), isInputKnown),
+      ...stepLines(moment, { showsTimers: isAboutTimers(recording), isInputKnown }),
       ...linesUnder(moment.event, output),
     ];
   };
-  const what =
-    ended.verdict === 'no progress'
-      ? 'stalls'
-      : ended.rule
-        ? 'breaks this rule'
-        : 'fails like this';
   const lines = [
     ...withGaps(steps, isKept, stall?.repetitions).flatMap((part) =>
       typeof part === 'string' ? [part] : describe(part),
@@ -178,11 +181,17 @@ export function describeServiceRun(
   return [
     name === undefined
       ? 'Last steps:'
-      : `${name} that ${what}: ${counted(withoutRepeats.length, 'step')}`,
+      : `${name} that ${failureVerb(ended)}: ${counted(withoutRepeats.length, 'step')}`,
     ...lines.map((line) => `  ${line}`),
     ...(failed === null ? [] : drawCalls(calls, failed)),
     ...serverTable(serversAt(all, all.length)),
   ];
+}
+
+/** Completes the heading "The shortest run that …". */
+function failureVerb({ verdict, rule }: FailedServiceRun['ended']): string {
+  if (verdict === 'no progress') return 'stalls';
+  return rule ? 'breaks this rule' : 'fails like this';
 }
 
 /** If a run ends in `restore`, the step that took the snapshot. The mistake can be in either. */
@@ -194,7 +203,8 @@ export function sourceOfRestore(all: readonly ServiceMoment[]): ServiceMoment | 
     ({ event }) =>
       event.kind === 'service' &&
       event.effects.some(
-        (one) => one.type === 'snapshot' && one.index === index && sameJson(one.data, data),
+        (effect) =>
+          effect.type === 'snapshot' && effect.index === index && sameJson(effect.data, data),
       ),
   );
 }
@@ -223,31 +233,40 @@ function withGaps(
 ): readonly (ServiceMoment | string)[] {
   const parts: (ServiceMoment | string)[] = [];
   let gap: ServiceMoment[] = [];
-  const close = (): void => {
+  const closeGap = (): void => {
     const kind = gap.every((moment) => repetitions.has(moment)) ? ' like those above' : '';
     if (gap.length > 0) parts.push(`… ${counted(gap.length, 'step')}${kind}`);
     gap = [];
   };
   for (const step of steps) {
-    if (isKept(step)) close();
-    (isKept(step) ? parts : gap).push(step);
+    if (isKept(step)) {
+      closeGap();
+      parts.push(step);
+    } else {
+      gap.push(step);
+    }
   }
-  close();
+  closeGap();
   return parts;
 }
 
-/**
- * Describes one step: its input, the changes of its state, and its effects.
- *
- * @param isKnown - True if an earlier step shows the packet or the command that this one gets.
- */
-function stepLines(moment: ServiceMoment, hasTimers: boolean, isKnown: boolean): readonly string[] {
+interface StepLineOptions {
+  readonly showsTimers: boolean;
+  /** True if an earlier step shows the packet or the command that this one gets. */
+  readonly isInputKnown: boolean;
+}
+
+/** Describes one step: its input, the changes of its state, and its effects. */
+function stepLines(
+  moment: ServiceMoment,
+  { showsTimers, isInputKnown }: StepLineOptions,
+): readonly string[] {
   const { head, received, changes, effects, timer } = wordsOf(moment);
   const more = changes.length > SHOWN.changes ? ['…'] : [];
-  const timers = hasTimers && timer !== null ? [timer] : [];
+  const timers = showsTimers && timer !== null ? [timer] : [];
   return wrap([
     `#${moment.event.n}: ${head}`,
-    ...(isKnown || received === null ? [] : [received]),
+    ...(isInputKnown || received === null ? [] : [received]),
     ...joinShort([...changes.slice(0, SHOWN.changes), ...more]),
     ...joinShort([...effects, ...timers]),
   ]);

@@ -10,6 +10,7 @@ type DataFields = Readonly<Record<string, unknown>>;
 const DATA_MAX = 110;
 const SIDE_MAX = 44;
 const ITEM_MAX = 64;
+/** A key that code can write without quotes, such as `sessions`. */
 const NAME = /^[A-Za-z_$][\w$]*$/;
 
 /** A value as code would have it, with operations as calls: `{number: 1, operation: get("x")}`. */
@@ -27,7 +28,8 @@ function startOf(value: unknown, room: number): string {
   for (const [name, item] of Object.entries(value)) {
     if (text.length >= room) break;
     const label = isList ? '' : `${NAME.test(name) ? name : valueText(name)}: `;
-    text += `${text === '' ? '' : ', '}${label}${startOf(item, room - text.length - 1)}`;
+    const separator = text === '' ? '' : ', ';
+    text += `${separator}${label}${startOf(item, room - text.length - 1)}`;
   }
   return isList ? `[${text}]` : `{${text}}`;
 }
@@ -36,14 +38,19 @@ function startOf(value: unknown, room: number): string {
 function isOperation(value: unknown): value is Operation {
   if (!isRecord(value)) return false;
   const { type, key, value: written, expected, ...others } = value;
-  const writes = type === 'put' || type === 'append' || type === 'cas';
-  return (
-    (writes ? typeof written === 'string' : written === undefined) &&
-    (writes || type === 'get' || type === 'delete') &&
-    (type === 'cas' ? expected === null || typeof expected === 'string' : expected === undefined) &&
-    typeof key === 'string' &&
-    Object.keys(others).length === 0
-  );
+  if (typeof key !== 'string' || Object.keys(others).length > 0) return false;
+  switch (type) {
+    case 'get':
+    case 'delete':
+      return written === undefined && expected === undefined;
+    case 'put':
+    case 'append':
+      return typeof written === 'string' && expected === undefined;
+    case 'cas':
+      return typeof written === 'string' && (expected === null || typeof expected === 'string');
+    default:
+      return false;
+  }
 }
 
 /** The operations inside a command or a packet. Only pictures and reports use them. */
@@ -57,19 +64,21 @@ export function operationsIn(value: unknown): readonly Operation[] {
 /** A text for each innermost difference between two states: `replicated.data.x: none → "a"`. */
 export function stateChanges(before: unknown, after: unknown, path = ''): readonly string[] {
   if (sameJson(before, after)) return [];
+  const label = path || 'state';
   const [old, now] = [fieldsOf(before), fieldsOf(after)];
   if (old === null || now === null) {
     const isShortened = [before, after].some((side) => sideText(side).endsWith('…'));
     if (isShortened && Array.isArray(before) && Array.isArray(after)) {
-      return listChanges(before, after, path || 'state');
+      return listChanges(before, after, label);
     }
-    return [`${path || 'state'}: ${sideText(before)} → ${sideText(after)}`];
+    return [`${label}: ${sideText(before)} → ${sideText(after)}`];
   }
   const changes = [...new Set([...old.keys(), ...now.keys()])].flatMap((name) => {
-    const inner = NAME.test(name) ? `${path && '.'}${name}` : `[${valueText(name)}]`;
+    const dot = path === '' ? '' : '.';
+    const inner = NAME.test(name) ? `${dot}${name}` : `[${valueText(name)}]`;
     return stateChanges(old.get(name), now.get(name), path + inner);
   });
-  return changes.length > 0 ? changes : [`${path || 'state'}: the same pairs, in another order`];
+  return changes.length > 0 ? changes : [`${label}: the same pairs, in another order`];
 }
 
 /**
@@ -112,6 +121,7 @@ function fieldsOf(value: unknown): ReadonlyMap<string, unknown> | null {
   const pairs = pairsIn(value);
   if (pairs === null) return isRecord(value) ? new Map(Object.entries(value)) : null;
   const map = new Map(pairs);
+  // A list of pairs in which a key occurs twice is no map.
   return map.size === pairs.length ? map : null;
 }
 

@@ -7,6 +7,7 @@ import { lastIndexOf, type ServiceMoment } from './moments.ts';
 export function logChangeText(event: LogChangeEvent, { log, parts }: ServiceMoment): string {
   const { node, cause, state } = event;
   if (cause.does === 'restart') return `${nameOf(node)} restarts, with ${holdingText(state)}`;
+  // If the event is an election, its parts are the changes of the voters.
   const voters = parts.map((part) => part.node);
   const changes = [
     ...roleTexts(log, state).map((text) =>
@@ -47,18 +48,14 @@ function snapshotTexts(before: ServerLog, after: ServerLog): readonly string[] {
 }
 
 function entryTexts(before: ServerLog, after: ServerLog): readonly string[] {
-  const termsOf =
-    ({ entries, snapshotIndex }: ServerLog) =>
-    (index: number): number | undefined =>
-      entries[index - snapshotIndex - 1]?.term;
-  const [oldTerm, newTerm] = [termsOf(before), termsOf(after)];
   const last = lastIndexOf(after);
+  // The first index at which the logs differ. From there on, the old entries are lost and the new ones are gained.
   let first = after.snapshotIndex + 1;
-  while (first <= last && oldTerm(first) === newTerm(first)) first += 1;
+  while (first <= last && termAt(before, first) === termAt(after, first)) first += 1;
   const lost =
     first > lastIndexOf(before)
       ? []
-      : [`loses ${rangeText(first, lastIndexOf(before))} of term ${oldTerm(first)}`];
+      : [`loses ${rangeText(first, lastIndexOf(before))} of term ${termAt(before, first)}`];
   if (first > last) return lost;
   const isNoop = first === last && after.entries.at(-1)?.payload.kind === 'noop';
   const range = rangeText(first, last);
@@ -67,6 +64,10 @@ function entryTexts(before: ServerLog, after: ServerLog): readonly string[] {
       ? `appends ${isNoop ? 'a no-op as ' : ''}${range}`
       : `gets ${range}${sourceText(after)}`;
   return [...lost, gained];
+}
+
+function termAt({ entries, snapshotIndex }: ServerLog, index: number): number | undefined {
+  return entries[index - snapshotIndex - 1]?.term;
 }
 
 function commitTexts(before: ServerLog, after: ServerLog): readonly string[] {

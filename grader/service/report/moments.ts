@@ -40,11 +40,10 @@ export const EMPTY_LOG: ServerLog = {
 export function momentsIn(events: readonly ServiceEvent[]): readonly ServiceMoment[] {
   const owners = ownersOf(events);
   const parts = new Map<ServiceEvent, LogChangeEvent[]>();
+  for (const [part, owner] of owners) parts.set(owner, [...(parts.get(owner) ?? []), part]);
   /** For the index and the term of each entry, the number of the event that proposed it. */
   const proposers = new Map<string, number>();
-  for (const [part, owner] of owners) {
-    parts.set(owner, [...(parts.get(owner) ?? []), part]);
-    const { cause, state } = part;
+  for (const [{ cause, state }, owner] of owners) {
     if (cause.does === 'propose')
       proposers.set(`${lastIndexOf(state)} ${state.currentTerm}`, owner.n);
   }
@@ -59,6 +58,7 @@ export function momentsIn(events: readonly ServiceEvent[]): readonly ServiceMome
     const before = states.get(node);
     const log = logs.get(node) ?? EMPTY_LOG;
 
+    // A packet is a duplicate if an equal one from the same step has arrived before.
     const packet = event.kind === 'lost' ? undefined : packetOf(event);
     const packetKey = packet && JSON.stringify([senderOf(event), packet]);
     const isDuplicate = packetKey !== undefined && arrived.has(packetKey);
@@ -78,6 +78,7 @@ export function momentsIn(events: readonly ServiceEvent[]): readonly ServiceMome
       event !== events.at(-1) &&
       (isPart || isFirstStart || mendsNothing || changesNothing(event, before, log));
 
+    // Update the four variables for the next event.
     if (packetKey !== undefined) arrived.add(packetKey);
     if (does === 'mend' || does === 'link' || does === 'partition') isConnected = does === 'mend';
     if (event.kind === 'log') logs.set(node, event.state);
@@ -145,8 +146,10 @@ function changesNothing(
   log: ServerLog,
 ): boolean {
   if (event.kind === 'log') {
-    const shown = (one: ServerLog): unknown => ({ ...one, leaderId: null });
-    return event.cause.does !== 'restart' && sameJson(shown(log), shown(event.state));
+    const withoutLeader = (state: ServerLog): unknown => ({ ...state, leaderId: null });
+    return (
+      event.cause.does !== 'restart' && sameJson(withoutLeader(log), withoutLeader(event.state))
+    );
   }
   if (event.kind !== 'service' && event.kind !== 'client') return false;
   const { input, effects, state } = event;

@@ -21,12 +21,12 @@ export function stepsOfStaleRead(
   all: readonly ServiceMoment[],
 ): readonly ServiceMoment[] {
   const reply = replyStepOf(read, all);
-  const before = all.slice(0, reply && all.indexOf(reply) + 1);
-  const ofServer = before.filter(({ node, isQuiet }) => node === reply?.node && !isQuiet);
+  const upToReply = reply === undefined ? all : all.slice(0, all.indexOf(reply) + 1);
+  const ofServer = upToReply.filter(({ node, isQuiet }) => node === reply?.node && !isQuiet);
   const lastSteps = ofServer
     .filter(({ event }) => event.kind === 'service' && event.n > read.calledAt)
     .slice(-LAST_STEPS_MAX);
-  const election = before.findLast(
+  const election = upToReply.findLast(
     ({ event, isQuiet }) => event.kind === 'log' && event.cause.does === 'elect' && !isQuiet,
   );
   const numbers = [

@@ -33,8 +33,9 @@ export function stallIn(
   call: RecordedCall,
 ): ServiceStall | null {
   const clientSteps = moments.filter(({ node }) => node === call.client);
-  const [moment, name] = [clientSteps.at(-1), nameOf(call.client)];
-  if (moment === undefined) return null;
+  const lastStep = clientSteps.at(-1);
+  if (lastStep === undefined) return null;
+  const name = nameOf(call.client);
   // The action `heal` ends all faults. After it, nothing should keep the call from returning.
   const healed = moments.findLast(
     ({ event }) => event.kind === 'world' && event.action.does === 'heal',
@@ -43,18 +44,22 @@ export function stallIn(
   const afterFaults = moments.filter(({ event }) => event.n > from);
   const repetitions = repetitionsIn(afterFaults);
   const duringCall = clientSteps.filter(({ event }) => event.n >= call.calledAt);
+
   if (!hasTimer(clientSteps)) {
     // The step that should have set the timer: the last timeout, or else the start of the call.
-    const asleep = duringCall.findLast(({ event }) => isTimeout(event)) ?? duringCall[0] ?? moment;
+    const asleep =
+      duringCall.findLast(({ event }) => isTimeout(event)) ?? duringCall[0] ?? lastStep;
+    // The report names this step, so it must not be left out.
     repetitions.delete(asleep);
     const text = `After #${asleep.event.n}, ${name} has no timer, so it never retries on its own.`;
     const remark = `${name} still had an open call, but was left without a timer`;
     return { moment: asleep, remark, sentences: [text], repetitions };
   }
-  const shown = duringCall.findLast((one) => !repetitions.has(one)) ?? moment;
+
+  const lastShown = duringCall.findLast((step) => !repetitions.has(step)) ?? lastStep;
   const traffic = trafficText(duringCall, call);
   const end = findDeadEnd(afterFaults, call.client, leaderAfter(moments), repetitions);
-  if (end === null) return { moment: shown, remark: null, sentences: [traffic], repetitions };
+  if (end === null) return { moment: lastShown, remark: null, sentences: [traffic], repetitions };
   repetitions.delete(end.moment);
   const sentences = [traffic, `In #${end.moment.event.n}, ${end.remark}.`];
   return { ...end, sentences, repetitions };
@@ -125,10 +130,11 @@ function isTimeout(event: ServiceMoment['event']): boolean {
 
 /** True if the client has set its timer in or after its last timeout. */
 function hasTimer(clientSteps: readonly ServiceMoment[]): boolean {
-  const set = clientSteps.findLastIndex(
+  const lastSet = clientSteps.findLastIndex(
     ({ event }) => event.kind === 'client' && event.effects.some(({ type }) => type === 'setTimer'),
   );
-  return set >= 0 && set >= clientSteps.findLastIndex(({ event }) => isTimeout(event));
+  const lastTimeout = clientSteps.findLastIndex(({ event }) => isTimeout(event));
+  return lastSet >= 0 && lastSet >= lastTimeout;
 }
 
 /** `During this call, c1 sent 40 packets to s1. It got nothing.` */
@@ -161,11 +167,13 @@ function repetitionsIn(moments: readonly ServiceMoment[]): Set<ServiceMoment> {
     counts.set(shape, (counts.get(shape) ?? 0) + 1);
     return (counts.get(shape) ?? 0) > ROUNDS_SHOWN;
   });
-  return new Set([...repeated, ...(repeated.length > 0 ? moments.slice(-1) : [])]);
+  if (repeated.length === 0) return new Set();
+  return new Set([...repeated, ...moments.slice(-1)]);
 }
 
 /** The kind of a step, without its data. */
 function shapeOf({ event, node }: ServiceMoment): string {
+  // These never count as a repetition, so each gets a kind of its own.
   if (event.kind === 'world' || event.kind === 'crash') return `${event.n}`;
   if (event.kind === 'log') return `${node} ${event.cause.does}`;
   if (event.kind === 'lost') return `lost ${event.packet.from}`;

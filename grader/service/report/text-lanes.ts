@@ -63,9 +63,10 @@ function drawLanes(
     const start = padTo(lanes.get(name) ?? '', columnOf(call.calledAt)) + labelOf(call);
     // The bar of a call without a return runs to the right edge, unless its client gave up and made another call.
     const next = calls.find((one) => one.client === call.client && one.calledAt > call.calledAt);
+    const openEnd = next === undefined ? padTo(start, edge, '─') : start;
     const bar =
       call.answer === null
-        ? `${padTo(start, next === undefined ? edge : 0, '─')} no return`
+        ? `${openEnd} no return`
         : `${padTo(start, columnOf(call.answer.at), '─')}┤`;
     lanes.set(name, call === failed ? `${bar} ✗` : bar);
   }
@@ -90,9 +91,14 @@ function columnsOf(
     const client = calls.find(({ calledAt }) => calledAt === step)?.client;
     // A return must come after the label of its call. A new call must come after the earlier calls of its client.
     const ends = calls.map((call) => {
-      const end = (columns.get(call.calledAt) ?? Number.NEGATIVE_INFINITY) + widthOfLabel(call);
-      if (call.answer?.at === step) return end;
-      return call.client === client ? end + (call.answer === null ? ' no return  '.length : 2) : 0;
+      const start = columns.get(call.calledAt);
+      // A call that has not begun yet is not in the way.
+      if (start === undefined) return 0;
+      const labelEnd = start + widthOfLabel(call);
+      if (call.answer?.at === step) return labelEnd;
+      if (call.client !== client) return 0;
+      const ending = call.answer === null ? ' no return  ' : '┤ ';
+      return labelEnd + ending.length;
     });
     const column = Math.max(free, ...ends);
     columns.set(step, column);

@@ -10,14 +10,18 @@ export function readEveryKey(
   keys: readonly string[] = world.calls.map(({ operation }) => operation.key),
 ): void {
   world.take({ does: 'heal' });
-  const client = `c${1 + Math.max(0, ...world.clients.map(({ id }) => Number(id.slice(1)) || 0))}`;
-  const reads = (key: string): boolean => {
+  // Clients are named `c1`, `c2` and so on. Any other name counts as 0.
+  const numbers = world.clients.map(({ id }) => Number(id.slice(1)) || 0);
+  const client = `c${1 + Math.max(0, ...numbers)}`;
+  const tryRead = (key: string): boolean => {
     world.take({ does: 'call', client, operation: { type: 'get', key } });
     world.take({ does: 'heal' });
     return world.calls.at(-1)?.outcome === 'returned';
   };
   for (const key of new Set(keys)) {
-    for (let tries = 1; !reads(key); tries++) {
+    for (let tries = 1; ; tries++) {
+      const hasReturned = tryRead(key);
+      if (hasReturned) break;
       if (tries === TRIES)
         world.stalled(`${client} gave up ${TRIES} reads in a row on a calm network`, client);
     }

@@ -87,6 +87,7 @@ export function partition(flow: Flow, server: ServerId): void {
   // The number of other servers on its side: as many as a minority can have, or none.
   const companions = random.chance(0.7) ? Math.max(0, Math.ceil(world.servers.length / 2) - 2) : 0;
   const majority = others.slice(companions);
+  // True for the side of the majority. A client without an entry reaches both sides.
   const sides = new Map(world.servers.map((id) => [id, majority.includes(id)]));
   for (const client of flow.clients) if (random.chance(0.3)) sides.set(client, random.chance(0.5));
   const isAcross = (one: string, other: string): boolean =>
@@ -98,6 +99,7 @@ export function partition(flow: Flow, server: ServerId): void {
     holdsPacket: ({ from, to }) => holdsPackets && isAcross(from, to),
   }));
   // A voter's service may hear of the new term much later than its Raft.
+  // The first server of the majority is the first that `elect` tries, so take the second.
   const [, voter] = majority;
   if (voter !== undefined && random.chance(0.25)) pause(flow, voter);
   if (flow.leaders().includes(server) || random.chance(0.3)) flow.elect(majority);
@@ -127,8 +129,9 @@ export function crash(flow: Flow, server: ServerId): void {
 }
 
 /** One server restarts, or all do. */
-export function restart(flow: Flow, one: ServerId): void {
-  for (const server of flow.random.chance(0.3) ? flow.world.servers : [one]) {
+export function restart(flow: Flow, chosen: ServerId): void {
+  const servers = flow.random.chance(0.3) ? flow.world.servers : [chosen];
+  for (const server of servers) {
     flow.world.take({ does: 'restart', server });
   }
 }
@@ -140,9 +143,8 @@ export function changeLeader(flow: Flow): void {
 /** A client crashes, and a new one takes its place. */
 export function replaceClient(flow: Flow): void {
   const place = flow.random.int(0, flow.clients.length - 1);
-  for (const node of flow.clients.splice(place, 1, flow.newClient())) {
-    flow.world.take({ does: 'crash', node });
-  }
+  const [replaced] = flow.clients.splice(place, 1, flow.newClient());
+  if (replaced !== undefined) flow.world.take({ does: 'crash', node: replaced });
 }
 
 /** Lets new clients write once, so that older sessions are evicted. Each has its own key, which is easy to check. */

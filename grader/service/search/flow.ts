@@ -26,6 +26,7 @@ export class Flow {
   readonly clients: string[] = [];
   /** The number of clients that have been given a name. */
   #named = 0;
+  /** The last result of `flying`, and the number of packets that the run had sent by then. */
   #flying: SentPacket[] = [];
   #packetsSeen = 0;
 
@@ -90,7 +91,10 @@ export class Flow {
    * Works until the condition holds or nothing is left to do. It stops after 60 steps, since packets can cause more.
    */
   settle(isDone: () => boolean = () => false): void {
-    for (let steps = 0; steps < 60 && !isDone() && this.work(); steps++);
+    for (let steps = 0; steps < 60 && !isDone(); steps++) {
+      const hasWorked = this.work();
+      if (!hasWorked) return;
+    }
   }
 
   /**
@@ -101,9 +105,9 @@ export class Flow {
     for (let attempt = 0; attempt < ATTEMPTS && this.isWaiting(client); attempt++) {
       const sent = this.flying().filter(({ origin }) => origin.from === client);
       const toServer = sent.findLast(({ origin }) => origin.to === server);
-      const newest = sent.at(-1)?.origin.sentIn;
+      const newestStep = sent.at(-1)?.origin.sentIn;
       for (const { origin } of sent) {
-        const isDetour = origin.sentIn === newest && origin.to !== server;
+        const isDetour = origin.sentIn === newestStep && origin.to !== server;
         if (isDetour) this.world.take({ does: 'drop', packet: origin });
       }
       if (toServer !== undefined && this.deliver(toServer)) return;
@@ -124,6 +128,7 @@ export class Flow {
   /** Elects the first of these servers that can win. Only a bare majority learns of the new term. */
   elect(candidates: readonly ServerId[]): boolean {
     const { world, random } = this;
+    // The candidate's own vote completes the majority.
     const needed = Math.floor(world.servers.length / 2);
     return candidates.some((leader) => {
       const reached = world.servers.filter((follower) => {
@@ -135,6 +140,7 @@ export class Flow {
     });
   }
 
+  /** Delivers, duplicates or drops a random packet that no obstacle holds. Returns false if there is none. */
   #movePacket(): boolean {
     const { random, profile } = this;
     const free = this.flying().filter(({ origin }) => !this.obstacles.holdsPacket(origin));
@@ -147,6 +153,7 @@ export class Flow {
     return true;
   }
 
+  /** Tries the steps of the log in a random order, and takes the first that is possible. */
   #moveLog(): boolean {
     const contacts = this.leaders().flatMap((leader) => this.#workOf(leader));
     return this.random.shuffle(contacts).some((contact) => this.#takeLogStep(contact));
@@ -160,9 +167,10 @@ export class Flow {
     for (const follower of this.world.servers) {
       const { log } = this.world.server(follower);
       if (follower === leader || log.currentTerm > currentTerm) continue;
-      if (log.currentTerm < currentTerm || log.leaderId !== leader || log.commitIndex < lastIndex) {
-        contacts.push({ does: 'copy', leader, follower });
-      }
+      const knowsLeader = log.currentTerm === currentTerm && log.leaderId === leader;
+      // Only the follower's committed entries are sure to be the same as the leader's.
+      const mayLackEntries = log.commitIndex < lastIndex;
+      if (!knowsLeader || mayLackEntries) contacts.push({ does: 'copy', leader, follower });
       if (log.commitIndex < commitIndex) contacts.push({ does: 'learnCommit', leader, follower });
     }
     return contacts.filter((contact) => !this.obstacles.holdsLog(contact));
@@ -185,11 +193,12 @@ export class Flow {
   /** Nothing is under way, so an election is held, a client calls, or a timer fires. */
   #wake(): void {
     const { world, random } = this;
-    if (!this.#hasLeader() && random.chance(0.5) && this.elect(random.shuffle(world.servers)))
-      return;
+    const triesElection = !this.#hasLeader() && random.chance(0.5);
+    if (triesElection && this.elect(random.shuffle(world.servers))) return;
     // A random node has a timeout. Unless that was a client's retry, a client then calls, or a server takes an input.
     const node = random.pick(random.chance(0.2) ? world.servers : this.clients);
-    if (world.take({ does: 'timeout', node }) && this.isWaiting(node)) return;
+    const hasFired = world.take({ does: 'timeout', node });
+    if (hasFired && this.isWaiting(node)) return;
     if (this.clients.includes(node)) this.call(node);
     else world.take({ does: 'process', server: node });
   }

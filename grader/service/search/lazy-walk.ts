@@ -56,25 +56,27 @@ export function playLazyWalk(world: ServiceWorld, profile: ServiceProfile): void
   const catchUpChance = random.pick([0, 0.7]);
   const sameClientChance = random.pick([0.1, 0.9]);
   const replayChance = random.pick(profile.features.includes('reads') ? [0, 0, 0, 0.3] : [0.3, 1]);
+  // The choices of help for the calls that are left half done.
   const unfinished: readonly Help[] =
     world.servers.length > 3
       ? random.pick([['no answer', 'packets'], ['one answer'], ['one answer']])
       : ['no answer', 'no answer', 'packets'];
 
-  walk.elect(random.chance(0.6));
+  walk.elect({ prefersLast: random.chance(0.6) });
   for (let left = ROUNDS; left > 0; left--) {
     if (world.calls.filter(isUnansweredWrite).length >= UNANSWERED_MAX) return;
-    const moment = random.chance(disturbChance) ? random.pick(['before', 'after']) : 'never';
-    if (moment === 'before') walk.disturb();
-    const client = walk.idleClient(random.chance(sameClientChance));
+    const disturbAt = random.chance(disturbChance) ? random.pick(['before', 'after']) : 'never';
+    if (disturbAt === 'before') walk.disturb();
+    const client = walk.idleClient({ isSame: random.chance(sameClientChance) });
     flow.call(writer, flow.operations.write());
     walk.finish(writer);
-    if (moment === 'after') walk.disturb();
+    if (disturbAt === 'after') walk.disturb();
     if (random.chance(replayChance)) walk.replay(random.pick([writer, ...flow.clients]));
     walk.askMinority(client, random.pick(['no answer', 'packets', 'all', 'all', 'all']));
     if (random.chance(catchUpChance)) walk.catchUp();
     // Start another call and leave it half done. Its late packets may confuse the next round.
-    if (random.chance(0.7)) walk.askMinority(walk.idleClient(false), random.pick(unfinished));
+    if (random.chance(0.7))
+      walk.askMinority(walk.idleClient({ isSame: false }), random.pick(unfinished));
   }
 }
 
@@ -106,10 +108,14 @@ class LazyWalk {
    * Chooses the client for the next call, and tries to finish its open call first. It is the same one as last time, or
    * else the idle one that was used longest ago. The list of clients is kept in the order of use.
    */
-  idleClient(isSame: boolean): string {
+  idleClient({ isSame }: { readonly isSame: boolean }): string {
     const { clients } = this.#flow;
-    const idle = clients.findIndex((client) => !this.#flow.isWaiting(client));
-    if (!isSame) clients.push(...clients.splice(Math.max(0, idle), 1));
+    if (!isSame) {
+      // Move the first idle client to the end, or the very first one if all are waiting.
+      const firstIdle = clients.findIndex((client) => !this.#flow.isWaiting(client));
+      const moved = clients.splice(Math.max(0, firstIdle), 1);
+      clients.push(...moved);
+    }
     const client = clients.at(-1) ?? this.#flow.newClient();
     this.finish(client);
     return client;
@@ -120,9 +126,11 @@ class LazyWalk {
     const [flow, lanes] = [this.#flow, this.#lanes];
     const { ranks, last, packets, queues, logs } = lanes;
     flow.call(client);
-    for (const id of flow.random.shuffle(ranks.slice(this.#majority))) flow.steer(client, id);
+    const minority = ranks.slice(this.#majority);
+    for (const id of flow.random.shuffle(minority)) flow.steer(client, id);
     if (help === 'no answer' || help === 'one answer') {
-      lanes.work(packets.slice(0, -1), client);
+      const packetsToOthers = packets.slice(0, -1);
+      lanes.work(packetsToOthers, client);
       // Among five servers, one answer is not enough for a majority, so a ReadIndex stays half done.
       const answer = this.#answersAmong(flow.flying()).findLast(
         ({ origin }) => origin.from === ranks[0],
@@ -133,7 +141,8 @@ class LazyWalk {
     // The steps that tell the server the least come first: its timer and old packets, then new packets and its queue,
     // then a retry of the client, and only then the log.
     flow.world.take({ does: 'timeout', node: last });
-    for (const old of this.#answersAmong(flow.world.packets).slice(-8).reverse()) flow.deliver(old);
+    const recentAnswers = this.#answersAmong(flow.world.packets).slice(-8);
+    for (const answer of recentAnswers.reverse()) flow.deliver(answer);
     lanes.work(help === 'packets' ? packets : [...packets, ...queues], client);
     if (help === 'packets') return;
     this.#retry(client, last);
@@ -150,7 +159,7 @@ class LazyWalk {
    * Elects a server of the majority, or the last server if it is preferred and can win. The winner first gets the
    * leader's entries, but does not learn that they are committed. The first servers in `ranks` vote.
    */
-  elect(prefersLast: boolean): void {
+  elect({ prefersLast }: { readonly prefersLast: boolean }): void {
     const { world, random } = this.#flow;
     const { ranks, last, leader } = this.#lanes;
     const favoured = random.shuffle(ranks.slice(0, this.#majority));
@@ -167,12 +176,14 @@ class LazyWalk {
     const { last, leader } = this.#lanes;
     if (random.chance(0.3)) {
       world.take({ does: 'crash', node: last });
+      // A crash ends the pause on which the lanes rely, so renew it before the restart.
       world.take({ does: 'pause', server: last });
       world.take({ does: 'restart', server: last });
+      // Look up the leader again, because the crash may have ended its lead.
       world.take({ does: 'copy', leader: this.#lanes.leader, follower: last });
       if (leader !== last && random.chance(0.4)) return;
     }
-    this.elect(random.chance(leader === last ? 0.2 : 0.7));
+    this.elect({ prefersLast: random.chance(leader === last ? 0.2 : 0.7) });
   }
 
   /** A client's latest packets to the leader arrive again, and each has time to take effect. */

@@ -71,7 +71,8 @@ function repeatWrite(flow: Flow): void {
   const client = askAt(flow, server, flow.operations.write());
   hold(flow, 'unanswered', ({ to }) => to === client);
   flow.settle();
-  if (flow.world.calls.filter((call) => call.client === client).length === 1) {
+  const isFirstCall = flow.world.calls.filter((call) => call.client === client).length === 1;
+  if (isFirstCall) {
     // The first reply to a new client may be for its registration.
     for (const packet of flow.flying()) if (packet.origin.to === client) flow.deliver(packet);
     flow.settle();
@@ -121,6 +122,7 @@ function reelect(flow: Flow, server: ServerId): void {
 function readBehind(flow: Flow): void {
   const { random, world } = flow;
   const server = aServer(flow);
+  // The earlier read. Its answers may be held, so that they arrive late.
   if (random.chance(0.5)) {
     askAt(flow, server, flow.operations.read());
     if (random.chance(0.5))
@@ -175,6 +177,7 @@ function campaign(flow: Flow, server: ServerId): void {
 
 const LOG_STEPS = ['copy', 'commit', 'learnCommit'] as const;
 
+/** A move that is listed twice gains weight in the labs that have the feature of its second row. */
 export const SERVICE_MOVES: readonly ServiceMove[] = [
   { weight: 3, play: (flow) => echo(flow, aNode(flow)) },
   { weight: 1.5, play: (flow) => deafen(flow, aNode(flow)) },

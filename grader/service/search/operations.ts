@@ -56,6 +56,7 @@ export class Operations {
   readonly #mix: OperationMix;
   /** The values of each key if all operations so far ran in the order of their calls, oldest first. */
   readonly #values = new Map<string, readonly (string | null)[]>();
+  /** The number of unique values so far. */
   #written = 0;
 
   constructor(random: Random, mix: OperationMix) {
@@ -76,6 +77,7 @@ export class Operations {
     const values = this.#values.get(key) ?? [null];
     const operation = this.#writeTo(key, values);
     const { state } = storeModel.step(values.at(-1) ?? null, operation);
+    // Keep the last three values. A `cas` may expect any of them.
     this.#values.set(key, [...values.slice(-2), typeof state === 'string' ? state : null]);
     return operation;
   }
@@ -87,7 +89,9 @@ export class Operations {
     if (type !== 'cas') return { type, key, value };
     // A cas that expects a later value fails now, and may succeed if it runs again.
     const later = this.#mix.values ?? [uniqueValue(this.#written)];
-    const guesses = [...values, values.at(-1) ?? null, null, ...later];
+    // The present value is listed a second time, so that a cas succeeds more often.
+    const present = values.at(-1) ?? null;
+    const guesses = [...values, present, null, ...later];
     return { type, key, expected: this.#random.pick(guesses), value };
   }
 
@@ -100,5 +104,6 @@ export class Operations {
 /** `a` to `z`, then `a1` to `z1`, and so on. */
 function uniqueValue(number: number): string {
   const round = Math.floor(number / 26);
-  return `${String.fromCharCode(97 + (number % 26))}${round === 0 ? '' : round}`;
+  const letter = String.fromCharCode('a'.charCodeAt(0) + (number % 26));
+  return `${letter}${round === 0 ? '' : round}`;
 }

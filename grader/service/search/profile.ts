@@ -43,7 +43,9 @@ function drawMix(random: Random, features: readonly ServiceFeature[]): Operation
   const reads = random.pick(features.includes('reads') ? [0.3, 0.5, 0.7] : [0.1, 0.3, 0.5]);
   const keys = random.pick([['x'], ['x'], ['x', 'y']]);
   // Lab 3A is about the store itself. Later labs gain more from values that show every lost write.
-  if (!random.chance(features.length === 0 ? 0.7 : 0.2)) return { keys, reads };
+  const isLab3A = features.length === 0;
+  const isAwkward = random.chance(isLab3A ? 0.7 : 0.2);
+  if (!isAwkward) return { keys, reads };
   return {
     keys: random.chance(0.5) ? random.pick(AWKWARD_KEYS) : keys,
     reads,
@@ -54,22 +56,11 @@ function drawMix(random: Random, features: readonly ServiceFeature[]): Operation
 
 function drawSetup(random: Random, features: readonly ServiceFeature[]): ServiceSetup {
   if (!features.includes('replication')) return { servers: SERVERS.slice(0, 1) };
+  // A size that is listed more often is more likely.
+  const sizes = [1, 2, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5];
   // Only five servers have a minority in which a leader gets answers.
-  const size = random.pick([
-    1,
-    2,
-    3,
-    3,
-    3,
-    3,
-    3,
-    3,
-    3,
-    4,
-    5,
-    5,
-    ...(features.includes('reads') ? [5, 5, 5, 5] : []),
-  ]);
+  if (features.includes('reads')) sizes.push(5, 5, 5, 5);
+  const size = random.pick(sizes);
   const setup = { servers: random.shuffle(SERVERS.slice(0, size)), hasNoops: random.chance(0.3) };
   if (!features.includes('limits')) return setup;
   // Tiny limits bring evictions and snapshots into short runs.

@@ -69,6 +69,7 @@ function playWithCost(
   return { played, cost: played.handlerCalls + ofModule };
 }
 
+/** True for the same verdict and the same rule. Without a rule, as after a crash, the handler must be the same. */
 function isSameFailure(one: ServiceResult, other: ServiceResult): boolean {
   if (one.verdict !== other.verdict || one.rule?.id !== other.rule?.id) return false;
   return one.rule !== null || one.handler === other.handler;
@@ -90,13 +91,15 @@ class ServiceShrinker {
     this.#play = play;
   }
 
+  /** Repeats all three ways to shorten the schedule, until a round gains nothing. */
   shrink(): ServiceSchedule {
-    for (let length = Number.POSITIVE_INFINITY; this.#best.steps.length < length; ) {
-      length = this.#best.steps.length;
+    let lengthBefore: number;
+    do {
+      lengthBefore = this.#best.steps.length;
       this.#leaveOutClients();
       this.#leaveOutSteps();
       this.#skipDetours();
-    }
+    } while (this.#best.steps.length < lengthBefore);
     return this.#best;
   }
 
@@ -121,11 +124,15 @@ class ServiceShrinker {
     }
   }
 
+  /** Tries to leave out each block of `size` steps, from the last block to the first, and then halves the size. */
   #leaveOutSteps(): void {
     for (let size = this.#best.steps.length >> 1; size >= 1; size >>= 1) {
-      for (let end = this.#best.steps.length; end > 0 && this.#hasBudget; ) {
-        this.#try(this.#best.steps.filter((_, place) => place < end - size || place >= end));
-        end = Math.min(end - size, this.#best.steps.length);
+      let end = this.#best.steps.length;
+      while (end > 0 && this.#hasBudget) {
+        const start = end - size;
+        this.#try(this.#best.steps.filter((_, place) => place < start || place >= end));
+        // A successful try can remove more than its block, because it also drops the steps that became impossible.
+        end = Math.min(start, this.#best.steps.length);
       }
     }
   }

@@ -12,8 +12,13 @@ import { serviceLineSchema } from './schema.ts';
 export function readServiceTrace(text: string): ServiceRecording & { readonly hash: string } {
   const texts = linesIn(text);
   const parser = new ServiceTraceParser();
-  if (texts.length > 1 || texts[0] !== '')
-    for (const [at, line] of texts.entries()) parser.add(line, at + 1 < texts.length);
+  // `linesIn` gives one empty line for an empty file. The parser must get no line then.
+  const isEmpty = texts.length === 1 && texts[0] === '';
+  if (isEmpty) return parser.finish();
+  for (const [at, line] of texts.entries()) {
+    const hasMore = at + 1 < texts.length;
+    parser.add(line, hasMore);
+  }
   return parser.finish();
 }
 
@@ -24,6 +29,7 @@ export class ServiceTraceParser {
   readonly #hash = new LineHash();
   #events = 0;
 
+  /** @param hasMore - True if another line is known to follow. */
   add(text: string, hasMore = false): void {
     const line = this.#validator.add(text);
     if (line.kind === 'end' && hasMore) this.#validator.refuse(AFTER_THE_END);

@@ -19,11 +19,14 @@ export function patchesBetween(
     const patches = after
       .slice(same)
       .flatMap((item, at) => patchesBetween(before[same + at], item, [...path, same + at]));
-    return after.length < before.length ? [...patches, [[...path, after.length]]] : patches;
+    if (after.length >= before.length) return patches;
+    const cutOff: JsonPatch = [[...path, after.length]];
+    return [...patches, cutOff];
   }
   if (!isObject(before) || !isObject(after)) return [[path, after]];
   const [oldKeys, keys] = [Object.keys(before), Object.keys(after)];
   const kept = oldKeys.filter((key) => Object.hasOwn(after, key));
+  // A patch can add a field only at the end. For any other order of the fields, replace the whole object.
   if (kept.some((key, at) => key !== keys[at])) return [[path, after]];
   return [
     ...oldKeys
@@ -49,6 +52,7 @@ export function patched(before: Json | undefined, patches: readonly JsonPatch[])
   return after;
 }
 
+/** Applies one patch: sets the part at the path, or removes it if `part` is `undefined`. */
 function withPart(
   value: Json | undefined,
   path: JsonPatch[0],

@@ -41,9 +41,12 @@ export class Packets {
     this.#links = links;
   }
 
-  /** The index in `parcels` of the oldest packet that is still on its way. */
+  /** The index in `parcels` of the oldest packet that is still on its way, or their number if none is. */
   firstFlying(): number {
-    while ((this.parcels[this.#firstFlying]?.fate ?? 'flying') !== 'flying') this.#firstFlying++;
+    const { parcels } = this;
+    while (this.#firstFlying < parcels.length && parcels[this.#firstFlying]?.fate !== 'flying') {
+      this.#firstFlying++;
+    }
     return this.#firstFlying;
   }
 
@@ -51,8 +54,8 @@ export class Packets {
     const { from, to } = packet;
     this.#requireBudget(from);
     const sentIn = this.#eventLog.stepId;
-    if (this.parcels.at(-1)?.origin.sentIn !== sentIn)
-      this.#firstOfStep.set(sentIn, this.parcels.length);
+    const isFirstOfStep = this.parcels.at(-1)?.origin.sentIn !== sentIn;
+    if (isFirstOfStep) this.#firstOfStep.set(sentIn, this.parcels.length);
     const origin = { sentIn, from, to, nth: this.#sentInStep(from, to) + 1 };
     const parcel: Parcel = { origin, packet, sentAt, fate: 'flying' };
     this.parcels.push(parcel);
@@ -61,7 +64,9 @@ export class Packets {
 
   /** Finds a packet among those of the step that sent it, which lie next to each other in `parcels`. */
   find({ sentIn, from, to, nth }: PacketOrigin): Parcel | undefined {
-    for (let at = this.#firstOfStep.get(sentIn) ?? this.parcels.length; ; at++) {
+    const first = this.#firstOfStep.get(sentIn);
+    if (first === undefined) return undefined;
+    for (let at = first; ; at++) {
       const parcel = this.parcels[at];
       if (parcel?.origin.sentIn !== sentIn) return undefined;
       const { origin } = parcel;

@@ -76,11 +76,15 @@ export class ServerNode extends SimulatedNode implements ServiceView {
   /** Handles all inputs that wait, unless the queue is paused. */
   drain(): void {
     if (this.isPaused || this.queued === 0) return;
-    for (let left = this.queued + CHAIN_MAX; this.host.process(); left--) {
-      if (left > 0) continue;
-      throw new OutOfBudget(
-        `${nameOf(this.id)} proposes endlessly: each answer of its Raft leads to another proposal`,
-      );
+    const limit = this.queued + CHAIN_MAX;
+    for (let handled = 1; ; handled++) {
+      const hadInput = this.host.process();
+      if (!hadInput) return;
+      if (handled > limit) {
+        throw new OutOfBudget(
+          `${nameOf(this.id)} proposes endlessly: each answer of its Raft leads to another proposal`,
+        );
+      }
     }
   }
 

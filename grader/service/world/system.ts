@@ -82,8 +82,10 @@ export class ServiceSystem implements NodeParts {
       case 'timeout':
       case 'crash': {
         const node = this.nodes.get(action.node);
-        if (node?.isUp !== true || (action.does === 'timeout' && !node.hasTimer)) return false;
-        node[action.does]();
+        if (node === undefined || !node.isUp) return false;
+        if (action.does === 'crash') node.crash();
+        else if (node.hasTimer) node.timeout();
+        else return false;
         return true;
       }
       case 'restart': {
@@ -96,8 +98,9 @@ export class ServiceSystem implements NodeParts {
       case 'resume': {
         const { does, server: id } = action;
         const server = this.server(id);
-        if (server.isPaused === (does === 'pause')) return false;
-        server.isPaused = !server.isPaused;
+        const shouldPause = does === 'pause';
+        if (server.isPaused === shouldPause) return false;
+        server.isPaused = shouldPause;
         this.announce({ does, server: id });
         return true;
       }
@@ -129,6 +132,7 @@ export class ServiceSystem implements NodeParts {
     eventLog.add({ kind: 'world', n, at: eventLog.at, action, cut });
   }
 
+  /** Delivers or drops a packet. One that has arrived can be delivered again, but no longer dropped. */
   #carry({ does, packet: origin }: PacketAction): boolean {
     const parcel = this.packets.find(origin);
     const receiver = this.nodes.get(origin.to);
