@@ -13,7 +13,9 @@ import { isService, wrongServices } from './services.ts';
 
 /** Finds the paragraph "Measured with …" in a page. It has the figures of the last test of all mutants. */
 export function measurementIn(text: string): readonly string[] {
-  return /^Measured with .+(\n.+)*/m.exec(text)?.slice(0, 1) ?? [];
+  // The paragraph ends at the first empty line.
+  const paragraph = /^Measured with .+(\n.+)*/m.exec(text);
+  return paragraph === null ? [] : [paragraph[0]];
 }
 
 /**
@@ -31,12 +33,15 @@ export async function writeCatalogue(
   const found = new Map(rowsOf(results).map(({ mutant, ...kills }) => [mutant, kills]));
   const rows = all.map((mutant) => {
     const [old, kills] = [recordedKills(mutant), found.get(mutant)];
-    return { mutant, ...(kills ? renewedKills(old, kills, only ?? old.killers) : old) };
+    if (kills === undefined) return { mutant, ...old };
+    // Without `only`, all scenarios were played, and so all old killers too.
+    const played = only ?? old.killers;
+    return { mutant, ...renewedKills(old, kills, played) };
   });
-  const measured =
-    only === undefined && found.size === all.length
-      ? measurement(results, seeds)
-      : measurementIn(await readFile(file, 'utf8').catch(() => ''));
+  const isFullTest = only === undefined && found.size === all.length;
+  const measured = isFullTest
+    ? measurement(results, seeds)
+    : measurementIn(await readFile(file, 'utf8').catch(() => ''));
   await mkdir(dirname(file), { recursive: true });
   await writeFile(file, page(rows, allLabs, measured));
   const json = killsText(rows.map(({ mutant, ...kills }) => [mutant.id, kills]));

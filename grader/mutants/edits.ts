@@ -59,8 +59,12 @@ export function checkEdits(folder: string, edits: readonly Edit[]): readonly str
   const texts = applyEdits(folder, edits);
   if (texts instanceof Error) return [texts.message];
   const read = (path: string) => texts.get(path) ?? readOnce(path);
-  const isExported = (path: string, name: string): boolean =>
-    existsSync(path) && (checkModule(path, read(path)).exports?.includes(name) ?? true);
+  const isExported = (path: string, name: string): boolean => {
+    if (!existsSync(path)) return false;
+    const exported = checkModule(path, read(path)).exports;
+    // If the exports are unknown, report no problem.
+    return exported === null || exported.includes(name);
+  };
   return [...texts].flatMap(([path, text]) => {
     if (!path.endsWith('.ts')) return [];
     const { problems, imports } = checkModule(path, text);
@@ -105,9 +109,11 @@ function listImports({ body }: Program): CheckedModule['imports'] {
   return body
     .filter((node) => node.type === 'ImportDeclaration')
     .flatMap(({ source, specifiers }) =>
-      specifiers.flatMap((one) =>
-        'imported' in one && 'name' in one.imported ? [[`${source.value}`, one.imported.name]] : [],
-      ),
+      specifiers.flatMap((specifier) => {
+        // Only `import { name }` counts, not a default import or `import * as all`.
+        if (!('imported' in specifier && 'name' in specifier.imported)) return [];
+        return [[`${source.value}`, specifier.imported.name]];
+      }),
     );
 }
 
@@ -116,7 +122,9 @@ function listExports({ body }: Program): CheckedModule['exports'] {
   return body
     .filter((node) => node.type === 'ExportNamedDeclaration')
     .flatMap<AnyNode>(({ declaration, specifiers }) => {
+      // `export { a, b }`
       if (!declaration) return specifiers.map(({ exported }) => exported);
+      // A function or a class has one name. `export const a = 1, b = 2` can have several.
       return 'id' in declaration ? [declaration.id] : declaration.declarations.map(({ id }) => id);
     })
     .flatMap((node) => (node.type === 'Identifier' ? node.name : []));

@@ -55,17 +55,22 @@ export async function clearestRun(
   // A search takes seconds, so it is the last resort, unless the mutant has only one killer.
   const isSlow = ({ search }: Scenario) => search !== undefined && killers.length !== 1;
   const ordered = killersFirst(mutant, kills);
-  for (const scenario of [...ordered.filter((one) => !isSlow(one)), ...ordered.filter(isSlow)]) {
+  const slowLast = [...ordered.filter((scenario) => !isSlow(scenario)), ...ordered.filter(isSlow)];
+  for (const scenario of slowLast) {
     if (isSlow(scenario) && fallbacks.some(shrinksWell)) break;
+
     // Once a run has failed as the record says, trust the record, and skip the scenarios that are no killers.
     const isAsRecorded = breaksProperty
       ? fallbacks.some(crashedOrBrokeProperty)
       : fallbacks.length > 0;
-    if (isAsRecorded && killers.length > 0 && !killers.includes(scenario.id)) continue;
+    const isNoKiller = killers.length > 0 && !killers.includes(scenario.id);
+    if (isAsRecorded && isNoKiller) continue;
+
     // If the record has no broken property, a fallback with short logs is good enough. But the record does not cover
     // a scenario that only the specification judges, so that one may still break a property.
-    const mayBeBroken = breaksProperty || scenario.isSpecified === true;
-    if (!mayBeBroken && fallbacks.some(hasShortLogs)) continue;
+    const mayBreakProperty = breaksProperty || scenario.isSpecified === true;
+    if (!mayBreakProperty && fallbacks.some(hasShortLogs)) continue;
+
     const failed = firstFailedRun(scenario, { subject, properties });
     if (failed === null) continue;
     if (crashedOrBrokeProperty(failed) && hasShortLogs(failed) && shrinksWell(failed))

@@ -80,7 +80,9 @@ const CRASHES: readonly Verdict[] = ['crashed', 'endless loop', 'forbidden', 'no
 
 /** True if a run counts as a failure. An ignored crash still counts if the run broke a harmless rule before it. */
 function isFailure({ verdict, harmless }: RunResult, ignoresCrashes: boolean): boolean {
-  return verdict !== 'passed' && !(ignoresCrashes && CRASHES.includes(verdict) && !harmless);
+  if (verdict === 'passed') return false;
+  const isIgnoredCrash = ignoresCrashes && CRASHES.includes(verdict);
+  return !isIgnoredCrash || Boolean(harmless);
 }
 
 /** A bug that only one scenario finds must be found with at least this many seeds. Otherwise it is found by luck. */
@@ -100,38 +102,58 @@ export function playGradings(
   labs: readonly Lab[],
   specification: OpenSpecification,
 ): readonly GradingResult[] {
-  const { bases, extent, first = [], ignoresCrashes = false } = plan;
   const chosen = labs.filter(({ id }) => plan.labs.includes(id));
   const parts = playableScenarios(plan, chosen, specification).filter(
-    ({ scenario }) => plan.only?.includes(scenario.id) ?? true,
+    ({ scenario }) => plan.only === undefined || plan.only.includes(scenario.id),
   );
   const results: GradingResult[] = [];
-  for (const base of bases) {
-    // The scenarios that failed in the first grading.
+  for (const base of plan.bases) {
     const knownKillers = killersOf(results[0]?.failures ?? [], parts);
-    const mayEndEarly = extent === 'brief' || (extent === 'first-base' && knownKillers.length > 0);
-    const ordered = mayEndEarly ? startingWith([...knownKillers, ...first], parts) : parts;
-    const failures: ScenarioFailure[] = [];
-    let hardestSetup: SetupTries | null = null;
-    let ignoredCrash: ScenarioFailure | null = null;
-    let seeds = 0;
-    for (const [place, part] of ordered.entries()) {
-      // While known killers are left, go on until a second scenario has failed.
-      const hasEnoughFailures =
-        place < knownKillers.length ? failures.length > 1 : isFirmlyFound({ failures, seeds });
-      if (mayEndEarly && hasEnoughFailures) break;
-      const run = { ...part, base, seeds: plan.seeds, ignoresCrashes };
-      const { failure, setup, crash } = playSeeds(run);
-      ignoredCrash ??= crash;
-      hardestSetup = harderSetup(hardestSetup, setup);
-      if (failure === null) continue;
-      failures.push(failure);
-      if (extent === 'brief') break;
-      if (extent === 'first-base' && seeds === 0) seeds = countFailingSeeds(run, failure.seed);
-    }
-    results.push({ base, failures, seeds, hardestSetup, ignoredCrash });
+    results.push(playGrading(plan, parts, { base, knownKillers }));
   }
   return results;
+}
+
+interface GradingStart {
+  readonly base: number;
+  /** The scenarios that failed in the first grading. Empty for the first grading itself. */
+  readonly knownKillers: readonly string[];
+}
+
+/** Plays the scenarios of one grading, as far as the plan's extent demands. */
+function playGrading(
+  plan: GradingPlan,
+  parts: readonly PlayableScenario[],
+  { base, knownKillers }: GradingStart,
+): GradingResult {
+  const { extent, first = [], ignoresCrashes = false } = plan;
+  const mayEndEarly = extent === 'brief' || (extent === 'first-base' && knownKillers.length > 0);
+  const ordered = mayEndEarly ? startingWith([...knownKillers, ...first], parts) : parts;
+  const failures: ScenarioFailure[] = [];
+  let hardestSetup: SetupTries | null = null;
+  let ignoredCrash: ScenarioFailure | null = null;
+  let failingSeeds = 0;
+  for (const [place, part] of ordered.entries()) {
+    // While known killers are left, go on until a second scenario has failed.
+    const hasEnoughFailures =
+      place < knownKillers.length
+        ? failures.length > 1
+        : isFirmlyFound({ failures, seeds: failingSeeds });
+    if (mayEndEarly && hasEnoughFailures) break;
+
+    const runs = { ...part, base, seeds: plan.seeds, ignoresCrashes };
+    const { failure, setup, crash } = playSeeds(runs);
+    ignoredCrash ??= crash;
+    hardestSetup = harderSetup(hardestSetup, setup);
+    if (failure === null) continue;
+
+    failures.push(failure);
+    if (extent === 'brief') break;
+    const isFirstFailure = failures.length === 1;
+    if (extent === 'first-base' && isFirstFailure)
+      failingSeeds = countFailingSeeds(runs, failure.seed);
+  }
+  return { base, failures, seeds: failingSeeds, hardestSetup, ignoredCrash };
 }
 
 /** A scenario with the mutant or variant that plays it. */
@@ -149,13 +171,17 @@ function playableScenarios(
   specification: OpenSpecification,
 ): readonly PlayableScenario[] {
   const [main = RAFT_FILE] = mainFilesOf(labs);
-  const work = LOADERS[main](bundle, {});
+  const createHandler = LOADERS[main](bundle, {});
   return labs
     .flatMap((lab) => lab.scenarios)
     .map((scenario) => {
       // A search must kill a mutant by the properties alone, so it gets no specification. A variant's search does.
-      const isPlain = scenario.search !== undefined && extent !== 'whole';
-      const doJob = work({ labs, specification: isPlain ? () => null : specification });
+      // Only variants have the extent `whole`.
+      const isMutantSearch = scenario.search !== undefined && extent !== 'whole';
+      const doJob = createHandler({
+        labs,
+        specification: isMutantSearch ? () => null : specification,
+      });
       const job = { kind: 'play', scenario: scenario.id, checkDeterminism: false } as const;
       return { scenario, playSeed: (seed) => doJob({ ...job, seed }, UNWATCHED).result };
     });

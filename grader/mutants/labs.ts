@@ -32,7 +32,7 @@ export function labsWithHabit({ lab: first, lacks }: Habit): readonly Lab[] {
   return labs.filter((lab) => lab.id >= first && (lacks === undefined || !hasFeature(lab, lacks)));
 }
 
-/** True for a Raft of labs 2F to 2H. */
+/** True for a Raft of labs 2F to 2H. That includes a habit, because it is also played in the labs after its first. */
 export function hasExtensions(raft: TestedRaft | Habit): boolean {
   if (raft.kind === 'habit') return true;
   return raft.kind === 'variant'

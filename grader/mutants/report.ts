@@ -5,7 +5,6 @@ import {
   cheapestFirst,
   type GradingResult,
   harderSetup,
-  isFirmlyFound,
   type ScenarioFailure,
   SEEDS_MIN,
 } from './gradings.ts';
@@ -13,7 +12,12 @@ import { habits } from './habits.ts';
 import type { Kills } from './killers.ts';
 import type { Mutant } from './mutant.ts';
 import { mutants } from './mutants.ts';
-import { isFoundByLuck, isMisjudged, type MutationResult } from './mutation-test.ts';
+import {
+  isFoundByLuck,
+  isLuckyGrading,
+  isMisjudged,
+  type MutationResult,
+} from './mutation-test.ts';
 import { correctServices, isService, wrongServices } from './services.ts';
 import { variants } from './variants.ts';
 
@@ -105,7 +109,8 @@ export function page(
 ): string {
   const tested = labs.filter(({ id }) => rows.some(({ mutant }) => mutant.lab === id));
   const idle = idleScenarios(rows, tested);
-  const words = tested.some(isServiceLab) ? SERVICE_PAGE : RAFT_PAGE;
+  const isServicePage = tested.some(isServiceLab);
+  const words = isServicePage ? SERVICE_PAGE : RAFT_PAGE;
   return [
     ...words.opening,
     'Each table lists the rules that a mutant broke and the scenarios that killed it in the first grading.',
@@ -113,8 +118,8 @@ export function page(
     '',
     ...measured,
     ...tested.flatMap((lab) => {
-      const own = rows.filter(({ mutant }) => mutant.lab === lab.id);
-      return ['', `## Lab ${lab.id}: ${lab.title}`, '', ...mutantTable(own)];
+      const ofLab = rows.filter(({ mutant }) => mutant.lab === lab.id);
+      return ['', `## Lab ${lab.id}: ${lab.title}`, '', ...mutantTable(ofLab)];
     }),
     '',
     '## Mutants by scenario',
@@ -138,7 +143,7 @@ export function page(
     '`npm run exam -- habits` checks this.',
     '',
     ...habits
-      .filter((habit) => isService(habit) === (words === SERVICE_PAGE))
+      .filter((habit) => isService(habit) === isServicePage)
       .map(({ id, lab, story }) => `- **${id}** (${lab}): ${story}`),
     '',
   ].join('\n');
@@ -232,13 +237,16 @@ function idleScenarios(rows: readonly ReportRow[], labs: readonly Lab[]): readon
   const tested = new Set(rows.map(({ mutant }) => mutant.id));
   const killers = new Set(rows.flatMap((row) => row.killers));
   const all = [...mutants, ...wrongServices];
+  const isFullyTested = (lab: Lab): boolean =>
+    all.filter((mutant) => mutant.lab === lab.id).every(({ id }) => tested.has(id));
   return labs
-    .filter((lab) => all.every(({ id, lab: own }) => own !== lab.id || tested.has(id)))
+    .filter(isFullyTested)
     .flatMap(({ scenarios }) => scenarios)
     .filter(({ id }) => !killers.has(id))
     .map(({ id, name }) => `${id} ${name}`);
 }
 
+/** Says how a mutant was killed, or that it survived, or that it was found only by luck. */
 function killText({ gradings }: MutationResult): string {
   const missed = gradings.filter(({ failures }) => failures.length === 0).map(({ base }) => base);
   if (missed.length > 0) {
@@ -248,7 +256,7 @@ function killText({ gradings }: MutationResult): string {
       : '';
     return `survives with the seeds from ${missed.join(', ')}${advice}`;
   }
-  const lucky = gradings.find((one) => one.seeds > 0 && !isFirmlyFound(one));
+  const lucky = gradings.find(isLuckyGrading);
   if (lucky !== undefined) {
     const { base, failures, seeds } = lucky;
     return `found by luck with the seeds from ${base}: only by ${failures[0]?.scenario}, with ${seeds} of its seeds`;
@@ -260,6 +268,7 @@ function killText({ gradings }: MutationResult): string {
 
 /** The fewest scenarios that killed a mutant in a grading. Only the first grading plays all scenarios. */
 function findersText(gradings: readonly GradingResult[]): string {
+  // A search counts as infinitely many seeds.
   if (gradings.every(({ seeds }) => seeds === Number.POSITIVE_INFINITY)) return 'the search';
   const fewest = Math.min(...gradings.map(({ failures }) => failures.length));
   const finders =

@@ -35,6 +35,13 @@ interface Site {
   readonly wrong: readonly FieldMistake[];
 }
 
+/** An operator such as `+=`, `||=` or `??=`. */
+const UPDATE_OPERATOR = /^[-+|&?]+=$/;
+/** An expression such as `++s.x`, `s.x--` or `delete s.x`. */
+const UNARY_UPDATE = /^(\+\+|--|delete )|(\+\+|--)$/;
+/** The code that `oldValue` writes: `(s?.x === undefined ? $ : s.x)`. The group is `s.x`. */
+const GUARDED_FIELD = /\([^\s(]+ === undefined \? \S+ : (\S+?)\)/g;
+
 /** Returns a function that lists the mutations of one of these files. */
 export function fieldMutator(
   folder: string,
@@ -62,12 +69,9 @@ export function fieldMutator(
 
 /** Turns each wrong value of a site into a mutation. */
 function mutationsAt({ node, target, wrong }: Site, file: string): readonly Mutation[] {
-  const [source, start, end, value] = [
-    node.getSourceFile(),
-    node.getStart(),
-    node.end,
-    node.getText(),
-  ];
+  const source = node.getSourceFile();
+  const [start, end] = [node.getStart(), node.end];
+  const value = node.getText();
   const { line, character } = source.getLineAndCharacterOfPosition(start);
   // The shorthand `{ role }` needs `role: ` before another value.
   const lead = ts.isShorthandPropertyAssignment(node) ? target : '';
@@ -93,6 +97,7 @@ function sitesIn(node: ts.Node, records: StateRecords): readonly Site[] {
   if (ts.isPropertyAccessExpression(node) || ts.isElementAccessExpression(node)) {
     sites.push(...accessSites(node, records));
   }
+  // `forEachChild` stops as soon as its callback returns a truthy value, so `void` discards the result of `push`.
   ts.forEachChild(node, (child) => void sites.push(...sitesIn(child, records)));
   return sites;
 }
@@ -102,52 +107,59 @@ function literalSites(literal: ts.ObjectLiteralExpression, records: StateRecords
   const record = records.writtenBy(literal);
   if (record === undefined) return [];
   const base = records.replacedBy(literal, record);
-  return literal.properties.flatMap((one): Site[] => {
-    if (ts.isSpreadAssignment(one)) {
-      const fields = records.typeAt(one.expression).getProperties();
-      // Only a spread of a literal, such as `...noVotes`, writes fields. A spread of the old record just copies them.
-      const isGroup = fields.every(({ valueDeclaration: at }) => at && ts.isPropertyAssignment(at));
-      if (!isGroup || base === undefined || base === one.expression.getText()) return [];
-      const kept = (name: string): string =>
-        `{ ...$, ${name}: ${oldValue(base, name, `$.${name}`)} }`;
-      return [
-        {
-          node: one.expression,
-          target: '...',
-          wrong: fields.map(({ name }) => ['omit', kept(name), name]),
-        },
-      ];
-    }
-    const name = one.name.getText();
-    const node = ts.isPropertyAssignment(one) ? one.initializer : one;
+  return literal.properties.flatMap((property): Site[] => {
+    if (ts.isSpreadAssignment(property)) return spreadSites(property.expression, base, records);
+    const name = property.name.getText();
+    // The shorthand `{ role }` is its own value.
+    const node = ts.isPropertyAssignment(property) ? property.initializer : property;
     return [
       { node, target: `${name}: `, wrong: wrongWrites({ record, base, name, node }, records) },
     ];
   });
 }
 
+/** The writes of a spread such as `...noVotes`. In each mutant, one of its fields keeps its old value. */
+function spreadSites(node: ts.Expression, base: Write['base'], records: StateRecords): Site[] {
+  const fields = records.typeAt(node).getProperties();
+  // Only a spread of a literal writes fields. A spread of the old record just copies them.
+  const isLiteral = fields.every(
+    ({ valueDeclaration }) => valueDeclaration && ts.isPropertyAssignment(valueDeclaration),
+  );
+  if (!isLiteral || base === undefined || base === node.getText()) return [];
+  const wrong = fields.map(({ name }): FieldMistake => {
+    const old = oldValue(base, name, `$.${name}`);
+    return ['omit', `{ ...$, ${name}: ${old} }`, name];
+  });
+  return [{ node, target: '...', wrong }];
+}
+
 /** The write `s.role = 'leader'` or `s.nextIndex[id] = 1`, or the read `s.commitIndex`. */
 function accessSites(access: ts.AccessExpression, records: StateRecords): readonly Site[] {
   const { parent, expression } = access;
   const [base, record] = [expression.getText(), records.typeAt(expression).getNonNullableType()];
+  // `role` in `s.role`, or `[id]` in `s.nextIndex[id]`.
   const name = ts.isPropertyAccessExpression(access)
     ? access.name.text
     : access.getText().slice(base.length);
   const field = record.getProperty(name);
+  // A field must belong to a record of the state. Without a field, the access must be to a map.
   const isState = field ? records.ownerOf(field) : record.getStringIndexType();
   if (!isState || !isPath(access.getText())) return [];
+
+  // The operator of which the access is the left side, if there is one.
   const operator =
     ts.isBinaryExpression(parent) && parent.left === access ? parent.operatorToken.getText() : '';
   if (operator === '=' && ts.isBinaryExpression(parent)) {
     const wrong = wrongWrites({ record, base, name, node: parent.right }, records);
     return [{ node: parent.right, target: `${access.getText()} = `, wrong }];
   }
-  // In `s.x += 1`, `s.x++` or `delete s.x`, the access is no plain read, and no call can replace it.
-  const isUpdated =
-    /^[-+|&?]+=$/.test(operator) || /^(\+\+|--|delete )|(\+\+|--)$/.test(parent.getText());
+
+  // In an update, the access is no plain read, and no call can replace it.
+  const isUpdated = UPDATE_OPERATOR.test(operator) || UNARY_UPDATE.test(parent.getText());
   // A call around `a?.b` in `a?.b.c` would end the optional chain.
   const isInChain = ts.isOptionalChain(access) && ts.isOptionalChain(parent);
   if (field === undefined || isUpdated || isInChain) return [];
+  // `s.` in `s.commitIndex`.
   const owner = access.getText().slice(0, -name.length);
   return [
     {
@@ -176,11 +188,10 @@ function wrongWrites(
   const type = field ? records.typeOf(field) : record.getStringIndexType();
   if (type === undefined || !isPath(name)) return [];
   const value = node.getText();
-  const old = oldValue(
-    base ?? '',
-    name,
-    field && field.flags & ts.SymbolFlags.Optional ? 'null' : '$',
-  );
+  const isOptional = field !== undefined && (field.flags & ts.SymbolFlags.Optional) !== 0;
+  const ifMissing = isOptional ? 'null' : '$';
+  // Without a base, `old` is invalid code. But then only `initial` is used, which does not contain it.
+  const old = oldValue(base ?? '', name, ifMissing);
   const [initial, rise, fall] = boundsOf(type, old);
   // For a constant at either end of the order, "only rise" and "only fall" are the same as "omit", or change nothing.
   const isEnd = value === initial || value === 'true';
@@ -199,12 +210,13 @@ function wrongWrites(
 
 /** Removes the tests for `undefined` that {@link oldValue} adds, so that people can read the code. */
 function withoutGuards(code: string): string {
-  return code.replaceAll(/\([^\s(]+ === undefined \? \S+ : (\S+?)\)/g, '$1');
+  return code.replaceAll(GUARDED_FIELD, '$1');
 }
 
 /** Code for a field's value before a write. It falls back to `otherwise`, as a state must not contain `undefined`. */
 function oldValue(base: string, name: string, otherwise: string): string {
-  return `(${base}?.${name} === undefined ? ${otherwise} : ${base}${name.startsWith('[') ? '' : '.'}${name})`;
+  const access = name.startsWith('[') ? `${base}${name}` : `${base}.${name}`;
+  return `(${base}?.${name} === undefined ? ${otherwise} : ${access})`;
 }
 
 /**
@@ -213,11 +225,12 @@ function oldValue(base: string, name: string, otherwise: string): string {
  */
 function boundsOf(type: ts.Type, old: string): readonly string[] {
   const has = (flags: ts.TypeFlags): boolean =>
-    (type.isUnion() ? type.types : [type]).some((one) => one.flags & flags);
+    (type.isUnion() ? type.types : [type]).some((member) => member.flags & flags);
   const longer = (sign: string): string => `${old}.length ${sign} $.length ? ${old} : $`;
   if (has(ts.TypeFlags.Null | ts.TypeFlags.Undefined)) return ['null', `${old} ?? $`];
   if (has(ts.TypeFlags.Number)) return ['0', `Math.max(${old}, $)`, `Math.min(${old}, $)`];
   if (has(ts.TypeFlags.BooleanLike)) return ['false', `${old} || $`, `${old} && $`];
+  // Arrays have `findLast`, and strings do not.
   const isArray = type.getProperty('findLast') !== undefined;
   if (isArray) return ['[]', longer('>'), longer('<')];
   return type.getStringIndexType() ? ['{}', `{ ...$, ...${old} }`] : [];

@@ -44,6 +44,7 @@ const reference = {
 
 /** The four parts of the reference, and the variants that have a folder of their own. None has assertions. */
 export const hosts: readonly MutatedHost[] = [
+  // The plain Raft: the files at the top of the folder, except the service's `kv.ts`.
   { ...reference, files: /^(?!kv)[\w-]+\.ts$/ },
   { ...reference, files: /^extensions\//, isExtended: true },
   { ...reference, files: /^disk\//, hasSlowDisk: true },
@@ -83,30 +84,45 @@ export function named(
   };
   return mutations.map((mutation) => {
     const { line, column, edit, field } = mutation;
-    const [file, code, above] = [`${host.id}/${edit.file}`, lines[line - 1], lines.slice(0, line)];
+    const file = `${host.id}/${edit.file}`;
+    const code = lines[line - 1];
+    const linesSoFar = lines.slice(0, line);
+
     // Changes to fields get new numbers here, because a write and a read can begin at the same place, as in `a: s.b`.
     const number = field ? `f${count(`${line}:${column}`)}` : mutation.number;
-    const at = (place: string): string => `${file}:${place}:${column}:${number}`;
+    const id = `${file}:${line}:${column}:${number}`;
+
     // Tells equal lines of a file apart.
-    const repeats = above.filter((other) => other === code).length;
-    const change = `${file} ${declarationAt(above)}: ${short(mutation.old)} → ${field?.label ?? short(mutation.new)}`;
+    const repeats = linesSoFar.filter((other) => other === code).length;
+    const key = `${file}:${code}:${repeats}:${column}:${number}`;
+
+    const replacement = field?.label ?? short(mutation.new);
+    const change = `${file} ${declarationAt(linesSoFar)}: ${short(mutation.old)} → ${replacement}`;
     const nth = count(change);
     const name = nth === 1 ? change : `${change} #${nth}`;
-    return { ...mutation, host, source, name, id: at(`${line}`), key: at(`${code}:${repeats}`) };
+    return { ...mutation, host, source, name, id, key };
   });
 }
 
+/** The first line of a top-level declaration, such as `export function restart(`. */
+const DECLARATION = /^(export )?(function|const|class) /;
+/** The first line of a class, or of an object such as `const raft: Raft = {`. */
+const CLASS_OR_OBJECT = /class |= \{$/;
+/** The first line of a method, a getter or a property, which is indented by two spaces. */
+const MEMBER = /^ {2}(get )?\w+[(:]/;
+/** The group is the first word after any keywords and spaces: the declared name. */
+const DECLARED_NAME = /^(?:export |function |const |class |get | )*(\w*)/;
+
 /** The name of the last top-level declaration in these lines, or of its last member if it is a class or an object. */
 function declarationAt(lines: readonly string[]): string {
-  const start = lines.findLastIndex((line) => /^(export )?(function|const|class) /.test(line));
+  const start = lines.findLastIndex((line) => DECLARATION.test(line));
   const [head = '', ...body] = lines.slice(start);
-  const member = body.findLast((line) => /^ {2}(get )?\w+[(:]/.test(line));
-  const hasMembers = /class |= \{$/.test(head) && member !== undefined;
-  return (
-    /^(?:export |function |const |class |get | )*(\w*)/.exec(hasMembers ? member : head)?.[1] ?? ''
-  );
+  const member = body.findLast((line) => MEMBER.test(line));
+  const hasMembers = CLASS_OR_OBJECT.test(head) && member !== undefined;
+  return DECLARED_NAME.exec(hasMembers ? member : head)?.[1] ?? '';
 }
 
+/** Puts code on one line, and replaces everything after 60 characters with `…`. */
 function short(code: string): string {
   return code.replace(/\s+/g, ' ').replace(/(?<=^.{60}).+/, '…');
 }

@@ -56,15 +56,15 @@ export async function outcomesOf(
   const { stages = stagesOf, onResult } = options;
   const controls = new HostControls();
   const results = new Map<GeneratedMutant, GeneratedResult>();
-  for (const host of new Set(mutants.map((one) => one.host))) {
-    const own = mutants.filter((one) => one.host === host);
-    const stagesFor = await probedStages(own, stages(host), options);
+  for (const host of new Set(mutants.map((mutant) => mutant.host))) {
+    const ofHost = mutants.filter((mutant) => mutant.host === host);
+    const stagesFor = await probedStages(ofHost, stages(host), options);
     const decide = async (mutant: GeneratedMutant, player: TrialProcess): Promise<void> => {
       const outcome = await outcomeOf(mutant, { stages: stagesFor(mutant), player, controls });
       results.set(mutant, { mutant, ...outcome });
       onResult?.({ mutant, ...outcome });
     };
-    await mapInProcesses(own, decide, options);
+    await mapInProcesses(ofHost, decide, options);
   }
   return mutants.flatMap((mutant) => results.get(mutant) ?? []);
 }
@@ -101,11 +101,16 @@ async function probedStages(
     trial.kind === 'scenario' ? (trial.seeds[0] ?? 0) : 0;
   const events = (trial: MutantTrial): number => seen.get(trial)?.events ?? 0;
   return (mutant) => {
-    const id = probed.indexOf(mutant);
+    const probeNumber = probed.indexOf(mutant);
+    const mayChange = (trial: MutantTrial): boolean => {
+      const hits = seen.get(trial)?.hits;
+      // A mutant without a probe may change any trial, and a trial without `hits` may be changed by any mutant.
+      return probeNumber === -1 || hits === undefined || hits.includes(probeNumber);
+    };
     return stages.map(({ outcome, trials }) => ({
       outcome,
       trials: trials
-        .filter((trial) => id === -1 || (seen.get(trial)?.hits?.includes(id) ?? true))
+        .filter(mayChange)
         .sort((one, other) => seed(one) - seed(other) || events(one) - events(other)),
     }));
   };
@@ -128,7 +133,8 @@ async function outcomeOf(
     if (!(error instanceof SubmissionError)) throw error;
     return { outcome: 'unloadable', text: error.message };
   }
-  const isCleared = (verdictOn(mutant)?.verdict ?? 'harmful') !== 'harmful';
+  const known = verdictOn(mutant);
+  const isCleared = known !== undefined && known.verdict !== 'harmful';
   for (const { outcome, trials } of stages) {
     // The grade ends before the stage `earlier`. A survivor that is known to be harmless skips the rest.
     if (outcome === 'earlier' && isCleared) return { outcome: 'cleared', text: '' };
@@ -141,6 +147,7 @@ async function outcomeOf(
       return { outcome: 'unjudged', text: `the unchanged host fails too: ${control.text}` };
     }
   }
+  // The probes may have removed all runs of the grade.
   const isPlayed = gradeOf(stages).length > 0;
   return {
     outcome: 'unrefuted',

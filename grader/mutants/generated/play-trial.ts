@@ -14,6 +14,7 @@ import { serveTasks } from '../../grade/process/task-process.ts';
 import { labWith, mainFilesOf } from '../../run/lab.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';
 import { play } from '../../run/play.ts';
+import type { Scenario } from '../../run/scenario.ts';
 import { SubmissionError } from '../../run/submission-error.ts';
 import type { RunResult } from '../../run/verdict.ts';
 import type { Bundle } from '../../sandbox/compile/bundle.ts';
@@ -45,11 +46,12 @@ class CodeOnTrial {
     return this.#subject;
   }
 
+  /** Loads the code, and returns the function that does jobs on it. Only the first call's `main` counts. */
   jobs(main: MainFile = 'raft.ts'): JobHandler {
-    this.#jobs ??= LOADERS[main](
-      this.#bundle,
-      {},
-    )({ labs: allLabs, specification: () => this.specification });
+    if (this.#jobs === undefined) {
+      const createHandler = LOADERS[main](this.#bundle, {});
+      this.#jobs = createHandler({ labs: allLabs, specification: () => this.specification });
+    }
     return this.#jobs;
   }
 }
@@ -83,7 +85,8 @@ function playSeeds(
   code: CodeOnTrial,
   hits: Set<number>,
 ): TrialResult {
-  const doJob = code.jobs(mainFilesOf([labWith(allLabs, scenario)])[0]);
+  const [main] = mainFilesOf([labWith(allLabs, scenario)]);
+  const doJob = code.jobs(main);
   let events = 0;
   hits.clear();
   for (const seed of seeds) {
@@ -101,6 +104,7 @@ async function failureOf(
 ): Promise<string | null> {
   switch (trial.kind) {
     case 'load':
+      // This throws a `SubmissionError` if the code does not load.
       raft.jobs(trial.main);
       return null;
     case 'search':
@@ -131,11 +135,9 @@ function forbiddenStep(trial: TrialOf<'steps'>, raft: CodeOnTrial): string | nul
   const { subject, specification } = raft;
   for (const lab of labs.filter(({ id }) => trial.labs.includes(id))) {
     for (const scenario of lab.scenarios.filter((one) => !hasSearch(one))) {
-      const part = judged(
-        lab,
-        { ...scenario, isSpecified: true, sometimes: [] },
-        () => specification,
-      );
+      // The run ends early, so it need not reach the scenario's milestones (`sometimes`).
+      const specified: Scenario = { ...scenario, isSpecified: true, sometimes: [] };
+      const part = judged(lab, specified, () => specification);
       const properties = [...part.properties, endsAfter(trial.events)];
       const result = play({ ...part, properties, subject, seed: 1 });
       if (result.verdict === 'wrong') return `the specification, in ${runText(result)}`;
@@ -165,6 +167,7 @@ async function modelDifference(
   const results = await walk({ raft: handlersOf(subject.boot()) }, { model, stateLimit: states });
   const text = results.get('raft')?.difference?.text;
   if (text === undefined) return null;
+  // The text lists the server's state: the line `  before:`, and its fields, which are indented by four spaces.
   const withoutState = text.split('\n').filter((line) => !/^( {4}| {2}before:)/.test(line));
   return `the specification, in the model ${model}: ${withoutState.map((line) => line.trim()).join(' ')}`;
 }

@@ -24,9 +24,12 @@ export function probeEdits(mutants: readonly GeneratedMutant[]): readonly Edit[]
       field && edit.file === file ? [{ ...field, id }] : [],
     );
     // Longer expressions come first, so that their probes enclose those that begin at the same place.
-    for (const { id, operator, code, start, end, lead } of fields.sort((a, b) => b.end - a.end)) {
+    fields.sort((one, other) => other.end - one.end);
+    for (const { id, operator, code, start, end, lead } of fields) {
       // If a mutant uses another field, compare by identity. Two equal arrays differ later if the host changes one.
-      const probe = `Array.probe(${id}, ${operator === 'sibling'}, ($) => (${code}), `;
+      const byIdentity = operator === 'sibling';
+      // The original expression becomes the last argument of this call.
+      const probe = `Array.probe(${id}, ${byIdentity}, ($) => (${code}), `;
       inserted.set(start, (inserted.get(start) ?? lead) + probe);
       inserted.set(end, `)${inserted.get(end) ?? ''}`);
     }
@@ -51,6 +54,7 @@ export function installProbes(): Set<number> {
       const isSame = byIdentity ? Object.is : isDeepStrictEqual;
       if (!hits.has(id) && !isSame(wrong(value), value)) hits.add(id);
     } catch {
+      // The mutant would throw here too, and so change the run.
       hits.add(id);
     }
     return value;

@@ -8,6 +8,8 @@ const TARGET_PER_MILLE = 995;
 const QUOTE_MAX = 600;
 
 const CAUGHT: readonly MutantOutcome[] = ['caught', 'searched', 'earlier'];
+/** The summary lists these outcomes only if some mutant has them. */
+const HIDDEN_IF_ZERO: readonly MutantOutcome[] = ['earlier', 'cleared', 'unjudged'];
 
 const LABELS: Readonly<Record<MutantOutcome, string>> = {
   caught: 'caught by a hand-written scenario',
@@ -42,14 +44,14 @@ export function isSettled({ mutant, outcome }: GeneratedResult): boolean {
 /** A mutant's place and outcome, its change, the failure that decided, and its verdict or the name for one. */
 export function outcomeLines({ mutant, outcome, text }: GeneratedResult): readonly string[] {
   const known = verdictOn(mutant);
-  const isNew = !known && ['refuted', 'differs', 'unrefuted'].includes(outcome);
+  const needsVerdict = !known && ['refuted', 'differs', 'unrefuted'].includes(outcome);
   return [
     `${mutant.id}  ${LABELS[outcome]}`,
     `  - ${quoted(mutant.old)}`,
     `  + ${quoted(mutant.new)}`,
     ...(text === '' ? [] : [`  ${quoted(text)}`]),
     ...(known ? [`  Its verdict is "${known.verdict}": ${known.reason}`] : []),
-    ...(isNew ? [`  Name in verdicts.json: ${JSON.stringify(mutant.name)}`] : []),
+    ...(needsVerdict ? [`  Name in verdicts.json: ${JSON.stringify(mutant.name)}`] : []),
   ];
 }
 
@@ -59,8 +61,7 @@ export function outcomeSummary(results: readonly GeneratedResult[]): readonly st
     .filter(({ outcome }) => outcome === 'refuted')
     .map(({ mutant }) => mutant.id);
   const outcomes = (Object.keys(LABELS) as MutantOutcome[]).filter(
-    (outcome) =>
-      !['earlier', 'cleared', 'unjudged'].includes(outcome) || countOf(results, outcome) > 0,
+    (outcome) => !HIDDEN_IF_ZERO.includes(outcome) || countOf(results, outcome) > 0,
   );
   return [
     ...(refuted.length === 0 ? [] : [`Refuted survivors: ${refuted.join(' ')}`, '']),

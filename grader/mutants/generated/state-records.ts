@@ -26,6 +26,7 @@ export class StateRecords {
     const isMessage = type.getProperty('type') ?? type.getProperty('kind');
     if (isMessage || this.#seen.has(type)) return;
     this.#seen.add(type);
+    // The parts of `Record<ServerId, Peer>` are its type arguments, and those of `Peer | null` are its members.
     const parts = [...(type.aliasTypeArguments ?? []), ...(type.isUnion() ? type.types : [])];
     if (this.#checker.isArrayLikeType(type)) parts.push(type.getNumberIndexType() ?? type);
     else if (type.flags & (ts.TypeFlags.Object | ts.TypeFlags.Intersection)) {
@@ -44,17 +45,23 @@ export class StateRecords {
   }
 
   /** The record that has this field. */
-  ownerOf({ name, declarations: [place] = [] }: ts.Symbol): ts.Type | undefined {
-    return place && this.#records.find((one) => one.getProperty(name)?.declarations?.[0] === place);
+  ownerOf({ name, declarations }: ts.Symbol): ts.Type | undefined {
+    const declaration = declarations?.[0];
+    if (declaration === undefined) return undefined;
+    // Several records can have a field of this name, so compare the declarations.
+    return this.#records.find(
+      (record) => record.getProperty(name)?.declarations?.[0] === declaration,
+    );
   }
 
   /** The names of the other fields with the same type in the same declaration. */
   siblingsOf(field: ts.Symbol): readonly string[] {
-    const isLike = (one: ts.Symbol): boolean =>
-      one.declarations?.[0]?.parent === field.declarations?.[0]?.parent &&
-      this.typeOf(one).getNonNullableType() === this.typeOf(field).getNonNullableType();
+    const isSibling = (other: ts.Symbol): boolean =>
+      other.name !== field.name &&
+      other.declarations?.[0]?.parent === field.declarations?.[0]?.parent &&
+      this.typeOf(other).getNonNullableType() === this.typeOf(field).getNonNullableType();
     const all = this.ownerOf(field)?.getProperties() ?? [];
-    return all.flatMap((one) => (one.name !== field.name && isLike(one) ? [one.name] : []));
+    return all.filter(isSibling).map(({ name }) => name);
   }
 
   /**
@@ -65,12 +72,13 @@ export class StateRecords {
     const type = this.typeAt(literal);
     if (type.getStringIndexType() === this.#checker.getNumberType()) return type;
     const names = type.getProperties().map(({ name }) => name);
+    // The literal's first field, in the type that the surrounding code expects.
     const expected = this.#checker.getContextualType(literal)?.getNonNullableType();
     const first = expected?.getProperty(names[0] ?? '');
     const isDeclared = first?.valueDeclaration && ts.isPropertySignature(first.valueDeclaration);
     // The literal is declared as another type, and only shares the names of its fields with a record.
     if (isDeclared && !this.ownerOf(first)) return undefined;
-    return this.#records.find((one) => names.every((name) => one.getProperty(name)));
+    return this.#records.find((record) => names.every((name) => record.getProperty(name)));
   }
 
   /**
@@ -88,14 +96,21 @@ export class StateRecords {
     if (callee === 'Object.assign') return call?.arguments[0]?.getText();
     // The variant `unlayered` changes its state with `Draft.set`.
     if (callee.endsWith('.set')) return callee.replace(/set$/, 'state');
+    return this.#findLocalRecord(literal, record);
+  }
+
+  /** Returns code for a local variable or parameter with the record's type, or for such a field of one. */
+  #findLocalRecord(literal: ts.Node, record: ts.Type): string | undefined {
     for (const variable of this.#checker.getSymbolsInScope(literal, ts.SymbolFlags.Variable)) {
-      const place = variable.valueDeclaration;
-      if (!place || place.end > literal.pos || !ts.findAncestor(place, ts.isFunctionLike)) continue;
+      const declaration = variable.valueDeclaration;
+      // The variable must be declared before the literal, and inside a function.
+      if (!declaration || declaration.end > literal.pos) continue;
+      if (!ts.findAncestor(declaration, ts.isFunctionLike)) continue;
       const type = this.typeOf(variable).getNonNullableType();
       if (type === record) return variable.name;
-      const isRecord = (one: ts.Symbol): boolean =>
-        this.typeOf(one).getNonNullableType() === record;
-      const field = type.getProperties().find(isRecord);
+      const hasRecordType = (field: ts.Symbol): boolean =>
+        this.typeOf(field).getNonNullableType() === record;
+      const field = type.getProperties().find(hasRecordType);
       if (field && this.#records.includes(type)) return `${variable.name}?.${field.name}`;
     }
     return undefined;

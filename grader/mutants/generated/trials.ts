@@ -117,8 +117,10 @@ function gradeTrials(scenarios: readonly Scenario[]): readonly MutantTrial[] {
  * those labs test that part.
  */
 function earlierTrials(host: Variant): readonly MutantTrial[] {
-  const isWhole = host.folder !== undefined && hasExtensions(host);
-  return isWhole ? gradeTrials(inTurns(plainLabs.map((lab) => lab.scenarios))) : [];
+  const isFromScratch = host.folder !== undefined;
+  return isFromScratch && hasExtensions(host)
+    ? gradeTrials(inTurns(plainLabs.map((lab) => lab.scenarios)))
+    : [];
 }
 
 /**
