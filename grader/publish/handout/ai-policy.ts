@@ -47,8 +47,9 @@ export function policyNotes(out: string): readonly string[] {
   if (existsSync(join(out, MARK)) || !existsSync(path)) return [];
   const text = readFileSync(path, 'utf8');
   const rows = Object.entries(NO_SUGGESTIONS)
-    .map(([name, value]) => `  "${name}": ${JSON.stringify(value)},`)
-    .filter((row) => !text.includes(row.trim().slice(0, -1)));
+    .map(([name, value]) => `"${name}": ${JSON.stringify(value)}`)
+    .filter((setting) => !text.includes(setting))
+    .map((setting) => `  ${setting},`);
   const heading = `Kept ${path}. To turn off generated suggestions, put these settings into it:`;
   return rows.length === 0 ? [] : [heading, ...rows];
 }

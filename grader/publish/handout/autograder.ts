@@ -48,7 +48,8 @@ let built: Promise<FileMap> | null = null;
 /** Returns the archive. The same options give the same bytes. */
 export async function autograderZip(options: AutograderOptions): Promise<Uint8Array> {
   const ofCourse: FileMap = options.course ? await courseFiles(options.course) : new Map();
-  const text = settings(options, ofCourse.has(PRIVATE_COURSE));
+  const hasPrivate = ofCourse.has(PRIVATE_COURSE);
+  const text = settings(options, hasPrivate);
   return zipped(new Map([['settings.sh', text], ...ofCourse, ...(await builtAutograder())]));
 }
 
@@ -85,7 +86,7 @@ export function settings(
     ...(seeds === undefined ? [] : ['--seeds', `${seeds}`]),
   ];
   const needsGo = [...languages, ...(course?.course.languages ?? [])].includes('go');
-  const quoted = options.map((option) => `'${option.replaceAll("'", "'\\''")}'`).join(' ');
+  const quoted = options.map(quoteForShell).join(' ');
   return [
     '# Options and time limit of the grading. Written by npx raft-lab kit gradescope.',
     `GRADE_OPTIONS=(${quoted})`,
@@ -94,4 +95,9 @@ export function settings(
     `NEEDS_GO=${needsGo ? 1 : 0}`,
     '',
   ].join('\n');
+}
+
+/** Puts a word in single quotes. A quote inside it closes them, is escaped, and opens them again: `'it'\''s'`. */
+function quoteForShell(word: string): string {
+  return `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -18,16 +18,18 @@ export async function courseFiles({ course, known }: AppliedCourse): Promise<Fil
 /** Each private file with its imports, and a course file with only the settings that decide points. */
 async function privatePart({ labs, safetyCap }: Course): Promise<FileMap> {
   const files = new Map<string, string>();
-  const written: Record<string, object> = {};
+  const labSettings: Record<string, object> = {};
   for (const { id, title, weight, weights, drop, privateFiles } of labs) {
     const names: string[] = [];
     for (const { path } of privateFiles) {
+      // The private files of all labs are numbered: `1.js`, `2.js`, and so on.
       const name = `${files.size + 1}.js`;
       files.set(name, await portableModule(path));
       names.push(name);
     }
-    written[id] = { title: title ?? undefined, weight, weights, drop, private: names };
+    // JSON leaves out a field that is `undefined`, but would keep a `null`.
+    labSettings[id] = { title: title ?? undefined, weight, weights, drop, private: names };
   }
-  const text = jsonText({ version: 1, labs: written, safetyCap: safetyCap ?? undefined });
+  const text = jsonText({ version: 1, labs: labSettings, safetyCap: safetyCap ?? undefined });
   return files.set('course.json', text);
 }

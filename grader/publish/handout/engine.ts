@@ -68,11 +68,13 @@ export interface EngineParts {
  * @throws Error if a file would contain a part of the kit that no student may get.
  */
 export async function engineFiles({ command, programs, more }: EngineParts): Promise<FileMap> {
-  const named = programs.map((entry) => [entry, builtName(entry)] as const);
+  const namedPrograms = programs.map((entry) => [entry, builtName(entry)] as const);
+  const readers = namedPrograms.filter(([entry]) => entry === READER);
+  const others = namedPrograms.filter(([entry]) => entry !== READER);
   const bundles = await Promise.all([
-    builtPrograms(new Map([[command, 'commands.mjs'], ...named.filter(([one]) => one !== READER)])),
-    // Only the reader contains esbuild.
-    ...named.filter(([one]) => one === READER).map((one) => builtPrograms(new Map([one]))),
+    builtPrograms(new Map([[command, 'commands.mjs'], ...others])),
+    // The reader has a build of its own, because only it contains esbuild.
+    ...readers.map((reader) => builtPrograms(new Map([reader]))),
     ...VIEWER_FILES.map(async (source) => {
       const { text, inputs } = await buildViewerFile(source);
       refuseSecrets(source, inputs);
@@ -96,7 +98,11 @@ export async function engineFiles({ command, programs, more }: EngineParts): Pro
   return new Map([...bundles.flatMap(({ files }) => [...files]), ...below(ENGINE, data)]);
 }
 
-/** Builds several programs in one go, so that their common sources are parsed once. */
+/**
+ * Builds several programs in one go, so that their common sources are parsed once.
+ *
+ * @param entries - The name of each built file, by its source.
+ */
 async function builtPrograms(entries: ReadonlyMap<string, string>): Promise<Bundles> {
   const { files, inputs } = await minified([...entries.keys()].join(' or '), {
     entryPoints: [...entries].map(([entry, name]) => ({ in: entry, out: basename(name, '.mjs') })),
@@ -135,7 +141,7 @@ export async function minified(name: string, options: BuildOptions): Promise<Bun
     minify: true,
     // The test subjects are made from the reference, which students do not have. The scripts need sources, too.
     external: ['*/mutants/test-subjects.ts', '*/scenario-scripts.ts'],
-    plugins: name === READER ? [] : [installed],
+    plugins: name === READER ? [] : [externalEsbuild],
   });
   const inputs = Object.keys(metafile.inputs);
   refuseSecrets(name, inputs);
@@ -155,7 +161,7 @@ export function refuseSecrets(name: string, inputs: readonly string[]): void {
  * use esbuild and must not import it, because a sandboxed process can read only its own file. For the same reason, the
  * reader bundles esbuild's code instead, and gets the binary's path from the grader.
  */
-const installed: Plugin = {
+const externalEsbuild: Plugin = {
   name: 'installed',
   setup(building) {
     building.onResolve({ filter: /^esbuild$/ }, ({ path }) => {

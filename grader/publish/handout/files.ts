@@ -42,6 +42,7 @@ export function below(folder: string, files: FileMap): FileMap {
 export function zipped(files: FileMap): Uint8Array {
   const archive: Zippable = {};
   for (const [path, content] of files) {
+    // In octal: `100` is a regular file, and the last three digits are its permissions.
     const mode = isProgram(content) ? 0o100755 : 0o100644;
     // System 3 is Unix, whose file mode is the upper half of the attributes.
     archive[path] = [Buffer.from(content), { os: 3, attrs: mode * 0x10000 }];
@@ -58,6 +59,7 @@ export function jsonText(value: unknown): string {
   return `${JSON.stringify(value, null, 2)}\n`;
 }
 
+/** True for a script that begins with `#!`. Its file must be executable. */
 function isProgram(content: string | Uint8Array): boolean {
   return Buffer.from(content.slice(0, 2)).toString() === '#!';
 }

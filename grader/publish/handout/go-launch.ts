@@ -22,6 +22,9 @@ export const GO_SERVICE_LAUNCH = {
   program: `${GO_LAUNCH.program}/kv`,
 } as const;
 
+/** A line up to the bracket in `"configurations": [`. No `/` may precede the key, so a comment does not match. */
+const LIST_START = /^[^/\n]*"configurations"\s*:\s*\[/m;
+
 /** Adds the configurations to the text of a `launch.json`, which can have a student's comments and configurations. */
 export function withGoLaunch(text: string): string {
   const lacking = [
@@ -29,8 +32,8 @@ export function withGoLaunch(text: string): string {
     ...(text.includes(GO_SERVICE_LAUNCH.program) ? [] : [GO_SERVICE_LAUNCH]),
   ];
   const added = lacking
-    .map((one) => `\n${JSON.stringify(one, null, 2)},`)
+    .map((configuration) => `\n${JSON.stringify(configuration, null, 2)},`)
     .join('')
     .replaceAll('\n', '\n    ');
-  return text.replace(/^[^/\n]*"configurations"\s*:\s*\[/m, (start) => start + added);
+  return text.replace(LIST_START, (start) => start + added);
 }

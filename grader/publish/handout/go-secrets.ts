@@ -11,9 +11,15 @@ import { RunIndex } from './run-index.ts';
 const TOKENS = 48;
 /** Go's linker keeps the name of each function, such as `main.(*Server).lastIndex`, for stack traces. */
 const BUILT_FUNCTION = /\0main\.(?:\(\*\w+\)\.)?(\w+)/g;
+/** The beginning of the name of each function of the contract, in a built program. */
 const BUILT_CONTRACT = '\0raft/contract.';
-/** A WebAssembly module in base 64, the form in which the kit passes modules around. */
+/**
+ * A WebAssembly module in base 64, the form in which the kit passes modules around. `AGFzbQ` encodes the four bytes
+ * with which every module begins.
+ */
 const BASE_64_MODULE = /AGFzbQ[A-Za-z\d+/]+/g;
+/** The word `func`, or the operator `:=`. A text with neither is not searched. */
+const SIGN_OF_GO = /\bfunc\b| := /;
 
 export class GoSecrets {
   readonly #runs = new RunIndex(TOKENS);
@@ -30,6 +36,7 @@ export class GoSecrets {
   constructor(secrets: readonly { path: string; text: string }[], skeleton: readonly string[]) {
     const code = skeleton.join('\n').replace(/\/\/.*/g, '');
     this.#skeletonWords = new Set(code.match(/\w+/g));
+    // In Go, an exported name begins with a capital letter.
     this.#keptNames = new Set(code.match(/\b[A-Z]\w+/g));
     for (const { path, text } of secrets) this.#runs.add(path, goLabels(text, this.#keptNames));
     for (const text of skeleton) this.#runs.remove(goLabels(text, this.#keptNames));
@@ -37,7 +44,8 @@ export class GoSecrets {
 
   /** Names each secret file that shares code with a text. */
   filesSharing(text: string): readonly string[] {
-    if (text.includes('\0') || !/\bfunc\b| := /.test(text)) return [];
+    const isBinary = text.includes('\0');
+    if (isBinary || !SIGN_OF_GO.test(text)) return [];
     // Go would read the fence around code in Markdown as the start of a string.
     return this.#runs.filesSharing(goLabels(text.replaceAll('`', ' '), this.#keptNames));
   }

@@ -9,7 +9,7 @@ export async function kitText(path: string): Promise<string> {
   return (await readFile(join(ROOT, path), 'utf8')).replaceAll('\r\n', '\n');
 }
 
-/** Files that keep their first place in everything that the kit hands out, because users' scripts read them there. */
+/** The path in a handout of each file that has moved in the kit. It is the old path, which users' scripts read. */
 const PLACES: Readonly<Record<string, string>> = {
   'grader/run/report/results.schema.json': 'grader/report/results.schema.json',
 };
@@ -17,10 +17,9 @@ const PLACES: Readonly<Record<string, string>> = {
 export async function kitFiles(paths: readonly string[]): Promise<FileMap> {
   const files = new Map<string, string | Uint8Array>();
   for (const path of paths) {
-    files.set(
-      PLACES[path] ?? path,
-      await (path.endsWith('.png') ? readFile(join(ROOT, path)) : kitText(path)),
-    );
+    const isBinary = path.endsWith('.png');
+    const content = isBinary ? await readFile(join(ROOT, path)) : await kitText(path);
+    files.set(PLACES[path] ?? path, content);
   }
   return files;
 }

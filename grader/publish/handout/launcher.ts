@@ -15,6 +15,7 @@ export const LAUNCHER = `${ENGINE}/raft-lab.tgz`;
 
 const MANIFEST = { version: '1.0.0', license: 'MIT', bin: { 'raft-lab': 'raft-lab.mjs' } };
 
+/** Looks for the engine's command in its own folder and in each parent, up to the root, and runs it. */
 const PROGRAM = `#!/usr/bin/env node
 import { existsSync } from 'node:fs';
 let folder = new URL('.', import.meta.url);

@@ -5,7 +5,10 @@ import { listFolder } from '../../sandbox/files/list-folder.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { kitText } from './kit-files.ts';
 
-/** The folder of the innermost package in a path, and the name of that package. */
+/**
+ * The folder of the innermost package in a path, and the name of that package. In `node_modules/@a/b/index.js`, they
+ * are `node_modules/@a/b` and `@a/b`.
+ */
 const PACKAGE = /^(?<folder>(?:.*\/)?node_modules\/(?<name>(?:@[^/]+\/)?[^/]+))\//;
 const LEGAL_FILE = /^(licen[cs]e|notice|copying)\b/i;
 
@@ -20,6 +23,7 @@ export async function licensesOf(inputs: readonly string[]): Promise<string> {
     const { folder, name } = PACKAGE.exec(input)?.groups ?? {};
     if (folder !== undefined && name !== undefined) names.set(folder, name);
   }
+  // The first package with each text. A later package with the same text only refers to it.
   const firstWith = new Map<string, string>();
   const parts: string[] = [];
   for (const [folder, name] of [...names].sort()) {

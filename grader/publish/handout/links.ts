@@ -1,7 +1,10 @@
 /** Adapts the links of a Markdown page to another place. */
 import { posix } from 'node:path';
 
-/** A link or a picture that is not on another site. */
+/**
+ * A link or a picture that is not on another site, such as `![label](path#anchor)`. The groups are the `!` of a
+ * picture, the label, the path and `#anchor`.
+ */
 export const LINK = /(!?)\[([^\]]*)\]\((?!https?:)([^)#\s]*)(#[^)\s]+)?\)/g;
 
 /**
@@ -15,8 +18,10 @@ export function relinked(
   addressOf: (file: string, isPicture: boolean) => string | undefined,
 ): string {
   return text.replace(LINK, (_, mark, label, to, anchor = '') => {
+    const isPicture = mark !== '';
+    // A link such as `[label](#anchor)` leads to the page itself.
     const file = to === '' ? source : posix.join(posix.dirname(source), to);
-    const address = addressOf(file, mark !== '');
+    const address = addressOf(file, isPicture);
     return address === undefined ? label : `${mark}[${label}](${address}${anchor})`;
   });
 }

@@ -56,6 +56,7 @@ async function manual(others: readonly string[]): Promise<FileMap> {
   const pages = (await filesOf(join(ROOT, 'docs')))
     .filter((path) => path.endsWith('.md') && !/^(api|contributors)\//.test(path))
     .map((path) => `docs/${path}`);
+  // A link can also lead to a folder. That counts as shipped if a file in it is.
   const isShipped = (file: string): boolean =>
     [...pages, ...others].some((path) => `${path}/`.startsWith(`${file}/`));
   const files = new Map<string, string>();
@@ -79,6 +80,7 @@ async function library(modules: readonly string[]): Promise<Bundles> {
     outExtension: { '.js': '.mjs' },
     chunkNames: `${ENGINE}/library-[hash]`,
   });
+  // Each file in `lib/` only exports its built module again.
   const exported = modules.map((path): [string, string] => {
     const root = '../'.repeat(path.split('/').length);
     const text = `export * from '${root}${ENGINE}/${nameOf(path)}.mjs';\n`;
@@ -87,6 +89,7 @@ async function library(modules: readonly string[]): Promise<Bundles> {
   return { files: new Map([...files, ...exported]), inputs };
 }
 
+/** Returns the name of a built module: `library-grader-index` for `grader/index.ts`. */
 function nameOf(module: string): string {
   return `library-${module.replace(/\.ts$/, '').replaceAll('/', '-')}`;
 }

@@ -44,23 +44,27 @@ export interface FolderPackage {
   };
 }
 
+/** The key of the project itself in a lock file. The key of a package is its folder. */
+const PROJECT = '';
+
 /** Returns package.json, the lock file, the package of the command, and Git's rule for line ends. */
 export async function packageFiles(folder: FolderPackage): Promise<FileMap> {
   const { name, packages, scripts, tools } = folder;
   const kit: PackageFile = JSON.parse(await kitText('package.json'));
   const lock: LockFile = JSON.parse(await kitText('package-lock.json'));
   const { archive, locked: launcherEntry } = await launcher();
-  const all = { ...kit.dependencies, ...kit.devDependencies };
+
+  // The fields that package.json and the lock file share.
+  const kitVersions = { ...kit.dependencies, ...kit.devDependencies };
   const { version, license, engines } = kit;
   const versionsOf = (names: readonly string[]): Record<string, string> =>
-    Object.fromEntries(names.toSorted().map((one) => [one, all[one] ?? '']));
+    Object.fromEntries(
+      names.toSorted().map((packageName) => [packageName, kitVersions[packageName] ?? '']),
+    );
   const dependencies = { ...versionsOf(packages), 'raft-lab': `file:${LAUNCHER}` };
   const development = tools && { devDependencies: versionsOf(tools.packages) };
   const root = { name, version, license, dependencies, ...development, engines };
-  const commands = {
-    ...tools?.scripts,
-    ...Object.fromEntries(scripts.map((one) => [one, `node ${COMMAND} ${one}`])),
-  };
+
   // The entries of the lock file, by their "places" such as `node_modules/esbuild`.
   const places = new Map<string, object>([
     // The tools keep their flag `dev`, because they are development packages in the kit, too.
@@ -70,11 +74,17 @@ export async function packageFiles(folder: FolderPackage): Promise<FileMap> {
     ['node_modules/raft-lab', launcherEntry],
   ]);
   const sorted = [...places].sort(([a], [b]) => a.localeCompare(b, 'en'));
-  const entries = { '': root, ...Object.fromEntries(sorted) };
+  const entries = { [PROJECT]: root, ...Object.fromEntries(sorted) };
   const { lockfileVersion } = lock;
+
+  // The fields that only package.json has.
+  const commands = {
+    ...tools?.scripts,
+    ...Object.fromEntries(scripts.map((script) => [script, `node ${COMMAND} ${script}`])),
+  };
   // npm warns of each installation script that this field does not name.
   const allowScripts = Object.fromEntries(
-    Object.entries(kit.allowScripts).filter(([one]) => places.has(`node_modules/${one}`)),
+    Object.entries(kit.allowScripts).filter(([allowed]) => places.has(`node_modules/${allowed}`)),
   );
   const manifest = { ...root, private: true, type: 'module', scripts: commands, allowScripts };
   return new Map<string, string | Uint8Array>([
@@ -91,7 +101,7 @@ export async function packageFiles(folder: FolderPackage): Promise<FileMap> {
 /** Returns the lock file entries for these packages and their transitive dependencies. */
 function lockedPackages(lock: LockFile, names: readonly string[]): [string, LockedPackage][] {
   const found = new Map<string, LockedPackage>();
-  const waiting = names.map((name) => placeOf(lock, '', name));
+  const waiting = names.map((name) => placeOf(lock, PROJECT, name));
   for (let place = waiting.pop(); place !== undefined; place = waiting.pop()) {
     const entry = lock.packages[place];
     if (entry === undefined || found.has(place)) continue;
@@ -105,8 +115,10 @@ function lockedPackages(lock: LockFile, names: readonly string[]): [string, Lock
 
 /** Resolves a package as Node.js does: first in the `node_modules` of `from`, then in those of its parents. */
 function placeOf(lock: LockFile, from: string, name: string): string {
-  const place = `${from === '' ? '' : `${from}/`}node_modules/${name}`;
+  const place = from === PROJECT ? `node_modules/${name}` : `${from}/node_modules/${name}`;
   if (place in lock.packages) return place;
-  if (from === '') throw new Error(`package-lock.json has no ${name}. Run npm install.`);
-  return placeOf(lock, from.slice(0, Math.max(0, from.lastIndexOf('/node_modules/'))), name);
+  if (from === PROJECT) throw new Error(`package-lock.json has no ${name}. Run npm install.`);
+  const parentEnd = from.lastIndexOf('/node_modules/');
+  const parent = parentEnd === -1 ? PROJECT : from.slice(0, parentEnd);
+  return placeOf(lock, parent, name);
 }

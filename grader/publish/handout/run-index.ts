@@ -10,6 +10,7 @@ export class RunIndex {
   readonly #length: number;
   /** A number for each part of the files, which makes a run a short key. */
   readonly #numbers = new Map<string, number>();
+  /** A file that contains each run, by the run's key. */
   readonly #files = new Map<string, string>();
 
   constructor(length: number) {
@@ -54,8 +55,12 @@ export class RunIndex {
     let run: number[] = [];
     for (const part of parts) {
       const number = this.#numbers.get(part);
-      if (number === undefined) run = [];
-      else if (run.push(number) === this.#length) {
+      if (number === undefined) {
+        run = [];
+        continue;
+      }
+      run.push(number);
+      if (run.length === this.#length) {
         yield run.join();
         run.shift();
       }

@@ -18,7 +18,7 @@ import { allLabs } from '../../../labs/optional.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { anchorOf, type LabScripts } from './scenario-page.ts';
 
-/** The files whose declarations a page explains. */
+/** The files whose declarations a page explains: `labs/`, `grader/run/scenario.ts` and `grader/service/`. */
 const EXPLAINED = /^(labs\/|grader\/(run\/scenario\.ts|service\/))/;
 
 /** Returns the scripts by the ids of their labs. */
@@ -31,6 +31,7 @@ export function readScripts(): Readonly<Record<string, LabScripts>> {
     .filter((file) => pathOf(file).startsWith('labs/'))
     .flatMap(nodesIn)
     .filter(ts.isPropertyAssignment);
+  // The key of a row begins with its lab, as in `'2A.1'`.
   const rowsOf = (lab: string) => rows.filter(({ name }) => name.getText().startsWith(`'${lab}.`));
   return Object.fromEntries(allLabs.map(({ id }) => [id, formatScripts(rowsOf(id), checker)]));
 }
@@ -47,33 +48,42 @@ function formatScripts(
    * @param end - The position at which to cut the code, to hide a body. Cut code gets no links.
    */
   const format = (nodes: readonly ts.Node[], end?: number): string => {
-    const named = end === undefined ? nodes.flatMap(nodesIn) : [];
-    const used = named
+    const searched = end === undefined ? nodes.flatMap(nodesIn) : [];
+    const used = searched
       .flatMap((node) => helperAt(node, checker) ?? [])
-      .filter((one) => !nodes.includes(one));
+      .filter((helper) => !nodes.includes(helper));
     for (const helper of used) usedHelpers.add(helper);
     const links = [...new Set(used.map(nameOf))].map((name) => `[${name}](#${anchorOf(name)})`);
     const code = nodes.map((node) => codeOf(node, end)).join(',\n');
-    return `\`\`\`ts\n${code}\n\`\`\`${links.length === 0 ? '' : `\n\nUses ${links.join(', ')}.`}`;
+    const block = `\`\`\`ts\n${code}\n\`\`\``;
+    return links.length === 0 ? block : `${block}\n\nUses ${links.join(', ')}.`;
   };
-  const scripts = rows.map(({ name, initializer: row, parent: table }) => {
-    const [defaults = row] = ts.isCallExpression(table.parent) ? table.parent.arguments : [];
-    // The last definition of a field counts, so a row overrides the defaults of its table.
-    const fields = ['setup', 'play'].flatMap((field) =>
-      [defaults, row].flatMap((one) => fieldsIn(one, field, checker)).slice(-1),
-    );
-    return [name.getText().slice(1, -1), format(fields)];
+  const scripts = rows.map((row) => {
+    const quotedId = row.name.getText();
+    return [quotedId.slice(1, -1), format(scriptFields(row, checker))];
   });
   const helpers: string[] = [];
   // The loop also visits the helpers that it adds.
   for (const helper of usedHelpers) {
-    const isWhole = rows.some((row) => row.getSourceFile() === helper.getSourceFile());
-    helpers.push(
-      `### ${nameOf(helper)}\n\n${format([helper], isWhole ? undefined : bodyStart(helper))}`,
-    );
+    const keepsBody = rows.some((row) => row.getSourceFile() === helper.getSourceFile());
+    const end = keepsBody ? undefined : bodyStart(helper);
+    helpers.push(`### ${nameOf(helper)}\n\n${format([helper], end)}`);
   }
   helpers.sort(new Intl.Collator('en').compare);
   return { scripts: Object.fromEntries(scripts), helpers };
+}
+
+/** Returns the definitions of a row's `setup` and `play`. */
+function scriptFields(
+  { initializer: row, parent: table }: ts.PropertyAssignment,
+  checker: ts.TypeChecker,
+): readonly ts.Node[] {
+  // The defaults are the first argument in `scenarios(defaults, table)`. Without such a call, only the row counts.
+  const [defaults = row] = ts.isCallExpression(table.parent) ? table.parent.arguments : [];
+  // The last definition of a field counts, so a row overrides the defaults of its table.
+  return ['setup', 'play'].flatMap((field) =>
+    [defaults, row].flatMap((object) => fieldsIn(object, field, checker)).slice(-1),
+  );
 }
 
 /**
@@ -82,36 +92,42 @@ function formatScripts(
  */
 function fieldsIn(node: ts.Node, name: string, checker: ts.TypeChecker): readonly ts.Node[] {
   const helper = helperAt(node, checker);
-  const value = (helper && ts.isVariableDeclaration(helper) && helper.initializer) || node;
+  // If the node names a constant, look at that constant's value.
+  const constant = helper !== undefined && ts.isVariableDeclaration(helper) ? helper : undefined;
+  const value = constant?.initializer ?? node;
   if (!ts.isObjectLiteralExpression(value))
     return checker.getTypeAtLocation(value).getProperty(name) ? [value] : [];
-  return value.properties.flatMap((one) => {
-    if (ts.isSpreadAssignment(one)) return fieldsIn(one.expression, name, checker);
-    return one.name.getText() === name ? [one] : [];
+  return value.properties.flatMap((property) => {
+    if (ts.isSpreadAssignment(property)) return fieldsIn(property.expression, name, checker);
+    return property.name.getText() === name ? [property] : [];
   });
 }
 
 /** If a node is the name of a helper, returns its declaration: a top-level function, constant or class, or a method. */
 function helperAt(node: ts.Node, checker: ts.TypeChecker): ts.Declaration | undefined {
   if (!ts.isIdentifier(node)) return undefined;
+  // In `{ play }`, we want the variable `play`, and not the property.
   const symbol =
     checker.getShorthandAssignmentValueSymbol(node.parent) ?? checker.getSymbolAtLocation(node);
-  const found = (
-    symbol && symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol
-  )?.valueDeclaration;
+  if (symbol === undefined) return undefined;
+  // An imported name is an alias of the exported one.
+  const isAlias = (symbol.flags & ts.SymbolFlags.Alias) !== 0;
+  const found = (isAlias ? checker.getAliasedSymbol(symbol) : symbol).valueDeclaration;
   if (found === undefined || !EXPLAINED.test(pathOf(found))) return undefined;
   const { parent } = statementOf(found);
-  return ts.isSourceFile(parent) || (ts.isFunctionLike(found) && ts.isSourceFile(parent.parent))
-    ? found
-    : undefined;
+  if (ts.isSourceFile(parent)) return found;
+  const isMethod = ts.isFunctionLike(found) && ts.isSourceFile(parent.parent);
+  return isMethod ? found : undefined;
 }
 
 /** The position at which a class, a function or an object with methods begins its body. */
 function bodyStart(helper: ts.Node): number | undefined {
+  // The members begin just after the `{`.
   if (ts.isClassDeclaration(helper)) return helper.members.pos - 1;
   const isBody = (node: ts.Node) => 'body' in node.parent && node.parent.body === node;
   const body = nodesIn(helper).find(isBody);
-  return (ts.findAncestor(body, ts.isObjectLiteralExpression) ?? body)?.pos;
+  const objectWithMethods = ts.findAncestor(body, ts.isObjectLiteralExpression);
+  return (objectWithMethods ?? body)?.pos;
 }
 
 /** The text of a node with its comment, up to an optional position. */
@@ -121,6 +137,7 @@ function codeOf(node: ts.Node, end?: number): string {
     .getSourceFile()
     .text.slice(whole.pos, end ?? whole.end)
     .replaceAll('\r', '');
+  // The text begins at the end of the previous line, which can have a `//` comment. The indentation follows it.
   const [, indent = ''] = /^(?: *\/\/.*)?\n+( *)/.exec(text) ?? [];
   const code = text
     .replaceAll(`\n${indent}`, '\n')
@@ -129,6 +146,7 @@ function codeOf(node: ts.Node, end?: number): string {
   return end === undefined ? code : `${code} { … }`;
 }
 
+/** Returns a helper's name. That of a method begins with its type, as in `World.reach`. */
 function nameOf(helper: ts.Declaration): string {
   const { parent } = helper;
   const owner =
@@ -136,12 +154,15 @@ function nameOf(helper: ts.Declaration): string {
   return owner + ts.getNameOfDeclaration(helper)?.getText();
 }
 
+/** Returns the whole statement `const x = …` for the declaration of `x`. Any other node stays as it is. */
 function statementOf(node: ts.Node): ts.Node {
   return ts.isVariableDeclaration(node) ? node.parent.parent : node;
 }
 
+/** Returns a node and all its descendants. */
 function nodesIn(node: ts.Node): readonly ts.Node[] {
   const nodes = [node];
+  // `forEachChild` stops when its callback returns a truthy value, so `void` drops the result of `push`.
   node.forEachChild((child) => void nodes.push(...nodesIn(child)));
   return nodes;
 }

@@ -16,7 +16,11 @@ export const PARSED_MODULES = ['Raft.tla', 'RaftSteady.tla', 'RaftJoint.tla', 'W
  * built programs contain this one, minified.
  */
 export function isBuiltIn(path: string): boolean {
-  return /^reference\/(kv\.ts$|assert\.ts$|service\/)/.test(path) && !path.includes('.test');
+  const isOfService =
+    path === 'reference/kv.ts' ||
+    path === 'reference/assert.ts' ||
+    path.startsWith('reference/service/');
+  return isOfService && !path.includes('.test');
 }
 
 /** Returns the paths that no built program may contain. */

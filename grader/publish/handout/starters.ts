@@ -46,9 +46,11 @@ export function serviceLanguageIn(folder: string, raft = ''): SkeletonLanguage {
 /** The first files of the starters that a lab needs, in the languages of a student's Raft and service. */
 export function firstFilesOf(lab: Lab, raft: SkeletonLanguage, service = raft): readonly string[] {
   if (isServiceLab(lab)) return [service === 'go' ? GO_SERVICE_FILE : SERVICE_FILE];
+  // Lab 2H does not work in Go.
   if (hasFeature(lab, 'disks')) return raft === 'go' ? [] : [DISK_FILE];
-  if (!hasFeature(lab, 'steady')) return otherFilesOf([lab]);
-  return raft === 'go' ? goLayersOf(lab) : [LAYERS_FILE];
+  // Labs 2F and 2G.
+  if (hasFeature(lab, 'steady')) return raft === 'go' ? goLayersOf(lab) : [LAYERS_FILE];
+  return otherFilesOf([lab]);
 }
 
 /**
@@ -56,9 +58,11 @@ export function firstFilesOf(lab: Lab, raft: SkeletonLanguage, service = raft): 
  * is not a starter.
  */
 export function starterOf(path: string): string | undefined {
+  // The file or folder directly in `skeleton/`.
   const name = /^skeleton\/([^/]+)/.exec(path)?.[1];
   if (name === 'service') return SERVICE_FILE;
-  return [...FIRST_FILES, ...otherFilesOf(optionalLabs)].find((one) => one.split('/')[0] === name);
+  const firstFiles = [...FIRST_FILES, ...otherFilesOf(optionalLabs)];
+  return firstFiles.find((file) => file.split('/')[0] === name);
 }
 
 /** Packs a skeleton into the compressed file from which {@link readStarters} reads. */
@@ -99,12 +103,12 @@ export async function addStarters(
     (TYPESCRIPT_CONTRACT.test(path) && needsTypeScriptContract) ||
     (path === 'skeleton/assert.ts' && missingGroups.includes(SERVICE_FILE)) ||
     isOldStarter(path, labs);
+  const mustWrite = (path: string, text: unknown): boolean => {
+    if (GO_CONTRACT.test(path)) return needsGoContract && isOutdated(path, text);
+    return isWanted(path) && lacks(path);
+  };
   const added = [...(await readStarters(project))]
-    .filter(([path, text]) =>
-      GO_CONTRACT.test(path)
-        ? needsGoContract && isOutdated(path, text)
-        : isWanted(path) && lacks(path),
-    )
+    .filter(([path, text]) => mustWrite(path, text))
     .filter(([path]) => staysIn(project, path));
   await writeFiles(project, new Map(added));
   return added.map(([path]) => path);
@@ -116,7 +120,9 @@ export async function addStarters(
  */
 function staysIn(project: string, path: string): boolean {
   if (path === 'skeleton' || path === 'labs') return true;
-  if (!/^(skeleton|labs)(\/\w[\w.-]*)+$/.test(path)) return false;
+  // Each part of the path must begin with a letter, a digit or `_`, which rules out `..`.
+  const isPlainPath = /^(skeleton|labs)(\/\w[\w.-]*)+$/.test(path);
+  if (!isPlainPath) return false;
   const found = lstatSync(join(project, path), { throwIfNoEntry: false });
   return !found?.isSymbolicLink() && staysIn(project, posix.dirname(path));
 }

@@ -12,8 +12,10 @@ interface SuiteStep {
 }
 
 export async function suiteSteps(lab: Lab): Promise<readonly SuiteStep[]> {
+  // The text of each heading such as `### Step 3: Vote`.
   const titles = (await kitText(`labs/${lab.id}/README.md`)).match(/(?<=^### )Step \d+: .*/gm);
-  return pathOf(lab, true).map(({ step, scenarios }) => {
+  const isWholeLab = true;
+  return pathOf(lab, isWholeLab).map(({ step, scenarios }) => {
     const number = step?.number ?? 1;
     return { title: titles?.[number - 1] ?? `Step ${number}`, scenarios };
   });

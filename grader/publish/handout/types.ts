@@ -37,6 +37,9 @@ export async function scenarioTypes(): Promise<FileMap> {
   return files;
 }
 
+/** `from './log.ts'` or `import("../log.ts"`. The group is the path. */
+const RELATIVE_IMPORT = /(?:from |import\()['"](\.[^'"]+\.ts)['"]/g;
+
 /** Returns the `.d.ts` files of these modules, and of the modules that their declarations import. */
 export async function declarations(modules: readonly string[]): Promise<FileMap> {
   const { execa } = await import('execa');
@@ -45,14 +48,14 @@ export async function declarations(modules: readonly string[]): Promise<FileMap>
     --emitDeclarationOnly --noCheck --skipLibCheck --allowImportingTsExtensions --newLine lf
     --module nodenext --target es2023 --types node --rootDir . --outDir ${outDir} ${modules}`;
   const all = await readFiles(outDir);
-  // The compiler also writes declarations for everything that the code imports.
+  // The compiler also writes declarations for everything that the code imports. Keep only those that are needed.
   const needed = new Map<string, string>();
   const add = (module: string): void => {
     const path = module.replace(/\.ts$/, '.d.ts');
     if (needed.has(path)) return;
     const text = Buffer.from(all.get(path) ?? '').toString();
     needed.set(path, text);
-    for (const [, to = ''] of text.matchAll(/(?:from |import\()['"](\.[^'"]+\.ts)['"]/g)) {
+    for (const [, to = ''] of text.matchAll(RELATIVE_IMPORT)) {
       add(posix.join(posix.dirname(path), to));
     }
   };

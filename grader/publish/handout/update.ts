@@ -23,16 +23,20 @@ export async function updateFiles(
 ): Promise<readonly string[]> {
   const merged = new Map(files);
   const deleted = obsolete.filter((path) => !files.has(path) && existsSync(join(out, path)));
+  // The old content of each file that is deleted or changed.
   const replaced = new Map(deleted.map((path) => [path, readFileSync(join(out, path))]));
   const notes: string[] = [];
   for (const [path, content] of files) {
     if (!existsSync(join(out, path))) continue;
-    const [old, ofKit] = [readFileSync(join(out, path)), Buffer.from(content)];
-    if (/^\.git(ignore|attributes)$/.test(path)) merged.set(path, withNewLines(old, ofKit));
+    const old = readFileSync(join(out, path));
+    const ofKit = Buffer.from(content);
+    if (path === '.gitignore' || path === '.gitattributes')
+      merged.set(path, withNewLines(old, ofKit));
     if (path === 'package.json') {
       const text = withOwnEntries(old, ofKit);
       merged.set(path, text);
-      if (text !== `${ofKit}`)
+      const hasAdditions = text !== ofKit.toString();
+      if (hasAdditions)
         notes.push(
           "package.json has your additions, and the kit's values for the rest. If you added packages, run npm install before npm ci.",
         );
@@ -40,9 +44,7 @@ export async function updateFiles(
     if (!old.equals(Buffer.from(merged.get(path) ?? ''))) replaced.set(path, old);
   }
   if (replaced.size > 0) {
-    const archive = zipped(replaced);
-    const name = `out/replaced-${createHash('sha256').update(archive).digest('hex').slice(0, 8)}.zip`;
-    await writeFiles(out, new Map([[name, archive]]));
+    const name = await writeBackup(out, replaced);
     notes.push(
       `Replaced ${counted(replaced.size, 'file')} of the kit. Any edits of yours are in ${join(out, name)}.`,
     );
@@ -52,12 +54,23 @@ export async function updateFiles(
   return notes;
 }
 
+/** Writes files into a zip archive that is named by its hash, and returns its path in the folder `out`. */
+async function writeBackup(out: string, files: FileMap): Promise<string> {
+  const archive = zipped(files);
+  const hash = createHash('sha256').update(archive).digest('hex');
+  const name = `out/replaced-${hash.slice(0, 8)}.zip`;
+  await writeFiles(out, new Map([[name, archive]]));
+  return name;
+}
+
 /**
  * Adds the kit's lines that a `.gitignore` or `.gitattributes` lacks. They go first, because a later line wins in Git.
  * Latin-1 keeps the bytes of any encoding.
  */
 function withNewLines(old: Buffer, ofKit: Buffer): Buffer {
-  const text = old.toString('latin1').replace(/^\xEF\xBB\xBF/, '');
+  const byteOrderMark = /^\xEF\xBB\xBF/;
+  const text = old.toString('latin1').replace(byteOrderMark, '');
+  // An empty line counts as known, so none is added.
   const known = new Set(['', ...text.split(/\r?\n/)]);
   const added = ofKit
     .toString('latin1')

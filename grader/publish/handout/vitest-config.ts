@@ -17,7 +17,8 @@ export function keptConfig(out: string): string | undefined {
 
 /** Says what to change in an edited file that lacks the plugin. */
 export function configNotes(out: string): readonly string[] {
-  if (keptConfig(out)?.includes(PLUGIN) ?? true) return [];
+  const edited = keptConfig(out);
+  if (edited === undefined || edited.includes(PLUGIN)) return [];
   return [
     `Kept ${join(out, VITEST_FILE)}, because it is edited. To get the fixes of this and later versions:`,
     `  1. Add: import { raftLab } from './${PLUGIN}';`,

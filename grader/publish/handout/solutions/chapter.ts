@@ -22,12 +22,15 @@ export interface SkeletonChapter {
   readonly declarations: readonly ChapterDeclaration[];
 }
 
+/** A doc comment at the start of a text: one with stars in TypeScript, or consecutive `//` lines in Go. */
 const DOC_COMMENT = /^(?:\/\*\*.*?\*\/\n|(?:\/\/[^\n]*\n)+)/s;
-/** Go's header ends with the package clause. */
+/** The start of a file: its doc comment in TypeScript, or everything up to `package main` in Go. */
 const HEADER = /^(?:\/\*\*.*?\*\/\n|(?:\/\/[^\n]*\n|\n)*package main\n)/s;
+/** The start of a declaration, such as `export function vote` or `func (s *Server) vote`. The group is the name. */
 const NAME = /^(?:export )?(?:function|func(?: \(.*?\))?|const(?: \()?|interface|type)\s+(\w+)/;
 /** The end of a stub's comment, which tells the student what to write. */
 const TASK = /(Write this in lab|^Lab \w+:).*/ms;
+/** A line such as `Lab 2C: persist.` */
 const POINTER = /^Lab (\w+): .*$/gm;
 
 export function parseChapter(text: string): SkeletonChapter {
@@ -52,15 +55,16 @@ export function withChanges(
   changed: readonly ChapterDeclaration[],
 ): SkeletonChapter {
   const declarations = [...chapter.declarations];
-  const placeOf = (name: string): number => declarations.findIndex((one) => one.name === name);
+  const placeOf = (name: string): number =>
+    declarations.findIndex((declaration) => declaration.name === name);
   const firstKnown = changed.map(({ name }) => placeOf(name)).find((place) => place !== -1);
-  let next = firstKnown ?? declarations.length;
+  let placeForNew = firstKnown ?? declarations.length;
   for (const change of changed) {
     const place = placeOf(change.name);
     const old = declarations[place];
-    if (old === undefined) declarations.splice(next, 0, merged(change));
+    if (old === undefined) declarations.splice(placeForNew, 0, merged(change));
     else declarations[place] = merged(change, old);
-    next = placeOf(change.name) + 1;
+    placeForNew = placeOf(change.name) + 1;
   }
   return { ...chapter, declarations };
 }
@@ -72,8 +76,10 @@ export function bodyOf(
   docComment = starComment,
 ): string {
   const texts = declarations.map(({ comment, pointers, code }) => {
-    const open = pointers.filter((line) => !solved.some((lab) => line.startsWith(`Lab ${lab}:`)));
-    return `${docComment(paragraphs(comment, open.join('\n')))}${code}\n`;
+    const unsolved = pointers.filter(
+      (line) => !solved.some((lab) => line.startsWith(`Lab ${lab}:`)),
+    );
+    return `${docComment(paragraphs(comment, unsolved.join('\n')))}${code}\n`;
   });
   return texts.join('\n');
 }
@@ -95,7 +101,9 @@ function parseDeclaration(block: string): ChapterDeclaration {
   const code = block.slice(doc.length);
   const name = NAME.exec(code)?.[1];
   if (name === undefined) throw new Error(`Expected a declaration, but found:\n${block}`);
-  const comment = doc.replace(/^\/\*\*|\*\/\n$/g, '').replace(/^(?: \*|\/\/) ?/gm, '');
+  const withoutDelimiters = doc.replace(/^\/\*\*|\*\/\n$/g, '');
+  // Removes the ` * ` or `// ` in front of each line.
+  const comment = withoutDelimiters.replace(/^(?: \*|\/\/) ?/gm, '');
   return { name, comment: comment.trim(), pointers: [], code };
 }
 
@@ -106,6 +114,7 @@ function paragraphs(...texts: readonly string[]): string {
     .join('\n\n');
 }
 
+/** Formats a text as a doc comment of TypeScript. */
 function starComment(text: string): string {
   if (text === '') return '';
   if (!text.includes('\n')) return `/** ${text} */\n`;

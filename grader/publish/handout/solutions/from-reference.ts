@@ -10,6 +10,7 @@ import { kitText } from '../kit-files.ts';
 
 /** The files that each lab takes from the reference. */
 const CHAPTERS: Readonly<Record<LabId, RegExp>> = {
+  // All files directly in `reference/`, except `raft.ts`, `kv.ts` and tests.
   '2E': /^(?!raft\.|kv\.)\w+\.ts$/,
   '2F': /^extensions\/(index|pre-vote|check-quorum|transfer)\.ts$/,
   '2G': /^extensions\/(learners|joint)\.ts$/,
@@ -30,6 +31,13 @@ export function indexOfQuorum(reached: (id: ServerId) => number, s: Log, env: En
 }
 `;
 
+/** The consecutive import statements of a file. */
+const IMPORTS = /(^import [^;]*;\n)+/m;
+const END_OF_FILE = /$/;
+
+/** Replaces the match of `find` in one of the files. In `replacement`, `$&` stands for the matched text. */
+type EditFile = (name: string, find: RegExp, replacement: string) => void;
+
 /** Returns the files that replace those of the skeleton. */
 export async function referenceChapters(solved: readonly LabId[]): Promise<Map<string, string>> {
   const files = new Map([['raft.ts', await kitText('skeleton/raft.ts')]]);
@@ -37,57 +45,76 @@ export async function referenceChapters(solved: readonly LabId[]): Promise<Map<s
     if (!solved.some((lab) => CHAPTERS[lab]?.test(name))) continue;
     const text = await kitText(`reference/${name}`);
     // The file moves into the skeleton, so the path to the contract changes.
-    const moved = text.replaceAll('../skeleton/', name.includes('/') ? '' : './');
-    files.set(name, moved.replace(/(^import [^;]*;\n)+/m, tidied));
+    const isInSubfolder = name.includes('/');
+    const moved = text.replaceAll('../skeleton/', isInSubfolder ? '' : './');
+    files.set(name, moved.replace(IMPORTS, tidied));
   }
-  const edit = (name: string, find: RegExp, replacement: string): void => {
+  const edit: EditFile = (name, find, replacement) => {
     const text = files.get(name) ?? '';
     if (!find.test(text)) throw new Error(`${name} no longer has ${find}`);
     files.set(name, text.replace(find, replacement));
   };
-  if (solved.includes('2H')) {
-    edit('raft.ts', /^import \{\n/m, "import { withSlowDisk } from './disk/writes.ts';\n$&");
-    edit(
-      'raft.ts',
-      /$/,
-      '\n/** Lab 2H runs this. */\nexport const onSlowDisk = withSlowDisk(raft);\n',
-    );
-  } else {
-    // Without a slow disk, the leader counts its whole log as stored.
-    edit('commit.ts', /\n.*\ntype Counting .*\n/, '');
-    edit('commit.ts', /s: Counting/, 's: ServerState');
-    edit('commit.ts', /^ {2}const own = .*\n/m, '');
-    edit('commit.ts', /\? own :/, '? lastIndex(s) :');
-  }
-  if (solved.includes('2F')) {
-    edit(
-      'raft.ts',
-      /^import \{ changeServers/m,
-      "import { extend } from './extensions/index.ts';\n$&",
-    );
-    edit(
-      'raft.ts',
-      /$/,
-      '\n/** Labs 2F and 2G run this. */\nexport const extended = extend(raft);\n',
-    );
-  }
+  if (solved.includes('2H')) addSlowDiskExport(edit);
+  else removeSlowDisk(edit);
+  if (solved.includes('2F')) addExtendedExport(edit);
   if (solved.includes('2G')) return files;
-  // Lab 2G is not solved, so remove joint configurations and learners.
-  edit('configuration.ts', /^import type \{ Configuration \}.*\n/m, '');
-  edit('configuration.ts', /^.*\nexport function hasQuorum[\s\S]*/m, PLAIN_MAJORITIES);
-  if (solved.includes('2F')) {
-    edit('extensions/index.ts', /^.*with(Joint|Learners).*\n/gm, '');
-    edit('extensions/index.ts', /const steady =/, 'return');
-  }
+  removeJointMajorities(edit);
+  if (solved.includes('2F')) removeLayersOf2G(edit);
   return files;
+}
+
+function addSlowDiskExport(edit: EditFile): void {
+  // The new import goes before the first one that has several lines.
+  edit('raft.ts', /^import \{\n/m, "import { withSlowDisk } from './disk/writes.ts';\n$&");
+  edit(
+    'raft.ts',
+    END_OF_FILE,
+    '\n/** Lab 2H runs this. */\nexport const onSlowDisk = withSlowDisk(raft);\n',
+  );
+}
+
+/** Without a slow disk, the leader counts its whole log as stored. */
+function removeSlowDisk(edit: EditFile): void {
+  // The type `Counting` adds the stored part of the log to the state. Remove it with its comment, and its use.
+  edit('commit.ts', /\n.*\ntype Counting .*\n/, '');
+  edit('commit.ts', /s: Counting/, 's: ServerState');
+  // The constant `own` is the last stored index. Use the last index of the log in its place.
+  edit('commit.ts', /^ {2}const own = .*\n/m, '');
+  edit('commit.ts', /\? own :/, '? lastIndex(s) :');
+}
+
+function addExtendedExport(edit: EditFile): void {
+  edit(
+    'raft.ts',
+    /^import \{ changeServers/m,
+    "import { extend } from './extensions/index.ts';\n$&",
+  );
+  edit(
+    'raft.ts',
+    END_OF_FILE,
+    '\n/** Labs 2F and 2G run this. */\nexport const extended = extend(raft);\n',
+  );
+}
+
+function removeJointMajorities(edit: EditFile): void {
+  edit('configuration.ts', /^import type \{ Configuration \}.*\n/m, '');
+  // Replaces everything from the comment of `hasQuorum` to the end of the file.
+  edit('configuration.ts', /^.*\nexport function hasQuorum[\s\S]*/m, PLAIN_MAJORITIES);
+}
+
+/** Removes each line with `withJoint` or `withLearners`. Then `extend` returns only the layers of lab 2F. */
+function removeLayersOf2G(edit: EditFile): void {
+  edit('extensions/index.ts', /^.*with(Joint|Learners).*\n/gm, '');
+  edit('extensions/index.ts', /const steady =/, 'return');
 }
 
 /** Sorts and wraps imports as Biome does, after their paths have changed. */
 function tidied(imports: string): string {
-  const pathOf = (one: string): string => one.slice(one.indexOf("'"));
-  const all = imports.split(/(?<=;\n)/).map((one) => {
-    const line = one.trim().replace(/\s+/g, ' ').replace(', }', ' }');
-    return line.length <= 100 ? `${line}\n` : one;
+  const pathOf = (statement: string): string => statement.slice(statement.indexOf("'"));
+  // Splits after each `;` that ends a line. A statement gets one line if it fits.
+  const all = imports.split(/(?<=;\n)/).map((statement) => {
+    const line = statement.trim().replace(/\s+/g, ' ').replace(', }', ' }');
+    return line.length <= 100 ? `${line}\n` : statement;
   });
   return all.sort((a, b) => (pathOf(a) < pathOf(b) ? -1 : 1)).join('');
 }

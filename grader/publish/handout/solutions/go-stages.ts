@@ -27,15 +27,16 @@ type ChapterTexts = ReadonlyMap<string, string>;
 
 /** The mark of a statement that a later lab adds. */
 const MARK = / +\/\/ lab (\w+)$/gm;
-/** The body of a stub in the skeleton. The group is the stub's lab. */
+/** The body of a stub in the skeleton: `contract.NotWrittenYet("name", "2A")`. The group is the stub's lab. */
 const STUB = /contract\.NotWrittenYet\("\w+", "(\w+)"\)/;
-/** The files with functions of the labs. */
+/** The files with functions of the labs: a name of only letters, such as `election.go`, but not `raft.go`. */
 const CHAPTER = /^(?!raft\.go$)[a-z]+\.go$/;
 /** The declaration of the type `Server`, which gets more fields in lab 2E. */
 const SERVER = /^type Server struct .*?^}/ms;
 
 /**
  * A call that checks for one majority. Lab 2G replaces it with `hasQuorum`, because a joint configuration needs two.
+ * The group is the first argument, as `votes` in `isQuorum(votes, members)`.
  */
 const ONE_QUORUM = /isQuorum\((.*), (?:s\.configuration\(\)|members)\)/g;
 
@@ -143,10 +144,13 @@ function raftChapters(
 
 /** Removes all marks, and each statement of an unsolved lab with its block and the comment above it. */
 function withoutUnsolved(solved: readonly LabId[], text: string): string {
-  const statement = new RegExp(
-    `^(?:\\t+//.*\\n)*(\\t+)\\S.* // lab (?!(?:${solved.join('|')})$)\\w+\\n(?:\\1[\\t}].*\\n)*`,
-    'gm',
-  );
+  const commentLines = String.raw`(?:\t+//.*\n)*`;
+  const unsolvedLab = String.raw`(?!(?:${solved.join('|')})$)\w+`;
+  // Group 1 is the indentation of the marked line.
+  const markedLine = String.raw`(\t+)\S.* // lab ${unsolvedLab}\n`;
+  // The lines that are indented further, or that have the same indentation and begin with `}`.
+  const block = String.raw`(?:\1[\t}].*\n)*`;
+  const statement = new RegExp(`^${commentLines}${markedLine}${block}`, 'gm');
   return text.replace(statement, '').replace(MARK, '');
 }
 
@@ -156,14 +160,19 @@ function neededNames(
   written: readonly ChapterDeclaration[],
   solved: readonly LabId[],
 ): ReadonlySet<string> {
-  const stubs = given.filter(({ code }) => solved.includes(STUB.exec(code)?.[1] ?? ''));
-  const helpers = written.filter(({ name }) => !given.some((one) => one.name === name));
+  const stubs = given.filter(({ code }) => {
+    const lab = STUB.exec(code)?.[1];
+    return lab !== undefined && solved.includes(lab);
+  });
+  const helpers = written.filter(
+    ({ name }) => !given.some((declaration) => declaration.name === name),
+  );
   const needed = new Set(stubs.map(({ name }) => name));
   // The skeleton's `configuration` is no stub, but lab 2E replaces it.
   if (solved.includes('2E')) needed.add('configuration');
   // The loop also visits the names that it adds.
   for (const name of needed) {
-    const words = wordsIn(written.find((one) => one.name === name)?.code ?? '');
+    const words = wordsIn(written.find((declaration) => declaration.name === name)?.code ?? '');
     for (const helper of helpers) if (words.includes(helper.name)) needed.add(helper.name);
   }
   return needed;
@@ -172,11 +181,13 @@ function neededNames(
 /** Returns the imports for some code, as goimports groups them. */
 function importsFor(code: string): string {
   const words = wordsIn(code);
+  // A package is used if its name stands before a dot, as in `slices.Clone`.
   const isUsed = (path: string): boolean =>
     words.some((word, at) => word === posix.basename(path) && words[at + 1] === '.');
   const groups = [STANDARD_PACKAGES, ['raft/contract']]
     .map((paths) => paths.filter(isUsed).map((path) => `"${path}"`))
     .filter((paths) => paths.length > 0);
+  // A single import has no parentheses, and no import gives an empty text.
   if (groups.flat().length <= 1) return groups.map(([path]) => `import ${path}\n\n`).join('');
   return `import (\n${groups.map((paths) => `\t${paths.join('\n\t')}\n`).join('\n')})\n\n`;
 }
@@ -185,6 +196,7 @@ function wordsIn(code: string): readonly string[] {
   return goTokens(code).map(({ text }) => text);
 }
 
+/** Formats a text as a comment of Go. Each line gets `//`, and a space after it unless the line is empty. */
 function slashComment(text: string): string {
   return text === '' ? '' : `${text.replace(/^(?=.)/gm, ' ').replace(/^/gm, '//')}\n`;
 }

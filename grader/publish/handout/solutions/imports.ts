@@ -3,7 +3,10 @@
 /** The line width in `biome.json`. */
 const WIDTH = 100;
 const EXPORT = /^export (function|const|interface|type) (\w+)/gm;
-/** Comments, strings, and the names of properties. */
+/**
+ * Text that refers to no import: a block comment, a line comment, a string, or a property such as `.term`. The name in
+ * a spread such as `...state` is no property.
+ */
 const NO_REFERENCE = /\/\*.*?\*\/|\/\/[^\n]*|'[^'\n]*'|(?<!\.\.)\.\w+/gs;
 
 /**
@@ -32,7 +35,7 @@ function statement(keyword: string, items: readonly string[], path: string): str
   return `${keyword} {\n${items.map((item) => `  ${item},\n`).join('')}} from '${path}';\n`;
 }
 
-/** Biome's order of letters is A, a, B, b. */
+/** Biome's order of letters is A, a, B, b. So each letter gets its lower case in front: `Ab` becomes `aAbb`. */
 function sortKey(name: string): string {
   return name.replace(/./g, (letter) => letter.toLowerCase() + letter);
 }

@@ -56,15 +56,13 @@ export async function solutionFiles(
   // (`starters.ts`).
   const included = optionalLabs
     .filter(({ id }) => solved.includes(id) || course.includes(id))
-    .flatMap((one) => firstFilesOf(one, language));
+    .flatMap((optional) => firstFilesOf(optional, language));
   for (const name of files.keys()) {
     const first = starterOf(`skeleton/${name}`);
     if (first !== undefined && !included.includes(first)) files.delete(name);
   }
-  return files.set(
-    'README.md',
-    (track === SERVICE_TRACK ? serviceReadme : raftReadme)(lab, language),
-  );
+  const readme = track === SERVICE_TRACK ? serviceReadme(lab, language) : raftReadme(lab, language);
+  return files.set('README.md', readme);
 }
 
 async function inGo(solved: readonly LabId[]): Promise<Map<string, string>> {
@@ -113,17 +111,18 @@ async function solvedChapters(
   return chapters;
 }
 
+/** The files in `contract/`, except `service.ts`, `extensions.ts` and `disk.ts`. */
+const RAFT_CONTRACT = /^contract\/(?!(service|extensions|disk)\.ts)/;
+
 /** Returns the modules that a file can import, by their specifiers. Raft's part of the contract is one module. */
 function modulesFor(file: string, files: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const folder = posix.dirname(file);
   const modules = new Map<string, string>();
   for (const [name, text] of files) {
-    const path = name.replace(
-      /^contract\/(?!(service|extensions|disk)\.ts).*/,
-      'contract/index.ts',
-    );
+    const path = RAFT_CONTRACT.test(name) ? 'contract/index.ts' : name;
     if (name === file || name.includes('.test') || !mayImport(folder, path)) continue;
-    const specifier = posix.relative(folder, path).replace(/^(?!\.)/, './');
+    const relativePath = posix.relative(folder, path);
+    const specifier = relativePath.startsWith('.') ? relativePath : `./${relativePath}`;
     modules.set(specifier, `${modules.get(specifier) ?? ''}${text}`);
   }
   return modules;
