@@ -11,6 +11,7 @@ export function changedWords(
   after: string,
 ): readonly [before: ComponentChildren, after: ComponentChildren] {
   const [old, now] = [tokensOf(before), tokensOf(after)];
+  // One flag for each visible token of the old text, and one for each of the new text.
   const removed: boolean[] = [];
   const added: boolean[] = [];
   for (const change of diffArrays(old.filter(isVisible), now.filter(isVisible))) {
@@ -35,11 +36,13 @@ function isVisible(token: string): boolean {
  */
 function marked(tokens: readonly string[], changes: readonly boolean[]): ComponentChildren {
   const pieces: { text: string; readonly isChanged: boolean }[] = [];
+  // The index in `changes` of the current token. For white space, it is that of the next visible token.
   let next = 0;
   for (const token of tokens) {
     const last = pieces.at(-1);
-    const continues = isVisible(token) || (last?.isChanged === true && !token.includes('\n'));
-    const isChanged = continues && changes[next] === true;
+    // White space is marked only between two changed tokens on one line.
+    const canExtendMark = last?.isChanged === true && !token.includes('\n');
+    const isChanged = (isVisible(token) || canExtendMark) && changes[next] === true;
     if (isVisible(token)) next += 1;
     if (last?.isChanged === isChanged) last.text += token;
     else pieces.push({ text: token, isChanged });

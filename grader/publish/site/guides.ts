@@ -91,7 +91,7 @@ async function markdownIn(path: string): Promise<readonly string[]> {
   if (path.endsWith('.md')) return [path];
   const names = (await listFolder(join(ROOT, path))).filter((name) => name.endsWith('.md'));
   // README.md comes first: it introduces the others.
-  return names
-    .sort((a, b) => Number(b === 'README.md') - Number(a === 'README.md') || (a < b ? -1 : 1))
-    .map((name) => `${path}/${name}`);
+  const readme = names.filter((name) => name === 'README.md');
+  const others = names.filter((name) => name !== 'README.md').sort();
+  return [...readme, ...others].map((name) => `${path}/${name}`);
 }

@@ -102,6 +102,7 @@ const lostCommand: Primer = {
         tell.say('s3 is partitioned, while s1 and s2 commit “x + 1”.', () =>
           submit(stage.take(partitions('s3')), 'x + 1'),
         );
+        // A second `partitions` of the same server reconnects it.
         tell.say('The leader crashes, and the partition heals.', () =>
           stage.take(crashes('s1'), partitions('s3')),
         );

@@ -20,7 +20,9 @@ import { guideHtml } from './html/guide-html.ts';
 const STEP = /^Step \d+: /;
 
 const markdown = new MarkdownIt({ html: true });
-const render = (text: string): string => guideHtml(markdown.render(text), '');
+/** The path from the lab page to the site's root. It is empty, because the page lies there. */
+const TO_ROOT = '';
+const render = (text: string): string => guideHtml(markdown.render(text), TO_ROOT);
 
 /** Returns the handouts and their other sections by the ids of their labs, and their pictures by their paths in the site. */
 export async function webHandouts(): Promise<{
@@ -33,6 +35,7 @@ export async function webHandouts(): Promise<{
     pages.find((page) => 'source' in page && page.source === source)?.path.concat('.html');
   const handouts: Record<string, WebHandout> = {};
   const sections: Record<string, HandoutRest> = {};
+  // The file of each picture, by its address. `relinked` fills it below, as it meets the pictures.
   const sources = new Map<string, string>();
   for (const { id } of allLabs) {
     const source = `labs/${id}/README.md`;
@@ -53,6 +56,7 @@ export async function webHandouts(): Promise<{
   return { handouts, sections, pictures };
 }
 
+/** Cuts a handout, without its title, into the introduction, the steps, and the sections that have no steps. */
 function partsOf(text: string): Pick<WebHandout, 'steps'> & HandoutRest {
   const [introduction = '', ...sections] = text.replace(/^# .*/, '').split(/^## /m);
   const stepsIn = (section: string): readonly string[] =>

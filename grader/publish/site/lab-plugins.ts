@@ -14,6 +14,7 @@ const UNUSED_IN_SUCRASE =
 export const typeScriptOnly: Plugin = {
   name: 'typescript-only',
   setup({ onLoad }) {
+    // A path such as `…/sucrase/dist/JSXTransformer.js`, with `/` or `\`.
     const filter = new RegExp(
       `[\\\\/]sucrase[\\\\/].*[\\\\/](${UNUSED_IN_SUCRASE.join('|')})\\.js$`,
     );
@@ -29,8 +30,12 @@ export const typeScriptOnly: Plugin = {
 export const joinedStories: Plugin = {
   name: 'joined-stories',
   setup({ onLoad }) {
-    onLoad({ filter: /[\\/]labs[\\/]\d\w[\\/][\w-]+\.ts$/ }, async ({ path }) => ({
-      contents: (await readFile(path, 'utf8')).replace(/story: `(?:\\.|[^`\\])*`/g, (story) =>
+    // A path such as `…/labs/2A/lab.ts`, with `/` or `\`.
+    const fileOfLab = /[\\/]labs[\\/]\d\w[\\/][\w-]+\.ts$/;
+    // The field `story` with its template literal, which can contain escaped backticks.
+    const storyField = /story: `(?:\\.|[^`\\])*`/g;
+    onLoad({ filter: fileOfLab }, async ({ path }) => ({
+      contents: (await readFile(path, 'utf8')).replace(storyField, (story) =>
         story.replace(/\s+/g, ' '),
       ),
       loader: 'ts',
@@ -61,7 +66,8 @@ export const earlyCopies: Plugin = {
     onResolve(
       { filter: /^(@codemirror\/autocomplete|fflate)$/ },
       async ({ path, importer, kind, resolveDir }) => {
-        if (!/(code-editor|download)\.ts$|lang-javascript/.test(importer)) return null;
+        const isOfFirstScreen = /(code-editor|download)\.ts$|lang-javascript/.test(importer);
+        if (!isOfFirstScreen) return null;
         return { ...(await resolve(path, { kind, resolveDir })), suffix: '?early' };
       },
     );

@@ -31,6 +31,7 @@ export async function judgeFiles(): Promise<FileMap> {
 export async function tlaFilesOf(lab: string): Promise<SourceFiles> {
   const [module] = modulesOf(allLabs.filter(({ id }) => id === lab));
   if (module === undefined) return {};
+  // In reverse order, `Toy.tla` comes before `Toy.cfg`.
   const examples = (await listFolder(join(ROOT, 'labs', lab))).filter(isTla).sort().reverse();
   const files = { [module]: await kitText(`skeleton/${module}`) };
   for (const name of examples) files[name] = await kitText(`labs/${lab}/${name}`);

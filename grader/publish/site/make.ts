@@ -94,13 +94,17 @@ export class SiteMaker {
 
   /** Starts the task that a path of a draft needs. Returns `null` if it needs none. */
   demand(path: string): SlowAddress | null {
-    const own = this.#tasks.find((one) => makesPath(one, path));
-    if (own === undefined && existsSync(join(this.#out, path))) return null;
+    const taskOfPath = this.#tasks.find((task) => makesPath(task, path));
+    if (taskOfPath === undefined && existsSync(join(this.#out, path))) return null;
     // Any other missing file may be a page that the draft has not written yet.
-    const task = own ?? DRAFT;
+    const task = taskOfPath ?? DRAFT;
     const done = this.#startUrgently(task);
-    const content = async (): Promise<string | null> =>
-      Object.entries(await done).find(([name]) => findingAddress(name) === path)?.[1] ?? null;
+    const content = async (): Promise<string | null> => {
+      for (const [name, html] of Object.entries(await done)) {
+        if (findingAddress(name) === path) return html;
+      }
+      return null;
+    };
     return { title: task.title, isReady: this.#ended.has(task), content };
   }
 
@@ -113,7 +117,8 @@ export class SiteMaker {
     const all = await this.#queue
       .all(this.#tasks, async (task, worker) => {
         const findings = await this.#performOnce(task, worker);
-        onProgress?.(++done, this.#tasks.length);
+        done += 1;
+        onProgress?.(done, this.#tasks.length);
         return findings;
       })
       .finally(() => this.close());
@@ -130,27 +135,27 @@ export class SiteMaker {
     const done =
       this.#started.get(task) ??
       this.#queue.run((worker) => this.#performOnce(task, worker), { urgent: true });
-    // An error is reported to those who wait for the task.
+    // Avoids an unhandled rejection if nobody waits for the task. Those who do wait still get the error.
     done.catch(() => {});
     return done;
   }
 
   /** Does a task in a worker. If the task has already started, it returns that result instead. */
   #performOnce(task: SiteTask, worker: SiteProcess): Promise<Findings> {
+    const started = this.#started.get(task);
+    if (started !== undefined) return started;
     // The final pages replace those of a draft, so they must come second.
-    const before = task.work.makes === 'pages' ? this.#started.get(DRAFT) : null;
-    const started =
-      this.#started.get(task) ??
-      Promise.resolve(before)
-        .then(() => {
-          // The counterexamples depend on everything that the checker has seen in its process (`slow/record.ts`). So
-          // end the process, and `ask` starts a new one.
-          if (task.work.makes === 'weakenings') worker.close();
-          return worker.ask({ out: this.#out, plan: this.#plan, work: task.work });
-        })
-        .finally(() => this.#ended.add(task));
-    this.#started.set(task, started);
-    return started;
+    const draft = task.work.makes === 'pages' ? this.#started.get(DRAFT) : null;
+    const done = Promise.resolve(draft)
+      .then(() => {
+        // The counterexamples depend on everything that the checker has seen in its process (`slow/record.ts`). So
+        // end the process, and `ask` starts a new one.
+        if (task.work.makes === 'weakenings') worker.close();
+        return worker.ask({ out: this.#out, plan: this.#plan, work: task.work });
+      })
+      .finally(() => this.#ended.add(task));
+    this.#started.set(task, done);
+    return done;
   }
 }
 

@@ -8,12 +8,19 @@
 
 /** The places at which a line may break, best first. The second line begins at the end of the match. */
 const BREAKS = [
+  // After the `==` of a definition.
   /== (?=\S)/g,
+  // After the colon of a quantifier or a set, or after `EXCEPT`.
   / : |EXCEPT /g,
+  // Before `THEN` or `ELSE`.
   /(?<=\S) (?=THEN |ELSE )/g,
+  // After a comma.
   /, +/g,
+  // Before `=>` or `\/`.
   /(?<=\S) +(?==> |\\\/ )/g,
+  // Before `/\`.
   /(?<=\S) +(?=\/\\ )/g,
+  // Before an operator such as `\cup` or `<=`, or after `|->`.
   / (?=\\cup |\\ |\\in |= |<= |>= |> |< |# |\\o )|\|-> /g,
 ];
 
@@ -34,12 +41,10 @@ export function narrowTla(definition: string, width: number): string {
     for (let next = at + 1; indentOf(lines[next] ?? '') >= place; next += 1) {
       lines[next] = (lines[next] ?? '').slice(place - indent);
     }
-    lines.splice(
-      at,
-      1,
-      line.slice(0, place).trimEnd().replace(/ +==$/, ' =='),
-      `${' '.repeat(indent)}${line.slice(place)}`,
-    );
+    // A `==` at the end of a line keeps only one space before it.
+    const head = line.slice(0, place).trimEnd().replace(/ +==$/, ' ==');
+    const rest = `${' '.repeat(indent)}${line.slice(place)}`;
+    lines.splice(at, 1, head, rest);
   }
   return lines.join('\n');
 }
@@ -49,13 +54,17 @@ export function narrowTla(definition: string, width: number): string {
  * fewest brackets, then the earliest kind in `BREAKS`, and then the last place.
  */
 function breakIn(line: string, width: number): number | null {
-  const [best] = BREAKS.flatMap((pattern, rank) =>
-    [...line.matchAll(pattern)].map(({ index, 0: { length } }) => {
-      const place = index + length;
+  const candidates = BREAKS.flatMap((pattern, rank) =>
+    [...line.matchAll(pattern)].map((match) => {
+      const place = match.index + match[0].length;
       return { place, rank, depth: depthOf(line.slice(0, place)) };
     }),
-  )
-    .filter(({ place }) => place <= width + 1 && place > indentAfter(line, place) + STEP)
+  );
+  // The first line loses the space at its end, so it can have one more character.
+  const fits = (place: number): boolean => place <= width + 1;
+  const gainsRoom = (place: number): boolean => place > indentAfter(line, place) + STEP;
+  const [best] = candidates
+    .filter(({ place }) => fits(place) && gainsRoom(place))
     .sort(
       (one, other) => one.depth - other.depth || one.rank - other.rank || other.place - one.place,
     );
@@ -75,14 +84,19 @@ function indentAfter(line: string, place: number): number {
   if (isItem) return lead;
   // If the expression begins with the bracket of a list, the next item stands just right of that bracket.
   const isBracket = /[([{]/.test(head.charAt(lead)) && isAfterComma && depthOf(head) === 1;
-  return isBracket ? lead + 1 : Math.max(lead + STEP, 2 * STEP);
+  if (isBracket) return lead + 1;
+  // Any other rest stands one level right of its expression, and at least two levels from the left edge.
+  return Math.max(lead + STEP, 2 * STEP);
 }
 
 /** Returns the number of brackets that are still open at the end of a text. */
 function depthOf(text: string): number {
-  return text.split(/[([{]|<</).length - text.split(/[)\]}]|>>/).length;
+  const opening = text.match(/[([{]|<</g) ?? [];
+  const closing = text.match(/[)\]}]|>>/g) ?? [];
+  return opening.length - closing.length;
 }
 
+/** Returns the number of spaces with which a line begins, or -1 for an empty line. */
 function indentOf(line: string): number {
   return line.search(/\S/);
 }

@@ -43,12 +43,15 @@ export async function counterexampleFor(
       return isSameStep(lastStepOf(state), steps[step - 1]);
     },
   });
+  // Only an outcome with a violation has a trace.
   const wasKnown = 'trace' in guided.outcome;
   const { outcome, variables } = wasKnown ? guided : search(model, { stateLimit: STATES_MAX });
   if (outcome.kind === 'error') throw outcome.error;
   if (!('trace' in outcome)) throw new Error(`${name} breaks nothing in ${STATES_MAX} states`);
   const states = specStates(outcome.trace, variables);
-  const broken = outcomeLine(outcome, '');
+  // The outcome is a violation, so it needs no sentence for a success.
+  const successLine = '';
+  const broken = outcomeLine(outcome, successLine);
   return { ...recordCounterexample({ name, states, broken, story }), wasKnown };
 }
 

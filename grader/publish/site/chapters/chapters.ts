@@ -43,10 +43,14 @@ export async function reference(mutants: readonly Mutant[]): Promise<SitePart> {
     changes: shownChanges(mutant, texts),
     finding: awaitedFinding(`mutants/${mutant.id}`),
   }));
+  const specificationOf = ({ file }: Chapter): Definitions => {
+    if (file.startsWith(FLOW)) return chunks;
+    const isInSubfolder = file.includes('/');
+    return isInSubfolder ? extended : plain;
+  };
   const chapters = chaptersOf(texts);
   const pages = chapters.map((chapter, at) => {
-    const ofLayer = chapter.file.startsWith(FLOW) ? chunks : extended;
-    const specification = chapter.file.includes('/') ? ofLayer : plain;
+    const specification = specificationOf(chapter);
     return chapterPage({ chapter, specification, lemmas, all, next: chapters[at + 1] });
   });
   const differences = await markdownPage('reference', 'reference/README.md');
@@ -73,6 +77,7 @@ export function shownChanges(
 ): readonly MutantChange[] {
   const changes = changesOf(mutant, texts);
   if (!['2F', '2G', '2H'].includes(mutant.lab)) return changes;
+  // A more advanced chapter has a higher rank. The basic chapters have -1.
   const rank = ({ file }: MutantChange): number =>
     ['configuration.ts', EXTENSIONS, DISK].findIndex((start) => file.startsWith(start));
   return changes.toSorted((one, other) => rank(other) - rank(one));
@@ -92,7 +97,9 @@ function inOrder(one: Chapter, other: Chapter): number {
   const keyOf = ({ file, place }: Chapter): string => {
     // This file introduces the extensions and has no number. Its key sorts between chapters 9 and 10.
     if (file === `${EXTENSIONS}index.ts`) return 'Chapter 9, and then';
-    return /^(raft|kv)\.ts$/.test(file) ? '' : place || `Helper ${file}`;
+    // The empty key sorts first, and `Helper` sorts after `Chapter`.
+    if (file === 'raft.ts' || file === 'kv.ts') return '';
+    return place === '' ? `Helper ${file}` : place;
   };
   return keyOf(one).localeCompare(keyOf(other), 'en', { numeric: true });
 }

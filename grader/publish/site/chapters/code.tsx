@@ -51,5 +51,6 @@ export function Tla({ children }: { readonly children: ComponentChildren }) {
 /** The lines of a code block that TypeDoc has highlighted. */
 export function highlightedLines(html: string): readonly string[] {
   const [, code = ''] = /<code[^>]*>([\s\S]*)<\/code>/.exec(html) ?? [];
+  // A line ends with `<br>`, `<br/>` or a newline. Drop the last such end, which would give an empty line.
   return code.replace(/(?:<br\/?>|\n)$/, '').split(/<br\/?>|\n/);
 }

@@ -11,9 +11,10 @@ function embeddedPath(id: string): string {
 /** Returns the pages for the frames, by their paths in the site. */
 export async function embeddedStoryPages(): Promise<ReadonlyMap<string, string>> {
   const recorded: readonly AnyStory[] = JSON.parse(await recordedStories());
-  const tours = recorded.filter((story) => 'scenes' in story);
+  // A primer has chapters instead of scenes, and gets no such page.
+  const embeddable = recorded.filter((story) => 'scenes' in story);
   return new Map(
-    tours.map((story) => {
+    embeddable.map((story) => {
       // The data is inside a <script>, which a "<" could end.
       const data = JSON.stringify(story).replaceAll('<', '\\u003c');
       const page = viewerPage({ title: story.title, script: 'story', toRoot: '../../', data });

@@ -9,6 +9,7 @@ export interface LemmaUse {
   readonly lemma: string;
 }
 
+/** A row such as `| sentence | functions | [label](Proof.tla#Lemma) |`. The groups are the fields of a `LemmaUse`. */
 const ROW = /^\|(.+)\|(.+)\|.*\(Proof\.tla#(\w+)\) *\|$/gm;
 
 export function lemmaUsesIn(page: string): readonly LemmaUse[] {

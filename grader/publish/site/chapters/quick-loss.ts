@@ -48,12 +48,16 @@ const LENGTHS = { continued: [0, 10, 20, 40], fresh: 60 } as const;
 export function quickLoss(options: QuickLossOptions): FailedSchedule | null {
   const judged = { subject: options.subject, properties: losses };
   const search = new LossSearch(options);
-  for (let steps = 0; steps < STEPS_MAX; ) {
+  let steps = 0;
+  while (steps < STEPS_MAX) {
     const { info, player, steps: taken } = search.next();
+    // The start of each server counts as a step.
     steps += info.servers.length + taken.length;
     if (player.ended?.verdict !== 'wrong') continue;
     const short = shrink(scheduleOf({ run: info, events: player.events }), judged);
-    if (short !== null) return shrink(withPlainNames(short.schedule), judged) ?? short;
+    if (short === null) continue;
+    // Prefer the run with plain names, if it still loses data.
+    return shrink(withPlainNames(short.schedule), judged) ?? short;
   }
   return null;
 }
@@ -74,24 +78,35 @@ class LossSearch {
   /** Plays the next run: an opening while there are any, and then a prefix with random steps after it. */
   next(): SearchRun {
     const { subject, properties, features, openings } = this.#options;
-    const random = this.#random;
-    const opening = openings[this.#runs++];
+    const opening = openings[this.#runs];
+    this.#runs += 1;
     const prefix = opening === undefined ? this.#pickPrefix() : this.#emptyPrefix(opening);
-    const run = new SearchRun(prefix.info, { subject, properties: losses }, new Set());
-    if (opening === undefined) {
-      run.repeat(prefix.steps.slice(0, prefix.length));
-      const length = prefix.length === 0 ? LENGTHS.fresh : random.pick(LENGTHS.continued);
-      const profile = { ...walkProfileOf(features, random), burst: null, length };
-      // A walk takes single steps. A move is a group of steps, such as an election.
-      const takeRandomSteps = this.#runs % 3 === 0 ? walk : makeMoves;
-      takeRandomSteps(run, profile, random);
-    } else follow(run, opening);
+    const avoidedHandlers = new Set<string>();
+    const run = new SearchRun(prefix.info, { subject, properties: losses }, avoidedHandlers);
+    if (opening === undefined) this.#continueAtRandom(run, prefix);
+    else follow(run, opening);
     if (run.hasFailed) return run;
     // The run itself checks only for losses, so that it goes on after a broken rule. Check the other rules now.
-    const broken = properties.flatMap((one) => judge(run.info, run.player.events, [one]) ?? []);
+    const broken = properties.flatMap(
+      (property) => judge(run.info, run.player.events, [property]) ?? [],
+    );
     this.#storePrefixes(run, prefix.length, broken);
-    if (broken.length > 0) electLaggards(run, features.includes('crashes') && random.chance(0.5));
+    if (broken.length > 0) {
+      const restartsAll = features.includes('crashes') && this.#random.chance(0.5);
+      electLaggards(run, restartsAll);
+    }
     return run;
+  }
+
+  /** Repeats a prefix in a new run, and takes random steps after it. */
+  #continueAtRandom(run: SearchRun, prefix: RunPrefix): void {
+    const random = this.#random;
+    run.repeat(prefix.steps.slice(0, prefix.length));
+    const length = prefix.length === 0 ? LENGTHS.fresh : random.pick(LENGTHS.continued);
+    const profile = { ...walkProfileOf(this.#options.features, random), burst: null, length };
+    // Every third run is a walk, which takes single steps. The others make moves: groups of steps, such as an election.
+    const takeRandomSteps = this.#runs % 3 === 0 ? walk : makeMoves;
+    takeRandomSteps(run, profile, random);
   }
 
   #pickPrefix(): RunPrefix {
@@ -125,16 +140,14 @@ class LossSearch {
   ): void {
     const reached = new Set<string>();
     for (const [at, event] of calls.entries()) {
-      if (event === undefined || at + 1 < from) continue;
+      const length = at + 1;
+      if (event === undefined || length < from) continue;
       const violation = violationKey(event, info, broken);
       const key = violation ?? keyOfStep(event, info);
       if (reached.has(key)) continue;
       reached.add(key);
-      (violation === null ? this.#others : this.#violations).visit(key, {
-        info,
-        steps,
-        length: at + 1,
-      });
+      const corpus = violation === null ? this.#others : this.#violations;
+      corpus.visit(key, { info, steps, length });
     }
   }
 }
@@ -149,12 +162,14 @@ function violationKey(
   broken: readonly Violation[],
 ): string | null {
   const { n, before, state } = event;
-  const soFar = broken.filter((one) => one.event.n <= n);
+  const soFar = broken.filter((violation) => violation.event.n <= n);
   const head = `${soFar.map(({ property }) => property.id)} ${info.servers.length}`;
-  if (soFar.some((one) => one.event.n === n)) return `${head} ${keyOfStep(event, info)}`;
+  const breaksRule = soFar.some((violation) => violation.event.n === n);
+  if (breaksRule) return `${head} ${keyOfStep(event, info)}`;
   const commits = state.commitIndex > (before?.commitIndex ?? 0);
   const isElected = state.role === 'leader' && before?.role !== 'leader';
   if (soFar.length === 0 || !(commits || isElected)) return null;
+  // All commit indices from 3 on share a key.
   return `${head} ${commits} ${isElected} ${Math.min(3, state.commitIndex)}`;
 }
 
@@ -166,6 +181,7 @@ function follow(run: SearchRun, { steps }: Schedule): void {
   const ids = new Map<number, number>();
   for (const { id, ...step } of steps) {
     if (step.does === 'say') continue;
+    // If the step that sent a message was skipped, the message gets the number 0, which no step has.
     const next =
       'server' in step
         ? step
@@ -176,18 +192,24 @@ function follow(run: SearchRun, { steps }: Schedule): void {
 
 /** Once something is committed, lets the servers with older logs start elections, the oldest log first. */
 function electLaggards(run: SearchRun, restartsAll: boolean): void {
-  if (!run.player.events.some((one) => one.kind === 'step' && one.state.commitIndex > 0)) return;
+  const hasCommitted = run.player.events.some(
+    (event) => event.kind === 'step' && event.state.commitIndex > 0,
+  );
+  if (!hasCommitted) return;
   for (const { id, booted } of run.machines) {
-    if (restartsAll || booted === null) run.take({ does: 'restart', server: id });
+    const isDown = booted === null;
+    if (restartsAll || isDown) run.take({ does: 'restart', server: id });
   }
   const order = run.machines.toSorted(byLog);
-  const lags = (one: Machine): boolean => order.some((other) => byLog(one, other) < 0);
-  for (const machine of order.filter((one, at) => at === 0 || lags(one))) {
+  const lags = (machine: Machine): boolean => order.some((other) => byLog(machine, other) < 0);
+  // The first server starts an election even if all logs are equal.
+  const candidates = order.filter((machine, at) => at === 0 || lags(machine));
+  for (const machine of candidates) {
     const term = machine.state?.currentTerm ?? 0;
-    const isBehind = run.machines.some(({ state }) => state !== null && state.currentTerm > term);
+    const hasOldTerm = run.machines.some(({ state }) => state !== null && state.currentTerm > term);
     elect(run, machine);
     // The first election has only taught it the current term.
-    if (isBehind && machine.state?.role !== 'leader') elect(run, machine);
+    if (hasOldTerm && machine.state?.role !== 'leader') elect(run, machine);
   }
 }
 
@@ -205,6 +227,7 @@ function elect(run: SearchRun, { id }: Machine): void {
   }
 }
 
+/** Orders servers by their logs, the least up-to-date first (§5.4.1). */
 function byLog({ state: one }: Machine, { state: other }: Machine): number {
   if (one === null || other === null) return 0;
   return lastTerm(one) - lastTerm(other) || lastIndex(one) - lastIndex(other);

@@ -52,6 +52,7 @@ function shortened(failed: FailedRun): MutantRun {
 function lossOf(mutant: Mutant, { subject, properties }: FailedRun): MutantRun {
   // Without replication, there is no data to lose.
   const features = ['replication', ...(labOf(mutant).features ?? [])] as const;
+  // The counterexamples up to the mutant's lab. The search always has replication, so those of 2B also fit lab 2A.
   const openings = allCounterexamples
     .filter(({ lab }) => lab <= mutant.lab || lab === '2B')
     .map(({ schedule }) => schedule);
@@ -61,6 +62,7 @@ function lossOf(mutant: Mutant, { subject, properties }: FailedRun): MutantRun {
     subject,
     properties: losses,
     features,
+    // Only a loss counts. So the search makes no liveness checks, and goes on past crashes and stalls.
     harmOnly: true,
     hasProbes: false,
     past: [CRASHES, STALLS],
@@ -89,6 +91,7 @@ function unhashedTrace({ run, events, ended }: Recorded): string {
   return lines.map((line) => JSON.stringify(line)).join('\n');
 }
 
+/** Returns the data for the page of the flight recorder that shows a run. */
 export function flightOfMutant({ id, story }: Mutant, { trace, steps }: MutantRun): Flight {
   const traces =
     steps === null ? { shortest: null, whole: trace } : { shortest: trace, whole: null };

@@ -45,7 +45,10 @@ const STORY = /^Story {2,}(\S+)$/m;
 /** A paragraph of a comment that begins with `Paper` or `Spec`, and the lines that continue it. */
 const REFERENCE = /^(Paper|Spec) {2,}(.*(?:\n {2,}.*)*)\n?/gm;
 
-/** The first paragraph of a file: `Chapter 3: how a leader is elected (§5.2, §5.4.1).`, and perhaps more. */
+/**
+ * The first sentence of a file: `Chapter 3: how a leader is elected (§5.2, §5.4.1).` The groups are `Chapter 3`, the
+ * title, and the sections. Only the title is required.
+ */
 const HEAD = /^(?:(Chapter [\d.]+): )?([^(.:]+?)(?: \(([^)]+)\)[.:,]|[.:])(?:\s+|$)/;
 
 export function readChapter(name: string, text: string): Chapter {
@@ -74,6 +77,7 @@ function ruleOf(statement: ts.Statement, file: ts.SourceFile): ChapterRule {
   const comment = ts.getJSDocCommentsAndTags(statement)[0]?.getText(file) ?? '';
   const all = paragraphsOf(comment).join('\n\n');
   const references = new Map<string, string>();
+  // Moves the `Paper` and `Spec` paragraphs out of the text, into `references`.
   const text = all.replace(REFERENCE, (_, kind: string, reference: string) => {
     references.set(kind, reference.replaceAll(/\s+/g, ' '));
     return '';
@@ -89,6 +93,7 @@ function ruleOf(statement: ts.Statement, file: ts.SourceFile): ChapterRule {
 }
 
 function splitAtStories(comment: string): readonly RulePassage[] {
+  // `split` also returns the group of `STORY`, so texts and ids of stories alternate.
   const textsAndStories = comment.split(STORY);
   const passages: RulePassage[] = [];
   while (textsAndStories.length > 0) {

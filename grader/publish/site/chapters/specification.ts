@@ -8,6 +8,7 @@ import type { Definitions, DefinitionText } from '../../../viewer/spec/definitio
  * @param names - The text after `Spec` in the comment: `StoreEntries(s, m), FollowerCommit(s, m)`.
  */
 export function definitionsFor(names: string, all: Definitions): readonly DefinitionText[] {
+  // Each name that stands before a `(`.
   const shown = new Set([...names.matchAll(/\w+(?=\()/g)].map(([name]) => name));
   const isOnlyUsedHere = (name: string): boolean =>
     [...all].every(([user, { text }]) => shown.has(user) || user === name || !uses(text, name));

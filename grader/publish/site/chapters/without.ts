@@ -34,10 +34,10 @@ export function changesOf(
 ): readonly MutantChange[] {
   return edits.flatMap((edit) => {
     const text = files.get(edit.file) ?? '';
-    const imports = IMPORTS.exec(text)?.[0].length ?? 0;
+    const importsEnd = IMPORTS.exec(text)?.[0].length ?? 0;
     const start = text.indexOf(edit.find);
     // An edit can also change text that an earlier one has inserted. Then `start` is -1.
-    if (start < imports) return [];
+    if (start < importsEnd) return [];
     return [{ file: edit.file, at: differing(edit, start), ...linesOf(text, edit, start) }];
   });
 }
@@ -45,20 +45,25 @@ export function changesOf(
 /** Returns the text that an edit changes. For an insertion, this is the last visible character before it. */
 function differing({ find, replace }: Edit, start: number): Stretch {
   const shorter = Math.min(find.length, replace.length);
-  let left = 0;
-  while (left < shorter && find[left] === replace[left]) left += 1;
-  let right = 0;
-  while (right < shorter - left && find.at(-1 - right) === replace.at(-1 - right)) right += 1;
-  const end = find.length - right;
-  const isInsertion = find.slice(left, end).trim() === '';
+  // The lengths of the prefix and of the suffix that both texts share. The two do not overlap.
+  let prefix = 0;
+  while (prefix < shorter && find[prefix] === replace[prefix]) prefix += 1;
+  let suffix = 0;
+  while (suffix < shorter - prefix && find.at(-1 - suffix) === replace.at(-1 - suffix)) suffix += 1;
+  const end = find.length - suffix;
+  const isInsertion = find.slice(prefix, end).trim() === '';
   if (!isInsertion) {
-    return { start: start + left + find.slice(left).search(/\S/), end: start + end };
+    const leadingSpaces = find.slice(prefix).search(/\S/);
+    return { start: start + prefix + leadingSpaces, end: start + end };
   }
-  const last = start + Math.max(0, find.slice(0, left).trimEnd().length - 1);
+  const textBefore = find.slice(0, prefix).trimEnd();
+  const last = start + Math.max(0, textBefore.length - 1);
   return { start: last, end: last + 1 };
 }
 
+/** Returns the whole lines that an edit at `start` touches, before and after the edit. */
 function linesOf(text: string, { find, replace }: Edit, start: number) {
+  // A newline at the end of `find` does not bring in the next line.
   const end = start + find.length - (find.endsWith('\n') ? 1 : 0);
   const from = text.lastIndexOf('\n', start - 1) + 1;
   const to = text.indexOf('\n', end);

@@ -23,6 +23,7 @@ function withStoryLinks(text: string, toRoot: string): string {
 /** Gives each code block the length of its longest line, from which the style computes a font size that fits. */
 function withColumnCounts(html: string): string {
   return html.replace(/<pre>(<code.*?<\/code>)/gs, (_, code: string) => {
+    // An entity such as `&lt;` counts as one character, a tab as two, and a tag as none.
     const lines = code
       .replace(/&#?\w+;/g, '&')
       .replaceAll('\t', '  ')
@@ -36,6 +37,7 @@ function withColumnCounts(html: string): string {
 export function withLargePictures(html: string): string {
   return html.replace(/<p>(<img src="([^"]+)"[^>]*>)<\/p>/g, (_, image: string, source: string) => {
     const id = `large-${posix.basename(source)}`;
+    // The start of the tag of both buttons: one opens the large picture, and one closes it.
     const button = `button type="button" popovertarget="${id}"`;
     return `<p><${button} class="enlarge">${image}<span>Enlarge</span></button></p>
 <dialog id="${id}" popover="auto" class="enlarged" aria-label="Enlarged picture">

@@ -10,7 +10,9 @@ import type { PageTools } from '../page.ts';
  * @param file - The file of the rule's chapter, relative to `reference/`.
  */
 export function namedDefinitions(file: string, { spec }: ChapterRule): readonly string[] {
-  return file.includes('/') ? [] : (spec.match(/\w+(?=\()/g) ?? []);
+  if (file.includes('/')) return [];
+  // Each name that stands before a `(`, as in `StoreEntries(s, m)`.
+  return spec.match(/\w+(?=\()/g) ?? [];
 }
 
 /** Returns the end of a caption, which links to the first definition that a rule names. */

@@ -14,7 +14,10 @@ interface ListingProps {
 const PHONE_COLUMNS = 50;
 
 const DECLARATION = /^(?:CONSTANT|VARIABLE)S?\b/;
-/** White space, or a name. A name after `!` belongs to another module, and one after `.` is a field. */
+/**
+ * White space, a name, or else one character. A name after `!` belongs to another module, and one after a single `.` is
+ * a field. Neither matches as a whole, so neither gets a link.
+ */
 const WORD = /\s+|(?<![!\w]|[^.]\.)\w+|./g;
 
 export function Listing({ code, addresses }: ListingProps) {
@@ -25,10 +28,11 @@ export function Listing({ code, addresses }: ListingProps) {
 /** Constants or variables, each with its comment beside it. */
 function Declarations({ code, addresses }: ListingProps) {
   const rows = code.split('\n').map((line) => {
+    // A comment begins with `\*`.
     const [declared = '', comment = ''] = line.split(/ *\\\* */);
     return (
       <div key={line}>
-        <code>{coloured(declared, addresses, new Map())}</code>{' '}
+        <code>{coloured(declared, addresses, NO_GAPS)}</code>{' '}
         <span>
           <Sentences text={comment} addresses={addresses} />
         </span>
@@ -42,6 +46,8 @@ function Declarations({ code, addresses }: ListingProps) {
 /** The white space that is different on a phone, by its offset in the code. */
 type PhoneGaps = ReadonlyMap<number, string>;
 
+const NO_GAPS: PhoneGaps = new Map();
+
 /**
  * Compares the code with its layout for a phone. `narrowTla` changes only white space, so the gaps between words
  * correspond one to one. One listing can thus contain both layouts, and the style sheet chooses.
@@ -49,7 +55,8 @@ type PhoneGaps = ReadonlyMap<number, string>;
 function phoneGaps(code: string): PhoneGaps {
   const narrow = narrowTla(code, PHONE_COLUMNS).match(/\s+/g) ?? [];
   const gaps = new Map<number, string>();
-  for (const [at, { 0: gap, index }] of [...code.matchAll(/\s+/g)].entries()) {
+  const wide = [...code.matchAll(/\s+/g)];
+  for (const [at, { 0: gap, index }] of wide.entries()) {
     const narrowGap = narrow[at] ?? gap;
     if (narrowGap !== gap) gaps.set(index, narrowGap);
   }
@@ -58,6 +65,7 @@ function phoneGaps(code: string): PhoneGaps {
 
 /** Renders code with a colour for tokens such as keywords and comments. The names between those tokens get links. */
 function coloured(code: string, addresses: Addresses, gaps: PhoneGaps): ComponentChildren {
+  // Renders the code between two coloured tokens.
   const plain = (from: number, to: number): ComponentChildren =>
     [...code.slice(from, to).matchAll(WORD)].map(({ 0: word, index }) => {
       const gap = gaps.get(from + index);
@@ -73,9 +81,12 @@ function coloured(code: string, addresses: Addresses, gaps: PhoneGaps): Componen
   const tokens = colouredTokens(code);
   const parts = tokens.map(({ name, from, to }, at) => {
     const token = code.slice(from, to);
+    const previousEnd = tokens[at - 1]?.to ?? 0;
+    // A name that this page defines has the address `#name`, and gets that anchor.
+    const isDefinedHere = addresses.get(token) === `#${token}`;
     return [
-      plain(tokens[at - 1]?.to ?? 0, from),
-      <span key={from} class={name} id={addresses.get(token) === `#${token}` ? token : undefined}>
+      plain(previousEnd, from),
+      <span key={from} class={name} id={isDefinedHere ? token : undefined}>
         {token}
       </span>,
     ];

@@ -77,5 +77,6 @@ async function readModule(source: string): Promise<TlaModule> {
 function actionsIn({ text }: TlaModule): ReadonlySet<string> {
   const definitions = definitionsIn(text);
   const steps = ['Next', 'Handle'].map((name) => definitions.get(name)?.text).join('\n');
+  // Each name that stands before a `(`.
   return new Set(steps.match(/\w+(?=\()/g));
 }

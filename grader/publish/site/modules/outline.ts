@@ -27,14 +27,22 @@ export interface ModulePassage {
 const DECORATION = /^(?:-{4,}(?: MODULE \w+ -{4,})?|={4,}|\(\*{4,}\))$/gm;
 /** Consecutive lines of the form `(* … *)`. */
 const BOX = /((?:^\(\*.*\*\)\n)+)/m;
-/** A passage begins in the first column: after an empty line, or with a comment that follows code. */
-const PASSAGE_START = /\n{2,}(?=\S)|(?<!^\\\*.*)\n(?=\\\*)/m;
+/** Empty lines before a line that is not indented. */
+const EMPTY_LINES = /\n{2,}(?=\S)/;
+/** The line break between a line that is no `\*` comment and one that is. */
+const BEFORE_COMMENT = /(?<!^\\\*.*)\n(?=\\\*)/;
+const PASSAGE_START = new RegExp(`${EMPTY_LINES.source}|${BEFORE_COMMENT.source}`, 'm');
+/** The lines at the start of a text that begin with `\*`. */
 const LINE_COMMENTS = /^(?:\\\*.*(?:\n|$))*/;
-/** The first sentence of a box: `7. ELECTION (Sections 5.2, 5.4.1).` */
+/**
+ * The first sentence of a box: `7. ELECTION (Sections 5.2, 5.4.1).` The groups are the number, the words, and the
+ * parentheses. Only the words are required.
+ */
 const TITLE = /^(\d+\. )?(.*?)(?: (\([^)]*\)))?(?:\.\s+|\.?$)/s;
 
 /** The first box introduces the module. Each later box begins a section, and its first sentence is the title. */
 export function readOutline(module: string): Outline {
+  // `split` also returns the group of `BOX`, so boxes and the code below them alternate.
   const [head = '', box = '', code = '', ...rest] = module.replace(DECORATION, '').split(BOX);
   const introduction = [...readPassages(head), ...prose(unboxed(box)), ...readPassages(code)];
   const sections: ModuleSection[] = [];
@@ -71,6 +79,7 @@ function prose(comment: string): readonly ModulePassage[] {
   return comment === '' ? [] : [{ comment, code: '' }];
 }
 
+/** Removes the `(*` and `*)` of each line. */
 function unboxed(box: string): string {
   return box.replace(/^\(\* ?| *\*\)$/gm, '').trim();
 }

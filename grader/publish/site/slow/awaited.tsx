@@ -10,6 +10,7 @@ import type { VNode } from 'preact';
 /** The HTML of findings, by name: `mutants/falsy-vote`, `without/ForgetsItsVote`. */
 export type Findings = Readonly<Record<string, string>>;
 
+/** The HTML of {@link awaitedFinding}. The group is the name of the finding. */
 const AWAITED = /<div class="finding" data-awaited="\.\.\/findings\/([^"]+)\.html">.*?<\/div>/g;
 
 export function findingAddress(name: string): string {

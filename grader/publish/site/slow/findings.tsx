@@ -68,12 +68,14 @@ export function weakeningFinding({ name, violates }: Weakening, run: LinkedCount
       </p>
     );
   }
+  // A step can have several lines. Its first line begins with its number, such as `#7`.
+  const stepCount = run.steps.filter((line) => line.startsWith('#')).length;
   return (
     <>
       <RunLink
         address={`../${run.address}`}
         title={`${inWords(name)}: the shortest run`}
-        steps={run.steps.filter((line) => line.startsWith('#')).length}
+        steps={stepCount}
       />
       <details>
         <summary>In words</summary>
@@ -85,6 +87,8 @@ export function weakeningFinding({ name, violates }: Weakening, run: LinkedCount
 
 /** `ForgetsItsVote` becomes `Forgets its vote`. */
 export function inWords(name: string): string {
-  const words = name.replace(/(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/g, ' ');
+  // A capital letter begins a word if it follows a small one, or follows a capital and precedes a small one: `AVote`.
+  const wordBoundary = /(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/g;
+  const words = name.replace(wordBoundary, ' ');
   return capitalized(words.toLowerCase());
 }

@@ -22,34 +22,31 @@ import { type LinkedRun, mutantFinding, weakeningFinding } from './findings.tsx'
 
 /** The sources that decide how a mutant fails. `mutants.json` orders the scenarios that are tried. */
 const ENGINE = [
-  ...['reference', 'labs', 'grader/mutants', 'grader/run', 'grader/sim', 'grader/checkers'],
-  ...[
-    'grader/trace',
-    'grader/sandbox',
-    'skeleton/contract',
-    'grader/mutants/catalogues/mutants.json',
-  ],
-  ...[
-    'grader/publish/site/chapters',
-    'grader/publish/site/slow/record.ts',
-    'grader/viewer/bundles/viewer-files.ts',
-  ],
+  'reference',
+  'labs',
+  'grader/mutants',
+  'grader/run',
+  'grader/sim',
+  'grader/checkers',
+  'grader/trace',
+  'grader/sandbox',
+  'skeleton/contract',
+  'grader/mutants/catalogues/mutants.json',
+  'grader/publish/site/chapters',
+  'grader/publish/site/slow/record.ts',
+  'grader/viewer/bundles/viewer-files.ts',
 ];
 
 /** The specification, the checker, and the code that describes a counterexample. */
 const CHECKER = [
-  ...[
-    'spec',
-    'grader/formal/tla',
-    'grader/formal/conformance',
-    'grader/trace',
-    'grader/run/report',
-  ],
-  ...[
-    'labs/counterexamples.json',
-    'grader/publish/site/counterexample.ts',
-    'grader/publish/site/weakenings.ts',
-  ],
+  'spec',
+  'grader/formal/tla',
+  'grader/formal/conformance',
+  'grader/trace',
+  'grader/run/report',
+  'labs/counterexamples.json',
+  'grader/publish/site/counterexample.ts',
+  'grader/publish/site/weakenings.ts',
 ];
 
 let engineHash: Promise<string> | null = null;
@@ -86,7 +83,9 @@ export async function recordWeakenings(out: string, all: readonly Weakening[]): 
     return found;
   });
   const findings = all.map(async (weakening, at) => {
-    const [title, name, run] = [weakening.name, `without/${weakening.name}`, runs[at] ?? null];
+    const title = weakening.name;
+    const name = `without/${weakening.name}`;
+    const run = runs[at] ?? null;
     if (run === null) return [name, htmlOf(weakeningFinding(weakening, null))];
     const data = packed(await flightOfCounterexample(title, run));
     const address = writeRecording(out, name, { title, data });

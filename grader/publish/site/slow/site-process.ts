@@ -46,7 +46,7 @@ async function buildWorker(): Promise<string> {
   return join(outdir, 'worker.mjs');
 }
 
-/** Gives each source file the URL that it has in the kit. */
+/** Gives each source file its URL in the kit as the constant `$url`, which replaces `import.meta.url`. */
 const sourceUrls: Plugin = {
   name: 'source URLs',
   setup({ onLoad }) {

@@ -66,6 +66,7 @@ function pathsOf(mistake: string): readonly string[] {
   return [findingAddress(mistake), `runs/${mistake}.html`];
 }
 
+/** True if a task makes this file, or a folder that contains it. */
 export function makesPath({ paths }: SiteTask, path: string): boolean {
-  return paths.some((own) => (own.endsWith('/') ? path.startsWith(own) : path === own));
+  return paths.some((made) => (made.endsWith('/') ? path.startsWith(made) : path === made));
 }
