@@ -164,7 +164,7 @@ export function representative(
 ): readonly Value[] {
   let best = IDENTITY;
   for (const permutation of permutations) {
-    // The first variable whose two images differ decides which permutation gives the lesser state.
+    // The first variable whose two images differ decides which permutation gives the smaller state.
     for (const value of row) {
       const difference = compareImages(permutation, value, best, value);
       if (difference > 0) break;
