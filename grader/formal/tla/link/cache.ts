@@ -1,5 +1,6 @@
 /** Caches by the identity of objects. Without them, the translator would expand each definition thousands of times. */
 
+/** A tree with one level for each key. A result lies in the node to which its keys lead. */
 export class IdentityCache<Result> {
   #inner: WeakMap<object, IdentityCache<Result>> | undefined;
   #result: Result | undefined;

@@ -44,13 +44,12 @@ export function valueGivenBy(
   if (name === undefined || source === undefined || scope.now.has(name)) return null;
   if (expr.type === 'equal') return { name, source, guard: TRUE, value: evaluate(source, scope) };
   const set = setAt(source, scope);
-  return {
-    name,
-    source,
-    ...placed(expr, () =>
-      anyMember(expr.type === 'in' ? set : subsets(set), unknownsNamed(`$${name}`)),
-    ),
-  };
+  const member = placed(expr, () => {
+    const candidates = expr.type === 'in' ? set : subsets(set);
+    // `unknownsNamed` adds a second `$`. Other files recognize the symbols of a variable x by the prefix `$$x`.
+    return anyMember(candidates, unknownsNamed(`$${name}`));
+  });
+  return { name, source, ...member };
 }
 
 export type ServerFormula = (server: SmtTerm) => SmtTerm;
@@ -69,6 +68,7 @@ export function forEachServer(expr: Expr, scope: LinkScope): ServerFormula[] | n
   const [bound, ...others] = expr.bounds;
   const [name, ...more] = bound?.names ?? [];
   const bindsSeveral = others.length + more.length > 0;
+  // `bound.pattern` is true for `<<x, y>> \in S`.
   if (!bound || !name || bound.pattern || bindsSeveral) return null;
   const set = setAt(bound.set, scope);
   if (!placed(expr, () => hasOnlyServers(set))) return null;

@@ -42,25 +42,25 @@ export class CoreRun {
   state: LinkedState;
   readonly #modules: LinkModules;
   readonly #lemmas: ReadonlySet<string>;
-  readonly #before: (clause: string) => SmtTerm | undefined;
+  readonly #clauseBefore: (clause: string) => SmtTerm | undefined;
   readonly #proof: LinkProof;
 
   /**
    * @param lemmas - The names of the lemmas that hold in every state that Core can reach.
-   * @param before - Returns what the clause with this name says before the action; `undefined` if a list cannot name
-   *   it.
+   * @param clauseBefore - Returns what the clause with this name says before the action; `undefined` if a list cannot
+   *   name it.
    * @param proof - Receives all claims and hypotheses.
    */
   constructor(
     modules: LinkModules,
     lemmas: ReadonlySet<string>,
-    before: (clause: string) => SmtTerm | undefined,
+    clauseBefore: (clause: string) => SmtTerm | undefined,
     proof: LinkProof,
     state: LinkedState,
   ) {
     this.#modules = modules;
     this.#lemmas = lemmas;
-    this.#before = before;
+    this.#clauseBefore = clauseBefore;
     this.#proof = proof;
     this.state = state;
   }
@@ -70,13 +70,12 @@ export class CoreRun {
     const { proof, coreNames } = this.#modules;
     for (const part of conjuncts(required(proof.core, 'Init').body)) {
       const scope = scopeOf(coreNames);
-      if (part.type !== 'equal')
+      if (part.type === 'equal') {
+        const variable = String(variableOf(part.left, scope));
+        this.state = new Map(this.state).set(variable, evaluate(part.right, scope));
+      } else {
         this.#proof.claim('a guard of Init in Core', part.at, formulaAt(part, scope));
-      else
-        this.state = new Map(this.state).set(
-          String(variableOf(part.left, scope)),
-          evaluate(part.right, scope),
-        );
+      }
     }
   }
 
@@ -94,22 +93,29 @@ export class CoreRun {
   play(list: Expr, outer: LinkScope, when = TRUE): void {
     const scope = { ...outer, now: this.state };
     if (when === FALSE) return;
-    const [first, second] = list.type === 'apply' ? list.args : [];
-    const clause = list.type === 'apply' ? this.#before(list.name) : undefined;
-    if (clause !== undefined) this.#proof.assume(clause);
-    else if (list.type === 'tuple') for (const item of list.items) this.play(item, scope, when);
+    if (list.type === 'tuple') for (const item of list.items) this.play(item, scope, when);
     else if (list.type === 'let') this.play(list.body, withLet(list, scope), when);
     else if (list.type === 'exists') this.play(list.body, this.#pick(list, scope, when), when);
-    else if (list.type !== 'apply') refuse(list, 'expected a step of Core, a lemma, When or Have');
-    else if (namesOfUse(list, scope) === this.#modules.coreNames) this.#ofCore(list, scope, when);
-    else if (list.name === 'When' && first && second)
-      this.play(second, scope, and(when, formulaAt(first, scope)));
-    else if (list.name === 'Have' && first) {
-      const goal = implies(when, formulaAt(first, scope));
-      this.#proof.claim('Have', list.at, goal);
+    else if (list.type === 'apply') this.#playNamed(list, scope, when);
+    else refuse(list, 'expected a step of Core, a lemma, When or Have');
+  }
+
+  /** Handles an item that begins with a name: a clause, `C!Name(…)`, `When`, `Have`, or another list. */
+  #playNamed(item: ExprOf<'apply'>, scope: LinkScope, when: SmtTerm): void {
+    const [formula, steps] = item.args;
+    const clause = this.#clauseBefore(item.name);
+    if (clause !== undefined) {
+      this.#proof.assume(clause);
+    } else if (namesOfUse(item, scope) === this.#modules.coreNames) {
+      this.#ofCore(item, scope, when);
+    } else if (item.name === 'When' && formula && steps) {
+      this.play(steps, scope, and(when, formulaAt(formula, scope)));
+    } else if (item.name === 'Have' && formula) {
+      const goal = implies(when, formulaAt(formula, scope));
+      this.#proof.claim('Have', item.at, goal);
       this.#proof.assume(goal);
     } else {
-      const inner = unfold(list, scope) ?? refuse(list, `${list.name} is no list of steps`);
+      const inner = unfold(item, scope) ?? refuse(item, `${item.name} is no list of steps`);
       this.play(inner.body, inner.scope, when);
     }
   }
@@ -123,14 +129,8 @@ export class CoreRun {
     for (const { set } of bounds) this.#proof.needs(provided(when, () => conditionsOf(set, scope)));
     return placed({ at }, () =>
       rangesOf(bounds, scope).reduce((inner, [name, set]) => {
-        this.#proof.claim(
-          `${name} exists`,
-          at,
-          implies(
-            when,
-            some(set, () => TRUE),
-          ),
-        );
+        const hasMember = some(set, () => TRUE);
+        this.#proof.claim(`${name} exists`, at, implies(when, hasMember));
         const { guard, value } = anyMember(set, this.#proof.newUnknowns());
         this.#proof.assume(implies(when, guard));
         return withLocal(inner, name, value);
@@ -154,32 +154,38 @@ export class CoreRun {
       refuse(use, `${use.name} is neither a step of Core nor a proved lemma`);
     const claim = (at: Place, goal: SmtTerm): void =>
       this.#proof.claim(`Core's step ${use.name}`, at, implies(when, goal));
+
+    // Each argument must be in the set from which `Next` takes it. `inner` binds the step's parameters.
     let inner = scopeOf(coreNames, this.state);
     for (const [n, arg] of use.args.entries()) {
       const value = evaluate(arg, scope);
       this.#proof.needs(provided(when, () => conditionsOf(arg, scope)));
-      claim(
-        arg.at,
-        placed(arg, () => setAt(ranges[n] as Expr, inner).has(value)),
-      );
+      const isInRange = placed(arg, () => setAt(ranges[n] as Expr, inner).has(value));
+      claim(arg.at, isInRange);
       inner = withLocal(inner, String(step.params[n]?.name), value);
     }
+
+    // Each conjunct of the step is a guard, or assigns variables. Unless `when` holds, they keep their old values.
     const next = new Map(this.state);
     for (const part of conjuncts(step.body)) {
       const assignments = assignmentsIn(part, inner);
       if (assignments === null) claim(part.at, formulaAt(part, inner));
       for (const [name, value, home] of assignments ?? []) {
-        next.set(
-          name,
-          placed(use, () => either(when, evaluate(value, home), this.state.get(name) as LinkValue)),
-        );
+        const oldValue = this.state.get(name) as LinkValue;
+        const newValue = placed(use, () => either(when, evaluate(value, home), oldValue));
+        next.set(name, newValue);
       }
     }
     this.state = next;
   }
 }
 
-/** Returns the set from which `Next` takes each argument of a step. `proof/steps.ts` has checked the form of `Next`. */
+/**
+ * Returns the set from which `Next` takes each argument of a step, or `null` if `Next` lacks the step. `proof/steps.ts`
+ * has checked the form of `Next`.
+ *
+ * @param sets - The set of each name that an enclosing `\E` binds.
+ */
 function rangesInNext(
   step: string,
   expr: Expr,

@@ -63,9 +63,10 @@ export function conditionsOf(expr: Expr, scope: LinkScope): ValueConditions {
   const all = placed(expr, () => collect(expr, scope)).filter(
     ({ guard, holds }) => guard !== FALSE && holds !== TRUE,
   );
-  const covers = (weaker: ValueCondition, { guard, holds }: ValueCondition): boolean =>
-    weaker.holds === holds &&
-    conjunctsOf(weaker.guard).every((part) => conjunctsOf(guard).includes(part));
+  /** True if `earlier` claims the same under a part of the guard, and so implies the other condition. */
+  const covers = (earlier: ValueCondition, { guard, holds }: ValueCondition): boolean =>
+    earlier.holds === holds &&
+    conjunctsOf(earlier.guard).every((part) => conjunctsOf(guard).includes(part));
   const kept: ValueCondition[] = [];
   for (const each of all) if (!kept.some((old) => covers(old, each))) kept.push(each);
   return kept;
@@ -111,6 +112,7 @@ function collect(expr: Expr, scope: LinkScope): ValueConditions {
       ];
     case 'and':
     case 'or': {
+      // The later items are evaluated only if this one is true (in `/\`), or false (in `\/`).
       const goesOn = (item: Expr): SmtTerm => (expr.type === 'and' ? test(item) : not(test(item)));
       const from = ([first, ...rest]: readonly Expr[]): ValueConditions =>
         first === undefined ? [] : [...of(first), ...provided(goesOn(first), () => from(rest))];
@@ -154,14 +156,16 @@ export function provided(outer: SmtTerm, conditions: () => ValueConditions): Val
   return conditions().flatMap(({ holds, ...rest }) => {
     const guard = and(outer, rest.guard);
     const given = conjunctsOf(guard);
-    const members = subterms([holds]).flatMap((term) => {
-      const { hasAny, isMember } = extremes.get(term) ?? { hasAny: TRUE, isMember: TRUE };
-      return conjunctsOf(hasAny).every((part) => given.includes(part)) ? conjunctsOf(isMember) : [];
+    const memberships = subterms([holds]).flatMap((term) => {
+      const extreme = extremes.get(term);
+      if (extreme === undefined) return [];
+      const hasMember = conjunctsOf(extreme.hasAny).every((part) => given.includes(part));
+      return hasMember ? conjunctsOf(extreme.isMember) : [];
     });
-    const open = conjunctsOf(holds).filter(
-      (part) => !given.includes(part) && !members.includes(part),
+    const unproved = conjunctsOf(holds).filter(
+      (part) => !given.includes(part) && !memberships.includes(part),
     );
-    return open.length === 0 ? [] : [{ ...rest, guard, holds: and(...open) }];
+    return unproved.length === 0 ? [] : [{ ...rest, guard, holds: and(...unproved) }];
   });
 }
 
@@ -172,8 +176,9 @@ function forEach(bounds: readonly Bound[], body: Expr, scope: LinkScope): ValueC
     inner: LinkScope,
   ): ValueConditions => {
     if (first === undefined) return conditionsOf(body, inner);
-    return membersOf(first[1]).flatMap(({ variables, guard, value }) =>
-      provided(guard, () => over(rest, withLocal(inner, first[0], value))).map((each) =>
+    const [name, set] = first;
+    return membersOf(set).flatMap(({ variables, guard, value }) =>
+      provided(guard, () => over(rest, withLocal(inner, name, value))).map((each) =>
         forAllValues(variables, each),
       ),
     );
@@ -192,11 +197,12 @@ function forAllValues(
   variables: readonly SmtTerm[],
   { guard, holds, ...rest }: ValueCondition,
 ): ValueCondition {
-  const isOpen = ({ free }: SmtTerm): boolean => free.some((v) => variables.includes(v));
-  const outer = and(...conjunctsOf(guard).filter((part) => !isOpen(part)));
-  const inner = and(...conjunctsOf(guard).filter(isOpen));
-  if (isOpen(holds))
+  const usesVariables = ({ free }: SmtTerm): boolean => free.some((v) => variables.includes(v));
+  const outer = and(...conjunctsOf(guard).filter((part) => !usesVariables(part)));
+  const inner = and(...conjunctsOf(guard).filter(usesVariables));
+  if (usesVariables(holds))
     return { ...rest, guard: outer, holds: forall(variables, implies(inner, holds)) };
+  // The claim is the same for all values, so it must hold as soon as any of them satisfies the guard.
   return { ...rest, guard: and(outer, exists(variables, inner)), holds };
 }
 
@@ -244,8 +250,8 @@ function ofApplication(use: ExprOf<'apply'>, scope: LinkScope): ValueConditions 
   const ofArguments = use.args.flatMap((arg) => conditionsOf(arg, scope));
   if (use.name === 'Append')
     return [...ofArguments, ...use.args.flatMap((arg) => entryConditions(arg, scope))];
-  const [whole, from, to] =
-    use.name === 'SubSeq' ? use.args.map((arg) => evaluate(arg, scope)) : [];
+  if (use.name !== 'SubSeq') return ofArguments;
+  const [whole, from, to] = use.args.map((arg) => evaluate(arg, scope));
   if (whole === undefined || from === undefined || to === undefined) return ofArguments;
   const [first, last] = [termOf(from, 'Int'), termOf(to, 'Int')];
   const holds = implies(

@@ -106,6 +106,7 @@ function translate(expr: Expr, scope: LinkScope): LinkValue {
     case 'except':
       return expr.updates.reduce((whole, update) => updated(whole, update, scope), value(expr.of));
     case 'old':
+      // The `@` of an `EXCEPT`. `updated` has bound it to the value that is replaced.
       return scope.locals.get('@') as LinkValue;
     case 'prime':
       return evaluate(expr.of, primed(expr, scope));
@@ -154,6 +155,7 @@ function translateSet(expr: Expr, scope: LinkScope): LinkSet | null {
           const bind = (inner: LinkScope, member: LinkValue, n: number): LinkScope =>
             withLocal(inner, String(ranges[n]?.[0]), member);
           const made = evaluate(expr.body, members.reduce(bind, scope));
+          // A record remembers the member from which it was made, because a list of Core's steps can ask for it.
           return made.kind === 'record' && members[0] ? { ...made, origin: members[0] } : made;
         },
       );
@@ -172,6 +174,7 @@ function translateFormula(expr: Expr, scope: LinkScope): SmtTerm {
     case 'and':
       return expr.items.reduce((all, item) => andThen(all, () => test(item)), TRUE);
     case 'or':
+      // `A \/ B` is `~(~A /\ ~B)`. So `andThen` skips the items after one that is plainly true.
       return not(expr.items.reduce((none, item) => andThen(none, () => not(test(item))), TRUE));
     case 'implies':
       return ifThen(test(expr.left), () => test(expr.right));
@@ -186,15 +189,17 @@ function translateFormula(expr: Expr, scope: LinkScope): SmtTerm {
       // For `a # b`, compare the parts: the solver does not know that two different logs differ in length or at an
       // index.
       const [left, right] = [value(expr.of.left), value(expr.of.right)];
-      return not((left.kind === 'record' ? equal : equalParts)(left, right));
+      return not(left.kind === 'record' ? equal(left, right) : equalParts(left, right));
     }
     case 'forall':
     case 'exists': {
       const quantifier = expr.type === 'forall' ? every : some;
-      const over = ([first, ...rest]: ReturnType<typeof rangesOf>, inner: LinkScope): SmtTerm =>
-        first === undefined
-          ? formulaAt(expr.body, inner)
-          : quantifier(first[1], (member) => over(rest, withLocal(inner, first[0], member)));
+      /** Nests one quantifier for each bound name around the body. */
+      const over = ([first, ...rest]: ReturnType<typeof rangesOf>, inner: LinkScope): SmtTerm => {
+        if (first === undefined) return formulaAt(expr.body, inner);
+        const [name, set] = first;
+        return quantifier(set, (member) => over(rest, withLocal(inner, name, member)));
+      };
       return over(rangesOf(expr.bounds, scope), scope);
     }
     default:
@@ -214,7 +219,9 @@ function distinct(fields: readonly Field[], where: Located): readonly Field[] {
 }
 
 export function onlyArgument(expr: ExprOf<'call'>): Expr {
-  return (expr.args.length === 1 && expr.args[0]) || unsupported(expr, 'several arguments here');
+  const [first, second] = expr.args;
+  if (first === undefined || second !== undefined) unsupported(expr, 'several arguments here');
+  return first;
 }
 
 const known = new IdentityCache<LinkValue>();
@@ -264,8 +271,9 @@ function functionOf(
   const [name, set] = onlyRange(bounds, scope);
   const result = (key: SmtTerm): LinkValue => evaluate(body, withLocal(scope, name, single(key)));
   if (set === SERVERS) return { kind: 'function', of: result };
-  if (set.within?.isAll && set.within.low === ONE)
-    return sequenceOf(notBelowZero(set.within.high), result);
+  const interval = set.within?.isAll ? set.within : undefined;
+  if (interval?.low === ONE) return sequenceOf(notBelowZero(interval.high), result);
+  // Each member must be a fixed string. It can occur with several guards, and the field is there if any of them holds.
   const fields = new Map<string, LinkField>();
   for (const { variables, guard, value } of membersOf(set)) {
     if (variables.length > 0) throw new Untranslatable('a function on this set');
@@ -288,10 +296,12 @@ function chosen({ bound, body }: { bound: Bound; body: Expr }, scope: LinkScope)
   if (body.type === 'forall' && inner?.names.length === 1 && !inner.pattern && more.length === 0) {
     const [k] = inner.names;
     // The two compared names, the smaller first: `k,n` for both `k <= n` and `n >= k`.
-    const order = `${operands(body.body, '<=').map(nameOf)}${operands(body.body, '>=').map(nameOf).reverse()}`;
+    const ascending = operands(body.body, '<=').map(nameOf);
+    const descending = operands(body.body, '>=').map(nameOf);
+    const order = [...ascending, ...descending.toReversed()].join();
     const isSameSet = nameOf(inner.set) === nameOf(bound.set);
-    if (isSameSet && order === `${k},${n}`) return extreme(set, 1);
-    if (isSameSet && order === `${n},${k}`) return extreme(set, -1);
+    if (isSameSet && order === `${k},${n}`) return extreme(set, 'max');
+    if (isSameSet && order === `${n},${k}`) return extreme(set, 'min');
   }
   throw new Untranslatable('another CHOOSE than a maximum or a minimum');
 }

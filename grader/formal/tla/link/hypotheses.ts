@@ -61,7 +61,8 @@ export class LinkProof {
   readonly given: SmtTerm[];
   readonly #topic: ProofTopic;
   readonly #found: LinkObligation[];
-  #names = 0;
+  /** Counts the calls of `newUnknowns` in this proof. */
+  #picks = 0;
 
   /** @param found - The list to which each claim adds its obligation. */
   constructor(topic: ProofTopic, given: readonly SmtTerm[], found: LinkObligation[]) {
@@ -73,7 +74,7 @@ export class LinkProof {
   /** Returns a copy of this proof with more hypotheses. Whatever the copy assumes does not affect this proof. */
   with(...more: readonly SmtTerm[]): LinkProof {
     const part = new LinkProof(this.#topic, [...this.given, ...more], this.#found);
-    part.#names = this.#names;
+    part.#picks = this.#picks;
     return part;
   }
 
@@ -82,7 +83,10 @@ export class LinkProof {
    * name only affects the order of the solver's input.
    */
   newUnknowns(): Unknowns {
-    return unknownsNamed(`picked${this.#names++}`, [], ++choices);
+    const name = `picked${this.#picks}`;
+    this.#picks += 1;
+    choices += 1;
+    return unknownsNamed(name, [], choices);
   }
 
   assume(hypothesis: SmtTerm): void {
@@ -92,20 +96,20 @@ export class LinkProof {
   /**
    * Adds the obligation that the hypotheses imply `claimed`. It leaves out the conjuncts that are hypotheses already.
    *
-   * @param counts - False if the claim needs no axioms of `Cardinality`, which slow the solver down.
+   * @param withCardinality - False if the claim needs no axioms of `Cardinality`, which slow the solver down.
    */
-  claim(clause: string, at: Place, claimed: SmtTerm, counts = true): void {
-    const open = conjunctsOf(claimed).filter((part) => !this.given.includes(part));
-    if (open.length === 0) return;
-    const goal = and(...open);
-    const given = this.given.filter((each) =>
+  claim(clause: string, at: Place, claimed: SmtTerm, withCardinality = true): void {
+    const unproved = conjunctsOf(claimed).filter((part) => !this.given.includes(part));
+    if (unproved.length === 0) return;
+    const goal = and(...unproved);
+    const relevant = this.given.filter((each) =>
       distractingIn(each).every((pattern) => distractingIn(goal).includes(pattern)),
     );
     this.#found.push({
       topic: this.#topic,
       clause,
       at,
-      smt: script([...new Set(given), not(goal)], counts),
+      smt: script([...new Set(relevant), not(goal)], withCardinality),
     });
   }
 
@@ -115,12 +119,9 @@ export class LinkProof {
    */
   needs(conditions: readonly ValueCondition[]): void {
     for (const at of new Set(conditions.map((each) => each.at))) {
-      const own = conditions.filter((each) => each.at === at);
-      this.claim(
-        String(own[0]?.what),
-        at,
-        and(...own.map(({ guard, holds }) => implies(guard, holds))),
-      );
+      const here = conditions.filter((each) => each.at === at);
+      const allHold = and(...here.map(({ guard, holds }) => implies(guard, holds)));
+      this.claim(String(here[0]?.what), at, allHold);
     }
   }
 

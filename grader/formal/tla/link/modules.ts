@@ -153,17 +153,23 @@ export function readLink(
   const root = read(link.root);
   const modules = [...extendedBy(root, read)];
   checkNames(root, read);
+
+  /** Returns a module that the root must extend. */
   const extended = (name: string): Module =>
     modules.includes(read(name)) ? read(name) : refuse(root, `this module must extend ${name}`);
+  /** Returns a formula that a module must state with `ASSUME`. */
   const assumed = (text: string): Expr =>
     assumption(text, modules, parse) ?? refuse(root, `the proof needs ASSUME ${text}`);
-  ASSUMPTIONS.forEach(assumed);
+  ASSUMPTIONS.forEach(assumed); // Refuses a missing one.
   const instance = instanceOfProof(extended('Link'));
+
+  // The link must not replace a rule of Raft or a part of a property. It would then prove another theorem.
   const rules = [...extendedBy(extended(link.of), read)].flatMap(definitionsOf);
   const claimed = usedBy([...FIGURE_3, EVER], modules.flatMap(definitionsOf));
-  // The link must not replace a rule of Raft or a part of a property. It would then prove another theorem.
   const rule = [...rules, ...claimed].find(({ name }) => Object.hasOwn(link.replaced, name));
   if (rule !== undefined) refuse(rule, `${link.root}.tla replaces ${rule.name}; rename this one`);
+
+  // The names get their meanings with the replacements of both the link and the models.
   const configs = modelsOf(link, models).map((name) => `${name}.cfg`);
   const replacements = replacementsOf(
     rules,
@@ -200,17 +206,17 @@ function usedBy(names: readonly string[], all: readonly Definition[]): Definitio
 /**
  * Returns a module and all that it extends, the module itself last. Refuses what the translation does not support.
  *
- * @param open - The modules whose `EXTENDS` has led here.
+ * @param ancestors - The modules whose `EXTENDS` has led here.
  */
 function extendedBy(
   module: Module,
   read: (name: string) => Module,
   found = new Set<Module>(),
-  open: readonly Module[] = [],
+  ancestors: readonly Module[] = [],
 ): Set<Module> {
-  if (open.includes(module)) refuse(module, 'this module extends itself');
+  if (ancestors.includes(module)) refuse(module, 'this module extends itself');
   for (const { name } of module.extends) {
-    if (!standardModules.has(name)) extendedBy(read(name), read, found, [...open, module]);
+    if (!standardModules.has(name)) extendedBy(read(name), read, found, [...ancestors, module]);
   }
   for (const unit of module.units) {
     if (unit.type === 'recursive' || unit.type === 'module')
@@ -241,11 +247,11 @@ const constantsOf = ({ units }: Module): string[] =>
 
 /** Collects the definitions, variables and constants of some modules, and applies the replacements. */
 export function namesOf(modules: readonly Module[], replaced: LinkedModule['replaced']): LinkNames {
-  const own = new Map(modules.flatMap(definitionsOf).map((each) => [each.name, each]));
-  const [root = null] = modules.slice(-1);
+  const written = new Map(modules.flatMap(definitionsOf).map((each) => [each.name, each]));
+  const root = modules.at(-1) as Module;
   const defined = (name: string): Definition =>
-    own.get(name) ?? refuse(root as Module, `${name} is not defined; the proof needs it`);
-  const definitions = new Map(own);
+    written.get(name) ?? refuse(root, `${name} is not defined; the proof needs it`);
+  const definitions = new Map(written);
   for (const [old, name] of Object.entries(replaced))
     definitions.set(defined(old).name, defined(name));
   for (const module of modules) {
@@ -260,8 +266,8 @@ export function namesOf(modules: readonly Module[], replaced: LinkedModule['repl
   // Entries and logs get their own sorts (types) in the solver. These are built from the set `Entry`, so that set is
   // evaluated first, without them.
   const { body } = definitions.get('Entry') ?? defined('Entry');
-  const [partial] = conditionsOf(body, scopeOf(plain));
-  if (partial !== undefined) unsupported(partial, 'an Entry that may have no value');
+  const [condition] = conditionsOf(body, scopeOf(plain));
+  if (condition !== undefined) unsupported(condition, 'an Entry that may have no value');
   const sorts = placed(body, () => new LogSorts(setAt(body, scopeOf(plain))));
   return { ...plain, constants: new Map(constants).set('Entry', sorts.entries), sorts };
 }
@@ -287,14 +293,17 @@ function coreNamesOf(
   if (renamed.size < instance.substitutions.length)
     refuse(instance, 'this INSTANCE substitutes a name twice');
   const variables = new Map(variablesOf(core).map((name) => [name, renamed.get(name) ?? name]));
-  if (`${[...variables.values()].sort()}` !== `${variablesOf(link).sort()}`) {
+  const ofCore = [...variables.values()].sort().join();
+  const ofLink = variablesOf(link).sort().join();
+  if (ofCore !== ofLink) {
     refuse(instance, 'the variables of Link.tla must stand for those of Core.tla, one for one');
   }
-  const constant = (name: string): [string, LinkValue] => [
-    name,
-    (renamed.has(name) ? undefined : names.constants.get(name)) ??
-      refuse(instance, `the constant ${name} of Logs.tla must be that of Raft.tla`),
-  ];
+  const constant = (name: string): [string, LinkValue] => {
+    const value = names.constants.get(name);
+    if (value === undefined || renamed.has(name))
+      refuse(instance, `the constant ${name} of Logs.tla must be that of Raft.tla`);
+    return [name, value];
+  };
   const definitions = new Map(
     [logs, core, proof].flatMap(definitionsOf).map((each) => [each.name, each]),
   );

@@ -1,4 +1,7 @@
-/** The operators of the standard modules, and the parts of a function, record or sequence. */
+/**
+ * Applies the standard operators of TLA+ to symbolic values (`values.ts`), which are made of the solver's terms. It
+ * also reads and replaces the parts of a function, record or sequence.
+ */
 import {
   indexesOf,
   joined,
@@ -10,10 +13,10 @@ import {
 import {
   allOfSort,
   cardinality,
+  finiteSet,
   NATURALS,
   range,
   SERVERS,
-  setOfShapes,
   subsets,
   unionOfAll,
 } from './sets.ts';
@@ -46,7 +49,7 @@ import {
 const int = (value: LinkValue): SmtTerm => termOf(value, 'Int');
 const set = (value: LinkValue): LinkSet => expectKind('set', value);
 
-/** The checker of names has made sure that each gets its number of arguments. */
+/** The supported operators. `checkNames` has made sure that each gets the right number of arguments. */
 const OPERATORS = new Map<string, (...args: LinkValue[]) => LinkValue>([
   ['Nat', () => NATURALS],
   ['STRING', () => allOfSort('Text')],
@@ -74,17 +77,26 @@ const OPERATORS = new Map<string, (...args: LinkValue[]) => LinkValue>([
   ['Append', (a, item) => joined(expectKind('sequence', a), tupleOf([item]))],
 ]);
 
+/**
+ * Applies an operator of a standard module, such as `Len`, to symbolic values.
+ *
+ * @param sorts - The solver's types for entries and logs; `null` while the set `Entry` is evaluated.
+ */
 export function applyStandard(
   name: string,
   args: readonly LinkValue[],
   sorts: LogSorts | null,
 ): LinkValue {
-  if (name === 'Seq' && args[0] === sorts?.entries && sorts !== null) return sorts.logs;
+  // `Seq(Entry)` has a type of its own in the solver.
+  if (name === 'Seq' && sorts !== null && args[0] === sorts.entries) return sorts.logs;
   const operator = OPERATORS.get(name);
   if (operator === undefined) throw new Untranslatable(name);
-  return operator(...(name === 'Append' ? args.map((arg) => sorts?.stored(arg) ?? arg) : args));
+  if (name !== 'Append' || sorts === null) return operator(...args);
+  // A record that is appended to a log must first become one term of the type `Entry`.
+  return operator(...args.map((arg) => sorts.stored(arg)));
 }
 
+/** Returns `a * b`. One of the two must be a known number, because a term can only be a linear sum. */
 function times(a: SmtTerm, b: SmtTerm): SmtTerm {
   const [factor, other] = literal(a) === null ? [literal(b), a] : [literal(a), b];
   if (factor === null) throw new Untranslatable('a product of two unknown numbers');
@@ -95,9 +107,8 @@ export function domainOf(value: LinkValue): LinkSet {
   if (value.kind === 'function') return SERVERS;
   if (value.kind === 'sequence') return indexesOf(value);
   const fields = [...expectKind('record', value).fields];
-  return setOfShapes(
+  return finiteSet(
     fields.map(([name, { isThere }]) => () => ({ guard: isThere, value: single(text(name)) })),
-    true,
   );
 }
 

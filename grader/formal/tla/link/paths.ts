@@ -97,6 +97,7 @@ export class PathFinder {
   /** Returns the ways in which a path can continue through an expression. */
   through(expr: Expr, outer: LinkScope, path: ActionPath): ActionPath[] {
     const scope = { ...outer, next: path.next };
+    // An expression without a prime is only a guard, so it does not split the path.
     if (!isPrimed(expr, scope)) return guarded(path, this.#test(expr, scope, path));
     const branch = (part: Expr, from: readonly ActionPath[]): ActionPath[] =>
       from.flatMap((each) => this.through(part, scope, { ...each, branch: part.at }));
@@ -161,8 +162,11 @@ export class PathFinder {
     const inner = unfold(use, scope);
     if (inner === null) return guarded(path, this.#test(use, scope, path));
     const steps = scope.names.definitions.get(`For${use.name}`);
-    const isAction = steps !== undefined || (path.action === null && inner.body.type !== 'or');
+    // Without a `ForX`, the outermost definition that is no disjunction counts as the action, for the error message.
+    const isOutermost = path.action === null && inner.body.type !== 'or';
+    const isAction = steps !== undefined || isOutermost;
     if (!isAction) return this.through(inner.body, inner.scope, path);
+    // Only a `ForX` needs the arguments.
     const given = steps === undefined ? [] : use.args;
     for (const arg of given) this.#need(path, conditionsOf(arg, scope));
     const args = given.map((arg) => evaluate(arg, scope));
@@ -211,9 +215,10 @@ function merged(
   [yes, ...moreYes]: readonly ActionPath[],
   [no, ...moreNo]: readonly ActionPath[],
 ): ActionPath[] | null {
+  // The one further guard of such a branch is the test of the `IF`.
   const onlyAssigns = ({ action, choices, guards }: ActionPath): boolean =>
     action === path.action && choices === path.choices && guards.length === path.guards.length + 1;
-  const assigned = ({ next }: ActionPath): string => `${[...next.keys()].sort()}`;
+  const assigned = ({ next }: ActionPath): string => [...next.keys()].sort().join();
   if (!yes || !no || moreYes.length + moreNo.length > 0) return null;
   if (!onlyAssigns(yes) || !onlyAssigns(no) || assigned(yes) !== assigned(no)) return null;
   const values = [...yes.next].map(

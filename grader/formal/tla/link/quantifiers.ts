@@ -66,6 +66,7 @@ function replaced(root: SmtTerm, values: Substitution): SmtTerm {
       case 'ite':
         return ite(visit(term.test), visit(term.yes), visit(term.no));
       default:
+        // Only `and` and `or` remain: `visit` has handled the variables, and the terms that have none.
         return (term.op === 'and' ? and : or)(...term.args.map(visit));
     }
   }
@@ -94,12 +95,15 @@ export function exists(variables: readonly SmtTerm[], body: SmtTerm): SmtTerm {
       [...bound.filter((other) => other !== v), ...more],
       and(v.isNatural ? atMost(ZERO, value) : TRUE, put(body, v, value)),
     );
+  // Remove a variable that an equation fixes.
   for (const part of conjunctsOf(body)) {
     for (const v of bound) {
       const value = solved(part, v);
       if (value !== null && !value.free.includes(v)) return assign(v, value, []);
     }
   }
+  // Shift an index, unless the body already reads a log at the variable itself. The offset must not depend on a
+  // variable that is bound here or further inside.
   const outer = body.free.filter((v) => !bound.includes(v));
   for (const v of bound.filter(({ sort }) => sort === 'Int')) {
     const offsets = offsetsOf(v, body).filter(({ free }) => free.every((w) => outer.includes(w)));
@@ -118,14 +122,15 @@ export const forall = (variables: readonly SmtTerm[], body: SmtTerm): SmtTerm =>
  * which differ only in their bound names are one term. If such a name is already free in the body, it tries the next
  * level.
  */
-function quantify(variables: readonly SmtTerm[], open: SmtTerm, level: number): SmtTerm {
+function quantify(variables: readonly SmtTerm[], formula: SmtTerm, level: number): SmtTerm {
   const names = new Map(variables.map((v, n) => [v, named(`b${level}.${n}`, v)]));
   const bound = [...names.values()];
-  if (bound.some((v) => open.free.includes(v))) return quantify(variables, open, level + 1);
-  const body = replaced(open, names);
+  if (bound.some((v) => formula.free.includes(v))) return quantify(variables, formula, level + 1);
+  const body = replaced(formula, names);
   return make({ op: 'exists', bound, body }, BOOL, [body]);
 }
 
+/** Returns the factor of `v` in a sum: 2 for `2 * v + 1`, and 0 if `v` is no summand. */
 const factorOf = (v: SmtTerm, term: SmtTerm): number =>
   asSum(term).summands.find(([, t]) => t === v)?.[0] ?? 0;
 
@@ -135,8 +140,11 @@ const factorOf = (v: SmtTerm, term: SmtTerm): number =>
 function solved(part: SmtTerm, v: SmtTerm): SmtTerm | null {
   if (part === v) return TRUE;
   if (part.op === '=' && part.args.includes(v)) return part.left === v ? part.right : part.left;
-  if (part.op !== '=0' || Math.abs(factorOf(v, part.of)) !== 1) return null;
-  return minus(v, sum([[factorOf(v, part.of), part.of]]));
+  if (part.op !== '=0') return null;
+  const factor = factorOf(v, part.of);
+  if (Math.abs(factor) !== 1) return null;
+  // Multiplied by the factor, the equation is `v + rest = 0`. So v is `-rest`, which is `v - (v + rest)`.
+  return minus(v, sum([[factor, part.of]]));
 }
 
 /** Returns each c for which the term reads a log at v + c. */
@@ -144,6 +152,7 @@ function offsetsOf(v: SmtTerm, term: SmtTerm, seen = new Set<SmtTerm>()): SmtTer
   if (seen.has(term) || !term.free.includes(v)) return [];
   seen.add(term);
   const inner = term.args.flatMap((arg) => offsetsOf(v, arg, seen));
+  // The solver's function `at(log, index)` reads a log.
   const index = term.op === 'call' && term.symbol.name === 'at' ? term.args[1] : undefined;
   return index !== undefined && factorOf(v, index) === 1 ? [...inner, minus(index, v)] : inner;
 }
@@ -160,12 +169,15 @@ const described = new IdentityCache<Map<string, SmtSymbol>>();
  * @param axiom - Returns the property, as a formula about `self`.
  */
 export function describe(name: string, type: SmtType, axiom: (self: SmtTerm) => SmtTerm): SmtTerm {
+  // This variable stands for the value until its function exists.
   const hole = variable(type);
   const body = axiom(hole);
   const params = body.free.filter((v) => v !== hole);
   // With standard names for the variables, equal properties are one term, which serves as the key.
-  const standard = replaced(body, new Map([hole, ...params].map((v, n) => [v, named(`p${n}`, v)])));
-  const key = `${name} ${standard.id} ${type.sort} ${type.isNatural} ${params.map(({ sort, isNatural }) => [sort, isNatural])}`;
+  const standardNames = new Map([hole, ...params].map((v, n) => [v, named(`p${n}`, v)]));
+  const standard = replaced(body, standardNames);
+  const paramTypes = params.map(({ sort, isNatural }) => [sort, isNatural]).join();
+  const key = `${name} ${standard.id} ${type.sort} ${type.isNatural} ${paramTypes}`;
   const symbols = described.get([standard], () => new Map());
   const known = symbols.get(key);
   if (known !== undefined) return apply(known, params);

@@ -13,8 +13,17 @@ import { familyOf } from '../tlc/models.ts';
  * The definitions in which Raft.tla leaves a choice open. A model may replace them with its own, to have fewer choices.
  * The proof ignores that, because it covers all choices.
  */
-const CHOICES =
-  /^(Remains|Answers|Replications|(Retry|Reply|Restart)Indexes|Installs|MayDisregard|FirstEntries)$/;
+const CHOICES = [
+  'Remains',
+  'Answers',
+  'Replications',
+  'RetryIndexes',
+  'ReplyIndexes',
+  'RestartIndexes',
+  'Installs',
+  'MayDisregard',
+  'FirstEntries',
+];
 
 /**
  * Other replacements that the proof ignores, and makes no claim about. With them, the models for random walks add
@@ -49,9 +58,10 @@ export function replacementsOf(
     constants.flatMap(({ name, to, at }) => {
       // Skip the constants, and the definitions that only the model has.
       if (!isRule(name) && !STANDARD.some((each) => each.name === name)) return [];
+      // A line `name = value` names no definition. `by` is then empty, and matches no rule.
       const by = 'definition' in to ? to.definition : '';
       if (isRule(name) && isRule(by)) return [{ name, by, at }];
-      if (CHOICES.test(name) || OF_MODELS.includes(`${name} <- ${by}`)) return [];
+      if (CHOICES.includes(name) || OF_MODELS.includes(`${name} <- ${by}`)) return [];
       return refuse(
         { at },
         `the proof does not cover this meaning of ${name}; define it in the module, or move this model to models/`,
@@ -62,9 +72,11 @@ export function replacementsOf(
     if (all.some((other) => other.name === by))
       refuse({ at }, `${by} cannot replace ${name}, because it is replaced itself`);
     for (const file of configs.keys()) {
-      if (all.some((other) => other.at.file === file && other.name === name && other.by === by))
-        continue;
-      refuse({ at }, `${file} lacks ${name} <- ${by}; all models of a module must share it`);
+      const isShared = all.some(
+        (other) => other.at.file === file && other.name === name && other.by === by,
+      );
+      if (!isShared)
+        refuse({ at }, `${file} lacks ${name} <- ${by}; all models of a module must share it`);
     }
     if (all.some((other) => other.name === name && other.by !== by))
       refuse({ at }, `${name} has two replacements; remove one`);

@@ -101,24 +101,33 @@ export function namesOfUse(use: ExprOf<'apply'>, { names }: LinkEnvironment): Li
 
 const closures = new IdentityCache<LinkClosure>();
 
+/** Returns the local or the definition that a use names, with its parameters still unbound. */
+function lookUp(use: ExprOf<'apply'>, home: LinkEnvironment): LinkValue | LinkClosure | undefined {
+  const names = namesOfUse(use, home);
+  const local = use.prefix.length === 0 ? home.locals.get(use.name) : undefined;
+  if (local !== undefined) return local;
+  // `Entry` is both a definition and a constant. The constant wins.
+  if (names.constants.has(use.name)) return undefined;
+  const definition = names.definitions.get(use.name);
+  if (definition === undefined) return undefined;
+  return closures.get([names, definition], () =>
+    closure(definition.params, definition.body, scopeOf(names)),
+  );
+}
+
 /**
  * Looks up the local or the definition that an expression such as `Op(a, b)` names, and binds its parameters to the
  * arguments. Returns `undefined` for anything else, such as a variable, a constant or a standard operator.
  */
 function meaningOf(use: Expr, home: LinkEnvironment): LinkValue | LinkClosure | undefined {
   if (use.type !== 'apply') return undefined;
-  const names = namesOfUse(use, home);
-  const definition = names.constants.has(use.name) ? undefined : names.definitions.get(use.name);
-  const found =
-    (use.prefix.length === 0 ? home.locals.get(use.name) : undefined) ??
-    (definition &&
-      closures.get([names, definition], () =>
-        closure(definition.params, definition.body, scopeOf(names)),
-      ));
-  if (found?.kind !== 'closure' || found.params.length + use.args.length === 0) return found;
+  const found = lookUp(use, home);
+  if (found?.kind !== 'closure') return found;
+  if (found.params.length === 0 && use.args.length === 0) return found;
   if (found.params.length !== use.args.length || found.params.some(({ arity }) => arity > 0)) {
     unsupported(use, 'an operator as an argument');
   }
+  // An argument that names a local or a definition is passed as that. Any other becomes a closure of its own.
   const args = use.args.map(
     (arg) =>
       meaningOf(arg, home) ??
@@ -142,7 +151,9 @@ export function unfold(use: Expr, { now, next, ...home }: LinkScope): Unfolded |
   const { body, names, locals, isPrimed } = found;
   // A body without a prime does not get the next state, so all paths through an action share its cached result.
   const scope = { names, locals, now, next: isPrimed ? next : null };
-  return uses.get([found, now, scope.next ?? found], () => ({ body, scope }));
+  // A key of the cache must be an object, so `found` stands in for a missing next state.
+  const nextKey = scope.next ?? found;
+  return uses.get([found, now, nextKey], () => ({ body, scope }));
 }
 
 /** If an expression is just a variable, returns the key of that variable in a state. */
@@ -164,6 +175,7 @@ export function appliedIn(part: unknown): ReadonlySet<string> {
   });
 }
 
+/** For each definition, whether it may read the next state. The name `'` is the prime itself (see `appliedIn`). */
 const primedDefinitions = new WeakMap<LinkNames, Map<string, boolean>>();
 
 /**
@@ -178,7 +190,9 @@ export function isPrimed(expr: Expr, { names, locals }: LinkEnvironment): boolea
     if (local !== undefined) return local.kind === 'closure' && local.isPrimed;
     const definition = names.definitions.get(name);
     if (definition !== undefined && !known.has(name)) {
-      known.set(name, false); // A parameter can have the name of a later definition.
+      // This first answer ends the recursion if the body mentions `name` again. That can happen without RECURSIVE,
+      // because a parameter can have the name of a later definition.
+      known.set(name, false);
       known.set(name, isPrimed(definition.body, scopeOf(names)));
     }
     return known.get(name) === true;

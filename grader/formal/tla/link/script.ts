@@ -23,6 +23,9 @@ const SHARED_LENGTH = 60;
 const list = (head: string, args: readonly string[]): string =>
   args.length === 0 ? head : `(${head} ${args.join(' ')})`;
 
+/** Matches the symbols of the variables `written` and `elections`, such as `$$written.0`. */
+const HISTORY_SYMBOL = /^\$\$(written|elections)\./;
+
 /**
  * True if a conjunct should be the pattern of its quantifier: it says that the bound variables are in `written` or
  * `elections`, two history variables of Core.tla. Without a pattern, Z3 would try every log for `l \in written`. Each
@@ -30,16 +33,16 @@ const list = (head: string, args: readonly string[]): string =>
  */
 const isTrigger = (part: SmtTerm, bound: readonly SmtTerm[]): boolean =>
   part.op === 'call' &&
-  /^\$\$(written|elections)\./.test(part.symbol.name) &&
+  HISTORY_SYMBOL.test(part.symbol.name) &&
   bound.every((v) => part.args.includes(v));
 
 /**
  * Returns a script that asserts the formulas, without `check-sat`. Equal formulas give the same text, whatever was
  * translated before.
  *
- * @param counts - False leaves out the axioms of `Cardinality`.
+ * @param withCardinality - False leaves out the axioms of `Cardinality`.
  */
-export function script(formulas: readonly SmtTerm[], counts = true): string {
+export function script(formulas: readonly SmtTerm[], withCardinality = true): string {
   const seen = new Set<SmtTerm>();
   const all = subterms(formulas, seen);
   const calls = new Map<SmtSymbol, SmtTerm>();
@@ -63,17 +66,28 @@ export function script(formulas: readonly SmtTerm[], counts = true): string {
     ...texts.map((each) => `(declare-const ${each} Text)`),
     ...(texts.length > 1 ? [`(assert ${list('distinct', texts)})`] : []),
     ...declarations,
-    ...(counts && uses('size') && uses('in') ? [CARDINALITY] : []),
+    ...(withCardinality && uses('size') && uses('in') ? [CARDINALITY] : []),
     ...printer.macros,
     ...axioms,
     ...claims,
   ].join('\n');
 }
 
+/**
+ * Returns the first word of a name: `log` for `$$log.0`. Every variable gets `x`, because its own name can depend on
+ * what was translated before.
+ */
+function stemOf(named: SmtSymbol | SmtTerm): string {
+  const isVariable = 'op' in named && named.op === 'variable';
+  if (isVariable || !('name' in named)) return 'x';
+  return /[A-Za-z]+/.exec(named.name)?.[0] ?? 'x';
+}
+
 class SmtPrinter {
   readonly macros: string[] = [];
   readonly #names = new Map<SmtSymbol | SmtTerm, string>();
   readonly #shown = new Map<SmtTerm, string>();
+  /** How often each term is an operand of another. */
   readonly #uses = new Map<SmtTerm, number>();
 
   constructor(terms: readonly SmtTerm[]) {
@@ -86,11 +100,9 @@ class SmtPrinter {
    * it cannot clash with a name of the solver. `in` and `size` keep their names, because `CARDINALITY` uses them.
    */
   name(named: SmtSymbol | SmtTerm): string {
-    const isVariable = 'op' in named && named.op === 'variable';
-    const own = 'name' in named && !isVariable ? named.name : 'x';
-    if (!('op' in named) && ['in', 'size'].includes(own)) return own;
-    const name =
-      this.#names.get(named) ?? `${/[A-Za-z]+/.exec(own)?.[0] ?? 'x'}!${this.#names.size}`;
+    const isFunction = !('op' in named);
+    if (isFunction && ['in', 'size'].includes(named.name)) return named.name;
+    const name = this.#names.get(named) ?? `${stemOf(named)}!${this.#names.size}`;
     this.#names.set(named, name);
     return name;
   }
@@ -116,6 +128,7 @@ class SmtPrinter {
 
   /** Returns the assertions about a function: that its result is not negative, if it is natural, and its own axiom. */
   axioms(symbol: SmtSymbol, args: readonly SmtTerm[]): string[] {
+    /** Asserts `body` for all values of the parameters, with the call `use` as the pattern. */
     const whenever = (params: string, use: string, body: string): string =>
       params === ''
         ? `(assert ${body})`
@@ -178,6 +191,7 @@ class SmtPrinter {
       }
       case '>=0':
       case '=0':
+        // `a - b >= 0` is written as `(<= b a)`.
         return list(term.op === '=0' ? '=' : '<=', [
           this.#side(term.of, -1),
           this.#side(term.of, 1),

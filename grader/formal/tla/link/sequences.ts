@@ -5,7 +5,7 @@
  */
 import { IdentityCache } from './cache.ts';
 import { describe } from './quantifiers.ts';
-import { anyMember, everything, range, setOfShapes } from './sets.ts';
+import { anyMember, everything, finiteSet, range } from './sets.ts';
 import {
   atMost,
   call,
@@ -48,22 +48,24 @@ export function sequenceOf(length: SmtTerm, at: LinkSequence['at']): LinkSequenc
 export function tupleOf(items: readonly LinkValue[]): LinkSequence {
   const at = (index: SmtTerm): LinkValue => {
     if (items.length === 0) throw new Untranslatable('an item of <<>>');
-    return (
-      items[(literal(index) ?? 0) - 1] ??
-      items.reduceRight((later, item, n) => either(same(index, number(n + 1)), item, later))
-    );
+    const position = literal(index);
+    const knownItem = position === null ? undefined : items[position - 1];
+    if (knownItem !== undefined) return knownItem;
+    return items.reduceRight((later, item, n) => either(same(index, number(n + 1)), item, later));
   };
   return { kind: 'sequence', length: number(items.length), at, lengthMax: items.length };
 }
 
 export const notBelowZero = (n: SmtTerm): SmtTerm => ite(atMost(ZERO, n), n, ZERO);
 
+/** Returns `SubSeq(s, first, last)`. It has `last - first + 1` items, and item k is item `first + k - 1` of s. */
 export const subSequence = ({ at }: LinkSequence, first: SmtTerm, last: SmtTerm): LinkSequence =>
   sequenceOf(notBelowZero(minus(last, first, 1)), (index) => at(plus(first, index, -1)));
 
 /** Returns `a \o b`. */
 export function joined(a: LinkSequence, b: LinkSequence): LinkSequence {
-  if (a.lengthMax === 0 || b.lengthMax === 0) return b.lengthMax === 0 ? a : b;
+  if (b.lengthMax === 0) return a;
+  if (a.lengthMax === 0) return b;
   return sequenceOf(plus(a.length, b.length), (index) => {
     const later = b.at(minus(index, a.length));
     return lacks(a, index) ? later : either(atMost(index, a.length), a.at(index), later);
@@ -74,10 +76,7 @@ export function joined(a: LinkSequence, b: LinkSequence): LinkSequence {
 export function indexesOf({ length, lengthMax }: LinkSequence): LinkSet {
   if (lengthMax === Infinity) return range(ONE, length);
   const indexes = Array.from({ length: lengthMax }, (_, n) => number(n + 1));
-  return setOfShapes(
-    indexes.map((n) => () => ({ guard: atMost(n, length), value: single(n) })),
-    true,
-  );
+  return finiteSet(indexes.map((n) => () => ({ guard: atMost(n, length), value: single(n) })));
 }
 
 /** Returns `Seq(S)`. An arbitrary member has an unknown length, and its items are an unknown function of the index. */
@@ -103,7 +102,7 @@ export class LogSorts {
   readonly entries: LinkSet;
   readonly logs: LinkSet;
   readonly #definition: LinkSet;
-  /** The names of an entry's fields. */
+  /** The names of an entry's fields, sorted and joined with commas. */
   readonly #fields: string;
   readonly #views = new IdentityCache<LinkRecord>();
 
@@ -111,6 +110,7 @@ export class LogSorts {
   constructor(definition: LinkSet) {
     this.#definition = definition;
     this.#fields = fieldNames(this.#entry(variable(ofSort('Entry'))));
+    // A record that is already one term of the sort `Entry` is in the set by its type.
     const isEntry = (value: LinkValue): SmtTerm =>
       expectKind('record', value).whole ? TRUE : definition.has(value);
     this.entries = everything(ofSort('Entry'), isEntry, this.#entry);

@@ -54,7 +54,7 @@ import {
 } from './values.ts';
 
 /** Returns the set with these shapes. A value is in it if it equals one of their members. */
-export function setOfShapes(shapes: readonly SetShape[], finite: boolean): LinkSet {
+function setOfShapes(shapes: readonly SetShape[], finite: boolean): LinkSet {
   const set: LinkSet = {
     kind: 'set',
     shapes,
@@ -64,12 +64,12 @@ export function setOfShapes(shapes: readonly SetShape[], finite: boolean): LinkS
   return set;
 }
 
+/** Returns the set with these shapes, each of which must have finitely many members. */
+export const finiteSet = (shapes: readonly SetShape[]): LinkSet => setOfShapes(shapes, true);
+
 /** Returns `{a, b, c}`. */
 export const listed = (items: readonly LinkValue[]): LinkSet => ({
-  ...setOfShapes(
-    items.map((value) => () => ({ guard: TRUE, value })),
-    true,
-  ),
+  ...finiteSet(items.map((value) => () => ({ guard: TRUE, value }))),
   items,
 });
 
@@ -135,6 +135,7 @@ export function cardinality(set: LinkSet): SmtTerm {
 /** Returns `UNION sets`, for sets of servers. */
 export function unionOfAll(sets: LinkSet): LinkSet {
   const group = (set: LinkValue): LinkSet => expectServers(expectKind('set', set));
+  // `group` throws for any other set. Call it now, because `filtered` runs its test only when the result is used.
   for (const { value } of membersOf(sets)) group(value);
   return filtered(SERVERS, (j) => some(sets, (set) => group(set).has(j)));
 }
@@ -143,6 +144,7 @@ export function unionOfAll(sets: LinkSet): LinkSet {
 export function range(low: SmtTerm, high: SmtTerm): LinkSet {
   const within = { low, high, isAll: true };
   const [first, last] = [literal(low), literal(high)];
+  // A range with known ends and at most one member is a list, which needs no unknown.
   if (first !== null && last !== null && last <= first)
     return { ...listed(last < first ? [] : [single(low)]), within };
   const has = (value: LinkValue): SmtTerm => between(low, termOf(value, 'Int'), high);
@@ -167,10 +169,9 @@ export function mapped(
       (unknowns) => {
         const parts = choice.map((shape) => shape(unknowns));
         const guard = and(...parts.map((part) => part.guard));
-        return {
-          guard,
-          value: guard === FALSE ? single(FALSE) : make(parts.map(({ value }) => value)),
-        };
+        // This combination has no member, so `make` is skipped, and the value is only a placeholder.
+        if (guard === FALSE) return { guard, value: single(FALSE) };
+        return { guard, value: make(parts.map(({ value }) => value)) };
       },
   );
   return setOfShapes(
@@ -185,15 +186,14 @@ export function records(sets: ReadonlyMap<string, LinkSet>): LinkSet {
   const has = (value: LinkValue): SmtTerm => {
     const { fields } = expectKind('record', value);
     const others = [...fields].filter(([name]) => !sets.has(name));
-    return [...sets].reduce(
-      (all, [name, set]) => {
-        const field = fields.get(name);
-        return field === undefined
-          ? FALSE
-          : andThen(and(all, field.isThere), () => set.has(field.value));
-      },
-      and(...others.map(([, { isThere }]) => not(isThere))),
-    );
+    // A member has no other field, and each of these fields is there and in its set.
+    let isMember = and(...others.map(([, { isThere }]) => not(isThere)));
+    for (const [name, set] of sets) {
+      const field = fields.get(name);
+      if (field === undefined) return FALSE;
+      isMember = andThen(and(isMember, field.isThere), () => set.has(field.value));
+    }
+    return isMember;
   };
   const make = (values: LinkValue[]): LinkValue =>
     recordOf(values.map((value, n) => [String(names[n]), value]));
@@ -205,6 +205,7 @@ export function records(sets: ReadonlyMap<string, LinkSet>): LinkSet {
  * shapes. Only the chosen shape matters, so all shapes can use the same unknowns.
  */
 export function anyMember(set: LinkSet, unknowns: Unknowns): SetMember {
+  // A function without arguments is a constant. So each call of `shared([])` offers the same unknowns again.
   const shared = unknowns.functions();
   const members = set.shapes
     .map((shape) => shape(shared([])))
@@ -224,24 +225,28 @@ export function anyMember(set: LinkSet, unknowns: Unknowns): SetMember {
 export function subsets(set: LinkSet): LinkSet {
   const has = (value: LinkValue): SmtTerm => every(expectKind('set', value), set.has);
   if (hasOnlyServers(set) && membersOf(set).length > 0) return { ...filtered(GROUPS, has), has };
-  const shape: SetShape = (outer) => {
-    const shapes = set.shapes.map((each): SetShape => {
-      const predicate = outer.functions();
-      return (unknowns) => {
-        const args: SmtTerm[] = [];
-        const next = (type: SmtType): SmtTerm => {
-          const unknown = unknowns.next(type);
-          args.push(unknown);
-          return unknown;
-        };
-        // Only `next` must be recorded: `hasOnlyServers` above would have thrown if a shape used `functions`.
-        const { guard, value } = each({ ...unknowns, next });
-        return { guard: and(predicate(args).next(BOOL), guard), value };
-      };
-    });
+  const shape: SetShape = (unknowns) => {
+    const shapes = set.shapes.map((each) => someMembersOf(each, unknowns));
     return { guard: TRUE, value: setOfShapes(shapes, set.isFinite) };
   };
   return { kind: 'set', shapes: [shape], has, isFinite: false };
+}
+
+/** Returns a shape with arbitrary members of `shape`. An unknown predicate, taken from `ofSubset`, selects them. */
+function someMembersOf(shape: SetShape, ofSubset: Unknowns): SetShape {
+  const predicate = ofSubset.functions();
+  return (unknowns) => {
+    // The unknowns that the shape takes identify a member, so they are the arguments of the predicate.
+    const args: SmtTerm[] = [];
+    const next = (type: SmtType): SmtTerm => {
+      const unknown = unknowns.next(type);
+      args.push(unknown);
+      return unknown;
+    };
+    // Only `next` must be recorded: `hasOnlyServers` in `subsets` would have thrown if a shape used `functions`.
+    const { guard, value } = shape({ ...unknowns, next });
+    return { guard: and(predicate(args).next(BOOL), guard), value };
+  };
 }
 
 /** `[Server -> S]` */
@@ -269,15 +274,18 @@ export const extremes = new WeakMap<
 >();
 
 /**
- * Returns the largest (1) or the smallest (-1) member of a finite set of numbers. Unless the set is a list, the result
- * is a new term with an axiom: it is in the set, if that is not empty, and no member lies beyond it.
+ * Returns the largest or the smallest member of a finite set of numbers. Unless the set is a list, the result is a new
+ * term with an axiom: it is in the set, if that is not empty, and no member lies beyond it.
  */
-export function extreme(set: LinkSet, sign: 1 | -1): SmtTerm {
+export function extreme(set: LinkSet, which: 'max' | 'min'): SmtTerm {
+  const sign = which === 'max' ? 1 : -1;
+  /** Says that a does not lie beyond b: `a <= b` for a maximum, and `a >= b` for a minimum. */
   const upTo = (a: SmtTerm, b: SmtTerm): SmtTerm => (sign > 0 ? atMost(a, b) : atMost(b, a));
   const { items = [], within } = set;
   if (items.length > 0)
     return items.map((item) => termOf(item, 'Int')).reduce((a, b) => ite(upTo(a, b), b, a));
   if (!set.isFinite) throw new Untranslatable('CHOOSE from a set that may be infinite');
+  // `has` says that x is a member, so `put(has, x, n)` says that n is one.
   const x = variable(ofSort('Int'));
   const has = set.has(single(x));
   const hasAny = some(set, () => TRUE);
@@ -286,18 +294,19 @@ export function extreme(set: LinkSet, sign: 1 | -1): SmtTerm {
   const hasCardinality = subterms([has]).some(
     (t) => t.op === 'call' && t.symbol.name === 'size' && t.free.includes(x),
   );
-  const found = describe(sign > 0 ? 'max' : 'min', ofSort('Int', within?.low.isNatural), (self) => {
+  /** Returns numbers that the solver would not try by itself: an end of the range, and the one just beyond `self`. */
+  const numbersToTry = (self: SmtTerm): SmtTerm[] => {
+    if (within === undefined) return [];
+    const hasQuantifier = has.height > 0;
+    return hasQuantifier ? [within.low, plus(self, number(sign))] : [within.high];
+  };
+  const found = describe(which, ofSort('Int', within?.low.isNatural), (self) => {
     const isMember = implies(hasAny, put(has, x, self));
     if (hasCardinality) return isMember;
-    // The hints repeat "no member lies beyond it" for numbers that the solver would not try by itself: an end of the
-    // range, and the number just beyond the result. `has.height > 0` means that membership has a quantifier.
-    const ends =
-      within === undefined
-        ? []
-        : has.height > 0
-          ? [within.low, plus(self, number(sign))]
-          : [within.high];
-    const hints = ends.map((n) => implies(put(has, x, n), and(hasAny, upTo(n, self))));
+    // The hints repeat "no member lies beyond it" for single numbers.
+    const hints = numbersToTry(self).map((n) =>
+      implies(put(has, x, n), and(hasAny, upTo(n, self))),
+    );
     return and(isMember, forall([x], implies(has, upTo(x, self))), ...hints);
   });
   extremes.set(found, { hasAny, isMember: put(has, x, found) });

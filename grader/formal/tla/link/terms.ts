@@ -62,20 +62,23 @@ export const BOOL = ofSort('Bool');
 export const NAT = ofSort('Int', true);
 
 const terms = new Map<string, SmtTerm>();
+/** The number of terms that have been made, which is the next id. */
 let count = 0;
 
 /**
- * Returns two texts for the data of a node other than its operands. Both decide which terms are equal. Only the first
- * goes into the rank, because the second can depend on what was translated before.
+ * Returns two texts for the data of a node other than its operands. Both decide which terms are equal. Only `stable`
+ * goes into the rank, because `unstable` can depend on what was translated before.
  */
-function labelsOf(node: SmtNode): readonly [string, string] {
-  if (node.op === 'variable') return ['', node.name];
-  if (node.op === 'text') return [node.name, ''];
-  if (node.op === 'call') return [node.symbol.name, node.symbol.key];
-  if (node.op === 'sum') return [`${node.summands.map(([n]) => n)} ${node.constant}`, ''];
-  return ['', node.op === 'exists' ? node.bound.map(({ id }) => id).join() : ''];
+function labelsOf(node: SmtNode): { readonly stable?: string; readonly unstable?: string } {
+  if (node.op === 'variable') return { unstable: node.name };
+  if (node.op === 'text') return { stable: node.name };
+  if (node.op === 'call') return { stable: node.symbol.name, unstable: node.symbol.key };
+  if (node.op === 'sum') return { stable: `${node.summands.map(([n]) => n)} ${node.constant}` };
+  if (node.op === 'exists') return { unstable: node.bound.map(({ id }) => id).join() };
+  return {};
 }
 
+/** The 32-bit hash FNV-1a. */
 function hash(text: string): number {
   let sum = 0x811c9dc5;
   for (let n = 0; n < text.length; n++) sum = Math.imul(sum ^ text.charCodeAt(n), 0x01000193);
@@ -85,16 +88,17 @@ function hash(text: string): number {
 /** Returns the one term with this node and these operands. It simplifies nothing. */
 export function make(node: SmtNode, type: SmtType, args: readonly SmtTerm[] = []): SmtTerm {
   const { sort, isNatural } = type;
-  const [label, more] = labelsOf(node);
+  const { stable = '', unstable = '' } = labelsOf(node);
   const head = `${node.op} ${sort} ${isNatural}`;
-  const key = `${head} ${args.map(({ id }) => id)} ${more}:${label}`;
+  const key = `${head} ${args.map(({ id }) => id)} ${unstable}:${stable}`;
   const old = terms.get(key);
   if (old !== undefined) return old;
   const bound = node.op === 'exists' ? node.bound : [];
   const free = [...new Set(args.flatMap((arg) => arg.free))].filter((v) => !bound.includes(v));
-  const height = Math.max(0, ...args.map((arg) => arg.height)) + Math.sign(bound.length);
-  const rank = hash(`${head} ${args.map((arg) => arg.rank)} ${label}`);
+  const height = Math.max(0, ...args.map((arg) => arg.height)) + (bound.length > 0 ? 1 : 0);
+  const rank = hash(`${head} ${args.map((arg) => arg.rank)} ${stable}`);
   const term = Object.assign(node, { sort, isNatural, id: count++, rank, args, free, height });
+  // A variable is its own free variable. It can be added only now that the term exists.
   if (node.op === 'variable') free.push(term);
   terms.set(key, term);
   return term;
@@ -137,12 +141,13 @@ export function asSum(term: SmtTerm): { summands: readonly Summand[]; constant: 
 
 function exact(n: number): number {
   if (!Number.isSafeInteger(n)) throw new Untranslatable('such a large number');
-  return n + 0; // Not -0.
+  return n + 0; // Adding 0 turns -0 into 0.
 }
 
-export function sum(parts: readonly Summand[], first = 0): SmtTerm {
+/** Returns the sum of the parts and `offset` in its normal form: flat, sorted, and with each term only once. */
+export function sum(parts: readonly Summand[], offset = 0): SmtTerm {
   const factors = new Map<SmtTerm, number>();
-  let constant = exact(first);
+  let constant = exact(offset);
   for (const [n, part] of parts) {
     const inner = asSum(part);
     for (const [k, t] of inner.summands)
@@ -153,6 +158,7 @@ export function sum(parts: readonly Summand[], first = 0): SmtTerm {
     .filter(([, n]) => n !== 0)
     .sort(([a], [b]) => inOrder(a, b))
     .map(([t, n]): Summand => [n, t]);
+  // `1 * t + 0` is just t.
   const [only] = summands;
   if (summands.length === 1 && only?.[0] === 1 && constant === 0) return only[1];
   const isNatural = constant >= 0 && summands.every(([n, t]) => n > 0 && t.isNatural);
@@ -175,10 +181,13 @@ export const minus = (a: SmtTerm, b: SmtTerm, n = 0): SmtTerm => sum([[1, a], [-
 export const literal = (term: SmtTerm): number | null =>
   term.op === 'sum' && term.args.length === 0 ? term.constant : null;
 
-/** True if `a > b` follows from the form of the terms alone. */
+/** True if `a > b` follows from the form of the terms alone: `a - b - 1` is never negative. */
 const isAbove = (a: SmtTerm, b: SmtTerm): boolean => minus(a, b, -1).isNatural;
+
+/** True if the first summand has a negative factor. */
 const beginsNegative = (term: SmtTerm): boolean => (asSum(term).summands[0]?.[0] ?? 0) < 0;
 
+/** Returns the formula `a <= b`. */
 export function atMost(a: SmtTerm, b: SmtTerm): SmtTerm {
   const gap = minus(b, a);
   if (gap.isNatural) return TRUE;
@@ -201,6 +210,7 @@ export function otherThan(server: SmtTerm): readonly [SmtTerm, SmtTerm] {
   return [other, not(make({ op: '=', left: server, right: other }, BOOL, [server, other]))];
 }
 
+/** True if `a` is the server that `otherThan(b)` returns. */
 const isOther = (a: SmtTerm, b: SmtTerm): boolean =>
   a.op === 'call' && a.symbol.name === 'other' && a.args[0] === b;
 
@@ -210,9 +220,11 @@ export function same(a: SmtTerm, b: SmtTerm): SmtTerm {
   if (a === b) return TRUE;
   if (a.sort === 'Int') {
     if (isAbove(a, b) || isAbove(b, a)) return FALSE;
+    // The sign is normalized, so that `a = b` and `b = a` become the same term.
     const gap = beginsNegative(minus(a, b)) ? minus(b, a) : minus(a, b);
     return gap === ZERO ? TRUE : make({ op: '=0', of: gap }, BOOL, [gap]);
   }
+  // Two different string literals are never equal. A single literal goes to the right, for the case of `ite` below.
   if (a.op === 'text') return b.op === 'text' ? FALSE : same(b, a);
   if (isOther(a, b) || isOther(b, a)) return FALSE;
   if (a.op === 'ite' && b.op === 'text') return ite(a.test, same(a.yes, b), same(a.no, b));
@@ -254,12 +266,15 @@ export function conjunctsOf(term: SmtTerm): readonly SmtTerm[] {
   return term.op === 'and' ? term.args : [term];
 }
 
+/** Returns `IF test THEN yes ELSE no`. */
 export function ite(test: SmtTerm, yes: SmtTerm, no: SmtTerm): SmtTerm {
   if (yes.sort !== no.sort) throw new Untranslatable(`a choice of ${yes.sort} or ${no.sort}`);
   if (test === TRUE || yes === no) return yes;
   if (test === FALSE) return no;
-  if (yes === TRUE || yes === FALSE) return yes === TRUE ? or(test, no) : and(not(test), no);
-  if (no === TRUE || no === FALSE) return no === TRUE ? implies(test, yes) : and(test, yes);
+  if (yes === TRUE) return or(test, no);
+  if (yes === FALSE) return and(not(test), no);
+  if (no === TRUE) return implies(test, yes);
+  if (no === FALSE) return and(test, yes);
   const type = ofSort(yes.sort, yes.isNatural && no.isNatural);
   return make({ op: 'ite', test, yes, no }, type, [test, yes, no]);
 }
