@@ -18,13 +18,17 @@ export interface ProofModules {
 
 /** Parses and checks the modules. It refuses a name with two meanings, and a definition that uses itself. */
 export function readModules(parse: Parse, readModuleText: (file: string) => string): ProofModules {
-  /** Reads a module that must extend `bases`. It may contain only plain definitions, and units of the types `own`. */
-  const read = (name: string, bases: readonly string[], own: readonly Unit['type'][]): Module => {
+  /** Reads a module that must extend `bases`. It may have only plain definitions, and units of the `allowed` types. */
+  const read = (
+    name: string,
+    bases: readonly string[],
+    allowed: readonly Unit['type'][],
+  ): Module => {
     const module = readModule(name, parse, readModuleText);
     checkExtends(module, bases);
     for (const unit of module.units) {
       const isPlain = unit.type === 'definition' && !unit.local && !unit.isFunction;
-      if (isPlain || own.includes(unit.type)) continue;
+      if (isPlain || allowed.includes(unit.type)) continue;
       const what = unit.type === 'definition' ? 'this form of definition' : unit.type.toUpperCase();
       unsupported(unit, `${what} in ${name}.tla`);
     }
@@ -33,7 +37,8 @@ export function readModules(parse: Parse, readModuleText: (file: string) => stri
   const logs = read('Logs', ['Naturals', 'Sequences'], ['constants', 'assume']);
   const core = read('Core', ['Logs'], ['variables']);
   const proof = read('Proof', ['Core'], ['theorem']);
-  checkNames(proof, (name) => (name === 'Logs' ? logs : core));
+  const library: Library = (name) => (name === 'Logs' ? logs : core);
+  checkNames(proof, library);
   return { logs, core, proof };
 }
 
@@ -57,6 +62,7 @@ export function checkNames(root: Module, library: Library): void {
   for (const name of SYNTAX.split(' ')) reserved.bind(name, declared());
   // The first pass finds the errors that the model checker would find. The second finds redefined reserved names.
   for (const base of [baseScope(), reserved]) {
+    // The scope is not needed. Building it adds each error to `complaints`.
     new Elaboration(
       { library, complaints, base, isStrict: true },
       { constant: declared, variable: declared },

@@ -56,6 +56,7 @@ export function planProof(modules: ProofModules): ProofPlan {
   /** Splits a theorem into its obligations. */
   function casesOf(theorem: Theorem): ProofObligation[] {
     const { kind, lemma } = theorem;
+    // An invariant must hold after the step, so its goal is the lemma with a prime.
     const goal: Expr =
       kind === 'invariant' ? { type: 'prime', of: lemma.body, at: lemma.at } : lemma.body;
     const caseOf = (step: CoreStep | null, known: readonly string[]): ProofObligation => {
@@ -86,7 +87,10 @@ export function lemmasOf({ obligations }: ProofPlan): Set<string> {
   return new Set(theorems.filter(({ kind }) => kind !== 'of steps').map(({ lemma }) => lemma.name));
 }
 
-/** Numbers the bound variables from 0, so that an edit elsewhere does not change the solver's search. */
+/**
+ * Numbers the bound variables from 0, so that an edit elsewhere does not change the solver's search. Their names end
+ * with `!` and a number: if `?t!57` is the first, it becomes `?t!0`.
+ */
 function renumbered(smt: string): string {
   const numbers = new Map([...new Set(smt.match(/!\d+/g))].map((old, n) => [old, n]));
   return smt.replace(/!\d+/g, (old) => `!${numbers.get(old)}`);
@@ -97,7 +101,11 @@ export function obligationTitle({ theorem, step }: ProofObligation): string {
   return `${theorem.lemma.name}, ${step === null ? 'within one state' : `step ${step.name}`}`;
 }
 
-/** Returns the input for another solver, which must answer `unsat` to each obligation. */
+/**
+ * Returns the input for another solver, which must answer `unsat` to each obligation.
+ *
+ * @param logic - In SMT-LIB, `UF` has only uninterpreted functions, and `UFLIA` adds linear integer arithmetic.
+ */
 export function smtFile<Each extends { readonly smt: string }>(
   obligations: readonly Each[],
   title: (each: Each) => string,

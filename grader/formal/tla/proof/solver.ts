@@ -83,18 +83,23 @@ export async function openSolver(seed = 0): Promise<Solver> {
     return answer === SAT || findsModel(smt) ? 'refuted' : 'not proved';
   };
   const proveLink = (smt: string, steps?: number): ProofVerdict => {
-    for (const [attempt, limit] of (steps === undefined ? LINK_ATTEMPTS : [steps]).entries()) {
+    const limits = steps === undefined ? LINK_ATTEMPTS : [steps];
+    for (const [attempt, limit] of limits.entries()) {
       const answer = solve(smt, 'link', limit, attempt);
-      if (answer === UNSAT || answer === SAT) return answer === SAT ? 'refuted' : 'proved';
+      if (answer === UNSAT) return 'proved';
+      if (answer === SAT) return 'refuted';
     }
     return 'not proved';
   };
   return { prove, proveLink, findsModel };
 }
 
+/** Matches a declaration such as `(declare-sort $Log 0)`, except that of `$STRING`, and captures the sort. */
+const SORT_DECLARATION = /\(declare-sort (?!\$STRING )(\S+) 0\)/g;
+
 /** Limits all sorts but the strings, so that the search for a model ends. A proof never uses this. */
 function withSmallSorts(smt: string, size: number): string {
-  return smt.replace(/\(declare-sort (?!\$STRING )(\S+) 0\)/g, (declaration, sort: string) => {
+  return smt.replace(SORT_DECLARATION, (declaration, sort: string) => {
     const names = Array.from({ length: size }, (_, n) => `${sort}.${n}`);
     const elements = names.map((name) => `(declare-const ${name} ${sort})`).join('');
     const choices = names.map((name) => `(= x ${name})`).join(' ');

@@ -20,6 +20,7 @@ export interface CoreStep {
 }
 
 export function initOf(core: Module, scope: ProofScope): CoreStep {
+  // No state comes before `Init`, so it cannot read a variable.
   return stepOf(required(core, 'Init'), { ...scope, now: null });
 }
 
@@ -87,15 +88,16 @@ function stepOf(definition: Definition, scope: ProofScope): CoreStep {
     if (assignments === null) given.push(asserted(formula(part, scope)));
     for (const [target, value] of assignments ?? []) {
       const name = nameOf(target);
-      const old = state.get(name);
-      if (old === undefined || scope.locals.has(name)) refuse(target, `${name} is not a variable`);
+      // Only the type of this value matters.
+      const like = state.get(name);
+      if (like === undefined || scope.locals.has(name)) refuse(target, `${name} is not a variable`);
       if (next.has(name)) refuse(part, `${definition.name} gives ${name} a second value`);
-      next.set(name, alike(translate(value, scope), old, value));
+      next.set(name, alike(translate(value, scope), like, value));
     }
   }
-  const open = [...state.keys()].filter((name) => !next.has(name)).join(', ');
-  if (open !== '')
-    refuse(definition, `${definition.name} leaves ${open} open; give each variable a value`);
+  const unset = [...state.keys()].filter((name) => !next.has(name)).join(', ');
+  if (unset !== '')
+    refuse(definition, `${definition.name} leaves ${unset} open; give each variable a value`);
   return { definition, given, next };
 }
 

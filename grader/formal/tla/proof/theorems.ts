@@ -77,9 +77,9 @@ export function theoremsOf({ logs, proof }: ProofModules, words: Vocabulary): Th
     const lemma = lemmaOf(expr, words);
     if (known.has(lemma)) return;
     const parts = conjuncts(lemma.body);
-    const own = theorems.find((each) => each.lemma === lemma);
+    const theorem = theorems.find((each) => each.lemma === lemma);
     const isListOfNames = parts.every((part) => part.type === 'apply' && part.args.length === 0);
-    if (!isListOfNames) refuse(expr, `${lemma.name} ${whyUnknown(own)}`);
+    if (!isListOfNames) refuse(expr, `${lemma.name} ${whyUnknown(theorem)}`);
     parts.forEach(requireKnown);
   }
 
@@ -146,9 +146,8 @@ function checkInduction(logs: Module): void {
     .split('\n')
     .slice(line - 1)
     .join('\n');
-  const text = rest
-    .slice(column - 1)
-    .slice(0, length)
-    .replace(/\\\*.*/g, '');
+  const source = rest.slice(column - 1).slice(0, length);
+  // In TLA+, `\*` begins a comment that ends with its line.
+  const text = source.replace(/\\\*.*/g, '');
   if (text.trim().replace(/\s+/g, ' ') !== INDUCTION) refuse(found, `expected ${INDUCTION}`);
 }

@@ -53,7 +53,7 @@ export interface BoundVariables {
   readonly scope: ProofScope;
 }
 
-const truth = (smt = ''): SmtAtom => atom('BOOLEAN', smt);
+const truth = (smt: string): SmtAtom => atom('BOOLEAN', smt);
 
 /** How an error message writes some kinds of expression that are not supported. */
 const SPELLINGS: Partial<Record<Expr['type'], string>> = {
@@ -67,7 +67,7 @@ const SPELLINGS: Partial<Record<Expr['type'], string>> = {
 
 /** Translates an expression that must be true or false, and returns its text in SMT-LIB. */
 export function formula(expr: Expr, scope: ProofScope): string {
-  return alike(translate(expr, scope), truth(), expr).smt;
+  return alike(translate(expr, scope), atom('BOOLEAN'), expr).smt;
 }
 
 export function translate(expr: Expr, scope: ProofScope): Symbolic {
@@ -78,16 +78,14 @@ export function translate(expr: Expr, scope: ProofScope): Symbolic {
       return truth(String(expr.value));
     case 'string':
       return scope.words.string(expr.value);
-    case 'number':
-      return (
-        (expr.value === 0 && scope.words.literals.get('zero')) ||
-        unsupported(expr, `the number ${expr.value}`)
-      );
-    case 'tuple':
-      return (
-        (expr.items.length === 0 && scope.words.literals.get('empty')) ||
-        unsupported(expr, 'this tuple')
-      );
+    case 'number': {
+      const zero = expr.value === 0 ? scope.words.literals.get('zero') : undefined;
+      return zero ?? unsupported(expr, `the number ${expr.value}`);
+    }
+    case 'tuple': {
+      const empty = expr.items.length === 0 ? scope.words.literals.get('empty') : undefined;
+      return empty ?? unsupported(expr, 'this tuple');
+    }
     case 'apply':
       return meaningOf(expr, scope)(expr, scope);
     case 'prime':
@@ -145,6 +143,7 @@ function meaningOf(expr: ExprOf<'apply'>, { words, locals }: ProofScope): NameMe
   if (expr.prefix.length > 0) unsupported(expr, 'instances');
   const local = locals.get(name);
   if (local !== undefined) return local;
+  // As a set, a sort contains every value of its type.
   if (words.sorts.has(name)) return plain(() => set(atom(name), () => 'true'));
   if (words.state.has(name)) {
     return plain(({ now }) => now?.get(name) ?? unsupported(expr, `the variable ${name} here`));
@@ -164,7 +163,7 @@ function meaningOf(expr: ExprOf<'apply'>, { words, locals }: ProofScope): NameMe
 /** The meaning of a name that takes no arguments. */
 function plain(value: (scope: ProofScope) => Symbolic): NameMeaning {
   return (use, scope) => {
-    paired([], use);
+    paired([], use); // Refuses any argument.
     return value(scope);
   };
 }
@@ -186,8 +185,10 @@ export function enter(
   caller: ProofScope,
 ): ProofScope {
   const locals = paired(params, use).map(([{ name, arity }, arg]): [string, NameMeaning] => {
-    if (arity === 0)
-      return [name, plain((user) => translate(arg, { ...user, locals: caller.locals }))];
+    if (arity === 0) {
+      // The argument sees the caller's local names, but the states of the place where the body uses it.
+      return [name, plain((atUse) => translate(arg, { ...atUse, locals: caller.locals }))];
+    }
     // This parameter is an operator, such as `P(_)`, so the argument is the name of one.
     return [name, meaningOf({ ...use, name: nameOf(arg), at: arg.at }, caller)];
   });
@@ -217,6 +218,7 @@ function builtIn(use: ExprOf<'apply'>, scope: ProofScope): Symbolic {
     }
     case '\\cup': {
       const first = setOf(left, scope);
+      // The left side is `{}`.
       if (first.like === null) return setOf(right, scope);
       const second = alike(setOf(right, scope), first, right);
       return set(first.like, (element) => some([first.has(element), second.has(element)]));

@@ -62,17 +62,22 @@ export class Vocabulary {
   constructor({ logs, core, proof }: ProofModules) {
     const definitions = [logs, core, proof].flatMap(definitionsOf);
     this.definitions = new Map(definitions.map((each) => [each.name, each]));
+
+    // The sorts and the opaque operators come from Logs.tla.
     this.#addSort('STRING');
     for (const { name, params, body } of definitionsOf(logs)) {
       if (params.length === 0 && this.#isSort(body)) this.#defineSort(name, body);
     }
     for (const each of conjuncts(required(logs, 'Signatures').body)) this.#addOperator(each);
+
+    // The variables come from Core.tla. Each is declared like an operator without parameters.
     const variables = core.units.flatMap((unit) => (unit.type === 'variables' ? unit.names : []));
     const types = required(core, 'Types');
     for (const type of conjuncts(types.body)) {
       const name = nameOf(sidesOf(type)[0]);
       if (!variables.includes(name)) refuse(type, `${name} is not a variable`);
-      this.state.set(name, this.#declareTyped(name, [], type)([]));
+      const apply = this.#declareTyped(name, [], type);
+      this.state.set(name, apply([]));
     }
     const untyped = variables.find((name) => !this.state.has(name));
     if (untyped !== undefined) refuse(types, `the variable ${untyped} has no type; add it here`);
@@ -114,9 +119,9 @@ export class Vocabulary {
 
   /** Returns an element of `SUBSET S` as a set. */
   membersOf({ sort, smt }: SmtAtom, where: Located): SmtSet {
-    const like = atom(
-      this.#members.get(sort) ?? refuse(where, `wrong type: expected a set, found ${sort}`),
-    );
+    const memberSort = this.#members.get(sort);
+    if (memberSort === undefined) refuse(where, `wrong type: expected a set, found ${sort}`);
+    const like = atom(memberSort);
     return set(like, (member) => `(in${sort} ${alike(member, like, where).smt} ${smt})`);
   }
 
@@ -161,6 +166,7 @@ export class Vocabulary {
     if (signature.type !== 'forall') refuse(signature, advice);
     const { bounds, body } = signature;
     const [call] = sidesOf(body);
+    // The operator must be a word, not a sign such as `+`, and its arguments must be the bound names in their order.
     const isPlain =
       call.type === 'apply' &&
       /^\w+$/.test(call.name) &&
@@ -179,6 +185,7 @@ export class Vocabulary {
    */
   #declareTyped(name: string, params: readonly SmtAtom[], type: Expr): OpaqueOperator['apply'] {
     if (this.state.has(name) || this.operators.has(name)) refuse(type, `${name} has two types`);
+    /** Declares the symbol `$name` with the further parameters `more`, and returns the function that writes a call. */
     const declareSymbol = (more: readonly SmtAtom[], result: string) => {
       this.#declare(
         `$${name}`,
@@ -192,6 +199,7 @@ export class Vocabulary {
     };
     const [, range] = sidesOf(type);
     if (type.type !== 'in') {
+      // The type is `name \subseteq S`.
       const like = this.#elementOf(range);
       const holds = declareSymbol(atoms(like, type), 'BOOLEAN');
       return (args) => set(like, (element) => holds([...args, element]).smt);
