@@ -39,6 +39,12 @@ const COMPARISONS: Readonly<Record<string, readonly string[]>> = {
 /** The infix operators for which the order of the operands matters. */
 const ORDERED: readonly string[] = [...ORDERINGS, '-', '..', '\\', '\\o', '\\subseteq'];
 
+/**
+ * Splits the text between two operands, such as `) <= (`. It captures the closing parentheses of the left operand, the
+ * space before the sign, the sign, and the space after it.
+ */
+const BETWEEN_OPERANDS = /^((?:\s*\))*)(\s*)([^\s(),]+)(\s*)/;
+
 export class Editor {
   readonly #text: string;
   readonly #lineStarts: readonly number[];
@@ -58,10 +64,11 @@ export class Editor {
 
   /** Returns the edits of an expression and of all expressions inside it. */
   edits(expr: Expr, parent: Expr | null = null): SpecEdit[] {
+    // `[]P`, `x'` and `UNCHANGED x` get no edits.
     if (['always', 'prime', 'unchanged'].includes(expr.type)) return [];
     // `a # b` is stored as `~(a = b)`, and both have the same place.
     const isRepeated = parent?.at === expr.at;
-    const own = isRepeated
+    const here = isRepeated
       ? []
       : [
           ...this.#dropped(expr),
@@ -69,7 +76,7 @@ export class Editor {
           ...this.#offByOne(expr, parent),
           ...this.#swapped(expr),
         ];
-    return [...own, ...childrenOf(expr).flatMap((child) => this.edits(child, expr))];
+    return [...here, ...childrenOf(expr).flatMap((child) => this.edits(child, expr))];
   }
 
   /**
@@ -79,6 +86,7 @@ export class Editor {
   #dropped(expr: Expr): SpecEdit[] {
     if (expr.type !== 'and' && expr.type !== 'or') return [];
     const text = expr.type === 'and' ? 'TRUE' : 'FALSE';
+    // A formula such as `Init /\ [][Next]_vars` stays whole.
     if (expr.items.some(({ type }) => type === 'always')) return [];
     return expr.items
       .filter((item) => expr.type === 'or' || !this.#assigns(item))
@@ -90,11 +98,9 @@ export class Editor {
     const infix = this.#infix(expr);
     if (infix === null || this.#assigns(expr)) return [];
     const sign = this.#slice(infix.sign);
-    const signs =
-      sign === '=' && infix.operands.some(this.#isNumber)
-        ? ['<=', '>=']
-        : (COMPARISONS[sign] ?? []);
-    return signs.map((text) => ({ kind: 'comparison', ...infix.sign, text }));
+    const isEquationOfNumbers = sign === '=' && infix.operands.some(this.#isNumber);
+    const signs = isEquationOfNumbers ? ['<=', '>='] : COMPARISONS[sign];
+    return (signs ?? []).map((text) => ({ kind: 'comparison', ...infix.sign, text }));
   }
 
   /**
@@ -112,9 +118,9 @@ export class Editor {
         .map(edit);
     }
     const around = parent === null ? null : this.#infix(parent);
-    const isCovered = around !== null && this.#slice(around.sign) !== '..';
+    const isOperand = around !== null && this.#slice(around.sign) !== '..';
     const hasLiteral = this.#infix(expr)?.operands.some(({ type }) => type === 'number') ?? false;
-    if (isCovered || hasLiteral) return [];
+    if (isOperand || hasLiteral) return [];
     return ['+', '-'].map((sign) => edit(`${this.#slice(range)} ${sign} 1`));
   }
 
@@ -146,6 +152,7 @@ export class Editor {
 
   /** Returns the parts of `left sign right`, with the parentheses of its operands; `null` for other expressions. */
   #infix(expr: Expr) {
+    // For `a # b`, take the operands of the `a = b` inside it.
     const inner = expr.type === 'not' && expr.of.at === expr.at ? expr.of : expr;
     const [first, second, third] = ['apply', 'equal', 'in'].includes(inner.type)
       ? childrenOf(inner)
@@ -156,7 +163,7 @@ export class Editor {
     // parentheses.
     const gap = { start: this.#range(first).end, end: this.#range(second).start };
     const [, closing = '', before = '', sign, after = ''] =
-      /^((?:\s*\))*)(\s*)([^\s(),]+)(\s*)/.exec(this.#slice(gap)) ?? [];
+      BETWEEN_OPERANDS.exec(this.#slice(gap)) ?? [];
     if (sign === undefined) return null;
     const at = gap.start + closing.length + before.length;
     return {

@@ -65,21 +65,24 @@ export function numberTest(module: Module): (expr: Expr) => boolean {
       ? expr.args
       : [],
   );
+  // The names of numbers: the operators that return one, and the operands of those that take one.
   const names = new Set([...ARITHMETIC, 'Len', 'Cardinality', ...operands.map(nameOf)]);
   const functions = new Set(all.flatMap((expr) => (expr.type === 'call' ? [pathOf(expr.of)] : [])));
-  names.delete('');
+  names.delete(''); // `nameOf` returns this for an expression without a name.
   const isNumber = (expr: Expr): boolean =>
     expr.type === 'number' || (names.has(nameOf(expr)) && !functions.has(pathOf(expr)));
   // A definition or a field that is given a number is one, too.
-  const named = [
+  const assignments = [
     ...definitionsOf(module).map(({ name, body }) => ({ name, value: body })),
     ...all
       .flatMap((expr) => (expr.type === 'record' ? expr.fields : []))
       .map(({ name, value }) => ({ name: `.${name}`, value })),
   ];
-  for (let known = 0; known < names.size; ) {
-    known = names.size;
-    for (const { name, value } of named) {
+  // Each new name can reveal further ones, so repeat until a pass adds none.
+  let sizeBefore = 0;
+  while (names.size > sizeBefore) {
+    sizeBefore = names.size;
+    for (const { name, value } of assignments) {
       const results = value.type === 'if' ? [value.yes, value.no] : [value];
       if (results.some(isNumber)) names.add(name);
     }
@@ -94,7 +97,7 @@ function nameOf(expr: Expr): string {
   return expr.type === 'apply' ? expr.name : '';
 }
 
-/** Like {@link nameOf}, but with the record: `m.term`. */
+/** Like `nameOf`, but with the record: `m.term`. */
 function pathOf(expr: Expr): string {
   return expr.type === 'field' ? `${nameOf(expr.of)}.${expr.name}` : nameOf(expr);
 }

@@ -39,19 +39,21 @@ export function mistakesOf(module: Module, whole = module): SpecMistake[] {
   const { text } = module;
   const editor = new Editor(whole);
   const all = definitionsOf(module);
-  const end = all.findLastIndex(({ name }) => name.endsWith('Spec')) + 1;
-  return all.slice(0, end || all.length).flatMap(({ name, body }) =>
+  const lastSpec = all.findLastIndex(({ name }) => name.endsWith('Spec'));
+  const rules = lastSpec === -1 ? all : all.slice(0, lastSpec + 1);
+  return rules.flatMap(({ name, body }) =>
     editor
       .edits(body)
       .sort((one, other) => one.start - other.start)
       .map((edit, index) => {
-        const before = text.slice(0, edit.start).split('\n');
-        const [after = ''] = text.slice(edit.end).split('\n', 1);
-        const lineWith = (part: string): string => squeezed(`${before.at(-1)}${part}${after}`);
+        const linesBefore = text.slice(0, edit.start).split('\n');
+        const startOfLine = linesBefore.at(-1);
+        const [restOfLine = ''] = text.slice(edit.end).split('\n', 1);
+        const lineWith = (part: string): string => squeezed(`${startOfLine}${part}${restOfLine}`);
         return {
           id: `${name}.${index + 1}`,
           definition: name,
-          line: before.length,
+          line: linesBefore.length,
           right: lineWith(text.slice(edit.start, edit.end)),
           wrong: lineWith(edit.text),
           edit,
@@ -81,7 +83,9 @@ export function wrongDefinition(right: Module, mistake: SpecMistake, parse: Pars
     .split('\n')
     .slice(at.line - 1)
     .join('\n');
-  const length = at.column - 1 + (at.length ?? 0) + text.length - (end - start);
+  // `source` begins with the definition's first line. Cut it at the definition's end, which the edit has moved.
+  const growth = text.length - (end - start);
+  const length = at.column - 1 + (at.length ?? 0) + growth;
   // The blank lines keep the definition at its line number.
   const module = `---- MODULE ${right.name} ----${'\n'.repeat(at.line - 1)}${source.slice(0, length)}\n====`;
   const [definition] = definitionsOf(parse(module, at.file));

@@ -1,4 +1,4 @@
-/** The outcomes of machine-made mistakes in words. */
+/** Writes the report of `raft-lab spec mistakes`: which generated mutants of the specification the models catch. */
 import { MISTAKE_KINDS } from './edits.ts';
 import type { ChangedLine, SpecMistake } from './mistakes.ts';
 import type { MistakeOutcome } from './outcomes.ts';
@@ -16,9 +16,11 @@ function diffLines({ right, wrong }: ChangedLine): string[] {
 
 export function outcomeText(outcome: MistakeOutcome): string {
   if (outcome === null) return 'survives.';
-  return `${outcome.kind === 'crashed' ? 'crashes' : 'is caught by'} ${outcome.model}. ${outcome.reason}`;
+  const verb = outcome.kind === 'crashed' ? 'crashes' : 'is caught by';
+  return `${verb} ${outcome.model}. ${outcome.reason}`;
 }
 
+/** The kind of outcome and the title of each column. A survivor has the outcome `null`, and so no kind. */
 const COLUMNS = [
   ['violated', 'break a property'],
   ['vacuous', 'miss a goal'],
@@ -36,13 +38,11 @@ export function outcomeTable(outcomes: ReadonlyMap<SpecMistake, MistakeOutcome>)
       name.padEnd(10),
       ...COLUMNS.map(([, title], at) => `${cells[at]}`.padStart(title.length)),
     ].join('  ');
+  const titles = COLUMNS.map(([, title]) => title);
   const total = countsOf(all);
   const [violated = 0, vacuous = 0, , crashed = 0] = total;
   return [
-    row(
-      '',
-      COLUMNS.map(([, title]) => title),
-    ),
+    row('', titles),
     ...MISTAKE_KINDS.map((kind) =>
       row(kind, countsOf(all.filter(([{ edit }]) => edit.kind === kind))),
     ),

@@ -1,4 +1,7 @@
-/** The list of mistakes that no model finds because they are safe, and its comparison with the outcomes. */
+/**
+ * Reads `survivors.json`, and compares it with the results of the models. A mistake is a generated mutant of the
+ * specification, and it survives if no model fails with it. The file lists the survivors that are safe, with a reason.
+ */
 
 import { type ChangedLine, keyOf, type SpecMistake } from './mistakes.ts';
 import type { MistakeOutcome } from './outcomes.ts';
@@ -48,9 +51,11 @@ export function listFaults(
 ): ListFaults {
   const keys = new Set(all.map(keyOf));
   const tried = [...outcomes.keys()];
+  const survives = (mistake: SpecMistake): boolean => outcomes.get(mistake) === null;
+  const isListed = (mistake: SpecMistake): boolean => survivors.has(keyOf(mistake));
   return {
-    unlisted: tried.filter((one) => outcomes.get(one) === null && !survivors.has(keyOf(one))),
-    caught: tried.filter((one) => outcomes.get(one) !== null && survivors.has(keyOf(one))),
+    unlisted: tried.filter((mistake) => survives(mistake) && !isListed(mistake)),
+    caught: tried.filter((mistake) => !survives(mistake) && isListed(mistake)),
     outdated: [...survivors.values()].filter((entry) => !keys.has(keyOf(entry))),
   };
 }

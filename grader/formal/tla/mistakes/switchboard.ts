@@ -59,6 +59,7 @@ export class Switchboard {
    */
   #narrowed(right: Expr, wrong: Expr): readonly [Expr, Expr] {
     if (!this.#isAction(right) || headOf(right) !== headOf(wrong)) return [right, wrong];
+    // Descend only if exactly one child has changed.
     const others = childrenOf(wrong);
     const [only, second] = childrenOf(right)
       .map((child, index) => [child, others[index] ?? wrong] as const)
@@ -90,13 +91,8 @@ export class Switchboard {
     const activeRival = rivals.reduce((others: Expr, rival): Expr => {
       const { wrong } = rival;
       if (others === right) return wrong;
-      return {
-        type: 'if',
-        test: test([], () => () => this.#active === rival),
-        yes: wrong,
-        no: others,
-        at,
-      };
+      const isActive = (): boolean => this.#active === rival;
+      return { type: 'if', test: test([], () => isActive), yes: wrong, no: others, at };
     }, right);
     // An action has no value to compare, so its rivals count as differing as soon as it is evaluated.
     const compared = this.#isAction(right) ? [] : [right, ...rivals.map(({ wrong }) => wrong)];
@@ -114,25 +110,29 @@ export class Switchboard {
    * test also compares each rival with the correct value, until that rival has differed once.
    */
   #isRight([right, ...wrongs]: readonly EvaluateNow[], rivals: readonly Rival[]): EvaluateNow {
-    let open = rivals.map(({ id }, index) => ({ id, wrong: wrongs[index] }));
+    let stillEqual = rivals.map(({ id }, index) => ({ id, wrong: wrongs[index] }));
     return () => {
       if (this.#active !== undefined) return !rivals.includes(this.#active);
-      if (open.length === 0) return true;
+      if (stillEqual.length === 0) return true;
       const value = attempt(right);
-      for (const { id, wrong } of open) {
-        if (value !== undefined && !this.differing.has(id) && attempt(wrong) === value) continue;
+      for (const { id, wrong } of stillEqual) {
+        // If the correct expression has no value, as for an action, every rival counts as differing.
+        const isEqual = value !== undefined && !this.differing.has(id) && attempt(wrong) === value;
+        if (isEqual) continue;
         this.differing.add(id);
-        open = open.filter((rival) => rival.id !== id);
+        stillEqual = stillEqual.filter((rival) => rival.id !== id);
       }
       return true;
     };
   }
 }
 
+/** Returns the top operator of an expression. */
 function headOf(expr: Expr): string {
   return expr.type === 'apply' ? expr.name : expr.type;
 }
 
+/** Returns a text that is equal for equal syntax trees, wherever they are written. */
 function shapeOf(expr: Expr): string {
   return JSON.stringify(expr, (key, value) => (key === 'at' ? undefined : value));
 }
@@ -142,7 +142,7 @@ function attempt(evaluate: EvaluateNow | undefined): unknown {
   try {
     return evaluate?.();
   } catch (error) {
-    evaluationError(error);
+    evaluationError(error); // Rethrows any error that is not about a value.
     return undefined;
   }
 }

@@ -22,8 +22,11 @@ import { Switchboard } from './switchboard.ts';
 /** One of the checks that `raft-lab spec` runs by default, with the texts of all files that it reads. */
 export interface TrialModel {
   readonly title: string;
+  /** The name of the model's top module. */
   readonly root: string;
+  /** The text of its `.cfg` file. */
   readonly config: string;
+  /** The random walks that check it; `null` for a search through all states. */
   readonly walks: Walks | null;
   readonly stateLimit: number;
   /** The correct texts, by the names of their modules. */
@@ -64,6 +67,7 @@ interface WiredModel {
 export class MistakeChecker {
   readonly #parse: Parse;
   readonly #parsed = new Map<string, Module>();
+  /** The result of the last call of `#wired`, and its group as JSON. */
   #last: { readonly key: string; readonly wired: WiredModel | null } | null = null;
 
   constructor(parse: Parse) {
@@ -117,7 +121,7 @@ export class MistakeChecker {
   #wire({ model, mistakes }: MistakeGroup): WiredModel {
     const right = this.#target(model);
     const wrong = new Map(
-      mistakes.map((one) => [one.id, wrongDefinition(right, one, this.#parse)]),
+      mistakes.map((mistake) => [mistake.id, wrongDefinition(right, mistake, this.#parse)]),
     );
     const replaced = configOf(model).constants.flatMap(({ name, to }) =>
       'definition' in to ? [name] : [],
@@ -126,13 +130,13 @@ export class MistakeChecker {
     // An operator that the model replaces may be random. It counts as an action, so that no switch evaluates it twice.
     const board = new Switchboard(right, wrong, actionTest(whole, replaced));
     const compiled = this.#compiled(model, board.module, board.builtins);
-    const { kept } = compiled.machine;
-    const registers = [...kept];
+    const { kept: registers } = compiled.machine;
+    const initialRegisters = [...registers];
     const check = (id: string | null): ModelVerdict => {
       // A check notes the goals that it reaches in the registers of `TLCSet`. Restore them, so that each check starts
       // anew.
-      kept.clear();
-      for (const [key, value] of registers) kept.set(key, value);
+      registers.clear();
+      for (const [key, value] of initialRegisters) registers.set(key, value);
       board.select(id);
       return verdictOf(checkModel(compiled, model).outcome);
     };
