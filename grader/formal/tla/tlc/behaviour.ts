@@ -31,6 +31,7 @@ const INITIAL: readonly number[] = [
 /** Returns the first behaviour. With several workers, TLC may print more than one. */
 export function behaviourOf(messages: readonly TlcMessage[]): TlcBehaviour {
   const trace: State[] = [];
+  // TLC's number of each state in `trace`. It prints that number at the start of the message.
   const numbers: number[] = [];
   for (const message of messages) {
     const { code, text } = message;
@@ -43,6 +44,7 @@ export function behaviourOf(messages: readonly TlcMessage[]): TlcBehaviour {
       return { trace, lasso: { kind: 'loop', to, action: actionIn(text) } };
     }
     if (code !== CODE.state && code !== CODE.stateWithoutAction) continue;
+    // A second state 1 begins another behaviour.
     if (number === 1 && numbers.includes(1)) break;
     const [heading = '', ...lines] = text.split('\n');
     numbers.push(number);
@@ -51,12 +53,18 @@ export function behaviourOf(messages: readonly TlcMessage[]): TlcBehaviour {
   return { trace, lasso: null };
 }
 
+/**
+ * Matches a message such as `Invariant Small is violated by the initial state:`, with the state on the next lines. It
+ * captures the words up to the colon, and the state.
+ */
+const WITH_INITIAL_STATE = /^([\s\S]*? initial (?:state|predicate):)\n([\s\S]*)/;
+
 /** Separates the words of a message from the initial state at its end, if it has one. */
 export function splitInitial({ code, text }: TlcMessage): {
   readonly words: string;
   readonly initial: State | null;
 } {
-  const [, words, state] = /^([\s\S]*? initial (?:state|predicate):)\n([\s\S]*)/.exec(text) ?? [];
+  const [, words, state] = WITH_INITIAL_STATE.exec(text) ?? [];
   return INITIAL.includes(code) && words !== undefined && state !== undefined
     ? { words, initial: { action: null, variables: variablesIn(state) } }
     : { words: text, initial: null };
@@ -71,6 +79,7 @@ function actionIn(heading: string): string | null {
 /** Reads a conjunction over all variables. A single variable has no `/\`, and a value may span several lines. */
 function variablesIn(text: string): State['variables'] {
   const variables = text.split(/^\/\\ /m).flatMap((conjunct) => {
+    // A conjunct is `name = value`. The lines of the value are joined into one.
     const [, name, value = ''] = /^\s*(\S+) =([\s\S]*)/.exec(conjunct) ?? [];
     return name === undefined ? [] : [[name, value.replace(/\s*\n\s*/g, ' ').trim()] as const];
   });

@@ -5,6 +5,12 @@ import { CODE, messagesOf } from './messages.ts';
 export type Coverage = ReadonlyMap<string, number>;
 
 /**
+ * Matches `<MCRestart line 103, col 1 to … of module MCRaft>: 5:40`, and captures the action and its 40 steps. The 5
+ * counts the new states that they found.
+ */
+const ACTION_COUNT = /^<(\S+) line .*>: \d+:(\d+)$/;
+
+/**
  * Reads the last coverage report of a run; empty if there is none. `MCRestart` counts as `Restart`.
  *
  * @param allows - Whether the model allows an action. If not, the action is left out unless it was taken.
@@ -13,8 +19,9 @@ export function coverageOf(output: string, allows = (_action: string) => true): 
   const messages = messagesOf(output);
   const begin = messages.findLastIndex(({ code }) => code === CODE.coverageStart);
   const counts = messages.slice(begin + 1).flatMap(({ code, text }) => {
-    const [, name, steps] = /^<(\S+) line .*>: \d+:(\d+)$/.exec(text) ?? [];
-    if (code !== CODE.coverage || name === undefined || (steps === '0' && !allows(name))) return [];
+    const [, name, steps] = ACTION_COUNT.exec(text) ?? [];
+    if (code !== CODE.coverage || name === undefined) return [];
+    if (steps === '0' && !allows(name)) return [];
     return [[name.replace(/^MC(?=[A-Z])/, ''), Number(steps)] as const];
   });
   return together(counts);

@@ -17,20 +17,20 @@ export interface DefaultJob {
 /** The number of states in a walk of the wide model: enough for several terms, snapshots and changes. */
 export const WALK_DEPTH = 200;
 
-/** Plans a number of random walks through `MCWide`. Other rows replace the model. */
-const wide = (seed: number, behaviours: number) => ({
-  model: 'MCWide',
+/** Plans random walks through a model. `behaviours` is the number of walks. */
+const walked = (model: string, { seed, behaviours }: Pick<Walks, 'seed' | 'behaviours'>) => ({
+  model,
   walks: { seed, behaviours, depth: WALK_DEPTH },
 });
 
 /** The name of a model to search completely, or a model with its walks. */
-type Planned = string | ReturnType<typeof wide>;
+type Planned = string | ReturnType<typeof walked>;
 
 /** The models that find the most mistakes per second come first. Small models and a user's own come last. */
 const ORDER: readonly Planned[] = [
-  wide(1, 60),
+  walked('MCWide', { seed: 1, behaviours: 60 }),
   'MCTour',
-  { ...wide(1, 25), model: 'MCDuties' },
+  walked('MCDuties', { seed: 1, behaviours: 25 }),
   'MCSnapshotOverConflict',
   'MCTwoEarlyChanges',
   'MCNewcomer',
@@ -41,40 +41,40 @@ const ORDER: readonly Planned[] = [
   'MCChoices',
   'MCRules',
   'MCThreeCandidates',
-  wide(2, 100),
-  wide(3, 100),
+  walked('MCWide', { seed: 2, behaviours: 100 }),
+  walked('MCWide', { seed: 3, behaviours: 100 }),
 ];
 
 /** The models of lab 3: Raft implements the ideal log, and the service on it implements an atomic store. */
 const SERVICE: readonly Planned[] = [
   'MCIdealLogFigure8',
-  { ...wide(1, 20), model: 'MCIdealLogWide' },
+  walked('MCIdealLogWide', { seed: 1, behaviours: 20 }),
   'MCServiceRetries',
   'MCServiceLeaders',
   'MCServiceSnapshots',
   'MCServiceEviction',
   'MCServiceRegistration',
   'MCServiceReads',
-  { ...wide(1, 40), model: 'MCServiceWide' },
+  walked('MCServiceWide', { seed: 1, behaviours: 40 }),
 ];
 
 /** The models of labs 2F to 2H, and of snapshots in chunks. */
 const EXTENSIONS: readonly Planned[] = [
   'MCSteady',
   'MCSteadyChanges',
-  { ...wide(1, 20), model: 'MCSteadyWide' },
+  walked('MCSteadyWide', { seed: 1, behaviours: 20 }),
   'MCJoint',
   'MCJointShrinks',
   'MCJointRivals',
   'MCJointRules',
-  { ...wide(1, 30), model: 'MCJointWide' },
+  walked('MCJointWide', { seed: 1, behaviours: 30 }),
   'MCDisk',
   'MCDiskAlone',
   'MCDiskParallel',
   'MCDiskSnapshot',
   'MCDiskRivals',
-  { ...wide(1, 20), model: 'MCDiskWide' },
-  { ...wide(1, 10), model: 'MCDiskAloneWide' },
+  walked('MCDiskWide', { seed: 1, behaviours: 20 }),
+  walked('MCDiskAloneWide', { seed: 1, behaviours: 10 }),
   'MCChunks',
   'MCChunksLeaders',
 ];
@@ -118,12 +118,12 @@ export async function defaultJobs(spec: string): Promise<readonly DefaultJob[]> 
 
 /** Returns the jobs of the default check that are about `Raft.tla` alone. */
 export async function raftJobs(spec: string): Promise<readonly DefaultJob[]> {
-  const others = [...EXTENSIONS, ...SERVICE].map((one) => plannedJob(one).model);
+  const others = [...EXTENSIONS, ...SERVICE].map((row) => plannedJob(row).model);
   return (await defaultJobs(spec)).filter(({ job }) => !others.includes(job.name));
 }
 
-function plannedJob(one: Planned): { readonly model: string; readonly walks: Walks | null } {
-  return typeof one === 'string' ? { model: one, walks: null } : one;
+function plannedJob(row: Planned): { readonly model: string; readonly walks: Walks | null } {
+  return typeof row === 'string' ? { model: row, walks: null } : row;
 }
 
 /** Returns the names of the models of the default check. */

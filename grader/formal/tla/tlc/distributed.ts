@@ -43,41 +43,46 @@ export async function runDistributed(
   spec: string,
   out: string,
   job: Job,
-  manner: DistributedOptions,
+  options: DistributedOptions,
 ): Promise<TlcRun> {
-  const { onNews, onProgress } = manner;
+  const { onNews, onProgress } = options;
   const folder = resolve(out, job.name);
   await layOut(spec, folder, withoutGoals(job));
   const began = performance.now();
-  const server = startServer(folder, job, manner);
+  const server = startServer(folder, job, options);
+
+  // This machine runs a worker too. If that fails, it ends the server, and `complaint` says why.
   let complaint = '';
   const startWorker = async () => {
-    const { all, exitCode } = await worker(folder, manner);
+    const { all, exitCode } = await worker(folder, options);
     if (exitCode === 0 && !all.includes('Failed to start worker')) return;
     complaint = `The worker on this machine failed:\n${all.slice(-2_000)}`;
     server.kill();
   };
   let ownWorker: Promise<void> | undefined;
+
+  // A message can arrive in several parts. So parse the whole output each time, and skip the messages already handled.
   let seen = '';
-  let read = 0;
+  let handled = 0;
   server.all.on('data', (part: Buffer) => {
     seen += part.toString();
     const messages = messagesOf(seen);
-    for (const { code, text } of messages.slice(read)) {
+    for (const { code, text } of messages.slice(handled)) {
       if (code === CODE.serverReady) ownWorker = startWorker();
       const counts = code === CODE.progress ? countsOf(seen) : undefined;
       if (counts !== undefined) onProgress?.(counts);
-      for (const news of newsOf(code, text, manner)) onNews(news);
+      for (const news of newsOf(code, text, options)) onNews(news);
     }
-    read = messages.length;
+    handled = messages.length;
   });
+
   const { all: output } = await server;
   await ownWorker;
   await rm(join(folder, 'states'), { recursive: true, force: true });
   const seconds = (performance.now() - began) / 1_000;
   const ending: Ending =
     complaint === ''
-      ? await distributedEnding(spec, { out, job, jar: manner.jar, output })
+      ? await distributedEnding(spec, { out, job, jar: options.jar, output })
       : { kind: 'failed', text: complaint, trace: [], lasso: null };
   return {
     ending,
@@ -126,6 +131,7 @@ function worker(cwd: string, { jar, workers, port }: DistributedOptions) {
   });
 }
 
+/** Returns the lines that tell the user about a message of the server. A worker has an address `rmi://…`. */
 function newsOf(code: number, text: string, place: ServerAddress): readonly string[] {
   const who = /rmi:\/\/\S+/.exec(text)?.[0] ?? '';
   if (code === CODE.workerCame) return [`worker thread connected: ${who}`];
@@ -145,6 +151,7 @@ interface Ended {
   readonly output: string;
 }
 
+/** Reads how the server has ended. After a violation, it repeats the last step on this machine to name the property. */
 async function distributedEnding(spec: string, { out, job, jar, output }: Ended): Promise<Ending> {
   const behaviour = behaviourOf(messagesOf(output));
   const [before, after] = behaviour.trace;

@@ -19,6 +19,14 @@ export class DownloadError extends Error {}
 /** The maximum number of attempts. Each one resumes where the last one stopped. */
 const TRIES = 4;
 
+/** The maximum number of requests in a chain of redirects. */
+const HOPS_MAX = 5;
+
+/** Status codes of HTTP. */
+const OK = 200;
+const PARTIAL_CONTENT = 206;
+const RANGE_NOT_SATISFIABLE = 416;
+
 /** Downloads a file unless it exists. Uses the proxy from the environment. */
 export async function download(wanted: Download): Promise<void> {
   const { file, sha256, url } = wanted;
@@ -40,6 +48,7 @@ async function transferWhole(url: string, part: string): Promise<void> {
       await transfer(url, part);
       return;
     } catch (error) {
+      // The server has answered, but not with the file. Only a broken connection is tried again.
       if (error instanceof DownloadError) throw error;
       if (left <= 1) throw new DownloadError(`cannot download ${url}: ${reason(error)}`);
     }
@@ -53,16 +62,16 @@ async function transfer(url: string, part: string): Promise<void> {
   const dispatcher = new EnvHttpProxyAgent();
   try {
     const { statusCode, body, headers: answer } = await follow(url, headers, dispatcher);
-    const goesOn = statusCode === 206 && answer['content-range'] !== undefined;
-    if (statusCode === 416) {
+    const resumes = statusCode === PARTIAL_CONTENT && answer['content-range'] !== undefined;
+    if (statusCode === RANGE_NOT_SATISFIABLE) {
       await body.dump();
       return; // The partial file is complete or belongs to another file. The checksum will show which.
     }
-    if (statusCode !== 200 && !goesOn) {
+    if (statusCode !== OK && !resumes) {
       await body.dump();
       throw new DownloadError(`${url} returned status ${statusCode}`);
     }
-    await pipeline(body, createWriteStream(part, { flags: goesOn ? 'a' : 'w' }));
+    await pipeline(body, createWriteStream(part, { flags: resumes ? 'a' : 'w' }));
   } finally {
     await dispatcher.close();
   }
@@ -77,12 +86,11 @@ async function follow(
   dispatcher: EnvHttpProxyAgent,
 ): Promise<DownloadReply> {
   let place = url;
-  for (let hops = 0; hops < 5; hops += 1) {
+  for (let hops = 0; hops < HOPS_MAX; hops += 1) {
     const answer = await request(place, { headers, dispatcher });
     const { location } = answer.headers;
-    if (answer.statusCode < 300 || answer.statusCode > 399 || typeof location !== 'string') {
-      return answer;
-    }
+    const isRedirect = answer.statusCode >= 300 && answer.statusCode <= 399;
+    if (!isRedirect || typeof location !== 'string') return answer;
     await answer.body.dump();
     place = new URL(location, place).href;
   }

@@ -16,16 +16,18 @@ const IN_EVERY_STATE = '\nCONSTANT OffersNewAction = TRUE\nACTION_CONSTRAINT Few
  * line is not in the `.cfg` file, because TLC before 1.8 refuses ALIAS.
  */
 function aliasOf({ config }: Job): string {
-  return /\bRulesReplications\b/.test(config) && !/^ALIAS\b/m.test(config) ? '\nALIAS Shown\n' : '';
+  const usesRules = /\bRulesReplications\b/.test(config);
+  const hasAlias = /^ALIAS\b/m.test(config);
+  return usesRules && !hasAlias ? '\nALIAS Shown\n' : '';
 }
 
 /** Reads and compiles a job. Throws a `SpecError` if the checker does not support something in it. */
 export async function loadJob(
   spec: string,
   job: Job,
-  manner: Pick<ModelFiles, 'coverage' | 'kept' | 'stepsOnly'> = {},
+  options: Pick<ModelFiles, 'coverage' | 'kept' | 'stepsOnly'> = {},
 ): Promise<Model> {
-  const extended = await withNewActions(spec, job, manner.kept);
+  const extended = await withNewActions(spec, job, options.kept);
   const walksWithNewActions = extended !== job && needsWalks(job);
   return await loadModel({
     module: specFile(spec, `${job.root}.tla`),
@@ -33,6 +35,6 @@ export async function loadJob(
     config: `${job.name}.cfg`,
     configText: extended.config + (walksWithNewActions ? IN_EVERY_STATE : '') + aliasOf(job),
     modules: extended.modules ?? {},
-    ...manner,
+    ...options,
   });
 }

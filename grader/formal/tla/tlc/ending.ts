@@ -57,15 +57,22 @@ export function endingOf(output: string, config = ''): Ending {
   };
 }
 
+/** Captures `Small` in `Invariant Small is violated`, and `A and B` in `Temporal properties A and B were violated`. */
+const VIOLATED_SUBJECT =
+  /^(?:Invariant|(?:Action |Temporal )?[Pp]ropert(?:y|ies)) (.+?) (?:is|was|were) violated/;
+
+/** Captures the line, the column and the module in `line 5, col 9 to line 5, col 20 of module M`. */
+const PLACE = /^line (\d+), col (\d+) .* module (\S+)$/;
+
 /** TLC names a property, or gives its place, or neither: release 1.7.4 names no property of liveness. */
 function propertyOf({ code, text }: TlcMessage, config: string): string {
   if (code === CODE.deadlock) return DEADLOCK;
-  const [, said = ''] =
-    /^(?:Invariant|(?:Action |Temporal )?[Pp]ropert(?:y|ies)) (.+?) (?:is|was|were) violated/.exec(
-      text,
-    ) ?? [];
-  const [, line, column, module] = /^line (\d+), col (\d+) .* module (\S+)$/.exec(said) ?? [];
-  if (said !== '' && module === undefined) return said.replace(/(,| and) .*/, '');
+  const [, subject = ''] = VIOLATED_SUBJECT.exec(text) ?? [];
+  const [, line, column, module] = PLACE.exec(subject) ?? [];
+  const isNamed = subject !== '' && module === undefined;
+  // Of several names, such as `A, B, and C`, keep the first.
+  if (isNamed) return subject.replace(/(,| and) .*/, '');
+  // If the configuration lists only one property, it must be that one.
   const [only, ...others] = propertiesIn(config);
   if (only !== undefined && others.length === 0) return only;
   return module === undefined ? UNNAMED : `the property at ${module}.tla:${line}:${column}`;
@@ -80,11 +87,12 @@ function propertiesIn(config: string): readonly string[] {
   }
 }
 
+/** Returns the lines that report one error of TLC. A failed fingerprint is reported only if no error came before it. */
 function errorLines(error: TlcMessage, isFirst: boolean): readonly string[] {
   const { code, text } = error;
   if (HEADINGS.includes(code) || (code === CODE.fingerprintFailed && !isFirst)) return [];
   if (code !== CODE.nestedExpressions) return [splitInitial(error).words];
-  // The last of the nested expressions is the one that failed.
+  // The last of the nested expressions is the one that failed. It reads `Line 5, column 9 to … in M`.
   const [, line, column, module] = /Line (\d+), column (\d+) .* in (\S+)$/.exec(text) ?? [];
   return [module === undefined ? text : `The error is at ${module}.tla:${line}:${column}.`];
 }

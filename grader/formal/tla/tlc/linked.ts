@@ -66,6 +66,7 @@ export function linked(job: Job): Job {
   const [spec, init, next, vars] = needsWalks(job)
     ? ['LinkedWideSpec', 'MCInit /\\ connected = Server', 'WideNext', '<<mcVars, connected>>']
     : ['LinkedSpec', 'MCInit', 'MCNext', 'mcVars'];
+  // Without a VIEW, all variables decide whether two states are equal.
   const view = /^VIEW (\w+)/m.exec(job.config)?.[1] ?? vars;
   const text = String.raw`---- MODULE ${root} ----
 EXTENDS ${job.root}, Shadow
@@ -75,6 +76,7 @@ ${spec} == ${init} /\ C!Init /\ [][RaftStep \/ ${CORE_STEP}]_<<${vars}, coreVars
 LinkedView == <<${view}, CoreView>>
 ====
 `;
+  // Remove the model's own checks, and point its configuration to the new definitions.
   const config = withoutChecks(job.config)
     .replace(/^(INVARIANT|PROPERTY) .*\n/gm, '')
     .replace(/^SPECIFICATION .*/m, `SPECIFICATION ${spec}`)

@@ -48,7 +48,10 @@ const SEVERITIES: Readonly<Record<string, TlcMessage['severity']>> = {
   3: 'warning',
 };
 
-/** A message ends with its own number, because the text of an exception can quote another message. */
+/**
+ * Matches `@!@!@STARTMSG 2110:1 @!@!@`, a text, and `@!@!@ENDMSG 2110 @!@!@`. It captures the message's number, its
+ * class and its text. The end must have the same number, because the text of an exception can quote another message.
+ */
 const MESSAGE = /@!@!@STARTMSG (\d+)(?::(\d+))? @!@!@\r?\n([\s\S]*?)@!@!@ENDMSG \1 @!@!@/g;
 
 /** Splits the output into messages. Drops all text outside the markers. */
@@ -56,6 +59,7 @@ export function messagesOf(output: string): readonly TlcMessage[] {
   return [...output.matchAll(MESSAGE)].map(([, code = '', kind = '', text = '']) => ({
     code: Number(code),
     severity: SEVERITIES[kind] ?? 'note',
+    // If the text quotes another message, keep only the text of that one.
     text: (messagesOf(text)[0]?.text ?? text).replaceAll('\r\n', '\n').trim(),
   }));
 }
@@ -92,6 +96,7 @@ export function countsOf(output: string): StateCounts | undefined {
     generated: numberBefore('states generated', last),
     distinct: numberBefore('distinct states', last),
     queued: numberBefore('states left', last),
+    // The depth is the 7 in `The depth of the complete state graph search is 7.` or in `Progress(7)`.
     depth: Number(/(?:search is |Progress\()(\d+)/.exec(depth)?.[1] ?? 0),
   };
 }
@@ -101,11 +106,15 @@ export function countsOf(output: string): StateCounts | undefined {
  * `١٢٬٣٢١`. No locale separates with a plain space. An unknown count is `-1`, and gives 0.
  */
 function numberBefore(words: string, text: string): number {
+  // `\p{Nd}` is a digit of any script. The count begins with one, and reaches up to the space before the words.
   const [, written = ''] = new RegExp(`(?:^| )(\\p{Nd}[^ ]*) ${words}`, 'u').exec(text) ?? [];
   return Number((written.match(/\p{Nd}/gu) ?? []).map(digitOf).join(''));
 }
 
-/** Unicode has the digits of each script in a row, from 0 to 9. */
+/**
+ * Returns the value of a digit of any script. Unicode has the digits of each script in a row, from 0 to 9, so it counts
+ * the digits before this one. Two such rows can be adjacent, which is why it counts modulo 10.
+ */
 function digitOf(digit: string): number {
   const before = String.fromCodePoint((digit.codePointAt(0) ?? 1) - 1);
   return /\p{Nd}/u.test(before) ? (digitOf(before) + 1) % 10 : 0;

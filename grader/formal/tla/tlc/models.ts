@@ -61,7 +61,7 @@ export function specFile(spec: string, file: string): string {
 export async function modelNames(spec: string): Promise<readonly string[]> {
   const files = await Promise.all(moduleFolders(spec).map((folder) => readdir(folder)));
   return [...new Set(files.flat())]
-    .filter((file) => /^[^.].*\.cfg$/.test(file))
+    .filter((file) => !file.startsWith('.') && file.endsWith('.cfg'))
     .map((file) => file.slice(0, -'.cfg'.length))
     .sort();
 }
@@ -130,6 +130,7 @@ export function withAllStates(config: string): string {
 /** Derives the configuration of a weakening from that of its model. The model's witnesses do not apply to it. */
 export function weaken(config: string, weakening: ModelChange): string {
   const { name, breaks, guide, constants, checks } = weakening;
+  // In the kit's `.cfg` files, each constant has a line of its own, indented by four spaces.
   let text = config.replace(/^ {4}Witnesses = \{[^}]*\}\n/m, '');
   for (const [constant, value] of Object.entries(constants)) {
     const line = new RegExp(`^    ${constant} = .*$`, 'm');
@@ -141,7 +142,10 @@ export function weaken(config: string, weakening: ModelChange): string {
   return checks === undefined ? text : onlyChecks(text, checks);
 }
 
-/** Overrides a definition, even if the model already overrides it. */
+/**
+ * Adds the line `of <- by`, and removes an earlier line for the same definition. The new line must be among the
+ * constants, so it goes before the line for `FirstEntries`.
+ */
 function override(config: string, of: string, by: string): string {
   const line = new RegExp(`^    ${of} <- .*\n`, 'm');
   return config
@@ -154,6 +158,7 @@ function override(config: string, of: string, by: string): string {
  * already limits the events.
  */
 function guided(config: string, guide: string): string {
+  // `MayStand` is the set of servers that can start an election. A guide can choose any, and can name s1 to s5.
   const servers = /^ {4}Server = (.*)$/m.exec(config)?.[1] ?? '';
   return override(config, 'Guide', guide)
     .replace(/^ {4}MayStand = .*$/m, `    MayStand = ${servers}`)
@@ -165,8 +170,12 @@ function guided(config: string, guide: string): string {
     .replace(/^SYMMETRY .*$/m, 'ACTION_CONSTRAINT Follows');
 }
 
+/** Matches the section `INVARIANTS` of a configuration, up to `PROPERTIES` or the end of the text. */
+const INVARIANTS_SECTION = /^INVARIANTS[\s\S]*?(?=^PROPERTIES|(?![\s\S]))/m;
+
+/** Replaces the invariants and properties with these. A name stays an invariant if the configuration had it as one. */
 function onlyChecks(config: string, checks: readonly string[]): string {
-  const invariants = /^INVARIANTS[\s\S]*?(?=^PROPERTIES|(?![\s\S]))/m.exec(config)?.[0] ?? '';
+  const invariants = INVARIANTS_SECTION.exec(config)?.[0] ?? '';
   const lines = checks.map((check) =>
     invariants.includes(`    ${check}\n`) ? `INVARIANT ${check}\n` : `PROPERTY ${check}\n`,
   );

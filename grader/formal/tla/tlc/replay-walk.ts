@@ -16,6 +16,9 @@ type BrokenWalk = Extract<CheckResult, { readonly property: string }>;
 /** A step can stand in for the wanted one only if their similarity, from 0 to 1, is at least this. */
 const SIMILARITY_MIN = 0.3;
 
+/** The score of a step that violates the property. It beats any other, because a similarity is at most 1. */
+const VIOLATION_SCORE = 2;
+
 /**
  * Returns a job without random choices, so that a replay can take every step. In it, each guard `Chance(p)` is true,
  * and `OneOf(set)` offers all elements in place of a random one.
@@ -34,13 +37,15 @@ export function withoutChance(job: Job, { modules }: Model): Job {
  */
 export function replayedWalk(model: Model, walk: BrokenWalk): BrokenWalk {
   let shortest = walk;
-  for (let length = Number.POSITIVE_INFINITY; shortest.trace.length < length; ) {
+  let length: number;
+  do {
     length = shortest.trace.length;
-    for (let size = length >> 1; size > 0; size >>= 1) {
+    for (let size = Math.floor(length / 2); size > 0; size = Math.floor(size / 2)) {
+      // Go through the blocks from the end. The walk can shrink meanwhile, so `end` must stay inside it.
       for (let end = length; end > size; end = Math.min(end - size, shortest.trace.length))
         shortest = without(model, shortest, end - size, end) ?? shortest;
     }
-  }
+  } while (shortest.trace.length < length);
   return shortest;
 }
 
@@ -59,6 +64,7 @@ function without(model: Model, walk: BrokenWalk, start: number, end: number): Br
     const wanted = stepChanges(walk.trace[end + n - 1]?.values ?? [], values);
     const now = trace.at(-1)?.values ?? [];
     const options: { readonly state: TraceState; readonly score: number }[] = [];
+    // Why the property is violated; empty while it holds.
     let reason = '';
     // `model.next()` below calls `found` for each successor by this action. A result of true ends that search.
     search.only = action;
@@ -66,17 +72,18 @@ function without(model: Model, walk: BrokenWalk, start: number, end: number): Br
       check.made();
       const state = check.last();
       reason = check.broken(property)?.reason() ?? '';
-      // A step that violates the property beats any other, because a similarity is at most 1.
-      const score = reason === '' ? similarity(wanted, stepChanges(now, state.values)) : 2;
+      const score =
+        reason === '' ? similarity(wanted, stepChanges(now, state.values)) : VIOLATION_SCORE;
       if (score >= SIMILARITY_MIN) options.push({ state, score });
       return reason !== '';
     };
+    // Put the checker into the last state of the new walk, with no next state chosen yet.
     machine.set(now, []);
     machine.next.fill(undefined);
     try {
       model.next();
     } catch (error) {
-      evaluationError(error);
+      evaluationError(error); // Rethrows any error that is not about a value.
       return null;
     }
     const [best] = options.sort((one, other) => other.score - one.score);
@@ -111,6 +118,7 @@ function changes(path: string, old: Value | undefined, value: Value): readonly s
     });
   }
   if (!(value instanceof FiniteSet)) return [path, `${path}=${show(value)}`];
+  // For a set, describe the members that were added (`+`) and those that were removed (`-`).
   const [was, is] = [old instanceof FiniteSet ? old.elements : [], value.elements];
   const only = (sign: string, some: readonly Value[], others: readonly Value[]) =>
     some.flatMap((one) => (others.includes(one) ? [] : changes(path + sign, undefined, one)));

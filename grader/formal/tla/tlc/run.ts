@@ -39,17 +39,18 @@ export async function runTlc(
   spec: string,
   out: string,
   job: Job,
-  manner: RunOptions,
+  options: RunOptions,
 ): Promise<TlcRun> {
-  const { onProgress } = manner;
+  const { onProgress } = options;
   const folder = resolve(out, job.name);
   await layOut(spec, folder, job);
   const began = performance.now();
-  const running = execa('java', javaArguments(job, manner), {
+  const running = execa('java', javaArguments(job, options), {
     cwd: folder,
     reject: false,
     all: true,
   });
+  // TLC prints a line with `Progress(` from time to time. Each one updates the counts.
   let seen = '';
   running.all.on('data', (part: Buffer) => {
     seen += part.toString();
@@ -87,8 +88,8 @@ export const JAVA_OPTIONS: readonly string[] = [
 ];
 
 /** Returns the arguments of `java` to check a job in the folder that {@link layOut} has written. */
-export function javaArguments(job: Job, manner: RunOptions): readonly string[] {
-  const { jar, workers, behaviours, depth = 60, coverage = false } = manner;
+export function javaArguments(job: Job, options: RunOptions): readonly string[] {
+  const { jar, workers, behaviours, depth = 60, coverage = false } = options;
   return [
     ...JAVA_OPTIONS,
     ...['-cp', resolve(jar), 'tlc2.TLC'],
@@ -104,7 +105,9 @@ export async function layOut(spec: string, folder: string, job: Job): Promise<vo
   // The modules are read first, because the folder of an earlier run can be the specification of this one.
   const files: Record<string, string | Uint8Array> = {};
   for (const from of moduleFolders(spec)) {
-    const modules = (await readdir(from)).filter((file) => /^[^.].*\.tla$/.test(file));
+    const names = await readdir(from);
+    const modules = names.filter((file) => !file.startsWith('.') && file.endsWith('.tla'));
+    // If two folders have a module of the same name, the first one wins.
     for (const file of modules) files[file] ??= await readFile(join(from, file));
   }
   await rm(folder, { recursive: true, force: true });

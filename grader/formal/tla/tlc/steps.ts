@@ -68,28 +68,36 @@ export function unlistedSteps(
   /**
    * Returns the steps of an expression.
    *
-   * @param open - The definitions that may still be expanded.
+   * @param depth - The number of disjunctions around the expression.
+   * @param expandable - The definitions that may still be expanded. Each is expanded at most once on a way.
    */
-  function split(expr: Expr, depth: number, open: readonly Definition[]): readonly RelationStep[] {
-    if (expr.type === 'or') return expr.items.flatMap((item) => split(item, depth + 1, open));
+  function split(
+    expr: Expr,
+    depth: number,
+    expandable: readonly Definition[],
+  ): readonly RelationStep[] {
+    if (expr.type === 'or') return expr.items.flatMap((item) => split(item, depth + 1, expandable));
     if (expr.type === 'and') {
+      // `(A \/ B) /\ C` has the steps `A /\ C` and `B /\ C`.
       return expr.items
-        .map((item) => split(item, depth, open))
+        .map((item) => split(item, depth, expandable))
         .reduce((left, right) => left.flatMap((a) => right.map((b) => both(a, b))));
     }
     if (expr.type === 'exists') {
-      const head = (of: typeof source) => `\\E ${expr.bounds.map(({ at }) => of(at)).join(', ')} :`;
-      return split(expr.body, depth, open).map((step) => ({
+      const head = (textAt: (at: Place) => string) =>
+        `\\E ${expr.bounds.map(({ at }) => textAt(at)).join(', ')} :`;
+      return split(expr.body, depth, expandable).map((step) => ({
         ...step,
         line: `${head(oneLine)} ${step.line}`,
         text: `(${head(source)} ${step.text})`,
       }));
     }
     const line = oneLine(expr.at);
-    const called = open.find((one) => callOf(one) === line);
-    const others = open.filter((one) => one !== called);
+    const called = expandable.find((definition) => callOf(definition) === line);
+    const others = expandable.filter((definition) => definition !== called);
     if (called !== undefined) return split(called.body, depth, others);
-    // A guard, or an action without a name of its own, gets the name `Next`.
+    // A guard, or an action without a name of its own, gets the name `Next`. A sign such as `<` is no name. Nor is
+    // `Step`, the helper with which the actions of Raft.tla change a server.
     const isNamed = expr.type === 'apply' && /^\w+$/.test(expr.name) && expr.name !== 'Step';
     const name = isNamed ? expr.name : 'Next';
     return [{ line, text: `(${source(expr.at)})`, at: expr.at, name, depth }];
