@@ -2,7 +2,7 @@
  * Prepares a file so that it cannot make esbuild open other files.
  *
  * esbuild asks a plugin for each import, with two exceptions. It follows the comment that names a source map. And for a
- * computed path, such as `import('../' + name)`, it lists folders and reads their `package.json`. In both cases it can
+ * computed path, such as `import('./' + name)`, it lists folders and reads their `package.json`. In both cases it can
  * quote any file of the machine in an error. The checks here use its `transform`, which opens no files.
  */
 import { basename } from 'node:path';
