@@ -38,6 +38,7 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
     );
   const blameOutdatedPersist = (event: StepEvent, at: number, lacks: string): SuspectStep => {
     const remark = `${nameOf(event.server)} persisted an outdated ${lacks}`;
+    // A `persist` holds only fields of the contract, so the fields that the student has added cannot be the cause.
     return { event, path: ['effects', `${at}`], remark, readsOwnFields: false };
   };
   const isPersist = ({ type }: Effect): boolean => type === 'persist';
@@ -51,6 +52,7 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
     if (lacks) return blameOutdatedPersist(last, undoing, lacks);
     // The `persist` has stored the state faithfully, so blame the step that put the wrong value into the state.
     const field = undoneField(diskBefore(last, undoing), last.state) ?? '';
+    // `pathOf` returns `null` for a step that has not changed the field.
     const event = steps.findLast((step) => pathOf(`state.${field}`, step)) ?? last;
     return { event, path: ['state', field] };
   }
@@ -59,11 +61,12 @@ export function unpersistedIn(all: readonly StepEvent[], last: StepEvent): Suspe
   const { field, event } = unpersistedChange(steps) ?? {};
   if (event && field) {
     const at = event.effects.findLastIndex(isPersist);
-    // The step may have a `persist` without the change. If that one stores a new term, it is correct, and a second one
-    // is missing.
+    // If the step has a `persist`, it lacks the change, and so has stored an outdated state. The exception is a `persist`
+    // that stores a new term: that one is correct, and the step lacks a second one.
     const isOutdated =
       at >= 0 && diskBefore(event, at).currentTerm === diskBefore(event, at + 1).currentTerm;
     if (isOutdated) return blameOutdatedPersist(event, at, field);
+    // Below, `beside` asks for the lines that assign the field, because the missing code belongs next to them.
     if (event.before === null) {
       const remark = `${nameOf(event.server)} did not load its ${field} from the disk`;
       return { event, path: null, remark, beside: field };

@@ -127,6 +127,8 @@ function mayShare(handIn: HandIn, authors: readonly HandIn[], group: readonly Ha
   if ([...authors, ...members].some(({ text }) => text !== handIn.text)) return false;
   // An upload under another name than the student's can be from a group whose members we do not know. They may see the
   // feedback on the code, but nothing personal, such as a correction.
+  // `hasGroupName` is false for anybody who has a group on the class list. That group may be only a tutorial section
+  // here, so we ask without it.
   const { group: _, ...withoutGroup } = handIn.account.person;
   const records = handIn.work.submission.exported ?? [];
   const hasUnknownPartners =

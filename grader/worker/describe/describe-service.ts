@@ -52,7 +52,10 @@ interface ServiceDescribing {
   readonly traceUpTo: number;
   /** True if a student waits for the report. A run that passes is then described by the lines that its code prints. */
   readonly isLocal?: boolean;
-  /** True if the failure came from the run's first play, so that one play repeats it. */
+  /**
+   * True if playing the run once repeats the failure. Otherwise the verdict may come from a second play: one that goes on
+   * past a harmless failure, or one in which a service in Go uses its older conversions to JSON (see `../compat.ts`).
+   */
   readonly isFirstPlay?: boolean;
   /** The run, if it need not be played again. */
   readonly kept?: PlayedService<AnyService> | undefined;
@@ -67,6 +70,7 @@ export function describeService(
 ): RunDescription {
   const { raft } = choice;
   const run = { ...choice, record: true };
+  // The result names the subject that it comes from, which may be the service with the older conversions.
   const play = (): PlayedService<AnyService> =>
     isFirstPlay ? { played: playOnce(run), subject: run.subject } : playWithFallback(run);
   const { played, subject } = kept ?? quietly(play);
