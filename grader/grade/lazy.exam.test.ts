@@ -7,7 +7,6 @@ import { Session } from './session.ts';
 
 const REFERENCE = fileURLToPath(new URL('../../reference/', import.meta.url));
 
-/** The basic scenarios of all labs. */
 const labs = all.slice(0, 2);
 
 let programs: Programs;
@@ -29,17 +28,22 @@ async function earned(handler: string): Promise<readonly number[]> {
   }
 }
 
+/** Each has its points in labs 2A and 2B. The first steps of 2B test a follower, so they need no election. */
 const lazy = [
-  ['hangs when it is asked for its vote', 'handleRequestVoteRequest() { for (;;) {} }', 19],
-  ['throws when it is asked for its vote', 'handleRequestVoteRequest() { throw new Error(); }', 19],
-  ['keeps its votes', 'handleRequestVoteRequest: (state) => ({ state, effects: [] })', 32],
-  ['never stands', 'electionTimeout: (state) => ({ state, effects: [] })', 13],
+  ['hangs when it is asked for its vote', 'handleRequestVoteRequest() { for (;;) {} }', [19, 25]],
+  [
+    'throws when it is asked for its vote',
+    'handleRequestVoteRequest() { throw new Error(); }',
+    [19, 25],
+  ],
+  ['keeps its votes', 'handleRequestVoteRequest: (state) => ({ state, effects: [] })', [32, 29]],
+  ['never stands', 'electionTimeout: (state) => ({ state, effects: [] })', [13, 30]],
 ] as const;
 
 it.each(shard(lazy))(
   'a Raft that %s earns only in the steps that it has',
   async (_, handler, points) => {
-    expect(await earned(handler)).toEqual([points, 0]);
+    expect(await earned(handler)).toEqual(points);
   },
 );
 
