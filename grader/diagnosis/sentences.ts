@@ -17,7 +17,7 @@ export interface CodePointer {
   readonly places: readonly string[];
   /** The same places as data. */
   readonly lines: readonly FileLine[];
-  /** What the step did there, such as `set commitIndex`. Completes "where #7 …". */
+  /** The step's action at those lines, such as `set commitIndex`. Completes "where #7 …". */
   readonly action: string;
 }
 

@@ -21,7 +21,7 @@ import type { CodeTracer } from '../tracer.ts';
 import { GoCode, type GoLine, type GoPasses } from './go-code.ts';
 import { globalUses, mapLoops } from './traps.ts';
 
-/** What the probes have recorded in one call of a handler. */
+/** The record of the probes for one call of a handler. */
 export interface ProbedCall {
   /** The module's answer, as JSON. */
   readonly reply: string;

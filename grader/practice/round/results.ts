@@ -19,7 +19,7 @@ const NAMES_MAX = 4;
 /** A round may stop when an endless loop has ended this many scenarios. Each such run is slow, and shows nothing new. */
 const LOOPS_MAX = 5;
 
-/** What a round plays, as the user has chosen it with the arguments of `raft-lab lab`. */
+/** The work of a round, which the user has chosen with the arguments of `raft-lab lab`. */
 export interface LabChoice {
   readonly labs: readonly Lab[];
   /** The labs that are played briefly afterwards, to see whether a change has broken them. */

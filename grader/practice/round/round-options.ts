@@ -1,4 +1,4 @@
-/** What a round needs from the program that runs it, which is `raft-lab lab` or the lab page. */
+/** The options of a round. They come from the program that runs it, which is `raft-lab lab` or the lab page. */
 
 import type { TracedFailure } from '../../grade/scenario-jobs.ts';
 import type { MainFile } from '../../run/lab-kinds.ts';

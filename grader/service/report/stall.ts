@@ -16,7 +16,7 @@ const ROUNDS_SHOWN = 2;
 export interface ServiceStall {
   /** The step to look at first. */
   readonly moment: ServiceMoment;
-  /** What is odd about that step, if anything. It completes the sentence "In #7, …". */
+  /** A remark on that step, if it is unusual. It completes the sentence "In #7, …". */
   readonly remark: string | null;
   /** The observations for a report. */
   readonly sentences: readonly string[];

@@ -21,7 +21,7 @@ export interface LabFile {
   readonly names: readonly string[];
 }
 
-/** What vitest was asked to run. `labs` has the ids of the labs whose test files it runs. */
+/** The tests that vitest was asked to run. `labs` has the ids of the labs whose test files it runs. */
 export interface RequestedTests {
   readonly labs: readonly string[];
   /** The words and options that choose files, as in `npm test 2A`. */
