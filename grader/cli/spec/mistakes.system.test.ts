@@ -66,6 +66,15 @@ describe('spec mistakes', () => {
     expect(code).toBe(0);
   });
 
+  // The path to the second one begins with two dots, like a path that leaves the folder.
+  it.each(['wrong', '..wrong'])('refuses to write the copy into the subfolder %s', async (name) => {
+    const folder = roomWith([]);
+    const out = join(folder, name);
+    const { code, text } = await mistakes('HasRoom.3', '--folder', folder, '--out', out);
+    expect(text).toContain('Name a folder outside it.');
+    expect(code).toBe(2);
+  });
+
   it.each([
     [['NoSuch'], [], 'There is no mistake NoSuch.'],
     [['--model', 'MCNone'], [], 'The default check has no model MCNone. Models: MCRoom.'],
