@@ -11,6 +11,8 @@ describeSlow('npm test in a clone', () => {
     const { status, stdout } = spawnSync(process.execPath, [vitest, ...args], {
       cwd: ROOT,
       encoding: 'utf8',
+      // Otherwise `.ci/run` counts the tests that `-t` skips here, and fails.
+      env: { ...process.env, RAFT_LAB_CI_LOGS: undefined },
     });
     expect(stdout).toContain('Lab 2C tested the reference solution, not your code.');
     expect(stdout).toContain('skeleton/: npx raft-lab lab 2C');
