@@ -7,6 +7,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Ajv, type JTDDataType } from 'ajv/dist/jtd.js';
 import { readJson } from '../trace/saved-json.ts';
+import { textOf } from '../trace/saved-text.ts';
 import { OWN_SCHEMA } from '../trace/schemas.ts';
 import { ClassError } from './class-error.ts';
 import { namesIn, type ResultsDirectory } from './directory.ts';
@@ -48,12 +49,11 @@ export async function readUngraded(
 ): Promise<readonly UngradedSubmission[]> {
   const names = await namesIn(directory.path);
   if (!names.includes(UNGRADED)) return [];
-  const text = await readFile(join(directory.path, UNGRADED), 'utf8');
+  const text = textOf(await readFile(join(directory.path, UNGRADED)));
   const details = names.includes(DETAILS) ? await readDetails(join(directory.path, DETAILS)) : [];
   const known = new Map(details.map((one) => [one.id, one]));
   const graded = new Set(await directory.ids());
-  // An editor may have added a byte order mark, or the line ends of Windows.
-  const ids = text.split(/^\uFEFF|\r?\n/).filter((id) => id !== '' && !graded.has(id));
+  const ids = text.split(/\r?\n/).filter((id) => id !== '' && !graded.has(id));
   return ids.map((id) => known.get(id) ?? { id, people: [] });
 }
 

@@ -22,7 +22,7 @@ export async function readModule(folder: string, name: string): Promise<StudentM
   const bytesOrProblem = await readLimited(path);
   if (typeof bytesOrProblem === 'string') return new SubmissionError(bytesOrProblem, name);
   const text = decodedText(bytesOrProblem);
-  return text === null || text.includes('\0')
+  return text === null
     ? new SubmissionError('this is not text in UTF-8. Save the file as UTF-8.', name)
     : text.replace(/\r\n?/g, '\n');
 }

@@ -1,5 +1,6 @@
 /** Reads JSON files as editors and shells save them. The result and the errors are the same on every Node.js. */
 import { evaluate, parse } from '@humanwhocodes/momoa';
+import { textOf } from './saved-text.ts';
 
 /** The content of a file: its bytes, or its text. */
 export type FileContent = Uint8Array | string;
@@ -48,16 +49,5 @@ function codeOf(character: string): string {
 
 /** Returns the text without a byte order mark. It can be in UTF-8, UTF-16 or Windows-1252. */
 export function jsonTextOf(content: FileContent): string {
-  if (typeof content === 'string') return content.replace(/^\uFEFF/, '');
-  const [first, second] = content;
-  // The byte order mark of UTF-16 is FF FE or FE FF. JSON begins with an ASCII character, so UTF-16 without a mark has
-  // a zero in its first two bytes.
-  if (first === 0xff || second === 0) return new TextDecoder('utf-16le').decode(content);
-  if (first === 0xfe || first === 0) return new TextDecoder('utf-16be').decode(content);
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(content);
-  } catch {
-    // Without `stream`, some versions of Node.js decode Latin-1, which lacks `’` and `Š`.
-    return new TextDecoder('windows-1252').decode(content, { stream: true });
-  }
+  return typeof content === 'string' ? content.replace(/^\uFEFF/, '') : textOf(content);
 }

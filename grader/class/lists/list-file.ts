@@ -1,9 +1,10 @@
 /** Converts workbooks, and texts in the encoding of a region, to the CSV that `readTable` reads. */
 import { isUtf8 } from 'node:buffer';
+import { getBOMEncoding, TextDecoder } from '@exodus/bytes/encoding.js';
 import papa from 'papaparse';
 import { ClassError } from '../class-error.ts';
 import { detail } from './description.ts';
-import { inQuotes, isUtf16, TABLE_BYTES_MAX } from './table.ts';
+import { inQuotes, TABLE_BYTES_MAX } from './table.ts';
 
 export interface ListFileOptions {
   /** The encoding of a text without a byte order mark, by a name of the WHATWG Encoding Standard. */
@@ -52,11 +53,9 @@ export async function asCsv(
 function decoded(bytes: Buffer, file: string, encoding: string): Buffer {
   const decoder = decoderOf(encoding);
   // One command can read several lists, of which some are in Unicode.
-  const hasUtf8Mark = bytes.toString('hex', 0, 3) === 'efbbbf';
-  if (hasUtf8Mark || isUtf16(bytes)) return bytes;
+  if (getBOMEncoding(bytes) !== null) return bytes;
   try {
-    // Without `stream`, some versions of Node.js decode Windows-1252 as Latin-1.
-    return Buffer.from(decoder.decode(bytes, { stream: true }) + decoder.decode());
+    return Buffer.from(decoder.decode(bytes));
   } catch {
     if (isUtf8(bytes)) return bytes;
     throw new ClassError(`${file} is not text in ${decoder.encoding}; give another --encoding`);

@@ -9,7 +9,6 @@ const TEXT = 'Name,Login\n"Müller, Jürgen",jm\n';
 it.each<readonly [string, string | Buffer]>([
   ['UTF-8 with a byte order mark', `\uFEFF${TEXT}`],
   ['UTF-16', Buffer.from(`\uFEFF${TEXT}`, 'utf16le')],
-  ['UTF-16 without a mark', Buffer.from(TEXT, 'utf16le').swap16()],
   ['Windows-1252', Buffer.from(TEXT, 'latin1')],
   ['decomposed accents', TEXT.normalize('NFD')],
   ['semicolons', 'Name;Login\rMüller, Jürgen;jm'],

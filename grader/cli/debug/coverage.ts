@@ -15,6 +15,7 @@ import { counted } from '../../run/report/words.ts';
 import type { Subject } from '../../run/subject.ts';
 import { isServiceScenario } from '../../service/scenario.ts';
 import type { ServiceSubject } from '../../service/subject.ts';
+import { textOf } from '../../trace/saved-text.ts';
 import { playScenario } from '../../worker/local/in-process.ts';
 import { withoutRules } from '../common/selection.ts';
 import { print } from '../common/terminal.ts';
@@ -109,8 +110,6 @@ function placeOf({ place: { file, line }, lastLine }: UnrunCode, folder: string)
 
 async function quoteUnrunCode({ place, uncalled }: UnrunCode, folder: string): Promise<string> {
   if (uncalled !== null) return `all of ${uncalled}`;
-  const lines = (await readFile(join(folder, place.file), 'utf8'))
-    .replace(/^\uFEFF/, '') // A byte order mark.
-    .split(/\r\n?|\n/);
+  const lines = textOf(await readFile(join(folder, place.file))).split(/\r\n?|\n/);
   return lines[place.line - 1]?.slice(place.column).trim() ?? '';
 }

@@ -223,7 +223,7 @@ async function bytesOf(file: File): Promise<Uint8Array> {
 
 function decodeFile(path: string, bytes: Uint8Array): string {
   const text = decodedText(bytes);
-  if (text === null || text.includes('\0')) refuse(`${path} is not text. Save the file as UTF-8.`);
+  if (text === null) refuse(`${path} is not text. Save the file as UTF-8.`);
   return text.replace(/\r\n?/g, '\n');
 }
 

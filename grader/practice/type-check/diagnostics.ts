@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { transform } from 'esbuild';
+import { textOf } from '../../trace/saved-text.ts';
 
 /** An error of `tsc`. */
 export interface TypeDiagnostic {
@@ -66,8 +67,7 @@ async function isInRunningCode({ path, line, column }: TypeDiagnostic): Promise<
   // Put a mark before the name, strip the types, and see whether the mark remains.
   const mark = '$unknown$';
   try {
-    const byteOrderMark = /^\uFEFF/;
-    const lines = (await readFile(path, 'utf8')).replace(byteOrderMark, '').split(/\r\n?|\n/);
+    const lines = textOf(await readFile(path)).split(/\r\n?|\n/);
     const text = lines[line - 1] ?? '';
     const marked = lines.with(line - 1, text.slice(0, column - 1) + mark + text.slice(column - 1));
     return (await transform(marked.join('\n'), { loader: 'ts' })).code.includes(mark);

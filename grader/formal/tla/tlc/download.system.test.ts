@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -73,9 +73,7 @@ describe('a download', () => {
     const url = await serve((request, response) => {
       if (asked.length > 1) return whole(request, response);
       response.writeHead(200, { 'content-length': content.length });
-      response.write(content.subarray(0, 50_000));
-      const stored = () => statSync(`${file}.part`, { throwIfNoEntry: false })?.size;
-      void vi.waitUntil(stored, 240_000).then(() => response.destroy());
+      response.write(content.subarray(0, 50_000), () => response.socket?.end());
     });
     await download({ url, file, sha256 });
     expect(await readFile(file)).toEqual(content);
