@@ -3,7 +3,8 @@ import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import timers from 'node:timers/promises';
 import { beforeAll, expect, it, vi } from 'vitest';
-import { CLAIM, owning } from './folder-lock.ts';
+import { CLAIM } from '../base/folder-lock.ts';
+import { owning } from './folder-lock.ts';
 import { newFolder } from './samples.test-helper.ts';
 
 /** Calls back in each pause of the lock, which then takes no time. */

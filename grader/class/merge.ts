@@ -2,13 +2,15 @@
  * Makes a new results folder from stored ones. Merged shards are the same as if the whole class had been graded on one
  * machine.
  */
+
 import { readdir, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { CLAIM } from '../base/folder-lock.ts';
 import type { AppliedCourse } from '../grade/course/applied-course.ts';
 import { isSystemFile } from '../sandbox/files/system-files.ts';
 import { ClassError } from './class-error.ts';
 import { namesIn, ResultsDirectory } from './directory.ts';
-import { CLAIM, owning } from './folder-lock.ts';
+import { owning } from './folder-lock.ts';
 import { differences, type Manifest } from './manifest.ts';
 import { BASE_FILE, rememberedFolders, rememberFolders } from './remembered-folders.ts';
 import { asScoredBy } from './rescored.ts';

@@ -3,6 +3,7 @@
  * skipped. The flight recorder shows it beside the event. We get it by repeating the run with probes, in any language.
  */
 
+import { shortened } from '../base/shortened.ts';
 import { TRACE_MAX } from '../grade/jobs.ts';
 import { eventsNamedIn } from '../run/report/key-steps.ts';
 import {
@@ -12,7 +13,6 @@ import {
   type ListedFunction,
 } from '../run/report/listing.ts';
 import { printable } from '../run/report/quoted-lines.ts';
-import { shortened } from '../run/shortened.ts';
 import type { CodeSubject, LoadedCode } from '../sandbox/load/load.ts';
 import { isGivenFile } from './given-files.ts';
 import { type FileLine, placeText } from './program.ts';

@@ -11,8 +11,9 @@
  *
  * A wrong `commitIndex` is followed from 1 over 2 to 3. The search ends there, because that line computes the value.
  */
+
 import type { AnyNode } from 'acorn';
-import { isRecord } from '../trace/json.ts';
+import { isRecord } from '../base/objects.ts';
 import { changesInPlace } from './field-uses.ts';
 import { isGivenFile } from './given-files.ts';
 import type { ProbeHit } from './probed-code.ts';

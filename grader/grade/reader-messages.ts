@@ -6,8 +6,8 @@
  * lengths.
  */
 
+import { isRecord } from '../base/objects.ts';
 import type { SubmissionError } from '../run/submission-error.ts';
-import { isRecord } from '../trace/json.ts';
 
 /** A task of a reader. Both sides know it by its name. */
 export interface Task<Input, Output> {

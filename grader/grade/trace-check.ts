@@ -3,10 +3,10 @@
  * reader, piece by piece. The reader checks all properties on it, and replies with a few facts.
  */
 
+import { isRecord } from '../base/objects.ts';
 import type { SpecSource } from '../formal/conformance/spec-query.ts';
 import type { PrivateScript } from '../run/private-script.ts';
 import type { RunResult } from '../run/verdict.ts';
-import { isRecord } from '../trace/json.ts';
 import { isText, type Task } from './reader-messages.ts';
 
 /** The facts about a trace that matter for a passed run. */

@@ -3,8 +3,8 @@
  *
  * A student may have sent the file. Its lines contain only changes, so a small file can describe gigabytes of states.
  */
+import { isRecord } from '../base/objects.ts';
 import type { SpecSource } from '../formal/conformance/spec-query.ts';
-import { isRecord } from '../trace/json.ts';
 import { LINES_MAX } from './jobs.ts';
 import { isTexts, type Task } from './reader-messages.ts';
 

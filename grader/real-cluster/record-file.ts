@@ -5,9 +5,11 @@
  * synced. It also removes the zeros that `append` may have left. A bad record before a good one is damage, and such a
  * file is left as it is.
  */
+
 import fs from 'node:fs';
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
+import { syncFolder, writeWhole } from '../base/whole-file.ts';
 
 /** A record starts with the length of its text in bytes and the CRC-32 of the text: two 32-bit little-endian numbers. */
 const HEAD_BYTES = 8;
@@ -100,13 +102,7 @@ export function readRecords<T>(path: string, read: (record: T) => void): number 
 
 /** Replaces a file atomically: a crash leaves either the old one or the new one. */
 export function replaceFile(path: string, content: Buffer | string): void {
-  const draft = `${path}.new`;
-  const file = fs.openSync(draft, 'w', 0o600);
-  fs.writeFileSync(file, content);
-  fs.fdatasyncSync(file);
-  fs.closeSync(file);
-  fs.renameSync(draft, path);
-  syncFolder(dirname(path));
+  writeWhole(path, content, { draft: `${path}.new`, flush: true, mode: 0o600 });
 }
 
 function bytesOf(record: object): Buffer {
@@ -139,12 +135,4 @@ function hasRecordAfter(content: Buffer, place: number): boolean {
     brace = content.indexOf('{', brace + 1);
   }
   return brace >= 0;
-}
-
-/** Makes sure that a new directory entry survives a power failure. Windows cannot sync a folder. */
-function syncFolder(folder: string): void {
-  if (process.platform === 'win32') return;
-  const file = fs.openSync(folder, 'r');
-  fs.fsyncSync(file);
-  fs.closeSync(file);
 }

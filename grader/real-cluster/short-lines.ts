@@ -2,9 +2,10 @@
  * Shortens the steps of a real server for the page that shows the cluster. Each step goes there as a line of a trace,
  * and its size must not depend on the values in the store. A leader may repeat its whole log or snapshot in every step.
  */
+
 import type { ServerState } from '../../skeleton/contract/index.ts';
+import { isRecord } from '../base/objects.ts';
 import { STATE_FIELDS } from '../sim/shape.ts';
-import { isRecord } from '../trace/json.ts';
 import type { EventLine } from '../trace/lines.ts';
 import { requestsIn } from './short-commands.ts';
 

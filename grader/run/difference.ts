@@ -1,5 +1,5 @@
 /** The first difference between two JSON values. */
-import { isRecord } from '../trace/json.ts';
+import { isRecord } from '../base/objects.ts';
 
 export interface JsonDifference {
   /** The path of the field, such as `state.votedFor` or `effects[1].message.term`. */

@@ -42,8 +42,3 @@ function remembered(value: unknown, snapshots: WeakMap<object, string> | undefin
   snapshots?.set(value, text);
   return text;
 }
-
-/** True for an object that is neither `null` nor an array. */
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}

@@ -2,8 +2,10 @@
  * Validates the `Custom` messages of labs 2F and 2G. `contract/extensions.ts` reserves five names for them, such as
  * `PreVoteRequest`, and defines a body for each.
  */
+
 import type { Bodies, Named } from '../../../skeleton/contract/extensions.ts';
 import type { Custom, Message } from '../../../skeleton/contract/index.ts';
+import { shortened } from '../../base/shortened.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { HARMLESS } from '../harmless.ts';
 import type { Property } from '../property.ts';
@@ -70,5 +72,5 @@ function problemOf({ name, body }: Custom): string | null {
 
 function mismatch(path: string, value: unknown, right: string): string {
   const text = JSON.stringify(value) ?? 'missing';
-  return `${path} is ${text.length > 40 ? `${text.slice(0, 40)}…` : text}; it must be ${right}`;
+  return `${path} is ${shortened(text, 40, { kept: 40 })}; it must be ${right}`;
 }

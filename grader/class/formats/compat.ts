@@ -4,11 +4,11 @@
  * Version 1, from before release 0.4.0, names no Node.js. Versions 2 (0.4.0 and 0.5.0) and 3 (0.6.0) have some facts only
  * in their sentences. Up to version 4 (0.7.0), a lab has no `base`. Version 5 needs only the new number.
  */
+import { isRecord } from '../../base/objects.ts';
 import { releasedBases } from '../../grade/course/compat/released-labs.ts';
 import type { LabGrade, ScenarioGrade } from '../../run/points.ts';
 import { isUnloaded } from '../../run/report/failure-text.ts';
 import type { RunVerdict } from '../../run/verdict.ts';
-import { isRecord } from '../../trace/json.ts';
 import type { Results } from './results.ts';
 
 /** Makes an older document fit today's schema. The labs of release 0.1.0 have a `forfeit` and no `cap`. */

@@ -1,4 +1,5 @@
 /** Escapes texts for the formats. A submission may have put anything into them. */
+import { shortened } from '../../base/shortened.ts';
 import { TERMINAL_ESCAPE, visible } from '../../run/report/visible.ts';
 
 /** Removes terminal escapes. Other control characters become U+FFFD, except newlines and tabs. */
@@ -13,9 +14,9 @@ export function wellFormed(text: string): string {
   return text.replace(/\p{Surrogate}/gu, '\uFFFD');
 }
 
-/** Truncates text to a maximum length. */
+/** Truncates a text to a maximum length, and leaves no half of a surrogate pair. */
 export function atMost(length: number, text: string): string {
-  return text.length <= length ? text : `${wellFormed(text.slice(0, length - 1))}…`;
+  return wellFormed(shortened(text, length));
 }
 
 export function jsonDocument(document: object): string {

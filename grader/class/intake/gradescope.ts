@@ -1,5 +1,7 @@
 /** Reads the file in which Gradescope names the students of each submission. */
+
 import { parseAllDocuments } from 'yaml';
+import { isObject } from '../../base/objects.ts';
 import type { Person } from '../formats/person.ts';
 import { defined } from './people.ts';
 
@@ -40,7 +42,7 @@ function personOf(submitter: unknown): Person {
 }
 
 function entriesOf(value: unknown): readonly (readonly [string, unknown])[] {
-  return typeof value === 'object' && value !== null ? Object.entries(value) : [];
+  return isObject(value) ? Object.entries(value) : [];
 }
 
 /** Converts a time as Ruby writes it, such as `2026-11-30 22:15:00.237000000 Z`. */

@@ -1,5 +1,6 @@
 /** The figures of a class: points by lab, the spread of grades, and the hardest scenarios. */
 
+import { sum } from '../../base/sum.ts';
 import { keepsPoints, type ScenarioGrade } from '../../run/points.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { labOf } from '../formats/results.ts';
@@ -99,8 +100,7 @@ function countPasses(all: readonly StoredSubmission[]): ReadonlyMap<string, numb
 
 /** The mean, rounded to one decimal place; 0 without numbers. */
 function mean(numbers: readonly number[]): number {
-  const sum = numbers.reduce((total, one) => total + one, 0);
-  return Math.round((10 * sum) / Math.max(1, numbers.length)) / 10;
+  return Math.round((10 * sum(numbers)) / Math.max(1, numbers.length)) / 10;
 }
 
 export function median(numbers: readonly number[]): number {

@@ -6,8 +6,8 @@
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { writeWhole } from '../../base/whole-file.ts';
 import type { RunReport } from '../../class/formats/test-result.ts';
-import { writeWhole } from '../../grade/process/whole-file.ts';
 
 export const reportsFileOf = (resultsFile: string): string => `${resultsFile}.reports`;
 

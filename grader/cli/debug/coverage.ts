@@ -2,8 +2,10 @@
  * `raft-lab lab --coverage`: lists the lines of a Raft or a service that no scenario has run. It runs the scenarios on
  * a copy of the code with probes, which record each line that runs.
  */
+
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { shortened } from '../../base/shortened.ts';
 import { type CodeCoverage, coverageOf, type UnrunCode } from '../../diagnosis/coverage.ts';
 import { goCoverage } from '../../diagnosis/go/go-coverage.ts';
 import { isGo } from '../../diagnosis/go/go-lines.ts';
@@ -89,7 +91,7 @@ async function printUnrun(
     const head = `  ${places[at]?.padEnd(width)}  `;
     const text = await quoteUnrunCode(code, folder);
     const room = Math.max(QUOTE_WIDTH_MIN, WIDTH - head.length);
-    return plainly(head + (text.length > room ? `${text.slice(0, room - 1)}…` : text));
+    return plainly(head + shortened(text, room));
   });
   const caveat =
     passed < grades.length ? ' A run ends at its failure, so later code may be listed.' : '';

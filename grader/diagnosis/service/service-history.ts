@@ -9,7 +9,9 @@
  * A moment is an event with its context, such as the state before it. `all` has the moments of the whole run, and `own`
  * those of one server or client.
  */
+
 import type { Operation } from '../../../skeleton/contract/service.ts';
+import { isObject } from '../../base/objects.ts';
 import { isNodeCall, type NodeCallEvent } from '../../service/replay.ts';
 import { type ClientCall, callText } from '../../service/report/call-words.ts';
 import { copiesIn, isBareCopy } from '../../service/report/executions.ts';
@@ -312,7 +314,7 @@ function inputOf({ event }: ServiceMoment): string | undefined {
 }
 
 function entriesOf(value: unknown): [string, unknown][] {
-  return typeof value === 'object' && value !== null ? Object.entries(value) : [];
+  return isObject(value) ? Object.entries(value) : [];
 }
 
 /** The names of the fields of `is` that have another value in `was`. */

@@ -1,4 +1,5 @@
 /** Values and actions of the specification as a student's code has them. */
+import { shortened } from '../../base/shortened.ts';
 import { inOrder } from '../tla/values/order.ts';
 import { show } from '../tla/values/print.ts';
 import { FiniteSet, Func, Text, type Value } from '../tla/values/value.ts';
@@ -11,7 +12,7 @@ const LENGTH_MAX = 200;
 /** A value in the syntax of TypeScript: `null`, `true`, `[s1, s2]`, `{ s1: 0, s2: 3 }`. Servers have no quotes. */
 export function codeText(value: Value): string {
   const text = wholeText(value);
-  return text.length <= LENGTH_MAX ? text : `${text.slice(0, LENGTH_MAX - 1)}…`;
+  return shortened(text, LENGTH_MAX);
 }
 
 function wholeText(value: Value): string {

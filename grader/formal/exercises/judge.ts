@@ -7,8 +7,9 @@
  *
  * The same module always gets the same result.
  */
+
+import { shortened } from '../../base/shortened.ts';
 import type { Scenario } from '../../run/scenario.ts';
-import { shortened } from '../../run/shortened.ts';
 import { type RunResult, resultWithoutRun } from '../../run/verdict.ts';
 import type { Answers } from './answers.ts';
 import { type ExerciseAttempt, type ExerciseFailure, refused } from './attempt.ts';

@@ -1,8 +1,10 @@
 /**
  * A cache of parsed modules on disk, because parsing a specification takes longer than checking a small model of it.
  */
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeWhole } from '../../base/whole-file.ts';
 import type { Module } from './syntax/ast.ts';
 import type { Parse } from './syntax/parse.ts';
 
@@ -31,15 +33,10 @@ function readCached(path: string): Module | null {
   }
 }
 
-/**
- * Writes a module to the cache. Renaming a finished file is atomic, so other processes never read half of it. A failure
- * is ignored: the module is parsed again the next time.
- */
+/** Writes a module to the cache. A failure is ignored: the module is parsed again the next time. */
 function writeCached(path: string, module: Module): void {
-  const draft = `${path}.${process.pid}`;
   try {
-    writeFileSync(draft, JSON.stringify(module));
-    renameSync(draft, path);
+    writeWhole(path, JSON.stringify(module));
   } catch {
     // The cache only saves time.
   }

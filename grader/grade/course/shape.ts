@@ -1,7 +1,8 @@
 /** Checks a course file against course.schema.json, and puts the first mistake into words. */
+
 import { Ajv, type ErrorObject } from 'ajv';
+import { isRecord } from '../../base/objects.ts';
 import { didYouMean } from '../../run/report/similar-words.ts';
-import { isRecord } from '../../trace/json.ts';
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
 import schema from './course.schema.json' with { type: 'json' };
 import type { CourseLatePolicy } from './course.ts';

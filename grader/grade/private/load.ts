@@ -4,14 +4,15 @@
  * A script is an instructor's file of scenarios, as `compile.ts` has bundled it. It is trusted, so it runs outside the
  * sandbox of a submission.
  */
+
 import { createHash } from 'node:crypto';
 import { Script } from 'node:vm';
+import { isRecord } from '../../base/objects.ts';
 import { type Lab, playedIn, privateScriptsOf } from '../../run/lab.ts';
 import { PrivateScenarioError, type PrivateScript } from '../../run/private-script.ts';
 import type { Scenario } from '../../run/scenario.ts';
 import { RunEnded } from '../../run/verdict.ts';
 import type { Guarded } from '../../sandbox/compile/instrument.ts';
-import { isRecord } from '../../trace/json.ts';
 import { PRIVATE_SCRIPT_NAME, placeOfText, thrownIn } from './places.ts';
 import { isWholeRule, mistakeIn } from './shape.ts';
 

@@ -1,6 +1,6 @@
 /** Checks the fields of a private scenario. The type checker finds the same mistakes, but not everybody runs it. */
+import { isRecord } from '../../base/objects.ts';
 import { milestoneClauses } from '../../run/milestones.ts';
-import { isRecord } from '../../trace/json.ts';
 
 const SEEDS_MAX = 100;
 

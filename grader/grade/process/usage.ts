@@ -3,7 +3,9 @@
  *
  * Linux has these figures in files. On other systems, they come from a table that is refreshed every second.
  */
+
 import { readdirSync, readFileSync } from 'node:fs';
+import { sum } from '../../base/sum.ts';
 import { ProcessTable, TABLE_COMMANDS, type Usage } from './process-table.ts';
 
 /** Linux counts processor time in hundredths of a second. */
@@ -54,8 +56,4 @@ function usageInFiles(pid: number, hasWorkers: boolean): Usage | null {
 
 function read(pid: number, name: string): string {
   return readFileSync(`/proc/${pid}/${name}`, 'latin1');
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
 }

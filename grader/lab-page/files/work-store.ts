@@ -4,7 +4,7 @@
  * Three keys hold JSON with a version number: `work` has the current files, `earlier` their earlier versions, and
  * `downloaded` the files at the last download. The keys `lab` and `passed` hold plain text.
  */
-import { isRecord } from '../../trace/json.ts';
+import { isRecord } from '../../base/objects.ts';
 import type { SourceFiles } from '../lab-site.ts';
 
 /** The version of the stored format. A page never overwrites a later one. */

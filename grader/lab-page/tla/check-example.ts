@@ -1,5 +1,6 @@
 /** Runs the model checker on an example of the handout of lab 2S, such as `Toy.tla` with its `Toy.cfg`. */
 
+import { shortened } from '../../base/shortened.ts';
 import { located } from '../../formal/exercises/answers.ts';
 import { compileModel } from '../../formal/tla/check/model.ts';
 import { search } from '../../formal/tla/check/search.ts';
@@ -25,7 +26,10 @@ export function checkExample(example: TlaJobs['check'][0], parse: Parse): Exampl
   };
   try {
     const { lines, ...result } = runChecker(example, parse);
-    return { ...result, lines: [...printed, ...lines].map(shortened) };
+    return {
+      ...result,
+      lines: [...printed, ...lines].map((line) => shortened(line, EXAMPLE_MAX.lineLength)),
+    };
   } finally {
     console.log = log;
   }
@@ -59,8 +63,4 @@ function parseExample(text: string, file: string, parse: Parse): Module {
   } catch (error) {
     throw error instanceof SpecError ? located(error, text, parse) : error;
   }
-}
-
-function shortened(line: string): string {
-  return line.length > EXAMPLE_MAX.lineLength ? `${line.slice(0, EXAMPLE_MAX.lineLength)}…` : line;
 }

@@ -1,4 +1,5 @@
 /** The outcomes of generated mutants, as lines for the terminal. */
+import { shortened } from '../../base/shortened.ts';
 import type { GeneratedResult, MutantOutcome } from './outcomes.ts';
 import { verdictOn } from './verdicts.ts';
 
@@ -101,5 +102,5 @@ function countOf(results: readonly GeneratedResult[], wanted: MutantOutcome): nu
 
 function quoted(text: string): string {
   const line = text.replace(/\s+/g, ' ');
-  return line.length > QUOTE_MAX ? `${line.slice(0, QUOTE_MAX)}…` : line;
+  return shortened(line, QUOTE_MAX, { kept: QUOTE_MAX });
 }

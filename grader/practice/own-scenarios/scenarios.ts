@@ -1,4 +1,5 @@
 /** Checks a student's file of scenarios before anything is played. */
+import { isObject } from '../../base/objects.ts';
 import type { Scenario } from '../../run/scenario.ts';
 
 /** The id of the lab in which students write scenarios. It is no `Lab`, because it has no scenarios of its own. */
@@ -57,8 +58,4 @@ function problemOf(scenario: object): string | null {
     }
   }
   return null;
-}
-
-function isObject(value: unknown): value is object {
-  return typeof value === 'object' && value !== null;
 }

@@ -1,4 +1,5 @@
 /** Tells a student whose own code makes a round slow where the time went. */
+import { sum } from '../../base/sum.ts';
 import type { JobReport } from '../../grade/jobs.ts';
 
 /** Below this time, nobody minds the wait. In milliseconds. */
@@ -19,14 +20,14 @@ export type TimedReport = JobReport & { readonly spent?: TimeSpent };
 
 /** `Your handlers took 80% of the time, …` if they are slow. */
 export function slowCodeLines(batches: readonly TimeSpent[]): readonly string[] {
-  const sum = (of: (batch: TimeSpent) => number | undefined): number =>
-    batches.reduce((ms, batch) => ms + (of(batch) ?? 0), 0);
-  const totalMs = sum((batch) => batch.totalMs);
+  const total = (of: (batch: TimeSpent) => number | undefined): number =>
+    sum(batches.map((batch) => of(batch) ?? 0));
+  const totalMs = total((batch) => batch.totalMs);
   const names = new Set(batches.flatMap(({ handlerMs }) => Object.keys(handlerMs)));
-  const handlers = [...names].map((name) => ({ name, ms: sum((one) => one.handlerMs[name]) }));
+  const handlers = [...names].map((name) => ({ name, ms: total((one) => one.handlerMs[name]) }));
   const ownMs = handlers.reduce((all, { ms }) => all + ms, 0);
   const [slowest] = handlers.toSorted((one, other) => other.ms - one.ms);
-  const cloneMs = sum((batch) => batch.cloneMs);
+  const cloneMs = total((batch) => batch.cloneMs);
   const isCloning = cloneMs >= SHARE_MIN.clone * totalMs;
   const isSlow = isCloning || ownMs >= SHARE_MIN.handlers * totalMs;
   if (slowest === undefined || totalMs < TOTAL_MS_MIN || !isSlow) return [];

@@ -1,10 +1,11 @@
 /** Writes the kit's files over those of a students' folder, and loses nothing that a user has added. */
+
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isRecord } from '../../base/objects.ts';
 import { counted } from '../../run/report/words.ts';
-import { isRecord } from '../../trace/json.ts';
 import { JsonError, readJson } from '../../trace/saved-json.ts';
 import { type FileMap, jsonText, writeFiles, zipped } from './files.ts';
 

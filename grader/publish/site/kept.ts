@@ -1,7 +1,7 @@
 /** Caches expensive results until the files that they depend on change. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { writeWhole } from '../../grade/process/whole-file.ts';
+import { writeWhole } from '../../base/whole-file.ts';
 import { ROOT } from '../../sandbox/root.ts';
 
 const FOLDER = join(ROOT, 'node_modules/.cache/raft-lab-site');

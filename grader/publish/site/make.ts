@@ -11,9 +11,9 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { writeWhole } from '../../base/whole-file.ts';
 import { defaultJobs } from '../../grade/process/capacity.ts';
 import { TaskProcess } from '../../grade/process/task-process.ts';
-import { writeWhole } from '../../grade/process/whole-file.ts';
 import { WorkQueue } from '../../grade/process/work-queue.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { filesOf } from '../handout/files.ts';

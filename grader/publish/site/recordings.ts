@@ -1,6 +1,6 @@
 /** The pages of recorded runs. They share the script of the viewer, so each page has only its data. */
 import { join } from 'node:path';
-import { writeWhole } from '../../grade/process/whole-file.ts';
+import { writeWhole } from '../../base/whole-file.ts';
 import { viewerPage } from './viewer-page.ts';
 
 export interface PackedRecording {

@@ -1,8 +1,9 @@
 /** Short descriptions of how a step changed a server's state. */
 
 import type { Json, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
+import { isRecord } from '../../base/objects.ts';
 import type { StepEvent } from '../../trace/event.ts';
-import { isRecord, sameJson } from '../../trace/json.ts';
+import { sameJson } from '../../trace/json.ts';
 import { entriesBetween, firstIndex, lastIndex } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
 import { counted, entriesText, jsonText, snapshotText, spanText } from './words.ts';

@@ -1,4 +1,5 @@
 /** Fits plain text into the columns of a terminal. */
+import { type LineLayout, wrapWords } from '../../base/wrap.ts';
 
 export interface TerminalSize {
   readonly columns: number;
@@ -54,21 +55,23 @@ export function folded(line: string, columns: number): readonly string[] {
   // A margin takes at most a quarter of the terminal.
   const margin = (width: number): string => ' '.repeat(Math.min(width, Math.floor(columns / 4)));
   const hanging = margin(indent === 0 ? 0 : indent + HANGING);
+  const layout = { columns, indent: margin(indent), hanging, widthOf };
+  return wrapWords(line.trim().split(' '), layout)
+    .map((row) => row.trimEnd())
+    .flatMap((row) => cutIntoRows(row, { columns, hanging }));
+}
+
+/** Breaks a row whose only word is too wide. */
+function cutIntoRows(row: string, { columns, hanging = '' }: LineLayout): readonly string[] {
   const rows: string[] = [];
-  let rest = line.trim();
-  let rowMargin = margin(indent);
-  while (widthOf(rowMargin + rest) > columns && rest !== '') {
-    const fitting = startOf(rest, columns - rowMargin.length);
-    const space = rest.lastIndexOf(' ', fitting.length);
-    const text = space > 0 ? rest.slice(0, space) : fitting;
-    rows.push((rowMargin + text).trimEnd());
+  let rest = row;
+  for (let start = startOf(rest, columns); start !== rest; start = startOf(rest, columns)) {
+    rows.push(start.trimEnd());
     // A character that is wider than the terminal is dropped.
-    rest = rest.slice(Math.max(text.length, 1)).trimStart();
-    rowMargin = hanging;
+    const margin = rest.length - rest.trimStart().length;
+    rest = hanging + rest.slice(Math.max(start.length, margin + 1));
   }
-  // Even an empty line gets a row.
-  if (rest !== '' || rows.length === 0) rows.push((rowMargin + rest).trimEnd());
-  return rows;
+  return [...rows, rest.trimEnd()];
 }
 
 /** Keeps the first `most` rows. If there are more, the last one ends with `…`. */

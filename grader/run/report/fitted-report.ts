@@ -6,6 +6,7 @@
  * closing.
  */
 
+import { sum } from '../../base/sum.ts';
 import { firstRows, folded, type TerminalSize, widthOf } from './columns.ts';
 import { type FailureDetails, headlineOf, reportParts } from './failure-text.ts';
 import { FAULTY_MARK } from './key-steps.ts';
@@ -146,7 +147,7 @@ function shareRows(
   for (const line of firstRowOnly) grant(line, 1);
   for (const line of asFarAsFits) grant(line);
   for (const group of allOrNothing) {
-    if (group.reduce((sum, line) => sum + missing(line), 0) > left) continue;
+    if (sum(group.map(missing)) > left) continue;
     for (const line of group) grant(line);
   }
   return granted;

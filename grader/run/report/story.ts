@@ -12,6 +12,7 @@ import type {
   ServerId,
   ServerState,
 } from '../../../skeleton/contract/index.ts';
+import { wrapWords } from '../../base/wrap.ts';
 import { ADMINISTRATOR } from '../../trace/administrator.ts';
 import type { Input, LostEvent, StepEvent, TraceEvent } from '../../trace/event.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
@@ -310,22 +311,13 @@ export function joinShort(texts: readonly string[]): string[] {
  * twice.
  */
 export function wrap(texts: readonly string[]): string[] {
-  return texts.flatMap((text, place) => {
-    const indent = place === 0 ? '' : INDENT;
-    const lines: string[] = [];
-    let line = indent;
-    for (const word of piecesOf(text)) {
-      const isFirstWord = line.trim() === '';
-      const longer = isFirstWord ? line + word : `${line} ${word}`;
-      if (longer.length <= COLUMNS_MAX || isFirstWord) {
-        line = longer;
-      } else {
-        lines.push(line);
-        line = `${INDENT}${INDENT}${word}`;
-      }
-    }
-    return [...lines, line];
-  });
+  return texts.flatMap((text, place) =>
+    wrapWords(piecesOf(text), {
+      columns: COLUMNS_MAX,
+      indent: place === 0 ? '' : INDENT,
+      hanging: INDENT + INDENT,
+    }),
+  );
 }
 
 /** Joins the lines that {@link wrap} has broken, for a screen of another width. */

@@ -8,11 +8,11 @@ import type {
   PersistentState,
   Snapshot,
 } from '../../../skeleton/contract/index.ts';
+import { shortened } from '../../base/shortened.ts';
 import { showVoters } from '../../checkers/entry.ts';
 import { hasName } from '../../checkers/extensions/bodies.ts';
 import { firstIndex, lastIndex } from '../../trace/log.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
-import { shortened } from '../shortened.ts';
 import { withCommas } from '../with-commas.ts';
 import { writeIn } from './writes.ts';
 

@@ -5,10 +5,12 @@
  * of one as a message that the server sends to itself: the notice `Stored`. The write is done when the notice arrives.
  * Until then, the server "holds" the messages that depend on the write: it keeps them somewhere in its state.
  */
+
 import type { Message, ServerId, ServerState } from '../../../skeleton/contract/index.ts';
+import { isRecord } from '../../base/objects.ts';
 import { isStored } from '../../trace/disks.ts';
 import type { Input, StepEvent, TraceEvent } from '../../trace/event.ts';
-import { isRecord, sameJson } from '../../trace/json.ts';
+import { sameJson } from '../../trace/json.ts';
 import type { Blame } from '../verdict.ts';
 
 /** The number of the write in a notice; `null` for any other message. */

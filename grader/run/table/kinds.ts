@@ -6,6 +6,7 @@
  * `RequestVoteRequest 1 0-1` is a request of a newer term (1), whose last entry has the same term (0) and a lower index
  * (-1). The strings are only compared, and nobody reads them.
  */
+
 import type {
   AppendEntriesRequest,
   AppendEntriesResponse,
@@ -15,6 +16,7 @@ import type {
   ServerState,
   Step,
 } from '../../../skeleton/contract/index.ts';
+import { sum } from '../../base/sum.ts';
 import type { Input } from '../../trace/event.ts';
 import { lastIndex, lastTerm, matches, snapshotIndex } from '../../trace/log.ts';
 import type { ServerSituation } from './situation.ts';
@@ -107,8 +109,7 @@ const NUMBERS: readonly ((state: ServerState) => number)[] = [
   snapshotIndex,
   lastIndex,
   ({ role, votesGranted }) => (role === 'candidate' ? votesGranted.length : 0),
-  ({ role, matchIndex }) =>
-    role === 'leader' ? Object.values(matchIndex).reduce((sum, one) => sum + one, 0) : 0,
+  ({ role, matchIndex }) => (role === 'leader' ? sum(Object.values(matchIndex)) : 0),
 ];
 
 /** The kind of an effect. For a message, it includes how its term compares, and whether it says yes. */

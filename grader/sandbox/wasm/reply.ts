@@ -7,13 +7,15 @@
  * - `log: { drop: 2, keep: 5, add: [...] }` drops the first 2 known entries, keeps the next 5, and appends the others.
  * - `entries: 3` in a message means the 3 entries after `prevLogIndex`.
  */
+
 import type {
   LogEntry,
   PersistentState,
   ServerState,
   Step,
 } from '../../../skeleton/contract/index.ts';
-import { isRecord, sameJson } from '../../trace/json.ts';
+import { isRecord } from '../../base/objects.ts';
+import { sameJson } from '../../trace/json.ts';
 import { emptyDisk, type Log } from '../../trace/log.ts';
 import { Abort, protocolViolation } from './abort.ts';
 

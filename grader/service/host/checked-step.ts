@@ -1,12 +1,13 @@
 /** Checks the result of a handler against the contract, and freezes it. */
+
 import type {
   ClientEffect,
   ServiceEffect,
   ServiceState,
 } from '../../../skeleton/contract/service.ts';
+import { isRecord } from '../../base/objects.ts';
 import { given, integer, json, type WrongShape, wrong } from '../../sim/field.ts';
 import { freezeChanges } from '../../sim/freeze.ts';
-import { isRecord } from '../../trace/json.ts';
 
 export type NodeEffect = ServiceEffect | ClientEffect;
 export type NodeKind = 'service' | 'client';

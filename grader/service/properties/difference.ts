@@ -1,4 +1,5 @@
 /** The first place in which two JSON values differ. The order of an object's fields does not matter. */
+import { shortened } from '../../base/shortened.ts';
 import { showValue } from '../../checkers/entry.ts';
 import { pairsIn } from '../report/json-words.ts';
 
@@ -79,5 +80,5 @@ function pathSegment(key: string, isIndex: boolean): string {
 
 function inShort(value: unknown): string {
   const text = value === undefined ? MISSING : showValue(value);
-  return text.length > VALUE_LENGTH_MAX ? `${text.slice(0, VALUE_LENGTH_MAX)}…` : text;
+  return shortened(text, VALUE_LENGTH_MAX, { kept: VALUE_LENGTH_MAX });
 }

@@ -1,8 +1,8 @@
 /** The calls of clients, and short texts for them. */
 import type { Json } from '../../../skeleton/contract/index.ts';
 import type { Operation } from '../../../skeleton/contract/service.ts';
+import { shortened } from '../../base/shortened.ts';
 import type { TimedOperation } from '../../checkers/history.ts';
-import { shortened } from '../../run/shortened.ts';
 import { nameOf } from '../../trace/server-name.ts';
 
 /** A call of a client. Its times are the numbers of events. */

@@ -6,13 +6,13 @@
  * on moments, which are events with their context (`moments.ts`). A stall is a call that never returns.
  */
 
+import { wrapWords } from '../../base/wrap.ts';
 import { clipped } from '../../run/report/columns.ts';
 import { type ConsoleLines, linesUnder } from '../../run/report/console-lines.ts';
 import { eventsNamedIn, keyStepLines, type ReportedStep } from '../../run/report/key-steps.ts';
 import type { KeyStepOptions } from '../../run/report/raft-steps.ts';
 import { aligned, SERVERS_HEADING } from '../../run/report/server-table.ts';
 import { joinShort, wrap } from '../../run/report/story.ts';
-import { wrapText } from '../../run/report/terminal.ts';
 import { counted } from '../../run/report/words.ts';
 import { sameJson } from '../../trace/json.ts';
 import { nameOf } from '../../trace/server-name.ts';
@@ -222,7 +222,9 @@ function stallLines(stall: ServiceStall | null): readonly string[] {
 
 /** Breaks a sentence into lines, and indents all but the first like the later lines of a step. */
 function wrapWithIndent(sentence: string): readonly string[] {
-  return wrapText(sentence, 88).map((line, at) => (at === 0 ? line : `        ${line}`));
+  return wrapWords(sentence.split(/\s+/), { columns: 88 }).map((line, at) =>
+    at === 0 ? line : `        ${line}`,
+  );
 }
 
 /** Returns the steps that are kept, with a line such as `… 5 steps` for each stretch of the others. */

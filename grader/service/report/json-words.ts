@@ -1,7 +1,9 @@
 /** The data of a submission as short texts. Its packets, commands and states can have any shape. */
+
 import type { Operation } from '../../../skeleton/contract/service.ts';
-import { shortened } from '../../run/shortened.ts';
-import { isRecord, sameJson } from '../../trace/json.ts';
+import { isObject, isRecord } from '../../base/objects.ts';
+import { shortened } from '../../base/shortened.ts';
+import { sameJson } from '../../trace/json.ts';
 import { operationText, valueText } from './call-words.ts';
 
 type DataFields = Readonly<Record<string, unknown>>;
@@ -56,9 +58,7 @@ function isOperation(value: unknown): value is Operation {
 /** The operations inside a command or a packet. Only pictures and reports use them. */
 export function operationsIn(value: unknown): readonly Operation[] {
   if (isOperation(value)) return [value];
-  return typeof value === 'object' && value !== null
-    ? Object.values(value).flatMap(operationsIn)
-    : [];
+  return isObject(value) ? Object.values(value).flatMap(operationsIn) : [];
 }
 
 /** A text for each innermost difference between two states: `replicated.data.x: none → "a"`. */

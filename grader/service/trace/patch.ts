@@ -1,5 +1,7 @@
 /** The changes from one JSON value to another, so that a trace need not repeat a whole state at each step. */
+
 import type { Json } from '../../../skeleton/contract/index.ts';
+import { isRecord } from '../../base/objects.ts';
 
 /** Sets the part at a path to a value. Without a value, it removes the field, or cuts the array off at that index. */
 export type JsonPatch = readonly [path: readonly (string | number)[], value?: Json];
@@ -23,7 +25,7 @@ export function patchesBetween(
     const cutOff: JsonPatch = [[...path, after.length]];
     return [...patches, cutOff];
   }
-  if (!isObject(before) || !isObject(after)) return [[path, after]];
+  if (!isRecord(before) || !isRecord(after)) return [[path, after]];
   const [oldKeys, keys] = [Object.keys(before), Object.keys(after)];
   const kept = oldKeys.filter((key) => Object.hasOwn(after, key));
   // A patch can add a field only at the end. For any other order of the fields, replace the whole object.
@@ -66,15 +68,11 @@ function withPart(
       ? value.slice(0, key)
       : [...value.slice(0, key), item, ...value.slice(key + 1)];
   }
-  if (!isObject(value) || typeof key !== 'string')
+  if (!isRecord(value) || typeof key !== 'string')
     throw new Error('`changes` does not fit the state before');
   const field = withPart(fieldOf(value, key), rest, part);
   if (field !== undefined) return { ...value, [key]: field };
   return Object.fromEntries(Object.entries(value).filter(([name]) => name !== key));
-}
-
-function isObject(value: Json | undefined): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function fieldOf(object: JsonObject, key: string): Json | undefined {

@@ -1,5 +1,7 @@
 /** Draws one index of a server's log as a table cell: an entry, a sign for the snapshot, or an empty cell. */
+
 import type { LogEntry } from '../../../skeleton/contract/index.ts';
+import { shortened } from '../../base/shortened.ts';
 import { payloadText } from '../../run/report/words.ts';
 import { entryAt, snapshotIndex, termAt } from '../../trace/log.ts';
 import { nameOf } from '../../trace/server-name.ts';
@@ -76,5 +78,5 @@ function payloadOf({ payload }: LogEntry): string {
   if (payload.kind === 'noop') return payload.kind;
   const text =
     typeof payload.command === 'string' ? payload.command : JSON.stringify(payload.command);
-  return text.length <= PAYLOAD_LENGTH_MAX ? text : `${text.slice(0, PAYLOAD_LENGTH_MAX - 1)}…`;
+  return shortened(text, PAYLOAD_LENGTH_MAX);
 }

@@ -8,10 +8,10 @@
 
 import type { Configuration } from '../../../skeleton/contract/extensions.ts';
 import type { Effect, Message, ServerState } from '../../../skeleton/contract/index.ts';
+import { shortened } from '../../base/shortened.ts';
 import { hasName } from '../../checkers/extensions/bodies.ts';
 import { worldText } from '../../run/report/world-text.ts';
 import { newlyHeld, writeAfter, writeIn } from '../../run/report/writes.ts';
-import { shortened } from '../../run/shortened.ts';
 import { ADMINISTRATOR, isAdminRequest } from '../../trace/administrator.ts';
 import type { Input, StepEvent } from '../../trace/event.ts';
 import { lastIndex, snapshotIndex } from '../../trace/log.ts';

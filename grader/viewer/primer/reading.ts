@@ -4,7 +4,9 @@
  * A chapter has a branch for each choice of the reader. A branch is a list of scenes, and the events of a run. A scene
  * first plays the events that lead to its text, then shows the text, and then plays the events that the text describes.
  */
+
 import { batch, computed, signal } from '@preact/signals';
+import { sum } from '../../base/sum.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { readRecording } from '../../trace/lines.ts';
 import { prefersStill } from '../drawing/frames.ts';
@@ -88,7 +90,6 @@ export class Reading {
   /** The part of the primer's scenes that lie behind the reader, from 0 to 1. */
   get progress(): number {
     const lengths = this.primer.chapters.map(({ branches }) => branches[0]?.scenes.length ?? 0);
-    const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);
     return (sum(lengths.slice(0, this.chapter.value)) + this.place.value + 1) / sum(lengths);
   }
 

@@ -1,7 +1,7 @@
 /** The logs of all servers side by side, each with its state machine and its disk. */
 import { useMemo } from 'preact/hooks';
+import { shortened } from '../../base/shortened.ts';
 import { payloadText, spanText } from '../../run/report/words.ts';
-import { shortened } from '../../run/shortened.ts';
 import { entryAt, lastIndex, snapshotIndex, termAt } from '../../trace/log.ts';
 import { partsOf } from '../../trace/voters.ts';
 import { firstDifference } from '../drawing/log-difference.ts';

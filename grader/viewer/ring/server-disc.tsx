@@ -1,8 +1,8 @@
 /** A server in the ring: a disc in the colour of its term, with its timer around it and its role beside it. */
 
 import type { ServerState } from '../../../skeleton/contract/index.ts';
+import { shortened } from '../../base/shortened.ts';
 import { configurationAt, majority } from '../../checkers/servers.ts';
-import { shortened } from '../../run/shortened.ts';
 import { isExtended } from '../../trace/administrator.ts';
 import { lastIndex } from '../../trace/log.ts';
 import { standingOf, votersOf } from '../../trace/voters.ts';

@@ -9,10 +9,10 @@ import type {
   PersistentState,
   ServerId,
 } from '../../../skeleton/contract/index.ts';
+import { shortened } from '../../base/shortened.ts';
 import { majority } from '../../checkers/servers.ts';
 import { logText } from '../../run/report/words.ts';
 import { heldBy, writeIn } from '../../run/report/writes.ts';
-import { shortened } from '../../run/shortened.ts';
 import { nameOf, namesOf } from '../../trace/server-name.ts';
 import { partsOf, unconvinced } from '../../trace/voters.ts';
 import { arrowLabel, configurationLabel, holdLabels } from '../drawing/labels.ts';

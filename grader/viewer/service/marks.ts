@@ -1,13 +1,13 @@
 /** The short labels in the picture of a run of lab 3: under events, at arrows, and in the boxes of calls. */
 
-import { shortened } from '../../run/shortened.ts';
+import { isRecord } from '../../base/objects.ts';
+import { shortened } from '../../base/shortened.ts';
 import { operationText, valueText } from '../../service/report/call-words.ts';
 import type { RecordedCall } from '../../service/report/calls.ts';
 import type { ReplyCause } from '../../service/report/cause.ts';
 import { possibleText } from '../../service/report/impossible-reply.ts';
 import { wordsOf } from '../../service/report/moment-words.ts';
 import { lastIndexOf, packetOf, type ServiceMoment } from '../../service/report/moments.ts';
-import { isRecord } from '../../trace/json.ts';
 import type { ServiceFilm } from './service-film.ts';
 
 const NETWORK_TEXT_MAX = 44;

@@ -1,4 +1,5 @@
 /** Finds the part of a property that is false: the conjunct, and the values for which a quantifier fails. */
+import { shortened } from '../../../base/shortened.ts';
 import { type Place, SpecError, ValueError } from '../error.ts';
 import type { Compiler, Env } from '../semantics/code.ts';
 import { compileLoops, writeLoops } from '../semantics/loops.ts';
@@ -58,7 +59,7 @@ export function reasonText({ at, values }: Reason, modules: Iterable<Module>): s
     .replace(COMMENT, '')
     .replace(/\s+/g, ' ')
     .replace(FIRST_BULLET_OR_LAST_SPACE, '');
-  const short = part.length <= TEXT_MAX ? part : `${part.slice(0, TEXT_MAX)}...`;
+  const short = shortened(part, TEXT_MAX, { mark: '...', kept: TEXT_MAX });
   const pairs = [...values].map(([name, value]) => `${name} = ${brief(value)}`);
   const forValues = pairs.length === 0 ? '' : ` for ${pairs.join(', ')}`;
   return `${short || 'it'} is false${forValues}`;

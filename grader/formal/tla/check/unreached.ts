@@ -2,6 +2,7 @@
  * Finds the parts of a model that a check did not exercise: expressions that were never evaluated, and conditions with
  * the same result every time.
  */
+import { shortened } from '../../../base/shortened.ts';
 import type { Place } from '../error.ts';
 import type { Reach, Tally } from '../semantics/reach.ts';
 import type { Expr, Module, Unit } from '../syntax/ast.ts';
@@ -46,7 +47,7 @@ const EXCERPT_MAX = 60;
 
 function excerpt(line: string, column: number): string {
   const text = line.slice(column - 1).trim();
-  return text.length <= EXCERPT_MAX ? text : `${text.slice(0, EXCERPT_MAX - 3)}...`;
+  return shortened(text, EXCERPT_MAX, { mark: '...' });
 }
 
 interface Visit {

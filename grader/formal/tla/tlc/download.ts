@@ -1,9 +1,9 @@
 /** Downloads a file. Resumes an interrupted transfer, and keeps the file only if its SHA-256 is correct. */
+
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, rename, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
 import { EnvHttpProxyAgent, interceptors, request } from 'undici';
+import { writeWhole } from '../../../base/whole-file.ts';
 
 /** A file to download, its destination path, and its checksum. */
 export interface Download {
@@ -23,9 +23,7 @@ export async function download({ file, sha256, url }: Download): Promise<void> {
   if (got !== sha256) {
     throw new DownloadError(`the file at ${url} has the SHA-256 ${got}; expected ${sha256}`);
   }
-  await mkdir(dirname(file), { recursive: true });
-  await writeFile(`${file}.part`, content);
-  await rename(`${file}.part`, file);
+  writeWhole(file, content);
 }
 
 async function contentAt(url: string): Promise<Uint8Array> {

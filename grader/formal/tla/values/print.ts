@@ -1,4 +1,5 @@
 /** Prints values in TLA+ syntax. */
+import { shortened } from '../../../base/shortened.ts';
 import { inOrder } from './order.ts';
 import { FiniteSet, type Func, LazySet, ModelValue, type Result, Text } from './value.ts';
 
@@ -29,5 +30,5 @@ function showFunction(func: Func): string {
 /** Prints a value for an error message, with at most 200 characters. */
 export function brief(value: Result): string {
   const text = show(value);
-  return text.length <= 200 ? text : `${text.slice(0, 197)}...`;
+  return shortened(text, 200, { mark: '...' });
 }

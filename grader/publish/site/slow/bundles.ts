@@ -1,6 +1,6 @@
 /** The applications of the site. Each has its own files, and takes seconds to build. */
 import { join } from 'node:path';
-import { writeWhole } from '../../../grade/process/whole-file.ts';
+import { writeWhole } from '../../../base/whole-file.ts';
 import { LAB_FILES } from '../../../lab-page/lab-site.ts';
 import type { SiteAudience } from '../guides.ts';
 import type { SitePlan } from '../plan.ts';
