@@ -1,0 +1,91 @@
+/**
+ * The facts that a grading records about a student's uploads. The gradebook counts late days from them.
+ *
+ * A platform's list has only the time of a student's last upload. That need not be the graded one: the list can be
+ * older than the code, or the student can have added a report later. So a record also has the times of the other
+ * uploads that a grading has seen.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { ClassError } from './class-error.ts';
+import type { Person } from './formats/person.ts';
+import { readTime } from './times.ts';
+
+/** The statements of a platform's export about one upload. Each is `null` if the export has none. */
+export interface UploadTime {
+  /** Some platforms leave out the time zone. */
+  readonly submitted: string | null;
+  readonly isLate: boolean | null;
+}
+
+/** The statements of the class list about one student. */
+export interface ListedFacts {
+  readonly person: Person;
+  /** The name of the list, and the line. */
+  readonly source: string;
+  /** The time of the graded upload. */
+  readonly submitted: string | null;
+  /** The time of an upload that the export lacked. */
+  readonly unseen: string | null;
+  /** The cells that can be the student's due date on the platform, from left to right. */
+  readonly dues: readonly string[];
+  /** True if Moodle calls the upload a draft. */
+  readonly isDraft: boolean;
+}
+
+/** `submitted` and `isLate` are about the graded upload. */
+export interface UploadFacts extends UploadTime {
+  /** An element for each student about whom the class list says anything. */
+  readonly listed: readonly ListedFacts[];
+  /** The upload with other code that a regrade has replaced with this one. */
+  readonly previous?: UploadTime;
+  /** The times of later uploads that do not count, such as the same code again. `null` is an unknown time. */
+  readonly later: readonly (string | null)[];
+}
+
+export function listedFor({ listed }: UploadFacts, person: Person): ListedFacts | undefined {
+  return listed.find((one) => isDeepStrictEqual(one.person, person));
+}
+
+/** Returns the times that the export and the class list give to the graded upload. */
+export function recordedTimes({ submitted, listed }: UploadFacts): readonly string[] {
+  const all = [submitted, ...listed.map((one) => one.submitted)];
+  return all.filter((time) => time !== null).filter((time) => !Number.isNaN(minuteOf(time)));
+}
+
+/**
+ * Tells which upload a time from a list belongs to. It is `unclear` if another upload has an unknown time, and `graded`
+ * if nothing speaks against that.
+ *
+ * @param zone - The time zone of the times that state none.
+ */
+export function uploadAt(
+  facts: UploadFacts,
+  time: string,
+  zone?: string,
+): 'graded' | 'earlier' | 'later' | 'unclear' {
+  const { previous, later } = facts;
+  const minute = minuteOf(time, zone);
+  const isAt = (other: string | null): boolean => minuteOf(other, zone) === minute;
+  const recorded = recordedTimes(facts);
+  if (recorded.some(isAt)) return 'graded';
+  if (later.some(isAt)) return 'later';
+  if (minute <= minuteOf(previous?.submitted ?? null, zone)) return 'earlier';
+  if (later.includes(null)) return recorded.length > 0 ? 'later' : 'unclear';
+  // A list of late work has no row for an upload that was on time.
+  const mayBePrevious = previous?.submitted === null && previous.isLate !== false;
+  return mayBePrevious && recorded.length === 0 ? 'unclear' : 'graded';
+}
+
+/**
+ * Returns the minutes since 1970, because lists show no seconds. An unknown time gives `NaN`, with which every
+ * comparison is false.
+ */
+export function minuteOf(time: string | null, zone = 'Z'): number {
+  try {
+    return time === null ? NaN : Math.floor(readTime(time, zone) / 60_000);
+  } catch (error) {
+    // The name of an upload can have a time in a language that the kit does not know.
+    if (error instanceof ClassError) return NaN;
+    throw error;
+  }
+}
