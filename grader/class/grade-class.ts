@@ -16,8 +16,12 @@ import { visible } from '../run/report/visible.ts';
 import { isInside } from '../sandbox/files/paths.ts';
 import { blameMachine, MachineError } from '../sandbox/launch/machine-fault.ts';
 import { ClassError } from './class-error.ts';
-import { hasAllAttempts } from './compat/submission-record.ts';
-import { ResultsDirectory, type SubmissionFiles, type SubmissionRecord } from './directory.ts';
+import {
+  type RecordFields,
+  ResultsDirectory,
+  recordText,
+  type SubmissionRecord,
+} from './directory.ts';
 import { rememberEarlierClasses } from './earlier-classes.ts';
 import { owning } from './folder-lock.ts';
 import { csv } from './formats/csv.ts';
@@ -238,8 +242,8 @@ async function refuseChanged(
 ): Promise<void> {
   const changed: string[] = [];
   for (const submission of submissions) {
-    const { hash, isOld = false } = await directory.read(submission.id);
-    if (hash !== (await hashOf(submission, { ...opener, hasOldHash: isOld }))) {
+    const { hash, coversAllFiles = false } = await directory.read(submission.id);
+    if (hash !== (await hashOf(submission, { ...opener, coversAllFiles }))) {
       changed.push(submission.id);
     }
   }
@@ -262,8 +266,12 @@ async function reuseGrades(
   for (const submission of submissions) {
     const { id } = submission;
     const isReusable = known.has(id) && (await canReuse(earlier, submission, opener));
-    if (isReusable) await directory.store(id, updateRecord(await from.filesOf(id), submission));
-    else waiting.push(submission);
+    if (!isReusable) {
+      waiting.push(submission);
+      continue;
+    }
+    const record = recordText(id, updateRecord(await from.readRecord(id), submission));
+    await directory.store(id, new Map([...(await from.filesOf(id)), ['submission.json', record]]));
   }
   return waiting;
 }
@@ -278,8 +286,11 @@ async function canReuse(
   const stored = await from.withAttempts(await from.read(id));
   // A submission from the new export must have the same code as the graded one.
   if (!isEarlier) {
-    if (!hasAllAttempts(stored, submission.attempts.length)) return false;
-    const hash = await hashOf(submission, { ...opener, hasOldHash: stored.isOld === true });
+    if (stored.hasLostAttempts) return false;
+    const hash = await hashOf(submission, {
+      ...opener,
+      coversAllFiles: stored.coversAllFiles === true,
+    });
     if (hash !== stored.hash) return false;
   }
   if (only === 'latest') return true;
@@ -293,19 +304,16 @@ async function canReuse(
  * Updates the record of a reused grade, because the class list may have changed and the new export may know more. A
  * student who hands in the same code again keeps the earlier time.
  */
-function updateRecord(files: SubmissionFiles, submission: ClassSubmission): SubmissionFiles {
+function updateRecord(stored: SubmissionRecord, submission: ClassSubmission): RecordFields {
   const { people, exported, match, attempts, canvasFile } = submission;
-  const stored: SubmissionRecord = JSON.parse(`${files.get('submission.json')}`);
   // The export's time and late mark apply only if its one attempt is the one that was graded.
   const attempt = attempts.length === 1 && !stored.hasSkippedUpload ? attempts[0] : undefined;
   const submitted = stored.submitted ?? attempt?.submitted ?? null;
   // If the export has this code on time, an earlier late mark no longer counts.
   const isOnTime = attempt?.isLate === false;
   const isLate = isOnTime ? false : (stored.isLate ?? attempt?.isLate ?? null);
-  // A record with `canvasFile` has version 3 of the format.
-  const upload = canvasFile && { version: 3, canvasFile };
-  const record = { ...stored, people, exported, match, ...upload, submitted, isLate };
-  return new Map([...files, ['submission.json', `${JSON.stringify(record, null, 2)}\n`]]);
+  const upload = canvasFile && { canvasFile };
+  return { ...stored, people, exported, match, ...upload, submitted, isLate };
 }
 
 /** Grades several submissions at a time, and returns those left ungraded. */

@@ -15,6 +15,7 @@ import { CUT_SHORT, isCutShort } from './cut-short.ts';
 import {
   attemptFolder,
   type ResultsDirectory,
+  recordText,
   type SubmissionFiles,
   type SubmissionRecord,
 } from './directory.ts';
@@ -86,22 +87,18 @@ export async function gradeOne(
     other.grade.earned >= first.grade.earned ? other : first,
   );
   const hash = graded.map((attempt) => attempt.hash).join('-');
-  // The format of submission.json has version 3 with `canvasFile`, 2 with several attempts, and otherwise 1.
-  const owners = { people, exported, match, ...(canvasFile && { version: 3, canvasFile }) };
+  const owners = { people, exported, match, canvasFile };
   const hasSeveral = graded.length > 1;
   // Each attempt gets a submission.json. Only that of the best one has the owners, and the hash of all attempts.
   const files = graded.flatMap((attempt, at) => {
     const { grade: _, files: attemptFiles, ...facts } = attempt;
     const isBest = attempt === best;
     const record = {
-      version: hasSeveral ? 2 : 1,
-      submission: id,
       ...facts,
       ...(isBest && { hash, ...owners }),
       ...(hasSeveral && { attempt: at + 1, attempts: graded.length }),
     };
-    const recordText = `${JSON.stringify(record, null, 2)}\n`;
-    const all = new Map([['submission.json', recordText], ...attemptFiles]);
+    const all = new Map([['submission.json', recordText(id, record)], ...attemptFiles]);
     return isBest ? [...all] : asOtherAttempt(all, attemptFolder(at + 1));
   });
   await directory.store(id, new Map(files));

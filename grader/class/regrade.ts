@@ -5,7 +5,6 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Lab, withScenarios } from '../run/lab.ts';
 import type { SeedChoice } from '../run/seeds.ts';
 import { ClassError } from './class-error.ts';
-import { hadClassList } from './compat/manifest.ts';
 import type { ResultsDirectory } from './directory.ts';
 import type { Person } from './formats/person.ts';
 import { filesInFolder } from './intake/handed-in.ts';
@@ -60,7 +59,9 @@ export async function labsOf(from: ResultsDirectory, all: readonly Lab[]): Promi
  */
 export async function classListOf(from: ResultsDirectory): Promise<readonly Person[] | null> {
   const all = await from.readAll();
-  if (!hadClassList(from.manifest, all)) return null;
+  // Only a list adds students who handed in nothing.
+  const hasMissing = all.some(({ unreadable }) => unreadable === NOTHING);
+  if (!from.manifest.hasClassList && !hasMissing) return null;
   const matched = [...all, ...(await readUngraded(from))].filter(({ match }) => match !== 'none');
   const listed = matched.flatMap(({ people }) => people);
   const index = new PeopleIndex(listed);

@@ -6,7 +6,6 @@
  * Comments in Moodle's worksheet had other forms, which the kit still recognizes as its own. Up to release 0.9.0, their
  * losses had no brackets. Up to 0.14.0, they had no last sentence with the grade.
  */
-import { hasLostAttempts } from '../compat/submission-record.ts';
 import type { StoredSubmission } from '../directory.ts';
 import { foreignNumbers, moodleGroupOf } from '../intake/moodle-groups.ts';
 import { printable } from '../intake/unreadable.ts';
@@ -59,7 +58,7 @@ export function warnOfLostAttempts(
   name: string,
   remarks: Remarks,
 ): void {
-  if (hasLostAttempts(submission)) remarks.warn(ONLY_ONE, [name]);
+  if (submission.hasLostAttempts) remarks.warn(ONLY_ONE, [name]);
 }
 
 /**

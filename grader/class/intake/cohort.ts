@@ -9,8 +9,8 @@
 import { ClassError } from '../class-error.ts';
 import type { Person } from '../formats/person.ts';
 import { CANVAS_GROUPS, canvasGroups } from '../lists/canvas-groups.ts';
+import { allIds } from '../upgrade/former-ids.ts';
 import { handedInClass } from './choose-owners.ts';
-import { allIds } from './compat/former-ids.ts';
 import { isKnownTime } from './folder-times.ts';
 import {
   GROUP_MAX,

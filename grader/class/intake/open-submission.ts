@@ -30,8 +30,8 @@ export interface OpeningOptions {
   readonly chosen?: string | undefined;
   /** The labs to grade. They decide which parts are searched for. By default, only a Raft is. */
   readonly labs?: readonly Lab[];
-  /** Computes the hash of `compat/old-hash.ts`. */
-  readonly hasOldHash?: boolean;
+  /** Makes the hash cover all code files, to compare it with a stored hash of that kind. */
+  readonly coversAllFiles?: boolean;
   /** A reader for several submissions, which saves its start. By default, each submission gets its own. */
   readonly desk?: ReaderDesk;
 }
@@ -77,7 +77,7 @@ export async function withOpen<T>(
   options: OpeningOptions,
   use: (submission: OpenSubmission) => Promise<T>,
 ): Promise<T> {
-  const { desk, skeleton, chosen, labs = [], hasOldHash = false } = options;
+  const { desk, skeleton, chosen, labs = [], coversAllFiles = false } = options;
   if (desk === undefined) {
     return withDesk(options, (newDesk) => withOpen(attempt, { ...options, desk: newDesk }, use));
   }
@@ -86,7 +86,7 @@ export async function withOpen<T>(
     const path = join(await mkdtemp(join(desk.folder, 'attempt-')), 'raft');
     await mkdir(path);
     const { submitted = null, isLate = null, hasSkippedUpload } = one ?? {};
-    const opened = await open(one, { reader, path, skeleton, chosen, labs, hasOldHash });
+    const opened = await open(one, { reader, path, skeleton, chosen, labs, coversAllFiles });
     return {
       ...opened,
       path,
@@ -154,9 +154,9 @@ function remove(folder: string): Promise<void> {
 async function open(
   attempt: Pick<Attempt, 'files'> | null,
   options: Pick<OpenSubmission, 'path' | 'reader'> &
-    Required<Pick<OpeningOptions, 'skeleton' | 'chosen' | 'labs' | 'hasOldHash'>>,
+    Required<Pick<OpeningOptions, 'skeleton' | 'chosen' | 'labs' | 'coversAllFiles'>>,
 ): Promise<OpenedFiles> {
-  const { path: to, reader, skeleton, chosen, labs, hasOldHash } = options;
+  const { path: to, reader, skeleton, chosen, labs, coversAllFiles } = options;
   const folder = dirname(to);
   try {
     if (attempt === null) throw new UnreadableError(NOTHING, 'nothing was handed in.');
@@ -168,7 +168,7 @@ async function open(
       chosen,
       others: parts,
     };
-    const input = { files, folder, skeleton: [...skeleton], hasOldHash, wanted };
+    const input = { files, folder, skeleton: [...skeleton], coversAllFiles, wanted };
     const { problem, ...others } = await reader.do(OPEN, input, providerOf(all, folder));
     const code = new Map<string, Buffer>();
     for (const [name, content] of others.code) {

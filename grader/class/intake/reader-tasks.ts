@@ -22,7 +22,7 @@ interface OpenInput {
   /** See `findRaft`. */
   readonly skeleton: readonly string[];
   /** See `OpeningOptions`. */
-  readonly hasOldHash: boolean;
+  readonly coversAllFiles: boolean;
   readonly wanted: WantedWork;
 }
 

@@ -26,8 +26,8 @@ export interface SimilarCode {
   readonly pairs: readonly SimilarPair<ReportedCode>[];
   /** The submissions that run, but have too little code to compare, or code that takes too long to read. */
   readonly notCompared: readonly StoredSubmission[];
-  /** The number of submissions that version 0.1.0 graded. */
-  readonly old: number;
+  /** The number of submissions with fingerprints of all their files, and without stored code. */
+  readonly withoutCode: number;
 }
 
 /** @param earlier - The submissions of earlier classes. */
@@ -43,7 +43,7 @@ export function similarCode(
     groups,
     pairs: [...ofEarlier, ...groups.flatMap(({ pairs }) => pairs)],
     notCompared: all.filter((one) => !isComparable(one) && problemOf(one) === null),
-    old: [...all, ...earlier].filter(({ isOld }) => isOld).length,
+    withoutCode: [...all, ...earlier].filter(({ coversAllFiles }) => coversAllFiles).length,
   };
 }
 

@@ -11,7 +11,7 @@ export function SimilarSection({
   groups,
   pairs,
   notCompared,
-  old,
+  withoutCode,
 }: SimilarCode) {
   return (
     <>
@@ -38,11 +38,10 @@ export function SimilarSection({
           <CodeLinks all={notCompared} />.
         </p>
       )}
-      {old > 0 && (
+      {withoutCode > 0 && (
         <p>
-          Version 0.1.0 of the kit graded {counted(old, 'submission')}, and stored no code. Such
-          submissions are compared only with each other. To compare them with newer ones, grade them
-          again.
+          The results have no code of {counted(withoutCode, 'submission')}. Such submissions are
+          compared only with each other. To compare them with the rest, grade them again.
         </p>
       )}
     </>
@@ -107,5 +106,5 @@ function CodeLinks({ all }: ClassProps) {
 }
 
 function CodeLink({ to }: { readonly to: StoredSubmission }) {
-  return <SubmissionLink to={to} file={to.isOld ? '' : 'code/'} />;
+  return <SubmissionLink to={to} file={to.coversAllFiles ? '' : 'code/'} />;
 }

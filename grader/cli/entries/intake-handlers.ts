@@ -4,7 +4,6 @@
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { oldHashOf } from '../../class/intake/compat/old-hash.ts';
 import type { HandedInFile } from '../../class/intake/handed-in.ts';
 import { openFiles } from '../../class/intake/open-files.ts';
 import {
@@ -16,6 +15,7 @@ import {
 } from '../../class/intake/reader-tasks.ts';
 import { fingerprintsOf } from '../../class/similar/fingerprints.ts';
 import { fingerprintText } from '../../class/similar/syntax-file.ts';
+import { hashAllFiles } from '../../class/upgrade/all-files-hash.ts';
 import { handlerOf, type TaskHandler } from '../../worker/reader/serve.ts';
 
 /**
@@ -24,7 +24,7 @@ import { handlerOf, type TaskHandler } from '../../worker/reader/serve.ts';
  */
 const opening: TaskHandler = handlerOf(
   OPEN,
-  async ({ files, folder, skeleton, hasOldHash, wanted }, requestFile) => {
+  async ({ files, folder, skeleton, coversAllFiles, wanted }, requestFile) => {
     // The reader cannot see the upload. It asks the grader for a file by its index, and the grader copies that file
     // into `folder`, with the index as its name.
     const handedIn = files.map((file, at): HandedInFile => {
@@ -40,11 +40,10 @@ const opening: TaskHandler = handlerOf(
       new Set(skeleton),
       wanted,
     );
-    // Results of release 0.1.0 have another kind of hash. The grader asks for that one to compare an upload with them.
-    const oldHash = hasOldHash ? await oldHashOf(handedIn) : null;
+    const hashOfAll = coversAllFiles ? await hashAllFiles(handedIn) : null;
     return {
       ...others,
-      hash: oldHash ?? others.hash,
+      hash: hashOfAll ?? others.hash,
       code: [...code].map(([name, content]) => [name, content.toString('base64')] as const),
       problem: problem === null ? null : problemData(problem),
     };

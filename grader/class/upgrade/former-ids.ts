@@ -3,7 +3,7 @@
  * second one: `Ada Lovelace_12345`. A regrade also looks for that former id, so that a new upload replaces the stored
  * one.
  */
-import type { Attempt, ClassSubmission } from '../submissions.ts';
+import type { Attempt, ClassSubmission } from '../intake/submissions.ts';
 
 /** Returns the id of a submission, and its former id if an earlier grading has it under that one. */
 export function allIds(

@@ -1,25 +1,25 @@
 /**
  * The hash that version 0.1.0 stored for a submission. It covers every code file, even those that the Raft does not
- * import. A regrade needs it to recognize an unchanged submission.
+ * import. A regrade needs it to recognize an unchanged submission whose record has `coversAllFiles`.
  */
 import { createHash } from 'node:crypto';
-import { filesInArchive, isArchive } from '../archives.ts';
-import { isCode } from '../code-files.ts';
-import type { HandedInFile } from '../handed-in.ts';
-import { UnreadableError } from '../unreadable.ts';
+import { filesInArchive, isArchive } from '../intake/archives.ts';
+import { isCode } from '../intake/code-files.ts';
+import type { HandedInFile } from '../intake/handed-in.ts';
+import { UnreadableError } from '../intake/unreadable.ts';
 
 /** Version 0.1.0 refused a submission with more code, in bytes. */
 const BYTES_MAX = 4_000_000;
 
 /** @returns `null` if version 0.1.0 could not have graded these files. */
-export function oldHashOf(handedIn: readonly HandedInFile[]): Promise<string | null> {
-  return hashOfAll(handedIn).catch((error: unknown) => {
+export function hashAllFiles(handedIn: readonly HandedInFile[]): Promise<string | null> {
+  return hashCode(handedIn).catch((error: unknown) => {
     if (error instanceof UnreadableError) return null;
     throw error;
   });
 }
 
-async function hashOfAll(handedIn: readonly HandedInFile[]): Promise<string | null> {
+async function hashCode(handedIn: readonly HandedInFile[]): Promise<string | null> {
   const [only, ...others] = handedIn;
   const isPacked = only !== undefined && others.length === 0 && isArchive(only.path);
   const files = isPacked ? unwrapped(codeIn(await filesInArchive(only))) : codeIn(handedIn);

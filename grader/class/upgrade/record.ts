@@ -1,0 +1,47 @@
+/** Reads the `submission.json` of any release as today's record. */
+import type { SubmissionRecord } from '../directory.ts';
+import { type UpgradeChain, unchanged, upgrade } from './chain.ts';
+
+/** A record of any version. */
+type StoredRecord = Partial<SubmissionRecord> & { readonly version: number };
+
+const CHAIN: UpgradeChain<StoredRecord> = [
+  markLostAttempts, // Version 2 adds `attempt` and `attempts`.
+  unchanged, // Version 3 adds `canvasFile`.
+  withAllFields, // Version 4 always has the fields that release 0.1.0 lacked.
+];
+
+/** The version that the kit writes. */
+export const RECORD_VERSION = CHAIN.length + 1;
+
+/** @throws Error if the text is not JSON, or has an unknown version. */
+export function readRecord(text: string): SubmissionRecord {
+  const stored: StoredRecord = { version: 1, ...JSON.parse(text) };
+  if (!(stored.version >= 1 && stored.version <= RECORD_VERSION)) {
+    const known = `this kit reads versions 1 to ${RECORD_VERSION}`;
+    throw new Error(`its submission.json has the version ${stored.version}; ${known}`);
+  }
+  return upgrade(stored, CHAIN) as SubmissionRecord;
+}
+
+/**
+ * Completes a record of release 0.1.0, which is the only one without `unreadable`. A regrade may have copied such a
+ * record into a later version.
+ */
+function withAllFields(record: StoredRecord): StoredRecord {
+  return {
+    people: [],
+    submitted: null,
+    isLate: null,
+    unreadable: null,
+    fromReference: 0,
+    hasUnusedFiles: false,
+    ...record,
+    ...(record.unreadable === undefined && { coversAllFiles: true }),
+  };
+}
+
+/** With `--attempt best`, version 1 has the hashes of all attempts, joined by hyphens, but the grade of only one. */
+function markLostAttempts(record: StoredRecord): StoredRecord {
+  return record.hash?.includes('-') ? { ...record, hasLostAttempts: true } : record;
+}
