@@ -3,7 +3,7 @@ import { realpathSync } from 'node:fs';
 import { mkdtemp, realpath, writeFile } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { launch, whyNot } from './launch.ts';
@@ -79,7 +79,7 @@ const PROBE = `
 import { connect } from 'node:net';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 const [port, neighbour, file, folder] = readFileSync(0, 'utf8').split('\\n');
 const worked = [];
 const attempt = (what, run) => { try { run(); worked.push(what); } catch {} };
@@ -131,6 +131,14 @@ describe('code that has escaped from all other layers can access', () => {
   const problem = whyNot('os');
   if (problem !== null) console.warn(`\n*** NOT TRIED: the walls of level os: ${problem} ***\n`);
   const walls = problem === null ? (['os'] as const) : [];
+  it.each(walls)('level %s: no variable of the environment, without --clearenv', async (level) => {
+    const file = join(dirname(program), 'variables.mjs');
+    await writeFile(file, 'console.log(Object.keys(process.env).join());');
+    const { command, args, env } = launch(level, { program: file, memoryMb: 64 });
+    expect(args).not.toContain('--clearenv');
+    // Bubblewrap itself sets PWD.
+    expect((await execa(command, args, { env: { ...env }, extendEnv: false })).stdout).toBe('PWD');
+  });
   it.each(walls)('level %s: nothing', async (level) => {
     expect(await reached(level)).toEqual([]);
   });

@@ -166,7 +166,9 @@ function withBubblewrap(
   return {
     command: 'bwrap',
     args: [
-      ...['--unshare-all', '--die-with-parent', '--new-session', '--clearenv', '--cap-drop', 'ALL'],
+      ...['--unshare-all', '--die-with-parent', '--new-session', '--cap-drop', 'ALL'],
+      // Bubblewrap gets only this variable, to be found by its name. Before 0.5, it has no `--clearenv`.
+      ...['--unsetenv', 'PATH'],
       ...bind('--ro-bind-try', SYSTEM_FOLDERS),
       ...['--proc', '/proc', '--dev', '/dev', '--tmpfs', '/tmp', '--chdir', '/'],
       ...bind('--ro-bind', reads),
