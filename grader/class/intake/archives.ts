@@ -1,9 +1,10 @@
 /** Lists the files in an archive. The archive is not trusted, and none of it is written to disk. */
 import { isUtf8 } from 'node:buffer';
+import { closeSync, openSync, readSync } from 'node:fs';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { promisify } from 'node:util';
-import { gunzip } from 'node:zlib';
+import { crc32, gunzip } from 'node:zlib';
 import { extract, type Header } from 'tar-stream';
 import {
   type Entry,
@@ -12,6 +13,7 @@ import {
   openPromise,
   type ZipFile,
 } from 'yauzl';
+import { type ReadBytes, zipChecksums } from '../../base/zip-directory.ts';
 import { isIgnored } from '../../sandbox/compile/import-rules.ts';
 import { originalName } from '../../sandbox/files/saved-files.ts';
 import { isCode, isGo, isMachineFault, isModule } from './code-files.ts';
@@ -66,7 +68,11 @@ export async function allFilesIn(archive: HandedInFile): Promise<readonly Handed
   const start = bytes.subarray(0, 8).toString('hex');
   const [, format = 'tar'] = FORMATS.find(([magic]) => start.startsWith(magic)) ?? [];
   try {
-    if (format === 'zip') return await filesInZip(await fromBufferPromise(bytes, OPTIONS));
+    if (format === 'zip') {
+      const zip = await fromBufferPromise(bytes, OPTIONS);
+      countEntries(zip, (start, length) => bytes.subarray(start, start + length));
+      return await filesInZip(zip);
+    }
     if (format === 'tar') return await filesInTar(bytes);
     if (format === 'gz') {
       const unpacked = await promisify(gunzip)(bytes, { maxOutputLength: BYTES_MAX });
@@ -89,9 +95,25 @@ export interface OpenZip {
 export async function openZip(path: string): Promise<OpenZip> {
   try {
     const zip = await openPromise(path, { ...OPTIONS, autoClose: false });
+    countEntries(zip, (start, length) => bytesIn(path, start, length));
     return { files: await filesOfClass(zip), close: () => zip.close() };
   } catch (error) {
     throw explain(error, path);
+  }
+}
+
+/** Corrects the count of entries that yauzl has taken from the end of the file, see zip-directory.ts. */
+function countEntries(zip: ZipFile, read: ReadBytes): void {
+  zip.entryCount = Math.max(zip.entryCount, zipChecksums(read, zip.fileSize).length);
+}
+
+function bytesIn(path: string, start: number, length: number): Uint8Array {
+  const file = openSync(path, 'r');
+  try {
+    const bytes = Buffer.alloc(length);
+    return bytes.subarray(0, readSync(file, bytes, 0, length, start));
+  } finally {
+    closeSync(file);
   }
 }
 
@@ -203,12 +225,24 @@ function fileInZip(zip: ZipFile, entry: Entry, path: string): HandedInFile {
     }
     try {
       // The stream fails if the file is larger than declared.
-      return await buffer(await zip.openReadStreamPromise(entry));
+      const content = await buffer(await zip.openReadStreamPromise(entry));
+      // yauzl does not compare the checksum.
+      if (crc32(content) !== entry.crc32) throw new Error('the file is damaged (wrong checksum)');
+      return content;
     } catch (error) {
       throw explain(error, printable(path));
     }
   };
-  return { path, size: entry.uncompressedSize, read };
+  const file = { path, size: entry.uncompressedSize, read };
+  return hasUnicodeName(entry) ? file : { ...file, isPathGuessed: true };
+}
+
+/** The id of the extra field in which some programs repeat a name in UTF-8. */
+const UNICODE_PATH = 0x7075;
+
+/** False for a name in the code page of the machine that wrote the zip. The zip does not say which one that is. */
+function hasUnicodeName({ fileNameRaw, extraFields }: Entry): boolean {
+  return isUtf8(fileNameRaw) || extraFields.some(({ id }) => id === UNICODE_PATH);
 }
 
 const UTF8_FLAG = 0x800;

@@ -10,6 +10,8 @@ import { UnreadableError } from './unreadable.ts';
 export interface ClassEntry {
   readonly name: string;
   readonly isFolder: boolean;
+  /** True if the name may be garbled, see `HandedInFile`. */
+  readonly isNameGuessed?: boolean;
   /** Lists the files of a folder, or the file itself. */
   files(): Promise<readonly HandedInFile[]>;
   /** Lists the content of a folder or archive, as if it were the class. */
@@ -98,5 +100,6 @@ function entryOf(name: string, files: readonly HandedInFile[]): ClassEntry {
     : files;
   const open = async (): Promise<ClassEntries> =>
     entriesOf(isFolder || first === undefined ? inner : await allFilesIn(first));
-  return { name, isFolder, files: async () => inner, open };
+  const isNameGuessed = first?.isPathGuessed === true && /\P{ASCII}/u.test(name);
+  return { name, isFolder, isNameGuessed, files: async () => inner, open };
 }

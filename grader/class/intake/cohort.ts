@@ -106,6 +106,12 @@ export async function findCohort(
         .map(({ id }) => id),
     ),
     ...matchRemarks(matching, list ?? []),
+    ...remark(
+      'The zip has these names in an unknown encoding, so their letters may be wrong; unpack the zip on the machine that packed it, or rename each to the login of its student',
+      submissions
+        .filter(({ id, match }) => handedIn.garbled.includes(id) && (list === null || match))
+        .map(({ id }) => id),
+    ),
   ];
   return { submissions: graded, remarks, close };
 }

@@ -107,6 +107,15 @@ function withoutSharedIds(names: ReadonlyMap<string, ExportName>): ReadonlyMap<s
   );
 }
 
+/**
+ * Separates the login that some Brightspace sites put before a name, as in `lovead01 Ada Lovelace`. Returns no field if
+ * the first word is no login.
+ */
+export function splitLogin(text = '', logins: { test(word: string): boolean }): Person {
+  const [, login = '', name = ''] = /^(\S+) (.+)$/s.exec(text) ?? [];
+  return logins.test(login) ? { login, name } : {};
+}
+
 /** True if a platform writes such names. */
 export function isExportName(text: string): boolean {
   return readExportName(text, PATTERNS) !== null;
@@ -123,7 +132,7 @@ function readExportName(text: string, patterns: readonly RegExp[]): ExportName |
     const parts = [login ?? name, moodle ?? canvas ?? number].filter((part) => part !== undefined);
     return {
       id: parts.join('_'),
-      person: defined({ name, login, canvas, moodle }),
+      person: defined({ name, login, canvas, moodle, ...(number && splitLogin(name, /\d/)) }),
       // Only Canvas's patterns have the group `late`.
       isLate: 'late' in found ? late !== undefined : null,
       submitted: time ?? null,

@@ -14,6 +14,8 @@ export interface HandedInFile {
   readonly size: number;
   /** The path on the disk; absent for a file in an archive. */
   readonly place?: string;
+  /** Set if a zip has the path in an unknown encoding, so that its letters outside ASCII may be wrong. */
+  readonly isPathGuessed?: true;
   /** @throws UnreadableError for a link that leads out of the submission, and for an encrypted file. */
   read(): Promise<Buffer>;
 }

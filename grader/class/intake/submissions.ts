@@ -65,6 +65,8 @@ export interface HandedInClass {
   readonly guessedPlace: string;
   /** The names of the folders that count as one submission, but look like several. */
   readonly nested: readonly string[];
+  /** The ids of the submissions whose names may be garbled, because a zip has them in an unknown encoding. */
+  readonly garbled: readonly string[];
   /** The name of the list in the export that says who handed in each file; empty if there is none. */
   readonly ownerList: string;
   /** The owners on that list who have several versions of a loose file. */
@@ -136,10 +138,13 @@ export async function findSubmissions(
       })),
     };
   });
+  const garbled = [...found.values()].flatMap(({ parts }, at) =>
+    parts.some(({ entry }) => entry.isNameGuessed) ? (ids[at] ?? []) : [],
+  );
   submissions.sort((one, other) => (one.id < other.id ? -1 : 1));
   const guessedPlace = isGuessed ? pathParts.join('/') : '';
   const { list: ownerList = '', repeaters = [] } = owned ?? {};
-  return { submissions, ignored, guessedPlace, nested, ownerList, repeaters, close };
+  return { submissions, ignored, guessedPlace, nested, garbled, ownerList, repeaters, close };
 }
 
 /** Numbers the ids that repeat. Different names can give the same id, such as `a:b` and `a-b`. */

@@ -3,7 +3,8 @@
  * (`raft.ts` and the files beside it), a service (`kv.ts`), and the TLA+ module of lab 2S. "The work" means the files
  * that the page has already.
  */
-import { unzipSync } from 'fflate';
+import { gzipSync, unzipSync } from 'fflate';
+import { zipChecksums } from '../../base/zip-directory.ts';
 import { RAFT_FILE, SERVICE_FILE } from '../../run/lab.ts';
 import { isIgnored } from '../../sandbox/compile/import-rules.ts';
 import { decodedText, originalName } from '../../sandbox/files/saved-files.ts';
@@ -30,6 +31,7 @@ interface ZipEntry {
   readonly name: string;
   readonly path: string;
   readonly size: number;
+  readonly checksum: number | undefined;
 }
 
 /**
@@ -169,14 +171,22 @@ class ZipArchive {
   constructor(name: string, bytes: Uint8Array) {
     this.name = name;
     this.#bytes = bytes;
+    const read = (start: number, length: number) => bytes.subarray(start, start + length);
+    const checksums = zipChecksums(read, bytes.length);
+    let count = 0;
     // The filter sees every entry, and wants none. So this lists the files without unpacking them.
     this.#unzip((entry, size) => {
       // `.\raft\log.ts` becomes `raft/log.ts`. The entry of a folder ends in a slash, and so has an empty part.
       const path = entry.replaceAll('\\', '/').replace(/^(\.?\/)+/, '');
       const isStudentsFile = path.split('/').every((part) => part !== '' && !isIgnored(part));
-      if (isStudentsFile) this.entries.push({ name: entry, path, size });
+      if (isStudentsFile)
+        this.entries.push({ name: entry, path, size, checksum: checksums[count] });
+      count += 1;
       return false;
     });
+    if (count < checksums.length) {
+      refuse(`${name} has more than 65,535 files. Zip your folder without node_modules.`);
+    }
   }
 
   /** Unpacks these files only. */
@@ -190,7 +200,13 @@ class ZipArchive {
     const names = new Set(entries.map(({ name }) => name));
     const unpacked = this.#unzip((name) => names.has(name));
     return Object.fromEntries(
-      entries.map(({ name, path }) => [path, decodeFile(path, unpacked[name] ?? new Uint8Array())]),
+      entries.map(({ name, path, checksum }) => {
+        const bytes = unpacked[name] ?? new Uint8Array();
+        if (checksum !== undefined && checksum !== crc32(bytes)) {
+          refuse(`${path} in ${this.name} is damaged. Zip your folder again.`);
+        }
+        return [path, decodeFile(path, bytes)];
+      }),
     );
   }
 
@@ -205,6 +221,11 @@ class ZipArchive {
       );
     }
   }
+}
+
+/** fflate compares no checksum, and offers one only in the last 8 bytes of a gzip file (RFC 1952). */
+function crc32(bytes: Uint8Array): number {
+  return new DataView(gzipSync(bytes, { level: 0 }).slice(-8).buffer).getUint32(0, true);
 }
 
 function checkNameAndSize(path: string, size: number): void {

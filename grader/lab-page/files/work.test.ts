@@ -1,5 +1,6 @@
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
+import { miscountedZip, plainZip, withBytes } from '../../testing/zips.test-helper.ts';
 import type { SourceFiles } from '../lab-site.ts';
 import { FakeBrowser, SKELETON } from './storage.test-helper.ts';
 import type { Work } from './work.ts';
@@ -278,6 +279,11 @@ describe('loading', () => {
     ['more than 1 MB of code', [zipOf({ 'raft.ts': '', ...many })]],
     ['raft.ts is not text', [zipOf({ 'raft.ts': new Uint8Array([0, 1, 200]) })]],
     ['a.zip is damaged', [new File([zipOf(MINE).slice(0, 90)], 'a.zip')]],
+    [
+      'raft.ts in a.zip is damaged',
+      [new File([withBytes(plainZip({ 'raft.ts': 'one' }), 'one', 'two')], 'a.zip')],
+    ],
+    ['more than 65,535 files', [new File([miscountedZip({ 'raft.ts': '', x: '' })], 'a.zip')]],
     ['empty.zip is damaged', [new File([], 'empty.zip')]],
     ['a.tar.gz is not a .ts file', [new File([''], 'a.tar.gz')]],
     ['two files are versions of log.ts', [new File([''], 'log.ts'), new File([''], 'log (2).ts')]],
