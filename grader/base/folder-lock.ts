@@ -7,12 +7,14 @@
  * A killed command leaves its claim behind. On the same machine, the process id shows that the command is gone. For
  * other machines, a running command rewrites its claim every second, as a heartbeat.
  */
+
 import { randomInt, randomUUID } from 'node:crypto';
-import { existsSync, readFileSync, readlinkSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { mkdir, readdir } from 'node:fs/promises';
-import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import { orNull } from './or-null.ts';
+import { isRunning, type ProcessIdentity, thisProcess } from './process-identity.ts';
 
 /** The prefix of the claims' names. */
 export const CLAIM = '.lock-';
@@ -26,13 +28,7 @@ const SILENCE_MS = 10_000;
 /** Commands that start together see each other. Both withdraw, and try again after a random pause. */
 const TRIES = 5;
 
-interface FolderClaim {
-  readonly host: string;
-  /** Identifies the system within which `pid` is unique. Each container and each restart of a host is another one. */
-  readonly system: string;
-  readonly pid: number;
-  /** The start time of the process, see `startOf`. */
-  readonly start: string | null;
+interface FolderClaim extends ProcessIdentity {
   /** Absent while the command reads the other claims. */
   readonly isOwner?: true;
 }
@@ -82,8 +78,7 @@ export async function lockFolder(folder: string): Promise<FolderLock> {
 
 /** Writes a claim, and renews it until it is withdrawn. */
 function claimAt(file: string): { confirm(): void; withdraw(): void } {
-  const { pid } = process;
-  let claim: FolderClaim = { host: hostname(), system: thisSystem(), pid, start: startOf(pid) };
+  let claim: FolderClaim = thisProcess();
   // The counter makes each text differ from the last, so that other commands see the heartbeat.
   let renewals = 0;
   const text = (): string => JSON.stringify({ ...claim, renewals: renewals++ });
@@ -119,51 +114,14 @@ function claimIn(file: string): Partial<FolderClaim> {
   return orNull(() => JSON.parse(readFileSync(file, 'utf8'))) ?? {};
 }
 
-/** True if the process that wrote a claim still runs. Returns `null` if this system cannot tell. */
-function isRunning({ system, pid, start }: Partial<FolderClaim>): boolean | null {
-  if (system !== thisSystem() || pid === undefined) return null;
-  const actualStart = startOf(pid);
-  if (actualStart !== null) return actualStart === start;
-  try {
-    // The signal 0 only asks whether the id is in use. If it is, it may belong to another process by now.
-    process.kill(pid, 0);
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ESRCH') return false;
-  }
-  return null;
-}
-
 /** True if a claim is rewritten within `SILENCE_MS`. Compares its content, because a network disk caches file times. */
 async function isRenewed(file: string): Promise<boolean> {
-  const first = readOrNull(file);
+  const read = (): string | null => orNull(() => readFileSync(file, 'utf8'));
+  const first = read();
   for (let waited = 0; waited < SILENCE_MS && first !== null; waited += 100) {
     await wait(100);
-    const text = readOrNull(file);
+    const text = read();
     if (text !== first) return text !== null;
   }
   return false;
-}
-
-function thisSystem(): string {
-  const namespace = orNull(() => readlinkSync('/proc/self/ns/pid'));
-  return [hostname(), readOrNull('/proc/sys/kernel/random/boot_id')?.trim(), namespace].join(' ');
-}
-
-/** The start time of a process on Linux, which tells it from a later one with the same id; otherwise `null`. */
-function startOf(pid: number): string | null {
-  const fields = readOrNull(`/proc/${pid}/stat`)?.split(') ').at(-1)?.split(' ');
-  // After the program's name, field 0 is the state, and field 19 the start time. A zombie (`Z`) has ended.
-  return fields?.[0] === 'Z' ? 'ended' : (fields?.[19] ?? null);
-}
-
-function readOrNull(file: string): string | null {
-  return orNull(() => readFileSync(file, 'utf8'));
-}
-
-function orNull<Value>(attempt: () => Value): Value | null {
-  try {
-    return attempt();
-  } catch {
-    return null;
-  }
 }

@@ -8,7 +8,7 @@ export interface WholeFileOptions {
   /** Waits until the file is on the disk, so that it also survives a power failure. */
   readonly flush?: boolean;
   /** The permissions of the file, such as `0o600`. */
-  readonly mode?: number;
+  readonly mode?: number | undefined;
 }
 
 /** Replaces a file in one step, and creates its folder if it is missing. After a failure, the old file is unchanged. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { newFolder } from '../class/samples.test-helper.ts';
-import { writeFiles } from '../publish/handout/files.ts';
+import { writeFiles } from '../output/folder.ts';
 import { publicCourseFile } from '../publish/handout/students.ts';
 import { ROOT } from '../sandbox/root.ts';
 import { filesOfRelease } from '../testing/releases/releases.test-helper.ts';

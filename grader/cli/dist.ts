@@ -9,7 +9,7 @@ export function addDist(program: CommandUnknownOpts): void {
     .command('dist', { hidden: true })
     .description('Build the content of the package, and search it for parts of the solution.')
     .action(async () => {
-      const { writeFiles } = await import('../publish/handout/files.ts');
+      const { writeFiles } = await import('../output/folder.ts');
       const { leaksAmong } = await import('../publish/handout/leaks.ts');
       const { packageContent } = await import('../publish/handout/package.ts');
       // Standard output belongs to npm, which prints the name of the tarball there.

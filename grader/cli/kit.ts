@@ -85,7 +85,7 @@ docs/teachers/autograders.md has all steps.`,
     )
     .action(async ({ out, lab = [], course: courseFlag, ...options }) => {
       const { classroom50Files } = await import('../publish/handout/classroom50/bundle.ts');
-      const { writeFiles } = await import('../publish/handout/files.ts');
+      const { writeFiles } = await import('../output/folder.ts');
       const { checkNewFolder } = await import('./common/files.ts');
       const { selectLabs } = await import('./common/selection.ts');
       const { hasLeaks } = await import('./init.ts');

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../labs/optional.ts';
 import { ResultsDirectory } from '../class/directory.ts';
 import { newFolder } from '../class/samples.test-helper.ts';
-import { writeFiles } from '../publish/handout/files.ts';
+import { writeFiles } from '../output/folder.ts';
 import { solutionFiles } from '../publish/handout/solutions/solution.ts';
 import { raftLab } from '../testing/run.test-helper.ts';
 import { isStarted } from './lab/suite/started.ts';

@@ -1,10 +1,12 @@
 /** The built lab page on a server, and the steps that a visitor takes on it. */
+
 import { createServer } from 'node:http';
 import { extname } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { addressOf } from '../cli/servers/page-server.ts';
 import type { Course } from '../grade/course/course.ts';
-import { type FileMap, zipped } from '../publish/handout/files.ts';
+import type { FileMap } from '../output/folder.ts';
+import { zipped } from '../publish/handout/files.ts';
 import { labFiles, withServiceWorker } from '../publish/site/labs.ts';
 import type { SourceFiles } from './lab-site.ts';
 import { SITE } from './site.test-helper.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 import { expect, it } from 'vitest';
-import { writeFiles } from '../../publish/handout/files.ts';
+import { writeFiles } from '../../output/folder.ts';
 import { play } from '../../run/play.ts';
 import { gradeScenario } from '../../run/points.ts';
 import { type FailureDetails, reportParts } from '../../run/report/failure-text.ts';

@@ -55,7 +55,7 @@ async function writeSolution(name: string, options: SolutionOptions): Promise<vo
   const { RAFT_TRACK, solutionFiles, solvedLabs } = await import(
     '../../publish/handout/solutions/solution.ts'
   );
-  const { writeFiles } = await import('../../publish/handout/files.ts');
+  const { writeFiles } = await import('../../output/folder.ts');
   const { kitText } = await import('../../publish/handout/kit-files.ts');
   const { allLabs } = await import('../../../labs/optional.ts');
   const { checkNewFolder } = await import('../common/files.ts');

@@ -1,4 +1,5 @@
 /** Packs a student's work into a zip file, and grades that file as an instructor does. */
+
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, relative } from 'node:path';
 import { allLabs } from '../../../labs/optional.ts';
@@ -9,7 +10,8 @@ import { buildPrograms } from '../../grade/build.ts';
 import { codeIn } from '../../grade/code.ts';
 import { kitLine, thisKit } from '../../grade/kit.ts';
 import { Session, type SessionOptions } from '../../grade/session.ts';
-import { type FileMap, zipped } from '../../publish/handout/files.ts';
+import type { FileMap } from '../../output/folder.ts';
+import { zipped } from '../../publish/handout/files.ts';
 import { kitSkeleton } from '../../publish/handout/kit-files.ts';
 import { readStarters } from '../../publish/handout/starters.ts';
 import { fileOf, mainFilesOf, modulesOf, RAFT_FILE } from '../../run/lab.ts';

@@ -3,7 +3,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { openBrowser } from '../../cli/common/browser.ts';
-import type { FileMap } from '../../publish/handout/files.ts';
+import type { FileMap } from '../../output/folder.ts';
 import { withServiceWorker } from '../../publish/site/labs.ts';
 import { withBrowser } from '../../testing/browser.test-helper.ts';
 import { LONG_MS } from '../../testing/exam.test-helper.ts';

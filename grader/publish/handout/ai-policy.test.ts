@@ -2,8 +2,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { writeFiles } from '../../output/folder.ts';
 import { keptPolicyFiles, policyFiles, policyNotes } from './ai-policy.ts';
-import { writeFiles } from './files.ts';
 
 const [AGENTS, SETTINGS] = ['AGENTS.md', '.vscode/settings.json'];
 

@@ -4,10 +4,12 @@
  *
  * An instructor can edit or delete them. So the kit writes each only once, and an update leaves them alone.
  */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { FileMap } from '../../output/folder.ts';
 import { ENGINE } from './engine.ts';
-import { type FileMap, jsonText } from './files.ts';
+import { jsonText } from './files.ts';
 import { kitText } from './kit-files.ts';
 
 const AGENTS = 'AGENTS.md';

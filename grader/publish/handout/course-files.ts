@@ -1,9 +1,11 @@
 /** The files that give a course to an autograder. */
+
 import type { AppliedCourse } from '../../grade/course/applied-course.ts';
 import type { Course } from '../../grade/course/course.ts';
 import { publicCourseText } from '../../grade/course/public-part.ts';
 import { portableModule } from '../../grade/private/compile.ts';
-import { below, type FileMap, jsonText } from './files.ts';
+import type { FileMap } from '../../output/folder.ts';
+import { below, jsonText } from './files.ts';
 
 /** The course file with the private scenarios. Only `run_autograder` names it, so the GitHub action never plays them. */
 export const PRIVATE_COURSE = 'private/course.json';

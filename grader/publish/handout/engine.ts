@@ -1,4 +1,5 @@
 /** The grader as students get it: minified files without source maps and without the reference Raft. */
+
 import { readFileSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
@@ -10,6 +11,7 @@ import { GO_LIBRARY_FILE, goLibrary } from '../../grade/go/library.ts';
 import { JUDGE_FILE, readableJudgeSource } from '../../grade/judge-source.ts';
 import { KIT_FILE, thisKit } from '../../grade/kit.ts';
 import { MODULE_WORKER } from '../../grade/module-judge.ts';
+import type { FileMap } from '../../output/folder.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { recordedStories, STORIES_FILE } from '../../viewer/bundles/recorded-stories.ts';
 import {
@@ -17,7 +19,7 @@ import {
   VIEWER_FILES,
   viewerFileName,
 } from '../../viewer/bundles/viewer-files.ts';
-import { below, type FileMap } from './files.ts';
+import { below } from './files.ts';
 import { licensesOf } from './licenses.ts';
 import { secretsAmong } from './secrets.ts';
 

@@ -1,20 +1,10 @@
-/** A set of files in memory, which can become a folder or a zip archive. */
-import { chmod, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
-import { dirname, join, relative, sep } from 'node:path';
+/** Reads a folder or a zip archive into memory, and makes a zip archive. */
+
+import { readdir, readFile } from 'node:fs/promises';
+import { join, relative, sep } from 'node:path';
 import { unzipSync, type Zippable, zipSync } from 'fflate';
+import { type FileMap, isProgram } from '../../output/folder.ts';
 import { isSystemFile } from '../../sandbox/files/system-files.ts';
-
-/** The contents by their paths, which have `/` on every system. */
-export type FileMap = ReadonlyMap<string, string | Uint8Array>;
-
-export async function writeFiles(folder: string, files: FileMap): Promise<void> {
-  for (const [name, content] of files) {
-    const path = join(folder, name);
-    await mkdir(dirname(path), { recursive: true });
-    await writeFile(path, content);
-    if (isProgram(content)) await chmod(path, 0o755);
-  }
-}
 
 /** Reads all files of {@link filesOf}. */
 export async function readFiles(folder: string): Promise<FileMap> {
@@ -57,9 +47,4 @@ export function unzipped(archive: Uint8Array): FileMap {
 
 export function jsonText(value: unknown): string {
   return `${JSON.stringify(value, null, 2)}\n`;
-}
-
-/** True for a script that begins with `#!`. Its file must be executable. */
-function isProgram(content: string | Uint8Array): boolean {
-  return Buffer.from(content.slice(0, 2)).toString() === '#!';
 }

@@ -1,13 +1,14 @@
 /** The labs that `go test` plays. The grader is a stand-in; `go-test.exam.test.ts` has the real one. */
+
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, it } from 'vitest';
 import { allLabs } from '../../../labs/optional.ts';
+import { writeFiles } from '../../output/folder.ts';
 import { hasFeature, isRaftLab, isServiceLab } from '../../run/lab.ts';
 import { COMMAND } from './engine.ts';
-import { writeFiles } from './files.ts';
 import { GO_LAB_TESTS } from './go-tests.ts';
 import { skeletonIn } from './students.ts';
 

@@ -1,8 +1,10 @@
 /** Reads the files of the kit that go into a handout. */
+
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { FileMap } from '../../output/folder.ts';
 import { ROOT } from '../../sandbox/root.ts';
-import { type FileMap, filesOf } from './files.ts';
+import { filesOf } from './files.ts';
 
 /** Reads a text with LF line ends, even if the kit was copied with CRLF. Scripts cannot start with CRLF. */
 export async function kitText(path: string): Promise<string> {

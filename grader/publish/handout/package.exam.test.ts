@@ -5,11 +5,12 @@ import { beforeAll, expect, it } from 'vitest';
 import { labs as kitLabs } from '../../../labs/index.ts';
 import { findDelve } from '../../cli/debug/go/debug-go.ts';
 import { PRIVATE_WORDS, privateFile } from '../../grade/private/private.test-helper.ts';
+import { writeFiles } from '../../output/folder.ts';
 import type { Grade } from '../../run/points.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { describeSlow, LONG_MS } from '../../testing/exam.test-helper.ts';
 import { GO_SOLUTION, HAS_GO } from '../../testing/go.test-helper.ts';
-import { readFiles, unzipped, writeFiles } from './files.ts';
+import { readFiles, unzipped } from './files.ts';
 import { leaksIn } from './leaks.ts';
 import type { Installation } from './package.test-helper.ts';
 

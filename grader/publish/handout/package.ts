@@ -2,14 +2,16 @@
  * The package that npm installs: the command and the library as built files, and everything that the command would
  * otherwise make from the sources. It has no secret that the students' folder lacks, so students may have it.
  */
+
 import { join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { allLabs } from '../../../labs/optional.ts';
 import { OPTIONS } from '../../grade/build.ts';
+import type { FileMap } from '../../output/folder.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { autograderFiles } from './autograder.ts';
 import { ALL_PROGRAMS, type Bundles, ENGINE, engineFiles, minified } from './engine.ts';
-import { below, type FileMap, filesOf, zipped } from './files.ts';
+import { below, filesOf, zipped } from './files.ts';
 import { referenceFingerprints } from './fingerprints.ts';
 import { GO_FOLDER, kitFiles, kitGoModule, kitSkeleton, kitText } from './kit-files.ts';
 import { relinked } from './links.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { optionalLabs } from '../../../labs/optional.ts';
-import { writeFiles } from './files.ts';
+import { writeFiles } from '../../output/folder.ts';
 import { addStarters, startersFile } from './starters.ts';
 
 it('no starter is written outside the folder', async () => {

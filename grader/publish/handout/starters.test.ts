@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { lab } from '../../../labs/2H/lab.ts';
 import { optionalLabs } from '../../../labs/optional.ts';
-import { writeFiles } from './files.ts';
+import { writeFiles } from '../../output/folder.ts';
 import { kitSkeleton } from './kit-files.ts';
 import { addStarters, startersFile } from './starters.ts';
 

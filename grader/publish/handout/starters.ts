@@ -15,10 +15,11 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { optionalLabs } from '../../../labs/optional.ts';
 import type { SkeletonLanguage } from '../../grade/course/course.ts';
 import { GO_JOINT_FILE, GO_STEADY_FILE, goLayersOf } from '../../grade/go/layers.ts';
+import { type FileMap, writeFiles } from '../../output/folder.ts';
 import { hasFeature, isServiceLab, type Lab, otherFilesOf, SERVICE_FILE } from '../../run/lab.ts';
 import { formAmong } from '../../run/languages.ts';
 import { isOldStarter } from './compat.ts';
-import { type FileMap, jsonText, writeFiles } from './files.ts';
+import { jsonText } from './files.ts';
 
 const STARTERS_FILE = 'grader/engine/starters.json.gz';
 

@@ -5,9 +5,10 @@
 
 import { posix } from 'node:path';
 import { temporaryFolder } from '../../grade/process/cleanup.ts';
+import type { FileMap } from '../../output/folder.ts';
 import { ROOT } from '../../sandbox/root.ts';
 import { ADMINISTRATOR } from '../../trace/administrator.ts';
-import { type FileMap, readFiles } from './files.ts';
+import { readFiles } from './files.ts';
 
 /** The declarations for `grader/index.ts` in the students' folder. */
 const SCENARIO_TYPES = `/**

@@ -2,7 +2,8 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { readFiles, unzipped, writeFiles } from './files.ts';
+import { writeFiles } from '../../output/folder.ts';
+import { readFiles, unzipped } from './files.ts';
 import { updateFiles } from './update.ts';
 
 /** Updates a file twice. */

@@ -5,9 +5,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isRecord } from '../../base/objects.ts';
+import { type FileMap, writeFiles } from '../../output/folder.ts';
 import { counted } from '../../run/report/words.ts';
 import { JsonError, readJson } from '../../trace/saved-json.ts';
-import { type FileMap, jsonText, writeFiles, zipped } from './files.ts';
+import { jsonText, zipped } from './files.ts';
 
 /**
  * Writes `files` into the folder `out`, and returns notes for the user.

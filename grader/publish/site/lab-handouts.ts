@@ -1,4 +1,5 @@
 /** The handouts of the labs, cut into the sections and steps that the lab page shows beside the editor. */
+
 import { readFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import MarkdownIt from 'markdown-it';
@@ -9,9 +10,9 @@ import {
   scenariosPathOf,
   type WebHandout,
 } from '../../lab-page/lab-site.ts';
+import type { FileMap } from '../../output/folder.ts';
 import { inLanguage } from '../../run/in-language.ts';
 import { ROOT } from '../../sandbox/root.ts';
-import type { FileMap } from '../handout/files.ts';
 import { kitText } from '../handout/kit-files.ts';
 import { relinked } from '../handout/links.ts';
 import { guidesFor } from './guides.ts';

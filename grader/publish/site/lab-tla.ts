@@ -1,4 +1,5 @@
 /** The files of the lab page that only the labs with a TLA+ module need, see `lab-page/tla/`. */
+
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -7,10 +8,10 @@ import { findParser, PARSER_FILES } from '../../formal/tla/parser-files.ts';
 import { readableJudgeSource } from '../../grade/judge-source.ts';
 import { isTla } from '../../lab-page/files/file-names.ts';
 import { LAB_FILES, type SourceFiles } from '../../lab-page/lab-site.ts';
+import type { FileMap } from '../../output/folder.ts';
 import { modulesOf } from '../../run/lab.ts';
 import { listFolder } from '../../sandbox/files/list-folder.ts';
 import { ROOT } from '../../sandbox/root.ts';
-import type { FileMap } from '../handout/files.ts';
 import { kitText } from '../handout/kit-files.ts';
 
 /** The files of packages that are copied, and not bundled. The page's licenses must have them too. */

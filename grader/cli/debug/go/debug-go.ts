@@ -11,7 +11,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { goLibrary } from '../../../grade/go/library.ts';
 import { findGo } from '../../../grade/go/toolchain.ts';
 import { temporaryFolder } from '../../../grade/process/cleanup.ts';
-import { writeFiles } from '../../../publish/handout/files.ts';
+import { writeFiles } from '../../../output/folder.ts';
 import {
   GO_LAUNCH,
   GO_SERVICE_LAUNCH,

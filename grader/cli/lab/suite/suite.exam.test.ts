@@ -1,4 +1,5 @@
 /** `npm test` in the students' folder, along the step-by-step solution. */
+
 import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +12,8 @@ import {
   STEPS_WITH_CODE,
   solutionAfter,
 } from '../../../mutants/steps.test-helper.ts';
-import { readFiles, writeFiles } from '../../../publish/handout/files.ts';
+import { writeFiles } from '../../../output/folder.ts';
+import { readFiles } from '../../../publish/handout/files.ts';
 import { solutionFiles, solvedLabs, trackOf } from '../../../publish/handout/solutions/solution.ts';
 import { startersFile } from '../../../publish/handout/starters.ts';
 import { skeletonIn } from '../../../publish/handout/students.ts';

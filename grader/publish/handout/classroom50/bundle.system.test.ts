@@ -13,10 +13,11 @@ import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { context, interrupted, sample } from '../../../class/formats/samples.test-helper.ts';
+import { writeFiles } from '../../../output/folder.ts';
 import { ROOT } from '../../../sandbox/root.ts';
 import { raftText } from '../../../sandbox/submissions.test-helper.ts';
 import { raftLab } from '../../../testing/run.test-helper.ts';
-import { jsonText, readFiles, writeFiles, zipped } from '../files.ts';
+import { jsonText, readFiles, zipped } from '../files.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'raft-classroom50-'));
 afterAll(() => rmSync(root, { recursive: true }));

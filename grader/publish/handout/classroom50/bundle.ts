@@ -3,8 +3,9 @@
  *
  * Classroom 50 publishes the folder on GitHub Pages, so it has no salt, no private scenario and no Raft.
  */
+import type { FileMap } from '../../../output/folder.ts';
 import { builtAutograder } from '../autograder.ts';
-import { type FileMap, jsonText } from '../files.ts';
+import { jsonText } from '../files.ts';
 
 export interface Classroom50Options {
   /** The ids of the labs to grade. Default: all that count. */

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { allLabs } from '../../../../labs/optional.ts';
 import { playGradings } from '../../../mutants/gradings.ts';
+import { writeFiles } from '../../../output/folder.ts';
 import { SERVICE_FILE } from '../../../run/lab.ts';
 import { bundle } from '../../../sandbox/compile/bundle.ts';
 import { shard } from '../../../testing/exam.test-helper.ts';
 import { raftLab } from '../../../testing/run.test-helper.ts';
-import { writeFiles } from '../files.ts';
 import {
   goServiceStages,
   goStages,

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { labs } from '../../../../labs/index.ts';
 import type { SkeletonLanguage } from '../../../grade/course/course.ts';
-import { writeFiles } from '../files.ts';
+import { writeFiles } from '../../../output/folder.ts';
 import { LATE_LABS } from './from-reference.ts';
 import { RAFT_TRACK, solutionFiles, solvedLabs, trackOf } from './solution.ts';
 
