@@ -5,7 +5,7 @@
  * Breaking one loses no data on its own, but it may do so together with a second mistake.
  */
 import type { Rule } from '../trace/event.ts';
-import { capsByDefault } from './compat.ts';
+import { capsByDefault } from './harmless-ids.ts';
 
 /**
  * The fields `caps` and `reason` for the four usual kinds of harmless rule. A rule includes one: `...HARMLESS.stalls`.

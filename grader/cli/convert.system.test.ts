@@ -53,7 +53,7 @@ describe('convert', () => {
     expect((await raftLab(...args, '--folder', 'src')).text).toContain('"src/raft.ts"');
   });
 
-  const other = fileOf('other.json', '{"version": 7}');
+  const other = fileOf('other.json', '{"version": 8}');
 
   it.each([
     [
@@ -62,7 +62,7 @@ describe('convert', () => {
     ],
     [['--to', 'tap', ada, bob], 'tap takes the results of one submission. For a class: canvas and'],
     [['--to', 'tap', 'no/such.json'], 'Cannot read no/such.json (ENOENT). To write results: npx'],
-    [['--to', 'tap', other], `${other}: its version is 7; this kit reads versions 1 to 6`],
+    [['--to', 'tap', other], `${other}: its version is 8; this kit reads versions 1 to 7`],
     [['--to', 'tap', ada, '--out', 'no/x'], 'Cannot write no/x: there is no folder no. Create it'],
     [['--to', 'classroom50', ada], /classroom50: .* are missing: CLASSROOM, /],
   ])('refuses %s', async (args, message) => {

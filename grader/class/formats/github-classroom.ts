@@ -5,7 +5,7 @@
  * `message` only for an error.
  */
 import type { LabGrade } from '../../run/points.ts';
-import { conversionsNote } from '../../run/report/compat.ts';
+import { noteLines } from '../../run/report/stored-note.ts';
 import type { Results } from './results.ts';
 import { fitInto } from './size-limit.ts';
 import {
@@ -64,11 +64,9 @@ function write(results: Results, tests: readonly TestResult[]): string {
   return `${base64(JSON.stringify(document))}\n`;
 }
 
-/**
- * Returns a test without points that carries the note for a service in Go that needs the conversions of an older kit.
- */
+/** Returns a test without points that carries the note of a stored grade, if it has one. */
 function noteOf({ id, scenarios }: LabGrade): readonly object[] {
-  const message = conversionsNote(scenarios).join('\n');
+  const message = noteLines(scenarios).join('\n');
   if (message === '') return [];
   return [
     { name: `Lab ${id}: note`, status: 'pass', score: 0, message, test_code: message, ...NOWHERE },

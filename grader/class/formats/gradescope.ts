@@ -8,8 +8,8 @@
  * file from loading.
  */
 
-import { conversionsNote } from '../../run/report/compat.ts';
 import { lossLines } from '../../run/report/losses.ts';
+import { noteLines } from '../../run/report/stored-note.ts';
 import { type Audience, isHidden } from './audience.ts';
 import { redactFor } from './redact.ts';
 import type { Results } from './results.ts';
@@ -68,7 +68,7 @@ function pointLines({ earned, points, labs }: Results): string[] {
       const privateLines = lab.scenarios
         .filter(({ isPrivate }) => isPrivate)
         .map((one) => `  Private scenarios: ${one.earned} of ${one.points} points`);
-      const remarks = [...lossLines(lab), ...conversionsNote(lab.scenarios)];
+      const remarks = [...lossLines(lab), ...noteLines(lab.scenarios)];
       return [sum, ...privateLines, ...remarks.map((line) => `  ${line}`)];
     }),
   ];

@@ -1,18 +1,20 @@
 /** Reads a results file. */
 
-import { Ajv2020, type ErrorObject, type ValidateFunction } from 'ajv/dist/2020.js';
+import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js';
+import { isRecord } from '../../base/objects.ts';
 import schema from '../../run/report/results.schema.json' with { type: 'json' };
 import { type FileContent, JsonError, readJson } from '../../trace/saved-json.ts';
 import { OWN_SCHEMA } from '../../trace/schemas.ts';
-import { asCurrentVersion, withLaterFields } from './compat.ts';
+import { type OldResults, oldResultsSchema, upgradeResults } from '../upgrade/results.ts';
 import { type Results, ResultsError } from './results.ts';
 
 /**
- * Reads a file that `raft-lab grade --json` wrote, and checks it against results.schema.json.
+ * Reads a file that `raft-lab grade --json` of any release wrote, and checks it against results.schema.json.
  *
+ * @param kit - The version of the kit in the manifest of the results' folder, if they lie in one.
  * @throws {@link ResultsError}
  */
-export function readResults(content: FileContent): Results {
+export function readResults(content: FileContent, kit?: string): Results {
   let stored: unknown;
   try {
     stored = readJson(content);
@@ -21,26 +23,29 @@ export function readResults(content: FileContent): Results {
     const advice = 'name a file that `raft-lab grade --json` wrote';
     throw new ResultsError(`it is not JSON (${error.message}); ${advice}`);
   }
-  const document = asCurrentVersion(stored);
-  const fitsSchema = validator();
-  if (!fitsSchema(document)) throw new ResultsError(complaint(document, fitsSchema.errors?.[0]));
-  return withLaterFields(document, stored);
-}
-
-let compiled: ValidateFunction<Results> | null = null;
-
-/** Compiles the schema once, because a class has hundreds of results. */
-function validator(): ValidateFunction<Results> {
-  compiled ??= new Ajv2020(OWN_SCHEMA).compile<Results>(schema);
-  return compiled;
-}
-
-function complaint(document: unknown, error: ErrorObject | undefined): string {
-  if (typeof document === 'object' && document !== null && 'version' in document) {
-    if (document.version !== 6) {
-      return `its version is ${JSON.stringify(document.version)}; this kit reads versions 1 to 6`;
-    }
+  const version = isRecord(stored) ? stored['version'] : undefined;
+  if (version === undefined || version === VERSION) {
+    fitsSchema ??= new Ajv2020(OWN_SCHEMA).compile<Results>(schema);
+    return validated(stored, fitsSchema);
   }
-  const field = error === undefined || error.instancePath === '' ? 'it' : error.instancePath;
-  return `it is not a results file: ${field} ${error?.message ?? 'is invalid'}`;
+  const isEarlier = Number.isInteger(version) && Number(version) >= 1 && Number(version) < VERSION;
+  if (!isEarlier) {
+    const known = `this kit reads versions 1 to ${VERSION}`;
+    throw new ResultsError(`its version is ${JSON.stringify(version)}; ${known}`);
+  }
+  fitsOldSchema ??= new Ajv2020(OWN_SCHEMA).compile<OldResults>(oldResultsSchema());
+  return upgradeResults(validated(stored, fitsOldSchema), kit);
+}
+
+const VERSION = schema.properties.version.const;
+
+/** Each schema is compiled once, because a class has hundreds of results. */
+let fitsSchema: ValidateFunction<Results> | undefined;
+let fitsOldSchema: ValidateFunction<OldResults> | undefined;
+
+function validated<Document>(stored: unknown, fits: ValidateFunction<Document>): Document {
+  if (fits(stored)) return stored;
+  const [error] = fits.errors ?? [];
+  const field = error?.instancePath || 'it';
+  throw new ResultsError(`it is not a results file: ${field} ${error?.message ?? 'is invalid'}`);
 }

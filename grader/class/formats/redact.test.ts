@@ -106,18 +106,18 @@ describe('hidden tests', () => {
 
 describe('the seed in the note on older conversions', () => {
   const NOTED = 700_000_004;
-  const as070 = { seed: NOTED, text: 'a nil map', isUnsafe: false };
+  const note = { seed: NOTED, text: 'a nil map', isUnsafe: false };
   const noted = (results: Results, more: Partial<ScenarioGrade> = {}): Results => ({
     ...results,
     labs: results.labs.map((lab) => ({
       ...lab,
-      scenarios: lab.scenarios.map((scenario) => ({ ...scenario, as070, ...more })),
+      scenarios: lab.scenarios.map((scenario) => ({ ...scenario, note, ...more })),
     })),
   });
 
   it('is hidden before the due date', () => {
     const early = hidden(unloaded());
-    const failure = { ...(early.labs[0]?.scenarios[0]?.failure ?? expect.fail()), as070 };
+    const failure = { ...(early.labs[0]?.scenarios[0]?.failure ?? expect.fail()), note };
     for (const one of [
       noted(record),
       noted(sample(), { isPrivate: true }),
@@ -134,8 +134,8 @@ describe('the seed in the note on older conversions', () => {
     expect(seedsIn(noted(record))).toEqual(
       scenarios.map(({ failure }) => [failure ? TOLD : NOTED]),
     );
-    const [lab] = redactFor('after', noted(record, { as070: { ...as070, seed: TOLD } })).labs;
-    expect(lab?.scenarios.filter((one) => one.as070 === undefined)).toEqual([]);
+    const [lab] = redactFor('after', noted(record, { note: { ...note, seed: TOLD } })).labs;
+    expect(lab?.scenarios.filter((one) => one.note === undefined)).toEqual([]);
   });
 });
 

@@ -1,7 +1,7 @@
 /** The summary of a step in GitHub Actions: Markdown for `$GITHUB_STEP_SUMMARY`. */
 import { keepsPoints, type LabGrade } from '../../run/points.ts';
-import { conversionsNote } from '../../run/report/compat.ts';
 import { lossLines } from '../../run/report/losses.ts';
+import { noteLines } from '../../run/report/stored-note.ts';
 import type { Results } from './results.ts';
 import { worstFirst } from './size-limit.ts';
 import {
@@ -50,7 +50,7 @@ function tableLines(lab: LabGrade, context: FormatContext): string[] {
     '',
     `### Lab ${lab.id} ${inline(lab.title)}: ${lab.earned} of ${lab.points} points`,
     ...(losses.length === 0 ? [] : ['', ...losses]),
-    ...conversionsNote(lab.scenarios).flatMap((line) => ['', inline(line)]),
+    ...noteLines(lab.scenarios).flatMap((line) => ['', inline(line)]),
     '',
     '|   | Scenario | Points | Seeds | Verdict |',
     '| - | -------- | -----: | ----: | ------- |',

@@ -142,8 +142,7 @@ function gradedLab(student: Student, id: string, book: Gradebook): LabAccount | 
   // The lab goes through three stages: `stored` by the grading, `scored` by the course file, and `final` after the cap
   // of the command line.
   const results = { ...submission.results, labs: [stored] };
-  const [scored = stored] =
-    book.course?.rescore(results, work.grading.path, work.grading.kit).labs ?? [];
+  const [scored = stored] = book.course?.rescore(results, work.grading.path).labs ?? [];
   const final = book.safetyCap === null ? scored : capped(scored, book.safetyCap);
   const finalResults = { ...results, labs: [final] };
 
@@ -211,8 +210,7 @@ function lossSteps(
     steps.push({ kind: 'deduction', text, source, points: beforeCap(lab) });
   }
   if (lostByKind(lab).cap > 0) {
-    const source = `${file}, scenario ${(lab.forfeit ?? lab.cap)?.scenario}`;
-    // Version 0.1.0 had a forfeit in place of a cap. A sum of hidden tests does not list it, so it needs a text here.
+    const source = `${file}, scenario ${lab.cap?.scenario}`;
     const [text = 'A run broke a safety rule.'] = reasons('cap');
     steps.push({ kind: 'cap', text, source, points: lab.earned });
   }

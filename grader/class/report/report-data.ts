@@ -3,7 +3,6 @@
 import { MAIN_CODE } from '../../run/lab-kinds.ts';
 import { formsOf } from '../../run/languages.ts';
 import type { LabGrade } from '../../run/points.ts';
-import { remarkOnGo } from '../compat/results.ts';
 import { CUT_SHORT, isCutShort } from '../cut-short.ts';
 import type { StoredSubmission } from '../directory.ts';
 import type { Person } from '../formats/person.ts';
@@ -110,11 +109,12 @@ export function concernsOf(one: StoredSubmission): readonly string[] {
 
 /** Returns a remark if a lab does not work in the submission's language, or if its code was not handed in. */
 function unplayedRemark({ id, scenarios }: LabGrade): string | null {
-  const { verdict, text = '' } = scenarios[0]?.failure ?? {};
-  const oldRemark = remarkOnGo(id, scenarios[0]);
-  if (oldRemark !== null) return oldRemark;
+  const [first] = scenarios;
+  const { verdict, unfinished, text = '' } = first?.failure ?? {};
   if (verdict === 'not judged' && text.startsWith(`Lab ${id} needs a Raft in TypeScript`))
     return `lab ${id} needs TypeScript`;
+  const hasOwnRemark = first?.failedBasis !== undefined || unfinished !== undefined;
+  if (verdict === 'not judged' && !hasOwnRemark) return `lab ${id} was not judged`;
   // If a main file is missing, the text of the verdict is its name.
   const isMissing =
     verdict === 'not written yet' && MAIN_CODE.flatMap(formsOf).some(({ file }) => file === text);

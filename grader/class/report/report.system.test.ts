@@ -78,7 +78,7 @@ it('a lab that 0.6.0 refused in Go needs attention', () => {
     'Lab 2G does not work in Go, so write it in TypeScript or leave it out.',
   );
   const html = reportHtml(manifest, [stored('ada', results)]);
-  expect(html).toContain('1 × lab 2G does not work in Go');
+  expect(html).toContain('1 × lab 2G was not judged');
   expect(html).not.toContain('Nobody failed');
 });
 

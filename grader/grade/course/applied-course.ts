@@ -8,10 +8,9 @@
 import type { Lab } from '../../run/lab.ts';
 import { type Grade, gradeAll, type LabGrade } from '../../run/points.ts';
 import { applyCourse, checkScenarios } from './apply.ts';
-import { adaptToStored, baseOf, isBeforeCourses, staysAsGraded } from './compat/bases.ts';
 import { type Course, CourseError } from './course.ts';
 import { rescoreLab } from './rescore-lab.ts';
-import { pointsOf, type Rescoring } from './rescoring.ts';
+import { chooseBase, pointsOf, type Rescoring } from './rescoring.ts';
 
 /** The points of a whole lab with the weight 1. */
 const LAB_POINTS = 100;
@@ -50,16 +49,14 @@ export class AppliedCourse {
    * default cap are those of the kit that graded.
    *
    * @param where - The place of the results, for error messages.
-   * @param kit - The version in the manifest of the results, if they have one.
    * @throws CourseError if a scenario counts but was not played, or if none of the labs counts.
    */
-  rescore(grade: Grade, where: string, kit?: string): Grade {
+  rescore(grade: Grade, where: string): Grade {
     const labs = grade.labs.flatMap((stored) => {
       const rules = this.course.labs.find(({ id }) => id === stored.id);
       const lab = this.known.find(({ id }) => id === stored.id);
       if (rules === undefined || lab === undefined) return [];
-      const rescoring = { rules, lab, kit, isBeforeCourses: isBeforeCourses(grade) };
-      return this.#rescoreLab(stored, rescoring, where);
+      return this.#rescoreLab(stored, { rules, lab }, where);
     });
     if (labs.length > 0)
       return gradeAll(grade.submission, grade.firstSeed, labs, grade.node, grade.go);
@@ -69,23 +66,21 @@ export class AppliedCourse {
     );
   }
 
-  /** Rescores one lab. `today` has the lab of this kit, which can differ from that of the kit that graded. */
-  #rescoreLab(stored: LabGrade, today: Rescoring, where: string): LabGrade {
-    const rescoring = adaptToStored(stored, today);
+  /** Rescores one lab. `rescoring` has the lab of this kit, which can differ from that of the kit that graded. */
+  #rescoreLab(stored: LabGrade, rescoring: Rescoring, where: string): LabGrade {
     const { lab, rules } = rescoring;
     const title = rules.title ?? lab.title;
-    if (staysAsGraded(stored, today, this.course)) return { ...stored, title };
-    const base = baseOf(stored, rescoring);
+    const base = chooseBase(stored, rescoring);
     // The course may name a scenario that the grading had, and that this kit no longer has.
     const removed = Object.keys(base.points).filter((id) =>
       lab.scenarios.every((one) => one.id !== id),
     );
     const scenarios = [...lab.scenarios, ...removed.map((id) => ({ id, name: id }))];
     checkScenarios(rules, { id: lab.id, scenarios });
-    const points = pointsOf(base, rules, lab);
+    const points = pointsOf(base, rescoring);
     this.#refuseUnplayed(stored, [...points.keys()], where);
     const scoring = { weight: rules.weight, safetyCap: this.course.safetyCap };
-    return rescoreLab(stored, { ...rescoring, lab: { ...lab, title, scoring } }, base, points);
+    return rescoreLab(stored, { ...lab, title, scoring }, base, points);
   }
 
   /**

@@ -167,7 +167,7 @@ it('a stored grade that names a scenario of another lab keeps its meaning in any
   const ids = ['3B', '3C'];
   const [first, second] = graded(courseOf(ids), { '3B.1': ['stall'] }).labs;
   const [basic] = first?.scenarios ?? [];
-  if (!first || !second?.base || !basic) return expect.fail();
+  if (!first || !second || !basic) return expect.fail();
   // Version 0.14.0 stored lab 3C like this.
   const scenarios = second.scenarios.map((one) => skipIfBasisFailed(one, ['3B.1'], [basic]));
   const base = { ...second.base, basis: ['3B.1', ...second.base.basis] };

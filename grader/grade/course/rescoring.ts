@@ -1,6 +1,6 @@
 /** The inputs of rescoring, which gives the stored grade of a lab the points of a course (`rescore-lab.ts`). */
 import type { Lab } from '../../run/lab.ts';
-import type { LabBase } from '../../run/points.ts';
+import type { LabBase, LabGrade } from '../../run/points.ts';
 import { pointsIn } from './apply.ts';
 import type { CourseLab } from './course.ts';
 
@@ -12,20 +12,30 @@ export interface Rescoring {
   readonly rules: CourseLab;
   /** Today's lab, with the private scenarios of the course. */
   readonly lab: Lab;
-  /**
-   * The version of the kit that the results folder names in its manifest, if it has one. Single grades can be older,
-   * because a regrade keeps some results.
-   */
-  readonly kit: string | undefined;
-  /** True if the grade is from a release before 0.4.0, which had no course files. See `compat/bases.ts`. */
-  readonly isBeforeCourses: boolean;
 }
 
 /**
  * Returns the points that a course gives to each scenario. The public scenarios come from `base`, which is the lab as
  * the kit that graded had it. The private ones come from today's lab.
  */
-export function pointsOf(base: LabBase, rules: CourseLab, { scenarios }: Lab): Points {
+export function pointsOf(base: LabBase, { rules, lab }: Rescoring): Points {
   const publicOnes = Object.entries(base.points).map(([id, points]) => ({ id, points }));
-  return pointsIn(rules, [...publicOnes, ...scenarios.filter(({ isPrivate }) => isPrivate)]);
+  const privateOnes = lab.scenarios.filter(({ isPrivate }) => isPrivate);
+  const withheld = base.isAllPublic ? 0 : rules.withheld;
+  return pointsIn({ ...rules, withheld }, [...publicOnes, ...privateOnes]);
+}
+
+/** Returns the base of a stored grade. Of several possible ones, it chooses the first that gives the stored points. */
+export function chooseBase(stored: LabGrade, { rules, lab }: Rescoring): LabBase {
+  const { otherPoints, ...base } = stored.base;
+  if (otherPoints === undefined) return base;
+  const possible = [base.points, ...otherPoints].map((points) => ({ ...base, points }));
+  const findFitting = (gradedWith: CourseLab): LabBase | undefined =>
+    possible.find((candidate) => {
+      const points = pointsOf(candidate, { rules: gradedWith, lab });
+      return stored.scenarios.every((one) => points.get(one.id) === one.points);
+    });
+  // The grading may have used this course, or one that only weighted the whole lab.
+  const onlyLabWeight = { ...rules, weight: stored.weight ?? 1, weights: {}, drop: [] };
+  return findFitting(rules) ?? findFitting(onlyLabWeight) ?? base;
 }

@@ -4,7 +4,6 @@ import type { RunEnding } from '../../trace/event.ts';
 import type { ServiceEvent } from '../event.ts';
 import type { ClientCall } from './call-words.ts';
 import { causeOf, type ReplyCause } from './cause.ts';
-import { isNamedInText } from './compat.ts';
 import { possibleOutputs } from './impossible-reply.ts';
 import type { ServiceMoment } from './moments.ts';
 
@@ -54,6 +53,11 @@ export function callsIn(events: readonly ServiceEvent[]): readonly RecordedCall[
   return calls;
 }
 
+/** True if a call has no reply, and its client still waits for one. */
+export function isOpen({ answer, abandonedAt }: RecordedCall): boolean {
+  return !answer && abandonedAt === undefined;
+}
+
 /** Finds the call that never returned, or that returned an impossible reply. Returns `null` for any other failure. */
 export function failedCallOf(
   moments: readonly ServiceMoment[],
@@ -61,11 +65,8 @@ export function failedCallOf(
   ended: RunEnding,
 ): FailedCall | null {
   if (ended.verdict === 'no progress') {
-    const open = calls.filter(({ answer, abandonedAt }) => !answer && abandonedAt === undefined);
-    // `since` is the event that began the call. Old traces lack it, and name the client in their text.
-    const call = open.find(
-      ({ client, calledAt }) => calledAt === ended.since || isNamedInText(client, ended),
-    );
+    // `since` is the event that began the call.
+    const call = calls.find((one) => isOpen(one) && one.calledAt === ended.since);
     return call === undefined ? null : { call, explanation: null };
   }
   if (ended.rule?.id !== 'linearizability') return null;

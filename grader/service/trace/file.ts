@@ -3,6 +3,7 @@ import { AFTER_THE_END, LineValidator, WRONG_HASH } from '../../trace/validation
 import type { ServiceRecording } from '../event.ts';
 import { LineHash, linesIn, ServiceLineReader, type ServiceTraceLine } from './lines.ts';
 import { serviceLineSchema } from './schema.ts';
+import { withStartOfStalledCall } from './upgrade.ts';
 
 /**
  * Checks each line against the schema, then the number of events and the hash.
@@ -42,6 +43,6 @@ export class ServiceTraceParser {
   finish(): ServiceRecording & { readonly hash: string } {
     const hash = this.#validator.finish();
     if (hash !== this.#hash.hex()) this.#validator.refuse(WRONG_HASH);
-    return { ...this.#reader.recording(), hash };
+    return { ...withStartOfStalledCall(this.#reader.recording()), hash };
   }
 }

@@ -28,13 +28,7 @@ function valuesIn(content: string, file: string): readonly unknown[] {
   return parts.map((part) => JSON.parse(part));
 }
 
-/** Leaves out `base` if the reader has added it. */
-function results(stored: string): string {
-  if (JSON.parse(stored).version >= 5) return resultsText(readResults(stored));
-  const { labs, ...grade } = readResults(stored);
-  return resultsText({ ...grade, labs: labs.map(({ base: _, ...lab }) => lab) });
-}
-
+const results = (stored: string): string => resultsText(readResults(stored));
 const manifest = (stored: string): string => manifestText(readManifest(stored, 'manifest.json'));
 
 describe.each([
@@ -81,8 +75,11 @@ describe.each([
   ])('%s has version %i, and is read and written without loss', (file, version, again) => {
     const stored = valuesIn(text(file), file);
     expect(stored[0]).toMatchObject({ version });
-    const written = again === results ? [{ ...JSON.parse(text(file)), version: 6 }] : stored;
-    expect(valuesIn(again(text(file)), file)).toEqual(written);
+    const written = valuesIn(again(text(file)), file);
+    // An upgrade adds fields to results.
+    if (again === results)
+      expect(written).toMatchObject([{ ...JSON.parse(text(file)), version: 7 }]);
+    else expect(written).toEqual(stored);
   });
 
   describe('the course file', () => {

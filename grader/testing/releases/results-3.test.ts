@@ -1,12 +1,15 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import type { Audience } from '../../class/formats/audience.ts';
 import { readResults } from '../../class/formats/read-results.ts';
+import { redactFor } from '../../class/formats/redact.ts';
 import { resultsText } from '../../run/report/results.ts';
+import { noteLines } from '../../run/report/stored-note.ts';
 import stored from './results-3.json' with { type: 'json' };
 
 const results = readResults(JSON.stringify(stored));
 
 it('results of version 3 keep every field, and gain those that their sentences imply', () => {
-  expect(results).toMatchObject({ ...stored, version: 6 });
+  expect(results).toMatchObject({ ...stored, version: 7 });
   const facts = results.labs
     .flatMap(({ scenarios }) => scenarios)
     .map(({ failure, failedBasis }) => failedBasis ?? failure?.unfinished ?? null);
@@ -22,7 +25,43 @@ it('results of version 3 keep every field, and gain those that their sentences i
   expect(readResults(resultsText(results))).toEqual(results);
 });
 
-it.each([4, 5])('no sentence has a meaning in version %i', (version) => {
+it.each([4, 5, 6])('no sentence has a meaning in version %i', (version) => {
   const { labs } = readResults(JSON.stringify({ ...stored, version }));
   expect(labs.map(({ base: _, ...lab }) => lab)).toEqual(stored.labs);
+});
+
+describe('the field as070 of version 6', () => {
+  const as070 = { seed: 700_000_042, text: 'a reply is impossible', isUnsafe: true };
+  const [lab] = results.labs.map(({ scenarios, ...rest }) => ({
+    ...rest,
+    scenarios: scenarios.map((one) => ({
+      ...one,
+      as070,
+      failure: one.failure && { ...one.failure, as070 },
+    })),
+  }));
+  const hidden = { ...results, version: 6, firstSeed: null, labs: [lab] };
+  const noted = readResults(JSON.stringify(hidden));
+  const shownTo = (audience: Audience) => JSON.stringify(redactFor(audience, noted));
+
+  it('becomes a note, which the staff see', () => {
+    expect(noteLines(noted.labs.flatMap(({ scenarios }) => scenarios))).toEqual([
+      expect.stringMatching(/^Note: 2A.1 ran with .* is unsafe: a reply is impossible\. .* run:$/),
+      'npx raft-lab debug 2A.1 --seed 700000042',
+    ]);
+    expect(readResults(resultsText(noted))).toEqual(noted);
+  });
+
+  it('keeps its hidden seed from students', () => {
+    expect(shownTo('staff')).toContain('700000042');
+    expect(shownTo('student')).not.toContain('700000042');
+  });
+});
+
+it.each([
+  [{ version: 2, labs: 5 }, '/labs must be array'],
+  [{ version: 1, labs: [{ ...stored.labs[0], forfeit: 3 }] }, '/labs/0/forfeit must be object'],
+  [{ version: 7 }, "/labs/0 must have required property 'base'"],
+])('damaged results are refused: %#', (change, cause) => {
+  expect(() => readResults(JSON.stringify({ ...stored, ...change }))).toThrow(cause);
 });

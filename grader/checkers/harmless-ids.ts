@@ -1,12 +1,10 @@
 /**
- * The rules as earlier releases stored them.
+ * Tells by its id whether a rule is harmless, where the rule does not say so.
  *
- * Up to release 0.5.0, a rule in results or in a scenario file did not say whether it caps. A fixed list decides that.
+ * A trace stores a rule without the field `caps`, and a private scenario can leave that field out.
  */
 
-/** The rules of those releases that do not cap. Add no new rule here. */
-const HARMLESS_IN_OLD_RESULTS: readonly string[] =
-  `allowed-steps answers-every-proposal bounded byte-budget
+const HARMLESS_IDS: readonly string[] = `allowed-steps answers-every-proposal bounded byte-budget
   candidate-recognizes-leader candidates-begin-terms change-is-new commit-index-stays fast-backup
   free-vote-is-granted free-vote-is-granted-after-restart gives-up-only-if-evicted handles-whole-request
   hears-newer-terms heartbeats-are-regular hint-is-behind-the-snapshot idle-cluster-rests keeps-a-timer
@@ -19,5 +17,5 @@ const HARMLESS_IN_OLD_RESULTS: readonly string[] =
 
 /** Decides whether a rule without the field `caps` is a safety rule. */
 export function capsByDefault(id: string): boolean {
-  return !HARMLESS_IN_OLD_RESULTS.includes(id);
+  return !HARMLESS_IDS.includes(id);
 }

@@ -5,7 +5,8 @@
  * scenarios. These releases stored only the points after their course had weighted them. Later releases store the base,
  * so this table never changes.
  */
-import type { LabBase, LabGrade } from '../../../run/points.ts';
+import type { LabBase } from '../../run/points.ts';
+import type { OldLab } from './stored-results.ts';
 
 interface ReleasedLab {
   readonly lab: string;
@@ -123,27 +124,18 @@ const RELEASED: readonly ReleasedLab[] = [
   },
 ];
 
-const RELEASED_CAP = 70;
-/** In all other labs, the first scenario is the basic one. */
-const LABS_WITHOUT_BASIS = ['2S', '3C'];
-
 /**
- * Returns the bases that a grade of this format can have, the oldest first: those that contain all its public
- * scenarios. Only format 2 can have several, because two releases wrote it.
+ * Returns the points that a lab's scenarios can have had in a file of this version, the oldest first: those of each
+ * release that has all its public scenarios. Only version 2 can have several, because two releases wrote it.
  */
-export function releasedBases({ id, scenarios }: LabGrade, format: number): readonly LabBase[] {
+export function releasedPoints(
+  { id, scenarios }: OldLab,
+  format: number,
+): readonly LabBase['points'][] {
   return RELEASED.filter(({ lab, formats }) => lab === id && formats.includes(format))
     .map(({ points }) => {
       const pairs = points.split(/\s+/).map((pair) => pair.split(':'));
       return Object.fromEntries(pairs.map(([number, share]) => [`${id}.${number}`, Number(share)]));
     })
-    .filter((points) => scenarios.every((one) => one.isPrivate || one.id in points))
-    .map((points) => releasedBase(id, points));
-}
-
-/** A lab with these points, and with the cap and the basic scenario that it had in all of these releases. */
-export function releasedBase(lab: string, points: LabBase['points']): LabBase {
-  // A base lists only the basic scenarios that decide the points of others even if a course drops them.
-  const basis = LABS_WITHOUT_BASIS.includes(lab) ? [] : [`${lab}.1`];
-  return { points, safetyCap: RELEASED_CAP, basis };
+    .filter((points) => scenarios.every((one) => one.isPrivate || one.id in points));
 }

@@ -1,13 +1,12 @@
 /**
  * Keeps the meaning of "not judged" in a stored grade, when a course file changes its points.
  *
- * The kit that stored the grade may have had other rules than `run/basis.ts`. Up to version 0.14.0, for example, a
- * failure of 2A.1 also cost the points of lab 2B, and the grade of 2B then names 2A.1 as its `failedBasis`. Today's
- * rules would give these points back, but a stored grade must not change with the kit.
+ * The kit that stored the grade may have had other rules than `run/basis.ts`. For example, a grade of lab 2B can name
+ * 2A.1 as its `failedBasis`. Today's rules would give these points back, but a stored grade must not change with the kit.
  */
-import { judgeScenario } from '../../../run/basis.ts';
-import type { Lab } from '../../../run/lab.ts';
-import { type ScenarioGrade, worth } from '../../../run/points.ts';
+import { judgeScenario } from '../../run/basis.ts';
+import type { Lab } from '../../run/lab.ts';
+import { type ScenarioGrade, worth } from '../../run/points.ts';
 
 /**
  * Returns the stored grade of a scenario as it counts in a course. It is judged again only if the course has removed
